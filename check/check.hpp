@@ -131,6 +131,7 @@ class Checker {
   virtual std::optional<ClientHistory> history() const { return {}; }
 
  protected:
+  bool has_liars() const { return !liars_.empty(); }
   bool is_liar(ProcessId p) const { return index(p) < liars_.size() && liars_[index(p)]; }
 
  private:

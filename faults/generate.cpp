@@ -33,6 +33,7 @@ Chaos allowed_in(const Layer& root) {
     const Chaos here = allowed_in(algorithm->about.model);
     all = {all.late && here.late, all.lost && here.lost, all.ends || here.ends};
     if (has(algorithm->about.needs, Needs::Lossless)) all.lost = false;
+    if (has(algorithm->about.needs, Needs::Synchrony)) return allowed_in(Model::Synchronous);
     if (has(algorithm->about.needs, Needs::Gst)) all.ends = true;
   }
   return all;

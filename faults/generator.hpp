@@ -134,6 +134,9 @@ class Generator {
   void choose_liars(std::uint32_t count);
   void add_lies();
   void add_twin(ProcessId);
+  std::array<std::vector<ProcessId>, 2> draw_sides();
+  void separate_twins();
+  void partition_twins();
   void add_lies_of(const std::vector<ProcessId>&);
 
   // ---- leaders and members (generator_leaders.cpp)

@@ -18,7 +18,8 @@ Scenario Generator::scenario() {
 Scenario Generator::with_faults() {
   if (is_for_liars(stack_->root()) && !options_.without) {
     // Links tolerate any number of liars, but say nothing about their messages.
-    const auto most = std::min(liars_tolerated_by(stack_->root(), s_.processes.count), s_.processes.count / 3);
+    const auto members = s_.processes.members(), tolerated = liars_tolerated_by(stack_->root(), members);
+    const auto most = tolerated + 1 == members ? members / 3 : tolerated;
     choose_liars(below(4) == 0 ? static_cast<std::uint32_t>(below(most + 1)) : most);
   }
   if (swarm_.theme == Theme::ChangeLeaders) change_leaders();
@@ -158,7 +159,7 @@ void Generator::add_crashes() {
         faulty.insert(named->begin(), named->end());
   faulty.insert(liars_.begin(), liars_.end());
   const auto most = options_.custom ? std::min(options_.custom->crashes, count_targets())
-                                    : tolerated_by(stack_->root(), count_targets());
+                                    : tolerated_by(stack_->root(), std::min(count_targets(), s_.processes.members()));
   auto count = faulty.size() >= most ? 0 : below(most - faulty.size() + 1);
   if (!has(Habit::CrashForGood)) count = 0;
   auto victims = shuffled_processes();

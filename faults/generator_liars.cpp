@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "faults/generator.hpp"
+#include "sim/scenario/deploy.hpp"
 
 namespace faultline {
 
@@ -14,6 +15,11 @@ void Generator::choose_liars(std::uint32_t count) {
   liars_ = shuffled_processes();
   const auto& requests = stack_->root().algorithm->port->request_infos;
   if (std::ranges::any_of(requests, &RequestInfo::by_first)) std::erase(liars_, ProcessId{0});
+  std::erase_if(liars_, [&](ProcessId p) { return index(p) >= s_.processes.members(); });
+  // A given scenario may have liars already. They come first, so that no more processes lie than `count`.
+  const Deployment given = deploy(s_);
+  std::ranges::stable_partition(liars_, [&](ProcessId p) { return given.is_liar(p); });
+  count = std::max<std::uint32_t>(count, std::ranges::count_if(liars_, [&](ProcessId p) { return given.is_liar(p); }));
   liars_.resize(std::min<std::size_t>(count, liars_.size()));
 }
 
@@ -23,21 +29,46 @@ void Generator::add_lies() {
   const bool have_twins = below(2) == 0 && s_.processes.clients == 0 && s_.processes.twins.empty();
   if (!have_twins) return add_lies_of(liars_);
   for (ProcessId p : liars_) add_twin(p);
+  if (chaos_.lost && half()) partition_twins();
+  else separate_twins();
+  if (below(4) == 0) add_lies_of(liars_);
 }
 
-/// All liars hear everybody. Each copy talks to some of the honest processes, and mostly no process hears both.
+/// Divides the honest processes in two.
+std::array<std::vector<ProcessId>, 2> Generator::draw_sides() {
+  std::array<std::vector<ProcessId>, 2> sides;
+  for (std::uint32_t q = 0; q < s_.processes.members(); ++q)
+    if (std::ranges::count(liars_, ProcessId{q}) == 0) sides[below(2)].push_back(ProcessId{q});
+  return sides;
+}
+
+/// All copies hear all processes. The first copies talk to one side, and the second copies to the other side.
+void Generator::separate_twins() {
+  const auto sides = draw_sides();
+  std::vector<ProcessId> copies;
+  for (std::uint32_t q = s_.processes.members(); q < s_.processes.count; ++q) copies.push_back(ProcessId{q});
+  if (!sides[0].empty()) s_.faults.push_back({Time{}, {}, CutFault{liars_, sides[0], false}});
+  if (!sides[1].empty()) s_.faults.push_back({Time{}, {}, CutFault{copies, sides[1], false}});
+}
+
+/// One partition follows the other, and each has one copy of each liar on each side. So a copy also does not know what
+/// the other copy has heard, like a liar that forgets its lock.
+void Generator::partition_twins() {
+  Time from{};
+  for (auto left = 1 + below(4); left > 0 && from < Time{active_}; --left) {
+    const Duration rest = Time{active_} - from, lasts = left == 1 ? rest : part_of(rest) + Duration(1);
+    auto side = draw_sides()[0];
+    side.insert(side.end(), liars_.begin(), liars_.end());
+    std::ranges::sort(side);
+    s_.faults.push_back({from, lasts, PartitionFault{{side}}});
+    from += lasts;
+  }
+}
+
+/// The client of the copy makes the same requests, but with the opposite flags.
 void Generator::add_twin(ProcessId p) {
   const ProcessId twin{s_.processes.count++};
   s_.processes.twins.push_back(p);
-  std::vector<ProcessId> of_first, of_twin;
-  // The order of the ids is the same for all liars, so that the first copies all talk to the same processes.
-  Draws sides(key_.of(static_cast<std::uint64_t>(stream("sides of twins"))));
-  for (std::uint32_t q = 0; q < s_.processes.members(); ++q) {
-    const bool is_first = sides.below(2) == 0;
-    if (std::ranges::count(liars_, ProcessId{q}) == 0) (is_first ? of_first : of_twin).push_back(ProcessId{q});
-  }
-  if (!of_twin.empty()) s_.faults.push_back({Time{}, {}, CutFault{std::vector{p}, of_twin, false}});
-  if (!of_first.empty()) s_.faults.push_back({Time{}, {}, CutFault{std::vector{twin}, of_first, false}});
   std::vector<Work> more;
   for (const Work& work : s_.workload) {
     if (work.by != std::vector{p}) continue;

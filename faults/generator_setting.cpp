@@ -72,7 +72,9 @@ bool can_serve(const Algorithm& part, const Algorithm& user) {
       part.about.model == Model::FailArbitrary && std::ranges::any_of(part.port->request_infos, &RequestInfo::by_first);
   // After one process has decided the value of the coin, the others must see the same coin.
   const bool needs_same_coin = user.name == "SignatureFreeConsensus" && part.name == "LocalCoin";
-  return !has_fixed_writer && !needs_same_coin;
+  // The Byzantine generals always wait for their last round, which takes most of a random run.
+  const bool waits_for_rounds = part.about.model == Model::FailArbitrary && has(part.about.needs, Needs::Synchrony);
+  return !has_fixed_writer && !needs_same_coin && !waits_for_rounds;
 }
 
 std::vector<const Algorithm*> algorithms_of(const Layer& layer) {
@@ -95,10 +97,11 @@ Generator::Generator(const Algorithm& algorithm, std::uint64_t seed, const Gener
   choose_stack(algorithm);
   const auto range = options_.most - options_.fewest + 1;
   s_.processes.count = static_cast<std::uint32_t>(options_.fewest + std::min(below(range), below(range)));
-  constexpr std::uint32_t enough = 4;  // many algorithms tolerate one faulty process only if N > 3
+  std::uint32_t enough = 4;  // many algorithms tolerate one faulty process only if N > 3, and some need even more
   const Layer& root = stack_->root();
-  const bool needs_four = is_for_liars(root) || (tolerated_by(root, enough - 1) == 0 && tolerated_by(root, enough) > 0);
-  if (needs_four && s_.processes.count < enough && options_.most >= enough)
+  while (enough < options_.most && tolerated_by(root, enough) == 0 && tolerated_by(root, options_.most) > 0) ++enough;
+  const bool needs_more = is_for_liars(root) || (tolerated_by(root, enough - 1) == 0 && tolerated_by(root, enough) > 0);
+  if (needs_more && s_.processes.count < enough && options_.most >= enough)
     s_.processes.count = enough + static_cast<std::uint32_t>(below(options_.most - enough + 1));
   unit_ = unit_of(*stack_);
   active_ = 4 * unit_;
@@ -246,6 +249,9 @@ void Generator::choose_parameters() {
     const std::string prefix = std::string(algorithm->name) + ".";
     for (const auto& [name, values] : variations)
       if (has(name)) parameters[prefix + std::string(name)] = values[below(values.size())];
+    // These logs change the view only after several time-outs. With a short one, a run has many views.
+    if (algorithm->about.model == Model::FailArbitrary && has("timeout") && half())
+      parameters[prefix + "timeout"] = "\"20ms\"";
     for (std::string_view name : roles)
       if (has(name) && below(8) == 0)
         parameters[prefix + std::string(name)] = json::encode(some_processes(s_.processes.count));

@@ -1,6 +1,7 @@
 // Draws what the clients of a random scenario request.
 #include <algorithm>
 
+#include "check/goals.hpp"
 #include "faults/generator.hpp"
 
 namespace faultline {
@@ -45,6 +46,8 @@ void Generator::request_once(const PortInfo& port) {
     work.to = named;
     work.at = std::min(from + part_of(window), Time{active_});
     if (!request.flag.empty() && votes < 3) work.fields.emplace(request.flag, votes < 2 ? "true" : "false");
+    if (promises(port.properties, "CSVAL") && votes < 3)  // this property is about equal proposals
+      work.fields.emplace("value", votes < 2 || half() ? "\"attack\"" : "\"retreat\"");
     s_.workload.push_back(work);
   }
 }

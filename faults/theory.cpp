@@ -23,6 +23,9 @@ constexpr std::string_view forgotten_value = "processes that have lost a write r
 constexpr std::string_view not_written = "a write does not wait for a reported process, which returns an older value";
 constexpr std::string_view lost_vote = "a majority that has lost its votes votes again, and differently";
 constexpr std::string_view two_quorums = "two quorums may have only liars in common, who support both values";
+constexpr std::string_view too_many_liars =
+    "there are so many liars that the others take their proposal for one of an honest process";
+constexpr std::string_view denied_write = "liars confirm a write to the writer, and deny it to a reader";
 constexpr Rule rules[] = {
     {Synchrony, "FD-ACC", "a live process that is not heard in time is reported"},
     {Synchrony, "LE-ACC", "if a leader is not heard in time, a second one is elected"},
@@ -53,6 +56,7 @@ constexpr Rule rules[] = {
     {Stop, "AC-INT", "a process that has lost its decision decides again"},
     {Stop, "AC-AGR", "a process that has lost the votes aborts a transaction that others have committed"},
     {Stop, "EC-MONO", "a process that has lost its epoch starts an older one"},
+    {Stop, "SAFE", forgotten_value},
     {Stop, "REGULAR", forgotten_value},
     {Stop, "ORDER", forgotten_value},
     {Stop, "LIN", forgotten_value},
@@ -73,8 +77,15 @@ constexpr Rule rules[] = {
     {Storage, "EP-ABORT", "a process that has lost its epochs ends them again"},
     {Honesty, "CONSIST", two_quorums},
     {Honesty, "CAGR", two_quorums},
-    {Honesty, "CVALID", "there are so many liars that the others take their proposal for one of an honest process"},
+    {Honesty, "CVALID", too_many_liars},
     {Honesty, "LOG-AGREE", two_quorums},
+    {Honesty, "CSVAL", too_many_liars},
+    {Honesty, "EP-AGR", two_quorums},
+    {Honesty, "EP-LOCK", two_quorums},
+    {Honesty, "SAFE", denied_write},
+    {Honesty, "REGULAR", denied_write},
+    {Honesty, "ORDER", denied_write},
+    {Honesty, "BLD-PUTSCH", "the others join the complaints of f + 1 liars"},
     {Storage, "AC-INT", "a process that has lost its log decides again"},
     {Storage, "AC-AGR", "a process that has lost its log aborts a transaction that others have committed"},
     {Storage, "LIN", "a result that a client has received is undone"},

@@ -1,11 +1,11 @@
-// The checker of all consensus ports. It judges CVALID, CINT, and what the port promises of CTERM, PTERM, CAGR and
-// CUAGR.
+// The checker of all consensus ports. It judges the forms of termination, validity, integrity and agreement that the
+// port promises.
 //
 // Termination is guaranteed only if all correct processes have proposed a value. If one of them never did, and a
 // process does not decide, termination is inconclusive. In logged consensus, this also holds if a process has crashed
 // after it proposed and before it decided, because it may have crashed before its proposal was stored.
 #include "check/goals.hpp"
-#include "protocols/consensus/ports.hpp"
+#include "protocols/byzantine/consensus_ports.hpp"
 
 namespace faultline {
 namespace {
@@ -44,6 +44,9 @@ template <class Port> class ConsensusChecker final : public Checker {
   static constexpr bool has_integrity = promises(Port::properties, "CINT");  // all but logged consensus
   static constexpr bool uniform = promises(Port::properties, "CUAGR");
   static constexpr std::string_view termination = promises(Port::properties, "PTERM") ? "PTERM" : "CTERM";
+  static constexpr std::string_view validity = promises(Port::properties, "CWVAL")   ? "CWVAL"
+                                               : promises(Port::properties, "CSVAL") ? "CSVAL"
+                                                                                     : "CVALID";
 
   void propose(const Observation& o, const Value& value) {
     values_.insert(value);
@@ -52,14 +55,8 @@ template <class Port> class ConsensusChecker final : public Checker {
 
   void decide(const Observation& o, const Value& value) {
     const Event now{o.process, value, o.at, o.record};
-    tally_.judged("CVALID");
+    judge_validity(now);
     if (has_integrity) tally_.judged("CINT");
-    if (!values_.contains(value))
-      tally_.broken("CVALID", o.record, [&] {
-        return Violation{"decided-but-not-proposed",
-                         "{} decided {} at {}, which nobody had proposed",
-                         {now.process, text(now.value), now.at}};
-      });
     auto& own = decided_[index(o.process)];
     if (has_integrity && own)
       tally_.broken("CINT", o.record, [&] {
@@ -70,6 +67,19 @@ template <class Port> class ConsensusChecker final : public Checker {
     if (!own) own = now;
     if (uniform && !decisions_.empty()) compare("CUAGR", decisions_.front(), now);
     decisions_.push_back(now);
+  }
+
+  void judge_validity(const Event& decision) {
+    if (validity == "CWVAL" && has_liars()) return;
+    tally_.judged(validity);
+    const bool may_be_empty = validity == "CSVAL" && values_.size() > 1;
+    if (values_.contains(decision.value) || (may_be_empty && decision.value == Value{})) return;
+    tally_.broken(validity, decision.record, [&] {
+      return Violation{"decided-but-not-proposed",
+                       has_liars() ? "{} decided {} at {}, which no honest process had proposed"
+                                   : "{} decided {} at {}, which nobody had proposed",
+                       {decision.process, text(decision.value), decision.at}};
+    });
   }
 
   void judge_agreement(const RunFacts& run) {
@@ -123,7 +133,7 @@ template <class Port> class ConsensusChecker final : public Checker {
 
 void consensus_checkers() {
   know_checkers_of<ConsensusChecker, Consensus, UniformConsensus, LoggedUniformConsensus, UniformFastConsensus,
-                   RandomizedConsensus, RandomizedBinaryConsensus>();
+                   RandomizedConsensus, RandomizedBinaryConsensus, WeakByzantineConsensus, ByzantineConsensus>();
 }
 
 }  // namespace faultline

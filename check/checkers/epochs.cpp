@@ -1,10 +1,10 @@
-// The checkers of epoch change (EC-MONO, EC-CONS, EC-LEAD) and of epoch consensus (EP-VALID, EP-AGR, EP-INT, EP-LOCK,
-// EP-TERM, EP-ABORT).
+// The checkers of epoch change (EC-MONO, EC-CONS, EC-LEAD, EC-ALL) and of epoch consensus (EP-VALID, EP-AGR, EP-INT,
+// EP-LOCK, EP-TERM, EP-ABORT).
 //
 // All epochs of a run are judged together, because a value may come from an earlier epoch, and all later epochs must
 // keep it. Init tells an instance its epoch. A module that gets another Init counts as a new instance.
 #include "check/goals.hpp"
-#include "protocols/consensus/ports.hpp"
+#include "protocols/byzantine/consensus_ports.hpp"
 
 namespace faultline {
 namespace {
@@ -28,12 +28,15 @@ template <class Port> class EpochChangeChecker final : public Checker {
     for (std::uint32_t p = 0; p < run.processes; ++p)
       if (is_correct(run, ProcessId{p}) && last_[p] && (!newest || last_[p]->timestamp > newest->timestamp))
         newest = &*last_[p];
-    Goals goals(tally_, run, "EC-LEAD");
+    // If epochs change only after complaints, the last leader may be a faulty process whose work is done.
+    constexpr bool needs_leader = promises(Port::properties, "EC-LEAD");
+    Goals goals(tally_, run, needs_leader ? "EC-LEAD" : "EC-ALL");
+    const Time since = needs_leader || !newest ? run.last_disturbance : newest->since;
     for (std::uint32_t p = 0; p < run.processes; ++p) {
       if (!is_correct(run, ProcessId{p})) continue;
       const bool settled = newest && last_[p] && last_[p]->timestamp == newest->timestamp &&
-                           is_correct(run, newest->leader) && !is_late(run, last_[p]->since);
-      goals.add(run.last_disturbance, settled, last_[p] ? std::optional(last_[p]->record) : std::nullopt, [&] {
+                           (!needs_leader || (is_correct(run, newest->leader) && !is_late(run, last_[p]->since)));
+      goals.add(since, settled, last_[p] ? std::optional(last_[p]->record) : std::nullopt, [&] {
         return newest ? unsettled(run, ProcessId{p}, *newest)
                       : Violation{"no-epoch", "{} never started an epoch", {ProcessId{p}}};
       });
@@ -165,10 +168,12 @@ template <class Port> class EpochConsensusChecker final : public Checker {
   void decide(const Observation& o, std::uint64_t timestamp, const Payload& value) {
     Epoch& of = epochs_[timestamp];
     Part& part = of.parts[o.process];
-    tally_.judged("EP-VALID");
+    const auto is_led_by_liar = [&](const auto& epoch) { return is_liar(epoch.second.leader); };
+    const bool knows_proposals = std::none_of(epochs_.begin(), epochs_.upper_bound(timestamp), is_led_by_liar);
+    if (knows_proposals) tally_.judged("EP-VALID");
     if (has_integrity) tally_.judged("EP-INT");
     const auto proposal = proposals_.find(value);
-    if (proposal == proposals_.end() || proposal->second > timestamp)
+    if (knows_proposals && (proposal == proposals_.end() || proposal->second > timestamp))
       tally_.broken("EP-VALID", o.record, [&] {
         return Violation{"decided-but-not-proposed",
                          "{} decided {} in epoch {} at {}, which no leader had proposed in that or an earlier one",
@@ -241,7 +246,8 @@ template <class Port> class EpochConsensusChecker final : public Checker {
 }  // namespace
 
 void epochs_checkers() {
-  know_checkers_of<EpochChangeChecker, EpochChange, LoggedEpochChange>();
+  know_checkers_of<EpochChangeChecker, EpochChange, LoggedEpochChange, ByzantineEpochChange>();
+  know_checker<ByzantineEpochConsensus, EpochConsensusChecker<ByzantineEpochConsensus>>(Scope::Family);
   know_checker<EpochConsensus, EpochConsensusChecker<EpochConsensus>>(Scope::Family);
   know_checker<LoggedEpochConsensus, EpochConsensusChecker<LoggedEpochConsensus>>(Scope::Family);
 }

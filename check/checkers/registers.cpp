@@ -1,4 +1,4 @@
-// The checker of registers. It judges REGTERM, REGULAR, ORDER and LIN, if the port promises them.
+// The checker of registers. It judges REGTERM, SAFE, REGULAR, ORDER and LIN, if the port promises them.
 //
 // An operation lasts from its request to its answer. If a process crashes, its operation never ends: a write may take
 // effect or not, and a read does not count. The rules are in check/history. If a value was written several times, a
@@ -56,7 +56,12 @@ class Registers {
   void crash(ProcessId p) { pending_[index(p)].reset(); }
   ClientHistory history() const { return {&history_, history::find_model("register")}; }
 
-  Tally finish(const RunFacts& run) {
+  Tally finish(const RunFacts& run, bool writer_lies) {
+    if (writer_lies) {
+      for (const Property& p : properties_)
+        tally_.open(p.check, Reason::BrokenAssumption, [] { return "the writer, which is process 0, lies"; });
+      return std::move(tally_);
+    }
     Goals goals(tally_, run, "REGTERM");
     for (std::size_t i = 0; i < requests_.size(); ++i) {
       const auto& [p, at, record] = requests_[i];
@@ -86,6 +91,7 @@ class Registers {
         return name(*overlapping_) + " asked again before it was answered, which registers do not allow";
       });
     try {
+      if (check == "SAFE") judge(check, history::safe(history_));
       if (check == "REGULAR") judge(check, history::regular(history_));
       if (check == "ORDER") judge(check, history::order(history_));
       if (check == "LIN") judge_linearizable(run.most_search);
@@ -142,7 +148,10 @@ template <class Port> class RegisterChecker final : public Checker {
     else if (o.as<typename Port::WriteReturn>()) registers_.answer(o, "write", {});
   }
   void crash(ProcessId p, Time) override { registers_.crash(p); }
-  Tally finish(const RunFacts& run) override { return registers_.finish(run); }
+  Tally finish(const RunFacts& run) override {
+    const bool has_one_writer = requires { Port::Write::by_first; };
+    return registers_.finish(run, has_one_writer && is_liar(ProcessId{0}));
+  }
   std::optional<ClientHistory> history() const override { return registers_.history(); }
 
  private:
@@ -152,8 +161,8 @@ template <class Port> class RegisterChecker final : public Checker {
 }  // namespace
 
 void registers_checkers() {
-  know_checkers_of<RegisterChecker, RegularRegister, AtomicRegister, OneReaderAtomicRegister, SharedAtomicRegister,
-                   LoggedRegularRegister>();
+  know_checkers_of<RegisterChecker, SafeRegister, RegularRegister, AtomicRegister, OneReaderAtomicRegister,
+                   SharedAtomicRegister, LoggedRegularRegister>();
 }
 
 }  // namespace faultline

@@ -53,9 +53,7 @@ class LogChecker final : public Checker {
   bool may_be_of_liar(const Payload& command) const {
     if (const auto submission = submission_in(command))
       return is_liar(submission->client) || command.is<SignedSubmission>();
-    for (std::uint32_t p = 0; p < processes_; ++p)
-      if (is_liar(ProcessId{p})) return true;
-    return false;
+    return has_liars();
   }
 
   /// The first commit of a position.

@@ -46,9 +46,9 @@ struct AuthenticatedDoubleEchoBroadcast {
   std::set<ProcessId> sentecho, sentready, delivered;            // by sender
   std::map<ProcessId, byzantine::Words<Payload>> echos, readys;  // likewise
 
-  void on(Context& brb, const ByzantineReliableBroadcast::Broadcast& e) { send_to_all(brb, Send{e.message}); }
+  void on(Context& brb, const ByzantineReliableBroadcast::Broadcast& e) { send_to_all(brb, al, Send{e.message}); }
   void on(Context& brb, const AuthenticatedLink::Deliver& e, const Send& m) {
-    if (sentecho.insert(e.from).second) send_to_all(brb, Echo{e.from, m.message});
+    if (sentecho.insert(e.from).second) send_to_all(brb, al, Echo{e.from, m.message});
   }
   void on(Context& brb, const AuthenticatedLink::Deliver& e, const Echo& m) {
     echos[m.sender].hear(e.from, m.message);
@@ -63,11 +63,7 @@ struct AuthenticatedDoubleEchoBroadcast {
     brb.trigger(ByzantineReliableBroadcast::Deliver{m.sender, m.message});
   }
   void say_ready(Context& brb, ProcessId sender, const Payload& message) {
-    if (sentready.insert(sender).second) send_to_all(brb, Ready{sender, message});
-  }
-
-  void send_to_all(Context& brb, const Payload& message) {
-    for (ProcessId q : brb.processes()) brb.trigger(al, AuthenticatedLink::Send{q, message});
+    if (sentready.insert(sender).second) send_to_all(brb, al, Ready{sender, message});
   }
 };
 

@@ -36,19 +36,15 @@ struct AuthenticatedEchoBroadcast {
   std::set<ProcessId> sentecho, delivered;               // by sender
   std::map<ProcessId, byzantine::Words<Payload>> echos;  // likewise
 
-  void on(Context& bcb, const ByzantineConsistentBroadcast::Broadcast& e) { send_to_all(bcb, Send{e.message}); }
+  void on(Context& bcb, const ByzantineConsistentBroadcast::Broadcast& e) { send_to_all(bcb, al, Send{e.message}); }
   void on(Context& bcb, const AuthenticatedLink::Deliver& e, const Send& m) {
-    if (sentecho.insert(e.from).second) send_to_all(bcb, Echo{e.from, m.message});
+    if (sentecho.insert(e.from).second) send_to_all(bcb, al, Echo{e.from, m.message});
   }
   void on(Context& bcb, const AuthenticatedLink::Deliver& e, const Echo& m) {
     echos[m.sender].hear(e.from, m.message);
     if (delivered.contains(m.sender) || echos[m.sender].count(m.message) < byzantine::quorum(bcb.N())) return;
     delivered.insert(m.sender);
     bcb.trigger(ByzantineConsistentBroadcast::Deliver{m.sender, m.message});
-  }
-
-  void send_to_all(Context& bcb, const Payload& message) {
-    for (ProcessId q : bcb.processes()) bcb.trigger(al, AuthenticatedLink::Send{q, message});
   }
 };
 

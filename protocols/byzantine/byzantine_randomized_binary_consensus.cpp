@@ -57,7 +57,7 @@ struct ByzantineRandomizedBinaryConsensus {
     ++round;
     phase = 1;
     rc.report(consensus::Round{round});
-    send_to_all(rc, Phase1{round, x});
+    send_to_all(rc, al, Phase1{round, x});
   }
   void on(Context&, const AuthenticatedLink::Deliver& e, const Phase1& m) { hear(m.round, 1, e.from, m.value); }
   void on(Context&, const AuthenticatedLink::Deliver& e, const Phase2& m) { hear(m.round, 2, e.from, m.value); }
@@ -72,7 +72,7 @@ struct ByzantineRandomizedBinaryConsensus {
     if ((phase != 1 && phase != 2) || heard[{round, phase}].size() < rc.N() - f) return false;
     if (phase == 1) {
       phase = 2;
-      send_to_all(rc, Phase2{round, sent_by_more_than((rc.N() + f) / 2, heard[{round, 1}])});
+      send_to_all(rc, al, Phase2{round, sent_by_more_than((rc.N() + f) / 2, heard[{round, 1}])});
       return true;
     }
     phase = 3;
@@ -95,10 +95,6 @@ struct ByzantineRandomizedBinaryConsensus {
     }
     const auto seen = sent_by_more_than(f, votes);
     begin_round(rc, seen ? *seen : c.value == 1);
-  }
-
-  void send_to_all(Context& rc, const Payload& message) {
-    for (ProcessId q : rc.processes()) rc.trigger(al, AuthenticatedLink::Send{q, message});
   }
 };
 

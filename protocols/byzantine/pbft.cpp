@@ -29,44 +29,25 @@ namespace faultline {
 
 void Pbft::on(Context& log, const Start&) { trusted = primary(log, 0); }
 void Pbft::on(Context& log, const ReplicatedLog::Append& e) { submit(log, e.command); }
-void Pbft::on(Context& log, const ReplicatedLog::Read& e) { submit(log, ReadMark{e.number}); }
+void Pbft::on(Context& log, const ReplicatedLog::Read& e) { submit(log, LogRequests::ReadMark{e.number}); }
 
 void Pbft::submit(Context& log, const Payload& command) {
-  const auto is_same = [&](const auto& entry) {
-    return entry.first.first == log.self() && entry.second.request.value.command == command;
-  };
-  if (std::ranges::any_of(requests.waiting, is_same)) return;  // the service repeats it
-  const auto request = log.sign(Request{++requests.count, command});
-  wait_for(log, request);
-  hand_over(log, request);
+  if (const auto request = requests.make(log, command)) wait_for(log, *request);
 }
-
-/// A replica may ask only for its own client. A remote client signs its commands itself, and the service looks at them.
-bool Pbft::is_valid(Context& log, const Signed<Request>& request) {
-  const auto submission = request.value.command.as<Submission>();
-  return (!submission || submission->client == request.signer) && log.verify(request);
-}
+void Pbft::on(Context& log, const AuthenticatedLink::Deliver&, const Forward& m) { wait_for(log, m.request); }
 
 void Pbft::wait_for(Context& log, const Signed<Request>& request) {
-  const bool is_first = requests.waiting.empty();
-  requests.waiting.emplace(id_of(request), Waiting{request});
-  if (is_first && !changing) restart_timer(log);
+  if (!requests.add(log, request)) return;
+  if (requests.waiting.size() == 1 && !changing) restart_timer(log);
+  hand_over(log, request);
 }
 
 /// A replica that has left the last view does not know who is the primary for the others.
 void Pbft::hand_over(Context& log, const Signed<Request>& request) {
-  if (changing && request.signer == log.self()) send_to_others(log, Forward{request});
+  if (changing && request.signer == log.self()) send_to_others(log, al, Forward{request});
   if (changing) return;
   if (trusted == log.self()) propose(log, request);
   else send(log, *trusted, Forward{request});
-}
-
-void Pbft::on(Context& log, const AuthenticatedLink::Deliver&, const Forward& m) {
-  const auto id = id_of(m.request);
-  if (requests.waiting.contains(id) || requests.executed[id.first].contains(id.second)) return;
-  if (!is_valid(log, m.request)) return;
-  wait_for(log, m.request);
-  hand_over(log, m.request);
 }
 
 // ---- the three phases -------------------------------------------------------------------------------
@@ -79,7 +60,7 @@ void Pbft::propose(Context& log, const Signed<Request>& request) {
   if (std::ranges::any_of(entries, is_same)) return;
   const auto vote = log.sign(Proposal{view, ++last, digest_of(request)});
   entries[last].requests.emplace(vote.value.digest, request);
-  send_to_others(log, PrePrepare{vote, request});
+  send_to_others(log, al, PrePrepare{vote, request});
   accept(log, vote);
 }
 
@@ -88,13 +69,13 @@ void Pbft::on(Context& log, const AuthenticatedLink::Deliver& e, const PrePrepar
   if (p.view > view || (p.view == view && changing)) return void(early.emplace_back(e.from, m));
   const bool is_from_primary = e.from == primary(log, p.view) && m.vote.signer == e.from;
   if (!is_from_primary || !is_open(p.index) || p.digest != digest_of(m.request)) return;
-  if (!log.verify(m.vote) || !is_valid(log, m.request)) return;
+  if (!log.verify(m.vote) || !LogRequests::is_valid(log, m.request)) return;
   Entry& entry = entries[p.index];
   entry.requests.emplace(p.digest, m.request);
   if (p.view == view && (!entry.proposal || entry.proposal->view < view)) {
     entry.votes[e.from] = m.vote;
     const auto own = log.sign(p);
-    send_to_others(log, Prepare{own});
+    send_to_others(log, al, Prepare{own});
     accept(log, own);
   } else advance(log, p.index);  // others may have committed it
 }
@@ -150,7 +131,7 @@ void Pbft::certify(Context& log, Entry& e) {
   if (proof.votes.size() < byzantine::quorum(log.N())) return;
   e.certificate = proof;
   e.commits[log.self()] = *e.proposal;
-  send_to_others(log, Commit{*e.proposal});
+  send_to_others(log, al, Commit{*e.proposal});
 }
 
 void Pbft::execute(Context& log) {
@@ -161,12 +142,8 @@ void Pbft::execute(Context& log) {
       log.trigger(ReplicatedLog::Commit{index, {}});
       continue;
     }
-    const auto read = request->value.command.as<ReadMark>();
-    log.trigger(ReplicatedLog::Commit{index, read ? Payload() : request->value.command});
-    if (read && request->signer == log.self()) log.trigger(ReplicatedLog::Readable{read->number, index});
-    requests.executed[request->signer].insert(request->value.number);
-    if (requests.waiting.erase(id_of(*request)) == 0) continue;
-    patience.changes = 0;
+    if (!requests.execute(log, index, *request)) continue;
+    timer.changes = 0;
     if (!changing) restart_timer(log);
   }
 }
@@ -177,7 +154,7 @@ void Pbft::on(Context& log, const ReplicatedLog::Compact& e) {
   if (e.index <= stable.checkpoint.index) return;
   snapshots[e.index] = e.snapshot;
   const auto vote = log.sign(Checkpoint{e.index, digest_of(e.snapshot)});
-  send_to_others(log, CheckpointVote{vote});
+  send_to_others(log, al, CheckpointVote{vote});
   note_checkpoint(log, vote);
 }
 void Pbft::on(Context& log, const AuthenticatedLink::Deliver& e, const CheckpointVote& m) {
@@ -205,14 +182,14 @@ void Pbft::make_stable(Context& log, const StableCheckpoint& proven) {
 /// Others have executed this index, or will do so. A primary that lies can keep one correct replica out, because a
 /// quorum does not need it. So a replica that stays behind asks the others.
 void Pbft::expect(Context& log, Index index) {
-  if (index < next || index <= patience.behind) return;
-  if (patience.behind == 0) log.set_timer(*timeout, CatchUp{index});
-  patience.behind = index;
+  if (index < next || index <= behind) return;
+  if (behind == 0) log.set_timer(*timeout, CatchUp{index});
+  behind = index;
 }
 void Pbft::on(Context& log, const CatchUp& t) {
-  const Index behind = std::exchange(patience.behind, 0);
-  if (t.index >= next) send_to_others(log, Fetch{next});
-  expect(log, behind);
+  const Index highest = std::exchange(behind, 0);
+  if (t.index >= next) send_to_others(log, al, Fetch{next});
+  expect(log, highest);
 }
 void Pbft::on(Context& log, const AuthenticatedLink::Deliver& e, const Fetch& m) {
   const auto snapshot = snapshots.find(stable.checkpoint.index);
@@ -250,6 +227,7 @@ void Pbft::on(Context& log, const AuthenticatedLink::Deliver&, const State& m) {
   if (index > stable.checkpoint.index) make_stable(log, m.proof);
   entries.erase(entries.begin(), entries.lower_bound(next));
   requests.waiting.clear();  // perhaps they are executed; the services repeat those that are not
+  if (!changing) timer.stop();
   execute(log);
 }
 

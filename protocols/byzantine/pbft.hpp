@@ -1,11 +1,9 @@
 // pbft.hpp: the messages and the state of PBFT. pbft.cpp explains the algorithm, and has its normal case and its
 // checkpoints. pbft_view_change.cpp has the rest.
 #pragma once
+#include "protocols/byzantine/log_requests.hpp"
 #include "protocols/byzantine/ports.hpp"
 #include "protocols/byzantine/quorum.hpp"
-#include "protocols/replication/ports.hpp"
-#include "protocols/replication/session.hpp"
-#include "protocols/transports/number_ranges.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/process/algorithm.hpp"
 
@@ -30,13 +28,7 @@ struct Pbft {
   using View = std::uint64_t;
   using Index = std::uint64_t;  // of the log
   using Digest = std::uint64_t;
-  struct Request {
-    std::uint64_t number;  // counts the requests of the replica that signs it
-    Payload command;
-  };
-  struct ReadMark {  // the command of a read
-    std::uint64_t number;
-  };
+  using Request = LogRequests::Request;
   struct Proposal {
     View view;
     Index index;
@@ -101,13 +93,10 @@ struct Pbft {
   };
   using Messages =
       types<Forward, PrePrepare, Prepare, Commit, CheckpointVote, ViewChange, NewView, Fetch, State, Executed>;
-  struct Impatience {
-    std::uint64_t number;
-  };
   struct CatchUp {
     Index index;
   };
-  using Timers = types<Impatience, CatchUp>;
+  using Timers = types<LeaderTimer::Timeout, CatchUp>;
 
   struct Entry {
     std::map<Digest, Signed<Request>> requests;   // that were proposed for this index
@@ -124,21 +113,6 @@ struct Pbft {
       return at == requests.end() ? std::nullopt : std::optional(at->second);
     }
   };
-  using RequestId = std::pair<ProcessId, std::uint64_t>;
-  struct Waiting {
-    Signed<Request> request;
-    bool is_shared = false;  // all replicas know it
-  };
-  struct Requests {
-    std::uint64_t count = 0;                     // of own requests
-    std::map<RequestId, Waiting> waiting;        // that are not executed
-    std::map<ProcessId, NumberRanges> executed;  // by number
-  };
-  struct Patience {
-    std::uint64_t timer = 0;    // number of the timer in force; earlier ones have no effect
-    std::uint64_t changes = 0;  // changes of the view since the last execution
-    Index behind = 0;           // others have committed this index; 0: no timer for it is set
-  };
 
   static constexpr Index window = 1000;  // a primary that lies cannot use higher indices than this
   Param<Duration> timeout{300ms,
@@ -152,12 +126,13 @@ struct Pbft {
   Index next = 1;                                       // the first index that is not executed
   std::map<Index, Entry> entries;                       // after the stable checkpoint
   std::vector<std::pair<ProcessId, PrePrepare>> early;  // proposals of views that have not begun here
-  Requests requests;
+  LogRequests requests;
   StableCheckpoint stable;
   std::map<Checkpoint, std::map<ProcessId, Signature>> checkpoints;  // votes
   std::map<Index, Payload> snapshots;                                // own ones, from the stable checkpoint on
   std::map<ProcessId, Signed<Report>> reports;                       // the last one of each process
-  Patience patience;
+  LeaderTimer timer;
+  Index behind = 0;  // others have committed this index; 0: no timer for it is set
 
   std::optional<ProcessId> leader() const { return changing ? std::nullopt : trusted; }
 
@@ -167,7 +142,6 @@ struct Pbft {
   void on(Context&, const ReplicatedLog::Read&);
   void on(Context&, const AuthenticatedLink::Deliver&, const Forward&);
   void submit(Context&, const Payload& command);
-  static bool is_valid(Context&, const Signed<Request>&);
   void wait_for(Context&, const Signed<Request>&);
   void hand_over(Context&, const Signed<Request>&);
   // ---- the three phases
@@ -191,9 +165,10 @@ struct Pbft {
   void on(Context&, const AuthenticatedLink::Deliver&, const Executed&);
   // ---- changes of the view
   void restart_timer(Context&);
-  void on(Context&, const Impatience&);
+  void on(Context&, const LeaderTimer::Timeout&);
   void change_view(Context&, View);
   std::vector<Signed<Report>> reports_for_view() const;
+  bool has_quorum_left(Context&) const;
   void on(Context&, const AuthenticatedLink::Deliver&, const ViewChange&);
   void on(Context&, const AuthenticatedLink::Deliver&, const NewView&);
   void begin_view(Context&, View, const std::vector<Signed<Report>>&);
@@ -207,15 +182,10 @@ struct Pbft {
     return index > std::min(stable.checkpoint.index, next - 1) && index < next + window;
   }
   static ProcessId primary(Context& log, View view) { return log.processes()[view % log.N()]; }
-  static RequestId id_of(const Signed<Request>& request) { return {request.signer, request.value.number}; }
   static Digest digest_of(const Signed<Request>& request) { return hash_of(codec::encode(request)) | 1; }
   static Digest digest_of(const Payload& snapshot) { return hash_of(codec::encode(snapshot)); }
   void send(Context& log, ProcessId to, const Payload& message) {
     log.trigger(al, AuthenticatedLink::Send{to, message});
-  }
-  void send_to_others(Context& log, const Payload& message) {
-    for (ProcessId p : log.processes())
-      if (p != log.self()) send(log, p, message);
   }
 };
 

@@ -9,38 +9,37 @@ namespace faultline {
 /// A replica that has left a view alone waits for the others without a timer. Otherwise it would soon be many views
 /// ahead of them.
 void Pbft::restart_timer(Context& log) {
-  constexpr std::uint64_t most_doublings = 8;
-  ++patience.timer;
-  const bool waits = changing ? reports_for_view().size() >= byzantine::quorum(log.N()) : !requests.waiting.empty();
-  const auto doublings = std::min(patience.changes, most_doublings);
-  if (waits) log.set_timer(*timeout * (1 << doublings), Impatience{patience.timer});
+  const bool waits = changing ? has_quorum_left(log) : !requests.waiting.empty();
+  if (waits) timer.start(log, *timeout);
+  else timer.stop();
 }
 
-/// Perhaps only this replica waits for the request. So all others have to know it before they can agree that the
-/// primary ignores it.
-void Pbft::on(Context& log, const Impatience& t) {
-  if (t.number != patience.timer) return;
-  bool shares = false;
-  for (auto& [_, w] : requests.waiting) {
-    if (changing || std::exchange(w.is_shared, true)) continue;
-    send_to_others(log, Forward{w.request});
-    shares = true;
-  }
-  if (shares) restart_timer(log);
-  else change_view(log, view + 1);
+/// Has a quorum left the view before this one? Some of its replicas may have gone on to later views.
+bool Pbft::has_quorum_left(Context& log) const {
+  std::size_t replicas = 0;
+  for (const auto& [_, report] : reports) replicas += report.value.view >= view;
+  return replicas >= byzantine::quorum(log.N());
+}
+
+void Pbft::on(Context& log, const LeaderTimer::Timeout& t) {
+  if (!timer.is_in_force(t)) return;
+  const auto unknown = changing ? std::vector<Signed<Request>>() : requests.share();
+  for (const Signed<Request>& request : unknown) send_to_others(log, al, Forward{request});
+  if (unknown.empty()) change_view(log, view + 1);
+  else restart_timer(log);
 }
 
 void Pbft::change_view(Context& log, View to) {
   view = to;
   changing = true;
   trusted = primary(log, to);
-  ++patience.changes;
+  ++timer.changes;
   Report report{to, stable, {}};
   for (const auto& [index, entry] : entries)
     if (index > stable.checkpoint.index && entry.certificate) report.prepared.push_back(*entry.certificate);
   const auto own = log.sign(report);
-  send_to_others(log, ViewChange{own});
-  ++patience.timer;
+  send_to_others(log, al, ViewChange{own});
+  restart_timer(log);
   on(log, AuthenticatedLink::Deliver{log.self(), {}}, ViewChange{own});
 }
 
@@ -55,15 +54,18 @@ std::vector<Signed<Pbft::Report>> Pbft::reports_for_view() const {
 void Pbft::on(Context& log, const AuthenticatedLink::Deliver& e, const ViewChange& m) {
   const View to = m.report.value.view;
   if (m.report.signer != e.from || to < view || !is_true(log, m.report)) return;
+  if (reports.contains(e.from) && reports[e.from].value.view >= to) return;
+  const bool has_timer = has_quorum_left(log);  // further reports must not put off the time-out
   reports[e.from] = m.report;
   std::vector<View> later;  // a correct process is among more than f that have left this view
   for (const auto& [_, report] : reports)
     if (report.value.view > view) later.push_back(report.value.view);
   if (later.size() > byzantine::liars(log.N())) return change_view(log, *std::ranges::min_element(later));
+  if (!changing) return;
+  if (!has_timer) restart_timer(log);
   const auto quorum = reports_for_view();
-  if (!changing || quorum.size() < byzantine::quorum(log.N())) return;
-  if (trusted != log.self()) return restart_timer(log);
-  send_to_others(log, NewView{view, quorum});
+  if (trusted != log.self() || quorum.size() < byzantine::quorum(log.N())) return;
+  send_to_others(log, al, NewView{view, quorum});
   begin_view(log, view, quorum);
 }
 
@@ -102,7 +104,7 @@ void Pbft::begin_view(Context& log, View to, const std::vector<Signed<Report>>& 
       entries[index].requests.emplace(proposal.digest, *at->second.request);
     }
     const auto vote = log.sign(proposal);
-    send_to_others(log, Prepare{vote});
+    send_to_others(log, al, Prepare{vote});
     accept(log, vote);
   }
   const auto proposals = std::exchange(early, {});
@@ -110,22 +112,17 @@ void Pbft::begin_view(Context& log, View to, const std::vector<Signed<Report>>& 
     if (proposal.vote.value.view >= view) on(log, AuthenticatedLink::Deliver{sender, {}}, proposal);
   restart_timer(log);
   const auto open = requests.waiting;  // a copy, because a proposal may be executed at once
-  for (const auto& [_, w] : open) hand_over(log, w.request);
+  for (const auto& w : open) hand_over(log, w.request);
 }
 
 // ---- proofs -----------------------------------------------------------------------------------------
 
 bool Pbft::is_proven(Context& log, const Certificate& c) {
   if (c.proposal.digest != (c.request ? digest_of(*c.request) : 0)) return false;
-  std::size_t votes = 0;
-  for (const auto& [p, signature] : c.votes) votes += log.verify(Signed<Proposal>{c.proposal, p, signature});
-  return votes >= byzantine::quorum(log.N());
+  return byzantine::is_signed_by_quorum(log, c.proposal, c.votes);
 }
 bool Pbft::is_proven(Context& log, const StableCheckpoint& s) {
-  if (s.checkpoint.index == 0) return true;
-  std::size_t votes = 0;
-  for (const auto& [p, signature] : s.votes) votes += log.verify(Signed<Checkpoint>{s.checkpoint, p, signature});
-  return votes >= byzantine::quorum(log.N());
+  return s.checkpoint.index == 0 || byzantine::is_signed_by_quorum(log, s.checkpoint, s.votes);
 }
 bool Pbft::is_true(Context& log, const Signed<Report>& report) {
   const auto is_valid = [&](const Certificate& c) { return is_proven(log, c) && c.proposal.view < report.value.view; };

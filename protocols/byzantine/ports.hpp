@@ -43,6 +43,14 @@ struct AuthenticatedLink {
        "If a correct process delivers a message of a correct process, that process sent it to this one."}};
 };
 
+inline void send_to_all(Context& ctx, const Use<AuthenticatedLink>& al, const Payload& message) {
+  for (ProcessId q : ctx.processes()) ctx.trigger(al, AuthenticatedLink::Send{q, message});
+}
+inline void send_to_others(Context& ctx, const Use<AuthenticatedLink>& al, const Payload& message) {
+  for (ProcessId q : ctx.processes())
+    if (q != ctx.self()) ctx.trigger(al, AuthenticatedLink::Send{q, message});
+}
+
 /// CGR Module 3.11, for all senders at once: each process broadcasts one message.
 struct ByzantineConsistentBroadcast {
   struct Broadcast {

@@ -8,12 +8,22 @@
 #include <map>
 #include <optional>
 
-#include "sim/core/types.hpp"
+#include "sim/process/context.hpp"
 
 namespace faultline::byzantine {
 
 constexpr std::size_t liars(std::size_t N) { return (N - 1) / 3; }
 constexpr std::size_t quorum(std::size_t N) { return (N + liars(N)) / 2 + 1; }
+
+/// The processes lead in turn. Process 0 leads round 1.
+inline ProcessId leader_of(const Context& ctx, std::uint64_t round) { return ctx.processes()[(round - 1) % ctx.N()]; }
+
+/// Are these the signatures of a quorum of the members for `value`, and no others?
+template <class T> bool is_signed_by_quorum(Context& ctx, const T& value, const std::map<ProcessId, Signature>& votes) {
+  for (const auto& [p, signature] : votes)
+    if (index(p) >= ctx.N() || !ctx.verify(Signed<T>{value, p, signature})) return false;
+  return votes.size() >= quorum(ctx.N());
+}
 
 /// What each process has said. Only its first word counts.
 template <class Word> struct Words {
@@ -25,8 +35,7 @@ template <class Word> struct Words {
     for (const auto& [_, said] : by) n += said == word;
     return n;
   }
-  /// The word that at least `processes` processes have said, if there is one. They must be more than half of those that
-  /// may speak, or more than the liars among them, so that there is only one such word.
+  /// Returns a word that at least `processes` processes have said, if there is one.
   std::optional<Word> said_by(std::size_t processes) const {
     for (const auto& [_, word] : by)
       if (count(word) >= processes) return word;

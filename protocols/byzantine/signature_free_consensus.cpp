@@ -85,7 +85,7 @@ struct SignatureFreeConsensus {
     support(rc, round, estimate);
   }
   void support(Context& rc, std::uint64_t r, bool value) {
-    if (rounds[r].supported.insert(value).second) send_to_all(rc, Support{r, value});
+    if (rounds[r].supported.insert(value).second) send_to_all(rc, al, Support{r, value});
   }
 
   void on(Context& rc, const AuthenticatedLink::Deliver& e, const Support& m) {
@@ -122,14 +122,14 @@ struct SignatureFreeConsensus {
   bool upon(Context& rc) {
     if (step == Step::Accepting && !rounds[round].accepted.empty()) {
       step = Step::Answering;
-      send_to_all(rc, Accepted{round, *rounds[round].accepted.begin()});
+      send_to_all(rc, al, Accepted{round, *rounds[round].accepted.begin()});
       return true;
     }
     if (step == Step::Answering) {
       const auto values = quorum_of(rc, rounds[round].answers);
       if (!values) return false;
       step = Step::Confirming;
-      send_to_all(rc, Confirm{round, *values});
+      send_to_all(rc, al, Confirm{round, *values});
       return true;
     }
     if (step == Step::Confirming && quorum_of(rc, rounds[round].confirmed)) {
@@ -152,7 +152,7 @@ struct SignatureFreeConsensus {
     if (decision) return;
     decision = value;
     rc.trigger(RandomizedBinaryConsensus::Decide{value});
-    send_to_all(rc, Done{value});
+    send_to_all(rc, al, Done{value});
   }
   void on(Context& rc, const AuthenticatedLink::Deliver& e, const Done& m) {
     done.try_emplace(e.from, m.value);
@@ -163,10 +163,6 @@ struct SignatureFreeConsensus {
     if (others <= 2 * f) return;
     step = Step::Stopped;
     rounds.clear();
-  }
-
-  void send_to_all(Context& rc, const Payload& message) {
-    for (ProcessId q : rc.processes()) rc.trigger(al, AuthenticatedLink::Send{q, message});
   }
 };
 

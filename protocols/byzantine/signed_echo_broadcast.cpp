@@ -49,7 +49,7 @@ struct SignedEchoBroadcast {
 
   void on(Context& bcb, const ByzantineConsistentBroadcast::Broadcast& e) {
     own = e.message;
-    send_to_all(bcb, Send{own});
+    send_to_all(bcb, al, Send{own});
   }
   void on(Context& bcb, const AuthenticatedLink::Deliver& e, const Send& m) {
     if (!sentecho.insert(e.from).second) return;
@@ -62,7 +62,7 @@ struct SignedEchoBroadcast {
     witnesses.emplace(e.from, m.witnessed.signature);
     if (witnesses.size() < byzantine::quorum(bcb.N())) return;
     sentfinal = true;
-    send_to_all(bcb, Final{own, witnesses});
+    send_to_all(bcb, al, Final{own, witnesses});
   }
   void on(Context& bcb, const AuthenticatedLink::Deliver& e, const Final& m) {
     if (delivered.contains(e.from)) return;
@@ -72,10 +72,6 @@ struct SignedEchoBroadcast {
     if (true_witnesses < byzantine::quorum(bcb.N())) return;
     delivered.insert(e.from);
     bcb.trigger(ByzantineConsistentBroadcast::Deliver{e.from, m.message});
-  }
-
-  void send_to_all(Context& bcb, const Payload& message) {
-    for (ProcessId q : bcb.processes()) bcb.trigger(al, AuthenticatedLink::Send{q, message});
   }
 };
 

@@ -17,6 +17,29 @@ inline constexpr std::string_view linearizability =
     "returns takes effect once or never.";
 }  // namespace registers
 
+/// CGR Module 4.5, bonsr. Process 0 is the writer.
+struct SafeRegister {
+  struct Read {};
+  struct Write {
+    Payload value;
+    static constexpr bool by_first = true;
+  };
+  struct ReadReturn {
+    Payload value;
+  };
+  struct WriteReturn {};
+  using Requests = types<Read, Write>;
+  using Indications = types<ReadReturn, WriteReturn>;
+  static constexpr Usage usage = Usage::Sequential;
+  static constexpr std::string_view source = "CGR Module 4.5";
+  static constexpr std::string_view summary =
+      "One process writes, and all processes read. A read during a write may return any value.";
+  static constexpr std::string_view by_default = "ByzantineMaskingQuorum";
+  static constexpr Property properties[] = {
+      {"BONSR1", "REGTERM", PropertyKind::Liveness, registers::termination},
+      {"BONSR2", "SAFE", PropertyKind::Safety, "A read that overlaps no write returns the last written value."}};
+};
+
 /// CGR Module 4.1, onrr. Process 0 is the writer.
 struct RegularRegister {
   struct Read {};

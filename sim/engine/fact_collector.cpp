@@ -173,7 +173,8 @@ RunFacts FactCollector::summarize(std::span<Engine* const> parts) {
   const auto is_between_correct = [&](const Pair& pair) {
     return f.correct[index(pair.first)] && f.correct[index(pair.second)];
   };
-  f.all_arrived = all.first_loss_.empty();
+  const auto is_of_liar = [&](const auto& loss) { return parts[0]->deployment.is_liar(loss.first); };
+  f.all_arrived = std::ranges::all_of(all.first_loss_, is_of_liar);  // a liar need not send anything
   f.lossless = std::ranges::none_of(all.losses_, is_between_correct);
   f.lossless_since_disturbance = std::ranges::none_of(all.losses_since_disturbance_, is_between_correct);
   f.mostly_lost = !f.lossless_since_disturbance && all.counts.lost > all.counts.sent / 2;

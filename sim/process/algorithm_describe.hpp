@@ -3,6 +3,7 @@
 #pragma once
 #include "sim/process/algorithm_checks.hpp"
 #include "sim/process/draw.hpp"
+#include "sim/process/item.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline::detail {
@@ -22,6 +23,12 @@ template <class E> E fill(const RequestValues& values, std::optional<std::string
     std::string allowed;
     if (given != values.fields.end()) {
       ++used;
+      if constexpr (std::is_same_v<F, Payload>) {
+        if (const auto* text = std::get_if<std::string>(&given->second.is)) {
+          field = Literal{*text};
+          return;
+        }
+      }
       if (!json::get(given->second, field, allowed)) problem = std::string(name) + ": allowed is " + allowed;
       else if (const auto unknown = unknown_process(field, values.processes))
         problem = std::string(name) + ": " + *unknown;

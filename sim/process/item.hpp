@@ -12,4 +12,9 @@ struct Item {
   auto operator<=>(const Item&) const = default;
 };
 
+/// A value that a scenario spells out, such as `"fields": {"value": "attack"}`. Several requests may have the same one.
+struct Literal {
+  std::string text;
+};
+
 }  // namespace faultline

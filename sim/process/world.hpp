@@ -92,9 +92,10 @@ class World {
   /// Loses all messages from `from` to `to` that are on their way.
   void lose(ProcessId from, ProcessId to);
 
-  /// Sends `message` to the module at `path` of process `to`, as no process did. The sender is `nobody`.
-  template <class Message> void inject(ProcessId to, const std::string& path, const Message& message) {
-    waiting_.push_back({nobody, to, wire_of(path, type_of<Message>.id, codec::encode(message)), {}});
+  /// Sends `message` to the module at `path` of process `to`, as no algorithm did. So a test can play a liar `from`.
+  template <class Message>
+  void inject(ProcessId to, const std::string& path, const Message& message, ProcessId from = nobody) {
+    waiting_.push_back({from, to, wire_of(path, type_of<Message>.id, codec::encode(message)), {}});
   }
 
   // ---- Ways to run
@@ -103,6 +104,14 @@ class World {
   bool deliver(ProcessId from, ProcessId to);
   /// Delivers the newest message from `from` to `to`. Returns false if there is none.
   bool deliver_newest(ProcessId from, ProcessId to);
+  /// Delivers the oldest message for which `is_chosen(const Waiting&)` holds. Returns false if there is none.
+  template <class Predicate> bool deliver_if(const Predicate& is_chosen) {
+    const auto at = std::ranges::find_if(waiting_, [&](const Waiting& w) { return !w.due && is_chosen(w); });
+    if (at == waiting_.end()) return false;
+    ++step_number_;
+    take_out_and_handle(static_cast<std::size_t>(at - waiting_.begin()));
+    return true;
+  }
 
   /// Runs one round: delivers every message that is on its way now, and fires every timer that is due. Returns false if
   /// nothing waits.
@@ -182,13 +191,7 @@ inline void World::lose(ProcessId from, ProcessId to) {
 }
 
 inline bool World::deliver(ProcessId from, ProcessId to) {
-  for (std::size_t i = 0; i < waiting_.size(); ++i) {
-    if (waiting_[i].due || waiting_[i].from != from || waiting_[i].to != to) continue;
-    ++step_number_;
-    take_out_and_handle(i);
-    return true;
-  }
-  return false;
+  return deliver_if([&](const Waiting& w) { return w.from == from && w.to == to; });
 }
 
 inline bool World::deliver_newest(ProcessId from, ProcessId to) {

@@ -23,6 +23,9 @@ inline constexpr std::array<std::string_view, 18> hard{"AbdicatingRaft",
                                                        "TimelessPaxos",
                                                        "TwoPhaseThreePhaseCommit"};
 
+/// No random run shows this bug, because it needs an adversary that sees the coin. coin_attack_test.cpp has one.
+inline bool needs_adversary(const Bug& bug) { return bug.name == "EarlyCoinConsensus"; }
+
 inline bool is_hard(const Bug& bug) { return std::ranges::find(hard, bug.name) != hard.end(); }
 
 }  // namespace faultline::planted

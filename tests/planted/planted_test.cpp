@@ -13,7 +13,7 @@ TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few 
   std::vector<std::size_t> faults, processes;
   std::vector<double> percent_gone;  // below 0 where a crash that was not needed spared work
   for (const planted::Bug* bug : bugs()) {
-    if (is_hard(*bug)) continue;
+    if (is_hard(*bug) || needs_adversary(*bug)) continue;
     INFO(bug->name);
     const Hunt hunt = hunt_for(*bug, {.runs = 1'000, .jobs = 2}, {.time = std::chrono::seconds(5)});
     CHECK(hunt.found);
