@@ -39,7 +39,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT FAULTLINE_SANITIZE)
   target_compile_options(faultline_sim PRIVATE "SHELL:--param inline-unit-growth=200")
 endif()
 faultline_library(protocols PUBLIC faultline_sim)
-# Reed-Solomon codes need ISA-L. Without it, everything else works, and who chooses such a code is told what is missing.
+# Only Reed-Solomon codes need ISA-L. Without it, a scenario that chooses such a code gets an error message.
 find_library(ISAL isal)
 if(ISAL)
   target_link_libraries(faultline_protocols PRIVATE isal)
@@ -98,10 +98,10 @@ add_custom_command(TARGET faultline POST_BUILD
   COMMAND faultline --manual > ${PROJECT_BINARY_DIR}/faultline.1 VERBATIM)
 
 target_compile_options(faultline_tools PRIVATE ${FAULTLINE_COLD_FLAGS})
-# Where builds join files, more of these: half of what each compiles is libraries' templates anew.
+# Unity builds join more files here, because half of the compile time of each file goes into library templates.
 set_target_properties(faultline_tools PROPERTIES UNITY_BUILD_BATCH_SIZE 14)
 
-# Not with others in one file, where builds join some: names of a format that are ours elsewhere too.
+# Unity builds compile these files separately, because names of the trace format collide with other names of ours.
 set_source_files_properties(sim/engine/trace_reader.cpp sim/engine/trace_writer.cpp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Boost.Beast takes long to compile, so only a change of this file does it again.

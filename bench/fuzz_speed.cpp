@@ -57,7 +57,7 @@ double megabytes() {
   return static_cast<double>(usage.ru_maxrss) / 1024;
 }
 
-/// The same run with nobody watching.
+/// Runs the scenario without the judge.
 Trial simulate(const Scenario& s) {
   Simulator simulator(s, deploy(s));
   simulator.run();

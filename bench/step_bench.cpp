@@ -79,7 +79,7 @@ void broadcast_stack(benchmark::State& state) {
   std::uint64_t steps = 0, broadcasts = 0;
   for (auto _ : state) {
     steps += world->broadcast(ProcessId{static_cast<std::uint32_t>(broadcasts++ % 3)});
-    if (broadcasts % 1000 == 0) {  // what was delivered is remembered: begin anew
+    if (broadcasts % 1000 == 0) {  // start again, because processes remember every delivered message
       state.PauseTiming();
       if (world->delivered() != 3000) state.SkipWithError("not every process delivered every message once");
       world = std::make_unique<World>();

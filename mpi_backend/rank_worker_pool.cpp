@@ -21,7 +21,7 @@ struct Hello {
   std::uint64_t build = 0;
   std::uint32_t workers = 0;
 };
-/// The answer of rank 0: what the campaign runs.
+/// The answer of rank 0. It describes the target of the campaign.
 struct Target {
   std::string text;
 };

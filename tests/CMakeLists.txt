@@ -129,7 +129,7 @@ set_tests_properties(docs PROPERTIES LABELS "quick;one_build")
 add_test(NAME docs_nightly COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/docs/commands ${PROJECT_BINARY_DIR} --long)
 set_tests_properties(docs_nightly PROPERTIES LABELS nightly RUN_SERIAL ON)
 
-# What the pages show of a session is what is printed.
+# Checks that the commands on these pages print the output that the pages show.
 add_test(NAME tutorial COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/docs/tutorial ${PROJECT_BINARY_DIR} docs/tutorial.md
   docs/gossip.md docs/histories.md
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -163,7 +163,7 @@ foreach(shell bash zsh fish)
   set_tests_properties(completion_${shell} PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
 endforeach()
 
-# docs/matrix.md is what the command prints; what stands in it is tested by day (tools).
+# Checks that docs/matrix.md equals the output of `faultline matrix`. The quick test `tools` checks the content.
 add_test(NAME matrix_page
   COMMAND sh -c "$<TARGET_FILE:faultline> matrix | diff docs/matrix.md - >&2"
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

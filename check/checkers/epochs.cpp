@@ -89,7 +89,7 @@ template <class Port> class EpochConsensusChecker final : public Checker {
     Payload value;
     Time at;
   };
-  /// What one process did in one epoch.
+  /// The progress of one process in one epoch.
   struct Part {
     Time begun{};
     std::optional<Time> decided, aborting;

@@ -26,7 +26,7 @@ class RaftChecker final : public Checker {
   Tally finish(const RunFacts&) override { return std::move(tally_); }
 
  private:
-  using Number = std::uint32_t;  // of an entry among those of its index
+  using Number = std::uint32_t;  // distinguishes the entries that have the same log index
   static constexpr Number unknown = ~Number{0};
   struct Entry {
     std::uint64_t term = 0, hash = 0;

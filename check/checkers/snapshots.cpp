@@ -51,7 +51,7 @@ template <class Port> class SnapshotChecker final : public Checker {
     Time at;
     std::uint64_t record;
   };
-  /// What one process has recorded.
+  /// The part of a snapshot that one process has recorded.
   struct Part {
     std::uint64_t position;  // of the recording in the run
     Time at;

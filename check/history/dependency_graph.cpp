@@ -126,7 +126,7 @@ class ShortestCycle {
         origin_(part.size()),
         seen_(part.size()) {}
 
-  /// An edge into a relay counts, those that leave it do not.
+  /// Searches for a shorter cycle through `start`. Edges that leave a relay do not count for its length.
   void try_from(Place start) {
     if (!components_.is_grouped(start)) return;
     std::deque<std::pair<Place, std::size_t>> open{{start, 0}};

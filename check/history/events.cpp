@@ -180,10 +180,16 @@ class Text {
     std::size_t parts = 1;
     for (std::string_view name : {"type", "f", "value"}) {
       const auto form = reader.next();
-      if (reader.trouble()) return complain(begin + reader.trouble()->offset, reader.trouble()->message), true;
+      if (reader.trouble()) {
+        complain(begin + reader.trouble()->offset, reader.trouble()->message);
+        return true;
+      }
       if (form) maker.set(name, begin, form->offset, *form), ++parts;
     }
-    if (parts < 3) return complain(begin + process->offset, "found an event without f, its function"), true;
+    if (parts < 3) {
+      complain(begin + process->offset, "found an event without f, its function");
+      return true;
+    }
     maker.finish();
     return true;
   }

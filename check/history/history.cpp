@@ -25,7 +25,10 @@ std::string to_text(const Value& value) {
   if (auto truth = value.as<bool>()) return *truth ? "true" : "false";
   if (auto number = value.as<std::int64_t>()) return std::to_string(*number);
   std::string out;
-  if (auto text = value.as<std::string>()) return json::quote(out, *text), out;
+  if (auto text = value.as<std::string>()) {
+    json::quote(out, *text);
+    return out;
+  }
   for (const Value& item : *value.as<Value::List>()) out += (out.empty() ? "" : " ") + to_text(item);
   return "[" + out + "]";
 }

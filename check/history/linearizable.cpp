@@ -47,16 +47,16 @@ std::vector<std::vector<std::size_t>> objects(const History& history, const Mode
 
 std::uint64_t end_of(const History& h, std::size_t operation) { return h.operations[operation].returned.order; }
 
-/// A history without order: what is known of the shortest part of it that has none.
+/// Describes the shortest known prefix of a history that is not linearizable.
 struct Failure {
   Obstacle obstacle;
   std::vector<Placed> order;
 };
 
-/// What all searches together may take, and took.
-class Account {
+/// The budget that all searches share. It has their limits and counts their work.
+class Allowance {
  public:
-  explicit Account(const SearchLimits& limits) : limits_(limits) {}
+  explicit Allowance(const SearchLimits& limits) : limits_(limits) {}
   /// Goes on until the search has taken `most_steps` in all.
   std::optional<bool> run(Search& search, std::uint64_t most_steps) {
     const std::uint64_t steps_before = search.steps(), configurations_before = search.configurations();
@@ -94,8 +94,8 @@ class Group {
         model_(model),
         operations_(std::move(operations)) {}
 
-  /// What takes no search.
-  void judge_quickly(const std::vector<std::size_t>& guess, Account& account) {
+  /// Tries to reach a verdict without a search. Tries the guessed order first, and then zones if the model allows them.
+  void judge_quickly(const std::vector<std::size_t>& guess, Allowance& allowance) {
     if (!guess.empty()) order_ = follow(guess, history_, model_, operations_);
     const bool is_register = model_.name == Register::name || model_.name == CasRegister::name;
     if (order_ || !(is_register || model_.name == KeyValue::name)) return;
@@ -106,20 +106,20 @@ class Group {
     if (fits == true) order_ = zones.order();
     if (fits != false) return;
     const Obstacle obstacle = zones.obstacle();
-    if (!obstacle.shortest) search(steps_to_explain, account);  // which may know better where it went wrong
-    if (!is_judged()) failure_ = explain(obstacle, account);
-    drop_search(account);
+    if (!obstacle.shortest) search(steps_to_explain, allowance);  // which may know better where it went wrong
+    if (!is_judged()) failure_ = explain(obstacle, allowance);
+    drop_search(allowance);
   }
-  void search(std::uint64_t most_steps, Account& account) {
+  void search(std::uint64_t most_steps, Allowance& allowance) {
     if (!search_) search_ = std::make_unique<Search>(history_, model_, operations_);
-    else account.held -= search_->bytes();
-    const std::optional<bool> fits = account.run(*search_, most_steps);
+    else allowance.held -= search_->bytes();
+    const std::optional<bool> fits = allowance.run(*search_, most_steps);
     gave_up_ = search_->gave_up();
     if (fits == true) order_ = search_->order();
     if (fits == false) failure_ = Failure{search_->obstacle(), search_->order()};
-    account.held += search_->bytes();
-    if (fits || is_hopeless()) drop_search(account);
-    if (fits == false) failure_ = shorten(std::move(*failure_), most_steps, account);
+    allowance.held += search_->bytes();
+    if (fits || is_hopeless()) drop_search(allowance);
+    if (fits == false) failure_ = shorten(std::move(*failure_), most_steps, allowance);
   }
 
   bool is_judged() const { return order_ || failure_; }
@@ -133,26 +133,26 @@ class Group {
  private:
   static constexpr std::uint64_t steps_to_explain = 100'000;
 
-  void drop_search(Account& account) {
-    if (search_) account.held -= search_->bytes();
+  void drop_search(Allowance& allowance) {
+    if (search_) allowance.held -= search_->bytes();
     search_.reset();
   }
 
   /// Adds the states that were possible and the order of what came before, if a short search finds them.
-  Failure explain(Obstacle known, Account& account) {
+  Failure explain(Obstacle known, Allowance& allowance) {
     Failure failure{std::move(known), {}};
     const Obstacle zones = failure.obstacle;
-    const auto fits = fits_until(end_of(history_, zones.last), steps_to_explain, account, failure);
+    const auto fits = fits_until(end_of(history_, zones.last), steps_to_explain, allowance, failure);
     if (fits == true && zones.shortest)
       throw std::logic_error("zones and search disagree on " + described(history_.operations[zones.last]));
     failure.obstacle.shortest = zones.shortest;
     return failure;
   }
 
-  /// Up to what is blocked in the whole history there is an order, but maybe for some returns longer, too: what was
-  /// still to be answered then could have been answered otherwise. Tries parts of 1, 2, 4, ... returns more, then
-  /// halves the difference.
-  Failure shorten(Failure whole, std::uint64_t most_steps, Account& account) {
+  /// Searches for the shortest prefix that is not linearizable. The history is linearizable before the return of the
+  /// blocked operation. A longer prefix may be linearizable too, because its pending operations may have any result.
+  /// Tries prefixes with 1, 2, 4, ... more returns, and then bisects.
+  Failure shorten(Failure whole, std::uint64_t most_steps, Allowance& allowance) {
     std::vector<std::uint64_t> returns;
     for (std::size_t i : operations_)
       if (history_.operations[i].outcome == Outcome::Returned) returns.push_back(end_of(history_, i));
@@ -165,7 +165,7 @@ class Group {
     while (low < high) {  // the first `low` returns have an order, `high` + 1 none
       const std::size_t middle = high == returns.size() ? std::min(low + step, high - 1) : (low + high) / 2;
       step = 2 * step + 1;
-      const std::optional<bool> fits = fits_until(returns[middle], 8 * most_steps, account, whole);
+      const std::optional<bool> fits = fits_until(returns[middle], 8 * most_steps, allowance, whole);
       if (!fits) return whole.obstacle.shortest = false, whole;
       if (*fits) low = middle + 1;
       else high = middle, low = std::max(low, place(whole.obstacle.blocked));
@@ -174,7 +174,8 @@ class Group {
   }
 
   /// Whether there is an order up to this event; if not, `failure` becomes what is known of that.
-  std::optional<bool> fits_until(std::uint64_t event, std::uint64_t most_steps, Account& account, Failure& failure) {
+  std::optional<bool> fits_until(std::uint64_t event, std::uint64_t most_steps, Allowance& allowance,
+                                 Failure& failure) {
     History part;
     part.initial = history_.initial;
     std::vector<std::size_t> numbers;
@@ -182,7 +183,7 @@ class Group {
     part = prefix(part, event);
     for (std::size_t i = 0; i < part.operations.size(); ++i) numbers.push_back(i);
     Search search(part, model_, numbers);
-    const std::optional<bool> fits = account.run(search, most_steps);
+    const std::optional<bool> fits = allowance.run(search, most_steps);
     if (fits != false) return fits;
     failure = {search.obstacle(), search.order()};
     failure.obstacle.blocked = operations_[failure.obstacle.blocked];
@@ -217,15 +218,15 @@ std::vector<std::vector<std::size_t>> guesses_of(const std::vector<Group>& group
 constexpr std::uint64_t first_steps = 50'000, growth = 8;
 
 /// A few steps for every group, then more and more, until one has no order, or all have one, or nothing is left.
-void search(std::vector<Group>& groups, const SearchLimits& limits, Account& account) {
+void search(std::vector<Group>& groups, const SearchLimits& limits, Allowance& allowance) {
   const auto any = [&](auto what) { return std::ranges::any_of(groups, what); };
   const auto failed = [](Group& g) { return g.failure().has_value(); };
   const auto open = [](Group& g) { return !g.is_judged() && !g.is_hopeless(); };
   for (std::uint64_t steps = first_steps; any(open) && !any(failed); steps *= growth) {
     for (Group& group : groups) {
       if (!open(group)) continue;
-      group.search(steps, account);
-      if (account.stopped || account.left() == 0) return;
+      group.search(steps, allowance);
+      if (allowance.stopped || allowance.left() == 0) return;
     }
     if (steps >= limits.steps) return;
   }
@@ -247,22 +248,29 @@ Linearizability linearizable(const History& history, const Model& model, const S
   for (auto& operations : objects(history, model)) groups.emplace_back(history, model, std::move(operations));
   Linearizability all{.objects = groups.size()};
   for (const Operation& o : history.operations) all.judged += o.outcome == Outcome::Returned && model.observes(o);
-  if (all.judged == 0) return all.why = not_exercised(history), all;
+  if (all.judged == 0) {
+    all.why = not_exercised(history);
+    return all;
+  }
 
-  Account account(limits);
+  Allowance allowance(limits);
   const auto guesses = guesses_of(groups, guess, history);
-  for (std::size_t g = 0; g < groups.size(); ++g) groups[g].judge_quickly(guesses[g], account);
-  search(groups, limits, account);
-  all.steps = account.steps, all.configurations = account.configurations, all.bytes = account.bytes;
+  for (std::size_t g = 0; g < groups.size(); ++g) groups[g].judge_quickly(guesses[g], allowance);
+  search(groups, limits, allowance);
+  all.steps = allowance.steps, all.configurations = allowance.configurations, all.bytes = allowance.bytes;
 
   for (Group& group : groups) {
-    if (!group.is_judged() && all.why.empty()) all.why = account.why(group.gave_up());
+    if (!group.is_judged() && all.why.empty()) all.why = allowance.why(group.gave_up());
     if (!group.failure()) continue;
     if (all.obstacle && end_of(history, all.obstacle->last) < end_of(history, group.failure()->obstacle.last)) continue;
     all.obstacle = std::move(group.failure()->obstacle), all.order = std::move(group.failure()->order);
     all.obstacle->among = group.operations();
   }
-  if (all.obstacle) return all.verdict = Verdict::Violated, all.why.clear(), all;
+  if (all.obstacle) {
+    all.verdict = Verdict::Violated;
+    all.why.clear();
+    return all;
+  }
   for (const Group& group : groups)
     if (group.order()) all.order.insert(all.order.end(), group.order()->begin(), group.order()->end());
   std::stable_sort(all.order.begin(), all.order.end(), [](auto& a, auto& b) { return a.point < b.point; });

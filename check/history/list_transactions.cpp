@@ -1,5 +1,5 @@
-// What transactions that append to lists tell of their order. A list that was read tells the order of all its elements,
-// so that the longest list read from a key is the order of its writes, as far as anybody saw them.
+// Infers the dependencies between transactions that append to lists. A read shows the order of all elements of a list.
+// So the longest list that was read from a key gives the order of all observed appends to this key.
 #include <algorithm>
 #include <set>
 
@@ -37,7 +37,7 @@ class Lists {
  private:
   std::string text(std::size_t i) const { return transaction_text(history_.operations[i]); }
 
-  /// What a transaction knows of a list by its own steps.
+  /// The content of a list, as far as a transaction knows it from its own reads and appends.
   struct Known {
     const List* read = nullptr;
     List appended;              // since then
@@ -155,7 +155,8 @@ class Lists {
                ", which was not the last that its writer appended:\n" + text(writer) + "\n",
            {writer, read.transaction});
   }
-  /// Who committed appends that nobody read. They come after all that was read.
+  /// Returns the committed transactions with appends that no transaction read. These appends come after all elements
+  /// that were read.
   std::vector<Writer> writers_unseen(const Key& key) const {
     std::vector<Writer> all;
     const auto of_key = writes_.find(*key.key);

@@ -28,7 +28,7 @@ bool are_steps(const Value& value) {
   const auto* list = value.as<Value::List>();
   return list && std::ranges::all_of(*list, is_step);
 }
-/// Gives all steps their short names. An invocation may tell already what it will read; that is no argument.
+/// Gives all steps their short names. Removes the values of reads from an invocation, because they are results.
 void tidy_steps(Value& steps, bool is_invocation) {
   for (Value& step : std::get<Value::List>(steps.is)) {
     auto& parts = std::get<Value::List>(step.is);
@@ -51,8 +51,9 @@ bool may_answer(const Value& answer, const Value& invoked) {
 
 enum class Form : std::uint8_t { Keyed, Either, Plain };
 
-/// What an invocation tells of the form of all values. A write of ["k" 1] may be either. A read takes no value, but
-/// some histories tell already in its invocation what it will read: ["k" nil] and ["k" 1] both name a key.
+/// Infers from one invocation whether the values of the history include keys. A write of ["k" 1] is ambiguous. A read
+/// has no argument, but some histories put its result into the invocation. So in a read, both ["k" nil] and ["k" 1]
+/// name a key.
 Form form_of(const Event& event, const Function& f) {
   const auto* pair = event.value.as<Value::List>();
   if (event.key || !pair || pair->size() != 2) return Form::Plain;
@@ -170,7 +171,7 @@ class Assembly {
       return complain(event, "found the type \"" + json_text::shorten(event.type, 40) +
                                  "\"; allowed are invoke, ok, fail and info");
     if (are_named_ && !event.client) {
-      if (event.type == "info") return;  // of whoever made the faults
+      if (event.type == "info") return;  // an event of the fault injector, such as Jepsen's nemesis
       return complain(event, "found an event without process; others in this file have one");
     }
     if (event.type == "invoke") return invoke(event);
@@ -212,7 +213,7 @@ class Assembly {
     if (event.unreadable) return complain_of_value(event);
     if (event.function.empty()) return complain(event, "found an event without f, its function");
     const Function* f = model_.find(event.function);
-    if (f && f->takes == Takes::Nothing) event.value = {};  // some tell already here what will be read
+    if (f && f->takes == Takes::Nothing) event.value = {};  // some histories put a read's result into its invocation
     if (f && takes_steps(f->takes) && are_steps(event.value)) tidy_steps(event.value, true);
     if (auto wrong = model_.unfit(event.function, event.value)) return complain(event, *std::move(wrong));
     if (history_.operations.size() == max_operations)
@@ -271,7 +272,7 @@ class Assembly {
   const Model& model_;
   Fail fail_;
   const Function* transaction_ = nullptr;  // the function that takes steps, if the model has one
-  bool are_named_ = false;                 // events tell their process
+  bool are_named_ = false;                 // the events have a process field
   History history_;
   std::map<std::uint64_t, std::size_t> open_;  // by client
   bool is_whole_;                              // no event of the text was unreadable

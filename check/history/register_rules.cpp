@@ -10,8 +10,8 @@ namespace {
 /// Writes by number: 0 is the initial value, then the writer's in its order.
 using Number = std::size_t;
 
-/// A read, with the writes between which it is: `last` had returned when it began, `newest` was the newest
-/// invoked when it returned. It overlaps what is above `last` and up to `newest`.
+/// A read and the writes around it. `last` is the last write that returned before the read began. `newest` is the last
+/// write that was invoked before the read returned. The read overlaps the writes in (last, newest].
 struct Read {
   std::size_t operation;
   Number last, newest;
@@ -79,7 +79,7 @@ class OneWriter {
   const History& history_;
   std::vector<const Value*> values_;
   std::vector<std::uint64_t> invoked_;                      // of write n at n - 1
-  std::vector<std::pair<std::uint64_t, Number>> returned_;  // those that did, in their order
+  std::vector<std::pair<std::uint64_t, Number>> returned_;  // the writes that returned, in order
   std::map<Value, std::vector<Number>> writes_of_;
   std::vector<Read> reads_;
   std::uint64_t writer_ = 0, latest_ = 0;
@@ -93,7 +93,7 @@ class Seen {
     const Number before = steps_.empty() ? 0 : steps_.back().newest;
     steps_.push_back({world_.of(r).returned.order, std::max(before, write)});
   }
-  /// Of all reads that had returned when this one began.
+  /// Returns the number of the newest write seen by the reads that returned before `r` began, or 0 if there are none.
   Number before(const Read& r) const {
     const auto order = world_.of(r).invoked.order;
     auto at = std::partition_point(steps_.begin(), steps_.end(), [&](const Step& s) { return s.returned < order; });

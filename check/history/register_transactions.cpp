@@ -21,7 +21,7 @@ struct Update {
   std::size_t transaction;
   const Value *read, *written;
 };
-/// What one transaction wrote to a register last, and who saw it.
+/// The last value that one transaction wrote to a register, and the reads of this value.
 struct Version {
   Node writer;
   const Value* value;
@@ -65,7 +65,7 @@ class Registers {
   std::string text(std::size_t i) const { return transaction_text(history_.operations[i]); }
   bool is_initial(const Value& value) const { return value == history_.initial.value_or(Value()); }
 
-  /// What a transaction knows of a register by its own steps.
+  /// The values that a transaction itself has read from a register and written to it.
   struct Known {
     const Value *read = nullptr, *written = nullptr;
   };
@@ -134,7 +134,7 @@ class Registers {
             {self, static_cast<Node>(u->second->transaction), ReadWrite, key.key, read.value, u->second->written});
     }
   }
-  /// Who committed writes to the register, with the last value of each, in the order of their invocations.
+  /// Returns the committed transactions that wrote the register, in order of invocation, each with its last value.
   std::vector<Writer> writers(const Key& key) const {
     std::vector<Writer> all;
     if (const auto of_key = writes_.find(*key.key); of_key != writes_.end())
@@ -190,8 +190,8 @@ class Registers {
     }
   }
 
-  /// A version is older than another one if somebody who met it had returned before somebody who met the other one
-  /// was invoked.
+  /// Orders versions by real time. Version A is older than version B if a transaction that read or wrote A returned
+  /// before a transaction that read or wrote B was invoked.
   void order_by_time(const Key& key, std::vector<Version> versions) {
     std::ranges::sort(versions, {}, &Version::last_invocation);
     std::vector<Writer> targets;

@@ -121,7 +121,7 @@ void Search::place(Index i, std::uint32_t next) {
   for (; head_ < returned_ && items_[head_].placed; ++head_) flip(head_);
 }
 
-/// Undoes the last `place`; what it had placed.
+/// Undoes the last call of `place`. Returns the index of the item that this call placed.
 Search::Index Search::take_back() {
   const Frame frame = frames_.back();
   frames_.pop_back();

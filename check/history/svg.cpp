@@ -32,7 +32,7 @@ std::size_t letters(std::string_view text) {
 }
 int width_of(std::string_view text) { return static_cast<int>(letters(text)) * letter; }
 
-/// The text with its middle left out, at most `most` bytes and some dots: what grows differs at its end.
+/// Shortens the text to at most `most` bytes plus dots. Removes the middle, because values that grow differ at the end.
 std::string without_middle(const std::string& text, std::size_t most) {
   if (text.size() <= most) return text;
   std::size_t from = text.size() - most / 2;

@@ -57,8 +57,8 @@ void add_sessions(const History& history, Dependencies& d) {
   }
 }
 
-/// Every transaction comes before those that were invoked after its return. Each return makes a relay, which leads to
-/// the relay of the next return and to what is invoked until then.
+/// Adds the real-time edges. A transaction precedes all transactions that were invoked after it returned. Each return
+/// adds a helper node (a relay). The relay has edges to the next relay and to the transactions invoked between the two.
 void add_real_time(const History& history, Dependencies& d) {
   struct Event {
     std::uint64_t order;
@@ -86,8 +86,8 @@ void add_real_time(const History& history, Dependencies& d) {
   }
 }
 
-/// Which two transactions tell that the version `e.before` is older than `e.after`: one met the older version and was
-/// over before the other one, which met the newer version, began.
+/// Names two transactions that show that version `e.before` is older than `e.after`. The first one read or wrote the
+/// older version. It returned before the second one began, which read or wrote the newer version.
 std::string order_of_versions(const History& history, const DependencyGraph::Edge& e) {
   struct Pair {
     const Operation *first = nullptr, *second = nullptr;

@@ -25,7 +25,7 @@ std::vector<Line> lines_of(const History& history, Format format) {
   std::vector<Line> lines;
   std::map<std::uint64_t, const Operation*> last;  // of each client
   for (const Operation& o : history.operations) {
-    const Operation* before = std::exchange(last[o.client], &o);  // that it has given up if it knows no outcome
+    const Operation* before = std::exchange(last[o.client], &o);  // the previous operation of this client
     if (before && before->outcome == Outcome::Unknown)
       lines.push_back({before, Type::Info, o.invoked, before->argument});
     lines.push_back({&o, Type::Invoke, o.invoked, o.argument});

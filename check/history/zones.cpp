@@ -48,7 +48,7 @@ std::optional<std::vector<Zones::Zone>> Zones::zones(std::uint64_t until) const 
     zone.first_return = std::min(zone.first_return, r.returned);
     zone.last_invocation = std::max(zone.last_invocation, r.invoked);
   }
-  return zones;  // a write that nobody saw and that did not return is backward, without end
+  return zones;  // a write that was never read and never returned has a backward zone without an end
 }
 
 bool Zones::linearizable(std::uint64_t until) const {
@@ -76,8 +76,9 @@ std::optional<bool> Zones::linearizable() const {
   return fits;
 }
 
-/// The value of a forward zone is there from just before its first return to its last invocation. That of a backward
-/// zone comes and goes at one moment: its last invocation, or the end of the forward zone that this lies in.
+/// Returns a linearization. The register holds the value of a forward zone from just before the zone's first return to
+/// its last invocation. It holds the value of a backward zone for one moment only. This moment is the zone's last
+/// invocation, or the end of the forward zone that contains this invocation.
 std::vector<Placed> Zones::order() const {
   const std::vector<Zone> all = zones(Moment::never - 1).value();
   struct Start {
@@ -120,7 +121,7 @@ std::vector<Placed> Zones::order() const {
 }
 
 Obstacle Zones::obstacle() const {
-  // What has no order never gets one again, so that the first return without one can be searched for.
+  // Binary search works here: if a prefix is not linearizable, no longer prefix is.
   const auto at =
       std::partition_point(returns_.begin(), returns_.end(), [&](const auto& r) { return linearizable(r.first); });
   return {.last = at->second, .blocked = at->second, .among = {}, .possible = {}, .shortest = !any_refused_};

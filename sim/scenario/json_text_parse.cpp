@@ -234,7 +234,7 @@ class Parser {
     }
   }
 
-  /// What stands at the current position, as a person would name it.
+  /// Describes the text at the current position for an error message, such as "the end of the line".
   std::string here() const {
     if (at_ == text_.size()) return "the end of the file";
     const char c = text_[at_];

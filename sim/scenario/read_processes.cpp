@@ -1,4 +1,4 @@
-// read_processes.cpp: who. 3 | [0, 2, "4..7", "rack-a"] | "0..3" | "all" | "rack-a" | "random" | ...
+// read_processes.cpp: reads sets of processes, such as 3, [0, 2, "4..7", "rack-a"], "0..3", "all" or "random".
 #include <algorithm>
 #include <charconv>
 

@@ -9,7 +9,7 @@ namespace {
 
 using json_text::JsonType;
 
-/// What stands at a place, as an error names it.
+/// Describes a JSON value for an error message, such as "found a list".
 std::string found(json_text::Value v) {
   switch (v.type()) {
     case JsonType::Array:

@@ -1,4 +1,4 @@
-// A bank over atomic commit: what is said of its clients and its accounts.
+// Tests of the verdicts on the clients and accounts of a bank over atomic commit.
 #include <catch2/catch.hpp>
 
 #include "protocols/catalog.hpp"

@@ -14,7 +14,7 @@ namespace {
 constexpr double confidence = 0.999'999;
 constexpr std::uint64_t seeds = 4'000;
 
-/// What every process has learned, by round: all zeros where there is but one coin.
+/// Collects the values that the processes got from each coin.
 class Outputs final : public Observer {
  public:
   std::map<std::string, std::vector<std::uint64_t>> of;  // by the coin's place

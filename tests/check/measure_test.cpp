@@ -45,7 +45,7 @@ struct Measured {
   Measurements measured;
   Answers answers;
 };
-/// What is measured of a run that has yet to begin.
+/// Registers all protocols and checkers. Returns empty measurements.
 Measured know_all() {
   know_protocols();
   know_checkers();

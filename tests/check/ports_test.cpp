@@ -239,7 +239,7 @@ template <class P> void judge_port() {
       CHECK(f.verdict == Verdict::Violated);
       CHECK(f.judged > 0);
       CHECK(f.text.find("process ") == 0);
-      CHECK((f.record || property.kind == PropertyKind::Liveness));  // what never came has no record
+      CHECK((f.record || property.kind == PropertyKind::Liveness));  // a missing event has no record
     }
     {
       Script<P> h;

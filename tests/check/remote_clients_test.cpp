@@ -27,7 +27,7 @@ Scenario service(std::string machine, std::string rest, std::string more_paramet
   return std::get<Scenario>(read);
 }
 
-/// What the network carries, and what the clients are answered.
+/// Counts the messages to clients, and the requests and answers of each client.
 struct Seen final : Sink {
   std::map<std::uint32_t, int> to_clients;  // messages by type
   std::map<ProcessId, int> answers, requests;

@@ -1,4 +1,4 @@
-// One value, one row of bytes: what the codec writes, what it reads, and what it refuses where.
+// Tests of the codec. Each value has exactly one encoding, and invalid bytes give an error with a position.
 #include <catch2/catch.hpp>
 
 #include "sim/core/codec.hpp"

@@ -30,7 +30,7 @@ std::string quoted(std::string_view text) {
   quote(out, text);
   return out;
 }
-/// What `text` sets a T to, as JSON; else what is allowed.
+/// Reads `text` into a T and returns the value as JSON. If this fails, returns a description of the allowed values.
 template <class T> std::string set(std::string_view text, T value = {}) {
   auto json = parse(text);
   REQUIRE(json);

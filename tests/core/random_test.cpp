@@ -52,7 +52,7 @@ double worst_avalanche(const std::function<std::uint64_t(std::uint64_t)>& f) {
   return worst;
 }
 
-/// Of 64 output bits: the largest distance from "equal half the time" between f(i) and g(i).
+/// Each of the 64 bits should be equal in f(i) and g(i) for half of the samples. Returns the largest deviation.
 double worst_correlation(const std::function<std::uint64_t(std::uint64_t)>& f,
                          const std::function<std::uint64_t(std::uint64_t)>& g) {
   constexpr int samples = 100'000;

@@ -1,4 +1,4 @@
-// Words for people: what a slip was meant to be.
+// Tests of the helpers for messages to users, such as suggestions for a misspelled word.
 #include "sim/core/words.hpp"
 
 #include <catch2/catch.hpp>

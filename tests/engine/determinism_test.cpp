@@ -65,7 +65,7 @@ struct Actor {
   }
   void on(Context&, const Lab::Follow& e) { followed = e.to; }
   void on(Context& ctx, const Lab::Fail& e) {
-    static std::uint64_t calls = 0;  // what no protocol may have
+    static std::uint64_t calls = 0;  // state outside the process, which real protocols must not have
     if (e.how == "throw") throw std::runtime_error("the actor was told to fail");
     if (e.how == "loop") ctx.trigger(echo, Echo::Ping{});
     if (e.how == "upon") never_done = true;
@@ -250,7 +250,7 @@ TEST_CASE("whom a random target means does not depend on the other faults", "[en
   CHECK(alone.all(Kind::Crash).size() == 7);
   CHECK(alone.sim.resolved().back() == among.sim.resolved().back());
   World twice(head + "{'at': '100ms', 'fault': 'crash', 'target': {'random': 7}}, " + picked);
-  CHECK(twice.all(Kind::Crash).size() == 14);  // the second line picks among who is left
+  CHECK(twice.all(Kind::Crash).size() == 14);  // the second fault picks among the processes that are up
 }
 
 TEST_CASE("a handler that depends on more than its process is caught", "[engine]") {

@@ -11,13 +11,13 @@ using namespace faultline;
 
 namespace {
 
-/// Of a run with these records.
+/// Returns the digest of a run that has these records.
 std::uint64_t digest_of(const std::vector<Record>& records) {
   RecordChains chains;
   for (Record r : records) chains.add(r);
   return chains.digest();
 }
-/// Of these records as those of one process.
+/// Returns the digest of the records as if they all belonged to one process.
 std::uint64_t digest_of_one(const std::vector<Record>& records) {
   Digest digest;
   for (const Record& r : records) digest.add(r);

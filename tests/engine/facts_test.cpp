@@ -41,7 +41,7 @@ TEST_CASE("a run is lossless if nothing between correct processes was lost", "[e
               "{'at': '110ms', 'fault': 'crash', 'target': 1}")
             .lossless);
   const RunFacts crash = facts("{'at': '100ms', 'fault': 'crash', 'target': 1}");
-  CHECK(crash.lossless);  // what was for the dead is no loss of the links
+  CHECK(crash.lossless);  // messages to a crashed process do not count as lost
   CHECK(crash.last_disturbance == at(100ms));
 }
 

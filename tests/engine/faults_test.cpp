@@ -12,7 +12,7 @@ std::string chatter(int n, const std::string& faults, const std::string& more = 
 }
 
 using Pairs = std::set<std::pair<std::uint32_t, std::uint32_t>>;
-/// Who got through to whom with what was sent in the span.
+/// Returns the pairs (sender, receiver) of different processes for the delivered messages sent in [from, to).
 Pairs reached(const World& world, Duration from, Duration to) {
   Pairs pairs;
   for (const Event& e : world.all(Kind::Deliver)) {
@@ -220,7 +220,7 @@ TEST_CASE("a crash ends a pause and loses what has waited", "[engine]") {
   CHECK(world.all(Kind::Resume).empty());
   for (const Event& e : world.all(Kind::Deliver, p1)) CHECK((e.at <= at(100ms) || e.at >= at(250ms)));
   CHECK(world.all(Kind::Deliver, p1).back().at > at(400ms));
-  CHECK(world.all(Kind::Skipped, p1).size() == 15);  // those of the pause and those of the crash
+  CHECK(world.all(Kind::Skipped, p1).size() == 15);  // skipped during the pause or after the crash
 }
 
 TEST_CASE("a slow process takes its time for each event, and events wait in order", "[engine]") {

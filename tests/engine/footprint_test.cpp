@@ -24,7 +24,7 @@ std::int64_t bytes_live = 0;  // with the allocator's own word for each block
 }
 }  // namespace
 
-// Not under AddressSanitizer, which has its own: the tests that count are left out there.
+// AddressSanitizer has its own operator new. So builds with it leave out the tests that count allocations.
 #ifndef __SANITIZE_ADDRESS__
 void* operator new(std::size_t n) { return counted(std::malloc(n)); }
 void* operator new(std::size_t n, std::align_val_t a) {

@@ -105,7 +105,7 @@ TEST_CASE("both copies of a process get its messages, and others take both for i
       "{'request': 'Say', 'by': 1, 'to': 0, 'at': '10ms'}, {'request': 'Say', 'by': 0, 'to': 2, 'at': '20ms'}, "
       "{'request': 'Say', 'by': 3, 'to': 2, 'at': '30ms'}, {'request': 'Say', 'by': 3, 'to': 0, 'at': '40ms'}]");
   CHECK(heard(world, p0).size() == 1);
-  CHECK(heard(world, p3).size() == 2);  // what it says to itself stays with it
+  CHECK(heard(world, p3).size() == 2);  // a message to itself does not reach the other copy
   const auto told = world.told<Lab::Heard>(p2);
   REQUIRE(told.size() == 2);
   for (const auto& t : told) CHECK(t.value.from == p0);

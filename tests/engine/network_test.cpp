@@ -35,7 +35,7 @@ std::string wire(const Event& sent) {
   return bytes + sent.body;
 }
 
-/// The latency of the one message between two processes, where everybody says one thing to everybody.
+/// Returns the latency of the message from `from` to `to`. The run must have delivered exactly one such message.
 Duration between(const World& world, ProcessId from, ProcessId to) {
   std::optional<Duration> found;
   for (const Event& e : world.all(Kind::Deliver, to))

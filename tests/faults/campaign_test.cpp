@@ -1,4 +1,4 @@
-// Campaigns: what is found, whoever looks for it, and that nothing ends them but their end.
+// Tests of campaigns. Their results do not depend on the workers, and they do not end early.
 #include "faults/campaign.hpp"
 #include "check/check.hpp"
 #include "faults/shrink.hpp"

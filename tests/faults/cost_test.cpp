@@ -79,8 +79,9 @@ Cost measure_once(const Algorithm& algorithm, std::uint32_t n, Time until, const
   return meter.cost;
 }
 
-/// Of messages that arrive at one time the order is left to chance, and may call for one more (a process that has yet
-/// to hear of an epoch's end still answers in it): the entry is about the best order.
+/// Returns the cost of the run with the fewest messages among ten seeds, because the catalog states the best case.
+/// Messages that arrive at the same time have a random order, and some orders cost an extra message. For example, a
+/// process still answers in an epoch until it learns that the epoch has ended.
 Cost measure(const Algorithm& algorithm, std::uint32_t n, Time until, const RequestInfo* request = nullptr) {
   Cost best = measure_once(algorithm, n, until, request, 1);
   for (std::uint64_t seed = 2; seed <= 10; ++seed) {
@@ -102,7 +103,7 @@ void check_request(const Algorithm& algorithm, std::uint32_t n, const RequestInf
   CHECK(cost.last_indication.time_since_epoch() / step == *steps);
 }
 
-/// What is repeated in every period: by detectors, and by links that never give up.
+/// Checks the cost per period of algorithms that send periodically, such as detectors and stubborn links.
 void check_periods(const Algorithm& algorithm, std::uint32_t n) {
   const bool asked = !algorithm.port->request_infos.empty();
   const Duration period = slowest_timer(*over_direct_links(algorithm));

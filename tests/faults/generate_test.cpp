@@ -154,7 +154,7 @@ TEST_CASE("one swarm of eight hunts leaders, where there are any, and only as it
         REQUIRE(f.lasts);
         REQUIRE(f.at + *f.lasts <= s.until);
         if (name == std::string_view("Raft")) ways.insert(f.what.index());
-        else REQUIRE_FALSE(std::holds_alternative<CrashFault>(f.what));  // from which nobody comes back there
+        else REQUIRE_FALSE(std::holds_alternative<CrashFault>(f.what));  // a crash is permanent in this model
       }
     }
   }

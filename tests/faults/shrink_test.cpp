@@ -1,4 +1,4 @@
-// Shrinking: what is left still fails in the same way, and is less.
+// Tests of shrinking. The result is a smaller scenario that fails in the same way.
 #include "faults/shrink.hpp"
 #include "check/check.hpp"
 #include "faults/campaign.hpp"

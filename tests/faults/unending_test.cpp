@@ -1,4 +1,4 @@
-// Faults that nobody ends: what did not happen until then could yet have come, and breaks no promise.
+// Tests of faults that never end. A missing event violates no property then, because it could still happen later.
 #include <catch2/catch.hpp>
 
 #include "check/check.hpp"

@@ -1,4 +1,4 @@
-// A disk in a file: what was stored is there, what was torn is not.
+// Tests of stable storage in a file. Complete writes survive, and torn writes are discarded.
 #include <catch2/catch.hpp>
 
 #include "mpi_backend/disk_file.hpp"

@@ -59,7 +59,7 @@ const std::string& one_of(const std::vector<std::string>& texts, Draws& draws) {
   return texts[draws.below(texts.size())];
 }
 
-/// What a changed wire message does to a process: it may be handled, it may be reported.
+/// Gives mutated bytes to a process as a message or a timer. The process may handle them or report them as unreadable.
 void receive(Subject& s, Draws& draws) {
   if (s.wires.empty()) return;
   const bool timer = draws.below(3) == 0;

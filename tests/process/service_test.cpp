@@ -24,7 +24,7 @@ TEST_CASE("Who joins is told what has been, the others are not", "[service]") {
   CHECK(host.say("1 b") == heard({"1: bell before: a", "1: bell b"}));
   CHECK(host.say("2 c") == heard({"2: bell before: a", "2: bell before: b", "1: bell c", "2: bell c"}));
   host.say("retire 1");
-  CHECK(host.say("2 d") == heard({"2: bell d"}));  // who is retired listens no more
+  CHECK(host.say("2 d") == heard({"2: bell d"}));  // a retired instance gets no more indications
 }
 
 TEST_CASE("A service may use a service", "[service]") {
@@ -35,7 +35,7 @@ TEST_CASE("A service may use a service", "[service]") {
 
   Host many(Choice{"Many", {{"test::Talk", "Striker"}}, {}});
   many.start();
-  auto lines = many.say("1 x");  // what the newcomer is told comes first
+  auto lines = many.say("1 x");  // the new instance gets its welcome first
   CHECK(lines == heard({"1: chime welcome", "1: bell strike", "1: chime strike"}));
 }
 

@@ -1,4 +1,4 @@
-// What a disk keeps, and what a restart makes of it.
+// Tests of stable storage, and of the state of a process after a restart.
 #include <catch2/catch.hpp>
 
 #include "tests/process/host.hpp"

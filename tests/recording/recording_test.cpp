@@ -1,4 +1,4 @@
-// A recording is what was written, or as much of it as is whole.
+// Tests of recordings. Reading returns all written data, or the complete part of a file that was cut off.
 #include <sys/wait.h>
 #include <unistd.h>
 

@@ -1,4 +1,4 @@
-// What ranks have recorded can be done again, exactly; and what cannot is named.
+// Tests of replays. A replay repeats the recordings of ranks exactly, or reports why it cannot.
 #include <catch2/catch.hpp>
 
 #include "sim/scenario/write.hpp"

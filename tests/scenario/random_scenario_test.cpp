@@ -53,7 +53,7 @@ class Generator {
         "hello", "a \"quoted\" word", "back\\slash", "tab\there", "\u00fcml\u00e4ut \U0001f409", "a/b~c", "\x01"};
     return words[below(7)] + std::to_string(below(100));
   }
-  /// Of every magnitude, often round.
+  /// Draws a duration with a unit between a nanosecond and an hour. It is often a round number.
   Duration duration() {
     const std::int64_t units[] = {1, 1000, 1'000'000, 1'000'000'000, 60'000'000'000, 3'600'000'000'000};
     return Duration{units[below(6)] * static_cast<std::int64_t>(below(half() ? 10 : 2000))};

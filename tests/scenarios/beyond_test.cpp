@@ -1,5 +1,5 @@
-// What an algorithm does not promise, it does not keep: the checker of a stronger port, put on the run of a weaker
-// algorithm inside its model, finds the violation for which the weaker one is known.
+// Tests that algorithms are no stronger than they promise. A weak algorithm runs inside its model, and the checker of a
+// stronger port must find the known violation.
 #include <catch2/catch.hpp>
 
 #include "protocols/broadcast/ports.hpp"
@@ -53,7 +53,7 @@ template <class Weak, class Strong> std::vector<Finding> judge_as(const std::str
   return stronger.finish(run.facts).findings(*catalog().port(port), needs_of(deployment.main()->root()), run.facts);
 }
 
-/// What is violated, and by whom; everything else must be ok.
+/// Describes the violation among the findings. Checks that all other findings are ok.
 std::string only_violation(const std::vector<Finding>& findings) {
   std::string found;
   for (const Finding& f : findings) {

@@ -1,5 +1,5 @@
-// The scenarios together show every algorithm inside and outside its model, every fault, and every feature of the
-// network; and docs/outside.md tells of what is outside as the scenarios do.
+// Checks that the scenarios cover every algorithm inside and outside its model, every kind of fault, and every feature
+// of the network. Also checks that docs/outside.md agrees with the scenarios.
 #include <catch2/catch.hpp>
 
 #include "tests/scenarios/runs.hpp"
@@ -94,7 +94,7 @@ TEST_CASE("every algorithm runs in a scenario inside its model, and is the outer
           if (layer.algorithm->client_of.empty()) inside.emplace(layer.algorithm->name);
   }
   CHECK(inside == algorithms());
-  for (const Algorithm* a : catalog().algorithms())  // these depend on nobody, and have nothing outside
+  for (const Algorithm* a : catalog().algorithms())  // local algorithms have no assumption to break
     if (a->port->name == "StateMachine" || a->port->name == "ConvergentDataType") outside.emplace(a->name);
   CHECK(outside == algorithms());
 }

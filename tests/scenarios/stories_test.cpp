@@ -60,7 +60,7 @@ Diary diary(const std::string& file) {
   return diary;
 }
 
-/// Who was elected when, in order.
+/// Collects the time and the winner of each Raft election, in order.
 class Elections final : public Observer {
  public:
   std::vector<std::pair<Time, ProcessId>> all;

@@ -1,4 +1,4 @@
-// What the command line tells of itself and of what it knows.
+// Tests of the commands that describe the program and its catalog.
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>

@@ -73,7 +73,7 @@ std::vector<Logged> parse_shiviz(const std::string& text) {
   return events;
 }
 
-/// What ShiViz demands, and what makes the clocks those of happens-before.
+/// Checks that the vector clocks follow the rules of ShiViz and represent happens-before.
 void check_clocks(const Trace& trace, const std::vector<Logged>& events) {
   REQUIRE(events.size() == trace.records.size());
   VectorClock last;

@@ -71,7 +71,7 @@ constexpr About promise(Needs needs, const BrokenModels& outside) {
   about.model = Model::CrashStop, about.tolerates = "N", about.needs = needs, about.outside = outside;
   return about;
 }
-/// Of a port that no other algorithm uses, so that it gets into no other stack.
+/// A test algorithm. No other algorithm uses its port, so it becomes part of no other stack.
 template <int number> struct Outside {
   static constexpr std::string_view names[] = {"Good", "Elsewhere", "Alive"}, name = names[number];
   using Port = FifoLink;

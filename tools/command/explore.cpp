@@ -98,13 +98,17 @@ class Explore final : public Command {
 int Explore::run(Console& console) {
   require(!file_.empty(), "explore needs a SCENARIO file");
   const auto loaded = load(file_, sets_);
-  if (auto* problems = std::get_if<std::vector<Problem>>(&loaded)) return print_problems(*problems, console), bad_input;
+  if (auto* problems = std::get_if<std::vector<Problem>>(&loaded)) {
+    print_problems(*problems, console);
+    return bad_input;
+  }
   const Loaded& scenario = std::get<Loaded>(loaded);
   try {
     if (!prevent_.empty()) return prevent(scenario, console);
     if (rounds_) return calculate_chances(scenario, console);
   } catch (const std::invalid_argument& e) {
-    return complain(std::string(file_name(file_)) + ": " + e.what(), console), bad_input;
+    complain(std::string(file_name(file_)) + ": " + e.what(), console);
+    return bad_input;
   }
   ExploreOptions options;
   options.has_luck = !no_luck_;
@@ -134,9 +138,11 @@ int Explore::run(Console& console) {
   try {
     result = explore(scenario.scenario, options);
   } catch (const std::invalid_argument& e) {
-    return complain(std::string(file_name(file_)) + ": " + e.what(), console), bad_input;
+    complain(std::string(file_name(file_)) + ": " + e.what(), console);
+    return bad_input;
   } catch (const std::runtime_error& e) {
-    return complain(e.what(), console), bad_input;
+    complain(e.what(), console);
+    return bad_input;
   }
   if (console.progress) console.err << "\r\033[K" << std::flush;
   const std::string title = title_text(scenario);

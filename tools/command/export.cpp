@@ -63,7 +63,10 @@ int Export::run(Console& console) {
              console);
     return bad_input;
   }
-  if (const auto wrong = why_not_writable(out_, {trace_})) return complain(*wrong, console), bad_input;
+  if (const auto wrong = why_not_writable(out_, {trace_})) {
+    complain(*wrong, console);
+    return bad_input;
+  }
   const Trace trace = read_trace(trace_);
   // The part before the damage is written too, because it may already show the problem.
   if (trace.problem) complain(*trace.problem, console);
@@ -73,9 +76,15 @@ int Export::run(Console& console) {
   if (!out_.empty()) file.open(out_, std::ios::binary);
   std::ostream& out = out_.empty() ? console.out : file;
   if (out)
-    if (auto problem = write(trace, format_, out)) return complain(*problem, console), bad_input;
+    if (auto problem = write(trace, format_, out)) {
+      complain(*problem, console);
+      return bad_input;
+    }
   out.flush();
-  if (!out && !out_.empty()) return complain(out_ + " cannot be written", console), bad_input;
+  if (!out && !out_.empty()) {
+    complain(out_ + " cannot be written", console);
+    return bad_input;
+  }
   return trace.problem ? bad_input : as_expected;
 }
 

@@ -41,7 +41,10 @@ struct Kept {
 /// Reads a file such as {"crashes": 2, "late": true}. Reports an error and returns nothing if it is wrong.
 std::optional<CustomModel> read_model(const std::string& file, Console& console) {
   auto read = read_file(file);
-  if (auto* problem = std::get_if<Problem>(&read)) return print_problems({*problem}, console), std::nullopt;
+  if (auto* problem = std::get_if<Problem>(&read)) {
+    print_problems({*problem}, console);
+    return std::nullopt;
+  }
   const auto value = json::parse(std::get<std::string>(read));
   CustomModel model;
   std::string allowed = "a JSON object";
@@ -75,7 +78,10 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
   }
   auto read =
       arguments.workload.empty() ? load(arguments.target) : load_text(scenario_of_program(arguments), arguments.target);
-  if (auto* wrong = std::get_if<std::vector<Problem>>(&read)) return print_problems(*wrong, console), std::nullopt;
+  if (auto* wrong = std::get_if<std::vector<Problem>>(&read)) {
+    print_problems(*wrong, console);
+    return std::nullopt;
+  }
   target.scenario = std::get<Loaded>(read).scenario;
   std::string& name = target.scenario->name;
   if (name.empty())
@@ -93,7 +99,10 @@ class FuzzRun {
         title_(target.algorithm ? std::string(target.algorithm->name) : target.scenario->name) {}
 
   int run() {
-    if (const auto wrong = no_place()) return complain(*wrong, console_), bad_input;
+    if (const auto wrong = no_place()) {
+      complain(*wrong, console_);
+      return bad_input;
+    }
     Interrupt interrupt;
     say_what();
     report_ = arguments_.campaign(target_, options());

@@ -208,8 +208,10 @@ std::optional<Verdict> check_one(const std::string& file, const History& history
   if (arguments.json) all.push_back(to_json(file, history, l));
   else print(file, sentence(history, *wish.model, l), l.verdict, console);
   if (!arguments.svg.empty())
-    if (auto problem = write_file(arguments.svg, to_svg(history, *wish.model, l)))
-      return complain(*problem, console), std::nullopt;
+    if (auto problem = write_file(arguments.svg, to_svg(history, *wish.model, l))) {
+      complain(*problem, console);
+      return std::nullopt;
+    }
   return l.verdict;
 }
 
@@ -277,8 +279,14 @@ int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& co
                   .fail = fail_named(arguments.fail),
                   .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
                   .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable)};
-  if (const auto wrong = unfit(arguments, wish)) return complain(*wrong, console), bad_input;
-  if (const auto wrong = why_not_writable(arguments.svg, arguments.files)) return complain(*wrong, console), bad_input;
+  if (const auto wrong = unfit(arguments, wish)) {
+    complain(*wrong, console);
+    return bad_input;
+  }
+  if (const auto wrong = why_not_writable(arguments.svg, arguments.files)) {
+    complain(*wrong, console);
+    return bad_input;
+  }
   const Interrupt interrupt;
   ordered_json all = ordered_json::array();
   bool refused = false, violated = false, open = false;

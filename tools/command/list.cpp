@@ -127,7 +127,10 @@ int List::run(Console& console) {
         console);
     return bad_input;
   }
-  if (markdown_) return print_algorithms(console.out), as_expected;
+  if (markdown_) {
+    print_algorithms(console.out);
+    return as_expected;
+  }
   ordered_json document;
   bool first = true;
   for (const Section& section : sections()) {

@@ -31,10 +31,15 @@ std::optional<std::string> write_scenario(const std::string& file, const Scenari
 }
 
 int report(const ReplayArguments& arguments, const Loaded& loaded, const Replayed& replayed, Console& console) {
-  if (replayed.divergence) return print_divergence(*replayed.divergence, console), not_expected;
+  if (replayed.divergence) {
+    print_divergence(*replayed.divergence, console);
+    return not_expected;
+  }
   if (!arguments.scenario.empty())
-    if (auto problem = write_scenario(arguments.scenario, loaded.scenario, replayed))
-      return complain(*problem, console), bad_input;
+    if (auto problem = write_scenario(arguments.scenario, loaded.scenario, replayed)) {
+      complain(*problem, console);
+      return bad_input;
+    }
   const bool text = !arguments.json && !arguments.quiet;
   if (arguments.json) console.out << report_json(loaded, replayed.result);
   if (text) print_details(loaded, replayed.result, console);
@@ -104,7 +109,10 @@ int replay(const ReplayArguments& arguments, Console& console) {
   std::optional<TraceSink> trace;
   if (!arguments.trace.empty()) {
     trace.emplace(arguments.trace, TraceHeader{loaded.text, seed, version()}, names);
-    if (trace->problem()) return complain(*trace->problem(), console), bad_input;
+    if (trace->problem()) {
+      complain(*trace->problem(), console);
+      return bad_input;
+    }
     options.sinks.push_back(&*trace);
   }
   if (!arguments.json && !arguments.quiet) print_header(loaded, seed, console), console.out.flush();
@@ -112,7 +120,10 @@ int replay(const ReplayArguments& arguments, Console& console) {
     if (r.cut_short) complain(*r.cut_short, console);
   const Replayed replayed = replay_run(loaded, std::move(recordings), options);
   if (trace)
-    if (auto problem = trace->finish(replayed.result)) return complain(*problem, console), bad_input;
+    if (auto problem = trace->finish(replayed.result)) {
+      complain(*problem, console);
+      return bad_input;
+    }
   return report(arguments, loaded, replayed, console);
 }
 

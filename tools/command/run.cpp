@@ -57,7 +57,10 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   std::optional<TraceSink> trace;
   if (!arguments.trace.empty()) {
     trace.emplace(arguments.trace, TraceHeader{loaded.text, seed, version()}, names);
-    if (trace->problem()) return complain(*trace->problem(), console), bad_input;
+    if (trace->problem()) {
+      complain(*trace->problem(), console);
+      return bad_input;
+    }
     options.sinks.push_back(&*trace);
   }
   std::optional<Log> log;
@@ -70,7 +73,10 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   test.message = printed([&](const Console& text_only) { print_verdict(loaded, result, text_only); });
   test.command = command_with_seed(arguments, seed, console);
   if (trace)
-    if (auto problem = trace->finish(result)) return complain(*problem, console), bad_input;
+    if (auto problem = trace->finish(result)) {
+      complain(*problem, console);
+      return bad_input;
+    }
 
   std::optional<std::string> no_series;
   if (!arguments.series.empty()) no_series = write_file(arguments.series, to_csv(time_series(*result.measured)));
@@ -81,7 +87,10 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (text && arguments.verify) console.out << "deterministic: two runs were the same, event by event\n";
   if (!arguments.json) print_verdict(loaded, result, console);
   for (const auto& problem : {no_history, no_series})
-    if (problem) return complain(*problem, console), bad_input;
+    if (problem) {
+      complain(*problem, console);
+      return bad_input;
+    }
   return exit_code(result);
 }
 
@@ -223,7 +232,10 @@ class Run final : public Command {
       refuse_details("use --seed instead of --seeds");
     }
     const std::vector<std::string> files = scenario_files(paths_);
-    if (const auto wrong = why_not_writable(run_.junit, files)) return complain(*wrong, console), bad_input;
+    if (const auto wrong = why_not_writable(run_.junit, files)) {
+      complain(*wrong, console);
+      return bad_input;
+    }
     if (files.size() > 1) {
       refuse_details("name a single file");
       return run_files(run_, files, console);
@@ -265,7 +277,10 @@ int run(const RunArguments& arguments, Console& console) {
                     console),
            bad_input;
   for (const std::string& file : {arguments.history, arguments.trace, arguments.series})
-    if (const auto wrong = why_not_writable(file, {arguments.file})) return complain(*wrong, console), bad_input;
+    if (const auto wrong = why_not_writable(file, {arguments.file})) {
+      complain(*wrong, console);
+      return bad_input;
+    }
   return finished(run_loaded(arguments, loaded, console, tests[0]));
 }
 

@@ -59,10 +59,16 @@ int Shrink::run(Console& console) {
   require(!file_.empty(), "shrink needs a SCENARIO that violates a property");
   if (!are_properties(properties_, console)) return bad_input;
   auto read = load(file_);
-  if (auto* problems = std::get_if<std::vector<Problem>>(&read)) return print_problems(*problems, console), bad_input;
+  if (auto* problems = std::get_if<std::vector<Problem>>(&read)) {
+    print_problems(*problems, console);
+    return bad_input;
+  }
   const Loaded& loaded = std::get<Loaded>(read);
   if (has_schedule(loaded.scenario, console)) return bad_input;
-  if (const auto wrong = why_not_writable(out_, {file_})) return complain(*wrong, console), bad_input;
+  if (const auto wrong = why_not_writable(out_, {file_})) {
+    complain(*wrong, console);
+    return bad_input;
+  }
   TrialOptions wanted;
   wanted.properties = properties_.empty() ? expected_violations(loaded.scenario) : properties_;
   const Trial trial = try_in_worker(loaded.scenario, wanted);

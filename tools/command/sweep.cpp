@@ -120,8 +120,10 @@ int SweepCommand::report(const Sweep& sweep, const std::vector<SweepRow>& rows, 
     const auto shown = values_to_show(show_, sweep.messages, rows);
     print_sweep(sweep, rows, shown, console);
     if (!plot_.empty())
-      if (const auto wrong = write_file(plot_, to_svg(plot_of(sweep, rows, shown))))
-        return complain(*wrong, console), bad_input;
+      if (const auto wrong = write_file(plot_, to_svg(plot_of(sweep, rows, shown)))) {
+        complain(*wrong, console);
+        return bad_input;
+      }
   }
   if (!is_complete) {
     console.out << "interrupted after " << grouped(rows.size()) << " of " << counted(sweep.runs(), "run")
@@ -140,12 +142,18 @@ int SweepCommand::run(Console& console) {
   const auto [first, last] = seeds_from(seeds_);
   auto messages = messages_to_count(show_);
   auto made = make_sweep(file_, sets_, std::move(variations));
-  if (auto* problems = std::get_if<std::vector<Problem>>(&made)) return print_problems(*problems, console), bad_input;
+  if (auto* problems = std::get_if<std::vector<Problem>>(&made)) {
+    print_problems(*problems, console);
+    return bad_input;
+  }
   Sweep& sweep = std::get<Sweep>(made);
   sweep.first_seed = first, sweep.last_seed = last;
   sweep.messages = std::move(messages);
   for (const std::string& file : {out_, plot_})
-    if (const auto wrong = why_not_writable(file, {file_})) return complain(*wrong, console), bad_input;
+    if (const auto wrong = why_not_writable(file, {file_})) {
+      complain(*wrong, console);
+      return bad_input;
+    }
   std::vector<SweepRow> rows;
   if (!out_.empty()) open_results(sweep, rows);
 

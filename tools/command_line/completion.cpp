@@ -10,7 +10,7 @@ namespace {
 
 using Declared = Options::Declared;
 
-/// What the words before the last one say.
+/// The context of the word to complete. It follows from the earlier words.
 struct Position {
   const CommandLine::Entry* command = nullptr;
   std::string group;                 ///< such as "history", if only that was typed

@@ -10,7 +10,7 @@ namespace {
 
 /// States are written and compared as text, so large ones take time: a gigabyte takes some five seconds.
 constexpr std::uint64_t most_state_bytes = 1'000'000'000;
-/// Of longer lists, the page shows the end.
+/// If a list is longer than its limit, the page shows only its last elements.
 constexpr std::size_t longest_list_of_state = 100, longest_list_of_message = 20;
 constexpr std::size_t longest_body = 2'000;
 /// A page finds a state from the last whole one before it.
@@ -134,7 +134,7 @@ void RunLog::add(const Record& r) {
   events.push_back(event);
 }
 
-/// What the event is about, as JSON. Of a message inside messages of links only the innermost one is shown.
+/// Adds the content of the record to the event, as JSON. If links wrap a message, only the innermost message is shown.
 void RunLog::add_content(const Record& r, Event& event) {
   std::string json;
   std::uint32_t type = r.type;

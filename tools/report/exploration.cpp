@@ -40,7 +40,7 @@ std::string sentence(const ExploredEvent& e) {
   return {};
 }
 
-/// What the event led to, in lines of their own.
+/// Returns the effects of the event as lines of text.
 std::vector<std::string> results(const ExploredEvent& e) {
   std::vector<std::string> lines;
   if (!e.draws.empty()) {

@@ -62,7 +62,7 @@ struct ModuleSum {
   }
 };
 
-/// Inner modules: a line each, all instances of one place together, and what is not ok.
+/// Prints one line for each inner module, and the findings that are not ok. All instances of a module share a line.
 void print_inner(const std::vector<const Finding*>& findings, const Console& console) {
   std::vector<ModuleSum> modules;
   std::vector<const Finding*> bad;
@@ -101,7 +101,7 @@ void print_findings(const Loaded& loaded, const RunResult& result, const Console
   print_inner(inner, console);
 }
 
-/// `target 2, for 3s`: what a fault says beside its time and kind.
+/// Formats the fields of a fault other than its time and kind, such as `target 2, for 3s`.
 std::string fault_rest(const nlohmann::ordered_json& fault) {
   std::string text;
   for (const auto& [key, value] : fault.items()) {

@@ -99,7 +99,7 @@ class Storyteller {
   Memory memory_;
   LiveNames names_;
   std::size_t end_ = 0;
-  std::set<std::size_t> chain_;  // what led to the end, one caused by the other
+  std::set<std::size_t> chain_;  // the chain of causes that led to the end
 };
 
 }  // namespace

@@ -39,7 +39,7 @@ class RunWatcher final : public Sink {
     for (Sink* sink : sinks_) sink->add(r);
   }
 
-  /// The run is over: fills in what was measured, if that was wanted.
+  /// Stores the measurements in the result, if the run was measured. Call this after the run.
   void finish() {
     if (!recorder_) return;
     result_.traffic = traffic();

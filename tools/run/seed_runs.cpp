@@ -86,7 +86,7 @@ SeedRuns run_seeds(const Loaded& loaded, std::uint64_t first, std::uint64_t last
   std::condition_variable changed;
   std::uint64_t left = last - first + 1, next = first;  // guarded, like `all`
   unsigned working = jobs;
-  std::string broken;  // what a run threw
+  std::string broken;  // the error message, if a run threw an exception
 
   const auto work = [&] {
     std::unique_lock lock(guard);

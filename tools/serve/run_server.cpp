@@ -32,7 +32,7 @@ bool is_inside(const std::string& folder, const fs::path& file) {
   return !error && std::mismatch(whole.begin(), whole.end(), part.begin(), part.end()).first == whole.end();
 }
 
-/// What is wrong with the scenario that this one extends, if that is outside of the folder.
+/// Returns an error if the scenario extends a file outside `folder`.
 std::optional<Problem> extends_outside(const std::string& folder, const std::string& text, const std::string& file) {
   const auto parsed = json_text::parse(text);
   const auto* document = std::get_if<json_text::Document>(&parsed);

@@ -1,4 +1,4 @@
-// Histories as text: what is read, what is written, what is refused and how.
+// Tests of reading and writing histories as text, and of the errors for invalid input.
 #include "check/history/formats.hpp"
 
 #include <catch2/catch.hpp>

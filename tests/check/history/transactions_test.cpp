@@ -31,7 +31,7 @@ struct Found {
   std::string name;
   std::optional<Isolation> keeps;
 };
-/// The worst anomaly, and what is kept in spite of it.
+/// Returns the name of the worst anomaly, and the isolation level that the history still satisfies.
 Found worst(const History& h, const history::Model& model = model_of<ListAppend>()) {
   const Isolated i = isolated(h, model, Isolation::StrictSerializable);
   return {i.anomalies.empty() ? "" : i.anomalies[0].name, i.keeps};

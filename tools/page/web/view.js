@@ -7,7 +7,7 @@ import {$, make, showTip} from "./make.js";
 import {Overview} from "./overview.js";
 import {duration, moment, plural, sentence} from "./words.js";
 
-const calm = matchMedia("(prefers-reduced-motion: reduce)");
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 export class View {
   from = 0;
@@ -63,7 +63,7 @@ export class View {
     to = from + size;
     cancelAnimationFrame(this.flight);
     this.flight = 0;
-    if (!fly || calm.matches) {
+    if (!fly || reducedMotion.matches) {
       this.from = from;
       this.to = to;
       then?.();
@@ -176,9 +176,9 @@ export class View {
       this.told = true;
       this.tell(i);
       await pause(1100);
-      if (this.showing && !calm.matches) await this.play(4.5);
+      if (this.showing && !reducedMotion.matches) await this.play(4.5);
       if (this.showing && story[i].record !== null) this.select(story[i].record, false);
-      if (this.showing) await pause(calm.matches ? 5000 : 2000);
+      if (this.showing) await pause(reducedMotion.matches ? 5000 : 2000);
     }
     this.showing = false;
     $("movie").textContent = "▶ Tell the story";
@@ -205,7 +205,8 @@ export class View {
     const line = story[i];
     this.mark(i);
     if (innerWidth > 900) $("story").children[i].scrollIntoView({block: "nearest"});
-    else if (byHand) document.querySelector(".diagram").scrollIntoView({behavior: calm.matches ? "auto" : "smooth"});
+    else if (byHand)
+      document.querySelector(".diagram").scrollIntoView({behavior: reducedMotion.matches ? "auto" : "smooth"});
     if (line.process !== null) this.process = line.process;
     if (line.record !== null) this.select(line.record, false);
     else this.point(line.at);
