@@ -1,6 +1,7 @@
 #include "check/assumptions.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace faultline {
 namespace {
@@ -167,10 +168,11 @@ bool would_hold(const RunFacts& run, Needs missing) {
 
 std::string why_not(const RunFacts& run, Needs missing) {
   std::string why;
+  std::set<std::string> told;
   for (Needs one : all_needs) {
     if (!has(missing, one)) continue;
     const auto clause = reason_against(run, one);
-    if (clause && why.find(*clause) == why.npos) why.append(why.empty() ? "" : "; ").append(*clause);
+    if (clause && told.insert(*clause).second) why.append(why.empty() ? "" : "; ").append(*clause);
   }
   return why;
 }

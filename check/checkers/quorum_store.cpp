@@ -1,7 +1,8 @@
 // The checker of FRESH and SPREAD, two properties of QuorumStore, from what its processes report.
 //
 // Both compare version vectors. A vector includes the number of each write that it has or has replaced. So one vector
-// for each key and process is enough, however many writes there are.
+// for each key and process is enough, however many writes there are. But the vectors come from the algorithm. So
+// FRESH also uses a rule that needs only what clients see: no put can have replaced the put that began last.
 #include "protocols/storage/quorum_store.hpp"
 #include "check/goals.hpp"
 #include "protocols/storage/ports.hpp"
@@ -11,15 +12,21 @@ namespace {
 
 class QuorumChecker final : public Checker {
  public:
-  explicit QuorumChecker(std::uint32_t processes) : gets_(processes) {}
+  explicit QuorumChecker(std::uint32_t processes) : gets_(processes), newest_(processes) {}
 
   void see(const Observation& o) override {
     if (auto* e = o.as<EventuallyConsistentStore::Execute>()) {
       const auto get = e->command.as<KeyValue::Get>();
       gets_[index(o.process)] = get ? keys_[get->key].ended : VersionVector{};
+      newest_[index(o.process)] = get ? keys_[get->key].newest : std::nullopt;
+      if (const auto put = e->command.as<KeyValue::Put>())
+        keys_[put->key].newest = NewestPut{put->key, put->value, o.process, o.at, o.record};
+    } else if (auto* e = o.as<EventuallyConsistentStore::Output>()) {
+      if (const auto siblings = e->response.as<Siblings>()) judge_newest(o, *siblings);
     } else if (auto* e = o.as<StoreReport::Put>()) {
       Key& key = keys_[e->key];
       raise_to(key.ended, e->writes);
+      if (key.newest && key.newest->by == o.process) key.newest->has_ended = true;
       key.last_put = {o.at, o.record};
       key.copies = std::min(key.copies, e->copies);
       key.replicas = e->replicas;
@@ -50,8 +57,16 @@ class QuorumChecker final : public Checker {
     VersionVector writes;
     Moment since{};
   };
+  struct NewestPut {
+    std::string key, text;
+    ProcessId by;
+    Time at;
+    std::uint64_t record;
+    bool has_ended = false;
+  };
   struct Key {
-    VersionVector ended;  // all puts that have ended
+    std::optional<NewestPut> newest;  // the put that began last
+    VersionVector ended;              // all puts that have ended
     Moment last_put{};
     std::uint64_t copies = ~std::uint64_t{0};  // the fewest copies that a put had when it ended
     std::vector<ProcessId> replicas;
@@ -59,16 +74,28 @@ class QuorumChecker final : public Checker {
   };
 
   void got(const Observation& o, const StoreReport::Got& e) {
-    const VersionVector& ended = gets_[index(o.process)];  // before the get began
-    if (!e.is_overlapping || ended.empty()) return;
+    const VersionVector& ended = gets_[index(o.process)];                       // before the get began
+    const bool overlaps = e.is_overlapping && keys_[e.key].copies > e.unheard;  // writers may have smaller quorums
+    if (!overlaps) newest_[index(o.process)].reset();
+    if (!overlaps || ended.empty()) return;
     tally_.judged("FRESH");
     for (const auto& [writer, number] : ended)
       if (number_of(e.writes, writer) < number)
         return tally_.broken("FRESH", o.record, [&, writer = writer] {
           return Violation{"missed-a-put",
-                           "{} got the texts under {} at {} without one that {} had put before",
+                           "{} read {} at {}, and missed a text that {} had put there before",
                            {o.process, e.key, o.at, writer}};
         });
+  }
+  void judge_newest(const Observation& o, const Siblings& answer) {
+    const auto& put = newest_[index(o.process)];
+    if (!put || !put->has_ended || keys_[put->key].newest->record != put->record) return;
+    if (answer.texts.contains(put->text)) return;
+    tally_.broken("FRESH", o.record, [&] {
+      return Violation{"missed-a-put",
+                       "{} read {} at {}, and missed the text {} that {} had put there at {}",
+                       {o.process, put->key, o.at, put->text, put->by, put->at}};
+    });
   }
   /// Does process `p` have all that it must have? A put is lost for good if all processes that had stored it failed.
   void judge(Goals& goals, const RunFacts& run, const std::string& name, const Key& key, ProcessId p) {
@@ -85,7 +112,8 @@ class QuorumChecker final : public Checker {
   }
 
   const VersionVector nothing_{};
-  std::vector<VersionVector> gets_;  // by process: the puts that had ended when its last get began
+  std::vector<VersionVector> gets_;               // by process: the puts that had ended when its last get began
+  std::vector<std::optional<NewestPut>> newest_;  // likewise
   std::map<std::string, Key> keys_;
   Tally tally_;
 };

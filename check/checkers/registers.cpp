@@ -104,7 +104,7 @@ class Registers {
     if (judgement.broken)
       tally_.broken(check, answers_.at(judgement.broken->operation), [&] {
         const std::size_t operation = judgement.broken->operation;
-        return Violation{"wrong-value", "{}{}", {requests_[operation].by, without_client(judgement.broken->why)}};
+        return Violation{"wrong-value", "{}'s {}", {requests_[operation].by, judgement.broken->why}};
       });
   }
   void judge_linearizable(std::uint64_t most_steps) {
@@ -115,8 +115,6 @@ class Registers {
     if (result.obstacle)
       tally_.broken("LIN", answers_.at(result.obstacle->last), [&] { return explain(*result.obstacle); });
   }
-  /// Returns "'s read" for "client 1's read", because a history names clients, and a report names processes.
-  static std::string without_client(const std::string& sentence) { return sentence.substr(sentence.find('\'')); }
   /// Why the operations have no order.
   Violation explain(const history::Obstacle& o) const {
     const auto& all = history_.operations;
@@ -124,9 +122,8 @@ class Registers {
     for (std::size_t i = 0; i < o.possible.size() && i < 3; ++i)
       values += (i == 0 ? "; the register might have held " : " or ") + o.possible[i].state;
     return {"no-order",
-            "{}{} has no place in any order of all that ended until {}{}",
-            {requests_[o.blocked].by, without_client(history::described(all[o.blocked])), Time{all[o.last].returned.at},
-             values}};
+            "{}'s {} has no place in any order of all that ended until {}{}",
+            {requests_[o.blocked].by, history::with_moments(all[o.blocked]), Time{all[o.last].returned.at}, values}};
   }
 
   std::span<const Property> properties_;

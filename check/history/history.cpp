@@ -57,17 +57,17 @@ void History::fails(std::size_t operation, Moment when) {
   operations[operation].outcome = Outcome::Failed;
 }
 
-std::string to_text(const Operation& o) {
+std::string to_text(const Operation& o, const std::string& arrow) {
   std::string inside = o.key.nil() ? "" : to_text(o.key);
   const auto add = [&](const Value& v) { inside += (inside.empty() ? "" : ", ") + to_text(v); };
   if (auto list = o.argument.as<Value::List>())
     for (const Value& v : *list) add(v);
   else if (!o.argument.nil()) add(o.argument);
   std::string text = o.function + "(" + inside + ")";
-  if (o.outcome == Outcome::Unknown) return text + " -> ?";
+  if (o.outcome == Outcome::Unknown) return text + arrow + "?";
   if (o.outcome == Outcome::Failed) return text + " failed";
   const bool asks = o.argument.nil() && !o.result.nil();
-  return asks || !o.result.nil() || o.function == "read" ? text + " -> " + to_text(o.result) : text;
+  return asks || !o.result.nil() || o.function == "read" ? text + arrow + to_text(o.result) : text;
 }
 
 std::string to_text(const Moment& m) {
@@ -77,8 +77,10 @@ std::string to_text(const Moment& m) {
   return "event " + std::to_string(m.order);
 }
 
-std::string described(const Operation& o) {
-  std::string text = "client " + std::to_string(o.client) + "'s " + to_text(o) + " (" + to_text(o.invoked);
+std::string described(const Operation& o) { return "client " + std::to_string(o.client) + "'s " + with_moments(o); }
+
+std::string with_moments(const Operation& o) {
+  std::string text = to_text(o) + " (" + to_text(o.invoked);
   if (o.outcome == Outcome::Unknown) return text + ", never answered)";
   return text + " to " + to_text(o.returned) + ")";
 }

@@ -64,10 +64,12 @@ struct History {
 };
 
 /// "read() -> 3", "cas(1, 2) -> false", "put("k", "v")", "write(4) -> ?" where the outcome is unknown.
-std::string to_text(const Operation&);
+std::string to_text(const Operation&, const std::string& arrow = " -> ");
 /// "line 12" of a file; "at 1.5ms" where there is none; "event 7" where no time is known, either.
 std::string to_text(const Moment&);
 /// "client 3's read() -> 3 (event 5 to event 8)"
 std::string described(const Operation&);
+/// The same without the client.
+std::string with_moments(const Operation&);
 
 }  // namespace faultline::history

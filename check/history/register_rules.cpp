@@ -53,7 +53,7 @@ class OneWriter {
     for (Number n = from; n <= last; ++n)
       allowed += (n == from ? "" : n == r.newest ? " or " : ", ") + to_text(value(n));
     if (last < r.newest) allowed += ", ... or " + to_text(value(r.newest));
-    return described(of(r)) + " should have returned " + allowed;
+    return with_moments(of(r)) + " should have returned " + allowed;
   }
 
  private:

@@ -14,7 +14,7 @@ namespace faultline::history {
 struct Judgement {
   struct Break {
     std::size_t operation;  ///< the read that broke it, of History::operations
-    std::string why;        ///< a sentence: who read what when, and what was allowed
+    std::string why;        ///< the read without its client, and the results that were allowed
   };
   std::uint64_t judged = 0;     ///< reads that could have broken it
   std::optional<Break> broken;  ///< by the read that returned first

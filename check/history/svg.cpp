@@ -154,9 +154,7 @@ class Picture {
   std::string label(const Operation& o) const {
     Operation shown = o;
     if (!over(o)) shown.outcome = Outcome::Unknown, shown.result = {};
-    std::string text = to_text(shown);
-    if (const auto arrow = text.rfind(" -> "); arrow != text.npos) text.replace(arrow, 4, " \u2192 ");
-    return without_middle(text, most_letters);
+    return without_middle(to_text(shown, " \u2192 "), most_letters);
   }
 
   /// One column an event, as far apart as the texts between them need.

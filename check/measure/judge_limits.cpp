@@ -73,6 +73,25 @@ Duration quantile(const Latencies& l, std::string_view name) {
   return name == "p99.9" ? l.p999 : l.max;
 }
 
+/// The latencies if each operation without an answer had been answered when its client stopped waiting.
+Latencies least_latencies(const Measurements& m, const std::string& kind) {
+  std::vector<Duration> waits;
+  for (const ClientOperation& o : m.operations)
+    if (m.kinds[o.kind] == kind && o.result != OperationResult::Refused)
+      waits.push_back(std::min(o.ended, m.end) - o.due);
+  return latencies_of(std::move(waits));
+}
+
+/// Are so many requests stuck behind a slow one that they could decide the quantile?
+bool has_backlog(const Measurements& m, std::uint64_t never_made, std::string_view quantile, Duration limit) {
+  const auto is_slow = [&](const ClientOperation& o) {
+    return o.result == OperationResult::Open && m.end - o.due > limit;
+  };
+  return std::ranges::any_of(m.operations, is_slow) &&
+         static_cast<double>(never_made) >
+             share_above(quantile) * static_cast<double>(m.operations.size() + never_made);
+}
+
 std::uint64_t count(const OperationSummary& all, std::string_view result) {
   if (result == "succeeded") return all.succeeded;
   if (result == "failed") return all.failed;
@@ -92,7 +111,7 @@ std::string LimitFinding::doubt() const {
          percent + " %";
 }
 
-std::vector<LimitFinding> judge_limits(const Limits& limits, const Measurements& m) {
+std::vector<LimitFinding> judge_limits(const Limits& limits, const Measurements& m, std::uint64_t never_made) {
   std::vector<LimitFinding> all;
   const std::vector<OperationSummary> kinds = summarize(m);
   for (const auto& [operation, quantiles] : limits.latency) {
@@ -104,7 +123,11 @@ std::vector<LimitFinding> judge_limits(const Limits& limits, const Measurements&
         all.push_back(miss(place, limit, "unknown, because no " + operation + " was answered"));
         continue;
       }
-      all.push_back(judge(place, limit, quantile(kind->latency, name)));
+      const Duration answered = quantile(kind->latency, name), least = quantile(least_latencies(m, operation), name);
+      all.push_back(judge(place, limit, std::max(answered, least)));
+      if (least > answered) all.back().measured = "at least " + all.back().measured;
+      if (all.back().holds && limit.value >= least && has_backlog(m, never_made, name, limit.value))
+        all.back() = miss(place, limit, "unknown, because " + text_of(never_made) + " requests still wait to be made");
       all.back().operations = kind->answered();
       all.back().false_pass = false_pass(m, *kind, name, limit);
     }

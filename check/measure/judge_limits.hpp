@@ -32,7 +32,9 @@ struct LimitFinding {
 };
 
 /// Judges all limits. A limit on something that did not happen is missed: without a Put there is no latency of Puts.
-std::vector<LimitFinding> judge_limits(const Limits&, const Measurements&);
+/// An operation without an answer counts with the time that its client has waited. `never_made` counts the requests
+/// that were due and still waited behind an earlier one at the end.
+std::vector<LimitFinding> judge_limits(const Limits&, const Measurements&, std::uint64_t never_made = 0);
 
 /// The names of the operations that the clients of the scenario make, such as "Put". The deployment must fit it.
 std::set<std::string> operation_names(const Scenario&, const Deployment&);

@@ -25,6 +25,7 @@ std::optional<std::size_t> fault_before(const Measurements& m, const std::vector
   std::optional<std::size_t> closest;
   Duration least = Duration::max();
   for (const auto& [at, line] : m.faults) {
+    if (m.healed.contains(line) && m.healed.at(line) + outage.length() < outage.from) continue;  // it is long over
     const Duration distance = std::chrono::abs(at - outage.from);
     if (at > latest || at >= outage.to || distance > least) continue;
     least = distance;
@@ -64,8 +65,8 @@ std::vector<Outage> all_outages(const Measurements& m, const std::vector<const C
     };
     for (auto o = later; o != operations.end() && (*o)->due < next; ++o) {
       const Time begin = std::max(previous, (*o)->due), end = std::min(next, end_of_wait(**o));
-      if (begin >= end) continue;
-      if (from == next || begin > to) {
+      if (begin > end || (begin == end && (*o)->result != OperationResult::Refused)) continue;
+      if (from == next || (begin > to && (*o)->is_answered())) {
         if (from != next) close();
         from = begin, to = end;
       }
@@ -163,9 +164,18 @@ Duration time_of_load(const Measurements& m) {
   Time first = Time::max(), last{};
   for (const ClientOperation& o : m.operations) {
     first = std::min(first, o.due);
-    if (o.is_answered()) last = std::max(last, o.ended);
+    if (o.result != OperationResult::Open) last = std::max(last, o.ended);
+    else if (o.is_awaited) last = m.end;
   }
   return last > first ? last - first : Duration{};
+}
+
+std::vector<std::size_t> faults_at_once(const Measurements& m, std::size_t line) {
+  const Time then = std::ranges::find(m.faults, line, &std::pair<Time, std::size_t>::second)->first;
+  std::vector<std::size_t> lines;
+  for (const auto& [at, other] : m.faults)
+    if (at == then) lines.push_back(other);
+  return lines;
 }
 
 std::vector<Outage> longest_outages(const Measurements& m, std::size_t most) {

@@ -18,6 +18,11 @@ enum class OperationResult : std::uint8_t {
   Open,     ///< it had no answer when the run ended
 };
 
+/// A port may answer with this indication: the request has certainly had no effect. It counts as Failed.
+struct RequestFailed {
+  std::int64_t code;
+};
+
 /// A request of a client and its answer.
 struct ClientOperation {
   ProcessId client{};
@@ -58,10 +63,14 @@ struct Measurements {
   std::vector<std::uint64_t> missed_puts;
   /// When each fault began that took effect, and its line in the plan.
   std::vector<std::pair<Time, std::size_t>> faults;
+  std::map<std::size_t, Time> healed;  ///< when each fault ended, by its line
+  std::map<ProcessId, Time> last_crash;
+  std::optional<Time> last_request, last_indication;
   Duration interval{};                  ///< of the time series
   std::vector<std::uint64_t> messages;  ///< sent in each interval
   /// The number of messages that were sent from one region of the network to another one. Nothing if it has no regions.
   std::optional<std::uint64_t> between_regions;
+  std::uint64_t shared_between_regions = 0;  ///< those of shared modules, such as heartbeats
 };
 
 /// Exact quantiles: `p99` is the smallest latency that at least 99 % of the operations did not exceed.
@@ -81,13 +90,13 @@ struct OperationSummary {
 std::vector<OperationSummary> summarize(const Measurements&);
 /// The operations of all kinds together. It has no name.
 OperationSummary summarize_all(const Measurements&);
-/// The time from the first request to the last answer. Answers divided by it are the throughput.
+/// The time from the first request until no client waits any more. Answers divided by it are the throughput.
 Duration time_of_load(const Measurements&);
 
 /// A time in which clients waited and none was answered; or one client, if `client` is set. It lasts from the last
 /// answer, or from the first request that was due after it, to the next answer. If there is none, it lasts until the
 /// clients no longer wait. A request is no sign of an outage if a later one has been answered before it, because then
-/// only its own client is cut off.
+/// only its own client is cut off. An outage goes on while requests are refused or given up one after the other.
 struct Outage {
   std::optional<ProcessId> client;
   Time from{}, to{};
@@ -96,6 +105,8 @@ struct Outage {
   std::optional<std::size_t> fault;
   Duration length() const { return to - from; }
 };
+/// The lines of all faults that began at the same time as that of `line`, which must have begun.
+std::vector<std::size_t> faults_at_once(const Measurements&, std::size_t line);
 /// The longest outages of all clients together, the longest first.
 std::vector<Outage> longest_outages(const Measurements&, std::size_t most);
 /// All outages of all clients together that last longer than ten usual answers.

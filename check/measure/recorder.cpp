@@ -1,7 +1,6 @@
 #include "check/measure/recorder.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "check/goals.hpp"
 #include "protocols/commit/bank.hpp"
@@ -37,7 +36,7 @@ OperationRecorder::Match OperationRecorder::match_of(ProcessId p, std::uint32_t 
 
 /// Returns the number of the kind of an operation. The kind is the name of the command, or else of the request.
 std::uint32_t OperationRecorder::kind_of(const Record& r, const std::optional<PayloadView>& payload) {
-  const bool has_command = payload && payload->type != type_of<Item>.id;
+  const bool has_command = payload && payload->type != type_of<Item>.id && payload->type != type_of<Literal>.id;
   const Type* type = find_type(has_command ? payload->type : r.type);
   std::string_view name = type ? type->name : "?";
   name = name.substr(name.rfind(':') + 1);
@@ -110,7 +109,7 @@ OperationResult OperationRecorder::result_of(const Record& r) {
   if (r.type == type_of<ReplicatedStateMachine::Unknown>.id) return OperationResult::Unknown;
   if (r.type == type_of<EventuallyConsistentStore::Unavailable>.id) return OperationResult::Unknown;
   if (r.type == type_of<ObjectStore::Unavailable>.id) return OperationResult::Unknown;
-  if (r.type == type_of<ObjectStore::Lost>.id) return OperationResult::Failed;
+  if (r.type == type_of<ObjectStore::Lost>.id || r.type == type_of<RequestFailed>.id) return OperationResult::Failed;
   if (r.type == type_of<ReplicatedStateMachine::Output>.id) {
     const auto output = codec::decode<ReplicatedStateMachine::Output>(r.body);
     const auto done = output ? output->response.as<Done>() : std::nullopt;
@@ -197,21 +196,11 @@ void LeaderRecorder::check_leader(ProcessId p, Seen& seen) {
   leaderships_.push_back({.leader = p, .term = term_of(now), .from = seen.at, .to = Time::max()});
 }
 
-/// Returns the term or the ballot of the protocol that elects leaders. Algorithms have no common function for it, so
-/// this searches the JSON of the state for the fields that have it.
+/// Returns the term or the ballot of the protocol that elects leaders.
 std::optional<std::uint64_t> LeaderRecorder::term_of(const Process& process) {
   std::optional<std::uint64_t> term;
   process.each([&](Module& m) {
-    if (term || !m.leader()) return;
-    json::Writer state;
-    m.put(state);
-    for (const std::string_view field : {R"("current_term":)", R"("promised":{"number":)"}) {
-      const auto at = state.out.find(field);
-      if (at == std::string::npos) continue;
-      const char* const digits = state.out.data() + at + field.size();
-      std::uint64_t number = 0;
-      if (std::from_chars(digits, state.out.data() + state.out.size(), number).ec == std::errc{}) term = number;
-    }
+    if (!term) term = m.leader_term();
   });
   return term;
 }
@@ -256,13 +245,22 @@ void RunRecorder::add(const Record& r) {
     const auto i = static_cast<std::size_t>(r.at.time_since_epoch() / all_.interval);
     if (i >= all_.messages.size()) all_.messages.resize(i + 1);
     ++all_.messages[i];
-    if (!regions_.empty()) *all_.between_regions += regions_[index(r.process)] != regions_[index(r.peer)];
+    if (!regions_.empty() && regions_[index(r.process)] != regions_[index(r.peer)]) {
+      ++*all_.between_regions;
+      all_.shared_between_regions += r.path.starts_with(Module::service_hop);
+    }
+  } else if (r.kind == Kind::Request) {
+    all_.last_request = r.at;
   } else if (r.kind == Kind::Indication) {
     all_.first_indications.emplace(r.process, r.at);
+    all_.last_indication = r.at;
+  } else if (r.kind == Kind::Heal) {
+    all_.healed.emplace(r.number, r.at);
   } else if (r.kind == Kind::Fault) {
     all_.faults.emplace_back(r.at, r.number);
   } else if (r.kind == Kind::Crash) {
     all_.down.push_back(r.process);
+    all_.last_crash[r.process] = r.at;
   } else if (r.kind == Kind::Restart) {
     std::erase(all_.down, r.process);
   } else if (r.kind == Kind::End) {

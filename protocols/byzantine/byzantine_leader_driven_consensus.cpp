@@ -66,6 +66,7 @@ template <class ConsensusPort> struct ByzantineLeaderDriven {
   std::set<Payload> allowed;
 
   std::optional<ProcessId> leader() const { return l; }
+  std::uint64_t leader_term() const { return ets; }
 
   void on(Context& bc, const typename Port::Propose& e) {
     if constexpr (strong) bc.trigger(brb, ByzantineReliableBroadcast::Broadcast{e.value});

@@ -49,8 +49,8 @@ struct ByzantineEpochChange {
 
 /// The state that an aborted epoch passes to the next one.
 struct ByzantineEpochState {
-  EpochState accepted;                        ///< the last value that a quorum wrote; timestamp 0: there is none
-  std::map<Payload, std::uint64_t> writeset;  ///< each value that this process wrote, with the last such epoch
+  EpochState accepted;                          ///< the last value that a quorum wrote; timestamp 0: there is none
+  std::map<Payload, std::uint64_t> writeset{};  ///< each value that this process wrote, with the last such epoch
 };
 
 /// CGR Module 5.13. Used as EpochConsensus, with timestamps from 1.
@@ -59,7 +59,7 @@ struct ByzantineEpochConsensus {
     std::uint64_t timestamp;
     ProcessId leader;
     ByzantineEpochState state;
-    bool allows_all;  ///< false: the process supports a new value of the leader only after `Allow`
+    bool allows_all = true;  ///< false: the process supports a new value of the leader only after `Allow`
   };
   struct Propose {
     Payload value;

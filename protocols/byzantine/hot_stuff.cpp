@@ -123,6 +123,7 @@ struct HotStuff {
   Leading leading;
 
   std::optional<ProcessId> leader() const { return trusted; }
+  std::uint64_t leader_term() const { return view; }
 
   // ---- requests
   void on(Context& log, const ReplicatedLog::Append& e) { submit(log, e.command); }

@@ -135,6 +135,7 @@ struct Pbft {
   Index behind = 0;  // others have committed this index; 0: no timer for it is set
 
   std::optional<ProcessId> leader() const { return changing ? std::nullopt : trusted; }
+  std::uint64_t leader_term() const { return view; }
 
   // ---- requests
   void on(Context&, const Start&);

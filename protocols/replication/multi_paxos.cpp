@@ -164,6 +164,7 @@ struct MultiPaxos {
   std::optional<Leadership> leading;
 
   std::optional<ProcessId> leader() const { return trusted; }
+  std::uint64_t leader_term() const { return promised.get().number; }
   /// If there is only one proposer, it is as necessary as a majority of the acceptors.
   std::vector<VotingMembers> voting_members() const {
     if (proposers->size() == 1) return {{.members = *acceptors}, {.members = *proposers}};

@@ -243,6 +243,7 @@ struct Raft {
   std::vector<Configuration> configurations;  // in the log, after the committed one; the last is in force
 
   std::optional<ProcessId> leader() const { return election.leader; }
+  std::uint64_t leader_term() const { return current_term(); }
   std::optional<std::string> problem(std::uint32_t processes) const;
   std::vector<VotingMembers> voting_members() const;
   /// The longest message delay with which followers hear from the leader in time and candidates get their votes in

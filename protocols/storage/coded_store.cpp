@@ -12,10 +12,10 @@
 // - Each process tells the others which blocks it has. If it lacks one of an object of which another process has a
 //   block, that process says so. Then it reads `data` blocks from others, and makes its own block again.
 // - An object is lost if two rounds of answers in a row name the same blocks, and they are not enough. One round does
-// not
-//   show that, because a block may be made again at one process while another process loses its block.
-// - A client that has lost its disk does not know the number of its last object. So before its first object after a
-//   start, it asks whether the number is free.
+//   not show that, because a block may be made again at one process while another process loses its block.
+// - A client that has lost its disk does not know which numbers it has used, and failed requests leave gaps between
+// them.
+//   So after a restart, it asks for each number whether it is free.
 // - If there are fewer processes than blocks, some processes have several blocks of an object.
 #include "protocols/storage/erasure_code.hpp"
 #include "protocols/storage/objects.hpp"
@@ -112,12 +112,17 @@ struct CodedStore {
   Stable<std::map<std::uint64_t, Blocks>> disk;
   std::uint64_t number = 0;     // of the last round
   bool is_count_known = false;  // no process has another object with the next number
+  bool has_restarted = false;
   Request request;
   std::map<std::uint64_t, Repair> repairs;
 
   void on(Context& store, const Start&) {
     number = ++*sessions << 32;
     store.set_timer(period, Timeout{});
+  }
+  void on(Context& store, const Recover&) {
+    has_restarted = true;
+    on(store, Start{});
   }
 
   // ---- blocks and their places
@@ -171,6 +176,7 @@ struct CodedStore {
   void take_next_number(Context& store) {
     request.name = count.get() * store.N() + index(store.self());
     ++*count;
+    if (has_restarted) is_count_known = false;
     request.found.clear();
     begin_round(store);
   }

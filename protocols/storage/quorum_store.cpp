@@ -8,8 +8,8 @@
 // - Each key has `replicas` copies, at the processes that follow it on a ring (ring.hpp). The process of the client
 //   coordinates its request. It asks all replicas, and waits for `write_quorum` or `read_quorum` answers.
 // - A put replaces the texts that its client has read or put before, also before a restart. Texts of clients that did
-// not know of each other
-//   are all kept (versions.hpp), because the last writer would otherwise delete a text that was acknowledged.
+//   not know of each other are all kept (versions.hpp), because the last writer would otherwise delete a text that was
+//   acknowledged.
 // - Sloppy quorums: if a replica does not answer, the next process on the ring stands in for it. It keeps the text with
 //   a hint, and hands it over when the replica is there again.
 // - Read repair: a process that answers a get with old versions receives the newer ones.
@@ -236,7 +236,8 @@ struct QuorumStore {
     for (const auto& [_, text] : found) siblings.texts.insert(text);
     raise_to(context[request.key], writes_in(found));
     const bool is_overlapping = !sloppy && read_quorum + write_quorum > replicas_of(store, request.key).size();
-    store.report(StoreReport::Got{request.key, writes_in(found), is_overlapping});
+    store.report(StoreReport::Got{request.key, writes_in(found), is_overlapping,
+                                  replicas_of(store, request.key).size() - count_copies()});
     store.trigger(Port::Output{siblings});
     if (spread) repair(store);
   }

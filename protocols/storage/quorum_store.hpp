@@ -19,7 +19,8 @@ struct StoreReport {
   struct Got {
     std::string key;
     VersionVector writes;
-    bool is_overlapping;  ///< every two quorums for reading and writing have a process in common
+    bool is_overlapping;        ///< every two quorums for reading and writing have a process in common
+    std::uint64_t unheard = 0;  ///< the number of replicas that have not answered
   };
   /// The replica at this process now includes these writes.
   struct Has {

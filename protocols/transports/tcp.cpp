@@ -21,7 +21,7 @@
 // Differences from the RFCs:
 // - A segment has one message, and the numbers count segments and not bytes. So a long message is lost as a whole.
 // - Each segment is acknowledged at once, in a message of its own.
-// - A connection is never closed, because processes need it as long as they run.
+// - Both directions of a connection close together, and a reset acknowledges that.
 #include "protocols/transports/congestion_window.hpp"
 #include "protocols/transports/connection.hpp"
 #include "protocols/transports/number_ranges.hpp"
@@ -64,8 +64,15 @@ struct Tcp {
     ProcessId peer;
     std::uint64_t connection, number;
   };
-  using Messages = types<Open, Data, Ack, Reset, Challenge>;
-  using Timers = types<Timeout>;
+  struct Close {  // FIN: all segments of the sender are acknowledged, and it sends no more
+    ConnectionIds ids;
+  };
+  struct Idle {
+    ProcessId peer;
+    std::uint64_t connection, segments;
+  };
+  using Messages = types<Open, Data, Ack, Close, Reset, Challenge>;
+  using Timers = types<Timeout, Idle>;
 
   enum class State : std::uint8_t { Waiting, InFlight, Lost, Arrived };
   struct Segment {
@@ -90,6 +97,7 @@ struct Tcp {
     std::uint64_t timer = 0;       // the number of the last timer
     bool is_timer_active = false;  // an older timer has no effect
     // from the other process
+    bool is_closing = false;  // new segments wait for the next connection
     std::uint64_t delivered = 0;
     std::map<std::uint64_t, Segment> early;
   };
@@ -98,6 +106,9 @@ struct Tcp {
   Param<Duration> shortest_timeout{200ms,
                                    "The shortest time-out for a retransmission, above 0. Linux has 200 ms. RFC 6298 "
                                    "wants 1 s."};
+  Param<Duration> idle_timeout{0s,
+                               "A connection is closed after this time without messages. The next message then waits "
+                               "for a new handshake. 0: connections stay open."};
   std::map<ProcessId, Connection> connections;
 
   void on(Context& tp, const Transport::Send& e) {
@@ -140,6 +151,26 @@ struct Tcp {
       if (segment.state == State::Waiting) on(tp, Transport::Send{from, segment.stream, segment.message});
   }
 
+  // ---- closing
+  static bool is_acknowledged(const Connection& c) { return c.queue.empty() || c.queue.begin()->first > c.sent; }
+  void on(Context& tp, const Idle& t) {
+    const auto known = connections.find(t.peer);
+    if (known == connections.end() || known->second.ids.own != t.connection) return;
+    Connection& c = known->second;
+    if (!c.is_closing && c.written + c.delivered != t.segments) return;
+    c.is_closing = true;
+    if (is_acknowledged(c)) tp.send(t.peer, Close{c.ids});
+    tp.set_timer(std::max(c.timeout, *shortest_timeout), t);
+  }
+  void on(Context& tp, ProcessId from, const Close& m) {
+    Connection* const c = find_connection(tp, connections, from, m.ids);
+    if (!c) return;
+    if (is_acknowledged(*c)) {
+      tp.send(from, Reset{m.ids.own});
+      on(tp, from, Reset{c->ids.own});
+    } else if (!std::exchange(c->is_closing, true)) on(tp, Idle{from, c->ids.own, 0});
+  }
+
   // ---- sending
   static std::uint64_t count_in_flight(const Connection& c) {
     std::uint64_t count = 0;
@@ -150,12 +181,14 @@ struct Tcp {
     return count;
   }
   /// Sends lost segments first, and then new ones, as long as the window has room.
-  void send_segments(Context& tp, ProcessId to, Connection& c) {
+  /// A recovery begins with one segment even if there is no room.
+  void send_segments(Context& tp, ProcessId to, Connection& c, bool begins_recovery = false) {
     if (!c.ids.peer) return;
     std::uint64_t in_flight = count_in_flight(c);
     for (auto& [number, segment] : c.queue) {
-      if (in_flight >= c.window.size) break;
+      if ((in_flight >= c.window.size && !begins_recovery) || (c.is_closing && number > c.sent)) break;
       if (segment.state == State::InFlight || segment.state == State::Arrived) continue;
+      begins_recovery = false;
       segment.repeated = segment.state == State::Lost;
       segment.state = State::InFlight;
       segment.sent = tp.now();
@@ -185,11 +218,14 @@ struct Tcp {
       c->timed_out = false;
       c->is_timer_active = false;
       if (!c->queue.empty()) start_timer(tp, from, *c);
+      else if (*idle_timeout > Duration{})
+        tp.set_timer(idle_timeout, Idle{from, c->ids.own, c->written + c->delivered});
     }
     const bool is_recovering = m.next <= c->recovery_end;
     if (!is_recovering) c->window.grow(arrived, in_flight);
+    const std::uint64_t last_recovery = c->recovery_end;
     find_losses(*c);
-    send_segments(tp, from, *c);
+    send_segments(tp, from, *c, c->recovery_end != last_recovery);
   }
   void measure(Connection& c, Duration round_trip) {
     c.round_trip.measure(round_trip);

@@ -127,6 +127,10 @@ template <class M> class Hosted final : public Module {
     if constexpr (requires { value_.leader(); }) return value_.leader();
     else return {};
   }
+  std::optional<std::uint64_t> leader_term() const override {
+    if constexpr (requires { value_.leader_term(); }) return value_.leader_term();
+    else return {};
+  }
   std::vector<VotingMembers> voting_members() const override {
     if constexpr (requires { value_.voting_members(); }) return value_.voting_members();
     else return {};

@@ -56,9 +56,10 @@ class Module {
   virtual void each_entry(bool changed, std::string& room, const VisitEntry&) = 0;
   virtual bool is_journal(std::string_view address) const = 0;
   virtual bool get_entry(codec::Reader& key, std::string_view bytes) = 0;  ///< call after get_stable, in order
-  virtual bool journals_whole() const = 0;              ///< does each journal have all of its entries?
-  virtual std::optional<ProcessId> leader() const = 0;  ///< the process that this module believes to lead
-  virtual std::uint64_t outline() const = 0;            ///< hash of the shape of its state (outline.hpp)
+  virtual bool journals_whole() const = 0;                       ///< does each journal have all of its entries?
+  virtual std::optional<std::uint64_t> leader_term() const = 0;  ///< the term, ballot or view of leader()
+  virtual std::optional<ProcessId> leader() const = 0;           ///< the process that this module believes to lead
+  virtual std::uint64_t outline() const = 0;                     ///< hash of the shape of its state (outline.hpp)
   /// The last configuration that this module knows to be committed, and all later ones. Empty if the protocol has no
   /// members.
   virtual std::vector<VotingMembers> voting_members() const = 0;

@@ -80,6 +80,12 @@ template <EpochStarting P> void hold(Script<P>& h) {
   h.at(10, p0, typename P::StartEpoch{1, p0});
   for (ProcessId q : {p0, p1, p2}) h.at(20, q, typename P::StartEpoch{2, p1});
 }
+inline void hold(Script<ByzantineLeaderDetector>& h) {
+  using P = ByzantineLeaderDetector;
+  for (ProcessId q : {p0, p1, p2}) h.at(0, q, P::Trust{p0});
+  h.at(10, p1, P::Complain{p0});
+  for (ProcessId q : {p0, p1, p2}) h.at(20, q, P::Trust{p1});
+}
 template <EpochDeciding P> void hold(Script<P>& h) {
   for (ProcessId q : {p0, p1, p2}) h.at(5, q, typename P::Init{1, p0, {}});
   h.at(6, p0, typename P::Propose{a}).at(10, p0, typename P::Decide{a});

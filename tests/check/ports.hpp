@@ -1,6 +1,7 @@
 // ports.hpp: the ports whose properties are tried by hand in ports_test.cpp: all there are (catalog_test.cpp).
 #pragma once
 #include "protocols/broadcast/ports.hpp"
+#include "protocols/byzantine/consensus_ports.hpp"
 #include "protocols/byzantine/ports.hpp"
 #include "protocols/clocks/ports.hpp"
 #include "protocols/clocks/snapshot.hpp"
@@ -34,6 +35,7 @@ using TriedPorts =
           ConvergentObject, ConvergentDataType, ProbabilisticBroadcast, LogicalClock, CausalClock, BankSnapshot,
           ConsistentBankSnapshot, EventuallyConsistentStore, ObjectStore, Transport, AuthenticatedLink,
           ByzantineConsistentBroadcast, ByzantineReliableBroadcast, ByzantineConsistentChannel,
-          ByzantineReliableChannel>;
+          ByzantineReliableChannel, SafeRegister, ByzantineLeaderDetector, ByzantineEpochChange,
+          ByzantineEpochConsensus, WeakByzantineConsensus, ByzantineConsensus>;
 
 }  // namespace faultline::testing

@@ -69,11 +69,12 @@ template <Broadcasting P> bool violate(Script<P>& h, std::string_view check) {
 template <Deciding P> bool violate(Script<P>& h, std::string_view check) {
   using Propose = typename P::Propose;
   using Decide = typename P::Decide;
+  const bool is_validity = check == "CVALID" || check == "CWVAL" || check == "CSVAL";
   const auto good = value<P>(true), other = value<P>(false);
-  h.at(10, p0, Propose{good}).at(10, p1, Propose{good}).at(10, p2, Propose{check == "CVALID" ? good : other});
+  h.at(10, p0, Propose{good}).at(10, p1, Propose{good}).at(10, p2, Propose{is_validity ? good : other});
   if (check == "CTERM" || check == "PTERM") return h.at(20, p0, Decide{good}), true;
-  h.at(20, p0, Decide{check == "CVALID" ? other : good});
-  if (check == "CVALID") return true;
+  h.at(20, p0, Decide{is_validity ? other : good});
+  if (is_validity) return true;
   if (check == "CINT") return h.at(21, p0, Decide{good}), true;
   h.at(21, p1, Decide{other});
   if (check == "CUAGR") h.crash(22, p1);
@@ -81,9 +82,16 @@ template <Deciding P> bool violate(Script<P>& h, std::string_view check) {
 }
 template <EpochStarting P> bool violate(Script<P>& h, std::string_view check) {
   h.at(10, p0, typename P::StartEpoch{2, p0});
-  if (check == "EC-LEAD") return true;
+  if (check == "EC-LEAD" || check == "EC-ALL") return true;
   h.at(11, check == "EC-MONO" ? p0 : p1, typename P::StartEpoch{2, check == "EC-MONO" ? p0 : p1});
   return check == "EC-MONO" || check == "EC-CONS";
+}
+bool violate(Script<ByzantineLeaderDetector>& h, std::string_view check) {
+  using P = ByzantineLeaderDetector;
+  for (ProcessId q : {p0, p1, p2}) h.at(0, q, P::Trust{p0});
+  if (check != "BLD-PUTSCH") h.at(10, p1, P::Complain{p0});
+  if (check != "BLD-SUCC") h.at(20, p1, P::Trust{p1});
+  return true;
 }
 template <EpochDeciding P> bool violate(Script<P>& h, std::string_view check) {
   for (ProcessId q : {p0, p1, p2}) h.at(5, q, typename P::Init{1, p0, {}});
@@ -100,7 +108,8 @@ template <EpochDeciding P> bool violate(Script<P>& h, std::string_view check) {
 template <RegisterPort P> bool violate(Script<P>& h, std::string_view check) {
   h.at(10, p0, typename P::Write{a});
   if (check == "REGTERM") return true;
-  h.at(20, p0, typename P::WriteReturn{}).at(30, p0, typename P::Write{b});
+  h.at(20, p0, typename P::WriteReturn{});
+  if (check != "SAFE") h.at(30, p0, typename P::Write{b});
   h.at(40, p1, typename P::Read{}).at(50, p1, typename P::ReadReturn{b});
   h.at(60, p2, typename P::Read{}).at(70, p2, typename P::ReadReturn{check == "REGULAR" ? Payload() : Payload(a)});
   return true;  // older than what was written, or than what was read

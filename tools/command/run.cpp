@@ -83,7 +83,11 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
 
   if (arguments.json) console.out << report_json(loaded, result);
   if (text && !arguments.brief) print_details(loaded, result, console);
-  if (text && arguments.brief) print_summary(result, console), console.out << '\n';
+  if (text && arguments.brief) {
+    print_summary(result, console);
+    if (!std::ranges::all_of(result.faults, &FaultReport::began)) print_faults(result, console);
+    console.out << '\n';
+  }
   if (text && arguments.verify) console.out << "deterministic: two runs were the same, event by event\n";
   if (!arguments.json) print_verdict(loaded, result, console);
   for (const auto& problem : {no_history, no_series})

@@ -58,7 +58,8 @@ class SweepCommand final : public Command {
                    "A value for the table and the plot, such as messages, or the type of a message to count, such as "
                    "Rumour; may come many times. `describe` explains each value. Default: the first three that differ "
                    "between runs");
-    options.option("--out", Argument::file("FILE"), out_, "Append a line for each run to this CSV file");
+    options.option("--out", Argument::file("FILE"), out_,
+                   "Append a line for each run to this CSV file, from which an interrupted sweep resumes");
     options.option("--plot", Argument::file("FILE"), plot_, "Draw medians and quartiles to this SVG file");
     options.option("--jobs", Argument::number(1, 1024), jobs_,
                    "Processes that run at one time; the results do not depend on it. Default: one for each core");

@@ -47,7 +47,7 @@ void Options::add(const std::string& name, const Argument& value, const std::str
                   std::function<void(const std::string& typed)> store) {
   declared_.push_back({.name = name, .text = text, .value = value});
   std::string& typed = typed_.emplace_back();
-  app_->add_option(name, typed, text)->type_name(value.name);
+  app_->add_option(name == "--out" ? "-o,--out" : name, typed, text)->type_name(value.name);
   readers_.push_back([&typed, store = std::move(store)] {
     if (!typed.empty()) store(typed);
   });

@@ -4,6 +4,17 @@
 
 namespace faultline::tools {
 
+/// The processes of all sides that are no majority.
+static std::vector<ProcessId> outside_of_majority(std::vector<Target> sides, const std::vector<ProcessId>& others,
+                                                  std::uint32_t processes) {
+  sides.emplace_back(others);
+  std::vector<ProcessId> all;
+  for (const Target& side : sides)
+    if (2 * resolved(side).size() <= processes) all.insert(all.end(), resolved(side).begin(), resolved(side).end());
+  std::ranges::sort(all);
+  return all;
+}
+
 std::vector<ProcessId> hit_by(const Fault& fault, std::uint32_t processes) {
   Fault copy = fault;
   if (const std::vector<Target>* groups = groups_of(copy)) {
@@ -14,6 +25,7 @@ std::vector<ProcessId> hit_by(const Fault& fault, std::uint32_t processes) {
       std::erase_if(others, [&](ProcessId p) { return std::ranges::count(members, p) > 0; });
       if (smallest.empty() || members.size() < smallest.size()) smallest = members;
     }
+    if (groups->size() + !others.empty() > 2) return outside_of_majority(*groups, others, processes);
     return !others.empty() && others.size() < smallest.size() ? others : smallest;
   }
   std::vector<ProcessId> hit;

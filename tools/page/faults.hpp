@@ -6,7 +6,7 @@
 
 namespace faultline::tools {
 
-/// The processes that a fault hits, as resolved. Of a partition, the smallest group.
+/// The processes that a fault hits, as resolved. Of a partition, the smaller side, or all minorities.
 std::vector<ProcessId> hit_by(const Fault&, std::uint32_t processes);
 /// Does the fault act only when it begins, as a wiped disk does?
 bool is_momentary(const Fault&);

@@ -10,6 +10,7 @@
 
 #include "sim/engine/names.hpp"
 #include "tools/page/faults.hpp"
+#include "tools/page/operations.hpp"
 #include "tools/page/page_story.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"
@@ -249,6 +250,7 @@ ordered_json document(const Loaded& loaded, const RunResult& result, const RunLo
           {"events", events_json(log)},
           {"lanes", lanes_json(m, log)},
           {"operations", operations_json(m)},
+          {"history", ordered_json::parse(log.linearization)},
           {"bands", faults_json(loaded, result, log)},
           {"states", states_json(log)}};
 }
@@ -343,6 +345,9 @@ ScenarioRunOptions options_for_page(RunLog& log, std::uint64_t seed) {
   options.measure = true;
   options.sinks.push_back(&log);
   options.before = [&log](const Simulator& run) { log.watch(run); };
+  options.after = [&log](const Judge& judge) {
+    if (const auto clients = judge.history()) log.linearization = linearization_json(*clients);
+  };
   return options;
 }
 

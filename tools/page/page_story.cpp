@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <cstring>
 #include <map>
 
 #include "tools/command_line/console.hpp"
@@ -49,8 +48,11 @@ class Storyteller {
   Story tell() {
     tell_first_leader();
     tell_clients();
+    tell_twins();
     tell_faults();
     tell_outage();
+    tell_unlucky_client();
+    tell_deliveries();
     tell_new_leaders();
     tell_violations();
     tell_missed_limits();
@@ -76,14 +78,16 @@ class Storyteller {
     return leader;
   }
   std::string process_name(ProcessId p) const { return process_in_words(loaded_.scenario.processes, p); }
-  static std::string term_text(const Leadership& l) { return l.term ? " for term " + std::to_string(*l.term) : ""; }
+  /// Without terms there is no election: each process has its own opinion.
+  std::string began_to_lead(const Leadership& l) const {
+    return capitalized(process_name(l.leader)) +
+           (l.term ? " was elected leader for term " + std::to_string(*l.term) : " took itself for the leader");
+  }
 
   void tell_first_leader() {
     if (m_.leaderships.empty()) return;
     const Leadership& l = m_.leaderships.front();
-    StoryLine& line =
-        say(l.from, Tone::Leader, {{capitalized(process_name(l.leader)) + " was elected leader" + term_text(l) + "."}},
-            40ms, 30ms);
+    StoryLine& line = say(l.from, Tone::Leader, {{began_to_lead(l) + "."}}, 40ms, 30ms);
     line.event = log_.event_at(l.leader, l.from);
     line.process = l.leader;
   }
@@ -109,22 +113,23 @@ class Storyteller {
   }
 
   void tell_faults() {
+    std::optional<Time> leader_told;
     for (std::size_t event = 0; event < log_.events.size(); ++event) {
       const RunLog::Event& e = log_.events[event];
       if (e.kind != Kind::Fault || e.number >= result_.plan.size()) continue;
       const Fault& fault = result_.plan[e.number];
       const std::vector<ProcessId> hit = hit_by(fault, loaded_.scenario.processes.count);
       std::string text = capitalized(sentence(fault));
-      if (fault.lasts && !is_momentary(fault)) text += ", for " + length(*fault.lasts);
+      const Time planned = fault.lasts ? e.at + *fault.lasts : Time::max();
+      const Time end = m_.healed.contains(e.number) ? m_.healed.at(e.number) : planned;
+      if (fault.lasts && !is_momentary(fault)) text += end > m_.end ? ", to the end" : ", for " + length(end - e.at);
       text += ".";
       const auto leader = leader_at(e.at);
-      if (leader && contains(hit, *leader) && hit.size() < loaded_.scenario.processes.count)
+      if (leader && contains(hit, *leader) && hit.size() < loaded_.scenario.processes.count &&
+          std::exchange(leader_told, e.at) != e.at)
         text += hit.size() == 1 ? " It was the leader." : " The leader was among them.";
       StoryLine* same = story_.lines.empty() ? nullptr : &story_.lines.back();
       if (same && same->tone == Tone::Fault && e.at - same->at < 1ms && same->parts.size() < 3) {
-        for (const char* known : {" It was the leader.", " The leader was among them."})
-          if (text.ends_with(known) && same->parts.back().text.ends_with(known))
-            text.resize(text.size() - std::strlen(known));
         same->parts.push_back({" " + text});  // faults that begin together are one event for a reader
         continue;
       }
@@ -137,37 +142,70 @@ class Storyteller {
   /// The longest time in which no client was answered, if a fault explains it.
   void tell_outage() {
     for (const Outage& o : longest_outages(m_, 1)) {
-      if (!o.fault) return;
+      const auto reasons = explain_outage(result_);
+      const bool is_usual = m_.operations.size() > 2 * loaded_.scenario.processes.count && downtime(m_).outages == 0;
+      if (reasons.empty() && (!o.fault || is_usual)) return;
       outage_ = o;
       std::vector<StoryPart> parts{{"For " + length(o.length()) + " no client got an answer."}};
+      for (const std::string& reason : reasons) parts.push_back({" " + capitalized(reason) + "."});
       std::optional<std::size_t> answer;
       for (const ClientOperation& operation : m_.operations)
         if (operation.is_answered() && operation.ended == o.to) answer = operation.answer;
       if (o.ended && answer) {
         parts.push_back({" "});
         parts.push_back({"The next answer", *answer});
-        parts.push_back({" came at " + moment(o.to) + "."});
+        parts.push_back({" after " + moment(o.from) + " came at " + moment(o.to) + "."});
       }
-      const Time at =
-          std::max(o.from, result_.plan[*o.fault].at) + 1us;  // the sentence stands behind that of the fault
+      const Time at = std::max(o.from, o.fault ? result_.plan[*o.fault].at : o.from) +
+                      1us;  // the sentence stands behind that of the fault
       StoryLine& line = say(at, Tone::Clients, std::move(parts), at - o.from + 20ms, o.to - at + 20ms);
-      line.event = answer;
+      line.event = answer_after_outage_ = answer;
       line.span = StorySpan{o.from, o.to, length(o.length()) + " without an answer"};
     }
+  }
+
+  /// A client that waited much longer than all clients together.
+  void tell_unlucky_client() {
+    const auto all = longest_outage_of_each_client(m_);
+    if (all.empty() || !all.front().fault) return;
+    const Outage& o = all.front();
+    if (o.length() <= std::max(downtime(m_).longer_than, outage_ ? 2 * outage_->length() : Duration{})) return;
+    const std::string text =
+        "The client of process " + std::to_string(index(*o.client)) + " got no answer for " + length(o.length()) + ".";
+    say(o.to, Tone::Clients, {{text}}, o.length() + 20ms, 20ms).process = o.client;
+  }
+
+  void tell_deliveries() {
+    if (m_.deliveries.empty()) return;
+    const Latencies l = latencies_of(m_.deliveries);
+    const std::string text = counted(m_.deliveries.size(), "message") +
+                             " of clients arrived. Half of them took at most " + length(l.p50) +
+                             ", and the slowest one took " + length(l.max) + ".";
+    say(m_.last_indication.value_or(m_.end), Tone::Clients, {{text}}, 100ms, 20ms);
+  }
+
+  void tell_twins() {
+    const auto& processes = loaded_.scenario.processes;
+    for (std::uint32_t copy = processes.members(); ProcessId p : processes.twins)
+      say(Time{}, Tone::Fault,
+          {{capitalized(process_name(p)) + " is Byzantine and exists twice. Its copy is shown as " +
+            std::to_string(copy++) + "."}},
+          0ms, 120ms);
   }
 
   void tell_new_leaders() {
     for (std::size_t i = 1; i < m_.leaderships.size(); ++i) {
       const Leadership &old = m_.leaderships[i - 1], &l = m_.leaderships[i];
-      std::string text = capitalized(process_name(l.leader)) + " was elected leader" + term_text(l);
-      for (const auto& [at, number] : m_.faults)
+      std::string text = began_to_lead(l);
+      for (const auto& [at, number] : std::vector(m_.faults.rbegin(), m_.faults.rend()))
         if (at < l.from && at > old.from && number < result_.plan.size() &&
             contains(hit_by(result_.plan[number], loaded_.scenario.processes.count), old.leader)) {
           text += ", " + length(l.from - at) + " after the fault";
           break;
         }
       text += ".";
-      if (old.to > l.from && old.leader != l.leader)
+      if (old.to > l.to) text += " That lasted for " + length(l.to - l.from) + ".";
+      else if (old.to > l.from && old.leader != l.leader)
         text += " " + capitalized(process_name(old.leader)) + " still took itself for the leader, for " +
                 length(old.to - l.from) + ".";
       StoryLine& line = say(l.from, Tone::Leader, {{text}}, 60ms, 40ms);
@@ -228,6 +266,8 @@ class Storyteller {
       if (limit.holds) continue;
       StoryLine& line = say(m_.end, Tone::Broken, {{"A limit was missed: " + limit.sentence() + "."}}, 100ms, 0ms);
       if (limit.name != "outage" || !outage_) continue;
+      line.at = outage_->to;
+      line.event = answer_after_outage_;
       line.from = outage_->from - std::min<Duration>(20ms, outage_->from.time_since_epoch());
       line.to = std::min(outage_->to + 20ms, m_.end);
       line.span = StorySpan{outage_->from, outage_->to, length(outage_->length()) + " without an answer"};
@@ -237,8 +277,9 @@ class Storyteller {
   void tell_unanswered() {
     std::map<ProcessId, std::vector<const ClientOperation*>> open;
     std::uint64_t count = 0;
+    const Duration usual = summarize_all(m_).latency.p99;
     for (const ClientOperation& o : m_.operations) {
-      if (o.result != OperationResult::Open) continue;
+      if (o.result != OperationResult::Open || m_.end - o.due <= usual) continue;
       open[o.client].push_back(&o);
       ++count;
     }
@@ -267,8 +308,8 @@ class Storyteller {
     }
     if (headline_finding_) {
       const Finding& f = *headline_finding_;
-      const std::string text = f.violation ? text_without_times(*f.violation) : readable(f.text);
-      story_.headline = capitalized(shortened(text, 110)) + ".";
+      const std::string text = f.violation ? plain_text(*f.violation) : readable(f.text);
+      story_.headline = capitalized(shortened(text, 170)) + ".";
       return;
     }
     const auto missed = std::ranges::find(result_.limits, false, &LimitFinding::holds);
@@ -286,7 +327,16 @@ class Storyteller {
     if (last == Time{}) last = m_.end;
     if (open && result_.verdict != Verdict::Ok) {
       say(last, Tone::Open, {{capitalized(shortened(readable(open->text), 200)) + "."}}, 100ms, 20ms);
-      story_.headline = capitalized(shortened(readable(open->text), 110)) + ".";
+      story_.headline = headline_of_outage();
+      if (story_.headline.empty())
+        story_.headline =
+            "The run cannot tell whether " + open->check + " holds: " + std::string(name_of(open->reason)) + ".";
+      return;
+    }
+    if (result_.verdict == Verdict::Inconclusive) {
+      story_.headline =
+          "The run is inconclusive, because nothing in it could have violated a property of the protocol.";
+      say(last, Tone::Open, {{story_.headline}}, 100ms, 20ms);
       return;
     }
     const std::size_t all = result_.findings.size();
@@ -298,42 +348,55 @@ class Storyteller {
     story_.headline = headline_of_outage();
     if (!story_.headline.empty()) return;
     const std::string faults = m_.faults.empty() ? "no fault" : counted(m_.faults.size(), "fault");
-    story_.headline = counted(m_.operations.size(), "request") + ", " + faults + ", and no property was violated.";
+    story_.headline = counted(std::max<std::uint64_t>(m_.operations.size(), result_.counts.requests), "request") +
+                      ", " + faults + ", and no property was violated.";
   }
 
-  /// A headline has no room for times and for how often.
-  std::string text_without_times(const Violation& violation) const {
+  std::string plain_text(const Violation& violation) const {
     std::string text;
-    for (const StoryPart& part : parts_of(violation)) {
-      if (part.event && text.ends_with(" at ")) text.resize(text.size() - 4);
-      if (!part.event) text += part.text;
-    }
+    for (const StoryPart& part : parts_of(violation)) text += part.text;
     text.pop_back();  // the full stop
     return text;
   }
 
+  std::string headline_of(const Fault& fault) const {
+    const auto leader = leader_at(fault.at);
+    if (leader && hit_by(fault, loaded_.scenario.processes.count) == std::vector{*leader}) {
+      if (std::holds_alternative<CrashFault>(fault.what)) return "The leader crashed. ";
+      if (std::holds_alternative<PauseFault>(fault.what)) return "The leader stood still. ";
+      if (std::holds_alternative<PartitionFault>(fault.what)) return "The leader was cut off. ";
+    }
+    return capitalized(sentence(fault)) + ". ";
+  }
   std::string headline_of_outage() const {
     if (!outage_) return "";
-    const Fault& fault = result_.plan[*outage_->fault];
-    const auto leader = leader_at(fault.at);
-    const std::vector<ProcessId> hit = hit_by(fault, loaded_.scenario.processes.count);
-    const bool is_leader = leader && hit.size() == 1 && hit.front() == *leader;
-    const std::string why = !is_leader                                       ? capitalized(sentence(fault)) + ". "
-                            : std::holds_alternative<CrashFault>(fault.what) ? "The leader crashed. "
-                            : std::holds_alternative<PauseFault>(fault.what) ? "The leader stood still. "
-                                                                             : "The leader was cut off. ";
+    const auto lines = outage_->fault ? faults_at_once(m_, *outage_->fault) : std::vector<std::size_t>{};
+    std::string why;
+    for (std::size_t line : lines) why += headline_of(result_.plan[line]);
+    if (lines.size() > 2) why = counted(lines.size(), "fault") + " began at once. ";
     return why + "For " + length(outage_->length()) + " no client got an answer.";
   }
 
+  /// Keeps one sentence of each tone, then a second one of each, and so on. The outage, three violations and three
+  /// faults always stay. Of one tone, the sentences come first that are closest to the first violation, or else to the
+  /// outage.
   void keep_the_best() {
     std::vector<StoryLine>& lines = story_.lines;
-    const auto rank = [](const StoryLine& line) { return std::pair(line.span ? Tone::Broken : line.tone, line.at); };
-    std::ranges::stable_sort(lines, {}, rank);
-    const auto is_broken = [](const StoryLine& line) { return line.tone == Tone::Broken; };
-    const auto broken = static_cast<std::size_t>(std::ranges::count_if(lines, is_broken));
-    if (broken > most_violations)
-      lines.erase(lines.begin() + most_violations, lines.begin() + static_cast<std::ptrdiff_t>(broken));
-    if (lines.size() > most_lines) lines.resize(most_lines);
+    std::ranges::stable_sort(lines, {}, &StoryLine::at);
+    const auto broken = std::ranges::find(lines, Tone::Broken, &StoryLine::tone);
+    const Time focus = broken != lines.end() ? broken->at : outage_ ? outage_->from : Time{};
+    std::ranges::stable_sort(lines, {}, [&](const StoryLine& line) { return std::chrono::abs(line.at - focus); });
+    std::map<Tone, std::size_t> counts;
+    std::multimap<std::pair<std::size_t, Tone>, StoryLine> ranked;
+    for (StoryLine& line : lines) {
+      const std::size_t number = ++counts[line.tone];
+      if (line.tone == Tone::Broken && number > most_violations) continue;
+      const bool stays = line.span || (number <= 3 && line.tone <= Tone::Fault);
+      ranked.emplace(std::pair(stays ? 0 : number, line.tone), std::move(line));
+    }
+    lines.clear();
+    for (auto& [_, line] : ranked)
+      if (lines.size() < most_lines) lines.push_back(std::move(line));
     std::ranges::stable_sort(lines, {}, &StoryLine::at);
   }
 
@@ -363,6 +426,7 @@ class Storyteller {
   const RunLog& log_;
   Story story_;
   std::optional<Outage> outage_;
+  std::optional<std::size_t> answer_after_outage_;
   const Finding* headline_finding_ = nullptr;
 };
 

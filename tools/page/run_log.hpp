@@ -67,8 +67,9 @@ class RunLog final : public Sink {
   std::vector<Event> events;
   TextTable types, bodies;
   std::vector<StateChange> states;
-  std::optional<Time> states_until;  ///< later states were left out, because they are too large
-  std::vector<Role> roles;           ///< each change, in the order of their times
+  std::string linearization = "null";  ///< JSON, see operations.hpp
+  std::optional<Time> states_until;    ///< later states were left out, because they are too large
+  std::vector<Role> roles;             ///< each change, in the order of their times
 
  private:
   /// What the log knows of a process.

@@ -121,14 +121,17 @@ Time first_request(const Measurements& m) {
 /// ", after the fault at 5 s (process 2 crashes)"
 std::string cause_text(const RunResult& result, const Outage& outage) {
   if (!outage.fault || *outage.fault >= result.plan.size()) return "";
-  const Fault& fault = result.plan[*outage.fault];
-  return ", after the fault at " + rounded(fault.at) + " (" + sentence(fault) + ")";
+  const std::vector<std::size_t> lines = faults_at_once(*result.measured, *outage.fault);
+  std::string text;
+  for (std::size_t i = 0; i < lines.size() && i < 3; ++i) text += (i > 0 ? "; " : "") + sentence(result.plan[lines[i]]);
+  return (lines.size() > 1 ? ", after the faults at " : ", after the fault at ") +
+         rounded(result.plan[*outage.fault].at) + " (" + text + (lines.size() > 3 ? "; ...)" : ")");
 }
 
 std::string outage_text(const RunResult& result, const Outage& outage) {
   const std::string who = outage.client ? "client of " + process_name(*outage.client) : "all clients";
   return who + ": no answer for " + rounded(outage.length()) + " from " + rounded(outage.from) +
-         (outage.ended ? "" : ", to the end") + cause_text(result, outage);
+         (outage.to < result.measured->end ? "" : ", to the end") + cause_text(result, outage);
 }
 
 /// The answers over time as bars, with a mark below each fault. Left out if no outage is wide enough to be seen, or if
@@ -136,11 +139,7 @@ std::string outage_text(const RunResult& result, const Outage& outage) {
 void print_chart(const Measurements& m, Duration longest_outage, const Console& console) {
   constexpr std::size_t most = 60;
   static constexpr const char* bars[] = {" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
-  Time first = Time::max(), last{};
-  for (const ClientOperation& o : m.operations) {
-    first = std::min(first, o.due);
-    last = std::max(last, o.is_answered() ? o.ended : o.due);
-  }
+  const Time first = first_request(m), last = first + time_of_load(m);
   const Duration width = (last - first) / most + Duration{1};
   if (last <= first || longest_outage < width) return;
   const auto column = [&](Time at) { return static_cast<std::size_t>((at - first) / width); };
@@ -233,6 +232,12 @@ void print_measurements(const RunResult& result, const Console& console) {
     for (const std::string& sentence : explain_outage(result)) print_wrapped(sentence, Style::Doubt, console);
     print_outages(result, console);
   }
+  if (!m.deliveries.empty()) {
+    const Latencies l = latencies_of(m.deliveries);
+    console.heading("Deliveries");
+    console.out << "  " << counted(m.deliveries.size(), "message") << " of clients: p50 " << rounded(l.p50) << ", p99 "
+                << rounded(l.p99) << ", max " << rounded(l.max) << '\n';
+  }
   print_leaders(m, console);
 }
 
@@ -284,9 +289,10 @@ static std::optional<std::string> explain_elections(const RunResult& result) {
   if (!has(held(run), Needs::Fair | Needs::Majority) || !run.bound || run.worst_delay <= *run.bound) return {};
   Duration longest{};
   for (const Leadership& l : m.leaderships) longest = std::max(longest, l.to - l.from);
+  if (longest > 2 * run.worst_delay) return {};  // this leader had time for a round trip
   const std::string what =
       m.leaderships.empty() ? "no process became leader" : "no leader lasted longer than " + rounded(longest);
-  return what + ": the election time-out is too short for this network. A round trip takes " +
+  return what + ": the election time-out is too short for this network. A round trip takes up to " +
          rounded(2 * run.worst_delay) + ", and the time-out leaves " + rounded(2 * *run.bound) + " for it";
 }
 
@@ -297,7 +303,8 @@ std::vector<std::string> explain_outage(const RunResult& result) {
   for (const Finding& f : result.findings) {
     if (!f.module.empty() || f.reason != Reason::Blocked) continue;
     std::vector<std::string> down;
-    for (const ProcessId p : m.down) down.push_back(std::to_string(index(p)));
+    for (const ProcessId p : m.down)
+      if (m.last_crash.at(p) <= f.missing_since) down.push_back(std::to_string(index(p)));
     const std::string waiting = f.missing == 1 ? "1 participant waits" : grouped(f.missing) + " participants wait";
     if (down.empty()) sentences.push_back("blocked: " + f.text);
     else

@@ -113,22 +113,6 @@ std::string fault_rest(const nlohmann::ordered_json& fault) {
   return text;
 }
 
-void print_faults(const RunResult& result, const Console& console) {
-  if (result.faults.empty()) return;
-  console.heading("Faults");
-  Table table;
-  for (const FaultReport& report : result.faults) {
-    const auto fault = nlohmann::ordered_json::parse(report.fault);
-    const auto at = fault.find("at");
-    const std::string time = at == fault.end() ? "" : at->is_string() ? at->get<std::string>() : at->dump();
-    Table::Cell effect{report.what + ": " + grouped(report.effects)};
-    if (!report.began) effect = {"warning: never began: nobody fitted its target, or the run was over", Style::Doubt};
-    else if (report.effects == 0) effect = {"warning: did nothing (" + report.what + ": 0)", Style::Doubt};
-    table.row({{time, Style::Plain, true}, {fault.value("fault", "")}, {fault_rest(fault)}, effect});
-  }
-  table.print(console);
-}
-
 void print_messages(const RunResult& result, const Console& console) {
   const RunCounts& c = result.counts;
   console.heading("Messages");
@@ -236,6 +220,22 @@ static void print_limits(const RunResult& result, const Console& console) {
     for (const std::string& line : wrapped(limit.name + ": " + doubt, console.width - 2))
       console.out << "  " << console.paint(Style::Doubt, line) << '\n';
   }
+}
+
+void print_faults(const RunResult& result, const Console& console) {
+  if (result.faults.empty()) return;
+  console.heading("Faults");
+  Table table;
+  for (const FaultReport& report : result.faults) {
+    const auto fault = nlohmann::ordered_json::parse(report.fault);
+    const auto at = fault.find("at");
+    const std::string time = at == fault.end() ? "" : at->is_string() ? at->get<std::string>() : at->dump();
+    Table::Cell effect{report.what + ": " + grouped(report.effects)};
+    if (!report.began) effect = {"warning: never began: nobody fitted its target, or the run was over", Style::Doubt};
+    else if (report.effects == 0) effect = {"warning: did nothing (" + report.what + ": 0)", Style::Doubt};
+    table.row({{time, Style::Plain, true}, {fault.value("fault", "")}, {fault_rest(fault)}, effect});
+  }
+  table.print(console);
 }
 
 void print_summary(const RunResult& result, const Console& console) {

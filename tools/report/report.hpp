@@ -18,6 +18,8 @@ void print_summary(const RunResult&, const Console&);
 void print_details(const Loaded&, const RunResult&, const Console&);
 /// The verdict in a line, and what was expected instead.
 void print_verdict(const Loaded&, const RunResult&, const Console&);
+/// Prints what each fault did, with a warning if it did nothing.
+void print_faults(const RunResult&, const Console&);
 
 /// All of that as one JSON document, ending in a line break.
 std::string report_json(const Loaded&, const RunResult&);

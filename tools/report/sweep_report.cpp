@@ -65,6 +65,9 @@ std::string verdicts_text(const std::vector<const SweepRow*>& rows) {
   const auto wrong =
       std::ranges::count_if(rows, [](const SweepRow* row) { return row->verdict == "ok" && !row->expected; });
   if (wrong > 0) text += " (" + grouped(static_cast<std::uint64_t>(wrong)) + " not as expected)";
+  const std::size_t skipped = values_to_show({"skipped_faults"}, {}, {}).front();
+  const auto spared = std::ranges::count_if(rows, [&](const SweepRow* row) { return row->values[skipped] > 0; });
+  if (spared > 0) text += " (a fault never began in " + grouped(static_cast<std::uint64_t>(spared)) + ")";
   return text.empty() ? "no runs" : text;
 }
 

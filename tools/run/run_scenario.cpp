@@ -195,7 +195,7 @@ void judge_against(const Expect& expect, RunResult& result) {
     if (result.verdict == Verdict::Ok) result.verdict = Verdict::Inconclusive;
     result.surprises.push_back("the run was interrupted");
   } else if (result.measured) {
-    result.limits = judge_limits(expect.limits, *result.measured);
+    result.limits = judge_limits(expect.limits, *result.measured, result.counts.overdue);
     for (const LimitFinding& limit : result.limits)
       if (!limit.holds) result.surprises.push_back(limit.sentence());
   }

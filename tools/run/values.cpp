@@ -83,6 +83,16 @@ std::vector<RunValue> values_of(const RunResult& run, const std::vector<std::str
        "Half of the messages between clients were on their way for at most so long."},
       {"delivery_p99", "ms", has_deliveries ? ms(delivery.p99) : none,
        "99 % of the messages between clients were on their way for at most so long."},
+      {"settled", "ms",
+       measured.last_request && measured.last_indication >= measured.last_request
+           ? ms(*measured.last_indication - *measured.last_request)
+           : none,
+       "The time from the last request to the last indication, in which replicas converge."},
+      {"work_between_regions", "",
+       measured.between_regions ? number(*measured.between_regions - measured.shared_between_regions) : none,
+       "Messages between regions, without those of shared modules such as failure detectors."},
+      {"skipped_faults", "", static_cast<double>(std::ranges::count(run.faults, false, &FaultReport::began)),
+       "Faults that never began, because no process fitted their target or the run was over."},
   };
   for (const std::string& type : messages) values.push_back({type, "", count_messages(run, type), ""});
   return values;

@@ -30,7 +30,7 @@ TEST_CASE("a read that overlaps no write returns the last one") {
   const auto judgement = safe(h);
   REQUIRE(judgement.broken);
   CHECK(judgement.broken->operation == 3);
-  CHECK(judgement.broken->why == "client 2's read() -> 7 (event 7 to event 8) should have returned 1");
+  CHECK(judgement.broken->why == "read() -> 7 (event 7 to event 8) should have returned 1");
   CHECK(regular(h).broken);
   CHECK(atomic_one_writer(h).broken);
   CHECK_FALSE(order(h).broken);  // nobody wrote 7
@@ -54,7 +54,8 @@ TEST_CASE("a regular register may return the new value and then the old one, an 
   CHECK_FALSE(regular(h).broken);
   REQUIRE(order(h).broken);
   CHECK(order(h).broken->operation == 3);
-  CHECK_THAT(order(h).broken->why, Contains("client 2's read() -> 1") && Contains("an earlier read had returned 2"));
+  CHECK(h.operations[order(h).broken->operation].client == 2);
+  CHECK_THAT(order(h).broken->why, Contains("read() -> 1") && Contains("an earlier read had returned 2"));
   CHECK(atomic_one_writer(h).broken);
 }
 

@@ -79,7 +79,7 @@ export function drawClients(overview, pen, s) {
   if (!s.narrow) {
     write(pen, "answers", s.left - 10, base - s.rate.h / 2 + 1, {size: 11, colour: theme.soft, align: "right"});
     write(
-        pen, `≤ ${Math.round(most / (bin / 1e9)).toLocaleString("en")} a s`, s.left - 10, base - s.rate.h / 2 + 13,
+        pen, `≤ ${Math.round(most / (bin / 1e9)).toLocaleString("en")}/s`, s.left - 10, base - s.rate.h / 2 + 13,
         {size: 10, colour: theme.soft, align: "right"});
   }
 }

@@ -169,6 +169,16 @@ export class Run {
     return chain;
   }
 
+  /** Lamport's happened-before: do steps of processes and messages between them lead from event a to event b? */
+  happenedBefore(a, b) {
+    const since = new Map([[this.p[a], a]]);  // by process: its first event that can know of a
+    for (let i = a + 1; i <= b; ++i) {
+      const sent = this.kindOf(i) === "Deliver" ? this.cause[i] : -1;
+      if (sent >= 0 && since.get(this.p[sent]) <= sent && !since.has(this.p[i])) since.set(this.p[i], i);
+    }
+    return a < b && since.has(this.p[b]);
+  }
+
   lane(process, at) {
     return this.lanes.findLast((lane) => lane.process === process && lane.from <= at && at < lane.to);
   }

@@ -100,6 +100,13 @@ function tell(runs, i) {
     return {ends: [i, i], text: `${first} in the first run, and ${second} in the second`};
   const ends = [-1, -1];
   ends[k] = i;
+  const other = runs[1 - k];
+  const later = kind === "Start" ? other.byProcess[run.p[i]]?.[0] : undefined;  // real processes start a little late
+  if (later !== undefined) {
+    ends[1 - k] = later;
+    const [one, two] = ends.map((end, r) => moment(runs[r].t[end], 1e3));
+    return {ends, text: `${first} at ${one} in the first run, and at ${two} in the second`};
+  }
   const which = ["first", "second"][k];
   return {ends, text: kind === "End" ? `the ${which} run ended` : `${first}, but only in the ${which} run`};
 }

@@ -13,13 +13,14 @@ export class Inspector {
     this.compares = false;  // all processes instead of one
     this.isOpen = false;    // the tree of fields
     this.goesBack = false;  // to the first cause
+    this.marked = -1;       // the event with which the chosen one is compared
     this.shown = "";
   }
 
   draw() {
     const {run, view, box} = this;
     const chosen = view.record >= 0 ? view.record : run.nearest(view.process, view.cursor);
-    const key = [view.process, chosen, view.record, this.compares, this.goesBack].join();
+    const key = [view.process, chosen, view.record, this.compares, this.goesBack, this.marked].join();
     if (key === this.shown) return;
     if (this.shown.split(",")[1] !== String(chosen)) {
       box.scrollTop = 0;
@@ -27,7 +28,7 @@ export class Inspector {
     }
     this.shown = key;
     const about = this.compares ? [this.comparison(chosen)] : [...this.why(chosen), ...this.state(chosen)];
-    box.replaceChildren(this.tabs(), ...this.event(chosen), ...about);
+    box.replaceChildren(this.tabs(), ...this.event(chosen), ...this.order(chosen), ...about);
   }
 
   /** Changes how the event is shown, and shows it again. */
@@ -85,6 +86,22 @@ export class Inspector {
           .map((v) => make("p", {class: "verdict"}, make("b", {}, `${v.check} broken. `), v.text)),
       ...(says ? [make("p", {class: "says"}, says)] : [])
     ];
+  }
+
+  /** Is the chosen event before the marked one, after it, or concurrent with it? */
+  order(chosen) {
+    const {run, marked} = this;
+    const onclick = () => this.set({marked: marked < 0 ? chosen : -1});
+    const button =
+        make("button", {id: "markevent", onclick}, marked < 0 ? "Compare with another event" : "Stop comparing");
+    if (marked < 0) return [button];
+    const other = `“${sentence(run, marked)}” at ${moment(run.t[marked], 1e3)}`;
+    let text = `This is concurrent with ${other}. Neither can have influenced the other.`;
+    if (marked === chosen) text = "Now choose another event.";
+    else if (run.p[marked] < 0 || run.p[chosen] < 0) text = "Only events of processes can be compared.";
+    else if (run.happenedBefore(marked, chosen)) text = `This happened after ${other}, which can have influenced it.`;
+    else if (run.happenedBefore(chosen, marked)) text = `This happened before ${other}, and can have influenced it.`;
+    return [make("p", {class: "says", id: "order"}, text), button];
   }
 
   why(chosen) { return whyList(this.run, this.view, chosen, this.goesBack, () => this.set({goesBack: true})); }

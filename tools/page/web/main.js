@@ -2,8 +2,10 @@
 import {Run, unpack} from "./data.js";
 import {readTheme, theme} from "./draw.js";
 import {$} from "./make.js";
+import {showOperations} from "./operations.js";
 import {savePicture} from "./picture.js";
 import {goTo, listRuns} from "./runs.js";
+import {listenToSearch} from "./search.js";
 import {serveFolder, serveRun} from "./server.js";
 import {tellStory} from "./story.js";
 import {showPair} from "./two_runs.js";
@@ -14,7 +16,7 @@ const dark = matchMedia("(prefers-color-scheme: dark)");
 /** What all pages with a picture have: keys and two colours. `draw` draws the page again. */
 function listen(keys, draw) {
   addEventListener("keydown", (e) => {
-    if (e.ctrlKey || e.metaKey || e.altKey || $("help").open || !keys[e.key] ||
+    if (e.ctrlKey || e.metaKey || e.altKey || e.target.closest("dialog, input, textarea, select") || !keys[e.key] ||
         (e.key === " " && e.target.closest("button, summary")))
       return;
     e.preventDefault();
@@ -50,6 +52,9 @@ function listenToButtons(view) {
     0: () => view.show(0, view.overview.short, true),
     "?": () => $("help").showModal(),
     " ": () => view.play(),
+    "/": () => $("search").focus(),
+    m: () => $("markevent").click(),
+    o: () => showOperations(view),
     s: () => view.movie(),
     c: () => view.inspector.set({compares: !view.inspector.compares}),
     b: () => view.tell(story.findIndex((l) => l.tone === "broken"))
@@ -65,6 +70,9 @@ function listenToButtons(view) {
     };
   $("movie").onclick = () => view.movie();
   document.querySelector("main").addEventListener("pointerdown", () => view.showing && view.movie(), true);
+  $("operations").hidden = !view.run.about.history;
+  $("operations").onclick = keys.o;
+  listenToSearch(view);
   $("earlier").onclick = keys.k;
   $("later").onclick = keys.j;
   $("keys").onclick = () => $("help").showModal();

@@ -13,17 +13,21 @@ export function messages(diagram) {
   const notable = [];
   const first = lowerBound(m.t0, from - m.longest);
   const past = lowerBound(m.t0, to);
-  const dense = past - lowerBound(m.t0, from) > MANY;
-  if (!dense) {
-    for (let k = first; k < past; ++k)
-      if (m.t1[k] >= from && !m.lost[k] && !m.style[k]) routine.push(k);
+  const {filter} = diagram.view;
+  const fits = (k) => !filter || filter.has(m.begin[k]) || filter.has(m.end[k]);
+  const dense = !filter && past - lowerBound(m.t0, from) > MANY;
+  let count = dense ? past - first : 0;
+  for (let k = first; k < past && !dense; ++k) {
+    if (m.t1[k] < from || !fits(k)) continue;
+    ++count;
+    if (!m.lost[k] && !m.style[k]) routine.push(k);
   }
   const columns = new Map();
   const sharp = diagram.s.width / (to - from);
   for (let j = lowerBound(m.notableT0, from - m.longest); j < m.notable.length; ++j) {
     const k = m.notable[j];
     if (m.t0[k] > to) break;
-    if (m.t1[k] < from || (dense && m.lost[k])) continue;
+    if (m.t1[k] < from || !fits(k) || (dense && m.lost[k])) continue;
     // Several that would cover each other are drawn once.
     const key =
         (Math.round((m.t0[k] - from) * sharp) * 64 + diagram.run.p[m.begin[k]]) * 64 + diagram.run.q[m.begin[k]];
@@ -31,7 +35,8 @@ export function messages(diagram) {
     columns.set(key, m.lost[k] ? 9 : m.style[k]);
     notable.push(k);
   }
-  return {dense, routine, notable, count: past - first};
+  const every = filter ? Math.ceil(routine.length / MANY) : 1;  // more lines would only cover each other
+  return {dense, routine: routine.filter((_, k) => k % every === 0), notable, count};
 }
 
 export function drawDensity(diagram, pen) {

@@ -17,6 +17,7 @@ export class View {
   record = -1;
   line = -1;
   playing = 0;
+  filter = null;  // the events that fit the search, as a Set
 
   constructor(run, number) {
     this.run = run;
