@@ -31,6 +31,7 @@ write_basic_package_version_file(${PROJECT_BINARY_DIR}/faultline-config-version.
   COMPATIBILITY SameMinorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/faultline-config.cmake ${PROJECT_BINARY_DIR}/faultline-config-version.cmake
   cmake/program.cmake DESTINATION ${package_dir} COMPONENT dev)
+install(FILES nodes/faultline.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev)
 install(DIRECTORY examples USE_SOURCE_PERMISSIONS DESTINATION ${CMAKE_INSTALL_DATADIR}/faultline COMPONENT dev)
 
 install(TARGETS faultline)

@@ -9,13 +9,18 @@ namespace faultline {
 template <class Workload> struct MaelstromNode;
 template <class Words> struct SetWorkload;
 template <class Port> struct CounterWorkload;
+template <bool has_lists> struct TransactionWorkload;
 struct BroadcastWords;
 struct EchoWorkload;
+struct ForeignLog;
 struct GSetWords;
+struct KafkaWorkload;
 struct LinKvWorkload;
 struct MaelstromServices;
 struct UniqueIdsWorkload;
 void know_node_checkers(std::string_view algorithm);
+void know_isolation_checker();
+void know_message_logs_checker();
 
 template <class... Workload> static void know_workloads() {
   know<MaelstromNode<Workload>...>();
@@ -23,9 +28,13 @@ template <class... Workload> static void know_workloads() {
 }
 
 void know_nodes() {
-  know<MaelstromServices>();
+  know<MaelstromServices, ForeignLog>();
+  know_node_checkers(algorithm<ForeignLog>().name);
+  know_isolation_checker();
+  know_message_logs_checker();
   know_workloads<EchoWorkload, UniqueIdsWorkload, SetWorkload<BroadcastWords>, SetWorkload<GSetWords>,
-                 CounterWorkload<GrowingCounter>, CounterWorkload<SignedCounter>, LinKvWorkload>();
+                 CounterWorkload<GrowingCounter>, CounterWorkload<SignedCounter>, LinKvWorkload, KafkaWorkload,
+                 TransactionWorkload<false>, TransactionWorkload<true>>();
 }
 
 }  // namespace faultline

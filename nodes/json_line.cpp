@@ -27,4 +27,16 @@ std::string to_json_text(const json::Value& value) {
   return std::visit(text, value.is);
 }
 
+std::optional<std::vector<std::int64_t>> numbers_in(const json::Value& value) {
+  const auto list = JsonBody::as<json::Array>(value);
+  if (!list) return {};
+  std::vector<std::int64_t> numbers;
+  for (const json::Value& element : *list) {
+    const auto number = JsonBody::as<std::int64_t>(element);
+    if (!number) return {};
+    numbers.push_back(*number);
+  }
+  return numbers;
+}
+
 }  // namespace faultline

@@ -49,6 +49,9 @@ class JsonBody {
     return member ? as<T>(*member) : std::nullopt;
   }
   template <class T> static std::optional<T> as(const json::Value& value) {
+    if constexpr (std::is_same_v<T, json::Array> || std::is_same_v<T, json::Object>) {
+      if (std::holds_alternative<std::nullptr_t>(value.is)) return T{};  // Go writes an empty list or map so
+    }
     const T* const is = std::get_if<T>(&value.is);
     return is ? std::optional(*is) : std::nullopt;
   }
@@ -58,6 +61,8 @@ class JsonBody {
   const json::Object& members_;
 };
 
+/// Returns nothing if the value is no list of whole numbers.
+std::optional<std::vector<std::int64_t>> numbers_in(const json::Value&);
 /// The text as a JSON text, with its quotation marks.
 std::string quoted_json(std::string_view text);
 /// A value as JSON text. Two values have the same text if they are equal.

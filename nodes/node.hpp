@@ -32,13 +32,38 @@ constexpr About about_node(std::string_view title, std::string_view summary) {
           .summary = summary};
 }
 
+inline constexpr std::int64_t most_nodes = 1000;
+/// Programs take numbers in place of items. Item 12 of process 3 is the number 12003.
+inline std::int64_t number_of_item(const Payload& payload) {
+  const auto item = payload.as<Item>();
+  if (!item || !item->text.empty() || index(item->origin) >= most_nodes)
+    throw std::runtime_error("programs for Maelstrom take items without a text, of the first 1000 processes");
+  return static_cast<std::int64_t>(item->number) * most_nodes + index(item->origin);
+}
+
+/// Tells the client that its request has failed if Maelstrom calls the error definite, and else that nothing is known.
+inline void indicate_error(Context& ctx, std::optional<std::int64_t> error) {
+  constexpr std::int64_t definite[] = {1, 10, 11, 12, 14, 20, 21, 22, 30};
+  if (error && std::ranges::count(definite, *error) > 0) ctx.trigger(RequestFailed{*error});
+  else ctx.trigger(ReplicatedStateMachine::Unknown{});
+}
+
+/// Only workloads with transactions have the parameter `isolation`.
+template <class Workload>
+concept HasIsolation = requires { Workload::isolation(); };
+struct NoIsolation {};
+template <class Workload> auto isolation_of() {
+  if constexpr (HasIsolation<Workload>) return Workload::isolation();
+  else return NoIsolation{};
+}
+
 template <class Workload> struct MaelstromNode {
   static constexpr std::string_view name = Workload::name;
   using Port = typename Workload::Port;
   using Commands = typename Workload::Commands;
   static constexpr About about = Workload::about;
   static constexpr auto& properties = NodeReport::properties;
-  using Reports = types<NodeReport::Started, NodeReport::Ended>;
+  using Reports = types<NodeReport::Started, NodeReport::Ended, NodeReport::Promised>;
   using Messages = types<NodeMessage>;
   using Timers = types<NodeTimer::Wake, NodeTimer::GiveUp, NodeTimer::Read>;
 
@@ -49,23 +74,34 @@ template <class Workload> struct MaelstromNode {
   Param<Duration> read_every{std::chrono::milliseconds(100),
                              "The time between two reads of a client that reads again and again. A shorter time shows "
                              "earlier what a process has, and costs more messages to its program."};
+  decltype(isolation_of<Workload>()) isolation = isolation_of<Workload>();
   NodeProgram node;
-  std::uint64_t requests = 0;             // made by the client so far
-  std::map<std::uint64_t, Payload> open;  // those without an answer
+  std::uint64_t requests = 0;                   // made by the client so far
+  std::map<std::uint64_t, Payload> open;        // those without an answer
+  std::uint64_t greeted = 0;                    // the number of greetings that the program has answered
+  std::map<std::uint64_t, std::string> unsent;  // lines of requests that wait for these answers
   Workload workload;
 
+  static constexpr bool has_topology = requires(Context& ctx) { Workload::after_init(ctx); };
+  static constexpr std::uint64_t greetings = has_topology ? 2 : 1;  // the first requests, which set the program up
   static constexpr bool reads_again = requires(Workload& w) { w.body_of(ReadAgain{}); };
   static constexpr bool is_sequential = detail::usage_of<Port>() == Usage::Sequential;
 
-  std::optional<std::string> problem(std::uint32_t) const { return problem_of_program(*program); }
+  std::optional<std::string> problem(std::uint32_t) const {
+    if constexpr (HasIsolation<Workload>) {
+      if (auto wrong = Workload::problem_of(*isolation)) return wrong;
+    }
+    return problem_of_program(*program);
+  }
 
   void on(Context& ctx, const Start&) {
-    hear(ctx, node.start(ctx, *program));
+    if constexpr (HasIsolation<Workload>) ctx.report(Workload::promise(*isolation));
+    hear(ctx, node.route(ctx, node.start(ctx, *program)));
     std::string ids;
     for (ProcessId p : ctx.processes()) ids += (ids.empty() ? "" : ",") + quoted_json(NodeProgram::name_of(p));
     const std::string own = quoted_json(NodeProgram::name_of(ctx.self()));
     tell(ctx, "\"type\":\"init\",\"node_id\":" + own + ",\"node_ids\":[" + ids + "]");
-    if constexpr (requires { Workload::after_init(ctx); }) tell(ctx, Workload::after_init(ctx));
+    if constexpr (has_topology) tell(ctx, Workload::after_init(ctx));
     if constexpr (reads_again) ctx.set_timer(*read_every, NodeTimer::Read{});
   }
   void on(Context& ctx, ProcessId, const NodeMessage& m) {
@@ -74,7 +110,7 @@ template <class Workload> struct MaelstromNode {
     const auto* const message = line ? std::get_if<json::Object>(&line->is) : nullptr;
     if (const auto body = message ? JsonBody(*message).get<json::Object>("body") : std::nullopt) hear(ctx, {*body});
   }
-  void on(Context& ctx, const NodeTimer::Wake& t) { hear(ctx, node.wake(ctx, t)); }
+  void on(Context& ctx, const NodeTimer::Wake& t) { hear(ctx, node.route(ctx, node.wake(ctx, t))); }
 
   // ---- the client
   template <class Request>
@@ -99,8 +135,13 @@ template <class Workload> struct MaelstromNode {
   /// Writes a message of the client to the program. `body` has the members of its body.
   void tell(Context& ctx, const std::string& body) {
     const std::string number = std::to_string(++requests), self = std::to_string(index(ctx.self()));
-    hear(ctx, node.hear(ctx, "{\"id\":" + number + ",\"src\":\"c" + self + "\",\"dest\":\"n" + self + "\",\"body\":{" +
-                                 body + ",\"msg_id\":" + number + "}}"));
+    unsent[requests] = "{\"id\":" + number + ",\"src\":\"c" + self + "\",\"dest\":\"n" + self + "\",\"body\":{" + body +
+                       ",\"msg_id\":" + number + "}}";
+  }
+  bool upon(Context& ctx) {
+    if (unsent.empty() || (greeted < greetings && unsent.begin()->first > greeted + 1)) return false;
+    hear(ctx, node.hear(ctx, unsent.extract(unsent.begin()).mapped()));
+    return true;
   }
   void hear(Context& ctx, const NodeProgram::Answers& answers) {
     for (const json::Object& members : answers) {
@@ -111,6 +152,7 @@ template <class Workload> struct MaelstromNode {
   }
   /// Ends a request. `body` is the answer, or null if there was none in time.
   void end(Context& ctx, std::uint64_t number, const JsonBody* body) {
+    if (number <= greetings) greeted = std::max(greeted, number);
     const auto at = open.find(number);
     if (at == open.end()) return;
     const Payload request = std::move(at->second);
@@ -128,7 +170,7 @@ template <class Workload> struct MaelstromNode {
     if (!body) workload.no_answer(ctx, *e, {});
     else if (is_error) workload.no_answer(ctx, *e, body->template get<std::int64_t>("code"));
     else if (!workload.answer(ctx, *e, *body))
-      node.end(ctx, "it answered with a message of type \"" + body->type() + "\" that has not what it needs", true);
+      node.end(ctx, "its answer \"" + body->type() + "\" lacks a field, or has a field of the wrong type", true);
   }
 };
 

@@ -1,9 +1,11 @@
 // The program of a process: what it writes becomes messages, timers and lines of the log. There is no algorithm here.
 #include "nodes/node_program.hpp"
 
+#include <unistd.h>
+
 #include <charconv>
 
-#include "nodes/wasm/program.hpp"
+#include "nodes/native_program.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline {
@@ -39,34 +41,40 @@ template <class See> std::string each_line(std::string_view text, const See& see
 
 std::string NodeProgram::name_of(ProcessId p) { return "n" + std::to_string(index(p)); }
 
-NodeProgram::Answers NodeProgram::start(Context& ctx, const std::string& file) {
+std::string NodeProgram::start(Context& ctx, const std::string& file) {
   ctx.report(NodeReport::Started{});
-  ctx.note("program " + std::to_string(nodes::Program::load(file)->hash()));
+  if (!nodes::is_native(file)) ctx.note("program " + std::to_string(nodes::Program::load(file)->hash()));
   return react(ctx, running.start(file, ctx.random(~std::uint64_t{0}), ctx.now()));
 }
 
-NodeProgram::Answers NodeProgram::hear(Context& ctx, std::string_view line) {
+std::string NodeProgram::give(Context& ctx, std::string_view input) {
   if (has_ended) return {};
-  return react(ctx, running.go_on(ctx.now(), std::string(line) + "\n"));
+  return react(ctx, running.go_on(ctx.now(), input));
 }
 
-NodeProgram::Answers NodeProgram::wake(Context& ctx, const NodeTimer::Wake& timer) {
+std::string NodeProgram::wake(Context& ctx, const NodeTimer::Wake& timer) {
   if (wakes == timer.at) wakes.reset();
   if (has_ended) return {};
   return react(ctx, running.go_on(ctx.now(), {}));
 }
 
-NodeProgram::Answers NodeProgram::react(Context& ctx, const nodes::Reaction& reaction) {
-  Answers answers;
+std::string NodeProgram::react(Context& ctx, const nodes::Reaction& reaction) {
   const std::string rest = each_line(reaction.log, [&](std::string_view line) { ctx.note(line); });
   if (!rest.empty()) ctx.note(rest);
-  unfinished = each_line(unfinished + reaction.output, [&](std::string_view line) { write(ctx, line, answers); });
-  if (has_ended) return answers;
   if (!reaction.ended.empty()) end(ctx, reaction.ended, false);
   else if (reaction.wakes && (!wakes || *reaction.wakes < *wakes)) {
     wakes = reaction.wakes;
     ctx.set_timer(*wakes - ctx.now(), NodeTimer::Wake{*wakes});
   }
+  return reaction.output;
+}
+
+NodeProgram::Answers NodeProgram::route(Context& ctx, const std::string& output) {
+  Answers answers;
+  unfinished += output;
+  if (output.find('\n') != output.npos)
+    unfinished = each_line(unfinished, [&](std::string_view line) { write(ctx, line, answers); });
+  if (unfinished.size() > nodes::System::most_output && !has_ended) end(ctx, "it wrote a line of over 64 MiB", true);
   return answers;
 }
 
@@ -97,6 +105,11 @@ void NodeProgram::end(Context& ctx, const std::string& why, bool is_message) {
 
 std::optional<std::string> problem_of_program(const std::string& file) {
   if (file.empty()) return "no program is named";
+  if (nodes::is_native(file)) {
+    const bool is_needed = nodes::native_programs().mode == nodes::NativePrograms::Mode::Run;
+    if (!is_needed || access(file.c_str(), X_OK) == 0) return {};
+    return file + " does not exist or is not executable; a script needs `chmod +x` and a first line with #!";
+  }
   try {
     nodes::Program::load(file);
     return {};

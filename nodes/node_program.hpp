@@ -33,13 +33,15 @@ struct NodeReport {
     std::string why;  ///< such as "it ended with exit code 1"
     bool is_message;  ///< it wrote a line that is no message
   };
+  struct Promised {
+    std::string model, isolation;  ///< such as "list-append" and "serializable"
+  };
   static constexpr Property properties[] = {
       {"NODE1", "RUNS", PropertyKind::Safety,
        "The program never ends, does not compute without end, and writes only messages."}};
 };
 
-/// The program of a process. Each function returns the messages that the program has written to the client of this
-/// process, and carries out everything else that it asks for.
+/// The program of a process.
 struct NodeProgram {
   using Answers = std::vector<json::Object>;
 
@@ -48,14 +50,19 @@ struct NodeProgram {
   std::optional<Time> wakes;  ///< the earliest time at which a timer wakes the program
   bool has_ended = false;
 
-  Answers start(Context&, const std::string& file);
-  Answers hear(Context&, std::string_view line);
-  Answers wake(Context&, const NodeTimer::Wake&);
+  // These let the program run until it waits. They return its standard output, and take care of its log and its timer.
+  std::string start(Context&, const std::string& file);
+  std::string give(Context&, std::string_view input);
+  std::string wake(Context&, const NodeTimer::Wake&);
+
+  /// Sends the messages of Maelstrom in this output. Returns those for the client of this process.
+  Answers route(Context&, const std::string& output);
+  Answers hear(Context& ctx, const std::string& line) { return route(ctx, give(ctx, line + "\n")); }
 
   static std::string name_of(ProcessId);  ///< "n3"
 
   // ---- for the functions above
-  Answers react(Context&, const nodes::Reaction&);
+  std::string react(Context&, const nodes::Reaction&);
   void write(Context&, std::string_view line, Answers&);
   void end(Context&, const std::string& why, bool is_message);
 };

@@ -18,21 +18,14 @@ template <class Words> struct SetWorkload {
 
   std::map<std::int64_t, std::uint64_t> delivered;  // how often, by number
 
-  /// Process 3's item 12 is the number 12003.
-  static constexpr std::int64_t most_processes = 1000;
-
   static std::string after_init(Context& ctx)
     requires requires { Words::after_init(ctx); }
   {
     return Words::after_init(ctx);
   }
   static std::string body_of(const ReliableBroadcast::Broadcast& e) {
-    const auto item = e.message.as<Item>();
-    if (!item || !item->text.empty() || index(item->origin) >= most_processes)
-      throw std::runtime_error("programs for Maelstrom take items without a text, of the first 1000 processes");
-    const auto number = static_cast<std::int64_t>(item->number) * most_processes + index(item->origin);
     return "\"type\":\"" + std::string(Words::add) + "\",\"" + std::string(Words::element) +
-           "\":" + std::to_string(number);
+           "\":" + std::to_string(number_of_item(e.message));
   }
   static std::string body_of(const ReadAgain&) { return "\"type\":\"read\""; }
 
@@ -55,9 +48,8 @@ template <class Words> struct SetWorkload {
   template <class Request> static void no_answer(Context&, const Request&, std::optional<std::int64_t>) {}
 
   static void deliver(Context& ctx, std::int64_t number) {
-    const ProcessId origin{static_cast<std::uint32_t>(number % most_processes)};
-    ctx.trigger(
-        ReliableBroadcast::Deliver{origin, Item{origin, static_cast<std::uint64_t>(number / most_processes), ""}});
+    const ProcessId origin{static_cast<std::uint32_t>(number % most_nodes)};
+    ctx.trigger(ReliableBroadcast::Deliver{origin, Item{origin, static_cast<std::uint64_t>(number / most_nodes), ""}});
   }
 };
 

@@ -78,12 +78,14 @@ wasm_engine_t* engine() {
 
 class Compiled final : public Program {
  public:
-  Compiled(const std::string& file, const std::string& bytes)
-      : is_go(bytes.find("go:buildid") != std::string::npos),
+  Compiled(const std::string& file, const std::string& bytes, std::vector<std::string> arguments)
+      : arguments(std::move(arguments)),
+        is_go(bytes.find("go:buildid") != std::string::npos),
         hash_(hash_of(bytes)) {
     if (!bytes.starts_with(std::string_view("\0asm", 4)))
-      throw std::runtime_error(file + " is no WebAssembly program; `GOOS=wasip1 GOARCH=wasm go build -o node.wasm .` " +
-                               "makes one, and docs/any_language.md has other languages");
+      throw std::runtime_error(
+          file + " is no WebAssembly program; `GOOS=wasip1 GOARCH=wasm go build -o node.wasm .` " +
+          "makes one. docs/any_language.md has other languages, and runs native programs on ranks");
     try {
       compile(bytes);
       link();
@@ -97,6 +99,7 @@ class Compiled final : public Program {
   std::uint64_t hash() const override { return hash_; }
 
   wasmtime_instance_pre_t* linked = nullptr;  // lives as long as this process
+  const std::vector<std::string> arguments;
   const bool is_go;
 
  private:
@@ -133,6 +136,7 @@ class Running final : public Instance {
         program_(std::move(program)),
         store_(w_.wasmtime_store_new(engine(), this, nullptr)),
         context_(w_.wasmtime_store_context(store_)) {
+    system.arguments = program_->arguments;
     system.has_poller = program_->is_go;
     w_.wasmtime_store_limiter(store_, most_memory, -1, -1, -1, -1);
     start();
@@ -283,6 +287,17 @@ std::string read_program(const std::string& file) {
   return bytes;
 }
 
+/// A script in Python is an argument of its interpreter.
+std::shared_ptr<const Program> compile_file(const std::string& file) {
+  using Words = std::vector<std::string>;
+  const std::string bytes = read_program(file);
+  if (!file.ends_with(".py")) return std::make_shared<Compiled>(file, bytes, Words{"node"});
+  const std::string python = fs::path(file).replace_filename("python.wasm");
+  if (!fs::exists(python))
+    throw std::runtime_error(file + " needs the interpreter " + python + "; docs/any_language.md says where to get it");
+  return std::make_shared<Compiled>(python, read_program(python), Words{"python", "-u", "-c", bytes});
+}
+
 }  // namespace
 
 std::shared_ptr<const Program> Program::load(const std::string& file) {
@@ -301,7 +316,7 @@ std::shared_ptr<const Program> Program::load(const std::string& file) {
   if (!entry.program || entry.changed != changed || entry.size != size) {
     fs::create_directories(cache_folder(), none);
     entry = {changed, size, nullptr};
-    entry.program = std::make_shared<Compiled>(file, read_program(file));
+    entry.program = compile_file(file);
   }
   return entry.program;
 }

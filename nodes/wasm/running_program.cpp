@@ -1,6 +1,6 @@
 #include "nodes/wasm/running_program.hpp"
 
-#include "nodes/wasm/program.hpp"
+#include "nodes/native_program.hpp"
 
 namespace faultline::nodes {
 
@@ -28,7 +28,11 @@ Reaction RunningProgram::start(const std::string& file, std::uint64_t seed, Time
 
 Reaction RunningProgram::go_on(Time now, std::string_view input) {
   if (!instance_) {
-    instance_ = Instance::make(Program::load(file_), Draws(Key(seed_, stream("program"))));
+    const Time started = inputs_.empty() ? now : inputs_.front().at;
+    if (is_native(file_))
+      instance_ =
+          make_native_instance(file_, std::to_string(seed_) + "-" + std::to_string(started.time_since_epoch().count()));
+    else instance_ = Instance::make(Program::load(file_), Draws(Key(seed_, stream("program"))));
     for (const Input& before : inputs_) give(before);
   }
   return give(inputs_.emplace_back(now, std::string(input)));

@@ -13,15 +13,20 @@ constexpr std::int64_t epoch = 1'700'000'000'000'000'000;
 
 constexpr std::uint32_t standard_input = 0, standard_output = 1, standard_error = 2;
 
-Result arguments_sizes(System&, const Memory& m, Arguments a) {
-  m.put<std::uint32_t>(a[0], 1);
-  m.put<std::uint32_t>(a[1], 5);
+Result arguments_sizes(System& s, const Memory& m, Arguments a) {
+  std::size_t size = 0;
+  for (const std::string& argument : s.arguments) size += argument.size() + 1;
+  m.put(a[0], static_cast<std::uint32_t>(s.arguments.size()));
+  m.put(a[1], static_cast<std::uint32_t>(size));
   return Result::Done;
 }
-/// The only argument is the name of the program.
-Result arguments(System&, const Memory& m, Arguments a) {
-  m.put<std::uint32_t>(a[0], static_cast<std::uint32_t>(a[1]));
-  std::memcpy(m.at(a[1], 5).data(), "node", 5);
+Result arguments(System& s, const Memory& m, Arguments a) {
+  for (std::uint64_t pointer = a[0], text = a[1]; const std::string& argument : s.arguments) {
+    m.put(pointer, static_cast<std::uint32_t>(text));
+    std::memcpy(m.at(text, argument.size() + 1).data(), argument.c_str(), argument.size() + 1);
+    pointer += sizeof(std::uint32_t);
+    text += argument.size() + 1;
+  }
   return Result::Done;
 }
 Result environment_sizes(System&, const Memory& m, Arguments a) {

@@ -42,11 +42,12 @@ class Memory {
 
 /// The operating system of one program.
 struct System {
-  Time now{};                   ///< the clock. Each look at it takes 50 ns, so that a loop that waits for a time ends
-  Draws random;                 ///< all random numbers that the program gets
-  std::string input{};          ///< the standard input that the program has not read yet; it never ends
-  std::string output{}, log{};  ///< what the program has written to its standard output and standard error
-  bool is_waiting = false;      ///< the program waits for input, or until `wakes`
+  Time now{};    ///< the clock. Each look at it takes 50 ns, so that a loop that waits for a time ends
+  Draws random;  ///< all random numbers that the program gets
+  std::vector<std::string> arguments{};  ///< of its main function
+  std::string input{};                   ///< the standard input that the program has not read yet; it never ends
+  std::string output{}, log{};           ///< what the program has written to its standard output and standard error
+  bool is_waiting = false;               ///< the program waits for input, or until `wakes`
   std::optional<Time> wakes{};
   /// Reads of the standard input do not block. Go needs this, because it waits for input and timers at once.
   bool has_poller = false;

@@ -12,15 +12,20 @@ struct MaelstromWorkload {
   std::string_view name, algorithm;
   /// Do programs usually need Maelstrom's services, such as `seq-kv`? One process more then runs them.
   bool has_services = false;
+  std::array<std::string_view, 4> requests{};  ///< of its port, if there are several kinds
 };
 inline constexpr std::string_view maelstrom_services = "MaelstromServices";
-inline constexpr std::array<MaelstromWorkload, 7> maelstrom_workloads = {{{"echo", "MaelstromEcho"},
-                                                                          {"unique-ids", "MaelstromUniqueIds"},
-                                                                          {"broadcast", "MaelstromBroadcast"},
-                                                                          {"g-set", "MaelstromGSet"},
-                                                                          {"g-counter", "MaelstromGCounter", true},
-                                                                          {"pn-counter", "MaelstromPnCounter", true},
-                                                                          {"lin-kv", "MaelstromLinKv", true}}};
+inline constexpr std::array<MaelstromWorkload, 10> maelstrom_workloads = {
+    {{"echo", "MaelstromEcho"},
+     {"unique-ids", "MaelstromUniqueIds"},
+     {"broadcast", "MaelstromBroadcast"},
+     {"g-set", "MaelstromGSet"},
+     {"g-counter", "MaelstromGCounter", true},
+     {"pn-counter", "MaelstromPnCounter", true},
+     {"lin-kv", "MaelstromLinKv", true},
+     {"kafka", "MaelstromKafka", true, {"Send", "Poll", "Commit", "Resume"}},
+     {"txn-rw-register", "MaelstromTxnRwRegister", true},
+     {"txn-list-append", "MaelstromTxnListAppend", true}}};
 
 /// Returns null if there is no such workload.
 inline const MaelstromWorkload* find_workload(std::string_view name_or_algorithm) {

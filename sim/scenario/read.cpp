@@ -59,9 +59,13 @@ void ScenarioReader::scenario(Value root) {
          });
   if (const auto twins = root.find("twins")) check_twins(*twins);
   if (!root.find("workload") && find_workload(out_.protocol.algorithm)) {
-    Work& work = out_.workload.emplace_back();  // a program for Maelstrom needs no more than this
+    Work work;  // a program for Maelstrom needs no more than this
     work.every = {Exponential{std::chrono::milliseconds(100)}, {}, {}};
     work.count = work.default_count();
+    for (std::string_view request : find_workload(out_.protocol.algorithm)->requests) {
+      work.request = request;
+      if (!request.empty() || out_.workload.empty()) out_.workload.push_back(work);
+    }
   }
   add_repetitions();
 }

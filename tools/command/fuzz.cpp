@@ -354,8 +354,8 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
 
 void check_usage(const FuzzArguments& arguments) {
   require(!arguments.target.empty(), "fuzz needs a TARGET: an algorithm or a scenario file");
-  require(arguments.target.ends_with(".wasm") == !arguments.workload.empty(),
-          "--workload goes with a program in a .wasm file, and says what it does");
+  require((arguments.target.ends_with(".wasm") || arguments.target.ends_with(".py")) == !arguments.workload.empty(),
+          "--workload goes with a program in a .wasm or .py file, and says what it does");
   const std::string& model = arguments.model;
   require(std::ranges::find(known_models, model) != known_models.end() || model.ends_with(".json"),
           "--model takes inside, outside or a JSON file, found \"" + model + "\"" + did_you_mean(model, known_models));

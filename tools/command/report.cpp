@@ -3,6 +3,7 @@
 #include <fstream>
 #include <ostream>
 
+#include "nodes/native_program.hpp"
 #include "sim/engine/trace_file.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -159,6 +160,7 @@ int Report::add_recordings(const std::string& folder, Console& console) {
   auto& [loaded, seed, recordings] = std::get<Recorded>(read);
   RunLog log;
   const Replayed replayed = replay_run(loaded, std::move(recordings), options_for(log, seed));
+  nodes::native_programs() = {};  // the next file may be a scenario
   if (replayed.divergence) {
     complain("the replay differs from the recordings in " + folder + ": " + replayed.divergence->what +
                  "; `faultline replay " + faultline::quoted(folder) + "` says more",

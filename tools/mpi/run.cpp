@@ -6,6 +6,7 @@
 
 #include "mpi_backend/host_faults.hpp"
 #include "mpi_backend/rank.hpp"
+#include "nodes/native_program.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
@@ -55,6 +56,7 @@ int judge(mpi::Rank& rank, const RunArguments& arguments, Console& console) {
 int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_finalize) {
   mpi::Transport transport;
   const bool is_first = transport.rank() == 0;
+  nodes::native_programs().mode = nodes::NativePrograms::Mode::Run;
   const auto read = load_for_ranks(arguments);
   const auto* loaded = std::get_if<Loaded>(&read);
   const auto* problems = std::get_if<std::vector<Problem>>(&read);
@@ -64,6 +66,9 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
 
   mpi::RankOptions options;
   if (loaded) options.scenario = loaded->text;
+  // The text names a program relative to its own folder, which a replay does not know.
+  const auto is_program = [](const auto& parameter) { return parameter.first.ends_with(".program"); };
+  if (std::ranges::any_of(scenario.protocol.parameters, is_program)) options.scenario = to_json(scenario);
   if (loaded && arguments.real_faults) {
     scenario.faults = mpi::host_faults(scenario, loaded->deployment).simulated;
     options.scenario = to_json(scenario);
@@ -90,6 +95,7 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
     can_finalize = false;
     return bad_input;
   }
+  nodes::native_programs().folder = rank.folder();
   rank.run(scenario, loaded->deployment);
   rank.wait_for_recordings();
   const int exit_code = judge(rank, arguments, console);

@@ -1,5 +1,7 @@
 #include "tools/run/load_recordings.hpp"
 
+#include "nodes/native_program.hpp"
+
 namespace faultline::tools {
 namespace {
 
@@ -31,6 +33,7 @@ std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const 
   if (auto* problem = std::get_if<std::string>(&read)) return std::move(*problem);
   auto& recordings = std::get<std::vector<Recording>>(read);
   const RecordingHead head = recordings[0].head;
+  nodes::native_programs() = {nodes::NativePrograms::Mode::Replay, folder};
   auto scenario = load_text(head.scenario, folder);
   if (auto* problems = std::get_if<std::vector<Problem>>(&scenario)) return std::move(*problems);
   Loaded& loaded = std::get<Loaded>(scenario);

@@ -133,6 +133,10 @@ func handle(m Message) {
 		if len(values) == 0 {
 			reply["value"] = sum()
 		}
+	case "txn":
+		reply = onLists(m.Body, transact)
+	case "send", "poll", "commit_offsets", "list_committed_offsets":
+		reply = onLists(m.Body, kafka)
 	case "write", "cas":
 		reply = ask("lin-kv", m.Body)
 	}

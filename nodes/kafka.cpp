@@ -1,0 +1,181 @@
+// Maelstrom Kafka: a program that has logs by key (Kingsbury, Maelstrom, workload kafka), and its checker.
+//
+// Model: the program's own. Guarantees: what the program does.
+//
+// As in Maelstrom, offsets may have gaps, and a poll may miss the newest messages. Difference from Maelstrom: there are
+// three keys, and each client polls all of them.
+#include "check/goals.hpp"
+#include "nodes/node.hpp"
+
+namespace faultline {
+
+struct KafkaWorkload {
+  static constexpr std::string_view name = "MaelstromKafka";
+  using Port = MessageLogs;
+  using Commands = types<>;
+  static constexpr About about =
+      about_node("Maelstrom Kafka", "Runs a program for Maelstrom's workload kafka at each process.");
+
+  Port::Offsets next{{"0", 0}, {"1", 0}, {"2", 0}};  // where the client polls
+  Port::Offsets consumed;                            // the offset of the last message that it has got
+
+  static std::string key_of(const Port::Send& e) { return std::to_string(e.key % 3); }
+  static std::string with_offsets(const std::string& type, const Port::Offsets& offsets) {
+    json::Object members;
+    for (const auto& [key, offset] : offsets) members[key] = {offset};
+    return "\"type\":\"" + type + "\",\"offsets\":" + to_json_text({members});
+  }
+  static std::string body_of(const Port::Send& e) {
+    return "\"type\":\"send\",\"key\":\"" + key_of(e) + "\",\"msg\":" + std::to_string(number_of_item(e.item));
+  }
+  std::string body_of(const Port::Poll&) const { return with_offsets("poll", next); }
+  std::string body_of(const Port::Commit&) const { return with_offsets("commit_offsets", consumed); }
+  static std::string body_of(const Port::Resume&) { return R"("type":"list_committed_offsets","keys":["0","1","2"])"; }
+
+  static bool answer(Context& ctx, const Port::Send&, const JsonBody& body) {
+    const auto offset = body.get<std::int64_t>("offset");
+    if (offset) ctx.trigger(Port::Sent{*offset});
+    return offset.has_value();
+  }
+  bool answer(Context& ctx, const Port::Poll&, const JsonBody& body) {
+    const auto logs = body.get<json::Object>("msgs");
+    if (!logs) return false;
+    Port::Polled result{next, {}};
+    for (const auto& [key, log] : *logs) {
+      const auto pairs = JsonBody::as<json::Array>(log);
+      if (!pairs || !next.contains(key)) return false;
+      for (const json::Value& pair : *pairs) {
+        const auto numbers = numbers_in(pair);
+        if (!numbers || numbers->size() != 2 || numbers->front() == std::numeric_limits<std::int64_t>::max())
+          return false;
+        result.logs[key].push_back({numbers->front(), numbers->back()});
+        consumed[key] = numbers->front();
+        next[key] = numbers->front() + 1;
+      }
+    }
+    ctx.trigger(result);
+    return true;
+  }
+  bool answer(Context& ctx, const Port::Commit&, const JsonBody&) {
+    ctx.trigger(Port::Committed{consumed});
+    return true;
+  }
+  bool answer(Context& ctx, const Port::Resume&, const JsonBody& body) {
+    const auto offsets = body.get<json::Object>("offsets");
+    if (!offsets) return false;
+    for (auto& [key, offset] : next) offset = JsonBody(*offsets).get<std::int64_t>(key).value_or(0);
+    ctx.trigger(Port::Committed{next});
+    return true;
+  }
+  template <class Request> static void no_answer(Context& ctx, const Request&, std::optional<std::int64_t> error) {
+    indicate_error(ctx, error);
+  }
+};
+
+template const Algorithm& algorithm<MaelstromNode<KafkaWorkload>>();
+
+namespace {
+
+class MessageLogsChecker final : public Checker {
+  using Port = MessageLogs;
+
+ public:
+  explicit MessageLogsChecker(std::uint32_t processes) : sending_(processes) {}
+
+  void see(const Observation& o) override {
+    auto& [key, message] = sending_[index(o.process)];
+    const Seen now{o.process, o.at, o.record};
+    if (auto* e = o.as<Port::Send>()) {
+      key = KafkaWorkload::key_of(*e);
+      message = number_of_item(e->item);
+      logs_[key].sent.insert(message);
+    } else if (o.request) key.clear();
+    else if (auto* e = o.as<Port::Sent>()) sent(now, key, {e->offset, message});
+    else if (o.as<RequestFailed>() && !key.empty()) logs_[key].sent.erase(message);
+    else if (auto* e = o.as<Port::Polled>())
+      for (const auto& [polled, entries] : e->logs) {
+        for (const Port::Entry& entry : entries) place(now, polled, entry);
+        polls_.push_back({now, polled, e->from.at(polled), entries});
+      }
+  }
+  /// A poll is judged at the end, because a message that it has skipped may be acknowledged later.
+  Tally finish(const RunFacts&) override {
+    for (const Poll& poll : polls_) judge(poll);
+    return std::move(tally_);
+  }
+
+ private:
+  struct Seen {
+    ProcessId by;
+    Time at;
+    std::uint64_t record;
+  };
+  struct Log {
+    std::set<std::int64_t> sent;                                 // without messages that were certainly refused
+    std::map<std::int64_t, std::int64_t> message_at, offset_of;  // as first seen
+    std::map<ProcessId, std::int64_t> last_sent;                 // the offset
+  };
+  struct Poll {
+    Seen seen;
+    std::string key;
+    std::int64_t from;
+    std::vector<Port::Entry> entries;
+  };
+
+  /// `text` has places for the process, the time, the key and the numbers.
+  void require(bool holds, const char* check, const char* code, const char* text, const Seen& seen,
+               const std::string& key, std::initializer_list<std::int64_t> numbers) {
+    tally_.judged(check);
+    if (holds) return;
+    Violation violation{code, text, {seen.by, seen.at, key}};
+    for (std::int64_t number : numbers) violation.values.emplace_back(std::to_string(number));
+    tally_.broken(check, seen.record, [&] { return violation; });
+  }
+  void place(const Seen& seen, const std::string& key, const Port::Entry& e) {
+    const std::int64_t message = logs_[key].message_at.try_emplace(e.offset, e.message).first->second;
+    const std::int64_t offset = logs_[key].offset_of.try_emplace(e.message, e.offset).first->second;
+    require(message == e.message, "OFFSET", "two-messages",
+            "{} was told at {} that log {} has message {} at offset {}, where it had message {}", seen, key,
+            {e.message, e.offset, message});
+    require(offset == e.offset, "OFFSET", "two-offsets",
+            "{} was told at {} that log {} has message {} at offset {}, which it also has at offset {}", seen, key,
+            {e.message, e.offset, offset});
+  }
+  void sent(const Seen& seen, const std::string& key, const Port::Entry& e) {
+    place(seen, key, e);
+    auto& last = logs_[key].last_sent;
+    if (last.contains(seen.by))
+      require(last[seen.by] < e.offset, "MONOTONIC", "send-went-back",
+              "{} was told at {} that its message is in log {} at offset {}, after one at offset {}", seen, key,
+              {e.offset, last[seen.by]});
+    last[seen.by] = e.offset;
+  }
+  void judge(const Poll& poll) {
+    const Log& log = logs_[poll.key];
+    std::int64_t from = poll.from;
+    for (const Port::Entry& e : poll.entries) {
+      require(log.sent.contains(e.message), "NOCREATE", "polled-but-not-sent",
+              "{} polled at {}, and log {} had message {}, which no client had sent there, or which was refused",
+              poll.seen, poll.key, {e.message});
+      require(e.offset >= from, "MONOTONIC", "poll-went-back",
+              "{} polled at {}, and log {} gave offset {} where at least {} had to come", poll.seen, poll.key,
+              {e.offset, from});
+      const auto& [offset, message] = *log.message_at.lower_bound(std::min(from, e.offset));
+      require(offset == e.offset, "NOSKIP", "skipped",
+              "{} polled at {}, and log {} gave offset {} without message {} at offset {}", poll.seen, poll.key,
+              {e.offset, message, offset});
+      from = e.offset + 1;
+    }
+  }
+
+  std::vector<std::pair<std::string, std::int64_t>> sending_;  // by process; an empty key: it sends nothing
+  std::map<std::string, Log> logs_;
+  std::vector<Poll> polls_;
+  Tally tally_;
+};
+
+}  // namespace
+
+void know_message_logs_checker() { know_checker<MessageLogs, MessageLogsChecker>(); }
+
+}  // namespace faultline

@@ -1,0 +1,140 @@
+// Maelstrom Transactions: a program that executes transactions on registers or on lists (Kingsbury, Maelstrom,
+// workloads txn-rw-register and txn-list-append), and its checker.
+//
+// Model: the program's own. Guarantees: what the program does. The parameter `isolation` says what it promises.
+#include "check/history/transactions.hpp"
+#include "check/goals.hpp"
+#include "check/history/models.hpp"
+#include "nodes/node.hpp"
+
+namespace faultline {
+
+/// The value that step i of the transaction writes. No two writes of a run have the same value.
+static std::int64_t written_by(const TransactionService::Transact& e, std::size_t i) {
+  return number_of_item(e.item) * 10 + static_cast<std::int64_t>(i);
+}
+
+template <bool has_lists> struct TransactionWorkload {
+  static constexpr std::string_view name = has_lists ? "MaelstromTxnListAppend" : "MaelstromTxnRwRegister";
+  using Port = TransactionService;
+  using Commands = types<>;
+  static constexpr About about =
+      about_node(has_lists ? "Maelstrom Transactions on Lists" : "Maelstrom Transactions on Registers",
+                 has_lists ? "Runs a program for Maelstrom's workload txn-list-append at each process."
+                           : "Runs a program for Maelstrom's workload txn-rw-register at each process.");
+
+  static Param<std::string> isolation() {
+    return {has_lists ? "strict-serializable" : "read-committed",
+            "The isolation level that the program promises: read-uncommitted, read-committed, snapshot-isolation, "
+            "serializable, session-serializable or strict-serializable."};
+  }
+  static std::optional<std::string> problem_of(const std::string& level) {
+    if (history::isolation_named(level)) return {};
+    return "there is no isolation level \"" + level + "\"; `describe " + std::string(name) + "` lists them";
+  }
+  static NodeReport::Promised promise(const std::string& level) {
+    return {has_lists ? "list-append" : "rw-register", level};
+  }
+
+  static std::string body_of(const Port::Transact& e) {
+    json::Array steps;
+    for (const Port::Step& step : e.steps) {
+      const std::string function = !step.writes ? "r" : has_lists ? "append" : "w";
+      const json::Value value = step.writes ? json::Value{written_by(e, steps.size())} : json::Value{};
+      steps.push_back({json::Array{{function}, {std::int64_t{step.key}}, value}});
+    }
+    return "\"type\":\"txn\",\"txn\":" + to_json_text({steps});
+  }
+  static bool answer(Context& ctx, const Port::Transact& e, const JsonBody& body) {
+    const auto steps = body.get<json::Array>("txn");
+    if (!steps || steps->size() != e.steps.size()) return false;
+    Port::Committed result;
+    for (std::size_t i = 0; i < e.steps.size(); ++i) {
+      const auto step = JsonBody::as<json::Array>((*steps)[i]);
+      if (!step || step->size() != 3) return false;
+      if (e.steps[i].writes) continue;
+      const bool is_list = has_lists || JsonBody::as<std::nullptr_t>(step->back());
+      const auto numbers = numbers_in(is_list ? step->back() : json::Value{json::Array{step->back()}});
+      if (!numbers) return false;
+      result.reads[i] = *numbers;
+    }
+    ctx.trigger(result);
+    return true;
+  }
+  static void no_answer(Context& ctx, const Port::Transact&, std::optional<std::int64_t> error) {
+    indicate_error(ctx, error);
+  }
+};
+
+template const Algorithm& algorithm<MaelstromNode<TransactionWorkload<false>>>();
+template const Algorithm& algorithm<MaelstromNode<TransactionWorkload<true>>>();
+
+namespace {
+
+class IsolationChecker final : public Checker {
+  using Port = TransactionService;
+  using List = history::Value::List;
+
+ public:
+  explicit IsolationChecker(std::uint32_t processes) : open_(processes) {}
+
+  void see(const Observation& o) override {
+    auto& [operation, request] = open_[index(o.process)];
+    if (auto* e = o.as<NodeReport::Promised>()) promised_ = *e;
+    else if (auto* e = o.as<Port::Transact>()) {
+      request = *e;
+      operation = history_.invoke(index(o.process), "txn", steps_of(request, nullptr), {}, history::at(o.at));
+      records_.push_back(o.record);
+    } else if (auto* e = o.as<Port::Committed>()) {
+      history_.returns(operation, steps_of(request, e), history::at(o.at));
+      records_[operation] = o.record;
+    } else if (o.as<RequestFailed>()) history_.fails(operation, history::at(o.at));
+  }
+  std::optional<ClientHistory> history() const override {
+    if (history_.operations.empty()) return {};
+    return ClientHistory{&history_, history::find_model(promised_.model)};
+  }
+  Tally finish(const RunFacts&) override {
+    Tally tally;
+    if (history_.operations.empty()) return tally;
+    const auto result = history::isolated(history_, *history()->model, *history::isolation_named(promised_.isolation));
+    tally.judged("ISOLATED", result.judged);
+    if (result.verdict == Verdict::Inconclusive) tally.open("ISOLATED", Reason::NoProgress, [&] { return result.why; });
+    if (result.verdict != Verdict::Violated) return tally;
+    const history::Anomaly& anomaly = result.anomalies.front();
+    std::uint64_t record = 0;
+    for (std::size_t transaction : anomaly.transactions) record = std::max(record, records_[transaction]);
+    std::string story = anomaly.story;
+    std::ranges::replace(story, '\n', ' ');
+    tally.broken("ISOLATED", record, [&] {
+      return Violation{"anomaly", "{} forbids the anomaly {}: {}", {promised_.isolation, anomaly.name, story}};
+    });
+    return tally;
+  }
+
+ private:
+  /// The steps as a history has them. Without an answer, reads have no values.
+  List steps_of(const Port::Transact& e, const Port::Committed* answer) const {
+    const bool has_lists = promised_.model == "list-append";
+    List steps;
+    for (std::size_t i = 0; i < e.steps.size(); ++i) {
+      history::Value value;
+      if (e.steps[i].writes) value = written_by(e, i);
+      else if (answer && has_lists) value = List(answer->reads[i].begin(), answer->reads[i].end());
+      else if (answer && !answer->reads[i].empty()) value = answer->reads[i].front();
+      steps.emplace_back(List{!e.steps[i].writes ? "r" : has_lists ? "append" : "w", e.steps[i].key, value});
+    }
+    return steps;
+  }
+
+  NodeReport::Promised promised_;
+  history::History history_;
+  std::vector<std::uint64_t> records_;                        // by operation: of its answer, or else of its request
+  std::vector<std::pair<std::size_t, Port::Transact>> open_;  // by process: its last operation
+};
+
+}  // namespace
+
+void know_isolation_checker() { know_checker<TransactionService, IsolationChecker>(); }
+
+}  // namespace faultline
