@@ -28,7 +28,7 @@ class Arena {
   /// Returns `bytes` bytes that are not initialized. Their address is a multiple of `alignment`, a power of two.
   void* allocate(std::size_t bytes, std::size_t alignment = alignof(std::max_align_t)) {
     std::size_t padding = -next_ & (alignment - 1);
-    if (padding + bytes >= end_ - next_) [[unlikely]] {
+    if (padding + bytes >= end_ - next_) {
       next_chunk(bytes + alignment);
       padding = -next_ & (alignment - 1);
     }

@@ -319,7 +319,7 @@ template <class T> std::string encode(const T& value) {
 }
 /// Decodes `bytes`, and sets `value`, which must have its initial value before. Returns false if the bytes are no T, or
 /// if bytes are left over. `why` then gets the reason, if it is not null.
-template <class T> [[gnu::always_inline]] inline bool read(std::string_view bytes, T& value, Error* why = nullptr) {
+template <class T> inline bool read(std::string_view bytes, T& value, Error* why = nullptr) {
   Reader in(bytes);
   get(in, value);
   if (in.ok() && in.left()) in.fail("bytes left over");

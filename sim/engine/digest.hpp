@@ -39,10 +39,8 @@ class RecordChains {
 
   /// Sets the serial number of a record, and adds the record to the digest. Returns its id.
   RecordId add(Record& r, bool hashed = true) {
-    if (r.process == nobody) [[unlikely]]
-      return add_to_plan(r, hashed);
-    if (index(r.process) >= chains_.size()) [[unlikely]]
-      chains_.resize(index(r.process) + std::size_t{1});
+    if (r.process == nobody) return add_to_plan(r, hashed);
+    if (index(r.process) >= chains_.size()) chains_.resize(index(r.process) + std::size_t{1});
     Chain& chain = chains_[index(r.process)];
     if (hashed) chain.digest.add(r);
     r.serial = chain.records++;

@@ -37,8 +37,7 @@ class EventQueue {
 
   /// Throws std::length_error if slot >= max_slots.
   void push(Time at, std::uint64_t order, std::uint32_t slot) {
-    if (slot >= max_slots) [[unlikely]]
-      throw_no_room(at);
+    if (slot >= max_slots) throw_no_room(at);
     const Node node = encode(at, order, slot);
     if (hole_) {
       hole_ = false;

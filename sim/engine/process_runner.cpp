@@ -144,7 +144,7 @@ void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
   ++engine_.facts.counts.delivered;
   engine_.facts.note_delay(now - e.at_time(), e.at_time());
   Record delivery{.at = now, .cause = {e.from, e.number}, .kind = Kind::Deliver, .process = p.id, .peer = e.from};
-  if (e.corrupted) [[unlikely]] {
+  if (e.corrupted) {
     delivery.body = e.bytes;
     if (Wire lie; engine_.deployment.is_liar(e.from) && lie.read(e.bytes)) {
       delivery.number = 1;

@@ -32,15 +32,14 @@ template <class T> class Slab {
       free_.pop_back();
     } else {
       i = used_++;
-      if (i / chunk_size == chunks_.size()) [[unlikely]]
-        grow();
+      if (i / chunk_size == chunks_.size()) grow();
     }
     unpoison(&(*this)[i], sizeof(T));
     return i;
   }
 
   /// Makes object i free again.
-  [[gnu::always_inline]] void give_back(Index i) {
+  void give_back(Index i) {
     assert(i < used_ && !poisoned(&(*this)[i]));
     free_.push_back(i);
     poison(&(*this)[i], sizeof(T));

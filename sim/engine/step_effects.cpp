@@ -133,9 +133,8 @@ void ProcessRunner::send_to(ProcessId to, SimulatedProcess& p, const Step& step,
   Message message{p.id, to, bytes, sent.number, now};
   const Key key = p.message_key(to, bytes);
   std::optional<Lie> lie;
-  if (!engine_.lies.is_idle()) [[unlikely]]
-    lie = engine_.lies.tell(message, key);
-  if (lie) [[unlikely]] {
+  if (!engine_.lies.is_idle()) lie = engine_.lies.tell(message, key);
+  if (lie) {
     engine_.faults.count_effect(lie->line);
     if (lie->is_silence) return record_drop(message, DropReason::Withheld);
     message.is_lie = !lie->bytes.empty();
@@ -145,7 +144,7 @@ void ProcessRunner::send_to(ProcessId to, SimulatedProcess& p, const Step& step,
   engine_.faults.count_effect(fate.fault);
   if (fate.held) return;
   if (fate.dropped) return record_drop(message, *fate.dropped);
-  if (lie) [[unlikely]]
+  if (lie)
     for (Fate::Copy& copy : fate.copy) copy.after += lie->late;
   transmit(message, fate.copy[0]);
   if (fate.copies == 1) return;

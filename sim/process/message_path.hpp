@@ -18,8 +18,7 @@ inline char* Step::add_message(Effect::Kind kind, const Module& module, std::uin
   const std::string_view path = module.path();
   const std::size_t head = Wire::length_of(path.size()) + path.size() + sizeof type;
   const std::size_t offset = bytes.size(), size = head + body_size;
-  if (path.size() > Wire::longest_path || (offset + size) >> 32 != 0) [[unlikely]]
-    throw_too_many_bytes();
+  if (path.size() > Wire::longest_path || (offset + size) >> 32 != 0) throw_too_many_bytes();
   codec::Filler out{bytes.extend(size)};
   out.varint(path.size());
   out.raw(path.data(), path.size());
@@ -32,10 +31,8 @@ inline char* Step::add_message(Effect::Kind kind, const Module& module, std::uin
 }
 
 inline std::uint64_t Step::random(std::uint64_t n) {
-  if (n == 0) [[unlikely]]
-    throw_no_number_below_zero("random");
-  if (chooser) [[unlikely]]
-    return chooser->choose(n);
+  if (n == 0) throw_no_number_below_zero("random");
+  if (chooser) return chooser->choose(n);
   return Draws(random_key.of(process_->draws_++)).below(n);
 }
 
@@ -51,9 +48,9 @@ inline void Process::receive(Step& step, ProcessId from, std::string_view wire) 
   handle_input(step, true, wire);
 }
 
-[[gnu::always_inline]] inline void Process::handle_input(Step& step, bool is_message, std::string_view bytes) {
+inline void Process::handle_input(Step& step, bool is_message, std::string_view bytes) {
   begin(step);
-  if (step.incoming_.read(bytes)) [[likely]] {
+  if (step.incoming_.read(bytes)) {
     const auto path = step.incoming_.path;
     bool readable = true;
     Module* target = path.empty() ? root_.get() : find(path, this, &step, readable);

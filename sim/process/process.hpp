@@ -61,8 +61,7 @@ class Process {
   void begin(Step& step) { step.process_ = this; }
   void finish(Step& step) {  ///< runs the local events, then stores the stable fields that have changed
     if (!step.queue_.empty()) step.run();
-    if (stack_->transport()) [[unlikely]]
-      use_transport(step);
+    if (stack_->transport()) use_transport(step);
     if (!step.stable_modules_.empty()) store_changes(step);
   }
   void store_changes(Step&);

@@ -50,8 +50,7 @@ struct Wire {
   std::string_view body;
   /// Splits the bytes into their parts. Returns false if they are no message; the parts are then undefined.
   bool read(std::string_view bytes) {
-    if (!is_short(bytes)) [[unlikely]]
-      return read_long(bytes);
+    if (!is_short(bytes)) return read_long(bytes);
     split(bytes, static_cast<unsigned char>(bytes[0]));
     return true;
   }
@@ -96,8 +95,7 @@ template <class T> class Buffer {
   void clear() { size_ = 0; }
   /// Adds n elements that are not initialized, and returns the first one. The caller must write them at once.
   T* extend(std::size_t n) {
-    if (size_ + n > capacity_) [[unlikely]]
-      grow(size_ + n);
+    if (size_ + n > capacity_) grow(size_ + n);
     return data_.get() + std::exchange(size_, size_ + n);
   }
   T& add(const T& value = {}) { return *extend(1) = value; }
@@ -202,8 +200,7 @@ class Step {
     bytes.clear();
     queue_.clear();
     stable_modules_.clear();
-    if (!retired_.empty()) [[unlikely]]
-      delete_retired();
+    if (!retired_.empty()) delete_retired();
     arena_.reset();
     joining_ = nullptr;
     handled = 0;
