@@ -97,6 +97,8 @@ std::set<std::string> property_names(const Deployment& deployment) {
     names.insert(f.check);
     if (!is_outermost(f)) names.insert(f.module + "." + f.check);
   }
+  for (const auto& [_, layer] : deployment.main()->layers())  // instances exist only during a run
+    for (const Property& property : layer.algorithm->port->properties) names.emplace(property.check);
   return names;
 }
 

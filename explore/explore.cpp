@@ -32,6 +32,13 @@ void check_faults(const FaultBudget& f) {
 
 Deployment deploy_for_search(const Scenario& s) {
   Deployment deployment = deploy(s);
+  if (deployment.has_liars()) throw std::invalid_argument("explore cannot let processes lie; `faultline fuzz` can");
+  for (const auto& [_, layer] : deployment.main()->layers()) {
+    const About& about = layer.algorithm->about;
+    if (about.model == Model::FailArbitrary && has(about.needs, Needs::Synchrony))
+      throw std::invalid_argument(std::string(layer.algorithm->name) +
+                                  " needs clocks that agree, and explore has no common time");
+  }
   if (!deployment.is_uniform())
     throw std::invalid_argument("explore needs the same protocol at all processes, without remote clients");
   return deployment;

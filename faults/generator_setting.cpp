@@ -249,6 +249,7 @@ void Generator::choose_parameters() {
     const std::string prefix = std::string(algorithm->name) + ".";
     for (const auto& [name, values] : variations)
       if (has(name)) parameters[prefix + std::string(name)] = values[below(values.size())];
+    if (is_for_liars(stack_->root())) parameters.erase(prefix + "patience");  // a liar can outlast any client
     // These logs change the view only after several time-outs. With a short one, a run has many views.
     if (algorithm->about.model == Model::FailArbitrary && has("timeout") && half())
       parameters[prefix + "timeout"] = "\"20ms\"";

@@ -69,7 +69,7 @@ endforeach()
 if(TARGET faultline-mpi)
   faultline_test(mpi mpi_backend)
   foreach(case partition finishes_early kill kill_first pause plan other_scenario unreadable_scenario too_few idle
-      recovery cluster cluster_plan fuzz fuzz_kill fuzz_stop)
+      recovery cluster cluster_plan fuzz fuzz_kill fuzz_stop liars native)
     add_test(NAME mpi_${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mpi/check ${case} $<TARGET_FILE:faultline-mpi>
       $<TARGET_FILE:faultline>)
     set_tests_properties(mpi_${case} PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 120
@@ -117,6 +117,8 @@ set_tests_properties(headers PROPERTIES LABELS "quick;one_build" COST 1000)
 add_test(NAME tidy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tidy/tidy)
 add_test(NAME tidy_self_check COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tidy/self_check)
 set_tests_properties(tidy tidy_self_check PROPERTIES LABELS "quick;one_build")
+add_test(NAME lint COMMAND ${PROJECT_SOURCE_DIR}/tools/lint)
+set_tests_properties(lint PROPERTIES LABELS nightly SKIP_RETURN_CODE 77)
 add_test(NAME format COMMAND ${PROJECT_SOURCE_DIR}/tools/format --check)
 set_tests_properties(format PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
 
@@ -131,7 +133,7 @@ set_tests_properties(docs_nightly PROPERTIES LABELS nightly RUN_SERIAL ON)
 
 # Checks that the commands on these pages print the output that the pages show.
 add_test(NAME tutorial COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/docs/tutorial ${PROJECT_BINARY_DIR} docs/tutorial.md
-  docs/gossip.md docs/histories.md
+  docs/gossip.md docs/histories.md docs/byzantine.md docs/layers.md docs/crdt.md
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(tutorial PROPERTIES LABELS "quick;one_build")
 add_test(NAME verdicts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/docs/tutorial ${PROJECT_BINARY_DIR} docs/verdicts.md

@@ -16,6 +16,7 @@ template <class Channel, class Broadcast> struct ByzantineChannel {
   static constexpr bool reliable = std::is_same_v<Channel, ByzantineReliableChannel>;
   static constexpr std::string_view name = reliable ? "ChannelOfReliableBroadcasts" : "ChannelOfConsistentBroadcasts";
   using Port = Channel;
+  static constexpr decltype(BrokenModel::without) both{Assumption::Stop, Assumption::Honesty};
   static constexpr About about{
       .title = reliable ? "Byzantine Reliable Channel" : "Byzantine Consistent Channel",
       .source = reliable ? "CGR Algorithm 3.20" : "CGR Algorithm 3.19",
@@ -26,12 +27,12 @@ template <class Channel, class Broadcast> struct ByzantineChannel {
       .steps = reliable ? "3" : "2",
       .needs = Needs::Fair | Needs::Tolerated,
       .outside = {{.without = {Assumption::Stop}, .breaks = "ATMOST1"},
-                  {.without = {Assumption::Stop},
+                  {.without = reliable ? both : decltype(both){Assumption::Stop},
                    .breaks = "NOCREATE",
-                   .why = "a process that has lost its labels uses them again, and others still deliver old messages"},
-                  {.without = {Assumption::Stop},
+                   .why = "a label gets a false message, from too many liars or from a process before its restart"},
+                  {.without = both,
                    .breaks = "CONSIST",
-                   .why = "a process that has lost its labels gives one of them to another message"}},
+                   .why = "a label gets two messages, from a liar or from a process that has lost its labels"}},
       .summary =
           "Has one instance of the broadcast below for the first message of each process, one for the second, and "
           "so on."};

@@ -43,6 +43,7 @@ template <class ConsensusPort> struct ByzantineLeaderDriven {
       .messages = strong ? "2 * N^3 + 4 * N^2 + 3 * N" : "3 * N^2 + 3 * N",
       .steps = strong ? "8" : "5",
       .needs = Needs::Fair | Needs::Gst | Needs::Tolerated,
+      .outside = {{.without = {Assumption::Stop}, .breaks = "CINT"}},
       .summary = strong
                      ? "Runs one epoch after the other. A leader cannot get a value decided that only liars proposed."
                      : "Runs one epoch after the other, and complains about a leader that takes too long."};

@@ -29,6 +29,12 @@ struct ByzantineReadWriteEpochConsensus {
       .messages = "2 * N^2 + 3 * N",
       .steps = "5",
       .needs = Needs::Fair | Needs::Tolerated,
+      .outside = {{.without = {Assumption::Stop},
+                   .breaks = "EP-INT",
+                   .why = "a process that has lost its decision decides again"},
+                  {.without = {Assumption::Stop},
+                   .breaks = "EP-LOCK",
+                   .why = "processes that have lost their states bind no value"}},
       .summary =
           "The leader proves by signed states which value is safe. A quorum writes it, and a quorum accepts it."};
 

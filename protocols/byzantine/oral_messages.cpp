@@ -23,6 +23,8 @@ struct OralMessages {
       .tolerates = "(N - 1) / 3",
       .liars = "(N - 1) / 3",
       .needs = Needs::Fair | Needs::Synchrony | Needs::Tolerated,
+      .outside = {{.without = {Assumption::Stop},
+                   .why = "an order that arrives again after its last round is ignored"}},
       .summary = "Each process passes on what it has heard for f rounds, and then takes majorities of majorities."};
 
   using Path = std::vector<ProcessId>;  // the commander, and the lieutenants that have passed the order on

@@ -25,6 +25,9 @@ struct SignedMessages {
       .tolerates = "N - 2",
       .liars = "N - 2",
       .needs = Needs::Fair | Needs::Synchrony,
+      .outside = {{.without = {Assumption::Stop}, .why = "an order that arrives again after its last round is ignored"},
+                  {.without = {Assumption::Honesty},
+                   .why = "a single honest process cannot disagree with another one"}},
       .summary =
           "Each process signs a new order and passes it on. It delivers the order if it has seen no second one."};
 

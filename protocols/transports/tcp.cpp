@@ -82,10 +82,14 @@ struct Tcp {
     Time sent{};            // for the last time
     bool repeated = false;  // sent more than once
   };
+  struct Handshake {
+    std::optional<Time> begun;    // by this process
+    bool is_done = false;         // the peer has named this connection, so its Open was no old duplicate
+    bool was_challenged = false;  // since the last time-out
+  };
   struct Connection {
     ConnectionIds ids;
-    Time opened{};
-    // to the other process
+    Handshake handshake;
     std::uint64_t written = 0;               // the number of the last segment
     std::uint64_t sent = 0;                  // the highest number that was sent
     std::map<std::uint64_t, Segment> queue;  // what is not yet acknowledged, with all before it
@@ -120,26 +124,29 @@ struct Tcp {
   }
 
   // ---- opening and resets
+  Connection* find(Context& tp, ProcessId from, const ConnectionIds& ids) {
+    Connection* const c = find_connection(tp, connections, from, ids);
+    if (!c || !ids.peer || std::exchange(c->handshake.is_done, true)) return c;
+    if (c->handshake.begun && !c->timed_out) measure(*c, tp.now() - *c->handshake.begun);
+    c->is_timer_active = false;  // it was for the opening
+    send_segments(tp, from, *c);
+    return c;
+  }
   void open(Context& tp, ProcessId to, Connection& c) {
     c.ids = {tp.random(std::uint64_t{1} << 32), {}};
-    c.opened = tp.now();
+    c.handshake.begun = tp.now();
     tp.send(to, Open{c.ids});
     start_timer(tp, to, c);
   }
   void on(Context& tp, ProcessId from, const Open& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
-    if (!c) return;
-    if (!m.ids.peer) tp.send(from, Open{c->ids});
-    if (c->sent == 0) {  // the timer was for the opening
-      c->is_timer_active = false;
-      if (m.ids.peer && !c->timed_out) measure(*c, tp.now() - c->opened);
-    }
-    send_segments(tp, from, *c);
+    Connection* const c = find(tp, from, m.ids);
+    if (c && !m.ids.peer) tp.send(from, Open{c->ids});
   }
   void on(Context& tp, ProcessId from, const Challenge& m) {
-    if (find_connection(tp, connections, from, m.ids)) return;
+    if (find(tp, from, m.ids)) return;
     const auto known = connections.find(from);
-    if (known != connections.end() && !known->second.ids.peer) tp.send(from, Open{known->second.ids});
+    if (known == connections.end() || known->second.ids.peer) return;
+    if (!std::exchange(known->second.handshake.was_challenged, true)) tp.send(from, Open{known->second.ids});
   }
   /// Segments that were never sent go over a new connection.
   void on(Context& tp, ProcessId from, const Reset& m) {
@@ -163,7 +170,7 @@ struct Tcp {
     tp.set_timer(std::max(c.timeout, *shortest_timeout), t);
   }
   void on(Context& tp, ProcessId from, const Close& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (!c) return;
     if (is_acknowledged(*c)) {
       tp.send(from, Reset{m.ids.own});
@@ -183,7 +190,8 @@ struct Tcp {
   /// Sends lost segments first, and then new ones, as long as the window has room.
   /// A recovery begins with one segment even if there is no room.
   void send_segments(Context& tp, ProcessId to, Connection& c, bool begins_recovery = false) {
-    if (!c.ids.peer) return;
+    if (!c.handshake.is_done && !c.is_timer_active) start_timer(tp, to, c);
+    if (!c.handshake.is_done) return;
     std::uint64_t in_flight = count_in_flight(c);
     for (auto& [number, segment] : c.queue) {
       if ((in_flight >= c.window.size && !begins_recovery) || (c.is_closing && number > c.sent)) break;
@@ -199,7 +207,7 @@ struct Tcp {
     }
   }
   void on(Context& tp, ProcessId from, const Ack& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (!c) return;
     const std::uint64_t in_flight = count_in_flight(*c);
     std::uint64_t arrived = 0;
@@ -260,7 +268,8 @@ struct Tcp {
     c.timeout = back_off(c.timeout);
     start_timer(tp, t.peer, c);
     const bool is_first = !std::exchange(c.timed_out, true);
-    if (!c.ids.peer) return tp.send(t.peer, Open{c.ids});
+    c.handshake.was_challenged = false;
+    if (!c.handshake.is_done) return tp.send(t.peer, Open{c.ids});
     if (is_first) c.window.halve();
     c.window.size = 1;
     c.recovery_end = 0;
@@ -271,7 +280,7 @@ struct Tcp {
 
   // ---- receiving
   void on(Context& tp, ProcessId from, const Data& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (!c) return;
     if (m.number > c->delivered) c->early.emplace(m.number, Segment{m.stream, m.message});
     for (auto next = c->early.begin(); next != c->early.end() && next->first == c->delivered + 1;) {

@@ -13,7 +13,7 @@ namespace faultline {
 class Digest {
  public:
   /// Multiplies twice. Each product depends on half of the fields and on the state before.
-  void add(const Record& r) {
+  [[gnu::always_inline]] void add(const Record& r) {
     const auto at = static_cast<std::uint64_t>(r.at.time_since_epoch().count());
     const std::uint64_t ends = std::uint64_t{index(r.cause.process)} << 32 | index(r.peer);
     const std::uint64_t what = std::uint64_t{r.type} << 8 | static_cast<std::uint8_t>(r.kind);
@@ -38,7 +38,7 @@ class RecordChains {
   explicit RecordChains(std::uint32_t processes = 0) : chains_(processes) {}
 
   /// Sets the serial number of a record, and adds the record to the digest. Returns its id.
-  RecordId add(Record& r, bool hashed = true) {
+  [[gnu::always_inline]] RecordId add(Record& r, bool hashed = true) {
     if (r.process == nobody) return add_to_plan(r, hashed);
     if (index(r.process) >= chains_.size()) chains_.resize(index(r.process) + std::size_t{1});
     Chain& chain = chains_[index(r.process)];

@@ -68,7 +68,7 @@ class Scheduler {
   // ---- events
   /// Schedules an event. The caller must set the other fields of the returned event. If too many events wait, the event
   /// is lost, and is_overfull() becomes true.
-  Event& schedule(Time at, std::uint64_t order, EventKind kind) {
+  [[gnu::always_inline]] Event& schedule(Time at, std::uint64_t order, EventKind kind) {
     const auto slot = events_.take();
     Event& e = events_[slot];
     e.order = order;
@@ -95,8 +95,9 @@ class Scheduler {
   void release(std::uint32_t slot) { events_.give_back(slot); }
 
   // ---- records
-  /// Adds a record to the trace and to the digest. Returns its id.
-  RecordId record(Record r) {
+  /// Adds a record to the trace and to the digest. Returns its id. Most fields are constants of the caller, so
+  /// inlining this and schedule() makes bench/ratios about 10 % faster.
+  [[gnu::always_inline]] RecordId record(Record r) {
     ++records_;
     const RecordId id = chains_.add(r, has_digest_);
     if (sink_) sink_->add(r);

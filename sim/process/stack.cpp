@@ -84,8 +84,7 @@ struct Resolver {
     if (at != choice.uses.end()) used.insert(at->first);
     else at = misspelt(port);
     std::string_view wanted = at == choice.uses.end() ? default_algorithm(port, outermost) : at->second;
-    for (auto* a : offers)
-      if (a->name == wanted) return a;
+    if (auto* a = catalog().algorithm(wanted); a && a->port == &port && a->client_of.empty()) return a;
     std::string where = at == choice.uses.end() ? "uses" : "uses/" + at->first;
     if (wanted.empty())
       problems.push_back({where, "nothing says which algorithm provides " + std::string(port.name) + " for " + key +

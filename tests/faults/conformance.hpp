@@ -40,7 +40,8 @@ inline void require_conformance(const Algorithm& algorithm, std::uint64_t first,
   for (const auto& properties : {algorithm.port->properties, algorithm.properties})
     for (const Property& property : properties) {
       INFO(property.check);
-      CHECK(report.properties.at(std::string(property.check)).ok > often);
+      CHECK(report.properties.at(std::string(property.check)).ok >
+            (property.check == "CWVAL" ? seeds / 20 : often));  // CWVAL needs a run without liars
     }
   const bool has_model_without_crashes =
       algorithm.about.tolerates == "0" && has(algorithm.about.needs, Needs::Tolerated);

@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "check/judged_run.hpp"
+#include "protocols/byzantine/secret_sharing.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
@@ -114,4 +115,32 @@ TEST_CASE("PBFT replaces a primary that says nothing, and one that proposes diff
           fault);
   CHECK(finding(result, "RESP").verdict == Verdict::Ok);
   CHECK(finding(result, "LIN").verdict == Verdict::Ok);
+}
+
+TEST_CASE("an order costs the generals 9, 156 and 3,609 oral messages, or (N - 1)^2 signed ones") {
+  const auto [n, oral] = GENERATE(std::pair(4u, 9u), std::pair(7u, 156u), std::pair(10u, 3'609u));
+  const auto messages = [n = n](const std::string& algorithm) {
+    return run("'processes': " + std::to_string(n) + ", 'until': '2s', 'workload': [{'by': 0, 'at': '10ms'}], " +
+               "'protocol': {'uses': {'PerfectLink': 'DirectLink'}, 'algorithm': '" + algorithm + "'}")
+        .counts.sent;
+  };
+  CHECK(messages("OralMessages") == oral);
+  CHECK(messages("SignedMessages") == (n - 1) * (n - 1));
+}
+
+TEST_CASE("any three shares of a polynomial with three coefficients give the secret, and two do not") {
+  const std::vector<std::uint64_t> coefficients{shamir::prime - 5, 987'654'321'987, 42};
+  for (unsigned chosen = 1; chosen < 1 << 7; ++chosen) {
+    std::map<ProcessId, std::uint64_t> shares;
+    for (std::uint32_t p = 0; p < 7; ++p)
+      if (chosen >> p & 1) shares[ProcessId{p}] = shamir::share_of(ProcessId{p}, coefficients);
+    CHECK((shamir::combine(shares) == 42) == (shares.size() >= 3));
+  }
+}
+
+TEST_CASE("a register promises nothing if its writer lies") {
+  const JudgedRun result =
+      run("'processes': 4, 'twins': 0, 'protocol': 'DoubleWriteByzantineQuorum', 'until': '2s', 'workload': "
+          "[{'request': 'Write', 'by': 0, 'at': '10ms'}, {'request': 'Read', 'by': 1, 'at': '1s'}]");
+  CHECK(finding(result, "REGULAR").reason == Reason::BrokenAssumption);
 }

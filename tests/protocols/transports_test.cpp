@@ -91,6 +91,31 @@ TEST_CASE("a set of packet numbers has one range if none is missing") {
 
 // ---- handshakes ---------------------------------------------------------------------------------
 
+TEST_CASE("TCP closes an idle connection, and the next message waits for a new handshake") {
+  TimedWorld world(2, Choice{"Tcp", {}, {{"Tcp.idle_timeout", "\"300ms\""}}});
+  world.network = steady(40ms);
+  send(world, 1);
+  world.run_until(after(1s));
+  CHECK(world.messages.size() == 6);
+  send(world, 2);
+  world.run_until(after(2s));
+  CHECK(delivered(world).find(2)->second == after(1120ms));
+}
+
+TEST_CASE("TCP repeats a segment after three later ones, even if its halved window is full") {
+  TimedWorld world(2, choose("Tcp"));
+  world.network = steady(10ms);
+  send(world, 0);
+  world.run_until(after(1s));
+  world.network = [sent = 0](const Sent& m) mutable {  // of the next ten segments, only the second to fourth arrive
+    const bool is_lost = m.from == p0 && ++sent <= 10 && (sent == 1 || sent > 4);
+    return std::vector<Duration>(is_lost ? 0 : 1, 10ms);
+  };
+  for (std::uint64_t n = 1; n <= 10; ++n) send(world, n);
+  world.run_until(after(2s));
+  CHECK(delivered(world).find(1)->second == after(1030ms));
+}
+
 TEST_CASE("the first message waits for a handshake of one round trip, and the second one does not") {
   TimedWorld world(2, choose(GENERATE("Tcp", "Quic")));
   world.network = steady(40ms);

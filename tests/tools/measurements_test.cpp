@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "tests/tools/command.hpp"
+#include "tests/tools/page_data.hpp"
 
 using namespace faultline::command;
 using Catch::Matchers::Contains;
@@ -92,4 +93,49 @@ TEST_CASE("a series cannot be written for many runs") {
   const Ran ran = call("run scenarios/first.json --seeds 1..3 --series x.csv");
   CHECK(ran.code == 2);
   CHECK_THAT(ran.err, Contains("--series is for one run"));
+}
+
+TEST_CASE("an outage goes on while clients give up, or while their requests are refused") {
+  const std::string fault =
+      GENERATE(R"("fault": "partition", "groups": [[0], [1], [2]])", R"("fault": "crash", "target": "all")");
+  const Folder folder;
+  const std::string file = scenario(folder, R"({"processes": 3, "protocol": "QuorumStore", "until": "9s",
+    "workload": [{"start": "1s", "every": "400ms", "count": 20}], "expect": {"outage": "< 2s"},
+    "faults": [{"at": "2900ms", "for": "3s", )" +
+                                                fault + "}]}");
+  const Ran ran = call("run --brief " + file);
+  CHECK(ran.code == 1);
+  CHECK_THAT(ran.out, Contains("missed  outage") && !Contains("to the end"));
+}
+
+TEST_CASE("a request that still waits at the end misses a limit on the longest latency") {
+  const Folder folder;
+  const std::string file = scenario(folder, R"({"processes": 3, )" + store + R"("until": "6s",
+    "workload": [{"start": "1s", "think": "50ms", "commands": ["Put"]}],
+    "faults": [{"at": "2s", "fault": "partition", "groups": ["leader"]}],
+    "expect": {"latency": {"Put": {"max": "< 1s"}}}})");
+  CHECK_THAT(call("run --brief " + file).out, Contains("missed  latency.Put.max") && Contains("is at least "));
+}
+
+TEST_CASE("a brief report and a sweep say that a fault never began") {
+  const Folder folder;
+  const std::string file = scenario(folder, R"({"processes": 3, "protocol": "QuorumStore", "until": "2s",
+    "workload": [{"think": "50ms"}], "faults": [{"at": "1s", "fault": "crash", "target": "leader"}]})");
+  CHECK_THAT(call("run --brief " + file).out, Contains("never began"));
+  CHECK_THAT(call("sweep --seeds 1..2 " + file).out, Contains("a fault never began in 2"));
+}
+
+TEST_CASE("the story of many small faults still tells the one that matters, and does not call a slow leader cut off") {
+  const Folder folder;
+  const std::string page = folder / "page.html", file = scenario(folder, R"({"processes": 3, )" + store + R"(
+    "until": "8s", "workload": [{"start": "1s", "think": "50ms"}],
+    "faults": [{"at": "1s", "fault": "pause", "for": "1ms", "target": 0, "every": "200ms", "times": 12},
+               {"at": "5s", "fault": "slow", "target": "leader", "step": "400ms", "for": "500ms"}]})");
+  REQUIRE(call("report " + file + " -o " + page).code == 0);
+  std::stringstream text;
+  text << std::ifstream(page).rdbuf();
+  const nlohmann::json data = data_of(text.str());
+  CHECK_THAT(data["headline"].get<std::string>(), Contains("400ms") && !Contains("cut off"));
+  CHECK_THAT(data["story"].dump(), Contains("400ms") && Contains("properties held"));
+  CHECK(data["history"]["operations"].size() > 100);
 }
