@@ -325,8 +325,10 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
           f.text += "; that proves nothing, because an instance may be retired before it is done";
         }
         const bool is_broken = f.kind == PropertyKind::Safety && f.verdict == Verdict::Violated;
-        if (is_broken && run.liars > run.tolerated_liars)
+        if (is_broken && run.liars > run.tolerated_liars) {
+          f.broken_assumptions = Needs::Honest;
           f.text += "; this is outside the model, because " + why_not(run, Needs::Honest);
+        }
         all.push_back(std::move(f));
       }
     }

@@ -124,6 +124,7 @@ class Campaign {
 
   FuzzReport run() {
     while (!is_over()) {
+      if (is_late() && !last_run_) last_run_ = std::min(given_, report_.runs + 1);
       while (may_give()) {
         const RunTask task{planner_.recipe(given_), planner_.needs_coverage(given_)};
         workers_.give(given_++, codec::encode(task));
@@ -142,12 +143,14 @@ class Campaign {
   }
 
  private:
+  /// When the time is over, the campaign waits only for the oldest run, because that one may hang.
+  std::optional<std::uint64_t> last_run_;
   double elapsed() const { return std::chrono::duration<double>(RealClock::now() - began_).count(); }
   bool is_stopped() const { return options_.stop && *options_.stop; }
   bool is_late() const { return options_.time && RealClock::now() - began_ >= *options_.time; }
   bool found_enough() const { return !options_.keep_going && !report_.bugs.empty(); }
   bool is_over() const {
-    return found_enough() || is_stopped() || (is_late() && report_.runs == given_) || report_.runs == options_.runs;
+    return found_enough() || is_stopped() || (last_run_ && report_.runs >= *last_run_) || report_.runs == options_.runs;
   }
   bool may_give() const {
     return given_ < options_.runs && !is_late() && planner_.may_plan(given_) && workers_.wants_more();

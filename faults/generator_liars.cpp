@@ -13,6 +13,7 @@ namespace faultline {
 /// nothing then.
 void Generator::choose_liars(std::uint32_t count) {
   liars_ = shuffled_processes();
+  if (half()) std::ranges::sort(liars_);  // the first processes are the first leaders
   const auto& requests = stack_->root().algorithm->port->request_infos;
   if (std::ranges::any_of(requests, &RequestInfo::by_first)) std::erase(liars_, ProcessId{0});
   std::erase_if(liars_, [&](ProcessId p) { return index(p) >= s_.processes.members(); });
@@ -30,7 +31,7 @@ void Generator::add_lies() {
   if (!have_twins) return add_lies_of(liars_);
   for (ProcessId p : liars_) add_twin(p);
   if (chaos_.lost && half()) partition_twins();
-  else separate_twins();
+  else if (below(3) > 0) separate_twins();
   if (below(4) == 0) add_lies_of(liars_);
 }
 

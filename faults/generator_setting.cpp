@@ -70,8 +70,9 @@ bool can_serve(const Algorithm& part, const Algorithm& user) {
   // If processes may lie, they believe only one writer, which is process 0. Algorithms that use registers have many.
   const bool has_fixed_writer =
       part.about.model == Model::FailArbitrary && std::ranges::any_of(part.port->request_infos, &RequestInfo::by_first);
-  // After one process has decided the value of the coin, the others must see the same coin.
-  const bool needs_same_coin = user.name == "SignatureFreeConsensus" && part.name == "LocalCoin";
+  // Against a third of liars, a process decides the value of the coin. So the others must see the same coin.
+  const bool needs_same_coin =
+      user.about.model == Model::FailArbitrary && user.about.liars == "(N - 1) / 3" && part.name == "LocalCoin";
   // The Byzantine generals always wait for their last round, which takes most of a random run.
   const bool waits_for_rounds = part.about.model == Model::FailArbitrary && has(part.about.needs, Needs::Synchrony);
   return !has_fixed_writer && !needs_same_coin && !waits_for_rounds;

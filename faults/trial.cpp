@@ -7,10 +7,12 @@
 namespace faultline {
 namespace {
 
+/// With too many liars every algorithm fails. That is another failure, so shrinking does not turn a bug into it.
 Failure failure_of(const Finding& f) {
+  const std::string outside = has(f.broken_assumptions, Needs::Honest) ? "-with-too-many-liars" : "";
   return {.module = place_without_keys(f.module),
           .check = f.check,
-          .code = f.violation ? f.violation->code : "",
+          .code = f.violation ? f.violation->code + outside : "",
           .text = f.text,
           .liveness = f.kind == PropertyKind::Liveness,
           .record = f.record.value_or(0)};

@@ -10,17 +10,76 @@ class ProgramChecker final : public Checker {
  public:
   explicit ProgramChecker(std::uint32_t) {}
   void see(const Observation& o) override {
+    if (promises(o.module->algorithm().properties, "ANSWERS")) note_answer(o);
     if (o.as<NodeReport::Started>()) tally_.judged("RUNS");
-    else if (auto* e = o.as<NodeReport::Ended>())
+    else if (auto* e = o.as<NodeReport::Read>()) {
+      if (!reads_.contains(o.process) || reads_[o.process].lost != e->lost)
+        reads_[o.process] = {e->lost, o.at, o.record};
+    } else if (auto* e = o.as<NodeReport::Ended>())
       tally_.broken("RUNS", o.record, [&] {
         return Violation{e->is_message ? "wrote-no-message" : "program-ended",
                          "the program of {} ended at {}: {}",
                          {o.process, o.at, e->why}};
       });
   }
-  Tally finish(const RunFacts&) override { return std::move(tally_); }
+  Tally finish(const RunFacts& run) override {
+    if (!reads_.empty()) judge_reads(run);
+    if (!requests_.empty()) judge_answers(run);
+    return std::move(tally_);
+  }
 
  private:
+  struct LastRead {
+    std::optional<std::int64_t> lost;
+    Time since;
+    std::uint64_t record;
+  };
+  struct Request {
+    const Type* type;
+    Time at;
+    std::uint64_t record;
+    std::optional<bool> is_answered{};  // nothing: the client still waits
+  };
+
+  void judge_reads(const RunFacts& run) {
+    Goals goals(tally_, run, "STAYS");
+    for (const auto& [p, read] : reads_)
+      if (was_always_up(run, p))
+        goals.add(read.since, !read.lost, read.record, [&] {
+          return Violation{
+              "lost", "{} had the element {}, and lacks it since {}", {p, std::to_string(*read.lost), read.since}};
+        });
+    goals.close("no correct process read an element");
+  }
+  void note_answer(const Observation& o) {
+    if (o.request) requests_[o.process].push_back({o.type, o.at, o.record});
+    else if (std::ranges::count(o.module->algorithm().port->indications, o.type) > 0)
+      requests_[o.process].back().is_answered = !o.as<ReplicatedStateMachine::Unknown>();
+  }
+  /// A program need not repeat lost messages, so single requests may stay without an answer. It hangs if three requests
+  /// have none on a network without losses, and no later request of their kinds has one.
+  void judge_answers(const RunFacts& run) {
+    if (!run.lossless_since_disturbance) return;
+    for (const auto& [p, all] : requests_) {
+      std::vector<Request> ignored;
+      for (const Request& r : all) {
+        if (!is_correct(run, p) || r.at < run.last_disturbance || !r.is_answered) continue;
+        if (*r.is_answered) tally_.judged("ANSWERS");
+        if (*r.is_answered) std::erase_if(ignored, [&](const Request& earlier) { return earlier.type == r.type; });
+        else ignored.push_back(r);
+      }
+      if (ignored.empty()) continue;
+      const Violation hangs{"hangs",
+                            "{} got no answer to its {} of {}, nor to a later one",
+                            {p, std::string(ignored[0].type->name), ignored[0].at}};
+      tally_.judged("ANSWERS");
+      if (ignored.size() < 3) tally_.open("ANSWERS", Reason::NoProgress, [&] { return hangs.sentence(); });
+      else tally_.broken("ANSWERS", ignored[0].record, [&] { return hangs; });
+    }
+  }
+
+  std::map<ProcessId, LastRead> reads_;
+  std::map<ProcessId, std::vector<Request>> requests_;
   Tally tally_;
 };
 
@@ -135,6 +194,7 @@ template <class Port> class CounterChecker final : public Checker {
       if (at == own.possible.end()) return;
       own.possible.erase(at);
       own.certain += e->amount;
+      is_acknowledged_ = true;
     } else if (auto* e = o.as<typename Port::Value>()) read(o, e->value);
   }
   /// The program may have lost what it had not told anybody.
@@ -151,11 +211,14 @@ template <class Port> class CounterChecker final : public Checker {
       high += of.certain;
       for (std::int64_t amount : of.possible) (amount < 0 ? low : high) += amount;
     }
-    if (newest_)
+    if (newest_ && !is_acknowledged_)
+      tally_.open("SUM", Reason::NoProgress, [] { return "no addition was acknowledged"; });
+    if (is_acknowledged_)
       for (std::uint32_t p = 0; p < run.processes; ++p)
         if (is_correct(run, ProcessId{p})) {
           const std::int64_t value = last_[p].value_or(0);
-          goals.add(*newest_, value >= low && value <= high, record_, [&] {
+          goals.add(*newest_, last_[p] && value >= low && value <= high, record_, [&] {
+            if (!last_[p]) return Violation{"never-read", "{} never answered a read", {ProcessId{p}}};
             return Violation{"wrong-sum",
                              "{} reads {} in the end, and the sum of all additions is {}",
                              {ProcessId{p}, std::to_string(value),
@@ -187,6 +250,7 @@ template <class Port> class CounterChecker final : public Checker {
   std::vector<std::optional<std::int64_t>> last_;  // by process: what it read last
   std::optional<Time> newest_;                     // the time of the last addition
   std::uint64_t record_ = 0;
+  bool is_acknowledged_ = false;  // any addition
   Tally tally_;
 };
 

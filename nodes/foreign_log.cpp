@@ -21,7 +21,7 @@ struct ForeignLog {
                                .tolerates = "(N - 1) / 2",
                                .needs = Needs::Gst | Needs::Majority | Needs::Recovery,
                                .summary = "Runs a program that provides a replicated log through faultline.h."};
-  static constexpr auto& properties = NodeReport::properties;
+  static constexpr std::array properties{NodeReport::runs};
   using Reports = types<NodeReport::Started, NodeReport::Ended>;
 
   struct Data {

@@ -92,6 +92,7 @@ class MessageLogsChecker final : public Checker {
     } else if (o.request) key.clear();
     else if (auto* e = o.as<Port::Sent>()) sent(now, key, {e->offset, message});
     else if (o.as<RequestFailed>() && !key.empty()) logs_[key].sent.erase(message);
+    else if (auto* e = o.as<Port::Committed>()) committed(now, e->offsets);
     else if (auto* e = o.as<Port::Polled>())
       for (const auto& [polled, entries] : e->logs) {
         for (const Port::Entry& entry : entries) place(now, polled, entry);
@@ -149,6 +150,15 @@ class MessageLogsChecker final : public Checker {
               "{} was told at {} that its message is in log {} at offset {}, after one at offset {}", seen, key,
               {e.offset, last[seen.by]});
     last[seen.by] = e.offset;
+  }
+  /// Programs differ in whether they keep the last offset that was read, or the next one.
+  void committed(const Seen& seen, const Port::Offsets& offsets) {
+    for (const auto& [key, offset] : offsets) {
+      const auto& known = logs_[key].message_at;
+      require(
+          offset <= 1 || (!known.empty() && offset - 1 <= known.rbegin()->first), "NOCREATE", "committed-but-not-read",
+          "{} was told at {} that log {} is committed up to offset {}, which no client has seen", seen, key, {offset});
+    }
   }
   void judge(const Poll& poll) {
     const Log& log = logs_[poll.key];

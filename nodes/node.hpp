@@ -62,8 +62,14 @@ template <class Workload> struct MaelstromNode {
   using Port = typename Workload::Port;
   using Commands = typename Workload::Commands;
   static constexpr About about = Workload::about;
-  static constexpr auto& properties = NodeReport::properties;
-  using Reports = types<NodeReport::Started, NodeReport::Ended, NodeReport::Promised>;
+  static constexpr bool is_set = requires(Workload& w) { w.delivered; };
+  static constexpr auto properties = [] {
+    if constexpr (is_set) return std::array{NodeReport::runs, NodeReport::stays};
+    else if constexpr (listed<RequestFailed, typename Port::Indications>)
+      return std::array{NodeReport::runs, NodeReport::answers};
+    else return std::array{NodeReport::runs};
+  }();
+  using Reports = types<NodeReport::Started, NodeReport::Ended, NodeReport::Promised, NodeReport::Read>;
   using Messages = types<NodeMessage>;
   using Timers = types<NodeTimer::Wake, NodeTimer::GiveUp, NodeTimer::Read>;
 
@@ -80,6 +86,9 @@ template <class Workload> struct MaelstromNode {
   std::map<std::uint64_t, Payload> open;        // those without an answer
   std::uint64_t greeted = 0;                    // the number of greetings that the program has answered
   std::map<std::uint64_t, std::string> unsent;  // lines of requests that wait for these answers
+  std::vector<std::string> early;               // lines of other nodes that wait for them too
+  std::optional<Time> reading_since;            // a read has no answer yet
+  std::vector<Payload> refused;                 // the client asks again, because an element may be added twice
   Workload workload;
 
   static constexpr bool has_topology = requires(Context& ctx) { Workload::after_init(ctx); };
@@ -104,7 +113,9 @@ template <class Workload> struct MaelstromNode {
     if constexpr (has_topology) tell(ctx, Workload::after_init(ctx));
     if constexpr (reads_again) ctx.set_timer(*read_every, NodeTimer::Read{});
   }
-  void on(Context& ctx, ProcessId, const NodeMessage& m) {
+  void on(Context& ctx, ProcessId from, const NodeMessage& m) {
+    if (has_topology && greeted < greetings && index(from) < ctx.N() && !m.for_client)
+      return early.push_back(m.line.text());
     if (!m.for_client) return hear(ctx, node.hear(ctx, m.line.text()));
     const auto line = json::parse(m.line.text());
     const auto* const message = line ? std::get_if<json::Object>(&line->is) : nullptr;
@@ -122,12 +133,18 @@ template <class Workload> struct MaelstromNode {
   void on(Context& ctx, const NodeTimer::GiveUp& t) { end(ctx, t.request, nullptr); }
   void on(Context& ctx, const NodeTimer::Read&) {
     if constexpr (reads_again) {
-      std::erase_if(open, [](const auto& request) { return request.second.template is<ReadAgain>(); });
-      ask(ctx, ReadAgain{});
+      for (const Payload& request : std::exchange(refused, {})) ask_again(ctx, request, typename Port::Requests{});
+      if (!reading_since || ctx.now() - *reading_since >= *timeout) {  // a late answer still counts
+        reading_since = ctx.now();
+        ask(ctx, ReadAgain{});
+      }
       ctx.set_timer(*read_every, NodeTimer::Read{});
     }
   }
 
+  template <class Request> void ask_again(Context& ctx, const Payload& request, types<Request>) {
+    ask(ctx, request.as<Request>().value());
+  }
   template <class Request> void ask(Context& ctx, const Request& e) {
     open.emplace(requests + 1, e);
     tell(ctx, workload.body_of(e));
@@ -139,6 +156,8 @@ template <class Workload> struct MaelstromNode {
                        ",\"msg_id\":" + number + "}}";
   }
   bool upon(Context& ctx) {
+    if (greeted == greetings)
+      for (const std::string& line : std::exchange(early, {})) hear(ctx, node.hear(ctx, line));
     if (unsent.empty() || (greeted < greetings && unsent.begin()->first > greeted + 1)) return false;
     hear(ctx, node.hear(ctx, unsent.extract(unsent.begin()).mapped()));
     return true;
@@ -157,6 +176,10 @@ template <class Workload> struct MaelstromNode {
     if (at == open.end()) return;
     const Payload request = std::move(at->second);
     open.erase(at);
+    if (request.is<ReadAgain>()) {
+      reading_since.reset();
+      std::erase_if(open, [&](const auto& older) { return older.first < number && older.second == request; });
+    } else if (is_set && body && body->type() == "error") refused.push_back(request);
     end(ctx, request, body, typename Port::Requests{});
     if constexpr (reads_again) end(ctx, request, body, types<ReadAgain>{});
   }
@@ -169,6 +192,8 @@ template <class Workload> struct MaelstromNode {
     const bool is_error = body && body->type() == "error";
     if (!body) workload.no_answer(ctx, *e, {});
     else if (is_error) workload.no_answer(ctx, *e, body->template get<std::int64_t>("code"));
+    else if (!body->type().ends_with("_ok"))
+      node.end(ctx, "its answer has the type \"" + body->type() + "\", which does not end in _ok", true);
     else if (!workload.answer(ctx, *e, *body))
       node.end(ctx, "its answer \"" + body->type() + "\" lacks a field, or has a field of the wrong type", true);
   }

@@ -37,6 +37,15 @@ template <class See> std::string each_line(std::string_view text, const See& see
   return std::string(text);
 }
 
+/// The line of its log that most likely says why a program has ended: that of a panic, or else the last one.
+std::string last_words(std::string_view log) {
+  std::string_view words;
+  each_line(log, [&](std::string_view line) {
+    if (!words.starts_with("panic") && !words.starts_with("fatal error")) words = line;
+  });
+  return words.empty() ? "" : ", after it wrote \"" + shortened(words) + "\"";
+}
+
 }  // namespace
 
 std::string NodeProgram::name_of(ProcessId p) { return "n" + std::to_string(index(p)); }
@@ -61,7 +70,7 @@ std::string NodeProgram::wake(Context& ctx, const NodeTimer::Wake& timer) {
 std::string NodeProgram::react(Context& ctx, const nodes::Reaction& reaction) {
   const std::string rest = each_line(reaction.log, [&](std::string_view line) { ctx.note(line); });
   if (!rest.empty()) ctx.note(rest);
-  if (!reaction.ended.empty()) end(ctx, reaction.ended, false);
+  if (!reaction.ended.empty()) end(ctx, reaction.ended + last_words(reaction.log), false);
   else if (reaction.wakes && (!wakes || *reaction.wakes < *wakes)) {
     wakes = reaction.wakes;
     ctx.set_timer(*wakes - ctx.now(), NodeTimer::Wake{*wakes});

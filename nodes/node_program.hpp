@@ -36,9 +36,16 @@ struct NodeReport {
   struct Promised {
     std::string model, isolation;  ///< such as "list-append" and "serializable"
   };
-  static constexpr Property properties[] = {
-      {"NODE1", "RUNS", PropertyKind::Safety,
-       "The program never ends, does not compute without end, and writes only messages."}};
+  /// The client has read a set.
+  struct Read {
+    std::optional<std::int64_t> lost;  ///< an element that an earlier read had, and this one lacks
+  };
+  static constexpr Property runs{"NODE1", "RUNS", PropertyKind::Safety,
+                                 "The program never ends, does not compute without end, and writes only messages."};
+  static constexpr Property stays{"NODE2", "STAYS", PropertyKind::Liveness,
+                                  "The last read of a process has all elements of its earlier reads."};
+  static constexpr Property answers{"NODE3", "ANSWERS", PropertyKind::Liveness,
+                                    "After the last fault, the program answers each kind of request again."};
 };
 
 /// The program of a process.

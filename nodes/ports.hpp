@@ -143,7 +143,8 @@ struct MessageLogs {
       {"ML2", "MONOTONIC", PropertyKind::Safety,
        "Offsets increase in a poll, and from one send of a client to the next."},
       {"ML3", "NOSKIP", PropertyKind::Safety, "A poll leaves out no message before the last one that it returns."},
-      {"ML4", "NOCREATE", PropertyKind::Safety, "A polled message was sent to that log, and was not refused."}};
+      {"ML4", "NOCREATE", PropertyKind::Safety,
+       "A polled message was sent to that log, and was not refused. A committed offset exists."}};
 };
 
 }  // namespace faultline

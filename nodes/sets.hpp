@@ -39,6 +39,9 @@ template <class Words> struct SetWorkload {
       if (!number || *number < 0) return false;
       ++now[*number];
     }
+    const auto lost = std::ranges::find_if(delivered, [&](const auto& known) { return !now.contains(known.first); });
+    if (!delivered.empty())
+      ctx.report(NodeReport::Read{lost == delivered.end() ? std::nullopt : std::optional(lost->first)});
     for (const auto& [number, times] : now) {
       std::uint64_t& before = delivered[number];
       for (; before < times; ++before) deliver(ctx, number);

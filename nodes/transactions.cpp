@@ -37,13 +37,16 @@ template <bool has_lists> struct TransactionWorkload {
   }
 
   static std::string body_of(const Port::Transact& e) {
-    json::Array steps;
-    for (const Port::Step& step : e.steps) {
-      const std::string function = !step.writes ? "r" : has_lists ? "append" : "w";
-      const json::Value value = step.writes ? json::Value{written_by(e, steps.size())} : json::Value{};
-      steps.push_back({json::Array{{function}, {std::int64_t{step.key}}, value}});
+    std::string steps;
+    for (std::size_t i = 0; i < e.steps.size(); ++i) {
+      const bool writes = e.steps[i].writes;
+      steps += (i == 0 ? "[" : ",[") +
+               quoted_json(!writes     ? "r"
+                           : has_lists ? "append"
+                                       : "w") +
+               "," + std::to_string(e.steps[i].key) + "," + (writes ? std::to_string(written_by(e, i)) : "null") + "]";
     }
-    return "\"type\":\"txn\",\"txn\":" + to_json_text({steps});
+    return "\"type\":\"txn\",\"txn\":[" + steps + "]";
   }
   static bool answer(Context& ctx, const Port::Transact& e, const JsonBody& body) {
     const auto steps = body.get<json::Array>("txn");

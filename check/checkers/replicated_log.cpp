@@ -23,7 +23,7 @@ class LogChecker final : public Checker {
 
   Tally finish(const RunFacts& run) override {
     tally_.judged("LOG-ORDER", orders_);
-    tally_.judged("LOG-NOCREATE", commits_);
+    tally_.judged("LOG-NOCREATE", commits_ - excused_);
     tally_.judged("LOG-AGREE", agreements_);
     if (appends_ > 0 && commits_ == 0)
       tally_.open("LOG-NOCREATE", Reason::NoProgress, [&] {
@@ -53,7 +53,7 @@ class LogChecker final : public Checker {
   bool may_be_of_liar(const Payload& command) const {
     if (const auto submission = submission_in(command))
       return is_liar(submission->client) || command.is<SignedSubmission>();
-    return has_liars();
+    return true;
   }
 
   /// The first commit of a position.
@@ -83,7 +83,9 @@ class LogChecker final : public Checker {
       const MessageKey key(nobody, nobody, e.command);
       ++commits_;
       command = commands_.find(key);
-      if (command == none && !may_be_of_liar(e.command))
+      const bool is_excused = has_liars() && may_be_of_liar(e.command);
+      excused_ += is_excused;
+      if (command == none && !is_excused)
         tally_.broken("LOG-NOCREATE", o.record, [&] {
           return Violation{"committed-but-not-appended",
                            "{} committed position {} at {}: {}, which nobody had appended",
@@ -122,7 +124,7 @@ class LogChecker final : public Checker {
   std::vector<std::uint64_t> at_;    // by process: the last position that it has committed since its last start
   std::vector<Position> positions_;  // element i is position i + 1
   KeyIndex<MessageKey> commands_;    // all commands that were appended
-  std::uint64_t appends_ = 0;
+  std::uint64_t appends_ = 0, excused_ = 0;
   std::uint64_t orders_ = 0, commits_ = 0, agreements_ = 0;  // how often each property was judged
   Tally tally_;
 };

@@ -187,6 +187,27 @@ Result no_seek(System&, const Memory&, Arguments) { return Result::NotSeekable; 
 /// There are no files and no sockets.
 Result no_file(System&, const Memory&, Arguments) { return Result::BadFile; }
 
+// Many nodes in Go write their log to a file. They get an empty root folder, and a file that they create there is their
+// standard error.
+Result root_status(System& s, const Memory& m, Arguments a) {
+  constexpr std::uint32_t root = 3;
+  if (a[0] != root || !s.has_poller) return Result::BadFile;
+  m.put<std::uint32_t>(a[1], 0);      // a folder
+  m.put<std::uint32_t>(a[1] + 4, 1);  // the length of its name
+  return Result::Done;
+}
+Result root_name(System&, const Memory& m, Arguments a) {
+  m.put(a[1], '/');
+  return Result::Done;
+}
+Result no_entry(System&, const Memory&, Arguments) { return Result::NoEntry; }
+Result open_file(System&, const Memory& m, Arguments a) {
+  constexpr std::uint64_t create = 1;
+  if ((a[4] & create) == 0) return Result::NoEntry;
+  m.put(a[8], standard_error);
+  return Result::Done;
+}
+
 constexpr SystemCall calls[] = {
     {"args_get", "ii", arguments},
     {"args_sizes_get", "ii", arguments_sizes},
@@ -205,8 +226,8 @@ constexpr SystemCall calls[] = {
     {"fd_filestat_set_size", "iI", no_file},
     {"fd_filestat_set_times", "iIIi", no_file},
     {"fd_pread", "iiiIi", no_file},
-    {"fd_prestat_dir_name", "iii", no_file},
-    {"fd_prestat_get", "ii", no_file},
+    {"fd_prestat_dir_name", "iii", root_name},
+    {"fd_prestat_get", "ii", root_status},
     {"fd_pwrite", "iiiIi", no_file},
     {"fd_read", "iiii", read, true},
     {"fd_readdir", "iiiIi", no_file},
@@ -216,10 +237,10 @@ constexpr SystemCall calls[] = {
     {"fd_tell", "ii", no_seek},
     {"fd_write", "iiii", write},
     {"path_create_directory", "iii", no_file},
-    {"path_filestat_get", "iiiii", no_file},
+    {"path_filestat_get", "iiiii", no_entry},
     {"path_filestat_set_times", "iiiiIIi", no_file},
     {"path_link", "iiiiiii", no_file},
-    {"path_open", "iiiiiIIii", no_file},
+    {"path_open", "iiiiiIIii", open_file},
     {"path_readlink", "iiiiii", no_file},
     {"path_remove_directory", "iii", no_file},
     {"path_rename", "iiiiii", no_file},

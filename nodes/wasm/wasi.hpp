@@ -64,6 +64,7 @@ enum class Result : std::uint32_t {
   BadFile = 8,
   BadAddress = 21,
   BadArgument = 28,
+  NoEntry = 44,
   NotSeekable = 70,
   MustWait = 0xffff'fffe,  ///< no result yet: the call must be made again when there is input, or at `wakes`
   MustEnd = 0xffff'ffff,   ///< the program ends: see `exit_code` and `problem`

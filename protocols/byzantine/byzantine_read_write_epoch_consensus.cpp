@@ -104,7 +104,10 @@ struct ByzantineReadWriteEpochConsensus {
   }
   void read_phase(Context& bep) {
     if (readers.erase(l) > 0) bep.trigger(al, AuthenticatedLink::Send{l, State{bep.sign(state)}});
-    if (proposal && is_sound(bep, states)) send_to_all(bep, al, Collected{states, *std::exchange(proposal, {})});
+    if (proposal && is_sound(bep, states)) {
+      send_to_all(bep, al, Collected{states, *proposal});
+      proposal.reset();
+    }
     if (has_written || !collected.contains(l)) return;
     const auto bound = bound_value(bep, collected[l].states);
     const Payload tmpval = bound.value_or(collected[l].proposal);

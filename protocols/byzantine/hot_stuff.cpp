@@ -71,6 +71,13 @@ struct HotStuff {
   };
   struct Propose {
     Block block;
+    /// How a leader lies (sim/process/editor.hpp). It cannot change the requests of others, but it can leave them out.
+    void edit(Editor& editor) {
+      bool drops_requests = false;
+      editor.flag(drops_requests);
+      if (drops_requests) block.requests.clear();
+      faultline::edit(editor, block);
+    }
   };
   struct Vote {
     Signed<BlockId> vote;

@@ -52,13 +52,28 @@ void Pbft::hand_over(Context& log, const Signed<Request>& request) {
 
 // ---- the three phases -------------------------------------------------------------------------------
 
+/// How a primary lies (sim/process/editor.hpp). It cannot change the request of an honest replica. But it can propose
+/// it at another index, and it makes the digest fit a request that it has changed.
+void Pbft::PrePrepare::edit(Editor& editor) {
+  faultline::edit(editor, request);
+  faultline::edit(editor, vote);
+  const std::string before = codec::encode(vote.value);
+  bool swaps = false;  // indices 1 and 2, 3 and 4, and so on
+  editor.flag(swaps);
+  if (swaps) vote.value.index = ((vote.value.index - 1) ^ 1) + 1;
+  vote.value.digest = digest_of(request);
+  editor.sign(vote.signer, type_of<Proposal>.id, before, codec::encode(vote.value), vote.signature.bytes);
+}
+
 void Pbft::propose(Context& log, const Signed<Request>& request) {
+  if (is_window_full()) return;
+  const Digest digest = digest_of(request);
   const auto is_same = [&](const auto& entry) {
     const auto& proposal = entry.second.proposal;
-    return proposal && proposal->view == view && proposal->digest == digest_of(request);
+    return proposal && proposal->view == view && proposal->digest == digest;
   };
   if (std::ranges::any_of(entries, is_same)) return;
-  const auto vote = log.sign(Proposal{view, ++last, digest_of(request)});
+  const auto vote = log.sign(Proposal{view, ++last, digest});
   entries[last].requests.emplace(vote.value.digest, request);
   send_to_others(log, al, PrePrepare{vote, request});
   accept(log, vote);
@@ -135,6 +150,7 @@ void Pbft::certify(Context& log, Entry& e) {
 }
 
 void Pbft::execute(Context& log) {
+  const bool was_full = is_window_full();
   for (auto at = entries.find(next); at != entries.end() && at->second.committed; at = entries.find(next)) {
     const auto request = at->second.find(*at->second.committed);
     const Index index = next++;
@@ -146,6 +162,8 @@ void Pbft::execute(Context& log) {
     timer.changes = 0;
     if (!changing) restart_timer(log);
   }
+  if (!was_full || is_window_full() || leader() != log.self()) return;
+  for (const auto& w : std::vector(requests.waiting)) propose(log, w.request);
 }
 
 // ---- checkpoints ------------------------------------------------------------------------------------

@@ -63,6 +63,7 @@ struct Pbft {
   struct PrePrepare {
     Signed<Proposal> vote;
     Signed<Request> request;
+    void edit(Editor&);
   };
   struct Prepare {
     Signed<Proposal> vote;
@@ -182,6 +183,8 @@ struct Pbft {
   bool is_open(Index index) const {
     return index > std::min(stable.checkpoint.index, next - 1) && index < next + window;
   }
+  /// The primary uses only a part of the window, because other replicas may be behind it.
+  bool is_window_full() const { return last >= next + window / 4; }
   static ProcessId primary(Context& log, View view) { return log.processes()[view % log.N()]; }
   static Digest digest_of(const Signed<Request>& request) { return hash_of(codec::encode(request)) | 1; }
   static Digest digest_of(const Payload& snapshot) { return hash_of(codec::encode(snapshot)); }

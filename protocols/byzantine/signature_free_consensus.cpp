@@ -75,6 +75,13 @@ struct SignatureFreeConsensus {
   std::optional<bool> decision;
   std::map<ProcessId, bool> done;
 
+  std::optional<std::string> problem(std::uint32_t) const {
+    auto coins = coin;
+    const std::uint64_t* key = nullptr;
+    if (coins.find_or_make(0, &key).first->algorithm().name != "LocalCoin") return {};
+    return "this consensus is only safe if all processes get the same coin; choose IdealCoin or ThresholdCoin";
+  }
+
   void on(Context& rc, const RandomizedBinaryConsensus::Propose& e) {
     if (step == Step::Idle) begin_round(rc, e.value);
   }

@@ -162,7 +162,6 @@ struct MultiPaxos {
   };
   std::optional<Campaign> campaign;
   std::optional<Leadership> leading;
-
   std::optional<ProcessId> leader() const { return trusted; }
   std::uint64_t leader_term() const { return promised.get().number; }
   /// If there is only one proposer, it is as necessary as a majority of the acceptors.

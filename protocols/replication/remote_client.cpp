@@ -46,8 +46,8 @@ struct RemoteClient {
 
   Param<std::uint64_t> answers{1,
                                "How many servers must give the same answer. If f of them may lie, f + 1 are enough. "
-                               "Above 1, the client signs its "
-                               "commands, and all servers answer."};
+                               "Above 1, the client signs its commands, and all servers answer. Pbft and HotStuff need "
+                               "that, and have f + 1 by default."};
 
   Stable<std::uint64_t> sessions;      // number of sessions
   std::uint64_t number = 0;            // number of the last command; a new session has higher numbers

@@ -141,6 +141,46 @@ class RandomValue final : public LieEditor {
   Draws draws_;
 };
 
+/// Is it a message of a link or of a transport? These only carry the messages of protocols.
+bool is_envelope(std::uint32_t type) {
+  static const std::set<std::uint32_t> all = [] {
+    std::set<std::uint32_t> ids;
+    for (const char* name : {"FairLossLink", "StubbornLink", "PerfectLink", "FifoLink", "LoggedPerfectLink",
+                             "AuthenticatedLink", "Transport"})
+      for (const Algorithm* algorithm : catalog().algorithms())
+        for (const Type* message : algorithm->messages)
+          if (algorithm->port->name == name) ids.insert(message->id);
+    return ids;
+  }();
+  return all.contains(type);
+}
+
+/// Puts one of the last messages of the protocol into the new envelope, because a link would drop an old envelope.
+class OldMessage final : public LieEditor {
+ public:
+  OldMessage(const LieEditor& common, std::deque<Payload>& earlier, Draws& draws)
+      : LieEditor(common),
+        earlier_(earlier),
+        draws_(draws) {}
+
+  void payload(Payload& message) override {
+    if (is_envelope(message.type())) return LieEditor::payload(message);
+    constexpr std::size_t most = 16;
+    earlier_.push_back(message);
+    if (earlier_.size() > 1) message = earlier_[draws_.below(earlier_.size() - 1)];
+    if (earlier_.size() > most) earlier_.pop_front();
+  }
+  void flag(bool&) override {}
+  void number(std::uint64_t&) override {}
+  void process(ProcessId&) override {}
+  void text(std::string&) override {}
+  bool may_change(ProcessId signer) override { return is_liar(signer); }
+
+ private:
+  std::deque<Payload>& earlier_;
+  Draws& draws_;
+};
+
 std::string with_body(const Wire& wire, std::string_view body) {
   std::string bytes(Wire::length_of(wire.path.size()) + wire.path.size() + sizeof wire.type + body.size(), '\0');
   codec::Filler out{bytes.data()};
@@ -160,42 +200,48 @@ void Lies::end(std::size_t line) {
   std::erase_if(rules_, [&](const Rule& rule) { return rule.line == line; });
 }
 
-/// Returns one of the last messages to the same process, and remembers this one.
-std::string Lies::old_message(Rule& rule, const Message& m, Draws& draws) {
-  constexpr std::size_t most = 16;
-  std::deque<std::string>& earlier = rule.earlier[{m.from, m.to}];
-  std::string old = earlier.empty() ? std::string() : earlier[draws.below(earlier.size())];
-  earlier.emplace_back(m.bytes);
-  if (earlier.size() > most) earlier.pop_front();
-  return old;
+/// Returns the message as this rule changes it. `is_hit` is false if the rule only listens.
+std::string Lies::changed(Rule& rule, const Message& m, bool is_hit, Draws& draws) {
+  const Says says = rule.fault.says;
+  Wire wire;
+  if (!wire.read(m.bytes)) return std::string(m.bytes);
+  Payload message(wire.type, wire.body);
+  OtherValues other(deployment_, signatures_, wire.path);
+  if (says == Says::Old)
+    OldMessage(other, rule.earlier[{{m.from, m.to}, std::string(wire.path)}], draws).payload(message);
+  if (!is_hit) return std::string(m.bytes);
+  if (says == Says::Other) other.LieEditor::payload(message);
+  if (says == Says::Random) {
+    RandomValue all(other, processes_, RandomValue::none, draws);
+    all.payload(message);
+    if (all.count() > 0) {
+      const std::uint64_t chosen = draws.below(all.count());
+      RandomValue(other, processes_, chosen, draws).payload(message);
+    }
+  }
+  wire.type = message.type();
+  return with_body(wire, message.bytes());
 }
 
-std::optional<Lie> Lies::tell(const Message& m, Key key) {
-  const auto rule = std::ranges::find_if(rules_, [&](const Rule& r) { return r.filter.includes(m); });
-  if (rule == rules_.end()) return {};
-  const LieFault& f = rule->fault;
-  const auto number = ++rule->seen[{m.from, m.to}];
-  const bool is_hit = number >= f.first && (f.count == 0 || number - f.first < f.count);
+std::optional<Lie> Lies::tell(const Message& truth, Key key) {
+  Lie lie;
+  Message m = truth;
   Draws draws(key.of(static_cast<std::uint64_t>(stream("lie"))));
-  Lie lie{rule->line, f.says == Says::Nothing, {}, f.late};
-  if (f.says == Says::Old) lie.bytes = old_message(*rule, m, draws);
-  if (!is_hit) return {};
-  Wire wire;
-  if ((f.says == Says::Other || f.says == Says::Random) && wire.read(m.bytes)) {
-    std::optional<std::string> body;
-    OtherValues other(deployment_, signatures_, wire.path);
-    if (f.says == Says::Other) body = edited(wire.type, wire.body, other);
-    else {
-      RandomValue all(other, processes_, RandomValue::none, draws);
-      edited(wire.type, wire.body, all);
-      if (all.count() == 0) return {};
-      RandomValue one(other, processes_, draws.below(all.count()), draws);
-      body = edited(wire.type, wire.body, one);
-    }
-    if (body && *body != wire.body) lie.bytes = with_body(wire, *body);
+  for (Rule& rule : rules_) {
+    if (!rule.filter.includes(truth)) continue;
+    const LieFault& f = rule.fault;
+    const auto number = ++rule.seen[{m.from, m.to}];
+    const bool is_hit = number >= f.first && (f.count == 0 || number - f.first < f.count);
+    if (is_hit && f.says == Says::Nothing) return Lie{.lines = {rule.line}, .is_silence = true};
+    std::string bytes = changed(rule, m, is_hit, draws);
+    if (!is_hit || (bytes == m.bytes && f.late == Duration{})) continue;
+    lie.lines.push_back(rule.line);
+    lie.late += f.late;
+    lie.bytes = std::move(bytes);
+    m.bytes = lie.bytes;
   }
-  if (lie.bytes.empty() && !lie.is_silence && lie.late == Duration{}) return {};
-  return lie;
+  if (lie.bytes == truth.bytes) lie.bytes.clear();
+  return lie.lines.empty() ? std::nullopt : std::optional(lie);
 }
 
 }  // namespace faultline

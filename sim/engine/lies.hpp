@@ -16,10 +16,10 @@ namespace faultline {
 
 /// What leaves a liar in place of a message.
 struct Lie {
-  std::size_t line;         ///< of the plan
-  bool is_silence = false;  ///< nothing leaves it
-  std::string bytes;        ///< of the changed message; empty: the message itself
-  Duration late{};          ///< it leaves so much later
+  std::vector<std::size_t> lines{};  ///< of the plan, that have had an effect
+  bool is_silence = false;           ///< nothing leaves it
+  std::string bytes{};               ///< of the changed message; empty: the message itself
+  Duration late{};                   ///< it leaves so much later
 };
 
 class Lies {
@@ -34,8 +34,8 @@ class Lies {
   void end(std::size_t line);
   bool is_idle() const { return rules_.empty(); }
 
-  /// Returns what leaves the process in place of the message. Nothing if the process tells the truth. The first fault
-  /// that is about the message decides. `key` is that of the message.
+  /// Returns what leaves the process in place of the message. Nothing if the process tells the truth. All faults that
+  /// are about the message change it in turn. `key` is that of the message.
   std::optional<Lie> tell(const Message&, Key key);
 
  private:
@@ -44,10 +44,10 @@ class Lies {
     std::size_t line;  // of the plan
     LieFault fault;
     MessageFilter filter;
-    std::map<Pair, std::uint64_t> seen{};               // by link: how many messages the fault was about
-    std::map<Pair, std::deque<std::string>> earlier{};  // by link: true messages; only if the fault repeats old ones
+    std::map<Pair, std::uint64_t> seen{};  // by link: how many messages the fault was about
+    std::map<std::pair<Pair, std::string>, std::deque<Payload>> earlier{};  // true messages, by link and module
   };
-  std::string old_message(Rule&, const Message&, Draws&);
+  std::string changed(Rule&, const Message&, bool is_hit, Draws&);
 
   const Deployment& deployment_;
   const SignatureScheme& signatures_;

@@ -30,9 +30,12 @@ class SimulatedNetwork {
   FaultLine cut_between(ProcessId from, ProcessId to) const {
     if (cuts_.empty() || from == to) return {};
     for (const Cut& cut : cuts_)
-      if (cut.links.separates(from, to)) return cut.line;
+      if (cut.links.separates(from, to) && !spares(cut, from, to)) return cut.line;
     return {};
   }
+
+  /// This process runs the services of Maelstrom. As there, a partition is between nodes, and spares it.
+  void set_services(ProcessId p) { services_ = p; }
 
   // ---- faults, with resolved targets
   void begin(std::size_t line, const auto& fault) {
@@ -60,9 +63,14 @@ class SimulatedNetwork {
     CutLinks links;
   };
   Fate send_disturbed(const Link&, const Message&, Key);
+  bool spares(const Cut& cut, ProcessId from, ProcessId to) const {
+    const bool names_links = cut.links.kind == CutLinks::Kind::OneWay || cut.links.kind == CutLinks::Kind::BothWays;
+    return !names_links && (from == services_ || to == services_);
+  }
   void note_faults() { has_faults_ = !cuts_.empty() || !message_faults_.is_idle(); }
 
   std::uint32_t processes_;
+  ProcessId services_ = nobody;
   bool has_faults_ = false;  // cuts, or faults of single messages
   Links links_;
   std::vector<Cut> cuts_;  // in force

@@ -4,6 +4,7 @@
 
 #include "sim/core/json.hpp"
 #include "sim/engine/engine.hpp"
+#include "sim/scenario/maelstrom.hpp"
 
 namespace faultline {
 
@@ -29,7 +30,10 @@ Engine::Engine(const Scenario& s, Deployment d, RunOptions o)
       processes(*this),
       clients(*this),
       faults(*this),
-      order(s.schedule.events.empty() ? nullptr : std::make_unique<EventOrder>(*this)) {}
+      order(s.schedule.events.empty() ? nullptr : std::make_unique<EventOrder>(*this)) {
+  if (!ids.empty() && deployment.of(ids.back())->root().algorithm->name == maelstrom_services)
+    network.set_services(ids.back());
+}
 
 void Engine::end(EndReason reason) {
   if (ended) return;

@@ -135,7 +135,7 @@ void ProcessRunner::send_to(ProcessId to, SimulatedProcess& p, const Step& step,
   std::optional<Lie> lie;
   if (!engine_.lies.is_idle()) lie = engine_.lies.tell(message, key);
   if (lie) {
-    engine_.faults.count_effect(lie->line);
+    for (std::size_t line : lie->lines) engine_.faults.count_effect(line);
     if (lie->is_silence) return record_drop(message, DropReason::Withheld);
     message.is_lie = !lie->bytes.empty();
     if (message.is_lie) message.bytes = lie->bytes;

@@ -26,7 +26,8 @@ SignatureScheme::SignatureScheme(std::uint64_t seed, SignatureKind kind) : seed_
   if (kind == SignatureKind::Ed25519 && sodium_init() < 0) throw std::runtime_error("libsodium does not work here");
 #else
   if (kind == SignatureKind::Ed25519)
-    throw std::invalid_argument("/signatures: \"ed25519\" needs libsodium. Install libsodium-dev and build again");
+    throw std::invalid_argument(
+        "/protocol/signatures: \"ed25519\" needs libsodium. Install libsodium-dev and build again");
 #endif
 }
 SignatureScheme::~SignatureScheme() = default;

@@ -44,6 +44,16 @@ void add_liars(const Scenario& s, Deployment& deployment) {
   }
 }
 
+/// The number of equal answers for which a remote client waits by default if its servers may lie: f + 1, but at least
+/// 2, because the client signs only then.
+std::optional<std::int64_t> answers_against_liars(const Stack* servers, std::uint32_t count) {
+  if (!servers) return {};
+  for (const Layer* part : servers->root().parts)
+    if (part && part->algorithm->about.model == Model::FailArbitrary)
+      return std::max<std::int64_t>(part->algorithm->about.liars.at(count).value_or(0) + 1, 2);
+  return {};
+}
+
 /// Calls `make` with the choice of all processes, of the remote clients, and of each exception.
 template <class Make> Deployment deploy_with(const Scenario& s, const Make& make) {
   const Processes& processes = s.processes;
@@ -54,6 +64,8 @@ template <class Make> Deployment deploy_with(const Scenario& s, const Make& make
   Deployment deployment(make(Choice{p.algorithm, p.uses, p.parameters}, std::string()));
   if (client) {
     Choice choice{std::string(client->name), {}, of_clients};
+    if (const auto answers = answers_against_liars(deployment.main().get(), processes.members()))
+      choice.parameters.emplace(choice.algorithm + ".answers", std::to_string(*answers));
     if (const auto transport = p.uses.find("Transport"); transport != p.uses.end()) choice.uses.insert(*transport);
     const auto stack = make(choice, std::string());
     for (std::uint32_t i = 0; i < std::min(processes.clients, processes.count); ++i)

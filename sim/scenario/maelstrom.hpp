@@ -17,7 +17,7 @@ struct MaelstromWorkload {
 inline constexpr std::string_view maelstrom_services = "MaelstromServices";
 inline constexpr std::array<MaelstromWorkload, 10> maelstrom_workloads = {
     {{"echo", "MaelstromEcho"},
-     {"unique-ids", "MaelstromUniqueIds"},
+     {"unique-ids", "MaelstromUniqueIds", true},
      {"broadcast", "MaelstromBroadcast"},
      {"g-set", "MaelstromGSet"},
      {"g-counter", "MaelstromGCounter", true},

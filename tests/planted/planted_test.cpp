@@ -20,6 +20,7 @@ TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few 
     if (!hunt.found) continue;
     INFO(name_of(hunt.shrunk.failure) << ": " << hunt.shrunk.failure.text << "\n" << to_json(hunt.shrunk.scenario));
     CHECK(hunt.is_predicted);
+    CHECK_THAT(hunt.shrunk.failure.code, !Catch::Contains("too-many-liars"));
     CHECK(hunt.shrunk.scenario.processes.count <= hunt.scenario.processes.count);
     CHECK(hunt.shrunk.scenario.until <= hunt.scenario.until);
     faults.push_back(hunt.shrunk.scenario.faults.size());

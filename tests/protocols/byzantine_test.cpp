@@ -144,3 +144,16 @@ TEST_CASE("a register promises nothing if its writer lies") {
           "[{'request': 'Write', 'by': 0, 'at': '10ms'}, {'request': 'Read', 'by': 1, 'at': '1s'}]");
   CHECK(finding(result, "REGULAR").reason == Reason::BrokenAssumption);
 }
+
+TEST_CASE("logs serve remote clients by default, and replace a leader that lies about the requests of others") {
+  const std::string log = GENERATE("Pbft", "HotStuff");
+  const JudgedRun result =
+      run("'processes': 4, 'clients': 2, 'until': '20s', 'workload': [{'think': '10ms', 'count': 5}], 'protocol': "
+          "{'algorithm': 'LogStateMachine', 'uses': {'ReplicatedLog': '" +
+          log +
+          "'}}, 'faults': [{'at': 0, 'fault': 'lie', 'target': 0, 'late': '1ms'}, {'at': 0, 'fault': 'lie', 'target': "
+          "0, 'to': [2, 3], 'says': 'other'}]");
+  CHECK(finding(result, "RESP").verdict == Verdict::Ok);
+  CHECK(finding(result, "LIN").verdict == Verdict::Ok);
+  for (const FaultReport& lie : result.faults) CHECK(lie.effects > 0);  // two lies about one message add up
+}

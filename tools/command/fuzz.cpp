@@ -55,8 +55,12 @@ std::optional<CustomModel> read_model(const std::string& file, Console& console)
 
 /// A scenario for a program that was written for Maelstrom.
 std::string scenario_of_program(const FuzzArguments& arguments) {
+  // Requests that must spread end with the faults, because a later request often repairs what a fault has lost.
+  const MaelstromWorkload* const known = find_workload(arguments.workload);
+  const bool spreads = known && catalog().algorithm(known->algorithm)->port->usage == Usage::Free;
   return R"({"processes": 5, "network": {"latency": ["1ms", "10ms"]}, "until": "5s", "protocol": {"maelstrom": )" +
-         json_text::quote(arguments.target) + R"(, "workload": )" + json_text::quote(arguments.workload) + "}}";
+         json_text::quote(arguments.target) + R"(, "workload": )" + json_text::quote(arguments.workload) +
+         (spreads ? R"(}, "workload": [{"rate": "5/s", "count": 4}]})" : "}}");
 }
 
 /// The algorithm or the scenario file of that name. Reports an error and returns nothing if there is none.

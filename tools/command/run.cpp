@@ -85,7 +85,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (text && !arguments.brief) print_details(loaded, result, console);
   if (text && arguments.brief) {
     print_summary(result, console);
-    if (!std::ranges::all_of(result.faults, &FaultReport::began)) print_faults(result, console);
+    if (std::ranges::count(result.faults, 0u, &FaultReport::effects) > 0) print_faults(result, console);
     console.out << '\n';
   }
   if (text && arguments.verify) console.out << "deterministic: two runs were the same, event by event\n";

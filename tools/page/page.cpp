@@ -231,6 +231,7 @@ ordered_json document(const Loaded& loaded, const RunResult& result, const RunLo
           {"system", processes_text(loaded.scenario)},
           {"processes", loaded.scenario.processes.count},
           {"members", loaded.scenario.processes.count - loaded.scenario.processes.clients},
+          {"twins", loaded.scenario.processes.twins},
           {"seed", result.seed},
           {"end", nanoseconds(m.end)},
           {"lastWork", nanoseconds(last_work == Time{} ? m.end : last_work)},

@@ -6,6 +6,8 @@
 
 #include "tools/command_line/console.hpp"
 #include "tools/page/faults.hpp"
+#include "tools/page/lies.hpp"
+#include "tools/page/story_lines.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/live_names.hpp"
@@ -14,26 +16,7 @@
 namespace faultline::tools {
 namespace {
 using namespace std::chrono_literals;
-
-constexpr std::size_t most_lines = 10, most_violations = 4;
-
-/// "3 s", "28.8 ms"
-std::string length(Duration span) {
-  std::string text = approximate(std::chrono::duration<double>(span).count());
-  const std::size_t unit = text.find(' ');
-  if (text.find('.') > unit) return text;
-  std::size_t end = unit;
-  while (text[end - 1] == '0') --end;
-  if (text[end - 1] == '.') --end;
-  return text.erase(end, unit - end);
-}
-
-/// "3.324 s": always in seconds, so that a reader can compare times.
-std::string moment(Time at) {
-  const auto milliseconds = std::chrono::round<std::chrono::milliseconds>(at.time_since_epoch()).count();
-  const std::string digits = std::to_string(1000 + milliseconds % 1000).substr(1);
-  return std::to_string(milliseconds / 1000) + "." + digits + " s";
-}
+using story_lines::keep_the_best, story_lines::length, story_lines::moment, story_lines::parts_of;
 
 bool contains(const std::vector<ProcessId>& all, ProcessId p) { return std::ranges::find(all, p) != all.end(); }
 
@@ -50,6 +33,7 @@ class Storyteller {
     tell_clients();
     tell_twins();
     tell_faults();
+    tell_lies();
     tell_outage();
     tell_unlucky_client();
     tell_deliveries();
@@ -58,7 +42,8 @@ class Storyteller {
     tell_missed_limits();
     tell_unanswered();
     tell_result();
-    keep_the_best();
+    keep_the_best(story_.lines, outage_ ? outage_->from : Time{},
+                  first_lie_ ? std::optional(first_lie_->event) : std::nullopt);
     story_.opening = opening();
     return std::move(story_);
   }
@@ -123,7 +108,7 @@ class Storyteller {
       const Time planned = fault.lasts ? e.at + *fault.lasts : Time::max();
       const Time end = m_.healed.contains(e.number) ? m_.healed.at(e.number) : planned;
       if (fault.lasts && !is_momentary(fault)) text += end > m_.end ? ", to the end" : ", for " + length(end - e.at);
-      text += ".";
+      text += result_.faults[e.number].effects == 0 ? ". That had no effect." : ".";
       const auto leader = leader_at(e.at);
       if (leader && contains(hit, *leader) && hit.size() < loaded_.scenario.processes.count &&
           std::exchange(leader_told, e.at) != e.at)
@@ -193,6 +178,15 @@ class Storyteller {
           0ms, 120ms);
   }
 
+  void tell_lies() {
+    for (const ToldLie& lie : first_lies(log_, loaded_.scenario.processes)) {
+      const RunLog::Event& e = log_.events[lie.event];
+      const Duration delay = std::max<Duration>(e.at - log_.events[e.cause].at, 3ms);
+      say(e.at, Tone::Fault, {{lie.sentence}}, 2 * delay, 3 * delay).event = lie.event;
+      if (!first_lie_) first_lie_ = lie;
+    }
+  }
+
   void tell_new_leaders() {
     for (std::size_t i = 1; i < m_.leaderships.size(); ++i) {
       const Leadership &old = m_.leaderships[i - 1], &l = m_.leaderships[i];
@@ -214,30 +208,6 @@ class Storyteller {
     }
   }
 
-  /// The sentence of a violation. Its times are links to what happened then.
-  std::vector<StoryPart> parts_of(const Violation& violation) const {
-    std::vector<StoryPart> parts(1);
-    std::optional<ProcessId> process;
-    std::string_view rest = violation.text;
-    for (const Detail& value : violation.values) {
-      const std::size_t place = rest.find("{}");
-      parts.back().text += rest.substr(0, place);
-      rest.remove_prefix(std::min(rest.size(), place + 2));
-      if (const auto* p = std::get_if<ProcessId>(&value)) process = *p;
-      if (const auto* at = std::get_if<Time>(&value)) {
-        const auto event = process ? log_.event_at(*process, *at) : std::nullopt;
-        if (!event) parts.back().text += moment(*at);
-        else parts.insert(parts.end(), {StoryPart{moment(*at), event}, StoryPart{}});
-      } else {
-        parts.back().text += shortened(value_in_words(text_of(value)), 60);
-      }
-    }
-    parts.back().text += rest;
-    parts.front().text = capitalized(parts.front().text);
-    parts.back().text += ".";
-    return parts;
-  }
-
   void tell_violations() {
     std::map<std::uint64_t, StoryLine*> told;  // by event; one event can violate several properties
     std::vector<const Finding*> violated;
@@ -252,7 +222,7 @@ class Storyteller {
         continue;
       }
       std::vector<StoryPart> parts{{capitalized(shortened(readable(f->text), 200)) + "."}};
-      if (f->violation) parts = parts_of(*f->violation);
+      if (f->violation) parts = parts_of(*f->violation, log_);
       StoryLine& line = say(log_.events[event].at, Tone::Broken, std::move(parts), 45ms, 25ms);
       line.event = event;
       if (log_.events[event].process != nobody) line.process = log_.events[event].process;
@@ -345,7 +315,7 @@ class Storyteller {
       held = grouped(ok) + " of " + grouped(all) + " properties held, and " +
              (open ? "others are undecided" : "the run could not have violated the others");
     say(last, Tone::Result, {{held + ". They were judged " + counted(judged, "time") + "."}}, 100ms, 20ms);
-    story_.headline = headline_of_outage();
+    story_.headline = first_lie_ ? first_lie_->sentence : headline_of_outage();
     if (!story_.headline.empty()) return;
     const std::string faults = m_.faults.empty() ? "no fault" : counted(m_.faults.size(), "fault");
     story_.headline = counted(std::max<std::uint64_t>(m_.operations.size(), result_.counts.requests), "request") +
@@ -354,7 +324,7 @@ class Storyteller {
 
   std::string plain_text(const Violation& violation) const {
     std::string text;
-    for (const StoryPart& part : parts_of(violation)) text += part.text;
+    for (const StoryPart& part : parts_of(violation, log_)) text += part.text;
     text.pop_back();  // the full stop
     return text;
   }
@@ -377,29 +347,7 @@ class Storyteller {
     return why + "For " + length(outage_->length()) + " no client got an answer.";
   }
 
-  /// Keeps one sentence of each tone, then a second one of each, and so on. The outage, three violations and three
-  /// faults always stay. Of one tone, the sentences come first that are closest to the first violation, or else to the
-  /// outage.
-  void keep_the_best() {
-    std::vector<StoryLine>& lines = story_.lines;
-    std::ranges::stable_sort(lines, {}, &StoryLine::at);
-    const auto broken = std::ranges::find(lines, Tone::Broken, &StoryLine::tone);
-    const Time focus = broken != lines.end() ? broken->at : outage_ ? outage_->from : Time{};
-    std::ranges::stable_sort(lines, {}, [&](const StoryLine& line) { return std::chrono::abs(line.at - focus); });
-    std::map<Tone, std::size_t> counts;
-    std::multimap<std::pair<std::size_t, Tone>, StoryLine> ranked;
-    for (StoryLine& line : lines) {
-      const std::size_t number = ++counts[line.tone];
-      if (line.tone == Tone::Broken && number > most_violations) continue;
-      const bool stays = line.span || (number <= 3 && line.tone <= Tone::Fault);
-      ranked.emplace(std::pair(stays ? 0 : number, line.tone), std::move(line));
-    }
-    lines.clear();
-    for (auto& [_, line] : ranked)
-      if (lines.size() < most_lines) lines.push_back(std::move(line));
-    std::ranges::stable_sort(lines, {}, &StoryLine::at);
-  }
-
+  bool is_first_lie(const StoryLine& line) const { return first_lie_ && line.event == first_lie_->event; }
   /// The sentence that the headline is about.
   std::size_t opening() const {
     const auto find = [this](const auto& test) -> std::optional<std::size_t> {
@@ -416,6 +364,7 @@ class Storyteller {
     }
     if (const auto line = find(has(Tone::Broken))) return *line;
     if (const auto line = find(has(Tone::Open))) return *line;
+    if (const auto line = find([this](const StoryLine& l) { return is_first_lie(l); })) return *line;
     if (const auto line = find([](const StoryLine& l) { return l.span.has_value(); })) return *line;
     return find(has(Tone::Fault)).value_or(0);
   }
@@ -425,6 +374,7 @@ class Storyteller {
   const Measurements& m_;
   const RunLog& log_;
   Story story_;
+  std::optional<ToldLie> first_lie_;
   std::optional<Outage> outage_;
   std::optional<std::size_t> answer_after_outage_;
   const Finding* headline_finding_ = nullptr;

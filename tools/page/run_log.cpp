@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "nodes/node_program.hpp"
 #include "sim/engine/names.hpp"
 #include "tools/trace/text.hpp"
 
@@ -15,6 +16,14 @@ constexpr std::size_t longest_list_of_state = 100, longest_list_of_message = 20;
 constexpr std::size_t longest_body = 2'000;
 /// A page finds a state from the last whole one before it.
 constexpr std::size_t changes_of_a_whole_state = 200;
+
+/// The type that a program has given its message, such as "broadcast".
+std::string type_in_body(const std::string& message) {
+  auto part = JsonBody::as<json::Object>(json::parse(message).value_or(json::Value{}));
+  for (const char* member : {"line", "body"})
+    if (part) part = JsonBody(*part).get<json::Object>(member);
+  return part ? JsonBody(*part).type() : "NodeMessage";
+}
 
 bool begins_step(Kind kind) {
   return kind == Kind::Start || kind == Kind::Request || kind == Kind::Deliver || kind == Kind::Fire ||
@@ -171,7 +180,7 @@ void RunLog::add_content(const Record& r, Event& event) {
   if (json.size() > longest_body)
     json = json_string(json.substr(0, longest_body / 4) + "... (" + std::to_string(json.size()) + " characters)");
   const Type* const known = find_type(type);
-  event.type = types.add(known ? std::string(known->name) : std::string());
+  event.type = types.add(type == type_of<NodeMessage>.id ? type_in_body(json) : known ? std::string(known->name) : "");
   event.body = bodies.add(json);
 }
 

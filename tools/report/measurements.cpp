@@ -29,7 +29,7 @@ std::string rounded(Time at) {
   return text;
 }
 std::string process_name(ProcessId p) { return "process " + std::to_string(index(p)); }
-std::int64_t nanoseconds(Time at) { return at.time_since_epoch().count(); }
+std::int64_t to_nanoseconds(Time at) { return at.time_since_epoch().count(); }
 
 double answers_per_second(const Measurements& m) {
   std::uint64_t answers = 0;
@@ -207,8 +207,8 @@ void print_leaders(const Measurements& m, const Console& console) {
 }
 
 ordered_json json_of(const RunResult& result, const Outage& o) {
-  ordered_json row{{"from_ns", nanoseconds(o.from)},
-                   {"to_ns", nanoseconds(o.to)},
+  ordered_json row{{"from_ns", to_nanoseconds(o.from)},
+                   {"to_ns", to_nanoseconds(o.to)},
                    {"length_ns", o.length().count()},
                    {"ended", o.ended}};
   if (o.client) row["client"] = index(*o.client);
@@ -267,7 +267,8 @@ std::string measurements_json(const RunResult& result) {
   for (const Outage& o : longest_outage_of_each_client(m)) report["client_outages"].push_back(json_of(result, o));
   report["leaders"] = ordered_json::array();
   for (const Leadership& l : m.leaderships) {
-    ordered_json row{{"process", index(l.leader)}, {"from_ns", nanoseconds(l.from)}, {"to_ns", nanoseconds(l.to)}};
+    ordered_json row{
+        {"process", index(l.leader)}, {"from_ns", to_nanoseconds(l.from)}, {"to_ns", to_nanoseconds(l.to)}};
     if (l.term) row["term"] = *l.term;
     report["leaders"].push_back(std::move(row));
   }

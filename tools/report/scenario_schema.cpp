@@ -88,32 +88,32 @@ template <class F> ordered_json fault_schema() {
 
 // ---- names --------------------------------------------------------------------------------------
 
-using Names = std::set<std::string>;
+using NameSet = std::set<std::string>;
 
-std::string short_name(const Type& type) { return std::string(type.name.substr(type.name.rfind(':') + 1)); }
+std::string name_in_schema(const Type& type) { return std::string(type.name.substr(type.name.rfind(':') + 1)); }
 
 /// Editors offer the names that are known. Others are allowed, because the file may be for a program that knows more.
-ordered_json offer(const Names& names, std::string_view description) {
+ordered_json offer(const NameSet& names, std::string_view description) {
   const auto known = explained("A name that Faultline knows.", {{"enum", names}});
   const auto other = explained("Another name.", {{"type", "string"}, {"minLength", 1}});
   return explained(description, {{"anyOf", ordered_json::array({known, other})}});
 }
 
 void add_names(ordered_json& schema) {
-  Names algorithms, requests, commands, messages;
+  NameSet algorithms, requests, commands, messages;
   ordered_json uses = ordered_json::object(), parameters = uses, properties = uses;
   const auto add_properties = [&](std::span<const Property> some) {
     for (const Property& p : some) properties[std::string(p.check)] = explained_as(p.text, "verdict");
   };
   for (const PortInfo* port : catalog().ports()) {
-    Names providers;
+    NameSet providers;
     for (const Algorithm* algorithm : catalog().providing(*port)) providers.emplace(algorithm->name);
     if (!providers.empty()) uses[std::string(port->name)] = offer(providers, port->summary);
-    for (const Type* request : port->requests) requests.insert(short_name(*request));
+    for (const Type* request : port->requests) requests.insert(name_in_schema(*request));
     add_properties(port->properties);
   }
   const auto add_messages_and_parameters = [&](const Algorithm& algorithm) {
-    for (const Type* message : algorithm.messages) messages.insert(short_name(*message));
+    for (const Type* message : algorithm.messages) messages.insert(name_in_schema(*message));
     for (const ParameterInfo& p : algorithm.parameters) {
       std::string allowed;
       p.fits(json::Value{json::Object{}}, allowed);  // no parameter is an object, so this says what is allowed
@@ -124,7 +124,7 @@ void add_names(ordered_json& schema) {
   for (const Algorithm* client : catalog().remote_clients()) add_messages_and_parameters(*client);
   for (const Algorithm* algorithm : catalog().algorithms()) {
     algorithms.emplace(algorithm->name);
-    for (const CommandInfo& command : algorithm->commands) commands.insert(short_name(*command.type));
+    for (const CommandInfo& command : algorithm->commands) commands.insert(name_in_schema(*command.type));
     add_messages_and_parameters(*algorithm);
     add_properties(algorithm->properties);
   }

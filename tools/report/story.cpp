@@ -5,8 +5,10 @@
 #include <set>
 
 #include "check/goals.hpp"
+#include "check/measure/message_names.hpp"
 #include "sim/core/words.hpp"
 #include "sim/engine/record_index.hpp"
+#include "tools/trace/difference_of_values.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
 
@@ -47,12 +49,22 @@ class Storyteller {
     end_ = failure.record > 0 && failure.record < memory_.all.size() ? failure.record : memory_.all.size() - 1;
     for (std::optional<std::size_t> at = end_; at; at = memory_.index.find(memory_.all[*at].r.cause))
       chain_.insert(*at);
+    if (!failure.liveness) return;
+    for (std::size_t i = end_; i < memory_.all.size() && losses_.size() < 3; ++i) {
+      const Record& r = memory_.all[i].r;
+      const auto reason = static_cast<DropReason>(r.number);
+      if (r.kind == Kind::Drop && (reason == DropReason::Cut || reason == DropReason::Loss))
+        losses_.push_back(memory_.cause_of(r));
+    }
   }
 
   std::vector<std::string> lines() const {
     std::vector<std::string> all;
     for (std::size_t i = 0; i <= end_; ++i)
       if (auto what = sentence(i); !what.empty()) all.push_back(time_text(memory_.all[i].r.at) + ": " + what);
+    for (const Record& sent : losses_)
+      all.push_back(time_text(sent.at) + ": a message from " + name(sent.process) + " to " + name(sent.peer) +
+                    " is lost: " + label(sent));
     return all;
   }
 
@@ -77,9 +89,7 @@ class Storyteller {
       case Kind::Failure:
         return name(r.process) + " fails: " + std::string(r.body);
       case Kind::Deliver:
-        if (r.number == 1)
-          return name(r.peer) + " lies to " + name(r.process) + ": " + label(r) + " instead of " +
-                 label(memory_.cause_of(r));
+        if (r.number == 1) return name(r.peer) + " lies to " + name(r.process) + ": " + lie_text(r);
         if (!chain_.contains(i)) return {};
         return name(r.process) + " gets " + label(memory_.cause_of(r)) + " from " + name(r.peer);
       case Kind::Drop:
@@ -92,12 +102,21 @@ class Storyteller {
         return {};
     }
   }
+  std::string lie_text(const Record& said) const {
+    const Record truth = memory_.cause_of(said);
+    const auto field = find_different_field(names_.json(said.type, said.body), names_.json(truth.type, truth.body));
+    if (!field) return label(said) + " instead of " + label(truth);
+    const std::string type = names_.type_name(MessageNames().innermost(said.type, said.body).type);
+    return "its " + std::string(short_name(type)) + " has the " + field->name + " " + field->one + " instead of " +
+           field->other;
+  }
   std::string name(ProcessId p) const { return process_in_words(scenario_.processes, p); }
   std::string label(const Record& r) const { return shortened(readable(label_text(names_, r, 400))); }
 
   const Scenario& scenario_;
   Memory memory_;
   LiveNames names_;
+  std::vector<Record> losses_;  // the first messages that were lost after the request that stays unfulfilled
   std::size_t end_ = 0;
   std::set<std::size_t> chain_;  // the chain of causes that led to the end
 };

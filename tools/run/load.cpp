@@ -12,6 +12,7 @@
 
 #include "check/expected.hpp"
 #include "check/measure/judge_limits.hpp"
+#include "nodes/native_program.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/deploy.hpp"
@@ -173,8 +174,8 @@ std::variant<std::string, Problem> read_file(const std::string& file) {
 
 std::string file_name(const std::string& file) { return file == "-" ? "<stdin>" : file; }
 
-/// A program is named relative to the folder of the scenario file. If it is not there, the name counts from the present
-/// folder, because `faultline fuzz` writes scenarios to a folder of their own.
+/// A program is named relative to the folder of the scenario file, to the present folder, or to the folder above the
+/// file, because `faultline fuzz` writes scenarios to a folder of their own. Ranks make the name absolute, for replays.
 static void find_programs(Scenario& s, const std::string& file) {
   const std::filesystem::path folder = std::filesystem::path(file).parent_path();
   const auto find = [&](std::map<std::string, std::string>& parameters) {
@@ -183,8 +184,14 @@ static void find_programs(Scenario& s, const std::string& file) {
       const auto* const program = json && name.ends_with(".program") ? std::get_if<std::string>(&json->is) : nullptr;
       if (!program) continue;
       std::error_code none;
-      const std::filesystem::path beside = (folder / *program).lexically_normal();
-      if (std::filesystem::exists(beside, none)) value = json_text::quote(beside.string());
+      const bool is_recorded = nodes::native_programs().mode == nodes::NativePrograms::Mode::Run;
+      for (const std::filesystem::path& base : {folder, std::filesystem::path(), folder / ".."}) {
+        const std::filesystem::path path =
+            is_recorded ? std::filesystem::absolute(base / *program, none) : base / *program;
+        if (!std::filesystem::is_regular_file(path, none)) continue;
+        value = json_text::quote(path.lexically_normal().string());
+        break;
+      }
     }
   };
   find(s.protocol.parameters);

@@ -6,7 +6,8 @@ import (
 	"maps"
 )
 
-// The linker can set a mistake: "blind" writes without comparing, and "skip" leaves a message out of a poll.
+// The linker can set a mistake: "blind" writes without comparing, "skip" leaves a message out of a poll, "hang" answers
+// no poll, and "forget" shows a broadcast value only once.
 var mistake string
 
 // onLists lets `change` work on a copy of the lists, and stores the copy if no other node was faster.
@@ -55,6 +56,9 @@ func kafka(request, lists Body) Body {
 	case "send":
 		return Body{"offset": appendTo(lists, request["key"].(string), request["msg"])}
 	case "poll":
+		if mistake == "hang" {
+			return nil
+		}
 		logs := map[string][]any{}
 		for key, from := range request["offsets"].(map[string]any) {
 			list, _ := lists[key].([]any)

@@ -27,6 +27,7 @@ var (
 	last    int
 	waiting = map[int]chan Body{}
 	seen    = map[int]bool{}
+	shown   = map[int]bool{}
 	total   int        // the additions of this node
 	stored  any        // what the service has under the key of this node
 	writing sync.Mutex // one write at a time
@@ -126,11 +127,14 @@ func handle(m Message) {
 		mutex.Lock()
 		values := []int{}
 		for value := range seen {
-			values = append(values, value)
+			if !shown[value] {
+				values = append(values, value)
+			}
+			shown[value] = mistake == "forget"
 		}
 		mutex.Unlock()
 		reply["messages"] = values
-		if len(values) == 0 {
+		if len(seen) == 0 {
 			reply["value"] = sum()
 		}
 	case "txn":

@@ -18,6 +18,8 @@ export function lowerBound(sorted, x, low = 0, high = sorted.length) {
   return low;
 }
 
+export const LIE = 5;  // the style of messages that a liar has changed, or that the copy of a twin has sent
+
 const STEPS = new Set(["Start", "Request", "Deliver", "Fire", "Fault", "Heal", "Crash", "Restart", "End"]);
 
 export class Run {
@@ -53,7 +55,13 @@ export class Run {
   }
 
   /** "process 3", or "client 7" for a process that is no member of the protocol. */
-  nameOf(p) { return `${p < this.about.members ? "process" : "client"} ${p}`; }
+  nameOf(p) {
+    if (this.originalOf(p) !== undefined) return `copy of ${this.originalOf(p)}`;
+    return `${p < this.about.members ? "process" : "client"} ${p}`;
+  }
+
+  /** The process of which p is the second copy; undefined if it is no copy. */
+  originalOf(p) { return this.about.twins[p - this.about.members + this.about.twins.length]; }
 
   /** The fault that begins or ends with this record. */
   faultOf(i) { return this.about.bands.find((b) => b.record === i || b.healed === i); }
@@ -70,6 +78,9 @@ export class Run {
 
   /** A delivery has a content of its own if its sender lied: what it said, and not what its algorithm wanted. */
   isLie(i) { return this.kindOf(i) === "Deliver" && this.about.bodies[this.body[i]] !== ""; }
+
+  /** A program in another language goes on. That happens too often to be shown. */
+  isWakeUp(i) { return this.typeOf(i) === "NodeTimer::Wake"; }
 
   bodyOf(i) {
     const text = this.about.bodies[this.body[i]];
@@ -106,7 +117,8 @@ export class Run {
       m.t0[k] = this.t[s];
       m.t1[k] = this.t[ends[k]];
       m.lost[k] = this.kind[ends[k]] === drop;
-      m.style[k] = this.about.styles[this.type[s]];
+      m.style[k] =
+          this.isLie(ends[k]) || this.originalOf(this.p[s]) !== undefined ? LIE : this.about.styles[this.type[s]];
       if (!m.lost[k] && k % 16 === 0 && this.p[s] !== this.q[s]) travel.push(m.t1[k] - m.t0[k]);
     }
     travel.sort((a, b) => a - b);

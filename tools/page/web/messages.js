@@ -1,5 +1,5 @@
 // The messages and events of the diagram: each by itself, or how many there are.
-import {lowerBound} from "./data.js";
+import {LIE, lowerBound} from "./data.js";
 import {cross, theme, widthOf, write} from "./draw.js";
 import {last} from "./words.js";
 
@@ -91,7 +91,8 @@ export function drawMessages(diagram, pen, {routine, notable, dense}) {
     const some = notable.filter((k) => diagram.run.messages.style[k] === style && !diagram.run.messages.lost[k]);
     if (!some.length) continue;
     for (const k of some) {
-      const name = last(diagram.run.typeOf(diagram.run.messages.begin[k]));
+      const lie = diagram.run.isLie(diagram.run.messages.end[k]) ? "a lie" : "from the second copy";
+      const name = style === LIE ? lie : last(diagram.run.typeOf(diagram.run.messages.begin[k]));
       diagram.legend.set(name, {colour: theme.messages[style], text: name});
     }
     strokeAll(diagram, pen, some, theme.messages[style], diagram.few ? 2 : 1.3, notable.length > 900 ? 0.45 : 0.9);
@@ -155,6 +156,7 @@ export function drawEvents(diagram, pen) {
   for (let i = first; i < past; ++i) {
     const kind = run.kindOf(i);
     if (run.p[i] < 0 || !["Deliver", "Fire", "Request", "Indication", "Crash", "Restart"].includes(kind)) continue;
+    if (run.isWakeUp(i)) continue;
     const x = diagram.x(run.t[i]);
     const y = diagram.y(run.p[i]);
     pen.beginPath();

@@ -7,7 +7,8 @@ import {plural} from "./words.js";
 function testOf(run, word) {
   const process = /^p(\d+)$/.exec(word);
   if (process) return (i) => run.p[i] === Number(process[1]) || run.q[i] === Number(process[1]);
-  if (word === "lie") return (i) => run.isLie(i);
+  if (word === "lie") return (i) => run.isLie(i) || (run.kindOf(i) === "Deliver" && run.originalOf(run.q[i]) >= 0);
+  if (word === "lost") return (i) => run.kindOf(i) === "Drop";
   const broken = run.broken.filter((v) => v.check.toLowerCase() === word).map((v) => v.record);
   if (broken.length) return (i) => broken.includes(i);
   const [kinds, types, bodies] =
@@ -19,7 +20,11 @@ function testOf(run, word) {
 
 /** Returns the events that fit all words of the query, in their order. Returns null for an empty query. */
 export function findEvents(run, query) {
-  const tests = query.toLowerCase().split(/\s+/).filter(Boolean).map((word) => testOf(run, word));
+  const tests = query.toLowerCase()
+                    .replaceAll(/process (?=\d)/g, "p")
+                    .split(/\s+/)
+                    .filter(Boolean)
+                    .map((word) => testOf(run, word));
   if (!tests.length) return null;
   const found = [];
   for (let i = 0; i < run.size; ++i)

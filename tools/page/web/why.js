@@ -60,7 +60,8 @@ function stepLine(run, view, i, chosen) {
 /** The title and the list. `all` shows also the steps further back; `showAll` is called if somebody asks for them. */
 export function whyList(run, view, chosen, all, showAll) {
   const title = make("h4", {}, "Why did this happen?");
-  const causes = run.why(chosen).slice(1).filter((i) => !["Send", "SetTimer"].includes(run.kindOf(i)));
+  const causes =
+      run.why(chosen).slice(1).filter((i) => !["Send", "SetTimer"].includes(run.kindOf(i)) && !run.isWakeUp(i));
   const hasNotes = ["Fire", "Deliver"].includes(run.kindOf(chosen));
   if (!causes.length && !hasNotes) return [title, make("p", {class: "when"}, rootCause(run.kindOf(chosen)))];
 

@@ -1,0 +1,19 @@
+// story_lines.hpp: how the story of a page writes times, and which of its sentences stay.
+#pragma once
+#include "tools/page/page_story.hpp"
+
+namespace faultline::tools::story_lines {
+
+/// "3 s", "28.8 ms"
+std::string length(Duration);
+/// "3.324 s": always in seconds, so that a reader can compare times.
+std::string moment(Time);
+/// The sentence of a violation. Its times are links to what happened then.
+std::vector<StoryPart> parts_of(const Violation&, const RunLog&);
+
+/// Keeps ten sentences, in the order of their times. The outage, three violations, three faults and the sentence about
+/// event `needed` stay. Then one sentence of each tone follows, a second one of each, and so on. Of one tone, those
+/// come first that are closest to the first violation, or to the time `otherwise` if there is none.
+void keep_the_best(std::vector<StoryLine>& lines, Time otherwise, std::optional<std::size_t> needed);
+
+}  // namespace faultline::tools::story_lines
