@@ -47,20 +47,20 @@ bool is_noisy(const Algorithm& algorithm) {
   return std::ranges::any_of(algorithm.parts, [](const PartInfo& p) { return p.port->name == "StubbornLink"; });
 }
 
-/// Chooses a random algorithm for each port that the algorithm needs, directly or through others. Below a log, noisy
-/// links are rare, because a log sends many messages.
+/// Chooses a random algorithm for each port that the algorithm needs, directly or through others. Noisy links are rare
+/// below a log and below an algorithm for liars, because these send many messages.
 void choose_parts(const Algorithm& algorithm, Draws& draws, std::map<std::string, std::string>& uses,
-                  bool is_in_log = false) {
-  is_in_log = is_in_log || algorithm.port->name == "ReplicatedLog";
+                  bool is_busy = false) {
+  is_busy = is_busy || algorithm.port->name == "ReplicatedLog" || algorithm.about.model == Model::FailArbitrary;
   for (const PartInfo& part : algorithm.parts) {
     if (uses.contains(std::string(part.port->name))) continue;
     auto providing = catalog().providing(*part.port);
     std::erase_if(providing, [&](const Algorithm* below) { return !can_serve(*below, algorithm); });
     if (providing.empty()) throw std::invalid_argument("nothing provides " + std::string(part.port->name));
     const Algorithm* chosen = providing[draws.below(providing.size())];
-    while (is_in_log && is_noisy(*chosen) && draws.below(16) > 0) chosen = providing[draws.below(providing.size())];
+    while (is_busy && is_noisy(*chosen) && draws.below(16) > 0) chosen = providing[draws.below(providing.size())];
     uses.emplace(part.port->name, chosen->name);
-    choose_parts(*chosen, draws, uses, is_in_log);
+    choose_parts(*chosen, draws, uses, is_busy);
   }
 }
 

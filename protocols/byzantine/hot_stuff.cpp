@@ -231,10 +231,9 @@ struct HotStuff {
   }
   void on(Context& log, const LeaderTimer::Timeout& t) {
     if (!timer.is_in_force(t)) return;
-    const auto unknown = requests.share();
-    for (const Request& request : unknown) send_to_others(log, al, Forward{request});
-    if (unknown.empty()) log.trigger(bld, ByzantineLeaderDetector::Complain{trusted});
+    if (requests.is_oldest_shared()) log.trigger(bld, ByzantineLeaderDetector::Complain{trusted});
     else restart_timer(log);
+    for (const Request& request : requests.share()) send_to_others(log, al, Forward{request});
   }
   void on(Context& log, const ByzantineLeaderDetector::Trust& e) {
     trusted = e.leader;

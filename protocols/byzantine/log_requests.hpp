@@ -52,14 +52,14 @@ struct LogRequests {
     return true;
   }
   /// Returns the requests that the caller must now send to all replicas. They can only agree that the leader ignores a
-  /// request if they know it. Returns none if they know the oldest request already.
+  /// request if they know it.
   std::vector<Signed<Request>> share() {
     std::vector<Signed<Request>> unknown;
-    if (waiting.empty() || waiting.front().is_shared) return unknown;
     for (Waiting& w : waiting)
       if (!std::exchange(w.is_shared, true)) unknown.push_back(w.request);
     return unknown;
   }
+  bool is_oldest_shared() const { return !waiting.empty() && waiting.front().is_shared; }
   /// Commits the request at that index of the log. Returns whether it was the oldest one that waited.
   bool execute(Context& log, std::uint64_t index, const Signed<Request>& request) {
     const auto read = request.value.command.as<ReadMark>();

@@ -168,6 +168,7 @@ struct Pbft {
   // ---- changes of the view
   void restart_timer(Context&);
   void on(Context&, const LeaderTimer::Timeout&);
+  void share_requests(Context&);
   void change_view(Context&, View);
   std::vector<Signed<Report>> reports_for_view() const;
   bool has_quorum_left(Context&) const;

@@ -23,13 +23,17 @@ bool Pbft::has_quorum_left(Context& log) const {
 
 void Pbft::on(Context& log, const LeaderTimer::Timeout& t) {
   if (!timer.is_in_force(t)) return;
-  const auto unknown = changing ? std::vector<Signed<Request>>() : requests.share();
-  for (const Signed<Request>& request : unknown) send_to_others(log, al, Forward{request});
-  if (unknown.empty()) change_view(log, view + 1);
-  else restart_timer(log);
+  if (changing || requests.is_oldest_shared()) return change_view(log, view + 1);
+  share_requests(log);
+  restart_timer(log);
+}
+
+void Pbft::share_requests(Context& log) {
+  for (const Signed<Request>& request : requests.share()) send_to_others(log, al, Forward{request});
 }
 
 void Pbft::change_view(Context& log, View to) {
+  share_requests(log);  // the others may stay in the old view
   view = to;
   changing = true;
   trusted = primary(log, to);

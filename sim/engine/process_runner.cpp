@@ -142,7 +142,8 @@ void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
     return take_step(p, cause, [&](Process& process, Step& step) { process.wake(step, e.bytes); });
   }
   ++engine_.facts.counts.delivered;
-  engine_.facts.note_delay(now - e.at_time(), e.at_time());
+  // A liar may send as late as it likes, so its delays say nothing about the network.
+  if (!engine_.deployment.is_liar(e.from)) engine_.facts.note_delay(now - e.at_time(), e.at_time());
   Record delivery{.at = now, .cause = {e.from, e.number}, .kind = Kind::Deliver, .process = p.id, .peer = e.from};
   if (e.corrupted) {
     delivery.body = e.bytes;
