@@ -29,7 +29,11 @@ struct ByzantineRandomizedBinaryConsensus {
       .messages = "4 * N^2",
       .steps = "2",
       .needs = Needs::Fair | Needs::Tolerated | Needs::Luck,
-      .outside = {{.without = {Assumption::Stop}, .why = "a process that has lost its proposal no longer takes part"}},
+      .outside = {{.without = {Assumption::Stop}, .why = "a process that has lost its proposal no longer takes part"},
+                  {.without = {Assumption::Honesty}, .breaks = "CVALID"},
+                  {.without = {Assumption::Honesty},
+                   .breaks = "CAGR",
+                   .scenario = "outside/byzantine-randomized-binary-consensus"}},
       .summary =
           "In each round at most one value gets a quorum. A process that has it from too few others adopts the "
           "value of a common coin."};
