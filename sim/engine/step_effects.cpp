@@ -178,7 +178,8 @@ void ProcessRunner::schedule_arrival(const Message& m, Duration after, std::uint
                                               .due = due,
                                               .bytes = std::string(m.bytes)});
   }
-  engine_.facts.note_delay(after, m.sent);  // the delay counts even if the receiver crashes before
+  // The delay counts even if the receiver crashes before. A liar may send as late as it likes.
+  if (!engine_.deployment.is_liar(m.from)) engine_.facts.note_delay(after, m.sent);
   Event& e = engine_.scheduler.schedule(due, order, EventKind::Arrival);
   e.to = m.to;
   e.from = m.from;

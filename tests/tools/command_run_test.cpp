@@ -19,10 +19,10 @@ constexpr const char* hasty = R"({
   "name": "hasty", "processes": 3, "protocol": "AllAckUniformReliableBroadcast",
   "network": {"latency": "1s"}, "workload": [{"by": 0, "at": "10ms"}], "until": "5s"})";
 
-/// Compares with the file in tests/tools/golden; with FAULTLINE_UPDATE set, writes it.
+/// Compares with the file in tests/tools/golden; with FAULTLINE_GOLDEN=update, writes it.
 void is_golden(const std::string& name, const std::string& text) {
   const std::string file = "tests/tools/golden/" + name;
-  if (std::getenv("FAULTLINE_UPDATE")) std::ofstream(file, std::ios::binary) << text;
+  if (std::getenv("FAULTLINE_GOLDEN")) std::ofstream(file, std::ios::binary) << text;
   CHECK(text == read(file));
 }
 

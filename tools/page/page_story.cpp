@@ -335,6 +335,8 @@ class Storyteller {
       if (std::holds_alternative<CrashFault>(fault.what)) return "The leader crashed. ";
       if (std::holds_alternative<PauseFault>(fault.what)) return "The leader stood still. ";
       if (std::holds_alternative<PartitionFault>(fault.what)) return "The leader was cut off. ";
+      if (const auto* cut = std::get_if<CutFault>(&fault.what); cut && cut->both && resolved(cut->to).empty())
+        return "The leader was cut off. ";
     }
     return capitalized(sentence(fault)) + ". ";
   }
