@@ -235,6 +235,23 @@ void Pbft::on(Context& log, const AuthenticatedLink::Deliver& e, const Executed&
   }
   execute(log);
 }
+
+/// A snapshot does not say which reads it has replaced, and the next snapshot may replace a repeated read again. But if
+/// more than f replicas said Commit for a read, a quorum has voted for it. So its index is higher than all indices that
+/// were executed before the read began.
+static void answer_skipped_reads(Context& log, const Pbft& replica, Pbft::Index snapshot) {
+  for (const auto& waiting : replica.requests.waiting) {
+    const auto read = waiting.request.value.command.as<LogRequests::ReadMark>();
+    if (!read || waiting.request.signer != log.self()) continue;
+    const auto digest = Pbft::digest_of(waiting.request);
+    const auto is_for_read = [&](const auto& commit) { return commit.second.digest == digest; };
+    const auto has_read = [&](const auto& entry) {
+      const auto commits = static_cast<std::size_t>(std::ranges::count_if(entry.second.commits, is_for_read));
+      return entry.first <= snapshot && commits > byzantine::liars(log.N());
+    };
+    if (std::ranges::any_of(replica.entries, has_read)) log.trigger(ReplicatedLog::Readable{read->number, snapshot});
+  }
+}
 void Pbft::on(Context& log, const AuthenticatedLink::Deliver&, const State& m) {
   const Index index = m.proof.checkpoint.index;
   if (index < next || digest_of(m.snapshot) != m.proof.checkpoint.digest || !is_proven(log, m.proof)) return;
@@ -242,6 +259,7 @@ void Pbft::on(Context& log, const AuthenticatedLink::Deliver&, const State& m) {
   last = std::max(last, index);
   snapshots[index] = m.snapshot;
   log.trigger(ReplicatedLog::Restore{index, m.snapshot});
+  answer_skipped_reads(log, *this, index);
   if (index > stable.checkpoint.index) make_stable(log, m.proof);
   entries.erase(entries.begin(), entries.lower_bound(next));
   requests.waiting.clear();  // perhaps they are executed; the services repeat those that are not
