@@ -1,6 +1,6 @@
 // Maelstrom Broadcast: a program that spreads numbers to all processes (Kingsbury, Maelstrom, workload broadcast).
 //
-// Model: the program's own. Guarantees: what the program does.
+// Model: the program defines it. Guarantees: they depend on the program.
 #include "nodes/sets.hpp"
 
 namespace faultline {

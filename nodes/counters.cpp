@@ -1,7 +1,7 @@
 // Maelstrom G-Counter and PN-Counter: a program that has a counter (Kingsbury, Maelstrom, workloads g-counter and
 // pn-counter).
 //
-// Model: the program's own. Guarantees: what the program does.
+// Model: the program defines it. Guarantees: they depend on the program.
 #include "nodes/node.hpp"
 
 namespace faultline {

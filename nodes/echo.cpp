@@ -1,6 +1,6 @@
 // Maelstrom Echo: a program that answers with the text that it gets (Kingsbury, Maelstrom, workload echo).
 //
-// Model: the program's own. Guarantees: what the program does.
+// Model: the program defines it. Guarantees: they depend on the program.
 #include "nodes/node.hpp"
 
 namespace faultline {

@@ -1,6 +1,6 @@
 // Foreign Log: a replicated log that a program provides through the C interface of faultline.h.
 //
-// Model: fail-recovery. Guarantees: what the program does.
+// Model: fail-recovery. Guarantees: they depend on the program.
 //
 // The program sees commands as bytes. This module passes them to the leader, and orders reads like commands. So the
 // program needs neither, and has no snapshots.

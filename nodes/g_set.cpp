@@ -1,6 +1,6 @@
 // Maelstrom G-Set: a program that has a set which only grows (Kingsbury, Maelstrom, workload g-set).
 //
-// Model: the program's own. Guarantees: what the program does.
+// Model: the program defines it. Guarantees: they depend on the program.
 #include "nodes/sets.hpp"
 
 namespace faultline {

@@ -1,6 +1,6 @@
 // Maelstrom Kafka: a program that has logs by key (Kingsbury, Maelstrom, workload kafka), and its checker.
 //
-// Model: the program's own. Guarantees: what the program does.
+// Model: the program defines it. Guarantees: they depend on the program.
 //
 // As in Maelstrom, offsets may have gaps, and a poll may miss the newest messages. Difference from Maelstrom: there are
 // three keys, and each client polls all of them.

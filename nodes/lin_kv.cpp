@@ -1,6 +1,6 @@
 // Maelstrom Lin-KV: a program that has registers by key (Kingsbury, Maelstrom, workload lin-kv).
 //
-// Model: the program's own. Guarantees: what the program does.
+// Model: the program defines it. Guarantees: they depend on the program.
 //
 // Differences from Maelstrom: all requests are for one key, because registers with different keys are independent. A
 // client that gets an error other than "precondition failed" and "key does not exist" takes it as an unknown result,

@@ -19,7 +19,7 @@ namespace {
 /// The rank looks so often for output of its program. So a message leaves up to this much later.
 constexpr Duration poll_period = std::chrono::milliseconds(1);
 
-/// An entry of the file: what the program had said when the rank looked for the `poll`-th time.
+/// One entry of the file. It holds the output that the rank read from the program in poll number `poll`.
 struct NativeOutput {
   std::uint64_t poll = 0;
   std::string output, log, ended;

@@ -1,7 +1,7 @@
 // Maelstrom Transactions: a program that executes transactions on registers or on lists (Kingsbury, Maelstrom,
 // workloads txn-rw-register and txn-list-append), and its checker.
 //
-// Model: the program's own. Guarantees: what the program does. The parameter `isolation` says what it promises.
+// Model: the program defines it. Guarantees: the program must give the level that the parameter `isolation` names.
 #include "check/history/transactions.hpp"
 #include "check/goals.hpp"
 #include "check/history/models.hpp"

@@ -1,6 +1,6 @@
 // Maelstrom Unique Ids: a program that makes ids (Kingsbury, Maelstrom, workload unique-ids).
 //
-// Model: the program's own. Guarantees: what the program does.
+// Model: the program defines it. Guarantees: they depend on the program.
 #include "nodes/node.hpp"
 
 namespace faultline {

@@ -31,7 +31,7 @@ struct OralMessages {
   using Heard = std::map<Path, Payload>;
   struct Order {
     Time start;
-    Path path;  // without the sender, whom the link names
+    Path path;  // does not include the sender, because the link reports it
     Payload value;
   };
   using Messages = types<Order>;
