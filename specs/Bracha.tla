@@ -1,54 +1,75 @@
---------------------------------- MODULE Bracha --------------------------------
-(* Bracha's reliable broadcast (1987), for processes that may lie.              *)
-(*                                                                              *)
-(* The sender gives its value to all. A process that gets a value echoes it. A  *)
-(* process that sees enough echoes is ready, and one that sees enough processes *)
-(* ready delivers the value.                                                    *)
-(*                                                                              *)
-(* Only correct processes have variables. Those that lie can send anything to   *)
-(* anybody. So they count wherever they could help: a correct process may see   *)
-(* as many echoes as correct processes have sent, and `Liars` more.             *)
-EXTENDS Integers, FiniteSets
+-------------------------------- MODULE Bracha ---------------------------------
+(* Bracha's reliable broadcast (1987), for processes that may lie. It is the  *)
+(* protocol of protocols/byzantine/authenticated_double_echo_broadcast.cpp.   *)
+(*                                                                            *)
+(* A sender gives its value to all. A process that gets a value echoes it. A  *)
+(* process that sees enough echoes is ready, and one that sees enough         *)
+(* processes ready delivers the value. Each sender has its own instance.      *)
+(*                                                                            *)
+(* Only correct processes have variables. A liar can send any message to any  *)
+(* process. So all liars count for each value.                                *)
+EXTENDS Integers, FiniteSets, TLC
 
-CONSTANTS Correct, Liars, Values, SenderIsCorrect   \* Liars: their number
-N == Cardinality(Correct) + Liars
-ASSUME 3 * Liars < N
+CONSTANTS Processes, Liars, Senders, Values    \* Values: numbers above 0
+Correct == Processes \ Liars
+N == Cardinality(Processes)
+Faulty == (N - 1) \div 3                       \* how many liars the protocol tolerates
+ASSUME Cardinality(Liars) <= Faulty
+Nothing == 0
 
-Nothing == 0                             \* the values are numbers above 0
-VARIABLES sent, echo, ready, delivered
+VARIABLES sent,                      \* by sender
+          echo, ready, delivered     \* by sender and process
 vars == <<sent, echo, ready, delivered>>
 
 Init ==
-  /\ sent \in Values                       \* if the sender is correct
-  /\ echo = [p \in Correct |-> Nothing]
-  /\ ready = [p \in Correct |-> Nothing]
-  /\ delivered = [p \in Correct |-> Nothing]
+  /\ sent = [s \in Senders |-> Nothing]
+  /\ echo = [s \in Senders |-> [p \in Correct |-> Nothing]]
+  /\ ready = echo /\ delivered = echo
 
-MaySee(messages, v) == Cardinality({p \in Correct : messages[p] = v}) + Liars
+Count(messages, v) == Cardinality({p \in Correct : messages[p] = v})
+MaySee(messages, v) == Count(messages, v) + Cardinality(Liars)
 
-Echo(p) ==
-  /\ echo[p] = Nothing
-  /\ \E v \in IF SenderIsCorrect THEN {sent} ELSE Values : echo' = [echo EXCEPT ![p] = v]
+Broadcast(s, v) ==
+  /\ s \in Correct /\ sent[s] = Nothing
+  /\ sent' = [sent EXCEPT ![s] = v]
+  /\ UNCHANGED <<echo, ready, delivered>>
+
+Echo(p, s, v) ==
+  /\ echo[s][p] = Nothing
+  /\ s \in Liars \/ sent[s] = v
+  /\ echo' = [echo EXCEPT ![s][p] = v]
   /\ UNCHANGED <<sent, ready, delivered>>
 
-Ready(p) ==
-  /\ ready[p] = Nothing
-  /\ \E v \in Values :
-       /\ 2 * MaySee(echo, v) > N + Liars \/ MaySee(ready, v) > Liars
-       /\ ready' = [ready EXCEPT ![p] = v]
+Ready(p, s, v) ==
+  /\ ready[s][p] = Nothing
+  /\ 2 * MaySee(echo[s], v) > N + Faulty \/ MaySee(ready[s], v) > Faulty
+  /\ ready' = [ready EXCEPT ![s][p] = v]
   /\ UNCHANGED <<sent, echo, delivered>>
 
-Deliver(p) ==
-  /\ delivered[p] = Nothing
-  /\ \E v \in Values :
-       /\ MaySee(ready, v) > 2 * Liars
-       /\ delivered' = [delivered EXCEPT ![p] = v]
+Deliver(p, s, v) ==
+  /\ delivered[s][p] = Nothing
+  /\ MaySee(ready[s], v) > 2 * Faulty
+  /\ delivered' = [delivered EXCEPT ![s][p] = v]
   /\ UNCHANGED <<sent, echo, ready>>
 
-Next == \E p \in Correct : Echo(p) \/ Ready(p) \/ Deliver(p)
+Next == \E s \in Senders, v \in Values :
+  Broadcast(s, v) \/ \E p \in Correct : Echo(p, s, v) \/ Ready(p, s, v) \/ Deliver(p, s, v)
 Spec == Init /\ [][Next]_vars
+Symmetry == Permutations(Correct \ Senders)
 
 --------------------------------------------------------------------------------
-Agreement == \A p, q \in Correct : delivered[p] = Nothing \/ delivered[q] = Nothing \/ delivered[p] = delivered[q]
-Validity == SenderIsCorrect => \A p \in Correct : delivered[p] \in {Nothing, sent}
+Delivered(s) == {delivered[s][p] : p \in Correct} \ {Nothing}
+Agreement == \A s \in Senders : Cardinality(Delivered(s)) <= 1
+Integrity == \A s \in Senders \ Liars : Delivered(s) \subseteq {sent[s]}
+(* After a delivery, the correct processes that are ready can convince all others. Totality rests on this. *)
+EnoughAreReady == \A s \in Senders : \A v \in Delivered(s) : Count(ready[s], v) > Faulty
+
+--------------------------------------------------------------------------------
+(* What an event of a run means (`faultline export --format tla`). *)
+Happens(e) ==
+  /\ e.sender \in Senders
+  /\ \/ e.event = "broadcast" /\ Broadcast(e.sender, e.value)
+     \/ e.event = "echo" /\ Echo(e.process, e.sender, e.value)
+     \/ e.event = "ready" /\ Ready(e.process, e.sender, e.value)
+     \/ e.event = "deliver" /\ Deliver(e.process, e.sender, e.value)
 ================================================================================

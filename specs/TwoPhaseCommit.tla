@@ -75,8 +75,8 @@ Validity == (\E p \in Processes : decision[p] = "commit") => \A p \in Processes 
 Happens(e) ==
   \/ e.event = "vote" /\ VoteCommit(e.process)
   \/ /\ e.event = "decide"
-     /\ \/ e.process = Coordinator /\ (CoordinatorCommits \/ CoordinatorAborts)
-        \/ AbortAlone(e.process)
-        \/ Learn(e.process)
+     /\ IF e.process = Coordinator THEN CoordinatorCommits \/ CoordinatorAborts
+        ELSE IF Decision(e.value) \in messages THEN Learn(e.process)
+        ELSE AbortAlone(e.process)
      /\ decision'[e.process] = e.value
 ===============================================================================

@@ -158,6 +158,16 @@ add_test(NAME any_language COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/nodes/page ${PROJ
 set_tests_properties(nodes any_language PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 900
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
+# The specifications in TLA+. The nightly test needs TLC_JAR in its environment.
+add_test(NAME specs COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/specs/export $<TARGET_FILE:faultline>)
+set_tests_properties(specs PROPERTIES LABELS quick)
+if(TARGET faultline-planted)
+  set(planted_program $<TARGET_FILE:faultline-planted>)
+endif()
+add_test(NAME specs_nightly COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/specs/with_tlc $<TARGET_FILE:faultline>
+  ${planted_program})
+set_tests_properties(specs_nightly PROPERTIES LABELS "nightly;one_build" SKIP_RETURN_CODE 77 TIMEOUT 1200)
+
 # What the shells complete; a shell that is not installed is skipped.
 foreach(shell bash zsh fish)
   add_test(NAME completion_${shell}

@@ -28,7 +28,7 @@ void export_perfetto(const Trace& trace, const Names& live, std::ostream& out);
 void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, std::size_t most = 200);
 
 /// A module in TLA+ that says what happened in the run, for the specification of the algorithm in specs/. Returns a
-/// sentence if there is none.
+/// sentence and writes nothing if there is none, or if the run uses something that it does not model.
 std::optional<std::string> export_tla(const Trace& trace, const Names& live, std::ostream& out);
 
 /// A JSON array of the faults, with the processes that each one affected. If the trace is cut short, it has those until

@@ -1,159 +1,196 @@
-#include <map>
-#include <nlohmann/json.hpp>
+// Finds the specification of a run, refuses runs outside it, and writes the module. See specs/README.md.
 #include <ostream>
 
-#include "check/measure/message_names.hpp"
+#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/read.hpp"
 #include "tools/trace/export.hpp"
+#include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
+#include "tools/trace/tla_run.hpp"
 
-namespace faultline {
+namespace faultline::tla {
 namespace {
 
-using Json = nlohmann::json;
-
-/// The events of a run that a specification knows. Derived classes know one algorithm and its specification.
-class RunOfSpecification {
- public:
-  virtual ~RunOfSpecification() = default;
-  /// `type` is the name of a request, an indication or a message, and `fields` are its fields.
-  virtual void request(std::uint32_t, const Json& /*fields*/) {}
-  virtual void indicate(std::uint32_t, const std::string& /*type*/, const Json& /*fields*/) {}
-  virtual void send(std::uint32_t, const std::string& /*type*/, const Json& /*fields*/) {}
-  /// Definitions that the specification needs, such as RunProcesses.
-  virtual std::string definitions() const = 0;
-  /// A condition for the first state, or "TRUE".
-  virtual std::string first_state() const { return "TRUE"; }
-
-  std::vector<std::string> events;
-  std::uint32_t processes = 0;
-
- protected:
-  void add(const std::string& event, std::uint32_t process, const std::string& more = {}) {
-    events.push_back("[event |-> \"" + event + "\", process |-> " + std::to_string(process) + more + "]");
-  }
+struct Specification {
+  std::string_view module, algorithm;
+  Translation (*translate)(const Run&);
+  bool has_liars = false;
 };
+constexpr Specification specifications[] = {{"TwoPhaseCommit", "TwoPhaseCommit", translate_two_phase_commit},
+                                            {"Paxos", "MultiPaxos", translate_paxos},
+                                            {"Raft", "Raft", translate_raft},
+                                            {"Bracha", "AuthenticatedDoubleEchoBroadcast", translate_bracha, true},
+                                            {"BenOr", "BenOr", translate_ben_or}};
 
-/// specs/TwoPhaseCommit.tla
-class RunOfTwoPhaseCommit final : public RunOfSpecification {
- public:
-  explicit RunOfTwoPhaseCommit(std::uint32_t coordinator) : coordinator_(coordinator) {}
-  void request(std::uint32_t p, const Json& fields) override {
-    if (p == coordinator_ && fields.at("commit") == true) vote(p);  // it sends no message to itself
-  }
-  void send(std::uint32_t p, const std::string& type, const Json& fields) override {
-    if (type == "TwoPhaseCommit::Vote" && fields.at("commit") == true) vote(p);
-  }
-  void indicate(std::uint32_t p, const std::string&, const Json& fields) override {
-    const std::string value = fields.at("commit") == true ? "commit" : "abort";
-    if (decided_.emplace(p, value).second) add("decide", p, ", value |-> \"" + value + "\"");
-  }
-  std::string definitions() const override { return "RunCoordinator == " + std::to_string(coordinator_) + "\n"; }
-
- private:
-  void vote(std::uint32_t p) {
-    if (!decided_.contains(p) && voted_.insert(p).second) add("vote", p);
-  }
-  const std::uint32_t coordinator_;
-  std::set<std::uint32_t> voted_;
-  std::map<std::uint32_t, std::string> decided_;
-};
-
-/// specs/BenOr.tla
-class RunOfBenOr final : public RunOfSpecification {
- public:
-  void request(std::uint32_t p, const Json& fields) override { first_[p] = number(fields.at("value")); }
-  void indicate(std::uint32_t p, const std::string& type, const Json& fields) override {
-    if (type.ends_with("::Decide")) decision_.emplace(p, number(fields.at("value")));
-  }
-  void send(std::uint32_t p, const std::string& type, const Json& fields) override {
-    if (!type.starts_with("BenOr::")) return;
-    const std::uint64_t round = fields.at("round");
-    const bool is_report = type == "BenOr::Report";
-    if (!sent_.emplace(p, round, is_report).second) return;  // the same message, to another process
-    rounds_ = std::max(rounds_, round);
-    const std::string value = ", value |-> " + number(fields.at("value"));
-    if (!is_report) return add("propose", p, value);
-    if (round > 1) add("finish", p, value + ", decision |-> " + (decision_.contains(p) ? decision_.at(p) : "-1"));
-    add("report", p, value);
-  }
-  std::string definitions() const override {
-    return "RunFaulty == " + std::to_string((processes - 1) / 2) + "\nRunRounds == " + std::to_string(rounds_) + "\n";
-  }
-  std::string first_state() const override {
-    std::string all;
-    for (const auto& [p, value] : first_)
-      all += (all.empty() ? "" : " /\\ ") + ("value[" + std::to_string(p)) + "] = " + value;
-    // The value of a process that never proposed does not matter.
-    for (std::uint32_t p = 0; p < processes; ++p)
-      if (!first_.contains(p)) all += (all.empty() ? "" : " /\\ ") + ("value[" + std::to_string(p)) + "] = 0";
-    return all;
-  }
-
- private:
-  static std::string number(const Json& value) { return value.is_null() ? "-1" : value == true ? "1" : "0"; }
-  std::map<std::uint32_t, std::string> first_, decision_;
-  std::set<std::tuple<std::uint32_t, std::uint64_t, bool>> sent_;
-  std::uint64_t rounds_ = 1;
-};
-
-/// The algorithm of the scenario, and its parameters.
-struct NamedProtocol {
-  std::string algorithm;
-  Json parameters = Json::object();
-};
-NamedProtocol protocol_of(const Json& scenario) {
-  const Json protocol = scenario.value("protocol", Json());
-  if (protocol.is_string()) return {protocol};
-  if (!protocol.is_object()) return {};
-  return {protocol.value("algorithm", ""), protocol.value("parameters", Json::object())};
+/// Returns the outermost algorithm, or the log below a LogStateMachine.
+const Algorithm& find_subject(const Stack& stack) {
+  if (stack.root().algorithm->name == "LogStateMachine")
+    for (const auto& [_, layer] : stack.layers())
+      if (layer.algorithm->port == catalog().port("ReplicatedLog")) return *layer.algorithm;
+  return *stack.root().algorithm;
 }
 
-std::unique_ptr<RunOfSpecification> run_of(const NamedProtocol& protocol) {
-  if (protocol.algorithm == "TwoPhaseCommit")
-    return std::make_unique<RunOfTwoPhaseCommit>(protocol.parameters.value("TwoPhaseCommit.coordinator", 0u));
-  if (protocol.algorithm == "BenOr") return std::make_unique<RunOfBenOr>();
+/// Compares titles, because a copy with a planted bug has another name. Returns null if there is no specification.
+const Specification* find_specification(const Algorithm& subject) {
+  for (const Specification& specification : specifications) {
+    const Algorithm* specified = catalog().algorithm(specification.algorithm);
+    if (specified && specified->about.title == subject.about.title) return &specification;
+  }
   return nullptr;
 }
 
+void require_modelled_scenario(const Scenario& scenario, const Deployment& deployment, const Specification& spec) {
+  if (deployment.has_liars() && !spec.has_liars) throw OutsideSpecification("a process lies");
+  if (deployment.main()->transport()) throw OutsideSpecification("a transport hides when messages are sent");
+  for (const ProtocolException& exception : scenario.protocol.except)
+    if (!exception.lies) throw OutsideSpecification("the processes run different protocols");
+  if (scenario.storage.torn > 0 && !scenario.storage.checksums)
+    throw OutsideSpecification("a disk without checksums may tear a write");
+  for (const ScheduledEvent& event : scenario.schedule.events)
+    if (event.sends) throw OutsideSpecification("a process crashes in the middle of a step");
+}
+
+void require_modelled_faults(const Trace& trace) {
+  for (std::size_t i = 0; i < trace.records.size(); ++i) {
+    const Record& r = trace.records[i];
+    if (r.kind == Kind::Deliver && !r.body.empty() && r.number == 0)
+      throw OutsideSpecification("the network corrupts a message in record " + std::to_string(i));
+    if (r.kind != Kind::Fault || !is_json(r.body)) continue;
+    const Json fault = Json::parse(r.body);
+    if (fault.value("wiped", false) || fault.value("rot", 0) > 0)
+      throw OutsideSpecification("a disk loses data in record " + std::to_string(i));
+  }
+}
+
+/// Looks for a message of `subject` in `fields`, which links may have wrapped. Sets the type and the fields of
+/// `action`.
+bool unwrap(const std::string& type, const Json& fields, const Algorithm& subject, Action& action) {
+  if (std::ranges::count(subject.messages, type, &Type::name) > 0) {
+    action.type = tools::short_name(type);
+    action.fields = fields;
+    return true;
+  }
+  if (!fields.is_object()) return false;
+  for (const auto& field : fields.items())
+    if (unwrap(field.key(), field.value(), subject, action)) return true;
+  return false;
+}
+
+/// Returns nothing if no specification needs the record.
+std::optional<Action> read_action(const Record& r, std::size_t position, const Names& live, const Algorithm& subject) {
+  Action action{r.kind, position, r.cause, index(r.process), index(r.peer)};
+  if (r.kind == Kind::Restart) return action;
+  if (r.kind != Kind::Request && r.kind != Kind::Indication && r.kind != Kind::Send) return {};
+  const std::string type = live.type_name(r.type), body = live.json(r.type, r.body);
+  if (!is_json(body) || body == hex_json(r.body))
+    throw OutsideSpecification("this program cannot read record " + std::to_string(position));
+  if (r.kind == Kind::Send)
+    return unwrap(type, Json::parse(body), subject, action) ? std::optional(action) : std::nullopt;
+  action.type = tools::short_name(type);
+  action.fields = Json::parse(body);
+  return action;
+}
+
+std::vector<Action> read_actions(const Trace& trace, const Names& live, const Algorithm& subject) {
+  std::vector<Action> actions, indications;  // the indications wait for the end of their step
+  std::map<RecordId, std::size_t> sent;      // positions in `actions`
+  const auto end_step = [&] {
+    std::ranges::move(indications, std::back_inserter(actions));
+    indications.clear();
+  };
+  for (std::size_t i = 0; i < trace.records.size(); ++i) {
+    const Record& r = trace.records[i];
+    auto action = read_action(r, i, live, subject);
+    if (!action) continue;
+    if (!indications.empty() && indications.back().step != action->step) end_step();
+    if (const auto cause = trace.cause_of(r); cause && sent.contains(trace.records[*cause].cause))
+      action->received = sent.at(trace.records[*cause].cause);
+    if (r.kind == Kind::Send) sent[r.id()] = actions.size();
+    (r.kind == Kind::Indication ? indications : actions).push_back(std::move(*action));
+  }
+  end_step();
+  return actions;
+}
+
+Run make_run(const Scenario& scenario, const Deployment& deployment, const Algorithm& subject) {
+  Run run;
+  run.processes = scenario.processes.members();
+  for (std::uint32_t p = 0; p < run.processes; ++p)
+    if (deployment.is_liar(ProcessId{p})) run.liars.insert(p);
+  const std::string prefix = std::string(subject.name) + ".";
+  for (const auto& [name, value] : scenario.protocol.parameters)
+    if (name.starts_with(prefix)) run.parameters[name.substr(prefix.size())] = Json::parse(value);
+  return run;
+}
+
+/// TLC tells states apart by `done` alone (VIEW), because it is slow to hash long logs. So an event must have only one
+/// next state.
+constexpr std::string_view end_of_module = R"(
+VARIABLE done  \* so many events have happened
+RunInit == Init /\ done = 0
+RunNext == done < Len(Events) /\ done' = done + 1 /\ Happens(Events[done + 1])
+RunView == done
+AllEventsHappen ==
+  LET next == TLCGet("stats").diameter IN IF next > Len(Events) THEN TRUE ELSE Print(<<"not allowed", next>>, FALSE)
+====
+---- CONFIG Run ----
+INIT RunInit
+NEXT RunNext
+VIEW RunView
+POSTCONDITION AllEventsHappen
+CHECK_DEADLOCK FALSE
+CONSTANTS
+)";
+
+void write_module(const Specification& spec, const Translation& run, std::uint64_t seed, std::ostream& out) {
+  out << "---- MODULE Run ----\n"
+      << "\\* A run with seed " << seed << ". `tools/tlc FILE.tla` checks that the specification allows it.\n"
+      << "EXTENDS " << spec.module << ", Integers, Sequences, TLC\n\n";
+  for (const auto& [name, value] : run.constants) out << "Run" << name << " == " << value << '\n';
+  out << "Events == <<\n";
+  for (std::size_t i = 0; i < run.events.size(); ++i)
+    out << "  " << run.events[i] << (i + 1 < run.events.size() ? ",\n" : "\n");
+  out << ">>\n" << end_of_module;
+  for (const auto& [name, _] : run.constants) out << "  " << name << " <- Run" << name << '\n';
+  out << "====\n";
+}
+
+std::string say_no_specification(const Algorithm& subject) {
+  std::string known;
+  for (const Specification& spec : specifications) known += (known.empty() ? "" : ", ") + std::string(spec.algorithm);
+  return "There is no specification of " + std::string(subject.name) + ". specs/ has those of " + known + ".";
+}
+
 }  // namespace
+}  // namespace faultline::tla
+
+namespace faultline {
 
 std::optional<std::string> export_tla(const Trace& trace, const Names& live, std::ostream& out) {
-  if (!is_json(trace.header.scenario)) return "The trace holds no scenario that can be read.";
-  const Json scenario = Json::parse(trace.header.scenario);
-  const NamedProtocol protocol = protocol_of(scenario);
-  const auto run = run_of(protocol);
-  if (!run)
-    return "There is no specification of " + (protocol.algorithm.empty() ? "this protocol" : protocol.algorithm) +
-           " for runs. There are those of TwoPhaseCommit and BenOr, in specs/.";
-  for (const Record& r : trace.records)
-    if (r.process != nobody) run->processes = std::max(run->processes, index(r.process) + 1);
-  const MessageNames messages;
-  for (const Record& r : trace.records) {
-    if (r.kind != Kind::Request && r.kind != Kind::Indication && r.kind != Kind::Send) continue;
-    const PayloadView message = r.kind == Kind::Send ? messages.innermost(r.type, r.body) : PayloadView{r.type, r.body};
-    const std::string type = live.type_name(message.type), body = live.json(message.type, message.bytes);
-    if (!is_json(body)) continue;
-    const Json fields = Json::parse(body);
-    if (r.kind == Kind::Request) run->request(index(r.process), fields);
-    else if (r.kind == Kind::Indication) run->indicate(index(r.process), type, fields);
-    else run->send(index(r.process), type, fields);
+  const auto read = read_scenario(trace.header.scenario, "the trace");
+  const Scenario* scenario = std::get_if<Scenario>(&read);
+  if (!scenario) return "The trace holds no scenario that can be read.";
+  std::vector<ChoiceProblem> problems;
+  const Deployment deployment = deploy(*scenario, problems);
+  if (!problems.empty()) return "This program does not have the protocol of the trace.";
+  const Algorithm& subject = tla::find_subject(*deployment.main());
+  const tla::Specification* spec = tla::find_specification(subject);
+  if (!spec) return tla::say_no_specification(subject);
+  const std::string refusal = "specs/" + std::string(spec->module) + ".tla cannot judge this run, because ";
+  try {
+    tla::require_modelled_scenario(*scenario, deployment, *spec);
+    tla::require_modelled_faults(trace);
+    tla::Run run = tla::make_run(*scenario, deployment, subject);
+    run.actions = tla::read_actions(trace, live, subject);
+    const tla::Translation translation = spec->translate(run);
+    if (translation.events.empty()) return refusal + "it has no event that the specification knows.";
+    tla::write_module(*spec, translation, trace.header.seed, out);
+    return {};
+  } catch (const tla::OutsideSpecification& reason) {
+    return refusal + reason.what() + ".";
+  } catch (const tla::Json::exception& error) {
+    return refusal + "a message or a parameter has an unexpected form: " + error.what();
   }
-  out << "---- MODULE Run ----\n"
-      << "\\* A run with seed " << trace.header.seed << ". `tools/tlc TRACE` checks that the specification allows it.\n"
-      << "EXTENDS " << protocol.algorithm << ", Integers, Sequences\n\n"
-      << "RunProcesses == 0 .. " << run->processes - 1 << '\n'
-      << run->definitions() << "Events == <<\n";
-  for (std::size_t i = 0; i < run->events.size(); ++i)
-    out << "  " << run->events[i] << (i + 1 < run->events.size() ? ",\n" : "\n");
-  out << ">>\n\n"
-      << "VARIABLE done  \\* so many events have happened\n"
-      << "RunInit == Init /\\ done = 0 /\\ " << run->first_state() << '\n'
-      << "RunNext ==\n"
-      << "  \\/ done < Len(Events) /\\ done' = done + 1 /\\ Happens(Events[done + 1])\n"
-      << "  \\/ done = Len(Events) /\\ UNCHANGED <<vars, done>>\n"
-      << "RunSpec == RunInit /\\ [][RunNext]_<<vars, done>>\n"
-      << "====\n";
-  return {};
 }
 
 }  // namespace faultline
