@@ -59,6 +59,7 @@ struct MultiPaxos {
   };
   struct Promise {  // phase 1b
     Ballot ballot;
+    Slot open;  // of the Prepare; the promise says nothing about earlier slots
     std::optional<Snapshot> snapshot;
     std::vector<Vote> votes;
   };
@@ -252,7 +253,7 @@ struct MultiPaxos {
     if (trusted && trusted != from) return;
     if (!check_ballot(log, from, m.ballot)) return;
     silent = 0;
-    Promise promise{m.ballot, {}, {}};
+    Promise promise{m.ballot, m.open, {}, {}};
     if (m.open <= compacted()) promise.snapshot = snapshots[snapshots.last()];
     for (auto at = last_vote.lower_bound(m.open); at != last_vote.end(); ++at)
       promise.votes.push_back(votes[at->second]);
@@ -260,6 +261,8 @@ struct MultiPaxos {
   }
   void on(Context& log, ProcessId from, const Promise& m) {
     if (!campaign || m.ballot != campaign->ballot || !is_acceptor(log, from)) return;
+    // After a restart, a candidate may use the ballot of an unfinished campaign again, and it knows fewer decisions.
+    if (m.open > next) return;
     campaign->promises.insert(from);
     for (const Vote& vote : m.votes) campaign->adopt(vote);
     if (m.snapshot) install(log, *m.snapshot);
