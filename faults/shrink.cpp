@@ -166,9 +166,12 @@ class Shrinker {
     const auto stack = deploy(best_).main();
     for (const auto& [port, layer] : stack->layers()) {
       if (layer.algorithm->name == best_.protocol.algorithm) continue;
-      for (const Algorithm* other : catalog().providing(*layer.algorithm->port))
+      for (const Algorithm* other : catalog().providing(*layer.algorithm->port)) {
+        // After a restart, an algorithm without stable storage would break the same property without any bug.
+        if (may_recover(stack->root()) && other->about.model != Model::FailRecovery) continue;
         attempt_with_other_seed([&](Scenario& s) { s.protocol.uses[std::string(other->port->name)] = other->name; },
                                 events_ / 4 * 3);
+      }
     }
   }
 

@@ -68,3 +68,6 @@ faultline_test_executable(planted quick faults planted_test.cpp coin_attack_test
 faultline_test_executable(planted_nightly nightly faults planted_nightly.cpp)
 target_link_libraries(test_planted_nightly PRIVATE planted)
 target_link_libraries(test_planted PRIVATE planted)
+add_test(NAME shrinking_keeps_bug COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/shrinking_keeps_bug
+  $<TARGET_FILE:faultline-planted>)
+set_tests_properties(shrinking_keeps_bug PROPERTIES LABELS "quick;one_build")
