@@ -4,9 +4,8 @@
 // of the acceptors have crashed. Safety does not depend on time.
 // Cost with a leader: 3 messages for each process, and 4 steps from an Append to its last Commit (3 at the leader).
 //
-// Each slot of the log has its own instance of consensus. A proposer that wins phase 1 for all open slots is the
-// leader. It first proposes values again that may be chosen, fills gaps with empty commands, and then runs phase 2
-// for each slot.
+// Each slot has its own instance of consensus. A proposer that wins phase 1 for all open slots is the leader. It
+// proposes values again that may be chosen, fills gaps with empty commands, and then runs phase 2 for each slot.
 //
 // Differences from the papers:
 // - The leader sends heartbeats. A proposer that misses them for one to two `timeout` starts phase 1. The first
@@ -250,8 +249,7 @@ struct MultiPaxos {
     count_promises(log);
   }
   void on(Context& log, ProcessId from, const Prepare& m) {
-    if (trusted && trusted != from) return;
-    if (!check_ballot(log, from, m.ballot)) return;
+    if ((trusted && trusted != from) || !check_ballot(log, from, m.ballot)) return;
     silent = 0;
     Promise promise{m.ballot, m.open, {}, {}};
     if (m.open <= compacted()) promise.snapshot = snapshots[snapshots.last()];
@@ -261,8 +259,7 @@ struct MultiPaxos {
   }
   void on(Context& log, ProcessId from, const Promise& m) {
     if (!campaign || m.ballot != campaign->ballot || !is_acceptor(log, from)) return;
-    // After a restart, a candidate may use the ballot of an unfinished campaign again, and it knows fewer decisions.
-    if (m.open > next) return;
+    if (m.open > next) return;  // it answers a campaign with the same ballot from before a restart
     campaign->promises.insert(from);
     for (const Vote& vote : m.votes) campaign->adopt(vote);
     if (m.snapshot) install(log, *m.snapshot);
