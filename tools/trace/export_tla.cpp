@@ -30,11 +30,12 @@ const Algorithm& find_subject(const Stack& stack) {
   return *stack.root().algorithm;
 }
 
-/// Compares titles, because a copy with a planted bug has another name. Returns null if there is no specification.
+/// Compares sources, because a copy with a planted bug has another name. Returns null if there is no specification.
 const Specification* find_specification(const Algorithm& subject) {
   for (const Specification& specification : specifications) {
     const Algorithm* specified = catalog().algorithm(specification.algorithm);
-    if (specified && specified->about.title == subject.about.title) return &specification;
+    if (specified && specified->port == subject.port && specified->about.source == subject.about.source)
+      return &specification;
   }
   return nullptr;
 }
