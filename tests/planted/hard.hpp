@@ -4,7 +4,7 @@
 
 namespace faultline::planted {
 
-inline constexpr std::array<std::string_view, 18> hard{"AbdicatingRaft",
+inline constexpr std::array<std::string_view, 19> hard{"AbdicatingRaft",
                                                        "FigureEightRaft",
                                                        "FirstAnswerService",
                                                        "ForgetfulHintStore",
@@ -14,6 +14,7 @@ inline constexpr std::array<std::string_view, 18> hard{"AbdicatingRaft",
                                                        "HandedOverLeaseRaft",
                                                        "HastyMembersRaft",
                                                        "LazyBroadcastWithoutLatecomers",
+                                                       "LowestPromiseMultiPaxos",
                                                        "OldVotesRaft",
                                                        "OvercountingRaft",
                                                        "RepeatedChangeRaft",
