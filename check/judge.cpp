@@ -312,6 +312,8 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
   const std::uint32_t members = deployment_.members(run.processes);
   run.tolerated = tolerated_by(deployment_.main()->root(), members);
   run.tolerated_liars = liars_tolerated_by(deployment_.main()->root(), members);
+  for (std::uint32_t p = members; p < run.processes && run.tolerated_liars > 0; ++p)  // any number of clients may lie
+    run.liars -= deployment_.is_liar(ProcessId{p}) && !deployment_.is_twin(ProcessId{p});
   run.voters = memberships_.explained(std::move(run.voters));
   std::vector<Finding> all;
   for (Level level : {Level::Outermost, Level::Service, Level::Inner}) {

@@ -1,13 +1,21 @@
 #include "explore/counterexample.hpp"
 
+#include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {
 namespace {
 
-bool is_lost(const SystemEvent::Crash& crash, std::size_t message) {
-  return message < 64 && (crash.lost >> message & 1) == 1;
+bool has_message(const SystemEvent& e) {
+  using Kind = ExploredEvent::Kind;
+  return e.kind == Kind::Deliver || e.kind == Kind::Lie || e.kind == Kind::Lose || e.kind == Kind::Duplicate;
+}
+
+/// Adds a fault of kind F at a process.
+template <class F> void add_fault(ProcessId p, Scenario& s) {
+  s.schedule.events.push_back({.kind = ScheduledEvent::Kind::Fault, .number = s.faults.size()});
+  s.faults.emplace_back().what.emplace<F>().target = std::vector{p};
 }
 
 /// The event for people.
@@ -15,10 +23,12 @@ ExploredEvent explained(const SystemEvent& event, const SystemStates& states) {
   using Kind = ExploredEvent::Kind;
   ExploredEvent e{.kind = event.kind, .process = ProcessId{event.process}};
   std::string wire;
-  if (e.kind == Kind::Deliver || e.kind == Kind::Lose || e.kind == Kind::Duplicate) {
+  if (has_message(event)) {
     const SentMessage& m = states.steps().message(event.message);
     e.from = m.from;
-    wire = m.wire;
+    e.is_of_liar = m.is_of_liar;
+    e.is_heartbeat = m.is_heartbeat;
+    wire = e.kind == Kind::Lie ? m.lie : m.wire;
   }
   if (e.kind == Kind::Timer) wire = event.before->timers[event.timer].wire;
   if (Wire read; !wire.empty() && read.read(wire)) {
@@ -26,128 +36,178 @@ ExploredEvent explained(const SystemEvent& event, const SystemStates& states) {
     e.body = read.body;
   }
   if (!event.outcome) return e;
-  if (event.crash) {
-    e.last_receivers.emplace();
-    for (std::size_t i = 0; i < event.crash->sends; ++i)
-      if (!is_lost(*event.crash, i)) e.last_receivers->push_back(states.steps().message(event.outcome->sent[i]).to);
+  if (e.kind == Kind::Request) {
+    const ClientRequest& request = states.steps().next_request(*event.before);
+    e.type = request.request->type->id;
+    e.body = request.bytes;
   }
   e.draws = event.outcome->draws;
-  for (const auto& [number, sent_before] : event.outcome->seen) {
+  for (std::uint32_t number : event.outcome->seen) {
     const SeenEvent& seen = states.histories().event(number);
-    if (event.crash && sent_before >= event.crash->sends && seen.kind != SeenEvent::Kind::Request) break;
-    if (seen.kind == SeenEvent::Kind::Request) {
-      e.type = seen.type->id;
-      e.body = seen.bytes;
-    } else if (seen.kind == SeenEvent::Kind::Indication) {
-      e.indications.emplace_back(seen.type->id, seen.bytes);
-    }
+    if (seen.kind == SeenEvent::Kind::Indication) e.indications.emplace_back(seen.type->id, seen.bytes);
   }
   return e;
 }
 
+/// Runs the schedule of a scenario, to see when its events happen and which timers fire.
+class Rehearsal final : public Sink {
+ public:
+  explicit Rehearsal(const Scenario& s) : faults(s.faults) {
+    const Deployment deployment = deploy(s);
+    Simulator run(s, deployment, {.sink = this});
+    const auto happens = [](const ScheduledEvent& e) { return e.kind != ScheduledEvent::Kind::Lost; };
+    const auto events = static_cast<std::uint64_t>(std::ranges::count_if(s.schedule.events, happens));
+    while (run.counts().events < events && run.step()) {}
+    end = run.now();
+  }
+  void add(const Record& r) override {
+    index_.add(r);
+    contents_.emplace_back(r.path, r.type, r.body);
+    if (r.kind == Kind::Fault) faults[r.number].at = r.at;
+    if (r.kind == Kind::Fire) fired_.push_back(index_.find(r.cause).value());
+  }
+  /// Was this the timer that fired as number `n`, counted from 0?
+  bool has_fired(std::size_t n, std::string_view timer) const {
+    Wire wire;
+    return n < fired_.size() && wire.read(timer) && contents_[fired_[n]] == std::tie(wire.path, wire.type, wire.body);
+  }
+
+  std::vector<Fault> faults;
+  Time end{};
+
+ private:
+  RecordIndex index_;
+  std::vector<std::tuple<std::string, std::uint32_t, std::string>> contents_;  // by record
+  std::vector<std::size_t> fired_;                                             // the records that have set these timers
+};
+
 }  // namespace
 
-Counterexample::Counterexample(const Scenario& explored) : scenario_(explored) {
-  scenario_.network = {};
-  scenario_.clocks.clear();
-  scenario_.storage = {};
-  scenario_.faults.clear();
-  scenario_.processes.step = {};
-  scenario_.schedule = {};
-  scenario_.schedule.random.resize(explored.processes.count);
+Counterexample::Counterexample(const Scenario& explored, SystemStates& states, const std::vector<std::string>& path,
+                               bool violates_liveness)
+    : explored_(explored),
+      states_(states) {
+  for (std::size_t i = 1; i < path.size(); ++i) {
+    const SystemEvent event = states.event_between(path[i - 1], path[i]);
+    add(event);
+    note_optional(event, states.optional_messages(path[i]));
+  }
+  if (!violates_liveness) return;
+  note_optional({}, {});
+  for (const Optional& message : never_arrived_) entries_[message.since].push_back(message.fate);
 }
 
-void Counterexample::add(const SystemEvent& event, const SystemStates& states) {
-  events_.push_back(explained(event, states));
-  add_to_schedule(event, states);
+void Counterexample::add(const SystemEvent& event) {
+  Entry& entry = entries_.emplace_back().emplace_back(Entry{event});
+  const auto use_last = [&](auto& copies) {
+    const auto last = copies.at(copies.size() - 1);
+    if (event.kind == ExploredEvent::Kind::Duplicate) copies.push_back(last);
+    else copies.pop_back();
+    return last;
+  };
+  if (has_message(event))
+    entry.number =
+        event.is_optional ? use_last(optional_[event.message]).fate.number : use_last(on_their_way_[event.message]);
   if (!event.outcome) return;
-  auto& random = scenario_.schedule.random[event.process];
-  random.insert(random.end(), event.outcome->draws.begin(), event.outcome->draws.end());
-  add_sent(event, states);
-  if (event.crash) add_fault<CrashFault>(ProcessId{event.process});
-}
-
-void Counterexample::add_to_schedule(const SystemEvent& event, const SystemStates& states) {
-  using Kind = ScheduledEvent::Kind;
-  ScheduledEvent e{.process = ProcessId{event.process}};
-  if (event.crash) e.sends = event.crash->sends;
-  switch (event.kind) {
-    case ExploredEvent::Kind::Start:
-      e.kind = Kind::Start;
-      if (e.sends) scenario_.schedule.events.push_back(e);
-      break;
-    case ExploredEvent::Kind::Request:
-      e.kind = Kind::Request;
-      scenario_.schedule.events.push_back(e);
-      break;
-    case ExploredEvent::Kind::Timer:
-      e.kind = Kind::Timer;
-      e.number = event.timer + 1;
-      scenario_.schedule.events.push_back(e);
-      break;
-    case ExploredEvent::Kind::Deliver:
-    case ExploredEvent::Kind::Lose: {
-      const auto message = on_their_way_.find(event.message);
-      e.kind = event.kind == ExploredEvent::Kind::Lose ? Kind::Lost : Kind::Message;
-      e.from = states.steps().message(event.message).from;
-      e.number = message->second;
-      on_their_way_.erase(message);
-      scenario_.schedule.events.push_back(e);
-      break;
-    }
-    case ExploredEvent::Kind::Duplicate:
-      on_their_way_.emplace(event.message, on_their_way_.find(event.message)->second);
-      break;
-    case ExploredEvent::Kind::Crash:
-      add_fault<CrashFault>(e.process);
-      break;
-    case ExploredEvent::Kind::Restart:
-      add_fault<RestartFault>(e.process, e.sends);
-      break;
+  for (std::uint32_t message : event.outcome->sent) {
+    const SentMessage& m = states_.steps().message(message);
+    on_their_way_[message].push_back(++link_counts_[{m.from, m.to}]);
   }
 }
 
-/// Adds a fault of kind F at a process.
-template <class F> void Counterexample::add_fault(ProcessId p, std::optional<std::uint64_t> sends) {
-  scenario_.schedule.events.push_back(
-      {.kind = ScheduledEvent::Kind::Fault, .number = scenario_.faults.size(), .sends = sends});
-  scenario_.faults.emplace_back().what.emplace<F>().target = std::vector{p};
+/// `optional` has the optional messages after the event.
+void Counterexample::note_optional(const SystemEvent& event, const std::vector<std::uint32_t>& optional) {
+  using Kind = ExploredEvent::Kind;
+  for (std::uint32_t message : optional) optional_[message];
+  for (auto& [message, copies] : optional_) {
+    const auto count = static_cast<std::size_t>(std::ranges::count(optional, message));
+    for (; copies.size() > count; copies.pop_back()) never_arrived_.push_back(copies.back());
+    const SentMessage& m = states_.steps().message(message);
+    const bool is_lost =
+        m.is_of_liar || (event.kind == Kind::Crash && event.process == index(m.from) && m.from != m.to);
+    const SystemEvent fate{.kind = is_lost ? Kind::Lose : Kind::Deliver, .process = index(m.to), .message = message};
+    for (auto& numbers = on_their_way_[message]; copies.size() < count; numbers.pop_back())
+      copies.push_back({{fate, numbers.at(numbers.size() - 1)}, entries_.size() - 1});
+  }
 }
 
-/// Gives numbers to the messages that the event has sent. Loses those that the sender's crash has lost.
-void Counterexample::add_sent(const SystemEvent& event, const SystemStates& states) {
-  const auto& sent = event.outcome->sent;
-  for (std::size_t i = 0; i < (event.crash ? event.crash->sends : sent.size()); ++i) {
-    const SentMessage& m = states.steps().message(sent[i]);
-    const std::uint64_t number = ++link_counts_[{m.from, m.to}];
-    if (!event.crash || !is_lost(*event.crash, i)) on_their_way_.emplace(sent[i], number);
-    else scenario_.schedule.events.push_back({ScheduledEvent::Kind::Lost, m.to, m.from, number});
+std::vector<ExploredEvent> Counterexample::events(std::size_t end) const {
+  std::vector<ExploredEvent> all;
+  for (std::size_t i = 0; i < std::min(end, entries_.size()); ++i)
+    for (const Entry& entry : entries_[i]) {
+      all.push_back(explained(entry.event, states_));
+      all.back().is_ignored = entry.event.kind == ExploredEvent::Kind::Deliver && !entry.event.outcome;
+    }
+  return all;
+}
+
+void Counterexample::add_to_schedule(const Entry& entry, Scenario& s) const {
+  using Kind = ScheduledEvent::Kind;
+  const SystemEvent& event = entry.event;
+  const ProcessId p{event.process};
+  if (event.outcome) std::ranges::copy(event.outcome->draws, std::back_inserter(s.schedule.random[event.process]));
+  const auto add_message = [&](Kind kind) {
+    s.schedule.events.push_back({kind, p, states_.steps().message(event.message).from, entry.number});
+  };
+  switch (event.kind) {
+    case ExploredEvent::Kind::Start:
+    case ExploredEvent::Kind::Duplicate:  // a message that the schedule names twice comes twice
+      return;
+    case ExploredEvent::Kind::Request:
+      return s.schedule.events.push_back({.kind = Kind::Request, .process = p});
+    case ExploredEvent::Kind::Timer:
+      return s.schedule.events.push_back({.kind = Kind::Timer, .process = p, .number = event.timer + 1});
+    case ExploredEvent::Kind::Deliver:
+      return add_message(Kind::Message);
+    case ExploredEvent::Kind::Lie:
+      return add_message(Kind::Lie);
+    case ExploredEvent::Kind::Lose:  // the network has lost nothing if the receiver is down
+      return add_message(event.before && !event.before->is_up ? Kind::Message : Kind::Lost);
+    case ExploredEvent::Kind::Crash:
+      return add_fault<CrashFault>(p, s);
+    case ExploredEvent::Kind::Restart:
+      return add_fault<RestartFault>(p, s);
+  }
+}
+
+/// A schedule names a timer by the order in which the timers are due. This order can differ from that of the search,
+/// because time passes in a run even if no timer fires.
+void Counterexample::renumber_timers(Scenario& s) const {
+  std::vector<const SystemEvent*> timers;
+  for (const auto& entries : entries_)
+    if (entries.front().event.kind == ExploredEvent::Kind::Timer) timers.push_back(&entries.front().event);
+  std::size_t n = 0;
+  for (ScheduledEvent& e : s.schedule.events) {
+    if (e.kind != ScheduledEvent::Kind::Timer) continue;
+    const auto& all = timers[n]->before->timers;
+    // If no number fits, this ends with the first one again.
+    for (std::size_t i = 0; all.size() > 1 && i < all.size(); ++i) {
+      if (Rehearsal(s).has_fired(n, all[timers[n]->timer].wire)) break;
+      e.number = e.number % all.size() + 1;
+    }
+    ++n;
   }
 }
 
 Scenario Counterexample::scenario() const {
-  Scenario s = scenario_;
+  Scenario s = explored_;
+  s.network = {};
+  s.clocks.clear();
+  s.storage = {};
+  s.faults.clear();
+  s.processes.step = {};
+  s.schedule = {};
+  s.schedule.random.resize(s.processes.count);
+  for (std::uint32_t p = 0; p < s.processes.members(); ++p)
+    if (states_.steps().is_liar(ProcessId{p})) s.schedule.liars.push_back(ProcessId{p});
+  for (const auto& entries : entries_)
+    for (const Entry& entry : entries) add_to_schedule(entry, s);
   if (std::ranges::all_of(s.schedule.random, &std::vector<std::uint64_t>::empty)) s.schedule.random.clear();
   s.until = Time{std::chrono::hours(24 * 365)};
-  struct Times final : Sink {
-    std::vector<Fault>& faults;
-    explicit Times(std::vector<Fault>& f) : faults(f) {}
-    void add(const Record& r) override {
-      if (r.kind == Kind::Fault) faults[r.number].at = r.at;
-    }
-  };
-  std::vector<Fault> faults = s.faults;
-  Times times(faults);
-  // Runs it once, to see when the events happen.
-  const Deployment deployment = deploy(s);
-  Simulator run(s, deployment, {.sink = &times});
-  const auto happens = [](const ScheduledEvent& e) {
-    return e.kind != ScheduledEvent::Kind::Start && e.kind != ScheduledEvent::Kind::Lost;
-  };
-  const auto events = static_cast<std::uint64_t>(std::ranges::count_if(s.schedule.events, happens));
-  while (run.counts().events < events && run.step()) {}
-  s.faults = std::move(faults);
-  s.until = std::max(run.now(), Time{std::chrono::microseconds(1)});
+  renumber_timers(s);
+  const Rehearsal rehearsal(s);
+  s.faults = rehearsal.faults;
+  s.until = std::max(rehearsal.end, Time{std::chrono::microseconds(1)});
   std::erase_if(s.workload, [&](const Work& w) { return w.first() > s.until; });
   s.expect = {};
   return s;

@@ -6,25 +6,39 @@ namespace faultline {
 
 class Counterexample {
  public:
-  /// `explored` is the scenario whose states were visited.
-  explicit Counterexample(const Scenario& explored);
+  /// `explored` is the scenario whose states were visited, and `path` has the states of a real run. If
+  /// `violates_liveness`, the optional messages that have not arrived must never have an effect, because the run
+  /// violates liveness.
+  Counterexample(const Scenario& explored, SystemStates&, const std::vector<std::string>& path, bool violates_liveness);
 
-  /// Adds the next event of the way.
-  void add(const SystemEvent&, const SystemStates&);
-
-  const std::vector<ExploredEvent>& events() const { return events_; }
+  /// The events on the way to state number `end` of the path.
+  std::vector<ExploredEvent> events(std::size_t end = ~std::size_t{0}) const;
   /// A scenario in which exactly these events happen. It ends with the last one.
   Scenario scenario() const;
 
  private:
-  void add_to_schedule(const SystemEvent&, const SystemStates&);
-  template <class F> void add_fault(ProcessId, std::optional<std::uint64_t> sends = {});
-  void add_sent(const SystemEvent&, const SystemStates&);
+  /// An event, and the number of its message on the link.
+  struct Entry {
+    SystemEvent event;
+    std::uint64_t number = 0;
+  };
+  /// An optional message. If it never arrives, then `fate` happens to it after event number `since`.
+  struct Optional {
+    Entry fate;
+    std::size_t since;
+  };
+  void add(const SystemEvent&);
+  void note_optional(const SystemEvent&, const std::vector<std::uint32_t>& optional);
+  void renumber_timers(Scenario&) const;
+  void add_to_schedule(const Entry&, Scenario&) const;
 
-  Scenario scenario_;
-  std::vector<ExploredEvent> events_;
+  const Scenario explored_;
+  const SystemStates& states_;
+  std::vector<std::vector<Entry>> entries_;  // each event of the path, and the fates of optional messages after it
   std::map<std::pair<ProcessId, ProcessId>, std::uint64_t> link_counts_;
-  std::multimap<std::uint32_t, std::uint64_t> on_their_way_;  // the numbers of messages on their links, by message
+  std::map<std::uint32_t, std::vector<std::uint64_t>> on_their_way_;  // by message: the numbers of its copies
+  std::map<std::uint32_t, std::vector<Optional>> optional_;           // by message
+  std::vector<Optional> never_arrived_;
 };
 
 }  // namespace faultline

@@ -30,7 +30,7 @@ std::optional<double> DecisionChance::known_end(std::uint32_t history) {
   std::set<ProcessId> decided;
   for (std::uint32_t number : states_.histories().events(history)) {
     const SeenEvent& e = states_.histories().event(number);
-    if (e.kind != SeenEvent::Kind::Indication) continue;
+    if (e.kind != SeenEvent::Kind::Indication || e.module != 0) continue;
     if (e.type != &type_of<consensus::Round>) decided.insert(e.process);
     else if (codec::decode<consensus::Round>(e.bytes)->number > rounds_ && !decided.contains(e.process)) return 0;
   }

@@ -16,7 +16,6 @@ class DecisionChance {
   /// The probability. Returns nothing if `go_on` returned false. Throws std::invalid_argument if a run can go on for
   /// ever within these rounds, or if a process draws from more than eight numbers.
   std::optional<double> calculate(const std::function<bool(std::uint64_t states)>& go_on);
-  std::uint64_t states() const { return known_.size(); }
 
  private:
   struct Next {

@@ -7,8 +7,9 @@
 #include "explore/counterexample.hpp"
 #include "explore/decision_chance.hpp"
 #include "explore/fair_cycles.hpp"
-#include "explore/near_run.hpp"
 #include "explore/system_states.hpp"
+#include "protocols/consensus/ports.hpp"
+#include "sim/core/words.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {
@@ -26,31 +27,30 @@ Scenario with_simple_links(Scenario s, const FaultBudget& faults) {
 }
 
 void check_faults(const FaultBudget& f) {
-  for (std::uint32_t n : {f.crashes, f.restarts, f.losses, f.duplicates})
+  for (std::uint32_t n : {f.crashes, f.restarts, f.losses, f.duplicates, f.lies})
     if (n > FaultBudget::most) throw std::invalid_argument("at most 255 faults of each kind can be explored");
 }
 
 Deployment deploy_for_search(const Scenario& s) {
   Deployment deployment = deploy(s);
-  if (deployment.has_liars()) throw std::invalid_argument("explore cannot let processes lie; `faultline fuzz` can");
-  for (const auto& [_, layer] : deployment.main()->layers()) {
-    const About& about = layer.algorithm->about;
-    if (about.model == Model::FailArbitrary && has(about.needs, Needs::Synchrony))
-      throw std::invalid_argument(std::string(layer.algorithm->name) +
-                                  " needs clocks that agree, and explore has no common time");
-  }
-  if (!deployment.is_uniform())
-    throw std::invalid_argument("explore needs the same protocol at all processes, without remote clients");
+  for (std::uint32_t p = 0; p < s.processes.count; ++p)
+    if (!deployment.takes_part(deployment.identity(ProcessId{p})))
+      throw std::invalid_argument(
+          "explore needs the same port at all processes, and no remote clients; --changes allows both");
   return deployment;
 }
 
-/// Fills in the events and the scenario for the way to the violation.
-void show_way(Exploration& e, const Scenario& s, SystemStates& states) {
-  Counterexample way(s);
-  for (std::size_t i = 1; i < e.path.size(); ++i) way.add(states.event_between(e.path[i - 1], e.path[i]), states);
-  e.events = way.events();
-  e.scenario = way.scenario();
-  e.scenario->expect = expect_violation(deploy(s), {}, e.violation->check);
+/// The scenario expects the violation if its run has it. A run may be inconclusive about liveness, because it has an
+/// end, and because its messages take as long as the schedule needs.
+void confirm(Exploration& e) {
+  Scenario& s = *e.scenario;
+  const JudgedRun run = judged_run(s, deploy(s));
+  const auto same = std::ranges::find_if(
+      run.findings, [&](const Finding& f) { return f.check == e.violation->check && f.verdict == Verdict::Violated; });
+  e.is_confirmed = same != run.findings.end();
+  if (e.is_confirmed) e.violation->text = same->text;  // it has the times of this run
+  s.expect = e.is_confirmed ? expect_violation(deploy(s), e.violation->module, e.violation->check)
+                            : Expect{verdict(run.findings), {}};
 }
 
 /// The scenario, which expects the verdict that its run has.
@@ -59,98 +59,146 @@ Scenario with_own_verdict(Scenario s) {
   return s;
 }
 
-void judge_endless_runs(Exploration& e, const Scenario& s, SystemStates& states, std::uint64_t most_memory) {
+void judge_endless_runs(Exploration& e, const Scenario& s, SystemStates& states, const ExploreOptions& options) {
   constexpr std::size_t times = 10, most_events = 2'000;
-  const Needs needs = needs_of(deploy(s).main()->root());
-  if (has(needs, Needs::Gst)) return void(e.endless_runs = EndlessRuns::NeedTime);
-  FairCycles cycles(states, most_memory);
-  if (!cycles.build()) return void(e.endless_runs = EndlessRuns::NeedMemory);
-  e.endless_runs = EndlessRuns::Judged;
+  e.endless_runs = states.has_reached_limit() ? EndlessRuns::NeedBudget : EndlessRuns::Judged;
+  if (!states.steps().may_repeat(!options.most_timers)) return;
+  if (has(needs_of(deploy(s).main()->root()), Needs::Gst)) {
+    e.endless_runs = EndlessRuns::NeedTime;
+    return;
+  }
+  FairCycles cycles(states, options);
+  if (!cycles.build()) {
+    e.endless_runs = EndlessRuns::NeedMemory;
+    if (options.go_on && !options.go_on(e)) e.end = SearchEnd::Asked;
+    return;
+  }
   const std::optional<EndlessRun> run = cycles.find();
   if (!run) return;
   e.violation = run->violation;
-  e.repeats_from = run->way.size() - 1;
   e.path = run->way;
   e.path.insert(e.path.end(), run->cycle.begin() + 1, run->cycle.end());
-  Counterexample way(s);
-  for (std::size_t i = 1; i < e.path.size(); ++i) way.add(states.event_between(e.path[i - 1], e.path[i]), states);
-  e.events = way.events();
-  for (std::size_t n = 1; n < times && way.events().size() < most_events; ++n)
-    for (std::size_t i = 1; i < run->cycle.size(); ++i)
-      way.add(states.event_between(run->cycle[i - 1], run->cycle[i]), states);
-  e.scenario = with_own_verdict(way.scenario());
+  std::vector<std::string> repeated = e.path;
+  for (std::size_t n = 1; n < times && repeated.size() < most_events; ++n)
+    repeated.insert(repeated.end(), run->cycle.begin() + 1, run->cycle.end());
+  const Counterexample way(s, states, repeated, true);
+  e.repeats_from = way.events(run->way.size() - 1).size();
+  e.events = way.events(e.path.size() - 1);
+  e.scenario = way.scenario();
 }
 
-/// The path of the result has only what SystemStates knows.
-SearchResult search_near_run(const Scenario& s, const Deployment& deployment, SystemStates& states,
-                             const ExploreOptions& options) {
-  NearRun near(states, events_of_run(s, deployment), *options.most_changes);
-  SearchResult result = search(near, options);
-  for (std::string& state : result.path) state = NearRun::system_state(state);
-  return result;
+/// A large LocalGraph takes seconds. That is worth it only if a search without it does not end soon. If timers fire,
+/// the graph rarely has an end, because they begin new terms and rounds.
+bool needs_large_graph(const Scenario& s, const ExploreOptions& options) {
+  if (!options.use_local_graph) return false;
+  SystemStates states(s, deploy_for_search(s), options);
+  const SearchOptions trial{
+      .most_memory = options.most_memory, .most_states = 100'000, .most_depth = options.most_depth};
+  return !states.has_local_graph() && search(states, trial).end == SearchEnd::States &&
+         !states.steps().has_fired_timer();
 }
 
-Exploration explore_once(const Scenario& scenario, const ExploreOptions& options) {
-  const Scenario s = options.most_changes ? scenario : with_simple_links(scenario, options.faults);
-  const Deployment deployment = deploy_for_search(s);
+Exploration explore_once(const Scenario& scenario, ExploreOptions options) {
+  const Scenario s = with_simple_links(scenario, options.faults);
   check_faults(options.faults);
-  SystemStates states(s, deployment, options);
-  Exploration result{options.most_changes ? search_near_run(s, deployment, states, options) : search(states, options)};
+  constexpr std::uint64_t large_graph = 500'000'000;
+  if (needs_large_graph(s, options))
+    options.graph_memory = std::max(options.graph_memory, std::min(options.most_memory / 2, large_graph));
+  SystemStates states(s, deploy_for_search(s), options);
+  Exploration result{search(states, options)};
   result.is_synchronous = states.is_synchronous();
+  for (std::uint32_t p = 0; p < s.processes.count; ++p) result.requests += states.steps().count_requests(p);
   result.symmetries = states.symmetries();
   if (!result.path.empty()) {
-    result.violation = states.violation();
     result.path = states.real_run(result.path);
-    show_way(result, s, states);
-  } else if (result.is_complete() && !options.most_changes) {
-    judge_endless_runs(result, s, states, options.most_memory);
+    result.violation = states.violation_in(result.path.back());
+    const Counterexample way(s, states, result.path, result.violation->kind == PropertyKind::Liveness);
+    result.events = way.events();
+    result.scenario = way.scenario();
+  } else if (result.is_complete()) {
+    judge_endless_runs(result, s, states, options);
   }
+  if (result.violation) confirm(result);
   result.judged = states.histories().judged();
+  result.liveness = states.histories().liveness_properties();
+  result.excused = states.histories().excused();
+  result.has_skipped_numbers = states.steps().has_skipped_numbers();
   return result;
+}
+
+/// Calls `attempt(options)`, and again with weaker options if the algorithm needs them.
+template <class Attempt> auto with_fitting_options(ExploreOptions options, const Attempt& attempt) {
+  while (true) {
+    try {
+      return attempt(options);
+    } catch (NotSymmetric) {
+      options.use_symmetry = false;
+    } catch (SavedWithoutGraph) {
+      options.use_local_graph = options.use_symmetry = false;
+    } catch (NeedsClocks) {
+      options.keeps_clocks = true;
+    }
+  }
 }
 
 }  // namespace
 
-FaultBudget tolerated_faults(const Stack& stack, std::uint32_t processes) {
-  const bool tolerates_crashes = stack.root().algorithm->about.tolerates.at(processes).value_or(0) > 0;
-  return {.crashes = tolerates_crashes, .restarts = tolerates_crashes && may_recover(stack.root())};
+FaultBudget tolerated_faults(const Scenario& s) {
+  const Deployment deployment = deploy(s);
+  const Layer& root = deployment.main()->root();
+  const std::uint32_t members = deployment.members(s.processes.count);
+  std::uint32_t liars = 0;
+  for (std::uint32_t p = 0; p < members; ++p) liars += deployment.is_liar(ProcessId{p});
+  const bool tolerates_crash = tolerated_by(root, members) > liars;
+  const bool has_lies =
+      std::ranges::any_of(s.faults, [](const Fault& f) { return std::holds_alternative<LieFault>(f.what); });
+  return {.crashes = tolerates_crash,
+          .restarts = tolerates_crash && may_recover(root),
+          .lies = has_lies ? FaultBudget::most : 0};
 }
 
 Exploration explore(const Scenario& scenario, const ExploreOptions& options) {
-  try {
-    return explore_once(scenario, options);
-  } catch (NotSymmetric) {
-    ExploreOptions without = options;
-    without.use_symmetry = false;
-    return explore_once(scenario, without);
-  }
+  return with_fitting_options(options, [&](const ExploreOptions& fitting) { return explore_once(scenario, fitting); });
 }
+
 std::optional<double> chance_to_decide(const Scenario& scenario, std::uint32_t rounds,
                                        const std::function<bool(std::uint64_t)>& go_on) {
   const Scenario s = with_simple_links(scenario, {});
-  SystemStates states(s, deploy_for_search(s), {});
-  return DecisionChance(states, rounds).calculate(go_on);
+  const Deployment deployment = deploy(s);
+  if (std::ranges::count(deployment.main()->root().algorithm->reports, &type_of<consensus::Round>) == 0)
+    throw std::invalid_argument("--rounds needs a randomized consensus that reports its rounds, such as BenOr");
+  if (deployment.has_liars()) throw std::invalid_argument("--rounds needs a scenario without liars");
+  ExploreOptions options;
+  options.use_partial_order = false;
+  return with_fitting_options(options, [&](const ExploreOptions& fitting) {
+    SystemStates states(s, deploy_for_search(s), fitting);
+    return DecisionChance(states, rounds).calculate(go_on);
+  });
 }
 
 std::optional<Prevention> prevent(const Scenario& scenario, const std::string& property, bool has_luck,
                                   const std::function<bool(std::uint64_t)>& go_on) {
   ExploreOptions options;
   options.has_luck = has_luck;
-  options.use_symmetry = false;
+  options.use_symmetry = options.use_partial_order = false;
   const Scenario s = with_simple_links(scenario, options.faults);
-  const Deployment deployment = deploy_for_search(s);
-  SystemStates states(s, deployment, options);
-  const auto run = prevent(states, {.property = property, .go_on = go_on});
-  if (!run) return {};
-  Prevention result;
-  Counterexample way(s);
-  for (std::size_t i = 1; i < run->states.size(); ++i)
-    way.add(states.event_between(run->states[i - 1], run->states[i]), states);
-  result.events = way.events();
-  result.stages = run->stages;
-  if (run->returned) result.returned = {run->returned->earlier, run->returned->stage, run->returned->growth};
-  result.scenario = with_own_verdict(way.scenario());
-  return result;
+  return with_fitting_options(options, [&](const ExploreOptions& fitting) -> std::optional<Prevention> {
+    SystemStates states(s, deploy_for_search(s), fitting);
+    if (const auto& all = states.histories().liveness_properties(); !all.contains(property))
+      throw std::invalid_argument(property + " is no liveness property of this algorithm; it has " +
+                                  (all.empty() ? "none" : enumerate(std::vector(all.begin(), all.end()))));
+    const auto run = prevent(states, {.property = property, .go_on = go_on});
+    if (!run) return {};
+    Prevention result;
+    const Counterexample way(s, states, run->states, false);
+    result.events = way.events();
+    result.stages = run->stages;
+    if (run->returned) result.returned = {run->returned->earlier, run->returned->stage, run->returned->growth};
+    result.scenario = way.scenario();
+    result.scenario.until += scenario.until - Time{};  // to show what happens without the adversary
+    result.scenario = with_own_verdict(result.scenario);
+    return result;
+  });
 }
 
 }  // namespace faultline

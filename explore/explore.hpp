@@ -1,14 +1,17 @@
 // explore.hpp: visits every state that the processes of a scenario can reach, whatever the network does.
 //
 // A run of a scenario shows one schedule. A search shows all of them: each message may arrive at any time, each timer
-// may fire as soon as it is the next one of its process, and processes may crash at any time. If a process crashes in
-// the middle of a step, any of the messages of this step may be lost. Random numbers take every value (of more than
-// eight values, only the smallest and the largest).
+// may fire as soon as it is the next one of its process, and processes may crash at any time. Any message of a process
+// that has crashed may be lost. A liar may keep back each message, or send it with other values. Random numbers take
+// every value (of more than eight values, only the smallest and the largest).
 //
 // Time. There is no common time. If a timer fires, the clock of its process has reached that time, and the other clocks
 // have not moved. If an algorithm relies on synchrony, its timers fire only when no message is on its way, because it
-// may assume that messages are faster than its time-outs.
+// may assume that messages are faster than its time-outs. A perfect failure detector may report a crash at any time
+// after the last message of the crashed process.
 #pragma once
+#include <set>
+
 #include "check/check.hpp"
 #include "explore/search.hpp"
 
@@ -18,6 +21,7 @@ namespace faultline {
 struct FaultBudget {
   std::uint32_t crashes = 0, restarts = 0;
   std::uint32_t losses = 0, duplicates = 0;  ///< of messages
+  std::uint32_t lies = 0;                    ///< messages that the liars of the scenario change; `most`: any number
 
   static constexpr std::uint32_t most = 255;
 };
@@ -27,25 +31,31 @@ struct ExploreOptions : SearchOptions {
   /// How many timers may fire in one run; nothing: any number. Algorithms that send again after each time-out have
   /// infinitely many states.
   std::optional<std::uint32_t> most_timers{};
-  /// Only runs that differ from the run of the scenario in at most so many choices. See explore/near_run.hpp.
-  std::optional<std::uint32_t> most_changes{};
+  /// How many steps may draw random numbers after the start; nothing: any number. This limits the rounds of a
+  /// randomized consensus.
+  std::optional<std::uint32_t> most_draws{};
   bool has_luck = true;  ///< false: every random number is 0, so the algorithm is deterministic
-  /// Leave out states that make no difference: see explore/local_graph.hpp and explore/symmetry.hpp.
-  bool drop_idle_messages = true, use_symmetry = true;
+  /// Leave out states that make no difference: see local_graph.hpp, symmetry.hpp and partial_order.cpp.
+  bool use_local_graph = true, use_symmetry = true, use_partial_order = true;
+  /// The most bytes for the LocalGraph. explore() raises this if the system has many states.
+  std::uint64_t graph_memory = 3'000'000;
+  /// The clock of each process is a part of its state. explore() sets this if messages have times in them.
+  bool keeps_clocks = false;
 };
 
 /// One event on the way to a violation.
 struct ExploredEvent {
-  enum class Kind : std::uint8_t { Start, Request, Deliver, Timer, Crash, Restart, Lose, Duplicate };
+  enum class Kind : std::uint8_t { Start, Request, Deliver, Lie, Timer, Crash, Restart, Lose, Duplicate };
   Kind kind;
   ProcessId process;                   ///< that handles the event; of Lose and Duplicate: that would get the message
   ProcessId from{};                    ///< of a message
   std::uint32_t type = 0;              ///< of the message, the timer or the request
   std::string body{};                  ///< its bytes
   std::vector<std::uint64_t> draws{};  ///< random numbers of the step
-  /// The process crashed in the middle of this step, and its last messages reach only these processes.
-  std::optional<std::vector<ProcessId>> last_receivers{};
-  std::vector<Payload> indications{};  ///< of the outermost module
+  std::vector<Payload> indications{};  ///< of the modules that are judged
+  bool is_of_liar = false;             ///< the sender of the message lies
+  bool is_heartbeat = false;           ///< the message is one of a perfect failure detector
+  bool is_ignored = false;             ///< the message has no effect
 };
 
 /// Was every run that never ends judged, too?
@@ -54,9 +64,11 @@ enum class EndlessRuns : std::uint8_t {
   NotNeeded,   ///< the search found a violation before, or it was not complete
   NeedTime,    ///< the algorithm relies on a network that is fast in the end, and an endless run may never come so far
   NeedMemory,  ///< the graph of the states needs more than the search may have
+  NeedBudget,  ///< runs were cut off at the limit of timers or of draws
 };
 
 struct Exploration : SearchResult {
+  std::size_t requests = 0;    ///< that the clients make
   std::size_t symmetries = 0;  ///< ways to exchange processes that make no difference
   /// The property that is violated after `events`, if there is one.
   std::optional<Finding> violation{};
@@ -65,17 +77,22 @@ struct Exploration : SearchResult {
   /// one.
   std::optional<std::size_t> repeats_from{};
   EndlessRuns endless_runs = EndlessRuns::NotNeeded;
-  /// A run of this scenario does exactly what `events` say. If they repeat, it repeats them several times, and then
-  /// goes on as usual.
+  /// A run of this scenario does exactly what `events` say. If they repeat, it repeats them several times. Its
+  /// `until` is the time of the last event.
   std::optional<Scenario> scenario{};
   /// How often each property was judged. 0: no history could have violated it.
   std::map<std::string, std::uint64_t> judged{};
-  bool is_synchronous = false;  ///< time-outs were later than all messages
+  std::set<std::string> liveness{};  ///< those properties that are liveness properties
+  /// Liveness properties that did not hold in a run in which they were not promised, each with the reason.
+  std::map<std::string, std::string> excused{};
+  bool is_synchronous = false;       ///< no time-out was too early
+  bool has_skipped_numbers = false;  ///< of a random number, only the smallest and the largest value were tried
+  bool is_confirmed = false;         ///< the run of `scenario` has the verdict "violated" for the same property
 };
 
-/// The faults that the algorithm of a stack tolerates: one crash if it tolerates any, and one restart if its system
-/// model has restarts.
-FaultBudget tolerated_faults(const Stack&, std::uint32_t processes);
+/// The faults that the algorithm of a scenario tolerates: one crash if it tolerates one more faulty process than its
+/// liars, and one restart if its system model has restarts. If the scenario has a fault `lie`, any number of lies.
+FaultBudget tolerated_faults(const Scenario&);
 
 /// Explores the scenario. Clients make the same requests as in a run without faults, each as early or as late as it
 /// can. If no message may be lost or come twice, perfect links are DirectLink, unless the scenario names another
@@ -84,7 +101,8 @@ FaultBudget tolerated_faults(const Stack&, std::uint32_t processes);
 Exploration explore(const Scenario&, const ExploreOptions& = {});
 
 /// The exact probability that all processes of a randomized consensus decide within so many rounds, in the schedule
-/// that is worst for them. See explore/decision_chance.hpp. Returns nothing if `go_on` returned false.
+/// that is worst for them. See explore/decision_chance.hpp. Returns nothing if `go_on` returned false. Throws
+/// std::invalid_argument if the algorithm reports no rounds, or if a process lies.
 std::optional<double> chance_to_decide(const Scenario&, std::uint32_t rounds,
                                        const std::function<bool(std::uint64_t states)>& go_on = {});
 
@@ -100,8 +118,8 @@ struct Prevention {
   std::optional<Return> returned{};
   Scenario scenario{};  ///< its run has these events, and then goes on as usual
 };
-/// Looks for such a schedule, without crashes and losses. Returns nothing if there is none. Calls `go_on` for each
-/// stage.
+/// Looks for such a schedule, without crashes and losses. Returns nothing if it finds none, which proves nothing. Calls
+/// `go_on` for each stage.
 std::optional<Prevention> prevent(const Scenario&, const std::string& property, bool has_luck,
                                   const std::function<bool(std::uint64_t stages)>& go_on = {});
 

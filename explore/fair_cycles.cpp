@@ -6,11 +6,6 @@
 #include "sim/core/hash.hpp"
 
 namespace faultline {
-namespace {
-
-constexpr std::uint32_t no_draw = 0xffff'ffff;
-
-}  // namespace
 
 // ---- the graph ----------------------------------------------------------------------------------
 
@@ -26,7 +21,11 @@ class FairCycles::Builder final : public StateVisitor {
       const std::string state(graph_.bytes(parent_));
       is_open_ = graph_.states_.broken_for_ever(state) != nullptr;
       graph_.states_.next(state, *this);
-      if (parent_ % 1024 == 0 && memory() > graph_.most_memory_) return false;
+      if (is_open_) add_waiting_duties();
+      if (parent_ % 4096 != 0) continue;
+      const SearchOptions& options = graph_.options_;
+      if (memory() + graph_.states_.memory() > options.most_memory) return false;
+      if (options.go_on && !options.go_on({.states = parent_})) return false;
     }
     graph_.first_edge_.push_back(graph_.edges_.size());
     return true;
@@ -41,12 +40,18 @@ class FairCycles::Builder final : public StateVisitor {
     }
     if (!is_open_) return;
     const SystemEvent& e = graph_.states_.last_event();
-    const std::uint32_t draw = e.crash ? no_draw : e.draw;
-    graph_.edges_.push_back({known->second, graph_.states_.duty_of_last_event(), draw});
+    graph_.edges_.push_back({known->second, graph_.states_.duty_of_last_event(), e.draw});
   }
   void wrong() override {}
 
  private:
+  /// A duty that has to wait is an edge that no run can take.
+  void add_waiting_duties() {
+    for (Duty duty : graph_.states_.duties()) {
+      const auto edges = std::span(graph_.edges_).subspan(graph_.first_edge_.back());
+      if (std::ranges::find(edges, duty, &Edge::duty) == edges.end()) graph_.edges_.push_back({parent_, duty, 0, true});
+    }
+  }
   std::uint64_t memory() const {
     constexpr std::uint64_t of_entry = 40;  // in numbers_
     return graph_.bytes_.capacity() + graph_.edges_.capacity() * sizeof(Edge) +

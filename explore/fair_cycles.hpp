@@ -18,12 +18,12 @@ struct EndlessRun {
 
 class FairCycles {
  public:
-  /// `states` must have no wrong state. The graph takes at most so many bytes.
-  FairCycles(SystemStates& states, std::uint64_t most_memory) : states_(states), most_memory_(most_memory) {
-    states.ignore_symmetry();
+  /// `states` must have no wrong state. Of the options, `most_memory` and `go_on` count.
+  FairCycles(SystemStates& states, const SearchOptions& options) : states_(states), options_(options) {
+    states.visit_all_orders();
   }
 
-  /// Visits all states. Returns false if their graph needs too much memory.
+  /// Visits all states. Returns false if their graph needs too much memory, or if the search was interrupted.
   bool build();
   /// An endless run that violates a liveness property, if there is one.
   std::optional<EndlessRun> find();
@@ -54,7 +54,7 @@ class FairCycles {
   void go_on(std::vector<Node>& cycle, const std::function<bool(Node)>& is_wanted);
 
   SystemStates& states_;
-  const std::uint64_t most_memory_;
+  const SearchOptions& options_;
   std::string bytes_;                      // of all states
   std::vector<std::uint64_t> first_byte_;  // by state
   std::vector<std::uint64_t> first_edge_;  // by state

@@ -6,19 +6,49 @@
 
 namespace faultline {
 
-Histories::Histories(const Stack& stack, std::uint32_t processes)
-    : algorithm_(*stack.root().algorithm),
-      needs_(needs_of(stack.root())),
-      processes_(processes),
-      tolerated_(tolerated_by(stack.root(), processes)),
-      histories_(1) {
-  for (const auto& properties : {algorithm_.port->properties, algorithm_.properties})
-    for (const Property& p : properties) judged_[std::string(p.check)] = 0;
+Histories::Histories(const Deployment& deployment, std::uint32_t processes) : stack_(deployment.main()) {
+  const Layer& root = stack_->root();
+  RunFacts& facts = first_facts_;
+  facts.processes = deployment.members(processes);
+  facts.crashed.assign(processes, false);
+  facts.tolerated = tolerated_by(root, facts.processes);
+  facts.tolerated_liars = liars_tolerated_by(root, facts.processes);
+  for (std::uint32_t p = 0; p < processes; ++p) {
+    const bool lies = deployment.is_liar(ProcessId{p});
+    facts.correct.push_back(!lies);
+    facts.liars += lies && p < facts.processes;
+    if (deployment.has_liars()) liars_.push_back(lies);
+  }
+  add_modules(root, {}, std::string(root.algorithm->name), 0);
+  number_of(std::vector<std::uint32_t>{});
+}
+
+void Histories::add_modules(const Layer& layer, const std::string& path, const std::string& name, std::size_t depth) {
+  const Algorithm& algorithm = *layer.algorithm;
+  if (depth == 0 || algorithm.port->usage == Usage::Inner) {
+    modules_.push_back({&layer, process_.at(path), path, depth == 0 ? "" : name, depth == 1});
+    for (const auto& properties : {algorithm.port->properties, algorithm.properties})
+      for (const Property& p : properties) {
+        judged_[std::string(p.check)] = 0;
+        if (p.kind == PropertyKind::Liveness) liveness_.emplace(p.check);
+      }
+  }
+  for (const PartInfo& part : algorithm.parts)
+    if (part.kind == PartKind::Use)
+      add_modules(*layer.parts[part.index], path + std::string(FieldAddress(part.field)),
+                  name + "." + std::string(part.field), depth + 1);
+}
+
+std::optional<std::uint32_t> Histories::find_module(std::string_view path) const {
+  for (std::uint32_t i = 0; i < modules_.size(); ++i)
+    if (modules_[i].path == path) return i;
+  return {};
 }
 
 std::uint32_t Histories::number_of(const SeenEvent& e) {
   const std::string key =
-      codec::encode(std::tuple(static_cast<std::uint8_t>(e.kind), e.process, e.type ? e.type->id : 0)) + e.bytes;
+      codec::encode(std::tuple(static_cast<std::uint8_t>(e.kind), e.process, e.type ? e.type->id : 0, e.module)) +
+      e.bytes;
   const auto [at, is_new] = event_numbers_.emplace(key, static_cast<std::uint32_t>(events_.size()));
   if (is_new) events_.push_back({e, e.type ? values_.decode(*e.type, e.bytes) : nullptr});
   return at->second;
@@ -27,12 +57,21 @@ std::uint32_t Histories::number_of(const SeenEvent& e) {
 std::uint32_t Histories::after(std::uint32_t history, std::uint32_t event) {
   const std::uint64_t step = std::uint64_t{history} << 32 | event;
   if (const std::uint32_t known = next_.find(step); known != NumberMap::none) return known;
-  remember();
+  throw_if_frozen();
   std::vector<std::uint32_t> events = histories_[history].events;
   events.push_back(event);
-  const auto [at, is_first] = history_numbers_.emplace(key_of(events), static_cast<std::uint32_t>(histories_.size()));
-  if (is_first) histories_.push_back({std::move(events)});
-  next_.add(step, at->second);
+  const std::uint32_t longer = number_of(std::move(events));
+  next_.add(step, longer);
+  return longer;
+}
+
+std::uint32_t Histories::number_of(std::vector<std::uint32_t> events) {
+  const auto [at, is_new] = history_numbers_.emplace(key_of(events), static_cast<std::uint32_t>(histories_.size()));
+  if (!is_new) return at->second;
+  constexpr std::uint64_t of_entry = 100;  // in history_numbers_
+  memory_ += sizeof(History) + of_entry + 2 * at->first.size();
+  events.shrink_to_fit();
+  histories_.push_back({std::move(events)});
   return at->second;
 }
 
@@ -40,7 +79,7 @@ std::uint32_t Histories::exchanged(std::uint32_t history, std::uint32_t number,
                                    const std::vector<std::uint32_t>& events) {
   const std::uint64_t key = std::uint64_t{history} << 32 | number;
   if (const std::uint32_t known = exchanged_.find(key); known != NumberMap::none) return known;
-  remember();
+  throw_if_frozen();
   std::uint32_t other = empty;
   for (std::uint32_t event : histories_[history].events) other = after(other, events[event]);
   exchanged_.add(key, other);
@@ -48,83 +87,107 @@ std::uint32_t Histories::exchanged(std::uint32_t history, std::uint32_t number,
 }
 
 /// If the order of events at different processes does not matter, histories that differ only in it have the same key.
+/// It does not matter for inner modules, because their properties compare what the processes have at one position.
 std::string Histories::key_of(const std::vector<std::uint32_t>& events) const {
   std::vector<std::uint32_t> key = events;
-  if (algorithm_.port->is_judged_by_process)
-    std::ranges::stable_sort(key, {}, [this](std::uint32_t e) { return events_[e].event.process; });
+  const bool is_by_process = stack_->root().algorithm->port->is_judged_by_process;
+  std::ranges::stable_sort(key, {}, [&](std::uint32_t number) {
+    const SeenEvent& e = event(number);
+    return std::pair(e.module, is_by_process || e.module > 0 ? e.process : nobody);
+  });
   return {reinterpret_cast<const char*>(key.data()), key.size() * sizeof key[0]};
 }
 
 const Finding* Histories::broken(std::uint32_t number) {
   History& history = histories_[number];
   if (!history.is_judged) {
-    remember();
+    throw_if_frozen();
     history.is_judged = true;
-    history.broken = judge(history, {}, false);
+    history.broken = judge(history, {});
   }
-  return history.broken ? &*history.broken : nullptr;
+  return history.broken.get();
 }
 
 const Finding* Histories::broken_at_end(std::uint32_t number, End end) {
   History& history = histories_[number];
   auto known = history.broken_at_end.find(end);
   if (known == history.broken_at_end.end()) {
-    remember();
-    RunFacts facts;
-    facts.lossless = facts.lossless_since_disturbance = facts.all_arrived = end.is_lossless;
-    if (end.is_synchronous) facts.bound = std::chrono::hours(1);
-    known = history.broken_at_end.emplace(end, judge(history, facts, true)).first;
+    throw_if_frozen();
+    known = history.broken_at_end.emplace(end, judge(history, end)).first;
   }
-  return known->second ? &*known->second : nullptr;
+  return known->second.get();
 }
 
-/// Shows the events to new checkers, one in each millisecond, and returns the first property that they find broken.
-std::optional<Finding> Histories::judge(const History& history, RunFacts facts, bool is_end) {
-  const std::unique_ptr<Checker> port = make_checker(algorithm_.port->name, processes_);
-  const std::unique_ptr<Checker> own =
-      algorithm_.properties.empty() ? nullptr : make_checker(algorithm_.name, processes_);
-  facts.processes = processes_;
-  facts.correct.assign(processes_, true);
-  facts.crashed.assign(processes_, false);
-  facts.quiescent = is_end;
-  facts.tolerated = tolerated_;
+/// `end` is nothing if the run goes on.
+RunFacts Histories::facts_of(const History& history, std::optional<End> end) const {
+  RunFacts facts = first_facts_;
+  facts.quiescent = end.has_value();
+  if (end) facts.lossless = facts.lossless_since_disturbance = facts.all_arrived = end->is_lossless;
+  if (end && end->is_synchronous) facts.bound = std::chrono::hours(1);
+  for (std::uint32_t number : history.events) {
+    const SeenEvent& e = event(number);
+    if (e.kind == SeenEvent::Kind::Crash) {
+      facts.crashed[index(e.process)] = true;
+      facts.correct[index(e.process)] = false;
+    } else if (e.kind == SeenEvent::Kind::Restart) {
+      facts.crashes_final = false;
+      facts.correct[index(e.process)] = stack_->root().algorithm->about.model == Model::FailRecovery;
+    }
+  }
+  facts.last_disturbance = Time{std::chrono::milliseconds(history.events.size())};
+  facts.end = facts.last_disturbance + std::chrono::hours(1);
+  return facts;
+}
+
+/// Shows the events of a module to a checker, one in each millisecond.
+void Histories::show(const History& history, std::uint32_t module, Checker& checker) const {
+  checker.know_liars(liars_);
   Time at{};
+  std::uint64_t record = 0;
   for (std::uint32_t number : history.events) {
     at += std::chrono::milliseconds(1);
-    const auto& [event, value] = events_[number];
-    if (event.kind == SeenEvent::Kind::Problem) {
-      Finding unreadable;
-      unreadable.check = "READABLE";
-      unreadable.verdict = Verdict::Violated;
-      unreadable.text = event.bytes;
-      return unreadable;
+    const auto& [e, value] = events_[number];
+    const Observation o{at,     ++record, e.process, modules_[e.module].module, e.kind == SeenEvent::Kind::Request,
+                        e.type, value,    at};
+    if (e.kind == SeenEvent::Kind::Crash || e.kind == SeenEvent::Kind::Restart) {
+      if (e.module != module) continue;
+      if (e.kind == SeenEvent::Kind::Crash) checker.crash(e.process, at);
+      else checker.restart(e.process, at);
+    } else if (e.module == module) {
+      checker.see(o);
+    } else if (module == 0 && modules_[e.module].is_below_root && checker.asks_for_below()) {
+      checker.see_below(o);
     }
-    for (Checker* checker : {port.get(), own.get()}) {
-      if (!checker) continue;
-      if (event.kind == SeenEvent::Kind::Crash) checker->crash(event.process, at);
-      else if (event.kind == SeenEvent::Kind::Restart) checker->restart(event.process, at);
-      else checker->see({at, 0, event.process, nullptr, event.kind == SeenEvent::Kind::Request, event.type, value, at});
-    }
-    if (event.kind == SeenEvent::Kind::Crash) facts.crashed[index(event.process)] = true;
-    if (event.kind == SeenEvent::Kind::Crash) facts.correct[index(event.process)] = false;
-    if (event.kind == SeenEvent::Kind::Restart) facts.crashes_final = false;
-    if (event.kind == SeenEvent::Kind::Restart && algorithm_.about.model == Model::FailRecovery)
-      facts.correct[index(event.process)] = true;
-    facts.last_disturbance = at;
   }
-  facts.end = at + std::chrono::hours(1);
-  const auto judge_with = [&](Checker* checker, std::string_view name,
-                              std::span<const Property> properties) -> std::optional<Finding> {
-    if (!checker) return {};
-    for (Finding& f : checker->finish(facts).findings(name, properties, needs_, facts)) {
-      if (f.kind == PropertyKind::Liveness && !is_end) continue;
-      judged_[f.check] += f.judged;
-      if (f.verdict == Verdict::Violated) return std::move(f);
+}
+
+/// Returns the first property that new checkers find broken, or null.
+std::unique_ptr<Finding> Histories::judge(const History& history, std::optional<End> end) {
+  for (std::uint32_t number : history.events)
+    if (const SeenEvent& e = event(number); e.kind == SeenEvent::Kind::Problem)
+      return std::make_unique<Finding>(Finding{.check = "READABLE", .verdict = Verdict::Violated, .text = e.bytes});
+  const RunFacts facts = facts_of(history, end);
+  const Needs of_all = Needs::Honest | (may_recover(stack_->root()) ? Needs::None : Needs::Stop);
+  for (std::uint32_t module = 0; module < modules_.size(); ++module) {
+    const Layer& layer = *modules_[module].layer;
+    const Algorithm& a = *layer.algorithm;
+    for (const auto& [name, properties] :
+         {std::pair(a.port->name, a.port->properties), std::pair(a.name, a.properties)}) {
+      const auto checker =
+          properties.empty() ? nullptr : make_checker(name, static_cast<std::uint32_t>(facts.correct.size()));
+      if (!checker) continue;
+      show(history, module, *checker);
+      for (Finding& f : checker->finish(facts).findings(name, properties, needs_of(layer) | of_all, facts)) {
+        if (f.kind == PropertyKind::Liveness && !end) continue;
+        judged_[f.check] += f.judged;
+        if (f.verdict == Verdict::Inconclusive && f.missed) excused_.emplace(f.check, f.text);
+        if (f.verdict != Verdict::Violated) continue;
+        f.module = modules_[module].name;
+        return std::make_unique<Finding>(std::move(f));
+      }
     }
-    return {};
-  };
-  if (auto found = judge_with(port.get(), algorithm_.port->name, algorithm_.port->properties)) return found;
-  return judge_with(own.get(), algorithm_.name, algorithm_.properties);
+  }
+  return nullptr;
 }
 
 namespace {
@@ -135,42 +198,46 @@ using SavedHistory = std::tuple<std::vector<std::uint32_t>, bool, std::vector<st
 void Histories::save(SavedFile& file) const {
   file.write(std::uint64_t{events_.size()});
   for (const auto& [e, _] : events_)
-    file.write_text(
-        codec::encode(std::tuple(static_cast<std::uint8_t>(e.kind), e.process, e.type ? e.type->id : 0, e.bytes)));
+    file.write_text(codec::encode(
+        std::tuple(static_cast<std::uint8_t>(e.kind), e.process, e.type ? e.type->id : 0, e.bytes, e.module)));
   file.write(std::uint64_t{histories_.size()});
   for (const History& h : histories_) {
-    SavedHistory saved{h.events, h.is_judged, {}};
+    SavedHistory saved{h.events, h.is_judged && !h.broken, {}};
     for (const auto& [end, _] : h.broken_at_end) std::get<2>(saved).emplace_back(end.is_lossless, end.is_synchronous);
     file.write_text(codec::encode(saved));
   }
   file.write_text(codec::encode(judged_));
+  file.write_text(codec::encode(excused_));
 }
 
 void Histories::load(SavedFile& file) {
   std::uint64_t count = 0;
   file.read(count);
   for (; count > 0; --count) {
-    const auto e = codec::decode<std::tuple<std::uint8_t, ProcessId, std::uint32_t, std::string>>(file.read_text());
+    const auto e =
+        codec::decode<std::tuple<std::uint8_t, ProcessId, std::uint32_t, std::string, std::uint32_t>>(file.read_text());
     if (!e) throw std::runtime_error("the file of the search is damaged");
-    const auto& [kind, process, type, bytes] = *e;
-    number_of({static_cast<SeenEvent::Kind>(kind), process, type ? type_with(type) : nullptr, bytes});
+    const auto& [kind, process, type, bytes, module] = *e;
+    number_of(SeenEvent{static_cast<SeenEvent::Kind>(kind), process, type ? type_with(type, module) : nullptr, bytes,
+                        module});
   }
-  histories_.clear();
   for (file.read(count); count > 0; --count) {
     const auto saved = codec::decode<SavedHistory>(file.read_text());
     if (!saved) throw std::runtime_error("the file of the search is damaged");
     const auto& [events, is_judged, ends] = *saved;
-    if (!histories_.empty()) history_numbers_.emplace(key_of(events), static_cast<std::uint32_t>(histories_.size()));
-    histories_.push_back({events, is_judged});
+    History& history = histories_[number_of(events)];
+    history.is_judged = is_judged;
     for (const auto& [is_lossless, is_synchronous] : ends)
-      histories_.back().broken_at_end.emplace(End{is_lossless, is_synchronous}, std::nullopt);
+      history.broken_at_end.emplace(End{is_lossless, is_synchronous}, nullptr);
   }
   judged_ = codec::decode<decltype(judged_)>(file.read_text()).value_or(judged_);
+  excused_ = codec::decode<decltype(excused_)>(file.read_text()).value_or(excused_);
 }
 
 /// The type of a request, an indication or a report.
-const Type* Histories::type_with(std::uint32_t id) const {
-  for (const auto& types : {algorithm_.port->requests, algorithm_.port->indications})
+const Type* Histories::type_with(std::uint32_t id, std::uint32_t module) const {
+  const PortInfo& port = *modules_.at(module).layer->algorithm->port;
+  for (const auto& types : {port.requests, port.indications})
     for (const Type* type : types)
       if (type->id == id) return type;
   const Type* const report = find_type(id);

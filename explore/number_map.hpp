@@ -23,6 +23,12 @@ class NumberMap {
     }
     slots_[place(key)] = {key, number};
   }
+  /// Calls `visit(key, number)` for each entry.
+  template <class Visit> void each(const Visit& visit) const {
+    for (const Slot& slot : slots_)
+      if (slot.number != none) visit(slot.key, slot.number);
+  }
+  std::uint64_t memory() const { return slots_.size() * sizeof(Slot); }
 
  private:
   struct Slot {

@@ -93,17 +93,12 @@ class Search {
         waiting_(options.most_memory / 8) {}
 
   SearchResult run() {
+    if (!options_.file.empty()) check_file();
     if (!options_.file.empty() && std::filesystem::exists(options_.file)) {
       load();
     } else {
       NextStates first;
-      struct Begin final : StateVisitor {
-        NextStates& first;
-        explicit Begin(NextStates& f) : first(f) {}
-        void visit(std::string_view state) override { first.visit(state); }
-        void wrong() override {}
-      } begin(first);
-      space_.begin(begin);
+      space_.begin(first);
       add(first, none);
       result_.transitions = 0;
       left_in_level_ = waiting_.size();
@@ -137,6 +132,9 @@ class Search {
     left_in_level_ -= batch_.ends.size();
     expander_.expand(batch_, found_);
     for (std::size_t i = 0; i < batch_.ends.size(); ++i) {
+      constexpr std::size_t ahead = 6;
+      if (i + ahead < batch_.ends.size())
+        for (std::uint64_t fingerprint : found_[i + ahead].fingerprints) seen_.prefetch(fingerprint);
       const std::uint32_t parent = expanded_++;
       if (found_[i].is_wrong) {
         result_.path = path_to(parent);
@@ -153,11 +151,8 @@ class Search {
   }
 
   void add(const NextStates& found, std::uint32_t parent) {
-    constexpr std::size_t ahead = 8;
     const auto& fingerprints = found.fingerprints;
-    for (std::size_t i = 0; i < std::min(ahead, fingerprints.size()); ++i) seen_.prefetch(fingerprints[i]);
     for (std::size_t i = 0; i < fingerprints.size(); ++i) {
-      if (i + ahead < fingerprints.size()) seen_.prefetch(fingerprints[i + ahead]);
       ++result_.transitions;
       if (!seen_.insert(fingerprints[i])) continue;
       ++result_.states;
@@ -170,40 +165,38 @@ class Search {
     result_.end = end;
     result_.memory = std::max(result_.memory, memory());
     if (options_.file.empty()) return std::move(result_);
-    if (end == SearchEnd::Memory || end == SearchEnd::Asked) save();
+    if (end == SearchEnd::Memory || end == SearchEnd::Asked || end == SearchEnd::Depth) save();
     else std::filesystem::remove(options_.file);
     return std::move(result_);
   }
-  std::uint64_t memory() const { return seen_.memory() + origins_.size() * sizeof(Origin) + waiting_.memory(); }
+  std::uint64_t memory() const {
+    return seen_.memory() + origins_.size() * sizeof(Origin) + waiting_.memory() + space_.memory();
+  }
 
   /// Finds the states on the way to a state again, by the events that led there.
   std::vector<std::string> path_to(std::uint32_t state) {
     std::vector<std::uint32_t> events;
     for (; state != none; state = origins_[state].parent) events.push_back(origins_[state].event);
-    struct Finder final : StateVisitor {
-      std::uint32_t left = 0;
-      std::string found;
-      void visit(std::string_view state) override {
-        if (left-- == 0) found = state;
-      }
-      void wrong() override {}
-    };
     std::vector<std::string> path;
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
-      Finder finder;
-      finder.left = *event;
-      if (path.empty()) space_.begin(finder);
-      else space_.next(path.back(), finder);
-      path.push_back(std::move(finder.found));
+      NextStates found;
+      if (path.empty()) space_.begin(found);
+      else found.find(space_, path.back());
+      path.emplace_back(found.next[*event]);
     }
     return path;
   }
 
   // ---- a search that was interrupted
-  static constexpr std::string_view format = "Faultline search 1";
+  static constexpr std::string_view format = "Faultline search 2";
+  std::string unfinished() const { return options_.file + ".new"; }
+  /// Throws now, and not after hours, if the file cannot be written.
+  void check_file() const {
+    SavedFile(unfinished(), "wb").close();
+    std::filesystem::remove(unfinished());
+  }
   void save() {
-    const std::string unfinished = options_.file + ".new";
-    SavedFile file(unfinished, "wb");
+    SavedFile file(unfinished(), "wb");
     file.write_text(format);
     file.write_text(options_.identity);
     for (std::uint64_t n : {result_.states, result_.transitions, result_.depth, result_.ends, left_in_level_})
@@ -214,7 +207,7 @@ class Search {
     waiting_.save(file);
     space_.save(file);
     file.close();
-    std::filesystem::rename(unfinished, options_.file);
+    std::filesystem::rename(unfinished(), options_.file);
   }
   void load() {
     SavedFile file(options_.file, "rb");

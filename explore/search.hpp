@@ -7,28 +7,7 @@
 // Several threads find the next states, and one thread adds them to those that are known. So the result does not depend
 // on the number of threads.
 //
-// A model need not have processes or messages. It can be any struct with a State:
-//
-//     struct Counter {                                   // two threads add 1 to a counter, without a lock
-//       struct State {
-//         int counter = 0;
-//         std::array<int, 2> place{}, read{};
-//       };
-//       void begin(const Found<State>& found) const { found({}); }
-//       void next(const State& s, const Found<State>& found) const {
-//         for (std::size_t t = 0; t < 2; ++t) {
-//           State after = s;
-//           if (s.place[t] == 0) after.read[t] = s.counter;
-//           else if (s.place[t] == 1) after.counter = s.read[t] + 1;
-//           else continue;
-//           ++after.place[t];
-//           found(after);
-//         }
-//       }
-//       bool holds(const State& s) const { return s.place != std::array{2, 2} || s.counter == 2; }
-//     };
-//     const auto result = search_model(Counter{});
-//     // result.states is 13, and result.path shows how an addition is lost
+// A model need not have processes or messages. See "A model of your own" in docs/verification.md.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -56,6 +35,17 @@ class StateVisitor {
   ~StateVisitor() = default;
 };
 
+/// A visitor that calls a function for each state, and ignores wrong states.
+template <class Function> class EachState final : public StateVisitor {
+ public:
+  explicit EachState(Function function) : function_(std::move(function)) {}
+  void visit(std::string_view state) override { function_(state); }
+  void wrong() override {}
+
+ private:
+  Function function_;
+};
+
 /// The states of a system, and how one leads to another.
 class StateSpace {
  public:
@@ -70,6 +60,8 @@ class StateSpace {
   /// reader had to change it, it throws NeedsOwner. The search then asks the state space itself, after the readers.
   virtual void freeze(bool) {}
   struct NeedsOwner {};
+  /// About how many bytes `next` has used for the things that it remembers.
+  virtual std::uint64_t memory() const { return 0; }
 
   // ---- for a search that is interrupted: what `next` has learned
   virtual void save(SavedFile&) const {}
@@ -92,7 +84,7 @@ struct SearchResult {
   std::uint64_t depth = 0;        ///< events from a first state to the states that are farthest from it
   std::uint64_t ends = 0;         ///< states from which no event leads on
   SearchEnd end = SearchEnd::Complete;
-  std::uint64_t memory = 0;  ///< bytes that the search itself has used, at most
+  std::uint64_t memory = 0;  ///< the most bytes that the search has used at one time
   bool is_complete() const { return end == SearchEnd::Complete; }
   /// The shortest way to a wrong state, from a first state on. Empty if no visited state is wrong.
   std::vector<std::string> path{};
@@ -108,8 +100,8 @@ struct SearchOptions {
   /// Is called now and then. The search ends if it returns false.
   std::function<bool(const SearchResult&)> go_on{};
   std::uint32_t threads = 1;  ///< the result does not depend on it
-  /// If this is not empty, a search that ends before it is complete is written to this file. The next search with the
-  /// same file goes on from there. It throws std::runtime_error if the file belongs to a search with another
+  /// If this is not empty, a search that ends by `go_on`, memory or depth is written to this file. The next search with
+  /// the same file goes on from there. It throws std::runtime_error if the file belongs to a search with another
   /// `identity`.
   std::string file{};
   std::string identity{};
@@ -154,7 +146,7 @@ template <class Model> class ModelStates final : public StateSpace {
 }  // namespace detail
 
 /// Visits every state of a model. The model has a plain struct `State`, and the functions `begin`, `next` and `holds`
-/// of the example above.
+/// as in docs/verification.md.
 template <class Model> auto search_model(const Model& model, const SearchOptions& options = {}) {
   detail::ModelStates<Model> states(model);
   ModelResult<typename Model::State> result{search(states, options)};

@@ -3,8 +3,49 @@
 #include <algorithm>
 
 #include "check/judge.hpp"
+#include "sim/core/hash.hpp"
+#include "sim/engine/lies.hpp"
+#include "sim/engine/simulator.hpp"
 
 namespace faultline {
+namespace {
+
+/// The requests that the clients make in a run without faults, by process.
+std::vector<std::vector<ClientRequest>> requests_of(Scenario s, const Deployment& deployment) {
+  struct Requests final : Sink {
+    const PortInfo* port;
+    std::vector<std::vector<ClientRequest>> all;
+    void add(const Record& r) override {
+      if (r.kind != Kind::Request) return;
+      for (const RequestInfo& info : port->request_infos)
+        if (info.type->id == r.type) all[index(r.process)].push_back({&info, std::string(r.body)});
+    }
+  } requests;
+  requests.port = deployment.main()->root().algorithm->port;
+  requests.all.resize(s.processes.count);
+  s.faults.clear();
+  s.schedule = {};
+  // A client that waits for an answer must get to its next request. Only an endless workload needs the end of the run.
+  const auto is_endless = [](const Work& w) { return w.count > 1 && w.count == w.default_count(); };
+  if (std::ranges::none_of(s.workload, is_endless)) {
+    s.network = {};
+    s.until += std::chrono::seconds(10);
+  }
+  Simulator(s, deployment, {.sink = &requests}).run();
+  return std::move(requests.all);
+}
+
+std::string bytes_of_event(const Effect& e) {
+  std::string bytes(e.type->encoded_size(e.value), '\0');
+  e.type->encode(e.value, bytes.data());
+  return bytes;
+}
+
+std::uint64_t memory_of(const Outcome& o) {
+  return sizeof(std::vector<Outcome>) + sizeof o + 8 * (o.sent.size() + o.seen.size() + o.draws.size());
+}
+
+}  // namespace
 
 // ---- random numbers -------------------------------------------------------------------------------
 
@@ -32,12 +73,15 @@ class Steps::Choices final : public Chooser {
     return result;
   }
 
-  /// Prepares the next combination. Returns false if there is none.
-  bool next() {
+  /// Prepares the same combination again.
+  void rewind() {
     at_ = 0;
     draws.clear();
     coins.clear();
     chance = 1;
+  }
+  /// Prepares the next combination. Returns false if there is none.
+  bool next() {
     while (!taken_.empty() && taken_.back().chosen + 1 == taken_.back().options) taken_.pop_back();
     if (taken_.empty()) return false;
     ++taken_.back().chosen;
@@ -66,34 +110,56 @@ std::size_t LocalState::due_timers() const {
   return due;
 }
 
-Steps::Steps(std::shared_ptr<const Stack> stack, std::vector<std::vector<ClientRequest>> requests, bool may_restart,
-             bool has_luck, Histories& histories)
-    : stack_(std::move(stack)),
-      requests_(std::move(requests)),
-      may_restart_(may_restart),
-      has_luck_(has_luck),
-      is_sequential_(stack_->root().algorithm->port->usage == Usage::Sequential),
-      memory_(2 * slowest_timer(*stack_) + std::chrono::milliseconds(1)),
+Steps::Steps(const Scenario& s, const Deployment& deployment, const ExploreOptions& options, Histories& histories)
+    : deployment_(deployment),
+      signatures_(s.seed, s.protocol.signatures),
+      requests_(requests_of(s, deployment)),
+      may_restart_(options.faults.restarts > 0),
+      has_luck_(options.has_luck),
+      keeps_clocks_(options.keeps_clocks),
+      is_sequential_(deployment.main()->root().algorithm->port->usage == Usage::Sequential),
+      horizon_(2 * slowest_timer(*deployment.main()) + std::chrono::milliseconds(1)),
       histories_(histories) {
-  for (std::uint32_t p = 0; p < requests_.size(); ++p) ids_.push_back(ProcessId{p});
+  for (std::uint32_t p = 0; p < deployment.members(s.processes.count); ++p) ids_.push_back(ProcessId{p});
+  const Stack& stack = *deployment.main();
+  for (const auto& [port, layer] : stack.services())
+    if (layer->algorithm->name == "ExcludeOnTimeout" && stack.layer("DirectLink") && !stack.transport())
+      detector_ = Process::service_path(port);
 }
 
-std::uint32_t Steps::first_state(ProcessId p) { return number_of(LocalState{p, Process(stack_)}); }
+bool Steps::is_of_detector(std::string_view bytes) const {
+  Wire wire;
+  return has_detector() && wire.read(bytes) && wire.path.starts_with(detector_);
+}
+
+Process Steps::process_of(const LocalState& s) const {
+  Process process(deployment_.of(s.id));
+  if (!process.get(s.process)) throw std::logic_error("a process cannot read its own state");
+  return process;
+}
+
+std::uint32_t Steps::first_state(ProcessId p) { return number_of(LocalState{p, Process(deployment_.of(p)).bytes()}); }
 
 std::uint32_t Steps::number_of(LocalState s) {
-  std::vector<std::pair<Duration, std::string>> timers;
-  for (const LocalState::Timer& t : s.timers) timers.emplace_back(t.left, t.wire);
-  const std::string key =
-      codec::encode(std::tuple(s.id, s.has_started, s.is_up, s.requests, s.is_waiting, timers)) + s.process.bytes();
-  const auto [at, is_new] = state_numbers_.emplace(key, static_cast<std::uint32_t>(states_.size()));
-  if (is_new) states_.push_back(std::move(s));
+  const auto [at, is_new] = state_numbers_.emplace(codec::encode(s), static_cast<std::uint32_t>(states_.size()));
+  if (!is_new) return at->second;
+  constexpr std::uint64_t of_entry = 100;  // in state_numbers_
+  memory_ += sizeof s + of_entry + 2 * at->first.size() + s.timers.capacity() * sizeof(LocalState::Timer);
+  states_.push_back(std::move(s));
   return at->second;
 }
 
 std::uint32_t Steps::number_of(const SentMessage& m) {
   const auto [at, is_new] = message_numbers_.emplace(codec::encode(std::tuple(m.from, m.to)) + m.wire,
                                                      static_cast<std::uint32_t>(messages_.size()));
-  if (is_new) messages_.push_back(m);
+  if (!is_new) return at->second;
+  SentMessage& kept = messages_.emplace_back(m);
+  kept.is_heartbeat = is_of_detector(m.wire);
+  kept.is_of_liar = is_liar(m.from) && m.from != m.to;
+  if (kept.is_of_liar)
+    kept.lie = Lies(deployment_, signatures_, static_cast<std::uint32_t>(ids_.size())).with_other_values(m.wire);
+  if (kept.lie == kept.wire) kept.lie.clear();
+  memory_ += 3 * (sizeof m + m.wire.size());
   return at->second;
 }
 
@@ -103,82 +169,62 @@ std::uint32_t Steps::number_of_coin(const std::string& place, std::uint64_t resu
   return static_cast<std::uint32_t>(number);
 }
 
-/// In an explored state, it is always time 0 on each clock, and all that happened before has a negative time. So a
-/// process that is in the same situation again is in the same state.
-void Steps::let_time_pass(LocalState& s, Duration passed) const {
-  if (passed == Duration{}) return;
-  const std::string bytes = s.process.bytes({passed.count(), -memory_.count()});
-  s.process.get(bytes);
-  for (LocalState::Timer& t : s.timers) t.left -= passed;
-}
-
 // ---- steps ------------------------------------------------------------------------------------------
 
-const std::vector<Outcome>& Steps::outcomes(std::uint32_t state, const Input& input) {
-  const std::uint64_t key =
-      std::uint64_t{state} << 32 | std::uint64_t{input.number} << 3 | static_cast<std::uint64_t>(input.kind);
-  if (const std::uint32_t known = steps_.find(key); known != NumberMap::none) return outcomes_[known];
+const std::vector<Outcome>& Steps::compute(std::uint32_t state, const Input& input) {
   if (is_frozen) throw StateSpace::NeedsOwner{};
+  constexpr std::size_t most_outcomes = 100'000;
   std::vector<Outcome> all;
   Choices choices(*this);
-  do all.push_back(take(states_[state], input, choices));
-  while (choices.next());
-  steps_.add(key, static_cast<std::uint32_t>(outcomes_.size()));
-  outcomes_.push_back(std::move(all));
-  return outcomes_.back();
+  do {
+    const Outcome& outcome = all.emplace_back(take(state, input, choices));
+    memory_ += memory_of(outcome);
+    has_skipped_numbers_ = has_skipped_numbers_ || outcome.chance == 0;
+    if (all.size() > most_outcomes)
+      throw std::invalid_argument("the random numbers of one step have more than 100,000 combinations; try --no-luck");
+  } while (choices.next());
+  return keep(key_of(state, input), std::move(all));
 }
 
-Outcome Steps::take(const LocalState& before, const Input& input, Choices& choices) {
+const std::vector<Outcome>& Steps::keep(std::uint64_t key, std::vector<Outcome> all) {
+  const Outcome& first = all.front();
+  is_ignored_.push_back(first.state == step_of(key).first && first.is_invisible() && first.draws.empty());
+  steps_.add(key, static_cast<std::uint32_t>(outcomes_.size()));
+  return outcomes_.emplace_back(std::move(all));
+}
+
+void Steps::replace_states(const std::vector<std::uint32_t>& representative) {
+  auto old = std::exchange(outcomes_, {});
+  is_ignored_.clear();
+  std::exchange(steps_, {}).each([&](std::uint64_t key, std::uint32_t number) {
+    const std::uint32_t state = step_of(key).first;
+    if (representative[state] != state) {
+      for (const Outcome& outcome : old[number]) memory_ -= memory_of(outcome);
+      return;
+    }
+    for (Outcome& outcome : old[number]) outcome.state = representative[outcome.state];
+    keep(key, std::move(old[number]));
+  });
+}
+
+/// In an explored state, it is time 0 on each clock, and all that happened before has a negative time. So a process
+/// that is in the same situation again is in the same state.
+Outcome Steps::take(std::uint32_t state, const Input& input, Choices& choices) {
+  const LocalState& before = states_[state];
+  if (!last_process_ || last_process_->first != state) last_process_.emplace(state, process_of(before));
+  Process process = last_process_->second;
   LocalState s = before;
   Outcome outcome{};
-  step_.reset();
-  step_.self = s.id;
-  step_.processes = ids_;
-  step_.now = Time{};
-  step_.chooser = &choices;
-  step_.layers = !stack_->root().algorithm->reports.empty();
+  note_input(s, input, outcome);
   try {
-    switch (input.kind) {
-      case Input::Kind::Start:
-        s.has_started = true;
-        s.process.start(step_);
-        break;
-      case Input::Kind::Request: {
-        const ClientRequest& r = requests_[index(s.id)][s.requests++];
-        s.is_waiting = is_sequential_;
-        see(outcome, {SeenEvent::Kind::Request, s.id, r.request->type, r.bytes});
-        s.process.request(step_, *r.request, r.bytes);
-        break;
-      }
-      case Input::Kind::Message: {
-        const SentMessage m = messages_[input.number];
-        s.process.receive(step_, m.from, m.wire);
-        break;
-      }
-      case Input::Kind::Timer: {
-        const LocalState::Timer timer = s.timers[input.number];
-        s.timers.erase(s.timers.begin() + input.number);
-        let_time_pass(s, timer.left);
-        s.process.wake(step_, timer.wire);
-        break;
-      }
-      case Input::Kind::Crash:
-        s.is_up = s.is_waiting = false;
-        s.timers.clear();
-        if (may_restart_) s.process.crash();
-        else s.process = Process(stack_);
-        see(outcome, {SeenEvent::Kind::Crash, s.id});
-        break;
-      case Input::Kind::Restart:
-        s.is_up = true;
-        see(outcome, {SeenEvent::Kind::Restart, s.id});
-        s.process.recover(step_);
-        break;
-    }
+    run(process, before, input, s.now, choices);
     for (const Effect& e : step_.effects) carry_out(s, e, outcome);
+    if (!keeps_clocks_) check_times(before, input, choices);
   } catch (const std::exception& e) {
     see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr, e.what()});
   }
+  if (keeps_clocks_) s.process = process.bytes();
+  else s.process = process.bytes({std::exchange(s.now, {}).time_since_epoch().count(), -horizon_.count()});
   outcome.coins = choices.coins;
   outcome.draws = choices.draws;
   outcome.chance = choices.chance;
@@ -186,77 +232,158 @@ Outcome Steps::take(const LocalState& before, const Input& input, Choices& choic
   return outcome;
 }
 
+/// Changes the client, the timers and the clock of the process.
+void Steps::note_input(LocalState& s, const Input& input, Outcome& outcome) {
+  if (input.kind == Input::Kind::Start) {
+    s.has_started = true;
+  } else if (input.kind == Input::Kind::Request) {
+    const ClientRequest& r = requests_[index(s.id)][s.requests++];
+    s.is_waiting = is_sequential_;
+    see(outcome, {SeenEvent::Kind::Request, s.id, r.request->type, r.bytes});
+  } else if (input.kind == Input::Kind::Timer) {
+    const Duration passed = s.timers[input.number].left;
+    s.timers.erase(s.timers.begin() + input.number);
+    for (LocalState::Timer& t : s.timers) t.left -= passed;
+    s.now += passed;
+    has_fired_timer_ = true;
+  } else if (input.kind == Input::Kind::Crash || input.kind == Input::Kind::Restart) {
+    s.is_up = input.kind == Input::Kind::Restart;
+    s.is_waiting = false;
+    s.timers.clear();
+    for (std::uint32_t module = 0; module < histories_.modules(); ++module)
+      see(outcome, {s.is_up ? SeenEvent::Kind::Restart : SeenEvent::Kind::Crash, s.id, nullptr, {}, module});
+  }
+}
+
+/// Runs the handlers. Their effects are in `step_` afterwards.
+void Steps::run(Process& process, const LocalState& before, const Input& input, Time now, Choices& choices) {
+  choices.rewind();
+  step_.reset();
+  step_.self = deployment_.identity(before.id);
+  step_.processes = ids_;
+  step_.now = now;
+  step_.chooser = &choices;
+  step_.signatures = &signatures_;
+  step_.layers = true;
+  switch (input.kind) {
+    case Input::Kind::Start:
+      return process.start(step_);
+    case Input::Kind::Request: {
+      const ClientRequest& r = next_request(before);
+      return process.request(step_, *r.request, r.bytes);
+    }
+    case Input::Kind::Message:
+    case Input::Kind::Lie: {
+      const SentMessage& m = messages_[input.number];
+      received_ = input.kind == Input::Kind::Lie ? m.lie : m.wire;
+      return process.receive(step_, deployment_.identity(m.from), received_);
+    }
+    case Input::Kind::Timer:
+      return process.wake(step_, before.timers[input.number].wire);
+    case Input::Kind::Crash:
+      if (may_restart_) process.crash();
+      else process = Process(deployment_.of(before.id));  // so all crashed processes are alike
+      return;
+    case Input::Kind::Restart:
+      return process.recover(step_);
+  }
+}
+
+/// The bytes of the messages, timers and indications of the last step.
+std::string Steps::outputs() const {
+  std::string all;
+  for (const Effect& e : step_.effects) {
+    if (e.kind == Effect::Kind::Send || e.kind == Effect::Kind::SetTimer) all += step_.text(e);
+    if (e.kind == Effect::Kind::SetTimer) all += codec::encode(e.after);
+    const bool is_inner = e.kind == Effect::Kind::LayerRequest || e.kind == Effect::Kind::LayerIndication;
+    if (e.kind == Effect::Kind::Indication || (is_inner && histories_.find_module(e.module->path())))
+      all += bytes_of_event(e);
+  }
+  return all;
+}
+
+/// Only the times in the state of a process are relative. So this repeats the last step at a later time, and throws
+/// NeedsClocks if other bytes leave the process then.
+void Steps::check_times(const LocalState& before, const Input& input, Choices& choices) {
+  const std::string first = outputs();
+  if (checked_outputs_.contains(hash_of(first))) return;
+  constexpr Duration later{123'456'789'123};
+  Process process = last_process_->second;
+  process.get(process.bytes({-later.count()}));
+  run(process, before, input, step_.now + later, choices);
+  if (outputs() != first) throw NeedsClocks{};
+  checked_outputs_.insert(hash_of(first));
+}
+
 void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
   switch (e.kind) {
     case Effect::Kind::Send:
-      outcome.sent.push_back(number_of(SentMessage{s.id, e.to, std::string(step_.text(e))}));
-      break;
+      return send(s.id, e, outcome);
     case Effect::Kind::SetTimer: {
-      LocalState::Timer timer{e.after, std::string(step_.text(e))};
+      LocalState::Timer timer{std::max(e.after, Duration{}), std::string(step_.text(e))};
       s.timers.insert(std::ranges::upper_bound(s.timers, timer), std::move(timer));
-      break;
+      return;
     }
-    case Effect::Kind::LayerIndication:  // a report of the outermost algorithm
-      if (e.module != &s.process.root()) break;
-      [[fallthrough]];
-    case Effect::Kind::Indication: {
-      std::string bytes(e.type->encoded_size(e.value), '\0');
-      e.type->encode(e.value, bytes.data());
-      if (e.kind == Effect::Kind::Indication) s.is_waiting = false;
-      see(outcome, {SeenEvent::Kind::Indication, s.id, e.type, std::move(bytes)});
-      break;
+    case Effect::Kind::Indication:
+      s.is_waiting = false;
+      return see(outcome, {SeenEvent::Kind::Indication, s.id, e.type, bytes_of_event(e)});
+    case Effect::Kind::LayerRequest:
+    case Effect::Kind::LayerIndication: {
+      const auto kind = e.kind == Effect::Kind::LayerRequest ? SeenEvent::Kind::Request : SeenEvent::Kind::Indication;
+      const auto module = histories_.find_module(e.module->path());
+      if (module) see(outcome, {kind, s.id, e.type, bytes_of_event(e), *module});
+      return;
     }
     case Effect::Kind::Unreadable:
-      see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr, std::string(step_.text(e))});
-      break;
+      if (!deployment_.has_liars()) see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr, std::string(step_.text(e))});
+      return;
     default:
-      break;
+      return;
+  }
+}
+
+/// A message to a process that exists twice goes to both copies. A message to itself stays with the copy that sends it.
+void Steps::send(ProcessId from, const Effect& e, Outcome& outcome) {
+  if (index(e.to) >= ids_.size()) throw std::runtime_error("sent to a process that does not exist");
+  for (std::uint32_t p = 0; p < requests_.size(); ++p) {
+    const ProcessId to{p};
+    const bool gets_it = deployment_.identity(from) == e.to ? to == from : deployment_.identity(to) == e.to;
+    if (gets_it) outcome.sent.push_back(number_of(SentMessage{from, to, std::string(step_.text(e))}));
   }
 }
 
 void Steps::see(Outcome& outcome, SeenEvent event) {
-  outcome.seen.emplace_back(histories_.number_of(event), outcome.sent.size());
+  if (!is_liar(event.process)) outcome.seen.push_back(histories_.number_of(event));
 }
 
 // ---- a search that was interrupted -------------------------------------------------------------------
 
-namespace {
-using SavedState =
-    std::tuple<ProcessId, bool, bool, std::uint32_t, bool, std::vector<std::pair<Duration, std::string>>, std::string>;
-}
-
 void Steps::save(SavedFile& file) const {
   file.write(std::uint64_t{states_.size()});
-  for (const LocalState& s : states_) {
-    SavedState saved{s.id, s.has_started, s.is_up, s.requests, s.is_waiting, {}, s.process.bytes()};
-    for (const LocalState::Timer& t : s.timers) std::get<5>(saved).emplace_back(t.left, t.wire);
-    file.write_text(codec::encode(saved));
-  }
-  file.write(std::uint64_t{messages_.size()});
-  for (const SentMessage& m : messages_) file.write_text(codec::encode(std::tuple(m.from, m.to, m.wire)));
+  for (const LocalState& s : states_) file.write_text(codec::encode(s));
+  file.write_text(codec::encode(messages_));
   file.write_text(codec::encode(coins_));
+  file.write_text(codec::encode(has_skipped_numbers_));
+  file.write(std::uint64_t{outcomes_.size()});
+  steps_.each([&](std::uint64_t key, std::uint32_t) { file.write(key); });
 }
 
 void Steps::load(SavedFile& file) {
-  const auto read = [&]<class T>(T& value) {
+  const auto read = [&]<class T>(T value) {
     if (!codec::read(file.read_text(), value)) throw std::runtime_error("the file of the search is damaged");
+    return value;
   };
   std::uint64_t count = 0;
-  for (file.read(count); count > 0; --count) {
-    SavedState saved;
-    read(saved);
-    const auto& [id, has_started, is_up, requests, is_waiting, timers, process] = saved;
-    LocalState s{id, Process(stack_), has_started, is_up, {}, requests, is_waiting};
-    for (const auto& [left, wire] : timers) s.timers.push_back({left, wire});
-    if (!s.process.get(process)) throw std::runtime_error("the file of the search has a state of another protocol");
-    number_of(std::move(s));
+  for (file.read(count); count > 0; --count) number_of(read(LocalState{}));
+  for (const SentMessage& m : read(std::vector<SentMessage>{})) number_of(m);
+  coins_ = read(decltype(coins_){});
+  has_skipped_numbers_ = read(false);
+  for (file.read(count); count > 0; --count) {  // may_repeat() needs all steps
+    std::uint64_t key = 0;
+    file.read(key);
+    const auto [state, input] = step_of(key);
+    outcomes(state, input);
   }
-  for (file.read(count); count > 0; --count) {
-    std::tuple<ProcessId, ProcessId, std::string> m;
-    read(m);
-    number_of(SentMessage{std::get<0>(m), std::get<1>(m), std::get<2>(m)});
-  }
-  read(coins_);
 }
 
 }  // namespace faultline

@@ -6,8 +6,10 @@
 #include <deque>
 #include <unordered_map>
 
+#include "explore/explore.hpp"
 #include "explore/histories.hpp"
 #include "sim/process/process.hpp"
+#include "sim/process/signature_scheme.hpp"
 
 namespace faultline {
 
@@ -21,24 +23,28 @@ struct ClientRequest {
 struct SentMessage {
   ProcessId from, to;
   std::string wire;
+  bool is_heartbeat = false;  ///< of the perfect failure detector
+  bool is_of_liar = false;
+  std::string lie{};  ///< the message with other values; empty if its sender is honest, or if it has no such values
 };
 
 /// What a process handles in one step.
 struct Input {
-  enum class Kind : std::uint8_t { Start, Request, Message, Timer, Crash, Restart };
+  enum class Kind : std::uint8_t { Start, Request, Message, Lie, Timer, Crash, Restart };
   Kind kind;
   std::uint32_t number = 0;  ///< of the message, or the position of the timer in LocalState::timers
 };
 
 /// The result of a step. If the process draws random numbers, a step has a result for each of them.
 struct Outcome {
-  std::uint32_t state;              ///< of the process, after the step
-  std::vector<std::uint32_t> sent;  ///< messages, in their order
-  /// Events for the checkers (Histories), in their order, each with the number of messages that were sent before it.
-  std::vector<std::pair<std::uint32_t, std::size_t>> seen;
+  std::uint32_t state;               ///< of the process, after the step
+  std::vector<std::uint32_t> sent;   ///< messages, in their order
+  std::vector<std::uint32_t> seen;   ///< events for the checkers (Histories), in their order
   std::vector<std::uint32_t> coins;  ///< common coins that it has looked at
   std::vector<std::uint64_t> draws;  ///< its random numbers
   double chance = 1;                 ///< the probability of these numbers; 0: not all numbers were tried
+  /// Nothing outside the process can tell that the step has happened.
+  bool is_invisible() const { return sent.empty() && seen.empty() && coins.empty(); }
 };
 
 /// A process between two steps, with its timers and its client.
@@ -49,35 +55,71 @@ struct LocalState {
     auto operator<=>(const Timer&) const = default;
   };
   ProcessId id;
-  Process process;
+  std::string process;  ///< Process::bytes
   bool has_started = false, is_up = true;
   std::vector<Timer> timers{};  ///< the next one first
   std::uint32_t requests = 0;   ///< that its client has made
   bool is_waiting = false;      ///< the client waits for an answer, and makes no other request
+  Time now{};                   ///< on its clock; always 0 unless ExploreOptions::keeps_clocks
 
   /// How many timers fire next: more than one if they are due at the same time.
   std::size_t due_timers() const;
 };
 
+/// A message, a timer or an event has a time in it. So the search must keep the clocks (ExploreOptions::keeps_clocks).
+struct NeedsClocks {};
+
 class Steps {
  public:
-  /// `requests` has the requests of each client, in their order. If `may_restart` is false, a process that has crashed
-  /// loses its whole state, so that all crashed processes are alike.
-  /// If `has_luck` is false, all random numbers are 0.
-  Steps(std::shared_ptr<const Stack>, std::vector<std::vector<ClientRequest>> requests, bool may_restart, bool has_luck,
-        Histories&);
+  /// The clients make the same requests as in a run of the scenario that has no faults and enough time.
+  Steps(const Scenario&, const Deployment&, const ExploreOptions&, Histories&);
 
   std::uint32_t first_state(ProcessId);
   const LocalState& state(std::uint32_t number) const { return states_[number]; }
   const SentMessage& message(std::uint32_t number) const { return messages_[number]; }
+  std::size_t count_requests(std::uint32_t p) const { return requests_[p].size(); }
   bool has_request(const LocalState& s) const { return !s.is_waiting && s.requests < requests_[index(s.id)].size(); }
   /// Do the two coins contradict each other: the same place with two results?
   bool contradict(std::uint32_t coin, std::uint32_t other) const {
     return coin != other && coins_[coin].first == coins_[other].first;
   }
 
+  static std::uint64_t key_of(std::uint32_t state, const Input& input) {
+    return std::uint64_t{state} << 32 | std::uint64_t{input.number} << 3 | static_cast<std::uint64_t>(input.kind);
+  }
   /// All results of a step. The reference stays valid.
-  const std::vector<Outcome>& outcomes(std::uint32_t state, const Input&);
+  const std::vector<Outcome>& outcomes(std::uint32_t state, const Input& input) {
+    const std::uint32_t known = steps_.find(key_of(state, input));
+    return known == NumberMap::none ? compute(state, input) : outcomes_[known];
+  }
+  /// Does the process stay as it is, and do nothing, if it gets the message now?
+  bool ignores(std::uint32_t state, const Input& message) {
+    if (const std::uint32_t known = steps_.find(key_of(state, message)); known != NumberMap::none)
+      return is_ignored_[known];
+    if (!states_[state].is_up) return true;
+    if (!states_[state].has_started) return false;
+    compute(state, message);
+    return is_ignored_.back();
+  }
+  /// Makes all known steps lead to `representative[state]` in place of `state`, and forgets the steps of other states.
+  void replace_states(const std::vector<std::uint32_t>& representative);
+  /// Could the known steps form a cycle of the whole system? Timers count only if `has_timers`.
+  bool may_repeat(bool has_timers) const;
+
+  /// Is there a perfect failure detector whose heartbeats can arrive at once?
+  bool has_detector() const { return !detector_.empty(); }
+  bool is_of_detector(std::string_view wire) const;
+  bool has_only_detector_timer(const LocalState& s) const {
+    return s.timers.size() == 1 && is_of_detector(s.timers.front().wire);
+  }
+  bool keeps_clocks() const { return keeps_clocks_; }
+  bool is_liar(ProcessId p) const { return deployment_.is_liar(p); }
+  bool has_fired_timer() const { return has_fired_timer_; }
+  /// Has a step drawn a number of which not all values were tried?
+  bool has_skipped_numbers() const { return has_skipped_numbers_; }
+  const ClientRequest& next_request(const LocalState& s) const { return requests_[index(s.id)][s.requests]; }
+  Process process_of(const LocalState&) const;
+  std::uint64_t memory() const { return memory_ + steps_.memory(); }
 
   /// While this is true, outcomes() throws StateSpace::NeedsOwner for a step that it does not know.
   bool is_frozen = false;
@@ -86,28 +128,47 @@ class Steps {
 
  private:
   class Choices;
-  Outcome take(const LocalState&, const Input&, Choices&);
+  static std::pair<std::uint32_t, Input> step_of(std::uint64_t key) {
+    return {static_cast<std::uint32_t>(key >> 32),
+            {static_cast<Input::Kind>(key & 7), static_cast<std::uint32_t>(key) >> 3}};
+  }
+  const std::vector<Outcome>& compute(std::uint32_t state, const Input&);
+  const std::vector<Outcome>& keep(std::uint64_t key, std::vector<Outcome>);
+  Outcome take(std::uint32_t state, const Input&, Choices&);
+  void run(Process&, const LocalState& before, const Input&, Time now, Choices&);
+  void note_input(LocalState&, const Input&, Outcome&);
+  std::string outputs() const;
+  void check_times(const LocalState& before, const Input&, Choices&);
   void carry_out(LocalState&, const Effect&, Outcome&);
+  void send(ProcessId from, const Effect&, Outcome&);
   void see(Outcome&, SeenEvent);
   std::uint32_t number_of(LocalState);
   std::uint32_t number_of(const SentMessage&);
   std::uint32_t number_of_coin(const std::string& place, std::uint64_t result);
-  void let_time_pass(LocalState&, Duration) const;
 
-  const std::shared_ptr<const Stack> stack_;
+  const Deployment deployment_;
+  const SignatureScheme signatures_;
   const std::vector<std::vector<ClientRequest>> requests_;
-  const bool may_restart_, has_luck_;
+  const bool may_restart_, has_luck_, keeps_clocks_;
   const bool is_sequential_;
-  const Duration memory_;  ///< times that are longer ago count as that long ago
+  const Duration horizon_;  // times that are longer ago count as that long ago
+  std::string detector_;    // the path of the perfect failure detector
   Histories& histories_;
   std::vector<ProcessId> ids_;
   Step step_;
+  std::string received_;  // the message of the step
+  // The last process with its state, because a copy is faster than decoding.
+  std::optional<std::pair<std::uint32_t, Process>> last_process_;
+  std::set<std::uint64_t> checked_outputs_;  // hashes of those that have no times in them
+  bool has_skipped_numbers_ = false, has_fired_timer_ = false;
+  std::uint64_t memory_ = 0;
   std::deque<LocalState> states_;
   std::unordered_map<std::string, std::uint32_t> state_numbers_;
   std::vector<SentMessage> messages_;
   std::unordered_map<std::string, std::uint32_t> message_numbers_;
   std::vector<std::pair<std::string, std::uint64_t>> coins_;  // place and result
   std::deque<std::vector<Outcome>> outcomes_;                 // by the numbers of `steps_`
+  std::vector<bool> is_ignored_;                              // likewise
   NumberMap steps_;                                           // by state and input
 };
 

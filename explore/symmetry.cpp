@@ -86,7 +86,7 @@ class Follower {
       return false;
     if (!states_.add(a.state, b.state)) return false;
     for (std::size_t i = 0; i < a.seen.size(); ++i)
-      if (a.seen[i].second != b.seen[i].second || !events_.add(a.seen[i].first, b.seen[i].first)) return false;
+      if (!events_.add(a.seen[i], b.seen[i])) return false;
     // A broadcast sends to the processes in their order, so the order of the messages may differ.
     std::vector<std::uint32_t> left = b.sent;
     for (std::uint32_t message : a.sent) {

@@ -4,56 +4,48 @@
 namespace faultline {
 
 SystemEvent SystemStates::event_between(const std::string& before, const std::string& after) {
-  struct Finder final : StateVisitor {
-    SystemStates& states;
-    const std::string& wanted;
-    std::optional<SystemEvent> found;
-    Finder(SystemStates& s, const std::string& w) : states(s), wanted(w) {}
-    void visit(std::string_view state) override {
-      if (!found && state == wanted) found = states.last_;
-    }
-    void wrong() override {}
-  } finder(*this, after);
-  const bool was_exact = std::exchange(is_exact_, true);
+  std::optional<SystemEvent> found;
+  EachState finder([&](std::string_view state) {
+    if (!found && state == after) found = last_;
+  });
+  is_retracing_ = true;
   next(before, finder);
-  is_exact_ = was_exact;
-  return finder.found.value();
+  is_retracing_ = false;
+  return found.value();
 }
 
 std::vector<std::string> SystemStates::real_run(const std::vector<std::string>& path) {
-  struct Finder final : StateVisitor {
-    SystemStates& states;
-    const std::string& wanted;
-    std::string found;
-    Finder(SystemStates& s, const std::string& w) : states(s), wanted(w) {}
-    void visit(std::string_view state) override {
-      if (!found.empty()) return;
-      struct Smallest final : StateVisitor {
-        std::string bytes;
-        void visit(std::string_view s) override { bytes = s; }
-        void wrong() override {}
-      } smallest;
-      State s;
-      states.read(state, s);
-      const std::string exact(state);
-      states.is_exact_ = false;
-      states.visit(s, smallest);
-      states.is_exact_ = true;
-      if (smallest.bytes == wanted) found = exact;
-    }
-    void wrong() override {}
-  };
   if (tables_->symmetries.empty()) return path;
   std::vector<std::string> run;
+  is_retracing_ = true;
   for (const std::string& wanted : path) {
-    Finder finder(*this, wanted);
-    is_exact_ = true;
+    std::optional<std::string> found;
+    EachState finder([&](std::string_view state) {
+      State s;
+      read(state, s);
+      std::string real(state);
+      if (!found && smallest_bytes(s) == wanted) found = std::move(real);
+    });
     if (run.empty()) begin(finder);
     else next(run.back(), finder);
-    is_exact_ = false;
-    run.push_back(finder.found);
+    run.push_back(found.value());
   }
+  is_retracing_ = false;
   return run;
+}
+
+Finding SystemStates::violation_in(std::string_view state) {
+  EachState ignore([](std::string_view) {});
+  violation_ = nullptr;
+  next(state, ignore);
+  if (!violation_) throw NotSymmetric{};
+  return *violation_;
+}
+
+std::vector<std::uint32_t> SystemStates::optional_messages(std::string_view bytes) const {
+  State s;
+  read(bytes, s);
+  return s.optional;
 }
 
 std::uint32_t SystemStates::history_of(std::string_view bytes) const {
@@ -70,17 +62,27 @@ const Finding* SystemStates::broken_for_ever(std::string_view bytes) {
   return tables_->histories.broken_at_end(s.history, {s.used.losses == 0, is_synchronous_});
 }
 
+constexpr SystemStates::Duty first_request = 0x8000'0000, first_timer = 0xc000'0000;
+
+std::vector<SystemStates::Duty> SystemStates::duties() const {
+  std::vector<Duty> all = now_.messages;
+  for (std::uint32_t p = 0; p < processes_; ++p) {
+    if (local(p).is_up && steps().has_request(local(p))) all.push_back(first_request + p);
+    if (!local(p).timers.empty() && !has_idle_detector(p)) all.push_back(first_timer + p);
+  }
+  return all;
+}
+
 SystemStates::Duty SystemStates::duty_of_last_event() const {
-  constexpr Duty first_request = 0x8000'0000, first_timer = 0xc000'0000;
   switch (last_.kind) {
     case ExploredEvent::Kind::Deliver:
-      return last_.crash ? no_duty : last_.message;
+      return last_.is_optional ? no_duty : last_.message;
     case ExploredEvent::Kind::Lose:
       return local(last_.process).is_up ? no_duty : last_.message;  // it has arrived at a crashed process
     case ExploredEvent::Kind::Request:
-      return last_.crash ? no_duty : first_request + last_.process;
+      return first_request + last_.process;
     case ExploredEvent::Kind::Timer:
-      return last_.crash ? no_duty : first_timer + last_.process;
+      return first_timer + last_.process;
     default:
       return no_duty;
   }
@@ -94,7 +96,7 @@ std::vector<std::string> SystemStates::all_requests() {
     void visit(std::string_view state) override {
       const auto kind = states.last_event().kind;
       const bool is_wanted = kind == ExploredEvent::Kind::Start || kind == ExploredEvent::Kind::Request;
-      if (found.empty() && is_wanted && !states.last_event().crash) found = state;
+      if (found.empty() && is_wanted) found = state;
     }
     void wrong() override {}
   } finder(*this);
@@ -112,7 +114,7 @@ std::vector<std::string> SystemStates::texts(std::string_view bytes) const {
   State s;
   read(bytes, s);
   std::vector<std::string> all;
-  for (std::uint32_t local : s.locals) all.push_back(steps().state(local).process.json());
+  for (std::uint32_t local : s.locals) all.push_back(steps().process_of(steps().state(local)).json());
   for (std::uint32_t message : s.messages) {
     const SentMessage& m = steps().message(message);
     Wire wire;

@@ -140,7 +140,7 @@ void Frontier::write_out(Block& block) {
       std::fwrite(block.bytes.data(), 1, size, file_.get()) != size)
     return void(free_.push_back(place));
   block.on_disk = place;
-  block.bytes = std::string();
+  std::string().swap(block.bytes);  // an assignment would keep the memory
   memory_ -= block_size;
 }
 

@@ -44,7 +44,8 @@ class Fingerprints {
   /// Returns false if it is there already.
   bool insert(std::uint64_t fingerprint);
   /// Call this some time before insert(), so that the processor can fetch the memory.
-  void prefetch(std::uint64_t fingerprint) const {
+  /// It must be inlined, because GCC removes the call of a function that only prefetches.
+  [[gnu::always_inline]] void prefetch(std::uint64_t fingerprint) const {
     const Table& t = tables_[fingerprint % tables_.size()];
     __builtin_prefetch(t.slots.data() + place(t, fingerprint));
   }

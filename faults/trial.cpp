@@ -29,7 +29,15 @@ Failure run_failure(std::string code, std::string text) {
       .module = {}, .check = "FAILURE", .code = std::move(code), .text = std::move(text), .record = ~std::uint64_t{0}};
 }
 
-Trial trial_of(const JudgedRun& run, const TrialOptions& options) {
+/// A stubborn link repeats all its messages in each period. So the events of a correct run grow with the square of its
+/// length, and a run with many messages reaches the limit of events although its time passes.
+bool is_only_too_long(const JudgedRun& run, const Scenario& s) {
+  const auto stack = deploy(s).main();
+  const auto is_stubborn = [](const auto& layer) { return layer.second.algorithm->port->name == "StubbornLink"; };
+  return std::ranges::any_of(stack->layers(), is_stubborn) && run.facts.end - Time{} >= (s.until - Time{}) / 10;
+}
+
+Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOptions& options) {
   Trial trial;
   trial.interrupted = run.ended == EndReason::Interrupted;
   trial.failure_code = run.failure_code;
@@ -43,7 +51,7 @@ Trial trial_of(const JudgedRun& run, const TrialOptions& options) {
   }
   if (is_wanted("FAILURE", options)) {
     if (run.ended == EndReason::Failed) trial.failures.push_back(run_failure(name_of(run.failure_code), run.failure));
-    if (run.ended == EndReason::Limit)
+    if (run.ended == EndReason::Limit && !is_only_too_long(run, scenario))
       trial.failures.push_back(
           run_failure("no-end", "after " + std::to_string(options.most_events) + " events there is no end"));
   }
@@ -85,7 +93,7 @@ Trial try_scenario(const Scenario& scenario, const TrialOptions& options) {
                                     .sink = options.sink,
                                     .stop = options.stop,
                                     .after_event = options.after_event});
-  return trial_of(run, options);
+  return trial_of(run, scenario, options);
 }
 
 }  // namespace faultline

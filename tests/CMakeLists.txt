@@ -168,6 +168,21 @@ add_test(NAME specs_nightly COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/specs/with_tlc $
   ${planted_program})
 set_tests_properties(specs_nightly PROPERTIES LABELS "nightly;one_build" SKIP_RETURN_CODE 77 TIMEOUT 1200)
 
+# Every algorithm, explored to the end.
+set(catalogue ${CMAKE_CURRENT_SOURCE_DIR}/explore/catalogue)
+add_test(NAME explored_listed COMMAND ${catalogue} $<TARGET_FILE:faultline> listed)
+set_tests_properties(explored_listed PROPERTIES LABELS "quick;one_build")
+add_test(NAME explored_page COMMAND bash -o pipefail -c
+  "${catalogue} $<TARGET_FILE:faultline> table | diff <(sed -n '/^| algorithm |/,$p' docs/explored.md) -"
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+add_test(NAME explored_reductions COMMAND ${catalogue} $<TARGET_FILE:faultline> reductions)
+add_test(NAME explore_large COMMAND test_explore [large])
+set_tests_properties(explore_large explored_page explored_reductions PROPERTIES LABELS "nightly;one_build")
+if(TARGET faultline-planted)
+  add_test(NAME explored_bugs COMMAND ${catalogue} $<TARGET_FILE:faultline> bugs ${planted_program})
+  set_tests_properties(explored_bugs PROPERTIES LABELS "nightly;one_build")
+endif()
+
 # What the shells complete; a shell that is not installed is skipped.
 foreach(shell bash zsh fish)
   add_test(NAME completion_${shell}

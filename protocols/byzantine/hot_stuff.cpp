@@ -3,7 +3,8 @@
 //
 // Model: fail-arbitrary. Guarantees LOG1-LOG4 for N > 3f. Safety does not depend on time.
 // Cost: 2 (N - 1) messages for each block. A single command needs four blocks and 7 steps. Under load, each block has
-// many commands, and also serves the three blocks before it.
+// many commands, and also serves the three blocks before it. The announcements of commits add N (N - 1) messages, at
+// most once in each time-out.
 //
 // The leader proposes a block, and collects the votes of a quorum. These votes are the certificate (QC) of the block,
 // and the next block carries it. A replica locks a block when it sees the certificate of its child. It commits a block
@@ -113,7 +114,7 @@ struct HotStuff {
   Param<Duration> timeout{
       300ms,
       "A replica shares a request that is not executed after this time with all others. After the "
-      "same time again, it complains about the leader. The time doubles with each change in a row."};
+      "same time again, it complains about the leader. The time doubles with each change in a row, at most 8 times."};
   Use<AuthenticatedLink> al;
   Use<ByzantineLeaderDetector> bld;
   std::uint64_t view = 0;
@@ -141,9 +142,13 @@ struct HotStuff {
   }
   void on(Context& log, const AuthenticatedLink::Deliver&, const Forward& m) { wait_for(log, m.request); }
   void wait_for(Context& log, const Request& request) {
-    if (!requests.add(log, request)) return;
+    if (watch(log, request) && trusted != log.self()) send(log, trusted, Forward{request});
+  }
+  /// Lets the timer run until the request is executed. Returns false if the request is not valid or not new.
+  bool watch(Context& log, const Request& request) {
+    if (!requests.add(log, request)) return false;
     if (requests.waiting.size() == 1) restart_timer(log);
-    if (trusted != log.self()) send(log, trusted, Forward{request});
+    return true;
   }
 
   bool upon(Context& log) { return use_certificate(log) || use_proposal(log) || propose(log); }
@@ -193,6 +198,7 @@ struct HotStuff {
     const bool is_safe = block.justify.block.rank >= locked;
     if (block.view != view || id.rank <= voted || !is_safe) return true;
     voted = id.rank;
+    for (const Request& request : block.requests) watch(log, request);  // the leader may commit it alone, and crash
     if (trusted == log.self()) count_vote(log, log.sign(id));
     else send(log, trusted, Vote{log.sign(id)});
     return true;

@@ -15,6 +15,9 @@ struct LogRequests {
   struct Request {
     std::uint64_t number;  ///< counts the requests of that replica
     Payload command;
+    /// A lie keeps the number. Otherwise each request that a liar passes on would become several new ones, and the
+    /// requests would grow exponentially. The replicas do not limit such a flood.
+    void edit(Editor& editor) { editor.payload(command); }
   };
   /// The command of a read. Reads are ordered like other commands.
   struct ReadMark {

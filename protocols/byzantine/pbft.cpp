@@ -37,9 +37,14 @@ void Pbft::submit(Context& log, const Payload& command) {
 void Pbft::on(Context& log, const AuthenticatedLink::Deliver&, const Forward& m) { wait_for(log, m.request); }
 
 void Pbft::wait_for(Context& log, const Signed<Request>& request) {
-  if (!requests.add(log, request)) return;
+  if (watch(log, request)) hand_over(log, request);
+}
+
+/// Lets the timer run until the request is executed. Returns false if the request is not valid or not new.
+bool Pbft::watch(Context& log, const Signed<Request>& request) {
+  if (!requests.add(log, request)) return false;
   if (requests.waiting.size() == 1 && !changing) restart_timer(log);
-  hand_over(log, request);
+  return true;
 }
 
 /// A replica that has left the last view does not know who is the primary for the others.
@@ -62,7 +67,7 @@ void Pbft::PrePrepare::edit(Editor& editor) {
   editor.flag(swaps);
   if (swaps) vote.value.index = ((vote.value.index - 1) ^ 1) + 1;
   vote.value.digest = digest_of(request);
-  editor.sign(vote.signer, type_of<Proposal>.id, before, codec::encode(vote.value), vote.signature.bytes);
+  editor.sign(vote.signer, {}, type_of<Proposal>.id, before, codec::encode(vote.value), vote.signature.bytes);
 }
 
 void Pbft::propose(Context& log, const Signed<Request>& request) {
@@ -88,6 +93,7 @@ void Pbft::on(Context& log, const AuthenticatedLink::Deliver& e, const PrePrepar
   Entry& entry = entries[p.index];
   entry.requests.emplace(p.digest, m.request);
   if (p.view == view && (!entry.proposal || entry.proposal->view < view)) {
+    if (p.index >= next) watch(log, m.request);  // a liar may let only one replica execute it
     entry.votes[e.from] = m.vote;
     const auto own = log.sign(p);
     send_to_others(log, al, Prepare{own});
@@ -114,13 +120,22 @@ void Pbft::on(Context& log, const AuthenticatedLink::Deliver& e, const Prepare& 
 
 void Pbft::on(Context& log, const AuthenticatedLink::Deliver& e, const Commit& m) {
   const Proposal& p = m.proposal;
+  if (p.index >= next + window) note_far_commit(log, e.from, p.index);
   if (!is_open(p.index)) return;
   auto& commits = entries[p.index].commits;
   const auto before = commits.find(e.from);
   if (before != commits.end() && before->second.view >= p.view) return;
   commits[e.from] = p;
   advance(log, p.index);
-  if (entries[p.index].commits.size() > byzantine::liars(log.N())) expect(log, p.index);
+}
+
+/// A Commit beyond the window does not count. But it shows that this replica is behind, if a correct process says it.
+void Pbft::note_far_commit(Context& log, ProcessId from, Index index) {
+  behind.commits[from] = std::max(behind.commits[from], index);
+  std::vector<Index> highest;
+  for (const auto& [_, far] : behind.commits) highest.push_back(far);
+  std::ranges::sort(highest, std::greater());
+  if (const std::size_t f = byzantine::liars(log.N()); highest.size() > f) expect(log, highest[f]);
 }
 
 /// Does what a quorum of votes or of commits allows.
@@ -133,7 +148,9 @@ void Pbft::advance(Context& log, Index index) {
     const bool is_known = proposal.digest == 0 || e.requests.contains(proposal.digest);
     if (commits >= byzantine::quorum(log.N()) && is_known) e.committed = proposal.digest;
   }
+  const bool is_prepared = e.commits.size() > byzantine::liars(log.N());
   execute(log);
+  if (is_prepared) expect(log, index);
 }
 
 /// Says Commit when a quorum has voted for the proposal of this view.
@@ -200,12 +217,12 @@ void Pbft::make_stable(Context& log, const StableCheckpoint& proven) {
 /// Others have executed this index, or will do so. A primary that lies can keep one correct replica out, because a
 /// quorum does not need it. So a replica that stays behind asks the others.
 void Pbft::expect(Context& log, Index index) {
-  if (index < next || index <= behind) return;
-  if (behind == 0) log.set_timer(*timeout, CatchUp{index});
-  behind = index;
+  if (index < next || index <= behind.index) return;
+  if (behind.index == 0) log.set_timer(*timeout, CatchUp{index});
+  behind.index = index;
 }
 void Pbft::on(Context& log, const CatchUp& t) {
-  const Index highest = std::exchange(behind, 0);
+  const Index highest = std::exchange(behind.index, 0);
   if (t.index >= next) send_to_others(log, al, Fetch{next});
   expect(log, highest);
 }
@@ -262,7 +279,10 @@ void Pbft::on(Context& log, const AuthenticatedLink::Deliver&, const State& m) {
   answer_skipped_reads(log, *this, index);
   if (index > stable.checkpoint.index) make_stable(log, m.proof);
   entries.erase(entries.begin(), entries.lower_bound(next));
-  requests.waiting.clear();  // perhaps they are executed; the services repeat those that are not
+  // The waiting requests may be executed. The services repeat those that are not, with new numbers. A late Forward must
+  // not bring back an own request, because it would keep out the repeated one.
+  for (const auto& w : std::exchange(requests.waiting, {}))
+    if (w.request.signer == log.self()) requests.executed[log.self()].insert(w.request.value.number);
   if (!changing) timer.stop();
   execute(log);
 }

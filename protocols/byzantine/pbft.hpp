@@ -115,10 +115,16 @@ struct Pbft {
     }
   };
 
+  struct Behind {
+    Index index = 0;                     // others have committed it; 0: no timer for it is set
+    std::map<ProcessId, Index> commits;  // the highest one of each process that was beyond the window
+  };
+
   static constexpr Index window = 1000;  // a primary that lies cannot use higher indices than this
-  Param<Duration> timeout{300ms,
-                          "A replica shares a request that is not executed after this time with all others. After the "
-                          "same time again, it changes the view. The time doubles with each change in a row."};
+  Param<Duration> timeout{
+      300ms,
+      "A replica shares a request that is not executed after this time with all others. After the "
+      "same time again, it changes the view. The time doubles with each change in a row, at most 8 times."};
   Use<AuthenticatedLink> al;
   View view = 0;
   bool changing = false;                                // this replica has left the last view, and has not begun `view`
@@ -133,7 +139,7 @@ struct Pbft {
   std::map<Index, Payload> snapshots;                                // own ones, from the stable checkpoint on
   std::map<ProcessId, Signed<Report>> reports;                       // the last one of each process
   LeaderTimer timer;
-  Index behind = 0;  // others have committed this index; 0: no timer for it is set
+  Behind behind;
 
   std::optional<ProcessId> leader() const { return changing ? std::nullopt : trusted; }
   std::uint64_t leader_term() const { return view; }
@@ -145,6 +151,7 @@ struct Pbft {
   void on(Context&, const AuthenticatedLink::Deliver&, const Forward&);
   void submit(Context&, const Payload& command);
   void wait_for(Context&, const Signed<Request>&);
+  bool watch(Context&, const Signed<Request>&);
   void hand_over(Context&, const Signed<Request>&);
   // ---- the three phases
   void propose(Context&, const Signed<Request>&);
@@ -152,6 +159,7 @@ struct Pbft {
   void accept(Context&, const Signed<Proposal>& own_vote);
   void on(Context&, const AuthenticatedLink::Deliver&, const Prepare&);
   void on(Context&, const AuthenticatedLink::Deliver&, const Commit&);
+  void note_far_commit(Context&, ProcessId from, Index);
   void advance(Context&, Index);
   void certify(Context&, Entry&);
   void execute(Context&);

@@ -106,6 +106,7 @@ void Pbft::begin_view(Context& log, View to, const std::vector<Signed<Report>>& 
     if (at != proven.end() && at->second.request) {
       proposal.digest = at->second.proposal.digest;
       entries[index].requests.emplace(proposal.digest, *at->second.request);
+      if (index >= next) watch(log, *at->second.request);
     }
     const auto vote = log.sign(proposal);
     send_to_others(log, al, Prepare{vote});

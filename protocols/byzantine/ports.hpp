@@ -108,6 +108,7 @@ struct ByzantineConsistentChannel {
   };
   using Requests = types<Broadcast>;
   using Indications = types<Deliver>;
+  static constexpr bool is_judged_by_process = true;
   static constexpr std::string_view source = "CGR Module 3.13";
   static constexpr std::string_view summary = "Byzantine consistent broadcast of any number of messages.";
   static constexpr std::string_view by_default = "ChannelOfConsistentBroadcasts";
@@ -129,6 +130,7 @@ struct ByzantineReliableChannel {
   };
   using Requests = types<Broadcast>;
   using Indications = types<Deliver>;
+  static constexpr bool is_judged_by_process = true;
   static constexpr std::string_view source = "CGR Module 3.14";
   static constexpr std::string_view summary = "Byzantine reliable broadcast of any number of messages.";
   static constexpr std::string_view by_default = "ChannelOfReliableBroadcasts";

@@ -25,6 +25,11 @@ void ScheduledNumbers::begin_step() {
   common_.clear();
 }
 
+static bool is_about_message(const ScheduledEvent& e) {
+  using Kind = ScheduledEvent::Kind;
+  return e.kind == Kind::Message || e.kind == Kind::Lost || e.kind == Kind::Lie;
+}
+
 // ---- events -------------------------------------------------------------------------------------
 
 EventOrder::EventOrder(Engine& engine) : engine_(engine), events_(engine.scenario.schedule.events) {
@@ -67,8 +72,8 @@ EventOrder::Place EventOrder::find(const ScheduledEvent& wanted) {
   for (Place place = waiting_.begin(); place != waiting_.end(); ++place) {
     const Event& e = engine_.scheduler.event(place->slot);
     if (wanted.kind == Kind::Fault && e.kind == EventKind::FaultBegins && e.line == wanted.number) return place;
-    if ((wanted.kind == Kind::Message || wanted.kind == Kind::Lost) && e.kind == EventKind::Arrival &&
-        e.from == wanted.from && e.to == wanted.process && number_on_link(e) == wanted.number)
+    if (is_about_message(wanted) && e.kind == EventKind::Arrival && e.from == wanted.from && e.to == wanted.process &&
+        number_on_link(e) == wanted.number)
       return place;
     const bool is_request = e.kind == EventKind::Request || e.kind == EventKind::WaitingRequest;
     if (wanted.kind != Kind::Request || !is_request || e.to != wanted.process) continue;
@@ -109,8 +114,10 @@ std::optional<std::uint32_t> EventOrder::take_next() {
       return {};
     }
     ++next_;
+    if (is_about_message(wanted)) copy_if_listed_again(wanted, place);
     if (wanted.kind == ScheduledEvent::Kind::Lost) {
       lose(place);
+      collect();
       if (next_ < events_.size()) continue;
       note_handled();
       return {};
@@ -121,7 +128,11 @@ std::optional<std::uint32_t> EventOrder::take_next() {
       return {};
     }
     most_sends_ = wanted.sends;
-    if (wanted.kind == ScheduledEvent::Kind::Message) copy_if_listed_again(wanted, place);
+    if (wanted.kind == ScheduledEvent::Kind::Lie) {
+      Event& message = engine_.scheduler.event(place->slot);
+      message.bytes.assign(engine_.lies.with_other_values(message.bytes));
+      message.corrupted = true;
+    }
     return take(place);
   }
 }
@@ -142,7 +153,7 @@ void EventOrder::lose(Place place) {
 void EventOrder::copy_if_listed_again(const ScheduledEvent& wanted, Place place) {
   const auto later = std::span(events_).subspan(next_);
   const bool is_listed_again = std::ranges::any_of(later, [&](const ScheduledEvent& e) {
-    return e.kind == wanted.kind && e.from == wanted.from && e.process == wanted.process && e.number == wanted.number;
+    return is_about_message(e) && e.from == wanted.from && e.process == wanted.process && e.number == wanted.number;
   });
   if (is_listed_again) engine_.processes.duplicate(place->slot);
 }

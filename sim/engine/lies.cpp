@@ -52,21 +52,26 @@ class LieEditor : public Editor {
     if (message.empty()) return;
     if (const auto after = edited(message.type(), message.bytes(), *this)) message = Payload(message.type(), *after);
   }
-  /// The message may carry a value that another module has signed, whose place is above the module that sends. The old
-  /// signature shows which place it was.
-  void sign(ProcessId signer, std::uint32_t type, std::string_view before, std::string_view after,
-            std::string& signature) override {
-    if (before == after || !deployment_.is_liar(signer)) return;
+  void sign(ProcessId& signer, std::optional<ProcessId> receiver, std::uint32_t type, std::string_view before,
+            std::string_view after, std::string& signature) override {
+    const ProcessId true_signer = std::exchange(signer, claimed(signer));
+    if ((before == after && signer == true_signer) || !is_liar(signer)) return;
+    const auto make = [&](ProcessId by, const std::string& text) {
+      return receiver ? signatures_.mac(by, *receiver, text) : signatures_.sign(by, text);
+    };
+    // A module above the one that sends may have signed the value. The old signature shows which module it was.
     for (std::size_t size = 0; size <= path_.size(); ++size) {
       const std::string_view place = path_.substr(0, size);
-      if (!signatures_.verify(signer, signed_text(place, type, before), signature)) continue;
-      signature = signatures_.sign(signer, signed_text(place, type, after));
+      if (signature != make(true_signer, signed_text(place, type, before))) continue;
+      signature = make(signer, signed_text(place, type, after));
       return;
     }
   }
 
  protected:
   bool is_liar(ProcessId p) const { return deployment_.is_liar(p); }
+  /// The process that the lie names as the signer.
+  virtual ProcessId claimed(ProcessId signer) const { return signer; }
 
  private:
   const Deployment& deployment_;
@@ -141,6 +146,25 @@ class RandomValue final : public LieEditor {
   Draws draws_;
 };
 
+/// Names `victim` wherever the message names `liar`. Its signatures stay true only if the victim is a liar too.
+class FalseSender final : public LieEditor {
+ public:
+  FalseSender(const LieEditor& common, ProcessId liar, ProcessId victim)
+      : LieEditor(common),
+        liar_(liar),
+        victim_(victim) {}
+
+  void process(ProcessId& value) override { value = claimed(value); }
+  void flag(bool&) override {}
+  void number(std::uint64_t&) override {}
+  void text(std::string&) override {}
+  bool may_change(ProcessId signer) override { return is_liar(signer); }
+
+ private:
+  ProcessId claimed(ProcessId p) const override { return p == liar_ ? victim_ : p; }
+  const ProcessId liar_, victim_;
+};
+
 /// Is it a message of a link or of a transport? These only carry the messages of protocols.
 bool is_envelope(std::uint32_t type) {
   static const std::set<std::uint32_t> all = [] {
@@ -200,6 +224,14 @@ void Lies::end(std::size_t line) {
   std::erase_if(rules_, [&](const Rule& rule) { return rule.line == line; });
 }
 
+std::string Lies::with_other_values(std::string_view bytes) const {
+  Wire wire;
+  if (!wire.read(bytes)) return std::string(bytes);
+  Payload message(wire.type, wire.body);
+  OtherValues(deployment_, signatures_, wire.path).LieEditor::payload(message);
+  return with_body(wire, message.bytes());
+}
+
 /// Returns the message as this rule changes it. `is_hit` is false if the rule only listens.
 std::string Lies::changed(Rule& rule, const Message& m, bool is_hit, Draws& draws) {
   const Says says = rule.fault.says;
@@ -210,7 +242,12 @@ std::string Lies::changed(Rule& rule, const Message& m, bool is_hit, Draws& draw
   if (says == Says::Old)
     OldMessage(other, rule.earlier[{{m.from, m.to}, std::string(wire.path)}], draws).payload(message);
   if (!is_hit) return std::string(m.bytes);
-  if (says == Says::Other) other.LieEditor::payload(message);
+  if (says == Says::Other) return with_other_values(m.bytes);
+  if (says == Says::Forged && processes_ > 1) {
+    const ProcessId liar = deployment_.identity(m.from);
+    const ProcessId victim{static_cast<std::uint32_t>((index(liar) + 1 + draws.below(processes_ - 1)) % processes_)};
+    FalseSender(other, liar, victim).payload(message);
+  }
   if (says == Says::Random) {
     RandomValue all(other, processes_, RandomValue::none, draws);
     all.payload(message);

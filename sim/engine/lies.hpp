@@ -37,6 +37,8 @@ class Lies {
   /// Returns what leaves the process in place of the message. Nothing if the process tells the truth. All faults that
   /// are about the message change it in turn. `key` is that of the message.
   std::optional<Lie> tell(const Message&, Key key);
+  /// Returns the bytes of a message after the lie Says::Other.
+  std::string with_other_values(std::string_view bytes) const;
 
  private:
   using Pair = std::pair<ProcessId, ProcessId>;

@@ -192,7 +192,8 @@ void ProcessRunner::schedule_arrival(const Message& m, Duration after, std::uint
 }
 
 void ProcessRunner::lose(std::uint32_t slot) {
-  drop_on_arrival(engine_.scheduler.event(slot), DropReason::Loss);
+  const Event& e = engine_.scheduler.event(slot);
+  drop_on_arrival(e, engine_.deployment.is_liar(e.from) ? DropReason::Withheld : DropReason::Loss);
   engine_.scheduler.release(slot);
 }
 

@@ -86,6 +86,14 @@ class Context {
   template <class T> bool verify(const Signed<T>& s) {
     return step_->verify(*module_, s.signer, type_of<T>.id, codec::encode(s.value), s.signature);
   }
+  /// Adds a MAC to a value. Only the module at the same place of process `to` accepts it.
+  template <reflect::Aggregate T> Authenticated<T> authenticate(ProcessId to, const T& value) {
+    return {value, self(), to, {step_->authenticate(*module_, to, type_of<T>.id, codec::encode(value))}};
+  }
+  /// Returns whether its sender has made the value for this process. The run counts a false MAC as a false signature.
+  template <class T> bool verify(const Authenticated<T>& a) {
+    return step_->verify_mac(*module_, a.sender, type_of<T>.id, codec::encode(a.value), a.mac);
+  }
 
   /// Gives a value to the checkers of this algorithm's own properties. Its type is one of the algorithm's `Reports`.
   template <class Report> void report(Report report) { step_->report(*module_, std::move(report)); }

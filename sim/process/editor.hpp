@@ -18,9 +18,10 @@ class Editor {
   virtual void payload(Payload&) = 0;  ///< a message inside the message
   /// May the values that this process has signed be changed?
   virtual bool may_change(ProcessId signer) = 0;
-  /// A signed value was `before` and is `after` now. The editor may make a new signature.
-  virtual void sign(ProcessId signer, std::uint32_t type, std::string_view before, std::string_view after,
-                    std::string& signature) = 0;
+  /// A signed value was `before` and is `after` now. The editor may name another signer, and make a new signature. If
+  /// there is a `receiver`, the signature is a MAC for this process.
+  virtual void sign(ProcessId& signer, std::optional<ProcessId> receiver, std::uint32_t type, std::string_view before,
+                    std::string_view after, std::string& signature) = 0;
 
  protected:
   ~Editor() = default;

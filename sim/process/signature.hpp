@@ -1,4 +1,5 @@
-// signature.hpp: a value with the signature of a process. `ctx.sign(value)` makes it, and `ctx.verify(it)` checks it.
+// signature.hpp: a value with the signature of a process, or with a message authentication code (MAC).
+// `ctx.sign(value)` and `ctx.authenticate(to, value)` make them, and `ctx.verify(it)` checks them.
 //
 // A message has it as a field, and is not itself a Signed<T>, because the names of templates differ between compilers.
 #pragma once
@@ -29,7 +30,21 @@ template <class T> struct Signed {
     if (!editor.may_change(signer)) return;
     const std::string before = codec::encode(value);
     faultline::edit(editor, value);
-    editor.sign(signer, type_of<T>.id, before, codec::encode(value), signature.bytes);
+    editor.sign(signer, {}, type_of<T>.id, before, codec::encode(value), signature.bytes);
+  }
+};
+
+/// Only the receiver can check a MAC. So it cannot convince a third process, as a signature can.
+template <class T> struct Authenticated {
+  T value{};
+  ProcessId sender{}, receiver{};
+  Signature mac{};
+
+  void edit(Editor& editor) {
+    if (!editor.may_change(sender)) return;
+    const std::string before = codec::encode(value);
+    faultline::edit(editor, value);
+    editor.sign(sender, receiver, type_of<T>.id, before, codec::encode(value), mac.bytes);
   }
 };
 

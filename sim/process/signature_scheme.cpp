@@ -1,7 +1,7 @@
 #include "sim/process/signature_scheme.hpp"
 
 #include <array>
-#include <cstring>
+#include <bit>
 #include <stdexcept>
 #if __has_include(<sodium.h>)
 #include <sodium.h>
@@ -13,6 +13,16 @@
 #include "sim/process/signature.hpp"
 
 namespace faultline {
+
+#ifdef FAULTLINE_HAS_SODIUM
+static std::array<unsigned char, 32> secret_bytes(Key key) {
+  static_assert(crypto_sign_SEEDBYTES == 32 && crypto_auth_KEYBYTES == 32);
+  Draws draws(key);
+  std::array<std::uint64_t, 4> random;
+  for (std::uint64_t& part : random) part = draws.next();
+  return std::bit_cast<std::array<unsigned char, 32>>(random);
+}
+#endif
 
 struct SignatureScheme::KeyPair {
   std::array<unsigned char, 32> open;
@@ -37,12 +47,7 @@ const SignatureScheme::KeyPair& SignatureScheme::keys_of(ProcessId p) const {
   const auto [at, is_new] = keys_.try_emplace(p);
 #ifdef FAULTLINE_HAS_SODIUM
   if (is_new) {
-    Draws draws(Key(seed_, stream("signing key")).of(index(p)));
-    std::array<std::uint64_t, 4> random;
-    for (std::uint64_t& part : random) part = draws.next();
-    std::array<unsigned char, crypto_sign_SEEDBYTES> bytes;
-    static_assert(sizeof bytes == sizeof random);
-    std::memcpy(bytes.data(), random.data(), sizeof bytes);
+    const auto bytes = secret_bytes(Key(seed_, stream("signing key")).of(index(p)));
     crypto_sign_seed_keypair(at->second.open.data(), at->second.secret.data(), bytes.data());
   }
 #endif
@@ -72,6 +77,20 @@ bool SignatureScheme::verify(ProcessId signer, std::string_view text, std::strin
                                        keys_of(signer).open.data()) == 0;
 #endif
   return signature == sign(signer, text);
+}
+
+std::string SignatureScheme::mac(ProcessId from, ProcessId to, std::string_view text) const {
+  const Key key = Key(seed_, stream("link key")).of(index(from), index(to));
+#ifdef FAULTLINE_HAS_SODIUM
+  if (kind_ == SignatureKind::Ed25519) {
+    std::string code(crypto_auth_BYTES, '\0');
+    crypto_auth(reinterpret_cast<unsigned char*>(code.data()), reinterpret_cast<const unsigned char*>(text.data()),
+                text.size(), secret_bytes(key).data());
+    return code;
+  }
+#endif
+  const std::uint64_t mark = key.of(hash_of(text)).value;
+  return {reinterpret_cast<const char*>(&mark), sizeof mark};
 }
 
 void Signature::put_json(json::Writer& out) const {

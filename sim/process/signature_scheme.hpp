@@ -26,6 +26,8 @@ class SignatureScheme {
 
   std::string sign(ProcessId signer, std::string_view text) const;
   bool verify(ProcessId signer, std::string_view text, std::string_view signature) const;
+  /// The MAC of a text, with the key of the link from one process to another. The real kind is HMAC-SHA-512-256.
+  std::string mac(ProcessId from, ProcessId to, std::string_view text) const;
 
  private:
   struct KeyPair;

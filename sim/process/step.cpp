@@ -152,6 +152,16 @@ bool Step::verify(const Module& at, ProcessId signer, std::uint32_t type, std::s
   refused += !is_true;
   return is_true;
 }
+std::string Step::authenticate(const Module& at, ProcessId to, std::uint32_t type, std::string_view value) const {
+  return (signatures ? *signatures : ideal_signatures()).mac(self, to, signed_text(at.path(), type, value));
+}
+bool Step::verify_mac(const Module& at, ProcessId from, std::uint32_t type, std::string_view value,
+                      const Signature& mac) {
+  const SignatureScheme& scheme = signatures ? *signatures : ideal_signatures();
+  const bool is_true = mac.bytes == scheme.mac(from, self, signed_text(at.path(), type, value));
+  refused += !is_true;
+  return is_true;
+}
 
 void Step::push_start(Module& module, LocalEvent::Kind kind) {
   module.each([&](Module& sub) { push_start(sub, kind); });

@@ -237,6 +237,8 @@ class Step {
   std::uint64_t common_random(const Module& at, std::uint64_t n);
   std::string sign(const Module& at, std::uint32_t type, std::string_view value) const;
   bool verify(const Module& at, ProcessId signer, std::uint32_t type, std::string_view value, const Signature&);
+  std::string authenticate(const Module& at, ProcessId to, std::uint32_t type, std::string_view value) const;
+  bool verify_mac(const Module& at, ProcessId from, std::uint32_t type, std::string_view value, const Signature& mac);
   /// Deletes a retired instance after the step, because events of this step may still point to it.
   void retire(std::unique_ptr<Module>);
   /// Connects a new instance with the process, starts it, and sends Joined to the shared modules that it uses. `place`

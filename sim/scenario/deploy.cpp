@@ -38,6 +38,9 @@ void add_liars(const Scenario& s, Deployment& deployment) {
     const auto liars = named_processes(s, lie->target).value_or(std::vector<ProcessId>());
     for (ProcessId p : liars) deployment.set_liar(p);
   }
+  for (ProcessId p : s.schedule.liars) deployment.set_liar(p);
+  for (const ScheduledEvent& e : s.schedule.events)
+    if (e.kind == ScheduledEvent::Kind::Lie) deployment.set_liar(e.from);
   for (std::uint32_t twin = s.processes.members(); ProcessId p : s.processes.twins) {
     deployment.set(ProcessId{twin}, deployment.of(p));
     deployment.set_twin(ProcessId{twin++}, p);

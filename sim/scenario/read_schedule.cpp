@@ -76,6 +76,7 @@ void ScenarioReader::scheduled_event(Value v, ScheduledEvent& out) {
       {Kind::Request, {{"request", process(out.process)}, sends}},
       {Kind::Message, {{"message", number}, from, to, sends}},
       {Kind::Lost, {{"lost", number}, from, to}},
+      {Kind::Lie, {{"lie", number}, from, to, sends}},
       {Kind::Timer, {{"timer", process(out.process)}, {"number", number}, sends}},
       {Kind::Fault, {{"fault", whole(out.number, 0, last_fault)}, sends}},
   };
@@ -99,6 +100,7 @@ ScenarioReader::Read ScenarioReader::schedule(Schedule& out) {
            {{"meant", each(out.faults, "objects", [this](Value x, ScheduledFault& to) { meaning(x, to); })},
             {"processes", each(out.processes, "objects", [this](Value x, ProcessSchedule& to) { turns(x, to); })},
             {"events", each(out.events, "events", [this](Value x, ScheduledEvent& to) { scheduled_event(x, to); })},
+            {"liars", each(out.liars, "processes", [this](Value x, ProcessId& to) { process(to)(x); })},
             {"random", each(out.random, "lists, one for each process,", numbers)}});
     if (v.is(JsonType::Object) && v.find("processes").has_value() == v.find("events").has_value())
       problem(v, "\"schedule\" needs either the key \"processes\" or the key \"events\"");

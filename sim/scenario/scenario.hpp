@@ -153,7 +153,8 @@ struct ScheduledEvent {
     Start,    ///< only to say that the first step of a process ends in a crash; all processes start first anyway
     Request,  ///< the client of `process` makes its next request
     Message,  ///< `process` gets message `number` from process `from`
-    Lost,     ///< that message is lost
+    Lost,     ///< that message is lost, or its sender lies and keeps it back
+    Lie,      ///< `process` gets that message with other values (Says::Other)
     Timer,    ///< timer `number` of `process` fires; they count from 1, in the order in which they are due
     Fault,    ///< line `number` of the plan begins
   };
@@ -171,6 +172,7 @@ struct Schedule {
   std::vector<ProcessSchedule> processes;
   std::vector<ScheduledEvent> events;              ///< they happen in this order; all others happen after them
   std::vector<std::vector<std::uint64_t>> random;  ///< the random numbers that each process draws first
+  std::vector<ProcessId> liars;                    ///< the processes that may lie in `events`
   bool empty() const { return processes.empty() && events.empty(); }
   bool operator==(const Schedule&) const = default;
 };

@@ -43,8 +43,11 @@ std::string event(const ScheduledEvent& e) {
   if (e.kind == Kind::Request) o.put("request", process);
   if (e.kind == Kind::Timer) o.put("timer", process).put("number", e.number, std::uint64_t{1}, whole<std::uint64_t>);
   if (e.kind == Kind::Fault) o.put("fault", whole(e.number));
-  if (e.kind == Kind::Message || e.kind == Kind::Lost)
-    o.put(e.kind == Kind::Lost ? "lost" : "message", whole(e.number))
+  if (e.kind == Kind::Message || e.kind == Kind::Lost || e.kind == Kind::Lie)
+    o.put(e.kind == Kind::Lost  ? "lost"
+          : e.kind == Kind::Lie ? "lie"
+                                : "message",
+          whole(e.number))
         .put("from", whole(index(e.from)))
         .put("to", process);
   return o.put("sends", e.sends, whole<std::uint64_t>).text();
@@ -58,6 +61,8 @@ std::string writing::schedule(const Schedule& s) {
       .put("meant", s.faults, {}, [](const auto& list) { return array(list, meaning); })
       .put("processes", s.processes, {}, [](const auto& list) { return array(list, turns); })
       .put("events", s.events, {}, [](const auto& list) { return array(list, event); })
+      .put("liars", s.liars, {},
+           [](const auto& all) { return array(all, [](ProcessId p) { return whole(index(p)); }); })
       .put("random", s.random, {}, [&](const auto& lists) { return array(lists, numbers); })
       .text();
 }

@@ -56,6 +56,15 @@ TEST_CASE("a random value is different, and can be read", "[engine]") {
   CHECK(heard(world, p1) != Texts{"1", "3", "5"});
 }
 
+TEST_CASE("a forged message names another process, but the network tells the true sender", "[engine]") {
+  const World world = talk_of_liar("{'at': 0, 'fault': 'lie', 'target': 0, 'says': 'forged'}");
+  REQUIRE(heard(world, p1).size() == 3);
+  for (const auto& told : world.told<Lab::Heard>(p1)) {
+    CHECK(told.value.from == p0);
+    CHECK(told.value.text.as<Item>().value().origin != p0);
+  }
+}
+
 TEST_CASE("an old message comes again in place of a new one", "[engine]") {
   const World world = talk_of_liar("{'at': 0, 'fault': 'lie', 'target': 0, 'to': 1, 'says': 'old'}");
   const Texts all = heard(world, p1);
@@ -96,7 +105,8 @@ TEST_CASE("who lies must be known before the run", "[engine]") {
   CHECK_THAT(std::get<std::vector<Problem>>(truth)[0].message, Catch::Contains("changes nothing"));
   const auto word = read_scenario(file + R"("target": 0, "says": "lies"}]})", "test.json");
   REQUIRE(std::holds_alternative<std::vector<Problem>>(word));
-  CHECK_THAT(std::get<std::vector<Problem>>(word)[0].message, Catch::Contains("truth, nothing, other, random or old"));
+  CHECK_THAT(std::get<std::vector<Problem>>(word)[0].message,
+             Catch::Contains("truth, nothing, other, random, old or forged"));
 }
 
 TEST_CASE("both copies of a process get its messages, and others take both for it", "[engine]") {

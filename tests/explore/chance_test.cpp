@@ -18,3 +18,7 @@ TEST_CASE("two processes with different proposals decide when both coins agree")
 TEST_CASE("processes with the same proposal decide in the first round") {
   CHECK(chance_to_decide(scenario("BenOr", 2, "{'request': 'Propose', 'fields': {'value': true}, 'at': 0}"), 1) == 1.0);
 }
+
+TEST_CASE("an algorithm without rounds has no such probability") {
+  CHECK_THROWS_AS(chance_to_decide(scenario("BasicBroadcast", 2, one_broadcast), 1), std::invalid_argument);
+}

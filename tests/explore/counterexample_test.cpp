@@ -43,3 +43,12 @@ TEST_CASE("a message that comes twice comes twice in the run of the counterexamp
       run_of_counterexample(scenario("BasicBroadcast", 2, one_broadcast, links), {.duplicates = 1}, "NODUP");
   CHECK(run.counts.duplicated == 1);
 }
+
+TEST_CASE("the run of a counterexample fires the same timers, although they are due in another order") {
+  ExploreOptions options;
+  options.faults = {.crashes = 1, .losses = 1};
+  options.most_timers = 6;
+  const Exploration e = explore(scenario("ExcludeOnTimeout", 2, ""), options);
+  REQUIRE(e.violation);
+  CHECK(e.is_confirmed);
+}

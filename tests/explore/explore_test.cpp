@@ -69,7 +69,7 @@ TEST_CASE("the search finds the same states as one that copies whole processes")
   const std::string links = "'PerfectLink': 'DirectLink'";
   for (const std::uint32_t n : {2, 3}) {
     ExploreOptions all;
-    all.drop_idle_messages = all.use_symmetry = false;
+    all.use_local_graph = all.use_symmetry = all.use_partial_order = false;
     const Exploration e = explore(scenario("EagerReliableBroadcast", static_cast<int>(n), one_broadcast, links), all);
     check_sound(e);
     const Choice choice{"EagerReliableBroadcast", {{"PerfectLink", "DirectLink"}}, {}};
@@ -89,12 +89,11 @@ TEST_CASE("a broadcast that nobody relays is found out by a crash in the middle 
   const Exploration e = explored(s, {.crashes = 1});
   REQUIRE(e.violation);
   CHECK(e.violation->check == "AGREE");
-  REQUIRE(e.events.size() == 5);  // the first three are the starts
-  CHECK(e.events[3].kind == What::Request);
-  CHECK(e.events[3].last_receivers.has_value());
-  CHECK(e.events[4].kind == What::Deliver);
-  REQUIRE(e.events[4].indications.size() == 1);
-  CHECK(e.events[4].indications[0].is<ReliableBroadcast::Deliver>());
+  const auto count = [&](What kind) { return std::ranges::count(e.events, kind, &ExploredEvent::kind); };
+  for (const What kind : {What::Request, What::Crash, What::Deliver, What::Lose}) CHECK(count(kind) == 1);
+  const auto delivery = std::ranges::find(e.events, What::Deliver, &ExploredEvent::kind);
+  REQUIRE(delivery->indications.size() == 1);
+  CHECK(delivery->indications[0].is<ReliableBroadcast::Deliver>());
 }
 
 TEST_CASE("a message that may be lost breaks an algorithm that does not send it again") {
@@ -107,4 +106,34 @@ TEST_CASE("a message that may be lost breaks an algorithm that does not send it 
 TEST_CASE("what cannot be explored is refused with a reason") {
   CHECK_THROWS_WITH(explored(scenario("EagerReliableBroadcast", 3, one_broadcast), {.crashes = 1000}),
                     "at most 255 faults of each kind can be explored");
+}
+
+TEST_CASE("one lie of the commander divides three generals, and no lies divide four") {
+  const auto generals = [](int n, std::uint32_t lies) {
+    Scenario s = scenario("OralMessages", n, one_broadcast);
+    s.faults.emplace_back().what.emplace<LieFault>().target = std::vector{ProcessId{0}};
+    return explored(s, {.lies = lies});
+  };
+  const Exploration three = generals(3, 1);
+  REQUIRE(three.violation);
+  CHECK(three.is_confirmed);
+  check_sound(generals(4, FaultBudget::most));
+}
+
+TEST_CASE("a limit of random draws ends the rounds of a consensus, and leaves its termination open") {
+  ExploreOptions options;
+  options.most_draws = 4;
+  const Exploration e = explore(scenario("BenOr", 2,
+                                         "{'request': 'Propose', 'by': 0, 'fields': {'value': false}, 'at': 0},"
+                                         "{'request': 'Propose', 'by': 1, 'fields': {'value': true}, 'at': 0}"),
+                                options);
+  check_sound(e);
+  CHECK(e.endless_runs == EndlessRuns::NeedBudget);
+}
+
+TEST_CASE("a client makes all its requests, even if a run of the scenario ends before") {
+  Scenario s = scenario("MajorityVotingRegularRegister", 2,
+                        "{'request': 'Write', 'by': 0, 'at': 0}, {'request': 'Read', 'by': 0, 'at': 0}");
+  s.until = Time{std::chrono::nanoseconds(1)};
+  CHECK(explored(s, {}).requests == 2);
 }

@@ -39,6 +39,14 @@ TEST_CASE("an adversary keeps Ben-Or's consensus undecided for ever if its coin 
     CHECK(std::ranges::none_of(e.indications, &Payload::is<RandomizedBinaryConsensus::Decide>));
 }
 
-TEST_CASE("nothing prevents a broadcast from being delivered") {
+TEST_CASE("the adversary finds nothing against a broadcast, and refuses a property of safety") {
+  CHECK_THROWS_WITH(prevent(scenario("EagerReliableBroadcast", 3, one_broadcast), "NODUP", true),
+                    Catch::Contains("no liveness property"));
   CHECK_FALSE(prevent(scenario("EagerReliableBroadcast", 3, one_broadcast), "VALSELF", true));
+}
+
+TEST_CASE("a run is not fair if a timer never fires, even if it has to wait for messages again and again") {
+  const Exploration e = explored(scenario("ExcludeOnTimeout", 3, ""), {.crashes = 1});
+  check_sound(e);
+  CHECK(e.endless_runs == EndlessRuns::Judged);
 }

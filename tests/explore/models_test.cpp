@@ -1,6 +1,9 @@
 // The search finds exactly as many states as are known for published models.
+#include <sys/resource.h>
+
 #include <array>
 #include <catch2/catch.hpp>
+#include <ctime>
 #include <numeric>
 
 #include "explore/search.hpp"
@@ -184,7 +187,20 @@ TEST_CASE("atomic commit and two-phase commit have as many states as their speci
 }
 
 TEST_CASE("two-phase commit with seven participants has 296,448 states", "[no_sanitize]") {
+  check_commit<6>();
+  check_commit<7>();
   CHECK(states(TwoPhase<7>{}) == 296'448);
+}
+
+TEST_CASE("ten million states need at most 40 bytes each, at 1.5 million transitions a second", "[.][large]") {
+  const std::clock_t began = std::clock();
+  const auto result = search_model(TwoPhase<9>{});
+  const double seconds = static_cast<double>(std::clock() - began) / CLOCKS_PER_SEC;
+  rusage usage{};
+  getrusage(RUSAGE_SELF, &usage);
+  CHECK(result.states == 10'340'352);
+  CHECK(1024 * static_cast<double>(usage.ru_maxrss) / static_cast<double>(result.states) <= 40);
+  CHECK(static_cast<double>(result.transitions) / seconds >= 1.5e6);
 }
 
 TEST_CASE("a counter without a lock has 13, 84 and 755 states, and loses an addition after four events") {

@@ -6,11 +6,12 @@ using namespace faultline::testing;
 
 namespace {
 
-Exploration explored_with(const Scenario& s, FaultBudget faults, bool drop_idle_messages, bool use_symmetry) {
+Exploration explored_with(const Scenario& s, FaultBudget faults, bool use_local_graph, bool use_symmetry) {
   ExploreOptions options;
   options.faults = faults;
-  options.drop_idle_messages = drop_idle_messages;
+  options.use_local_graph = use_local_graph;
   options.use_symmetry = use_symmetry;
+  options.use_partial_order = false;
   return explore(s, options);
 }
 
@@ -50,4 +51,44 @@ TEST_CASE("idle messages and symmetry hide no violation") {
 TEST_CASE("a leader cannot be exchanged with other processes") {
   const Exploration e = explored(scenario("TwoPhaseCommit", 3, "{'request': 'Propose', 'at': 0}"), {}, 100'000);
   CHECK(e.symmetries <= 1);  // processes 1 and 2 may be alike, and process 0 is the coordinator
+}
+
+TEST_CASE("the partial order and the local graph keep every history, and every end of a run") {
+  const std::string write_and_read = "{'request': 'Write', 'by': 0, 'at': 0}, {'request': 'Read', 'by': 1, 'at': 0}";
+  const std::string proposals = "{'request': 'Propose', 'at': 0}";
+  const std::pair<Scenario, FaultBudget> systems[] = {
+      {scenario("MajorityAckUniformReliableBroadcast", 3, one_broadcast), {.crashes = 1}},
+      {scenario("MajorityVotingRegularRegister", 3, write_and_read), {.crashes = 1}},
+      {scenario("HierarchicalConsensus", 3, proposals), {.crashes = 1}},
+      {scenario("AuthenticatedEchoBroadcast", 3, one_broadcast), {}},
+      {scenario("TwoPhaseCommit", 2, proposals), {.crashes = 1, .restarts = 1, .losses = 1, .duplicates = 1}}};
+  for (const auto& [s, faults] : systems) {
+    INFO(s.protocol.algorithm);
+    ExploreOptions options;
+    options.faults = faults;
+    options.most_timers = 1;
+    options.use_symmetry = options.use_local_graph = options.use_partial_order = false;
+    const Exploration all = explore(s, options);
+    check_sound(all);
+    options.use_partial_order = true;
+    for (const bool use_local_graph : {false, true}) {
+      options.use_local_graph = use_local_graph;
+      const Exploration reduced = explore(s, options);
+      CHECK(reduced.judged == all.judged);  // each history is judged once, and once more if a run ends with it
+    }
+  }
+}
+
+TEST_CASE("the partial order and the local graph each leave out most orders of the echoes of four processes") {
+  const Scenario s = scenario("AuthenticatedEchoBroadcast", 4, one_broadcast);
+  ExploreOptions options;
+  options.use_symmetry = options.use_local_graph = options.use_partial_order = false;
+  const Exploration all = explore(s, options);
+  for (const bool use_partial_order : {false, true}) {
+    options.use_partial_order = use_partial_order;
+    options.use_local_graph = !use_partial_order;
+    const Exploration reduced = explore(s, options);
+    CHECK(reduced.judged == all.judged);
+    CHECK(2 * reduced.states < all.states);
+  }
 }

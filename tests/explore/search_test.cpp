@@ -15,7 +15,7 @@ const std::string two_broadcasts = "{'request': 'Broadcast', 'by': [0, 1], 'at':
 
 ExploreOptions all_states() {
   ExploreOptions options;
-  options.drop_idle_messages = options.use_symmetry = false;
+  options.use_local_graph = options.use_symmetry = false;
   return options;
 }
 
@@ -63,9 +63,16 @@ TEST_CASE("a search that was interrupted goes on from its file, and has the same
   }
   CHECK(interruptions >= 2);
   check_equal(e, whole);
+  CHECK(std::filesystem::exists(options.file) == (whole.end == SearchEnd::Depth));  // a deeper search can go on
+  options.most_states = 1;
+  options.most_depth = 100;
+  explore(s, options);
   CHECK_FALSE(std::filesystem::exists(options.file));
 
   std::ofstream(options.file) << "something else";
   CHECK_THROWS_AS(explore(s, options), std::runtime_error);
   std::filesystem::remove(options.file);
+  options.file += "/no-such-folder/search";
+  options.go_on = {};
+  CHECK_THROWS_AS(explore(s, options), std::runtime_error);
 }

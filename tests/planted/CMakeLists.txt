@@ -64,10 +64,10 @@ set_target_properties(faultline-planted PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PR
 target_sources(planted PRIVATE hunt.cpp)
 add_executable(measure EXCLUDE_FROM_ALL measure.cpp)
 target_link_libraries(measure PRIVATE planted faultline_allocator)
-faultline_test_executable(planted quick faults planted_test.cpp coin_attack_test.cpp)
+faultline_test_executable(planted quick faults planted_test.cpp coin_attack_test.cpp explore_test.cpp)
 faultline_test_executable(planted_nightly nightly faults planted_nightly.cpp)
 target_link_libraries(test_planted_nightly PRIVATE planted)
-target_link_libraries(test_planted PRIVATE planted)
+target_link_libraries(test_planted PRIVATE planted faultline_explore)
 add_test(NAME shrinking_keeps_bug COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/shrinking_keeps_bug
   $<TARGET_FILE:faultline-planted>)
 set_tests_properties(shrinking_keeps_bug PROPERTIES LABELS "quick;one_build")

@@ -4,7 +4,7 @@
 
 namespace faultline::planted {
 
-inline constexpr std::array<std::string_view, 19> hard{"AbdicatingRaft",
+inline constexpr std::array<std::string_view, 20> hard{"AbdicatingRaft",
                                                        "FigureEightRaft",
                                                        "FirstAnswerService",
                                                        "ForgetfulHintStore",
@@ -17,6 +17,7 @@ inline constexpr std::array<std::string_view, 19> hard{"AbdicatingRaft",
                                                        "LowestPromiseMultiPaxos",
                                                        "OldVotesRaft",
                                                        "OvercountingRaft",
+                                                       "RecountingDoubleEcho",
                                                        "RepeatedChangeRaft",
                                                        "StalePromiseMultiPaxos",
                                                        "StaleReadRaft",

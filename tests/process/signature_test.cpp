@@ -24,3 +24,15 @@ TEST_CASE("the signed text names the module and the type of the value") {
   CHECK(signed_text("a", 1, "x") != signed_text("a", 2, "x"));
   CHECK(signed_text("ab", 1, "x") != signed_text("a", 1, "bx"));
 }
+
+TEST_CASE("a MAC is that of one sender, for one receiver and one text, in one run") {
+  const SignatureKind kind = GENERATE(SignatureKind::Ideal, SignatureKind::Ed25519);
+  const SignatureScheme scheme(1, kind);
+  const std::string mac = scheme.mac(p0, p1, "yes");
+  CHECK(mac == SignatureScheme(1, kind).mac(p0, p1, "yes"));
+  CHECK(mac != SignatureScheme(2, kind).mac(p0, p1, "yes"));
+  CHECK(mac != scheme.mac(p2, p1, "yes"));
+  CHECK(mac != scheme.mac(p0, p2, "yes"));
+  CHECK(mac != scheme.mac(p1, p0, "yes"));
+  CHECK(mac != scheme.mac(p0, p1, "no"));
+}

@@ -15,14 +15,14 @@ using namespace faultline;
 namespace {
 
 /// Runs and judges a scenario with these members; single quotes stand for double ones.
-JudgedRun run(std::string members) {
+JudgedRun run(std::string members, Sink* sink = nullptr) {
   know_protocols();
   know_checkers();
   std::ranges::replace(members, '\'', '"');
   auto read = read_scenario("{" + members + "}", "test.json");
   if (auto* problems = std::get_if<std::vector<Problem>>(&read)) FAIL(to_string(problems->front()) << "\n" << members);
   const auto& scenario = std::get<Scenario>(read);
-  return judged_run(scenario, deploy(scenario));
+  return judged_run(scenario, deploy(scenario), {.sink = sink});
 }
 
 Finding finding(const JudgedRun& run, std::string_view check) {
@@ -156,4 +156,29 @@ TEST_CASE("logs serve remote clients by default, and replace a leader that lies 
   CHECK(finding(result, "RESP").verdict == Verdict::Ok);
   CHECK(finding(result, "LIN").verdict == Verdict::Ok);
   for (const FaultReport& lie : result.faults) CHECK(lie.effects > 0);  // two lies about one message add up
+}
+
+TEST_CASE("false shares do not change a threshold coin") {
+  struct Outputs final : Sink {
+    std::vector<std::string> all;
+    void add(const Record& r) override {
+      if (r.kind == Kind::Indication && r.process != ProcessId{3}) all.emplace_back(r.body);
+    }
+  } outputs;
+  run("'processes': 4, 'protocol': 'ThresholdCoin', 'network': {'latency': ['1ms', '5ms']}, 'until': '1s', 'workload': "
+      "["
+      "{'by': 3, 'at': '1ms', 'fields': {'domain': 1000000}}, {'by': '0..2', 'at': '50ms', 'fields': {'domain': "
+      "1000000}}],"
+      "'faults': [{'at': 0, 'fault': 'lie', 'target': 3, 'to': [0, 1], 'says': 'random'}]",
+      &outputs);
+  REQUIRE(outputs.all.size() == 3);
+  CHECK(std::ranges::count(outputs.all, outputs.all[0]) == 3);
+}
+
+TEST_CASE("a client that lies does not use up the liars that PBFT tolerates") {
+  const JudgedRun result = run(  // no client can get four equal answers
+      "'processes': 4, 'clients': 2, 'protocol': {'algorithm': 'LogStateMachine', 'uses': {'ReplicatedLog': 'Pbft'}, "
+      "'parameters': {'RemoteClient.answers': 4}}, 'workload': [{'at': '10ms'}], 'until': '10s', "
+      "'faults': [{'at': 0, 'fault': 'lie', 'target': [3, 4], 'says': 'nothing'}]");
+  CHECK(finding(result, "RESP").verdict == Verdict::Violated);
 }

@@ -1,10 +1,13 @@
 // faultline explore: visits every state that the processes of a scenario can reach.
 #include "explore/explore.hpp"
 
+#include <sys/resource.h>
+
 #include <filesystem>
 #include <ostream>
 #include <thread>
 
+#include "faults/near_run.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -26,19 +29,20 @@ class Explore final : public Command {
         .summary = "Visits every state that the processes of a small scenario can reach",
         .details =
             "Messages arrive in every order, and timers fire at every time. Processes crash at any time, also in the "
-            "middle of a step, as often as the options say. Clients make the requests of the scenario; its faults, "
-            "times and latencies do not matter. Every safety property is checked in each state, and the liveness "
-            "properties in states in which nothing can happen any more. The report has the shortest way to a "
+            "middle of a step, as often as the options say. Clients make the requests of the scenario. Its times and "
+            "latencies do not matter. Of its faults only \"lie\" counts: it names the liars. Every safety property is "
+            "checked in each state, and the liveness properties in states in which nothing can happen any more, and in "
+            "fair cycles. The report has the shortest way to a "
             "violation, and a scenario file that `faultline run` and `faultline report` repeat. The number of states "
             "grows fast: begin with three processes and one or two requests.",
         .examples =
-            "  faultline explore scenarios/first.json\n"
-            "  faultline explore scenarios/first.json --crashes 2\n",
+            "  faultline explore scenarios/small.json\n"
+            "  faultline explore scenarios/small.json --crashes 2\n",
         .exit_codes =
             "  0  no reachable state violates a property\n"
             "  1  a property is violated\n"
             "  2  wrong usage or a wrong file\n"
-            "  3  the search ended before it had visited all states\n"
+            "  3  the search ended before it had visited all states, or no property could be judged\n"
             "  4  a mistake in Faultline itself\n"};
   }
 
@@ -51,10 +55,17 @@ class Explore final : public Command {
                    "How many restarts. Default: 1 if the algorithm has stable storage for them, else 0");
     options.option("--losses", some, losses_, "How many messages may be lost. Default: 0");
     options.option("--duplicates", some, duplicates_, "How many messages may come twice. Default: 0");
+    options.option("--lies", some, lies_,
+                   "How many messages the liars of the scenario may change; 255 is any number. They may always be "
+                   "silent. Default: any number if the scenario has a fault \"lie\", else 0");
     options.option(
         "--timers", Argument::number(0, 1'000'000), timers_,
         "How many timers may fire. Default: any number. An algorithm that sends again after each time-out then "
         "has infinitely many states");
+    options.option("--draws", Argument::number(0, 1'000'000), draws_,
+                   "How many steps may toss a coin or draw other random numbers after the start. Default: any number");
+    options.option("--depth", Argument::number(1, 1'000'000), depth_,
+                   "How many events a run may have: deliveries, time-outs, requests and faults. Default: any number");
     options.option("--memory", Argument::number(1, 1'000'000), megabytes_,
                    "Stop at about so many megabytes. Default: 1000, which is enough for some ten million states");
     options.option("--threads", Argument::number(1, 256), threads_,
@@ -70,8 +81,11 @@ class Explore final : public Command {
                    "For a randomized consensus: calculate the exact probability that all processes have decided after "
                    "1, 2, ... rounds, in the schedule that is worst for them");
     options.option("--changes", Argument::number(0, 1000), changes_,
-                   "Only visit runs that differ from the run of the scenario in at most so many choices");
+                   "Only try runs that differ from the run of the scenario in at most so many choices: a message comes "
+                   "earlier or later. With --crashes, --restarts and --losses, such faults are changes too");
     options.flag("--no-luck", no_luck_, "All random numbers are 0, so that the algorithm is deterministic");
+    options.flag("--no-reductions", no_reductions_,
+                 "Also visit the states that make no difference. It finds no more violations");
     options.option("--out", Argument::folder("FOLDER"), out_,
                    "Where to write a scenario that shows the violation; default: failures");
     add_set_option(options, sets_);
@@ -79,24 +93,39 @@ class Explore final : public Command {
   }
 
   int run(Console&) override;
+  ExploreOptions search_options(const Scenario&) const;
+  int search(const Loaded&, Console&);
+  int search_near(const Loaded&, Console&);
   int prevent(const Loaded&, Console&);
   int calculate_chances(const Loaded&, Console&) const;
+  bool may_go_on(Console&) const;
   bool keep(const Scenario&, const std::string& name, Console&);
 
   std::string file_;
   std::string out_ = "failures";
   std::string written_;  // the file that shows the violation
   std::vector<std::string> sets_;
-  std::optional<std::uint64_t> crashes_, restarts_, losses_, duplicates_, timers_, rounds_, changes_;
+  std::optional<std::uint64_t> crashes_, restarts_, losses_, duplicates_, lies_, timers_, draws_, depth_, rounds_,
+      changes_;
   std::uint64_t megabytes_ = 1000;
   unsigned threads_ = std::max(1u, std::thread::hardware_concurrency());
   std::string save_, prevent_;
-  bool no_luck_ = false;
+  bool no_luck_ = false, no_reductions_ = false;
   bool json_ = false;
 };
 
 int Explore::run(Console& console) {
   require(!file_.empty(), "explore needs a SCENARIO file");
+  const int questions = !prevent_.empty() + rounds_.has_value() + changes_.has_value();
+  require(questions <= 1, "give only one of --prevent, --rounds and --changes");
+  require(questions == 0 || !(duplicates_ || lies_ || timers_ || draws_ || depth_ || json_ || !save_.empty()),
+          "--prevent, --rounds and --changes do not go with --duplicates, --lies, --timers, --draws, --depth, --save "
+          "or --json");
+  require(
+      questions == 0 || changes_ || !(crashes_ || restarts_ || losses_),
+      "--prevent and --rounds are about runs without faults, so they do not go with --crashes, --restarts or --losses");
+  require(!no_luck_ || !(rounds_ || changes_), "--no-luck does not go with --rounds or --changes");
+  require(!crashes_ || restarts_.value_or(0) <= *crashes_, "--restarts cannot be more than --crashes");
   const auto loaded = load(file_, sets_);
   if (auto* problems = std::get_if<std::vector<Problem>>(&loaded)) {
     print_problems(*problems, console);
@@ -106,19 +135,27 @@ int Explore::run(Console& console) {
   try {
     if (!prevent_.empty()) return prevent(scenario, console);
     if (rounds_) return calculate_chances(scenario, console);
+    return changes_ ? search_near(scenario, console) : search(scenario, console);
   } catch (const std::invalid_argument& e) {
     complain(std::string(file_name(file_)) + ": " + e.what(), console);
-    return bad_input;
+  } catch (const std::runtime_error& e) {
+    complain(e.what(), console);
   }
+  return bad_input;
+}
+
+ExploreOptions Explore::search_options(const Scenario& scenario) const {
   ExploreOptions options;
   options.has_luck = !no_luck_;
   options.threads = threads_;
-  if (changes_) options.most_changes = static_cast<std::uint32_t>(*changes_);
+  options.use_local_graph = options.use_symmetry = options.use_partial_order = !no_reductions_;
   options.file = save_;
   if (timers_) options.most_timers = static_cast<std::uint32_t>(*timers_);
+  if (draws_) options.most_draws = static_cast<std::uint32_t>(*draws_);
+  // The starts come first, and the search judges a state when it looks for the next events.
+  if (depth_) options.most_depth = scenario.processes.count + *depth_ + 1;
   options.most_memory = megabytes_ * 1'000'000;
-  const std::uint32_t processes = scenario.scenario.processes.count;
-  options.faults = tolerated_faults(*scenario.deployment.main(), processes);
+  options.faults = tolerated_faults(scenario);
   const auto set = [](std::uint32_t& budget, const std::optional<std::uint64_t>& given) {
     if (given) budget = static_cast<std::uint32_t>(*given);
   };
@@ -126,33 +163,69 @@ int Explore::run(Console& console) {
   set(options.faults.restarts, restarts_);
   set(options.faults.losses, losses_);
   set(options.faults.duplicates, duplicates_);
-  options.identity = faultline::to_json(scenario.scenario) + codec::encode(options.faults) +
-                     codec::encode(std::tuple(timers_, changes_, no_luck_));
+  set(options.faults.lies, lies_);
+  if (!crashes_) options.faults.crashes = std::max(options.faults.crashes, options.faults.restarts);
+  options.faults.restarts = std::min(options.faults.restarts, options.faults.crashes);
+  options.identity = faultline::to_json(scenario) +
+                     codec::encode(std::tuple(options.faults, timers_, draws_, no_luck_, no_reductions_));
+  return options;
+}
+
+int Explore::search(const Loaded& scenario, Console& console) {
+  if (lies_.value_or(0) > 0 && !scenario.deployment.has_liars())
+    throw std::invalid_argument(
+        R"(--lies needs a liar, such as "faults": [{"at": 0, "fault": "lie", "target": 0, "says": "other"}])");
+  ExploreOptions options = search_options(scenario.scenario);
   Interrupt interrupt;
   options.go_on = [&](const SearchResult& so_far) {
     if (console.progress)
       console.err << '\r' << grouped(so_far.states) << " states, depth " << so_far.depth << "\033[K" << std::flush;
     return !Interrupt::asked();
   };
-  Exploration result;
-  try {
-    result = explore(scenario.scenario, options);
-  } catch (const std::invalid_argument& e) {
-    complain(std::string(file_name(file_)) + ": " + e.what(), console);
-    return bad_input;
-  } catch (const std::runtime_error& e) {
-    complain(e.what(), console);
-    return bad_input;
-  }
+  if (console.progress) console.err << "looking at each process alone" << std::flush;
+  const Exploration result = explore(scenario.scenario, options);
   if (console.progress) console.err << "\r\033[K" << std::flush;
   const std::string title = title_text(scenario);
   const bool is_kept =
       !result.violation || keep(with_way(result, title), title + "-" + result.violation->check, console);
-  if (json_) console.out << exploration_json(result, written_) << '\n';
-  else print_exploration(scenario, result, written_, console);
+  if (json_) console.out << exploration_json(options, result, written_) << '\n';
+  else print_exploration(scenario, options, result, written_, console);
   if (!is_kept) return bad_input;
   if (result.violation) return not_expected;
-  return result.is_complete() ? as_expected : open_question;
+  return is_ok(result) ? as_expected : open_question;
+}
+
+int Explore::search_near(const Loaded& scenario, Console& console) {
+  Interrupt interrupt;
+  const auto go_on = [&](std::uint64_t runs, std::uint32_t changes) {
+    if (console.progress && runs % 64 == 0)
+      console.err << '\r' << grouped(runs) << " runs, now with " << counted(changes, "change") << "\033[K"
+                  << std::flush;
+    return !Interrupt::asked();
+  };
+  const auto number = [](std::optional<std::uint64_t> n) { return static_cast<std::uint32_t>(n.value_or(0)); };
+  NearRuns near = try_near_runs(scenario.scenario, {number(changes_), number(crashes_ ? crashes_ : restarts_),
+                                                    number(restarts_), number(losses_), go_on});
+  if (console.progress) console.err << "\r\033[K" << std::flush;
+  const std::string title = title_text(scenario);
+  if (near.violation) {
+    near.scenario.name = title + " violates " + near.violation->check;
+    near.scenario.about = "`faultline explore --changes` has found this run: " + near.violation->text;
+    if (!keep(near.scenario, title + "-" + near.violation->check, console)) return bad_input;
+  }
+  print_near_runs(scenario, number(changes_), near, written_, console);
+  if (near.violation) return not_expected;
+  return near.is_ok() ? as_expected : open_question;
+}
+
+/// For the searches that do not count their own memory.
+bool Explore::may_go_on(Console& console) const {
+  constexpr std::uint64_t of_program = 30;
+  rusage usage{};
+  getrusage(RUSAGE_SELF, &usage);
+  const bool is_full = static_cast<std::uint64_t>(usage.ru_maxrss) / 1000 > megabytes_ + of_program;
+  if (is_full) complain("the memory is full; use fewer processes, or see --memory", console);
+  return !is_full && !Interrupt::asked();
 }
 
 /// Looks for a schedule that keeps a liveness property from being fulfilled.
@@ -161,14 +234,15 @@ int Explore::prevent(const Loaded& scenario, Console& console) {
   Interrupt interrupt;
   const auto go_on = [&](std::uint64_t stages) {
     if (console.progress) console.err << "\rstage " << stages << "\033[K" << std::flush;
-    return !Interrupt::asked();
+    return may_go_on(console);
   };
   const auto found = faultline::prevent(scenario.scenario, prevent_, !no_luck_, go_on);
   if (console.progress) console.err << "\r\033[K" << std::flush;
   const std::string title = title_text(scenario);
   if (!found) {
-    console.out << title << ": no schedule without faults prevents " << prevent_ << '\n';
-    return as_expected;
+    console.out << "inconclusive: the adversary has found no schedule that prevents " << prevent_
+                << ". It does not try all schedules; `explore` without --prevent does.\n";
+    return open_question;
   }
   if (!keep(with_way(*found, title, prevent_), title + "-without-" + prevent_, console)) return bad_input;
   print_prevention(*found, prevent_, written_, console);
@@ -180,14 +254,17 @@ int Explore::calculate_chances(const Loaded& scenario, Console& console) const {
   Interrupt interrupt;
   const auto go_on = [&](std::uint64_t states) {
     if (console.progress) console.err << '\r' << grouped(states) << " states\033[K" << std::flush;
-    return !Interrupt::asked();
+    return may_go_on(console);
   };
   console.out << console.paint(Style::Bold, title_text(scenario)) << ": " << processes_text(scenario.scenario)
               << ", the worst schedule\n\n";
   for (std::uint32_t rounds = 1; rounds <= *rounds_; ++rounds) {
     const auto chance = chance_to_decide(scenario.scenario, rounds, go_on);
     if (console.progress) console.err << "\r\033[K" << std::flush;
-    if (!chance) return open_question;
+    if (!chance) {
+      console.out << "inconclusive: the calculation for " << counted(rounds, "round") << " was not finished\n";
+      return open_question;
+    }
     console.out << "  all have decided after " << counted(rounds, "round") << " with probability " << *chance
                 << std::endl;
   }

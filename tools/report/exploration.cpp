@@ -1,22 +1,37 @@
 #include "tools/report/exploration.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <ostream>
 #include <span>
 
 #include "check/goals.hpp"
 #include "sim/core/words.hpp"
+#include "sim/scenario/write.hpp"
 #include "tools/report/report.hpp"
+#include "tools/trace/live_names.hpp"
+#include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {
 
 using nlohmann::ordered_json;
 
-std::string message_text(const ExploredEvent& e) { return show(Payload(e.type, e.body)); }
+std::string label(std::uint32_t type, std::string_view body) {
+  return shortened(readable(label_text(LiveNames(), {.type = type, .body = body}, 2000)), 240);
+}
 
-/// "process 1 gets {"Data":{...}} from process 0"
+/// A message is shown without the envelope of a link that adds nothing.
+std::string message_text(const ExploredEvent& e) {
+  const Type* const type = find_type(e.type);
+  const bool is_wrapped = type && (type->name == "DirectLink::Data" || type->name == "NetworkLink::Data");
+  const auto inner = is_wrapped ? codec::decode<Payload>(e.body) : std::nullopt;
+  return inner ? label(inner->type(), inner->bytes()) : label(e.type, e.body);
+}
+
+/// "process 1 gets Vote{term:1} from process 0"
 std::string sentence(const ExploredEvent& e) {
   const std::string who = name(e.process);
   switch (e.kind) {
@@ -25,7 +40,9 @@ std::string sentence(const ExploredEvent& e) {
     case ExploredEvent::Kind::Request:
       return who + " is asked for " + message_text(e);
     case ExploredEvent::Kind::Deliver:
-      return who + " gets " + message_text(e) + " from " + name(e.from);
+      return who + " gets " + message_text(e) + " from " + name(e.from) + (e.is_ignored ? ", without effect" : "");
+    case ExploredEvent::Kind::Lie:
+      return name(e.from) + " lies to " + who + ": " + message_text(e);
     case ExploredEvent::Kind::Timer:
       return who + " has its time-out " + message_text(e);
     case ExploredEvent::Kind::Crash:
@@ -33,6 +50,7 @@ std::string sentence(const ExploredEvent& e) {
     case ExploredEvent::Kind::Restart:
       return who + " restarts";
     case ExploredEvent::Kind::Lose:
+      if (e.is_of_liar) return name(e.from) + " does not send " + message_text(e) + " to " + who;
       return "the message " + message_text(e) + " from " + name(e.from) + " to " + who + " is lost";
     case ExploredEvent::Kind::Duplicate:
       return "the message " + message_text(e) + " from " + name(e.from) + " to " + who + " will come once more";
@@ -48,18 +66,15 @@ std::vector<std::string> results(const ExploredEvent& e) {
     for (std::uint64_t n : e.draws) numbers += (numbers.empty() ? "" : ", ") + std::to_string(n);
     lines.push_back("its random numbers: " + numbers);
   }
-  for (const Payload& indication : e.indications) lines.push_back("it indicates " + show(indication));
-  if (e.last_receivers) {
-    std::vector<std::string> receivers;
-    for (ProcessId p : *e.last_receivers) receivers.push_back(name(p));
-    lines.push_back("it crashes in this step, and its last messages reach " +
-                    (receivers.empty() ? "nobody" : "only " + enumerate(receivers)));
-  }
+  for (const Payload& indication : e.indications)
+    lines.push_back("it indicates " + label(indication.type(), indication.bytes()));
   return lines;
 }
 
-/// Starts in which nothing is drawn are all alike.
-bool is_worth_telling(const ExploredEvent& e) { return e.kind != ExploredEvent::Kind::Start || !e.draws.empty(); }
+/// Starts in which nothing is drawn are all alike, and so are heartbeats.
+bool is_worth_telling(const ExploredEvent& e) {
+  return !e.is_heartbeat && (e.kind != ExploredEvent::Kind::Start || !e.draws.empty());
+}
 
 /// "1. process 0 is asked for ...", one line for each event.
 std::string numbered(const std::vector<ExploredEvent>& events) {
@@ -89,7 +104,7 @@ std::size_t count_told(const std::vector<ExploredEvent>& events, std::size_t end
 void print_way(const Exploration& e, const Console& console) {
   const std::span all(e.events);
   if (!e.repeats_from) {
-    console.heading("The shortest way there");
+    console.heading(e.violation->kind == PropertyKind::Safety ? "The shortest way there" : "A way there");
     return print_events(all, 0, console);
   }
   console.heading("A run that never ends");
@@ -104,77 +119,170 @@ std::string coverage(const Exploration& e) {
       return "all that can be reached";
     case SearchEnd::Wrong:
       return "until the first violation";
+    case SearchEnd::Depth:
+      return "not all that can be reached: some runs are longer than --depth";
     case SearchEnd::Memory:
       return "not all that can be reached: the memory was full. Use fewer processes or requests, or see --timers and "
              "--memory";
     default:
-      return "not all that can be reached: the search was interrupted";
+      return "not all that can be reached: the search was interrupted. An algorithm that sends again after each "
+             "time-out needs --timers";
   }
+}
+
+/// "1 crash, 2 time-outs"
+std::string budget_text(const ExploreOptions& options) {
+  std::vector<std::string> parts;
+  const FaultBudget& f = options.faults;
+  if (f.crashes) parts.push_back(std::to_string(f.crashes) + (f.crashes == 1 ? " crash" : " crashes"));
+  else parts.push_back("no crash");
+  if (f.restarts) parts.push_back(counted(f.restarts, "restart"));
+  if (f.losses) parts.push_back(counted(f.losses, "lost message"));
+  if (f.duplicates) parts.push_back(counted(f.duplicates, "duplicate"));
+  if (f.lies) parts.push_back(f.lies == FaultBudget::most ? "any number of lies" : counted(f.lies, "lie"));
+  if (options.most_timers) parts.push_back(counted(*options.most_timers, "time-out"));
+  if (options.most_draws) parts.push_back(counted(*options.most_draws, "random draw"));
+  return enumerate(parts);
+}
+
+/// Sentences about the runs that the search has left out.
+std::vector<std::string> limits_of(const Scenario& s, const ExploreOptions& options, const Exploration& e) {
+  std::vector<std::string> all;
+  if (std::ranges::any_of(s.faults, [](const Fault& f) { return !std::holds_alternative<LieFault>(f.what); }))
+    all.push_back(
+        "The faults of the file were not used. See --crashes, --restarts, --losses, --duplicates and --changes.");
+  if (e.violation) return all;
+  if (e.requests > 0)
+    all.push_back("The clients made " + counted(e.requests, "request") +
+                  ". Values that the file does not give came from its seed.");
+  if (options.faults.lies > 0)
+    all.push_back(
+        "Liars told the truth, were silent, or said \"other\". No other lie was tried, even if the file has one.");
+  if (e.is_synchronous)
+    all.push_back(
+        "No time-out was too early, because the algorithm relies on synchrony. So a partition or a slow network was "
+        "not tried.");
+  if (!options.has_luck) all.push_back("All random numbers were 0.");
+  if (e.has_skipped_numbers)
+    all.push_back("Of a random number with more than 8 values, only the smallest and the largest were tried.");
+  if (e.endless_runs == EndlessRuns::NeedTime)
+    all.push_back(
+        "Runs that never end were not judged, because the algorithm relies on a network that is fast in the end. See "
+        "--prevent.");
+  if (e.endless_runs == EndlessRuns::NeedMemory && e.is_complete())
+    all.push_back("Runs that never end were not judged, because that needs more memory. See --memory.");
+  if (e.endless_runs == EndlessRuns::NeedBudget)
+    all.push_back("Liveness was not judged in runs that go beyond --timers or --draws.");
+  for (const auto& [check, why] : e.excused)
+    all.push_back(check + " does not hold in some runs in which it is not promised: " + readable(why));
+  if (!options.file.empty() && std::filesystem::exists(options.file))
+    all.push_back("The search is saved in " + options.file + ". The same command goes on from there.");
+  return all;
+}
+
+std::string verdict_on(const std::string& check, const Exploration& e) {
+  if (e.violation && e.violation->check == check) return "violated";
+  const bool is_open = e.liveness.contains(check) && (e.endless_runs != EndlessRuns::Judged || e.violation);
+  if (!e.is_complete() || is_open) return "inconclusive";
+  if (e.excused.contains(check)) return "not promised";
+  return e.judged.at(check) > 0 ? "ok" : "not exercised";
+}
+
+void print_paragraph(const std::string& text, const Console& console) {
+  for (const std::string& line : wrapped(text, console.width - 2)) console.out << "  " << line << '\n';
+}
+
+void print_violation(const Finding& violation, const std::string& file, const Console& console) {
+  print_paragraph(violation.check + ": " + readable(violation.text), console);
+  if (!file.empty()) console.out << "  " << console.paint(Style::Bold, console.command_for(file)) << '\n';
+  console.out << '\n' << console.paint(Style::Bad, "violated") << ": " << violation.check << '\n';
 }
 
 }  // namespace
 
-void print_exploration(const Loaded& loaded, const Exploration& e, const std::string& file, const Console& console) {
-  console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << processes_text(loaded.scenario)
-              << ", every schedule\n";
-  console.heading("States");
-  console.out << "  " << grouped(e.states) << ", " << coverage(e) << "\n  " << grouped(e.transitions)
-              << " events were tried, up to " << grouped(e.depth) << " in a row\n";
-  if (const std::size_t faults = loaded.scenario.faults.size())
-    console.out << "  " << console.paint(Style::Doubt, "warning: ") << "the " << counted(faults, "fault")
-                << " of the file " << (faults == 1 ? "was" : "were")
-                << " not used. See --crashes, --restarts, --losses and --duplicates.\n";
-  if (e.is_synchronous)
-    console.out
-        << "  No failure detector made a mistake, because the algorithm relies on synchrony. So a partition or a slow\n"
-           "  network, which `faultline run` can simulate, was not tried.\n";
-  if (e.endless_runs == EndlessRuns::NeedTime)
-    console.out
-        << "  Runs that never end were not judged, because the algorithm relies on a network that is fast in the end.\n"
-           "  See --prevent.\n";
-  if (e.endless_runs == EndlessRuns::NeedMemory)
-    console.out << "  Runs that never end were not judged, because that needs more memory. See --memory.\n";
-  console.heading("Properties");
-  Table table;
-  for (const auto& [check, judged] : e.judged) {
-    const bool is_violated = e.violation && e.violation->check == check;
-    table.row({{is_violated ? "violated"
-                : judged    ? "ok"
-                            : "not exercised",
-                is_violated ? Style::Bad
-                : judged    ? Style::Good
-                            : Style::Doubt},
-               {check}});
-  }
-  table.print(console);
-  if (e.violation) {
-    print_way(e, console);
-    for (const std::string& line : wrapped(e.violation->check + ": " + e.violation->text, console.width - 2))
-      console.out << "  " << line << '\n';
-    if (!file.empty()) console.out << "  " << console.paint(Style::Bold, console.command_for(file)) << '\n';
-  }
-  console.out << '\n';
-  if (e.violation) console.out << console.paint(Style::Bad, "violated") << ": " << e.violation->check << '\n';
-  else if (e.is_complete()) console.out << console.paint(Style::Good, "ok") << ": no schedule violates a property\n";
-  else
-    console.out << console.paint(Style::Doubt, "inconclusive")
-                << ": the search was not finished, and found no violation\n";
+bool is_ok(const Exploration& e) {
+  return !e.violation &&
+         std::ranges::any_of(e.judged, [&](const auto& entry) { return verdict_on(entry.first, e) == "ok"; });
 }
 
-std::string exploration_json(const Exploration& e, const std::string& file) {
-  ordered_json out = {{"verdict", e.violation       ? "violated"
-                                  : e.is_complete() ? "ok"
-                                                    : "inconclusive"},
+void print_exploration(const Loaded& loaded, const ExploreOptions& options, const Exploration& e,
+                       const std::string& file, const Console& console) {
+  console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << processes_text(loaded.scenario)
+              << ", every schedule with " << budget_text(options) << '\n';
+  console.heading("States");
+  print_paragraph(grouped(e.states) + ", " + coverage(e), console);
+  // The starts do not count, and the states behind --depth were not judged.
+  const std::uint64_t uncounted = loaded.scenario.processes.count + (e.end == SearchEnd::Depth);
+  console.out << "  " << grouped(e.transitions) << " events were tried, up to "
+              << grouped(e.depth - std::min(e.depth, uncounted)) << " in a row\n";
+  if (e.is_complete())
+    console.out << "  The probability that two states had the same fingerprint is below 1e"
+                << std::ceil(std::log10(e.chance_of_a_miss())) << ".\n";
+  for (const std::string& sentence : limits_of(loaded.scenario, options, e)) print_paragraph(sentence, console);
+  if (e.violation) {
+    print_way(e, console);
+    if (!e.is_confirmed)
+      print_paragraph("A run of the file has these events, but not this verdict. See docs/verification.md.", console);
+    return print_violation(*e.violation, file, console);
+  }
+  console.heading("Properties");
+  Table table;
+  bool is_open = false;
+  for (const auto& [check, _] : e.judged) {
+    const std::string verdict = verdict_on(check, e);
+    is_open = is_open || verdict == "inconclusive";
+    table.row({{verdict, verdict == "ok" ? Style::Good : Style::Doubt}, {check}});
+  }
+  table.print(console);
+  console.out << '\n' << (is_ok(e) ? console.paint(Style::Good, "ok") : console.paint(Style::Doubt, "inconclusive"));
+  if (!e.is_complete()) console.out << ": the search was not finished, and found no violation\n";
+  else if (!is_ok(e)) console.out << ": no property could be judged in all of these schedules\n";
+  else
+    console.out << (is_open ? ": no schedule violates safety; liveness is inconclusive\n"
+                            : ": no schedule violates a property that is promised\n");
+}
+
+void print_near_runs(const Loaded& loaded, std::uint32_t changes, const NearRuns& near, const std::string& file,
+                     const Console& console) {
+  console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << counted(near.runs, "run") << " with at most "
+              << counted(changes, "change") << '\n';
+  if (near.not_synchronous)
+    console.out << "  not judged, because they were not synchronous: " << grouped(near.not_synchronous) << '\n';
+  if (near.inconclusive) console.out << "  inconclusive: " << grouped(near.inconclusive) << '\n';
+  if (near.violation || near.doubt) {
+    console.heading(near.violation ? "Changes" : "The changes of an inconclusive run");
+    const auto added = std::span(near.scenario.faults).subspan(loaded.scenario.faults.size());
+    if (added.empty()) console.out << "  none: it is the run of the scenario itself\n";
+    for (const Fault& change : added) console.out << "  " << faultline::to_json(change) << '\n';
+    if (near.violation) return print_violation(*near.violation, file, console);
+    print_paragraph(near.doubt->check + ": " + readable(near.doubt->text), console);
+    console.out << '\n';
+  }
+  if (near.is_ok()) console.out << console.paint(Style::Good, "ok") << ": none of these runs violates a property\n";
+  else
+    console.out << console.paint(Style::Doubt, "inconclusive")
+                << (near.is_interrupted ? ": the search was interrupted\n" : ": no run has a verdict\n");
+}
+
+std::string exploration_json(const ExploreOptions& options, const Exploration& e, const std::string& file) {
+  ordered_json out = {{"verdict", e.violation ? "violated"
+                                  : is_ok(e)  ? "ok"
+                                              : "inconclusive"},
+                      {"budget", budget_text(options)},
                       {"states", e.states},
                       {"transitions", e.transitions},
                       {"depth", e.depth},
+                      {"memory", e.memory},
                       {"complete", e.is_complete()},
                       {"missed", e.chance_of_a_miss()},
                       {"judged", e.judged}};
+  for (const auto& [check, _] : e.judged) out["properties"][check] = verdict_on(check, e);
   if (e.violation) {
     out["violated"] = e.violation->check;
+    out["kind"] = e.violation->kind == PropertyKind::Safety ? "safety" : "liveness";
     out["text"] = e.violation->text;
     out["file"] = file;
+    out["confirmed"] = e.is_confirmed;
     if (e.repeats_from) out["repeats_from"] = count_told(e.events, *e.repeats_from);
     for (const ExploredEvent& event : e.events)
       if (is_worth_telling(event)) out["events"].push_back(sentence(event));
@@ -184,7 +292,7 @@ std::string exploration_json(const Exploration& e, const std::string& file) {
 
 void print_prevention(const Prevention& p, const std::string& property, const std::string& file,
                       const Console& console) {
-  console.heading("A schedule that prevents " + property);
+  console.heading((p.returned ? "A schedule that prevents " : "A schedule that delays ") + property);
   std::size_t begin = 0, number = 0;
   for (std::size_t stage = 0; stage < p.stages.size(); ++stage) {
     const std::size_t end = p.stages[stage];
@@ -201,7 +309,11 @@ void print_prevention(const Prevention& p, const std::string& property, const st
         "Stage " + std::to_string(again) + " ends in the same situation as stage " + std::to_string(before);
     if (growth > 0) text += ", except that some numbers have grown by " + std::to_string(growth);
     text += ". So this can go on for ever. Every message arrives, and no process crashes.";
-    for (const std::string& line : wrapped(text, console.width - 2)) console.out << "  " << line << '\n';
+    if (std::ranges::any_of(p.events, [](const ExploredEvent& e) { return !e.draws.empty(); }))
+      text += " The schedule also fixes the random numbers. With real coins, its probability goes to 0.";
+    print_paragraph(text, console);
+  } else {
+    print_paragraph("inconclusive: no situation came back, so this may not go on for ever.", console);
   }
   console.out << "  " << console.paint(Style::Bold, console.command_for(file)) << '\n';
 }
@@ -210,11 +322,12 @@ Scenario with_way(const Exploration& e, const std::string& title) {
   Scenario s = *e.scenario;
   s.name = title + " violates " + e.violation->check;
   s.about = "`faultline explore` has found this run.";
-  s.about += e.repeats_from ? " Its last events can repeat for ever." : " No shorter one leads to the violation.";
+  if (e.repeats_from) s.about += " Its last events can repeat for ever.";
+  if (e.violation->kind == PropertyKind::Safety) s.about += " No shorter one leads to the violation.";
   s.about += numbered(e.events);
   if (e.repeats_from)
     s.about += "\nThe events from number " + std::to_string(count_told(e.events, *e.repeats_from) + 1) + " on repeat.";
-  s.about += "\nSo " + e.violation->check + " is violated: " + e.violation->text;
+  s.about += "\nSo " + e.violation->check + " is violated: " + readable(e.violation->text);
   return s;
 }
 

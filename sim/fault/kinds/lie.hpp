@@ -15,6 +15,7 @@ enum class Says : std::uint8_t {
   Other,    ///< the message with other texts and flags: always the same ones, whoever lies
   Random,   ///< the message with one random value
   Old,      ///< an earlier message to the same process
+  Forged,   ///< the message in the name of another process
 };
 
 struct LieFault {
@@ -54,7 +55,8 @@ struct LieFault {
         "says", &LieFault::says,
         {.about = "What they send. \"nothing\": no message. \"other\": the message with other texts and flags. A text "
                   "x becomes x', and x' becomes x, so several liars tell the same story. \"random\": the message with "
-                  "one random value. \"old\": an earlier message. Default: \"truth\".",
+                  "one random value. \"old\": an earlier message. \"forged\": the message with a false sender: it "
+                  "names a random other process wherever it named the liar, also as a signer. Default: \"truth\".",
          .is_change = true});
     field("late", &LieFault::late, {.about = "They send so much later than usual.", .is_change = true});
   }
@@ -77,6 +79,9 @@ struct LieFault {
       case Says::Old:
         text = "an old message in place of each " + what;
         break;
+      case Says::Forged:
+        text = "a false sender in each " + what;
+        break;
     }
     text = does(target, "sends", "send") + " " + text + " to " + whom;
     return late > Duration{} ? text + ", " + format_duration(late) + " late" : text;
@@ -86,7 +91,7 @@ struct LieFault {
   /// The generator of scenarios replaces the target, because an algorithm tolerates only so many liars.
   static LieFault draw(FaultDraws& draws, Breaks) {
     constexpr Says all[] = {Says::Nothing, Says::Other, Says::Other, Says::Random,
-                            Says::Random,  Says::Old,   Says::Truth};
+                            Says::Random,  Says::Old,   Says::Truth, Says::Forged};
     LieFault lie;
     lie.target = draws.one_process();
     lie.to = draws.processes();
