@@ -1,6 +1,5 @@
 #include "explore/counterexample.hpp"
 
-#include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/scenario/deploy.hpp"
 
@@ -49,7 +48,7 @@ ExploredEvent explained(const SystemEvent& event, const SystemStates& states) {
   return e;
 }
 
-/// Runs the schedule of a scenario, to see when its events happen and which timers fire.
+/// Runs the schedule of a scenario, to see when its events happen.
 class Rehearsal final : public Sink {
  public:
   explicit Rehearsal(const Scenario& s) : faults(s.faults) {
@@ -61,24 +60,11 @@ class Rehearsal final : public Sink {
     end = run.now();
   }
   void add(const Record& r) override {
-    index_.add(r);
-    contents_.emplace_back(r.path, r.type, r.body);
     if (r.kind == Kind::Fault) faults[r.number].at = r.at;
-    if (r.kind == Kind::Fire) fired_.push_back(index_.find(r.cause).value());
-  }
-  /// Was this the timer that fired as number `n`, counted from 0?
-  bool has_fired(std::size_t n, std::string_view timer) const {
-    Wire wire;
-    return n < fired_.size() && wire.read(timer) && contents_[fired_[n]] == std::tie(wire.path, wire.type, wire.body);
   }
 
   std::vector<Fault> faults;
   Time end{};
-
- private:
-  RecordIndex index_;
-  std::vector<std::tuple<std::string, std::uint32_t, std::string>> contents_;  // by record
-  std::vector<std::size_t> fired_;                                             // the records that have set these timers
 };
 
 }  // namespace
@@ -170,25 +156,6 @@ void Counterexample::add_to_schedule(const Entry& entry, Scenario& s) const {
   }
 }
 
-/// A schedule names a timer by the order in which the timers are due. This order can differ from that of the search,
-/// because time passes in a run even if no timer fires.
-void Counterexample::renumber_timers(Scenario& s) const {
-  std::vector<const SystemEvent*> timers;
-  for (const auto& entries : entries_)
-    if (entries.front().event.kind == ExploredEvent::Kind::Timer) timers.push_back(&entries.front().event);
-  std::size_t n = 0;
-  for (ScheduledEvent& e : s.schedule.events) {
-    if (e.kind != ScheduledEvent::Kind::Timer) continue;
-    const auto& all = timers[n]->before->timers;
-    // If no number fits, this ends with the first one again.
-    for (std::size_t i = 0; all.size() > 1 && i < all.size(); ++i) {
-      if (Rehearsal(s).has_fired(n, all[timers[n]->timer].wire)) break;
-      e.number = e.number % all.size() + 1;
-    }
-    ++n;
-  }
-}
-
 Scenario Counterexample::scenario() const {
   Scenario s = explored_;
   s.network = {};
@@ -204,7 +171,6 @@ Scenario Counterexample::scenario() const {
     for (const Entry& entry : entries) add_to_schedule(entry, s);
   if (std::ranges::all_of(s.schedule.random, &std::vector<std::uint64_t>::empty)) s.schedule.random.clear();
   s.until = Time{std::chrono::hours(24 * 365)};
-  renumber_timers(s);
   const Rehearsal rehearsal(s);
   s.faults = rehearsal.faults;
   s.until = std::max(rehearsal.end, Time{std::chrono::microseconds(1)});

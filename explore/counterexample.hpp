@@ -29,7 +29,6 @@ class Counterexample {
   };
   void add(const SystemEvent&);
   void note_optional(const SystemEvent&, const std::vector<std::uint32_t>& optional);
-  void renumber_timers(Scenario&) const;
   void add_to_schedule(const Entry&, Scenario&) const;
 
   const Scenario explored_;

@@ -44,7 +44,7 @@ TEST_CASE("a message that comes twice comes twice in the run of the counterexamp
   CHECK(run.counts.duplicated == 1);
 }
 
-TEST_CASE("the run of a counterexample fires the same timers, although they are due in another order") {
+TEST_CASE("the run of a counterexample fires the same timers, although others are due after its end") {
   ExploreOptions options;
   options.faults = {.crashes = 1, .losses = 1};
   options.most_timers = 6;
