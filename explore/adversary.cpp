@@ -77,18 +77,11 @@ class Stage final : public StateVisitor {
         options_(options),
         missing_(count_missing(states, begin, options.property)),
         places_{{begin, 0, 0}} {
-    struct Collector final : StateVisitor {
-      SystemStates& states;
-      std::vector<SystemStates::Duty> possible;
-      explicit Collector(SystemStates& s) : states(s) {}
-      void visit(std::string_view) override {
-        const auto duty = states.duty_of_last_event();
-        if (duty != SystemStates::no_duty && !std::ranges::count(possible, duty)) possible.push_back(duty);
-      }
-      void wrong() override {}
-    } collector(states);
+    EachState collector([&](std::string_view) {
+      const auto duty = states.duty_of_last_event();
+      if (duty != SystemStates::no_duty && !std::ranges::count(duties_, duty)) duties_.push_back(duty);
+    });
     states.next(begin, collector);
-    duties_ = std::move(collector.possible);
     if (duties_.size() > 64) duties_.resize(64);
     places_.front().left = duties_.size() == 64 ? ~Duties{0} : (Duties{1} << duties_.size()) - 1;
     seen_.insert(key_of(begin, places_.front().left));

@@ -89,22 +89,16 @@ SystemStates::Duty SystemStates::duty_of_last_event() const {
 }
 
 std::vector<std::string> SystemStates::all_requests() {
-  struct Finder final : StateVisitor {
-    const SystemStates& states;
-    std::string found;
-    explicit Finder(const SystemStates& s) : states(s) {}
-    void visit(std::string_view state) override {
-      const auto kind = states.last_event().kind;
-      const bool is_wanted = kind == ExploredEvent::Kind::Start || kind == ExploredEvent::Kind::Request;
-      if (found.empty() && is_wanted) found = state;
-    }
-    void wrong() override {}
-  } finder(*this);
+  std::string found;
+  EachState finder([&](std::string_view state) {
+    const bool is_wanted = last_.kind == ExploredEvent::Kind::Start || last_.kind == ExploredEvent::Kind::Request;
+    if (found.empty() && is_wanted) found = state;
+  });
   last_ = {.kind = ExploredEvent::Kind::Start};
   begin(finder);
   std::vector<std::string> way;
-  while (!finder.found.empty()) {
-    way.push_back(std::exchange(finder.found, {}));
+  while (!found.empty()) {
+    way.push_back(std::exchange(found, {}));
     next(way.back(), finder);
   }
   return way;
