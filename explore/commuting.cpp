@@ -4,6 +4,16 @@
 
 namespace faultline {
 
+/// The check tries each subset of the invisible messages. So it gives up if there are many, and the message arrives.
+static bool has_too_many_subsets(Steps& steps, std::uint32_t state, const Inbox& inbox) {
+  constexpr std::ptrdiff_t most = 10;
+  const auto changes_state_invisibly = [&](std::uint32_t message) {
+    const Outcome& outcome = steps.outcomes(state, {Input::Kind::Message, message}).front();
+    return outcome.is_invisible() && outcome.state != state;
+  };
+  return std::ssize(inbox.messages) > most && std::ranges::count_if(inbox.messages, changes_state_invisibly) > most;
+}
+
 bool Commuting::can_wait(std::uint32_t state, const Input& message, Inbox& others) {
   std::uint64_t sum = others.has_lies + 2u * others.has_timers + 4u * others.has_crash;
   for (std::uint32_t m : others.messages) sum += mix(std::uint64_t{m} + 1);
@@ -17,6 +27,7 @@ bool Commuting::calculate(std::uint32_t state, const Input& message, Inbox& othe
   const LocalState& s = steps_.state(state);
   const auto after = after_invisible(state, message);
   if (!after || steps_.state(*after).timers != s.timers) return false;
+  if (has_too_many_subsets(steps_, state, others)) return false;
   if (steps_.has_request(s) && !commute(state, message, {Input::Kind::Request})) return false;
   if (others.has_crash && !commute(state, message, {Input::Kind::Crash})) return false;
   for (std::uint32_t i = 0; others.has_timers && i < s.due_timers(); ++i) {

@@ -17,6 +17,19 @@ template <class F> void add_fault(ProcessId p, Scenario& s) {
   s.faults.emplace_back().what.emplace<F>().target = std::vector{p};
 }
 
+std::ptrdiff_t count_lines_of(ProcessId p, const Scenario& s) {
+  return std::ranges::count_if(s.workload, [p](const Work& w) { return w.by.empty() || std::ranges::count(w.by, p); });
+}
+
+/// Removes the lines of the workload that begin after the end, because a scenario file must not have them.
+void remove_late_work(Scenario& s) {
+  const auto is_late = [&](const Work& w) { return w.first() > s.until; };
+  for (ScheduledEvent& e : s.schedule.events)
+    if (e.line)
+      *e.line -= static_cast<std::uint32_t>(std::ranges::count_if(std::span(s.workload).first(*e.line), is_late));
+  std::erase_if(s.workload, is_late);
+}
+
 /// The event for people.
 ExploredEvent explained(const SystemEvent& event, const SystemStates& states) {
   using Kind = ExploredEvent::Kind;
@@ -36,7 +49,7 @@ ExploredEvent explained(const SystemEvent& event, const SystemStates& states) {
   }
   if (!event.outcome) return e;
   if (e.kind == Kind::Request) {
-    const ClientRequest& request = states.steps().next_request(*event.before);
+    const WorkloadRequest& request = states.steps().next_request(*event.before);
     e.type = request.request->type->id;
     e.body = request.bytes;
   }
@@ -83,21 +96,51 @@ Counterexample::Counterexample(const Scenario& explored, SystemStates& states, c
   for (const Optional& message : never_arrived_) entries_[message.since].push_back(message.fate);
 }
 
+Counterexample::Link& Counterexample::link_of(std::uint32_t message) {
+  const SentMessage& m = states_.steps().message(message);
+  return links_[{m.from, m.to}];
+}
+
+/// Returns the number of the oldest copy of the message on its link, and removes this copy unless `is_duplicated`.
+std::uint64_t Counterexample::use_copy(std::uint32_t message, bool is_duplicated) {
+  std::vector<Copy>& copies = link_of(message).on_their_way;
+  const auto oldest = std::ranges::find(copies, message, &Copy::message);
+  if (oldest == copies.end()) throw std::logic_error("a counterexample has a message that no process has sent");
+  const std::uint64_t number = oldest->number;
+  if (is_duplicated) copies.push_back({message, number});
+  else copies.erase(oldest);
+  return number;
+}
+
+/// The search drops idle messages (local_graph.hpp). On a FIFO link they must arrive before any later message.
+void Counterexample::deliver_idle_messages_before(const SystemEvent& event) {
+  if (explored_.network.base.fifo != true || states_.steps().message(event.message).is_heartbeat) return;
+  const std::vector<Copy>& copies = link_of(event.message).on_their_way;
+  while (copies.at(0).message != event.message) {
+    const SystemEvent idle{
+        .kind = ExploredEvent::Kind::Deliver, .process = event.process, .message = copies[0].message};
+    entries_.back().push_back({idle, use_copy(idle.message, false)});
+  }
+}
+
 void Counterexample::add(const SystemEvent& event) {
-  Entry& entry = entries_.emplace_back().emplace_back(Entry{event});
-  const auto use_last = [&](auto& copies) {
-    const auto last = copies.at(copies.size() - 1);
-    if (event.kind == ExploredEvent::Kind::Duplicate) copies.push_back(last);
+  entries_.emplace_back();
+  const bool is_duplicated = event.kind == ExploredEvent::Kind::Duplicate;
+  std::uint64_t number = 0;
+  if (event.is_optional) {
+    std::vector<Optional>& copies = optional_[event.message];
+    number = copies.at(copies.size() - 1).fate.number;
+    if (is_duplicated) copies.push_back(copies.back());
     else copies.pop_back();
-    return last;
-  };
-  if (has_message(event))
-    entry.number =
-        event.is_optional ? use_last(optional_[event.message]).fate.number : use_last(on_their_way_[event.message]);
+  } else if (has_message(event)) {
+    deliver_idle_messages_before(event);
+    number = use_copy(event.message, is_duplicated);
+  }
+  entries_.back().push_back({event, number});
   if (!event.outcome) return;
   for (std::uint32_t message : event.outcome->sent) {
-    const SentMessage& m = states_.steps().message(message);
-    on_their_way_[message].push_back(++link_counts_[{m.from, m.to}]);
+    Link& link = link_of(message);
+    link.on_their_way.push_back({message, ++link.sent});
   }
 }
 
@@ -112,8 +155,7 @@ void Counterexample::note_optional(const SystemEvent& event, const std::vector<s
     const bool is_lost =
         m.is_of_liar || (event.kind == Kind::Crash && event.process == index(m.from) && m.from != m.to);
     const SystemEvent fate{.kind = is_lost ? Kind::Lose : Kind::Deliver, .process = index(m.to), .message = message};
-    for (auto& numbers = on_their_way_[message]; copies.size() < count; numbers.pop_back())
-      copies.push_back({{fate, numbers.at(numbers.size() - 1)}, entries_.size() - 1});
+    while (copies.size() < count) copies.push_back({{fate, use_copy(message, false)}, entries_.size() - 1});
   }
 }
 
@@ -140,7 +182,9 @@ void Counterexample::add_to_schedule(const Entry& entry, Scenario& s) const {
     case ExploredEvent::Kind::Duplicate:  // a message that the schedule names twice comes twice
       return;
     case ExploredEvent::Kind::Request:
-      return s.schedule.events.push_back({.kind = Kind::Request, .process = p});
+      s.schedule.events.push_back({.kind = Kind::Request, .process = p});
+      if (count_lines_of(p, s) > 1) s.schedule.events.back().line = states_.steps().next_request(*event.before).line;
+      return;
     case ExploredEvent::Kind::Timer:
       return s.schedule.events.push_back({.kind = Kind::Timer, .process = p, .number = event.timer + 1});
     case ExploredEvent::Kind::Deliver:
@@ -174,7 +218,7 @@ Scenario Counterexample::scenario() const {
   const Rehearsal rehearsal(s);
   s.faults = rehearsal.faults;
   s.until = std::max(rehearsal.end, Time{std::chrono::microseconds(1)});
-  std::erase_if(s.workload, [&](const Work& w) { return w.first() > s.until; });
+  remove_late_work(s);
   s.expect = {};
   return s;
 }

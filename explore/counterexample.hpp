@@ -27,16 +27,26 @@ class Counterexample {
     Entry fate;
     std::size_t since;
   };
+  struct Copy {
+    std::uint32_t message;
+    std::uint64_t number;  ///< on its link, from 1
+  };
+  struct Link {
+    std::uint64_t sent = 0;
+    std::vector<Copy> on_their_way;  ///< the oldest first, without the optional messages
+  };
+  Link& link_of(std::uint32_t message);
+  std::uint64_t use_copy(std::uint32_t message, bool is_duplicated);
+  void deliver_idle_messages_before(const SystemEvent&);
   void add(const SystemEvent&);
   void note_optional(const SystemEvent&, const std::vector<std::uint32_t>& optional);
   void add_to_schedule(const Entry&, Scenario&) const;
 
   const Scenario explored_;
   const SystemStates& states_;
-  std::vector<std::vector<Entry>> entries_;  // each event of the path, and the fates of optional messages after it
-  std::map<std::pair<ProcessId, ProcessId>, std::uint64_t> link_counts_;
-  std::map<std::uint32_t, std::vector<std::uint64_t>> on_their_way_;  // by message: the numbers of its copies
-  std::map<std::uint32_t, std::vector<Optional>> optional_;           // by message
+  std::vector<std::vector<Entry>> entries_;  // each event of the path, with the messages that the search left out
+  std::map<std::pair<ProcessId, ProcessId>, Link> links_;
+  std::map<std::uint32_t, std::vector<Optional>> optional_;  // by message
   std::vector<Optional> never_arrived_;
 };
 

@@ -15,17 +15,6 @@
 namespace faultline {
 namespace {
 
-/// The scenario, with links that send each message once if that is enough.
-Scenario with_simple_links(Scenario s, const FaultBudget& faults) {
-  constexpr const char* port = "PerfectLink";
-  if (faults.losses > 0 || faults.duplicates > 0 || s.protocol.uses.contains(port)) return s;
-  const std::shared_ptr<const Stack> stack = deploy(s).main();
-  for (const auto& [_, layer] : stack->layers())
-    for (const PartInfo& part : layer.algorithm->parts)
-      if (part.port->name == port) s.protocol.uses[port] = "DirectLink";
-  return s;
-}
-
 void check_faults(const FaultBudget& f) {
   for (std::uint32_t n : {f.crashes, f.restarts, f.losses, f.duplicates, f.lies})
     if (n > FaultBudget::most) throw std::invalid_argument("at most 255 faults of each kind can be explored");
@@ -142,6 +131,16 @@ template <class Attempt> auto with_fitting_options(ExploreOptions options, const
 }
 
 }  // namespace
+
+Scenario with_simple_links(Scenario s, const FaultBudget& faults) {
+  constexpr const char* port = "PerfectLink";
+  if (faults.losses > 0 || faults.duplicates > 0 || s.protocol.uses.contains(port)) return s;
+  const std::shared_ptr<const Stack> stack = deploy(s).main();
+  for (const auto& [_, layer] : stack->layers())
+    for (const PartInfo& part : layer.algorithm->parts)
+      if (part.port->name == port) s.protocol.uses[port] = "DirectLink";
+  return s;
+}
 
 FaultBudget tolerated_faults(const Scenario& s) {
   const Deployment deployment = deploy(s);

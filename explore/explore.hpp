@@ -94,10 +94,12 @@ struct Exploration : SearchResult {
 /// liars, and one restart if its system model has restarts. If the scenario has a fault `lie`, any number of lies.
 FaultBudget tolerated_faults(const Scenario&);
 
-/// Explores the scenario. Clients make the same requests as in a run without faults, each as early or as late as it
-/// can. If no message may be lost or come twice, perfect links are DirectLink, unless the scenario names another
-/// algorithm for them: links that send again would only add states. Throws std::invalid_argument if the scenario has
-/// something that cannot be explored.
+/// Makes the perfect links DirectLink if no message may be lost or come twice, because links that send again would only
+/// add states. Changes nothing if the scenario names an algorithm for them.
+Scenario with_simple_links(Scenario, const FaultBudget&);
+
+/// Explores the scenario, with simple links. Clients make the same requests as in a run without faults, each as early
+/// or as late as it can. Throws std::invalid_argument if the scenario has something that cannot be explored.
 Exploration explore(const Scenario&, const ExploreOptions& = {});
 
 /// The exact probability that all processes of a randomized consensus decide within so many rounds, in the schedule

@@ -5,24 +5,12 @@
 #include "check/judge.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/engine/lies.hpp"
-#include "sim/engine/simulator.hpp"
 
 namespace faultline {
 namespace {
 
 /// The requests that the clients make in a run without faults, by process.
-std::vector<std::vector<ClientRequest>> requests_of(Scenario s, const Deployment& deployment) {
-  struct Requests final : Sink {
-    const PortInfo* port;
-    std::vector<std::vector<ClientRequest>> all;
-    void add(const Record& r) override {
-      if (r.kind != Kind::Request) return;
-      for (const RequestInfo& info : port->request_infos)
-        if (info.type->id == r.type) all[index(r.process)].push_back({&info, std::string(r.body)});
-    }
-  } requests;
-  requests.port = deployment.main()->root().algorithm->port;
-  requests.all.resize(s.processes.count);
+std::vector<std::vector<WorkloadRequest>> requests_of(Scenario s, const Deployment& deployment) {
   s.faults.clear();
   s.schedule = {};
   // A client that waits for an answer must get to its next request. Only an endless workload needs the end of the run.
@@ -31,8 +19,11 @@ std::vector<std::vector<ClientRequest>> requests_of(Scenario s, const Deployment
     s.network = {};
     s.until += std::chrono::seconds(10);
   }
-  Simulator(s, deployment, {.sink = &requests}).run();
-  return std::move(requests.all);
+  std::vector<WorkloadRequest> all;
+  Simulator(s, deployment, {.requests = &all}).run();
+  std::vector<std::vector<WorkloadRequest>> by_process(s.processes.count);
+  for (WorkloadRequest& r : all) by_process[index(r.process)].push_back(std::move(r));
+  return by_process;
 }
 
 std::string bytes_of_event(const Effect& e) {
@@ -237,7 +228,7 @@ void Steps::note_input(LocalState& s, const Input& input, Outcome& outcome) {
   if (input.kind == Input::Kind::Start) {
     s.has_started = true;
   } else if (input.kind == Input::Kind::Request) {
-    const ClientRequest& r = requests_[index(s.id)][s.requests++];
+    const WorkloadRequest& r = requests_[index(s.id)][s.requests++];
     s.is_waiting = is_sequential_;
     see(outcome, {SeenEvent::Kind::Request, s.id, r.request->type, r.bytes});
   } else if (input.kind == Input::Kind::Timer) {
@@ -269,7 +260,7 @@ void Steps::run(Process& process, const LocalState& before, const Input& input, 
     case Input::Kind::Start:
       return process.start(step_);
     case Input::Kind::Request: {
-      const ClientRequest& r = next_request(before);
+      const WorkloadRequest& r = next_request(before);
       return process.request(step_, *r.request, r.bytes);
     }
     case Input::Kind::Message:

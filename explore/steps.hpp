@@ -8,16 +8,11 @@
 
 #include "explore/explore.hpp"
 #include "explore/histories.hpp"
+#include "sim/engine/simulator.hpp"
 #include "sim/process/process.hpp"
 #include "sim/process/signature_scheme.hpp"
 
 namespace faultline {
-
-/// A request that a client makes.
-struct ClientRequest {
-  const RequestInfo* request;
-  std::string bytes;
-};
 
 /// A message on its way.
 struct SentMessage {
@@ -117,7 +112,7 @@ class Steps {
   bool has_fired_timer() const { return has_fired_timer_; }
   /// Has a step drawn a number of which not all values were tried?
   bool has_skipped_numbers() const { return has_skipped_numbers_; }
-  const ClientRequest& next_request(const LocalState& s) const { return requests_[index(s.id)][s.requests]; }
+  const WorkloadRequest& next_request(const LocalState& s) const { return requests_[index(s.id)][s.requests]; }
   Process process_of(const LocalState&) const;
   std::uint64_t memory() const { return memory_ + steps_.memory(); }
 
@@ -148,7 +143,7 @@ class Steps {
 
   const Deployment deployment_;
   const SignatureScheme signatures_;
-  const std::vector<std::vector<ClientRequest>> requests_;
+  const std::vector<std::vector<WorkloadRequest>> requests_;
   const bool may_restart_, has_luck_, keeps_clocks_;
   const bool is_sequential_;
   const Duration horizon_;  // times that are longer ago count as that long ago

@@ -66,6 +66,7 @@ void Clients::make_request(const Event& due) {
   const RequestInfo& request = *plans_[r.line].request;
   const std::string bytes = request_bytes(p, r);
   ++engine_.facts.counts.requests;
+  if (engine_.options.requests) engine_.options.requests->push_back({p, r.line, &request, bytes});
   const auto position = engine_.scheduler.records();
   const RecordId cause = engine_.scheduler.record({.at = now,
                                                    .kind = Kind::Request,

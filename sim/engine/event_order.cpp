@@ -77,6 +77,7 @@ EventOrder::Place EventOrder::find(const ScheduledEvent& wanted) {
       return place;
     const bool is_request = e.kind == EventKind::Request || e.kind == EventKind::WaitingRequest;
     if (wanted.kind != Kind::Request || !is_request || e.to != wanted.process) continue;
+    if (wanted.line && *wanted.line != e.line) continue;
     const auto order_of = [this](Place p) { return std::pair(p->at, engine_.scheduler.event(p->slot).order + 0); };
     if (found == waiting_.end() || order_of(place) < order_of(found)) found = place;
   }

@@ -15,6 +15,14 @@
 
 namespace faultline {
 
+/// A request that a client makes.
+struct WorkloadRequest {
+  ProcessId process;
+  std::uint32_t line;  ///< of the workload, counted from 0
+  const RequestInfo* request;
+  std::string bytes;
+};
+
 struct RunOptions {
   Sink* sink = nullptr;            ///< gets every record
   Observer* observer = nullptr;    ///< gets the requests and indications of the outermost modules
@@ -28,6 +36,8 @@ struct RunOptions {
   Duration extension{};
   Environment* environment = nullptr;  ///< stands for the processes that run elsewhere
   ProcessId only = nobody;             ///< with an environment: the only process that runs here
+  /// The run appends each request to this list.
+  std::vector<WorkloadRequest>* requests = nullptr;
 };
 
 struct Engine;

@@ -71,9 +71,11 @@ void ScenarioReader::scheduled_event(Value v, ScheduledEvent& out) {
   const Member from{"from", process(out.from), required}, to{"to", process(out.process), required};
   const Read number = whole(out.number, 1, most_messages);
   const std::uint64_t last_fault = std::max<std::size_t>(out_.faults.size(), 1) - 1;
+  const std::uint64_t last_line = std::max<std::size_t>(out_.workload.size(), 1) - 1;
+  const Member line{"line", [&](Value x) { whole(out.line.emplace(), 0, last_line)(x); }};
   const std::vector<std::pair<Kind, Members>> kinds = {
       {Kind::Start, {{"start", process(out.process)}, sends}},
-      {Kind::Request, {{"request", process(out.process)}, sends}},
+      {Kind::Request, {{"request", process(out.process)}, line, sends}},
       {Kind::Message, {{"message", number}, from, to, sends}},
       {Kind::Lost, {{"lost", number}, from, to}},
       {Kind::Lie, {{"lie", number}, from, to, sends}},

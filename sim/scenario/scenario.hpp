@@ -163,6 +163,8 @@ struct ScheduledEvent {
   std::uint64_t number = 1;  ///< the messages of one link count from 1, in the order of their sending
   /// The step ends when it has sent so many messages, because the process crashes. Nothing: the step is complete.
   std::optional<std::uint64_t> sends{};
+  /// The line of the workload that a request comes from, counted from 0. Nothing: the line that is due first.
+  std::optional<std::uint32_t> line{};
   bool operator==(const ScheduledEvent&) const = default;
 };
 /// The schedule of a recorded run (`processes`), or of a run that a search has found (`events`). It is empty for an

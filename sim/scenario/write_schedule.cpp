@@ -40,7 +40,7 @@ std::string event(const ScheduledEvent& e) {
   Object o;
   const std::string process = whole(index(e.process));
   if (e.kind == Kind::Start) o.put("start", process);
-  if (e.kind == Kind::Request) o.put("request", process);
+  if (e.kind == Kind::Request) o.put("request", process).put("line", e.line, whole<std::uint32_t>);
   if (e.kind == Kind::Timer) o.put("timer", process).put("number", e.number, std::uint64_t{1}, whole<std::uint64_t>);
   if (e.kind == Kind::Fault) o.put("fault", whole(e.number));
   if (e.kind == Kind::Message || e.kind == Kind::Lost || e.kind == Kind::Lie)
