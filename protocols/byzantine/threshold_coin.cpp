@@ -1,7 +1,7 @@
 // Threshold Coin: Rabin, "Randomized Byzantine Generals", FOCS 1983.
 //
-// Model: fail-arbitrary, with a dealer that has given out shares before the run. Guarantees COIN-TERM and COIN-HIDE for
-// N > 3f. All processes get the same value.
+// Model: fail-arbitrary, with a dealer that has given out shares before the run. Guarantees COIN-TERM, COIN-HIDE and
+// COIN-MATCH for N > 3f.
 // Cost: N^2 messages and 1 step.
 //
 // A process releases the coin by sending its share to all. Any f + 1 shares give the value. So the liars alone can
@@ -28,6 +28,9 @@ struct ThresholdCoin {
                                .steps = "1",
                                .needs = Needs::Fair | Needs::Tolerated,
                                .summary = "Each process has a share of the value. Any f + 1 shares give the value."};
+  static constexpr Property properties[] = {
+      {"TC1", "COIN-MATCH", PropertyKind::Safety,
+       "All honest processes that release the coin with the same domain get the same value."}};
 
   struct Share {
     std::uint64_t value;
