@@ -190,7 +190,7 @@ void LeaderRecorder::check_leader(ProcessId p, Seen& seen) {
   const Process& now = process(p);
   const auto leader = now.leader();
   knows_leaders_ = knows_leaders_ || leader;
-  if (leader != p) return end(seen, seen.at);
+  if (leader != deployment_.identity(p)) return end(seen, seen.at);
   if (seen.leads) return;
   seen.leads = leaderships_.size();
   leaderships_.push_back({.leader = p, .term = term_of(now), .from = seen.at, .to = Time::max()});
@@ -226,7 +226,9 @@ static Duration interval_for(Duration run) {
   return std::max<Duration>(100ms, (run / 10'000 / 1s + (run > 1000s)) * 1s);
 }
 
-RunRecorder::RunRecorder(const Scenario& s, Deployment deployment) : operations_(std::move(deployment)) {
+RunRecorder::RunRecorder(const Scenario& s, Deployment deployment)
+    : operations_(deployment),
+      leaders_(std::move(deployment)) {
   all_.interval = interval_for(s.until.time_since_epoch());
   if (s.network.regions.empty()) return;
   all_.between_regions = 0;

@@ -54,6 +54,7 @@ class OperationRecorder {
 /// the state of a process changes only then.
 class LeaderRecorder {
  public:
+  explicit LeaderRecorder(Deployment deployment) : deployment_(std::move(deployment)) {}
   void watch(const Simulator& run) { runs_.push_back(&run); }
   void add(const Record&);
   void finish(Measurements&);
@@ -69,6 +70,7 @@ class LeaderRecorder {
   static std::optional<std::uint64_t> term_of(const Process&);
   void end(Seen&, Time);
 
+  const Deployment deployment_;
   std::vector<const Simulator*> runs_;  // one, or one for each process
   std::map<ProcessId, Seen> seen_;
   std::vector<Leadership> leaderships_;

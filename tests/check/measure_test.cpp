@@ -245,3 +245,13 @@ TEST_CASE("a message inside the messages of links counts by its own name") {
   REQUIRE(run.measured.operations.size() == 4);
   for (const ClientOperation& o : run.measured.operations) CHECK(o.result == OperationResult::Succeeded);
 }
+
+TEST_CASE("both copies of a primary that exists twice are leaders") {
+  Measured run = know_all();
+  measure(R"({"processes": 4, "twins": 0, "until": "10ms",
+    "protocol": {"algorithm": "LogStateMachine", "uses": {"ReplicatedLog": "Pbft"}}})",
+          run);
+  std::set<ProcessId> leaders;
+  for (const Leadership& l : run.measured.leaderships) leaders.insert(l.leader);
+  CHECK(leaders == std::set{ProcessId{0}, ProcessId{4}});
+}
