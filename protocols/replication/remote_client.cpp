@@ -92,7 +92,8 @@ struct RemoteClient {
     if (!command || m.number != number) return;  // the answer to an earlier command, or to one that was sent twice
     given.try_emplace(from, m.response);
     const auto is_same = [&](const auto& other) { return other.second == m.response; };
-    if (static_cast<std::uint64_t>(std::ranges::count_if(given, is_same)) < answers) return;
+    const auto needed = std::min<std::uint64_t>(answers, client.N());  // a single server gives a single answer
+    if (static_cast<std::uint64_t>(std::ranges::count_if(given, is_same)) < needed) return;
     command.reset();
     client.trigger(ReplicatedStateMachine::Output{m.response});
   }

@@ -1,6 +1,7 @@
 #include "sim/scenario/deploy.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <optional>
 #include <stdexcept>
 
@@ -123,6 +124,21 @@ static std::optional<std::string> problem_of_clients(const Scenario& s) {
   return std::string(main.name) + " serves no \"clients\" outside of its processes; these do: " + servers;
 }
 
+constexpr const char* answers_key = "RemoteClient.answers";
+
+/// A remote client must not wait for more answers than there are servers, and it must sign if they may lie.
+static std::optional<std::string> problem_of_answers(const Scenario& s, const Deployment& deployment) {
+  const auto given = s.protocol.parameters.find(answers_key);
+  if (given == s.protocol.parameters.end()) return {};
+  const std::uint32_t servers = s.processes.members();
+  const bool may_lie = answers_against_liars(deployment.main().get(), servers).has_value();
+  const std::uint32_t least = may_lie ? 2 : 1, most = std::max(servers, least);
+  const double answers = std::strtod(given->second.c_str(), nullptr);
+  if (least <= answers && answers <= most) return {};
+  return "found " + given->second + ", allowed is " + std::to_string(least) + " to " + std::to_string(most) +
+         ", because each server answers once" + (may_lie ? " and this log needs signed commands" : "");
+}
+
 /// A protocol numbers its processes from 0 without gaps.
 static std::optional<std::string> problem_of_order(const Scenario& s, const Deployment& deployment) {
   const auto members = deployment.members(s.processes.count);
@@ -147,6 +163,8 @@ Deployment deploy(const Scenario& s, std::vector<ChoiceProblem>& problems) {
   if (problems.size() > before) return deployment;
   if (auto problem = problem_of_clients(s)) problems.push_back({"algorithm", std::move(*problem)});
   else if (auto problem = problem_of_order(s, deployment)) problems.push_back({"except", std::move(*problem)});
+  else if (auto problem = problem_of_answers(s, deployment))
+    problems.push_back({std::string("parameters/") + answers_key, std::move(*problem)});
   return deployment;
 }
 

@@ -182,3 +182,13 @@ TEST_CASE("a client that lies does not use up the liars that PBFT tolerates") {
       "'faults': [{'at': 0, 'fault': 'lie', 'target': [3, 4], 'says': 'nothing'}]");
   CHECK(finding(result, "RESP").verdict == Verdict::Violated);
 }
+
+TEST_CASE("a remote client waits only for answers that can come") {
+  const std::string service =
+      "'clients': 1, 'until': '1s', 'workload': [{'at': '10ms'}], "
+      "'protocol': {'algorithm': 'LogStateMachine', 'uses': {'ReplicatedLog': 'Pbft'}";
+  CHECK(finding(run(service + "}, 'processes': 1"), "RESP").verdict == Verdict::Ok);
+  for (const std::string answers : {"0", "1", "5"})
+    CHECK_THROWS_WITH(run(service + ", 'parameters': {'RemoteClient.answers': " + answers + "}}, 'processes': 4"),
+                      Catch::Contains("found " + answers + ", allowed is 2 to 4"));
+}
