@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "check/judge.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/engine/lies.hpp"
 
@@ -109,7 +108,6 @@ Steps::Steps(const Scenario& s, const Deployment& deployment, const ExploreOptio
       has_luck_(options.has_luck),
       keeps_clocks_(options.keeps_clocks),
       is_sequential_(deployment.main()->root().algorithm->port->usage == Usage::Sequential),
-      horizon_(2 * slowest_timer(*deployment.main()) + std::chrono::milliseconds(1)),
       histories_(histories) {
   for (std::uint32_t p = 0; p < deployment.members(s.processes.count); ++p) ids_.push_back(ProcessId{p});
   const Stack& stack = *deployment.main();
@@ -210,12 +208,12 @@ Outcome Steps::take(std::uint32_t state, const Input& input, Choices& choices) {
   try {
     run(process, before, input, s.now, choices);
     for (const Effect& e : step_.effects) carry_out(s, e, outcome);
-    if (!keeps_clocks_) check_times(before, input, choices);
+    if (!keeps_clocks_) check_times(before, input, choices, process);
   } catch (const std::exception& e) {
     see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr, e.what()});
   }
   if (keeps_clocks_) s.process = process.bytes();
-  else s.process = process.bytes({std::exchange(s.now, {}).time_since_epoch().count(), -horizon_.count()});
+  else s.process = process.bytes({std::exchange(s.now, {}).time_since_epoch().count()});
   outcome.coins = choices.coins;
   outcome.draws = choices.draws;
   outcome.chance = choices.chance;
@@ -293,17 +291,19 @@ std::string Steps::outputs() const {
   return all;
 }
 
-/// Only the times in the state of a process are relative. So this repeats the last step at a later time, and throws
-/// NeedsClocks if other bytes leave the process then.
-void Steps::check_times(const LocalState& before, const Input& input, Choices& choices) {
+/// Only the times in the state of a process are relative. So this repeats the last step at a later time. It throws
+/// NeedsClocks if other bytes leave the process then, or if its state is not that of `after`.
+void Steps::check_times(const LocalState& before, const Input& input, Choices& choices, const Process& after) {
+  if (input.kind == Input::Kind::Crash && !may_restart_) return;
   const std::string first = outputs();
-  if (checked_outputs_.contains(hash_of(first))) return;
-  constexpr Duration later{123'456'789'123};
+  const bool is_new = checked_outputs_.insert(hash_of(first)).second;
+  if (!is_new && !has_fired_timer_ && before.timers.empty()) return;  // no time passes without timers
+  const std::string state = after.bytes({step_.now.time_since_epoch().count()});
+  constexpr Duration later = std::chrono::days(1'000) + Duration(123'456'789'123);  // no multiple of a usual period
   Process process = last_process_->second;
   process.get(process.bytes({-later.count()}));
   run(process, before, input, step_.now + later, choices);
-  if (outputs() != first) throw NeedsClocks{};
-  checked_outputs_.insert(hash_of(first));
+  if (outputs() != first || process.bytes({step_.now.time_since_epoch().count()}) != state) throw NeedsClocks{};
 }
 
 void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {

@@ -61,7 +61,7 @@ struct LocalState {
   std::size_t due_timers() const;
 };
 
-/// A message, a timer or an event has a time in it. So the search must keep the clocks (ExploreOptions::keeps_clocks).
+/// A step depends on the absolute time. So the search must keep the clocks (ExploreOptions::keeps_clocks).
 struct NeedsClocks {};
 
 class Steps {
@@ -133,7 +133,7 @@ class Steps {
   void run(Process&, const LocalState& before, const Input&, Time now, Choices&);
   void note_input(LocalState&, const Input&, Outcome&);
   std::string outputs() const;
-  void check_times(const LocalState& before, const Input&, Choices&);
+  void check_times(const LocalState& before, const Input&, Choices&, const Process& after);
   void carry_out(LocalState&, const Effect&, Outcome&);
   void send(ProcessId from, const Effect&, Outcome&);
   void see(Outcome&, SeenEvent);
@@ -146,8 +146,7 @@ class Steps {
   const std::vector<std::vector<WorkloadRequest>> requests_;
   const bool may_restart_, has_luck_, keeps_clocks_;
   const bool is_sequential_;
-  const Duration horizon_;  // times that are longer ago count as that long ago
-  std::string detector_;    // the path of the perfect failure detector
+  std::string detector_;  // the path of the perfect failure detector
   Histories& histories_;
   std::vector<ProcessId> ids_;
   Step step_;

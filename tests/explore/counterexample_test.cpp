@@ -9,6 +9,31 @@ using namespace faultline::testing;
 
 namespace {
 
+/// Wrong: it delivers its message again after one second.
+struct RepeatsLate {
+  using Port = ReliableBroadcast;
+  static constexpr About about{.model = Model::FailSilent, .tolerates = "0", .needs = Needs::Fair};
+  struct Tick {};
+  using Timers = types<Tick>;
+  Param<std::uint64_t> method{0, "0 keeps a time, 1 compares the clock with a fixed time, 2 keeps a duration."};
+  Payload message;
+  std::optional<Time> begun;
+  Duration clock{};
+
+  void on(Context& rb, const ReliableBroadcast::Broadcast& e) {
+    message = e.message;
+    if (*method == 0) begun = rb.now();
+    rb.trigger(ReliableBroadcast::Deliver{rb.self(), message});
+    rb.set_timer(std::chrono::milliseconds(100), Tick{});
+  }
+  void on(Context& rb, const Tick&) {
+    Duration age = rb.now() - begun.value_or(Time{});
+    if (*method == 2) std::swap(age, clock);
+    if (age >= std::chrono::seconds(1)) rb.trigger(ReliableBroadcast::Deliver{rb.self(), message});
+    rb.set_timer(std::chrono::milliseconds(100), Tick{});
+  }
+};
+
 /// Explores the scenario, writes the counterexample as a file, and runs the file.
 JudgedRun run_of_counterexample(const Scenario& s, FaultBudget faults, const std::string& property) {
   const Exploration e = explored(s, faults);
@@ -50,5 +75,17 @@ TEST_CASE("the run of a counterexample fires the same timers, although others ar
   options.most_timers = 6;
   const Exploration e = explore(scenario("ExcludeOnTimeout", 2, ""), options);
   REQUIRE(e.violation);
+  CHECK(e.is_confirmed);
+}
+
+TEST_CASE("a violation after a long time is found, however the process measures the time") {
+  know<RepeatsLate>();
+  Scenario s = scenario("RepeatsLate", 1, one_broadcast);
+  s.protocol.parameters["RepeatsLate.method"] = GENERATE("0", "1", "2");
+  ExploreOptions options;
+  options.most_timers = 12;
+  const Exploration e = explore(s, options);
+  REQUIRE(e.violation);
+  CHECK(e.violation->check == "NODUP");
   CHECK(e.is_confirmed);
 }
