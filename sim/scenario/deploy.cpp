@@ -1,7 +1,7 @@
 #include "sim/scenario/deploy.hpp"
 
 #include <algorithm>
-#include <cstdlib>
+#include <charconv>
 #include <optional>
 #include <stdexcept>
 
@@ -58,20 +58,41 @@ std::optional<std::int64_t> answers_against_liars(const Stack* servers, std::uin
   return {};
 }
 
+/// Gives a remote client its default number of answers. Returns a problem if the scenario sets an impossible number.
+std::optional<ChoiceProblem> choose_answers(Choice& client, const Stack* servers, std::uint32_t count) {
+  const std::string key = client.algorithm + ".answers";
+  const auto against_liars = answers_against_liars(servers, count);
+  if (against_liars) client.parameters.emplace(key, std::to_string(*against_liars));
+  if (!client.parameters.contains(key)) return {};
+  const std::string& text = client.parameters.at(key);
+  std::int64_t answers = 0;
+  if (std::from_chars(text.data(), text.data() + text.size(), answers).ec != std::errc()) return {};  // Stack says why
+  const std::int64_t least = against_liars ? 2 : 1, most = std::max<std::int64_t>(count, least);
+  if (least <= answers && answers <= most) return {};
+  std::string message = "found " + text + ", allowed is " + std::to_string(least) + " to " + std::to_string(most);
+  if (answers > most) message += ", because each server answers once";
+  else if (against_liars) message += ", because this log needs signed commands, and a client signs only above 1";
+  return ChoiceProblem{"parameters/" + key, message};
+}
+
 /// Calls `make` with the choice of all processes, of the remote clients, and of each exception.
-template <class Make> Deployment deploy_with(const Scenario& s, const Make& make) {
+template <class Make>
+Deployment deploy_with(const Scenario& s, std::vector<ChoiceProblem>& problems, const Make& make) {
   const Processes& processes = s.processes;
   Protocol p = s.protocol;
   const Algorithm* const server = catalog().algorithm(p.algorithm);
   const Algorithm* const client = server && processes.clients > 0 ? catalog().client_of(*server) : nullptr;
   const auto of_clients = client ? take_parameters(client->name, p.parameters) : std::map<std::string, std::string>();
   Deployment deployment(make(Choice{p.algorithm, p.uses, p.parameters}, std::string()));
-  if (client) {
-    Choice choice{std::string(client->name), {}, of_clients};
-    if (const auto answers = answers_against_liars(deployment.main().get(), processes.members()))
-      choice.parameters.emplace(choice.algorithm + ".answers", std::to_string(*answers));
+  const auto make_client = [&](Choice choice, const std::string& place) {
+    choice.parameters.insert(of_clients.begin(), of_clients.end());
+    if (const auto problem = choose_answers(choice, deployment.main().get(), processes.members()))
+      problems.push_back({place + problem->where, problem->message});
     if (const auto transport = p.uses.find("Transport"); transport != p.uses.end()) choice.uses.insert(*transport);
-    const auto stack = make(choice, std::string());
+    return make(choice, place);
+  };
+  if (client) {
+    const auto stack = make_client({std::string(client->name), {}, {}}, "");
     for (std::uint32_t i = 0; i < std::min(processes.clients, processes.count); ++i)
       deployment.set(ProcessId{processes.count - 1 - i}, stack);
   }
@@ -83,7 +104,8 @@ template <class Make> Deployment deploy_with(const Scenario& s, const Make& make
       choice.uses.insert(p.uses.begin(), p.uses.end());
       inherit_parameters(choice, p);
     }
-    const auto stack = make(choice, "except/" + std::to_string(i) + "/");
+    const std::string place = "except/" + std::to_string(i) + "/";
+    const auto stack = client && choice.algorithm == client->name ? make_client(choice, place) : make(choice, place);
     for (ProcessId process : e.processes) {
       deployment.set(process, stack);
       if (e.lies) deployment.set_liar(process);
@@ -124,21 +146,6 @@ static std::optional<std::string> problem_of_clients(const Scenario& s) {
   return std::string(main.name) + " serves no \"clients\" outside of its processes; these do: " + servers;
 }
 
-constexpr const char* answers_key = "RemoteClient.answers";
-
-/// A remote client must not wait for more answers than there are servers, and it must sign if they may lie.
-static std::optional<std::string> problem_of_answers(const Scenario& s, const Deployment& deployment) {
-  const auto given = s.protocol.parameters.find(answers_key);
-  if (given == s.protocol.parameters.end()) return {};
-  const std::uint32_t servers = s.processes.members();
-  const bool may_lie = answers_against_liars(deployment.main().get(), servers).has_value();
-  const std::uint32_t least = may_lie ? 2 : 1, most = std::max(servers, least);
-  const double answers = std::strtod(given->second.c_str(), nullptr);
-  if (least <= answers && answers <= most) return {};
-  return "found " + given->second + ", allowed is " + std::to_string(least) + " to " + std::to_string(most) +
-         ", because each server answers once" + (may_lie ? " and this log needs signed commands" : "");
-}
-
 /// A protocol numbers its processes from 0 without gaps.
 static std::optional<std::string> problem_of_order(const Scenario& s, const Deployment& deployment) {
   const auto members = deployment.members(s.processes.count);
@@ -152,7 +159,7 @@ static std::optional<std::string> problem_of_order(const Scenario& s, const Depl
 Deployment deploy(const Scenario& s, std::vector<ChoiceProblem>& problems) {
   const auto before = problems.size();
   bool is_clear = true;
-  Deployment deployment = deploy_with(s, [&](const Choice& choice, const std::string& place) {
+  Deployment deployment = deploy_with(s, problems, [&](const Choice& choice, const std::string& place) {
     std::vector<ChoiceProblem> wrong;
     auto stack = make_meant_stack(choice, wrong);
     is_clear = is_clear && stack;
@@ -163,8 +170,6 @@ Deployment deploy(const Scenario& s, std::vector<ChoiceProblem>& problems) {
   if (problems.size() > before) return deployment;
   if (auto problem = problem_of_clients(s)) problems.push_back({"algorithm", std::move(*problem)});
   else if (auto problem = problem_of_order(s, deployment)) problems.push_back({"except", std::move(*problem)});
-  else if (auto problem = problem_of_answers(s, deployment))
-    problems.push_back({std::string("parameters/") + answers_key, std::move(*problem)});
   return deployment;
 }
 

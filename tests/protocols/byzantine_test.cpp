@@ -188,6 +188,8 @@ TEST_CASE("a remote client waits only for answers that can come") {
       "'clients': 1, 'until': '1s', 'workload': [{'at': '10ms'}], "
       "'protocol': {'algorithm': 'LogStateMachine', 'uses': {'ReplicatedLog': 'Pbft'}";
   CHECK(finding(run(service + "}, 'processes': 1"), "RESP").verdict == Verdict::Ok);
+  const std::string except = ", 'except': [{'processes': 4, 'algorithm': 'RemoteClient'}]}, 'processes': 4";
+  CHECK(finding(run(service + except), "RESP").verdict == Verdict::Ok);
   for (const std::string answers : {"0", "1", "5"})
     CHECK_THROWS_WITH(run(service + ", 'parameters': {'RemoteClient.answers': " + answers + "}}, 'processes': 4"),
                       Catch::Contains("found " + answers + ", allowed is 2 to 4"));
