@@ -93,7 +93,7 @@ const Leadership* leadership_at(const Measurements& m, ProcessId leader, Time at
 
 /// [process, from, to, what, term, phase]: what each process did over time. `what` is "leader", "follower", "phase" or
 /// "down". Later lanes of a process are drawn over earlier ones.
-ordered_json lanes_json(const Measurements& m, const RunLog& log) {
+ordered_json lanes_json(const Deployment& deployment, const Measurements& m, const RunLog& log) {
   ordered_json lanes = ordered_json::array();
   const auto add = [&](ProcessId p, Time from, Time to, const char* what, std::uint64_t term,
                        const std::string& phase) {
@@ -101,7 +101,7 @@ ordered_json lanes_json(const Measurements& m, const RunLog& log) {
   };
   std::map<ProcessId, const RunLog::Role*> roles;
   const auto end_role = [&](const RunLog::Role& role, Time to) {
-    const bool leads = role.leader == role.process;
+    const bool leads = role.leader == deployment.identity(role.process);
     const Leadership* leadership = role.leader && !leads ? leadership_at(m, *role.leader, role.from) : nullptr;
     if (leadership) add(role.process, role.from, to, "follower", leadership->term.value_or(0), "");
     if (!leads && !role.phase.empty()) add(role.process, role.from, to, "phase", 0, role.phase);
@@ -249,7 +249,7 @@ ordered_json document(const Loaded& loaded, const RunResult& result, const RunLo
           {"styles", colours_of_types(log)},
           {"bodies", log.bodies.texts()},
           {"events", events_json(log)},
-          {"lanes", lanes_json(m, log)},
+          {"lanes", lanes_json(loaded.deployment, m, log)},
           {"operations", operations_json(m)},
           {"history", ordered_json::parse(log.linearization)},
           {"bands", faults_json(loaded, result, log)},

@@ -55,11 +55,12 @@ class Storyteller {
     return story_.lines.back();
   }
 
+  ProcessId identity(const Leadership& l) const { return loaded_.deployment.identity(l.leader); }
   /// The process that led at that time. While a leader is cut off there may be two; this is the newer one.
   std::optional<ProcessId> leader_at(Time at) const {
     std::optional<ProcessId> leader;
     for (const Leadership& l : m_.leaderships)
-      if (l.from < at && at <= l.to) leader = l.leader;
+      if (l.from < at && at <= l.to && leader != identity(l)) leader = l.leader;
     return leader;
   }
   std::string process_name(ProcessId p) const { return process_in_words(loaded_.scenario.processes, p); }
@@ -198,7 +199,8 @@ class Storyteller {
           break;
         }
       text += ".";
-      if (old.to > l.to) text += " That lasted for " + length(l.to - l.from) + ".";
+      if (identity(old) == identity(l) && old.to > l.from) text += " So both copies led.";
+      else if (old.to > l.to) text += " That lasted for " + length(l.to - l.from) + ".";
       else if (old.to > l.from && old.leader != l.leader)
         text += " " + capitalized(process_name(old.leader)) + " still took itself for the leader, for " +
                 length(old.to - l.from) + ".";
