@@ -90,7 +90,9 @@ class CoinMatchChecker final : public Checker {
   };
 
   void compare(const Observation& o, std::uint64_t value) {
-    const auto [known, is_new] = first_.try_emplace(domains_[index(o.process)], Output{o.process, value});
+    const std::uint64_t domain = domains_[index(o.process)];
+    if (domain < 2) return;  // there is only one value
+    const auto [known, is_new] = first_.try_emplace(domain, Output{o.process, value});
     if (is_new) return;
     const Output& first = known->second;
     tally_.judged("COIN-MATCH", 1);

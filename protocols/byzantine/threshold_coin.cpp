@@ -1,7 +1,7 @@
 // Threshold Coin: Rabin, "Randomized Byzantine Generals", FOCS 1983.
 //
-// Model: fail-arbitrary, with a dealer that has given out shares before the run. Guarantees COIN-TERM, COIN-HIDE and
-// COIN-MATCH for N > 3f.
+// Model: fail-arbitrary, with a dealer that has given out shares before the run. Guarantees COIN-TERM and COIN-HIDE for
+// N > 3f, and COIN-MATCH with any number of liars.
 // Cost: N^2 messages and 1 step.
 //
 // A process releases the coin by sending its share to all. Any f + 1 shares give the value. So the liars alone can

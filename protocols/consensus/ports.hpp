@@ -266,7 +266,8 @@ struct RandomizedBinaryConsensus {
 
 /// CGR Module 5.9. Each toss has its own instance. The output is a number from 0 to `domain` - 1; a `domain` of 0
 /// means 1. If all processes release the coin with the same domain, their outputs are equal with some probability. The
-/// statistical properties COIN-MATCH and COIN-BIAS are judged over many seeds. A process that crashes later is honest.
+/// statistical properties COIN-MATCH and COIN-BIAS are judged over many seeds; ThresholdCoin promises COIN-MATCH for
+/// each toss. A process that crashes later is honest.
 struct CommonCoin {
   struct Release {
     std::uint64_t domain = 2;

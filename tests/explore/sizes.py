@@ -124,7 +124,7 @@ system("SignedMessages", 3, one_broadcast, liar=0)
 system("ByzantineMaskingQuorum", 5, write_and_read, liar=4)
 system("AuthenticatedDataByzantineQuorum AuthenticatedDataReadImpose", 4, write_and_read, liar=3)
 system("DoubleWriteByzantineQuorum", 4, [ask("Write", 0), ask("Read", 0)], liar=3, lies=1)
-system("ThresholdCoin", 4, [ask("Release")], liar=3)
+system("ThresholdCoin", 4, [ask("Release", fields={"domain": 2})], liar=3)
 system("SignatureFreeConsensus", 2, yes_and_no, draws=1)
 system("ByzantineRandomizedBinaryConsensus", 2, yes_and_no, draws=3)
 system("ByzantineLeaderDrivenConsensus ByzantineLeaderBasedEpochChange ByzantineReadWriteEpochConsensus "
