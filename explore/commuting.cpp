@@ -4,7 +4,8 @@
 
 namespace faultline {
 
-/// The check tries each subset of the invisible messages. So it gives up if there are many, and the message arrives.
+/// can_wait() tries every subset of the invisible messages. If there are too many, it returns false. That is safe,
+/// because the search then only visits more states.
 static bool has_too_many_subsets(Steps& steps, std::uint32_t state, const Inbox& inbox) {
   constexpr std::ptrdiff_t most = 10;
   const auto changes_state_invisibly = [&](std::uint32_t message) {

@@ -17,10 +17,6 @@ template <class F> void add_fault(ProcessId p, Scenario& s) {
   s.faults.emplace_back().what.emplace<F>().target = std::vector{p};
 }
 
-std::ptrdiff_t count_lines_of(ProcessId p, const Scenario& s) {
-  return std::ranges::count_if(s.workload, [p](const Work& w) { return w.by.empty() || std::ranges::count(w.by, p); });
-}
-
 /// Removes the lines of the workload that begin after the end, because a scenario file must not have them.
 void remove_late_work(Scenario& s) {
   const auto is_late = [&](const Work& w) { return w.first() > s.until; };
@@ -101,14 +97,18 @@ Counterexample::Link& Counterexample::link_of(std::uint32_t message) {
   return links_[{m.from, m.to}];
 }
 
-/// Returns the number of the oldest copy of the message on its link, and removes this copy unless `is_duplicated`.
-std::uint64_t Counterexample::use_copy(std::uint32_t message, bool is_duplicated) {
+std::vector<Counterexample::Copy>::iterator Counterexample::find_oldest(std::uint32_t message) {
   std::vector<Copy>& copies = link_of(message).on_their_way;
   const auto oldest = std::ranges::find(copies, message, &Copy::message);
   if (oldest == copies.end()) throw std::logic_error("a counterexample has a message that no process has sent");
+  return oldest;
+}
+
+/// Removes the oldest copy of the message from its link, and returns its number.
+std::uint64_t Counterexample::take_oldest(std::uint32_t message) {
+  const auto oldest = find_oldest(message);
   const std::uint64_t number = oldest->number;
-  if (is_duplicated) copies.push_back({message, number});
-  else copies.erase(oldest);
+  link_of(message).on_their_way.erase(oldest);
   return number;
 }
 
@@ -119,7 +119,7 @@ void Counterexample::deliver_idle_messages_before(const SystemEvent& event) {
   while (copies.at(0).message != event.message) {
     const SystemEvent idle{
         .kind = ExploredEvent::Kind::Deliver, .process = event.process, .message = copies[0].message};
-    entries_.back().push_back({idle, use_copy(idle.message, false)});
+    entries_.back().push_back({idle, take_oldest(idle.message)});
   }
 }
 
@@ -134,7 +134,8 @@ void Counterexample::add(const SystemEvent& event) {
     else copies.pop_back();
   } else if (has_message(event)) {
     deliver_idle_messages_before(event);
-    number = use_copy(event.message, is_duplicated);
+    number = is_duplicated ? find_oldest(event.message)->number : take_oldest(event.message);
+    if (is_duplicated) link_of(event.message).on_their_way.push_back({event.message, number});
   }
   entries_.back().push_back({event, number});
   if (!event.outcome) return;
@@ -155,7 +156,7 @@ void Counterexample::note_optional(const SystemEvent& event, const std::vector<s
     const bool is_lost =
         m.is_of_liar || (event.kind == Kind::Crash && event.process == index(m.from) && m.from != m.to);
     const SystemEvent fate{.kind = is_lost ? Kind::Lose : Kind::Deliver, .process = index(m.to), .message = message};
-    while (copies.size() < count) copies.push_back({{fate, use_copy(message, false)}, entries_.size() - 1});
+    while (copies.size() < count) copies.push_back({{fate, take_oldest(message)}, entries_.size() - 1});
   }
 }
 
@@ -183,7 +184,7 @@ void Counterexample::add_to_schedule(const Entry& entry, Scenario& s) const {
       return;
     case ExploredEvent::Kind::Request:
       s.schedule.events.push_back({.kind = Kind::Request, .process = p});
-      if (count_lines_of(p, s) > 1) s.schedule.events.back().line = states_.steps().next_request(*event.before).line;
+      if (s.workload.size() > 1) s.schedule.events.back().line = states_.steps().next_request(*event.before).line;
       return;
     case ExploredEvent::Kind::Timer:
       return s.schedule.events.push_back({.kind = Kind::Timer, .process = p, .number = event.timer + 1});
@@ -214,6 +215,7 @@ Scenario Counterexample::scenario() const {
   for (const auto& entries : entries_)
     for (const Entry& entry : entries) add_to_schedule(entry, s);
   if (std::ranges::all_of(s.schedule.random, &std::vector<std::uint64_t>::empty)) s.schedule.random.clear();
+  if (s.schedule.empty()) s.schedule = {};  // a file must not have a schedule without events
   s.until = Time{std::chrono::hours(24 * 365)};
   const Rehearsal rehearsal(s);
   s.faults = rehearsal.faults;

@@ -36,7 +36,8 @@ class Counterexample {
     std::vector<Copy> on_their_way;  ///< the oldest first, without the optional messages
   };
   Link& link_of(std::uint32_t message);
-  std::uint64_t use_copy(std::uint32_t message, bool is_duplicated);
+  std::vector<Copy>::iterator find_oldest(std::uint32_t message);
+  std::uint64_t take_oldest(std::uint32_t message);
   void deliver_idle_messages_before(const SystemEvent&);
   void add(const SystemEvent&);
   void note_optional(const SystemEvent&, const std::vector<std::uint32_t>& optional);

@@ -335,10 +335,11 @@ void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
 
 /// A message to a process that exists twice goes to both copies. A message to itself stays with the copy that sends it.
 void Steps::send(ProcessId from, const Effect& e, Outcome& outcome) {
-  if (index(e.to) >= ids_.size()) throw std::runtime_error("sent to a process that does not exist");
+  if (index(e.to) >= requests_.size()) throw std::runtime_error("sent to a process that does not exist");
   for (std::uint32_t p = 0; p < requests_.size(); ++p) {
     const ProcessId to{p};
-    const bool gets_it = deployment_.identity(from) == e.to ? to == from : deployment_.identity(to) == e.to;
+    const bool is_named = to == e.to || deployment_.identity(to) == e.to;
+    const bool gets_it = deployment_.identity(from) == e.to ? to == from : is_named;
     if (gets_it) outcome.sent.push_back(number_of(SentMessage{from, to, std::string(step_.text(e))}));
   }
 }

@@ -66,9 +66,8 @@ constexpr std::int64_t unzigzag(std::uint64_t v) {
 /// How times are encoded: as they are, or relative to `now`, so that equal situations at different times have equal
 /// bytes.
 struct TimeFrame {
-  std::int64_t now = 0;                                            ///< in the unit of the time
-  std::int64_t oldest = std::numeric_limits<std::int64_t>::min();  ///< earlier times are encoded as this one
-  constexpr std::int64_t operator()(std::int64_t time) const { return std::max(time - now, oldest); }
+  std::int64_t now = 0;  ///< in the unit of the time
+  constexpr std::int64_t operator()(std::int64_t time) const { return time - now; }
 };
 
 /// Counts the bytes that Filler will write.

@@ -82,7 +82,7 @@ void ProcessRunner::set_timer(SimulatedProcess& p, const Step& step, const Effec
   event.number = timer.number;
   event.time = p.stood_still(now).count();
   // A schedule counts timers in the order of these times, so they must not depend on the end of the run.
-  constexpr Duration longest = Duration::max() / 2;
+  constexpr Duration longest = Duration::max() / 2;  // so that the sum cannot overflow
   if (engine_.is_ordered()) event.set_time(p.clock.read(now) + std::min(e.after, longest));
   event.bytes.assign(bytes);
 }

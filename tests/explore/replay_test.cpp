@@ -14,12 +14,12 @@ namespace {
 /// The sender, the receiver, the type and the body of each message, in the order of sending.
 using Sends = std::vector<std::tuple<ProcessId, ProcessId, std::uint32_t, std::string>>;
 
-std::vector<std::string> random_path(SystemStates& states, Draws& draws) {
-  constexpr std::size_t most_states = 60;
+std::vector<std::string> random_path(SystemStates& states, std::size_t most_states, Draws& draws) {
   std::vector<std::string> path, next;
   EachState collect([&](std::string_view state) {
     // A fault is always possible. With equal weights, all faults would happen at the start.
-    const bool is_fault = states.last_event().kind >= ExploredEvent::Kind::Crash;
+    using enum ExploredEvent::Kind;
+    const bool is_fault = std::set{Crash, Restart, Lose, Duplicate}.contains(states.last_event().kind);
     next.insert(next.end(), is_fault ? 1 : 10, std::string(state));
   });
   states.begin(collect);
@@ -65,9 +65,10 @@ struct MessageLog final : Sink {
 /// Returns the number of messages that were compared.
 std::size_t compare_paths(const Scenario& s, const ExploreOptions& options, Draws& draws) {
   SystemStates states(s, deploy(s), options);
+  const std::size_t most_states = options.use_partial_order ? 25 : 60;  // it is slow if many messages wait
   std::size_t compared = 0;
   for (int i = 0; i < 5; ++i) {
-    const std::vector<std::string> path = random_path(states, draws);
+    const std::vector<std::string> path = random_path(states, most_states, draws);
     const Scenario replay = Counterexample(s, states, path, false).scenario();
     if (replay.schedule.empty()) continue;
     const std::string file = to_json(replay);
@@ -122,4 +123,25 @@ TEST_CASE("the simulator sends the same messages as the search on random paths")
     compared += compare_scenario(s, Catch::rngSeed());  // --rng-seed gives other paths
   }
   CHECK(compared > 20'000);
+}
+
+TEST_CASE("the simulator follows the search where it once did not") {
+  Scenario s;
+  SECTION("lines of the workload take turns, and one begins after most paths") {
+    s = scenario("LamportClock", 3,
+                 "{'request': 'Stamp', 'at': '9s'}, {'request': 'Send', 'every': '10ms', 'count': 30},"
+                 "{'request': 'Stamp', 'every': '30ms', 'count': 10}");
+  }
+  SECTION("a FIFO link has idle messages") {
+    s = scenario("EagerReliableBroadcast", 2, "{'at': 0}", "'PerfectLink': 'DirectLink'");
+    s.network.base.fifo = true;
+  }
+  SECTION("a client names the copy of a twin") {
+    s = scenario("DirectLink", 3, "{'by': 1, 'every': '1ms', 'count': 3}");
+    s.processes.twins = {ProcessId{0}};
+  }
+  ExploreOptions options;
+  options.use_symmetry = false;
+  Draws draws(Key(1, stream("paths")));
+  for (int i = 0; i < 4; ++i) CHECK(compare_paths(s, options, draws) > 0);
 }
