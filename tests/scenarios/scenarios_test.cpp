@@ -3,13 +3,13 @@
 // FAULTLINE_GOLDEN=update rewrites scenarios/digests.json; the commit that does so says why runs have changed.
 #include <algorithm>
 #include <catch2/catch.hpp>
-#include <cstdlib>
 #include <nlohmann/json.hpp>
 
 #include "check/judged_run.hpp"
 #include "check/measure/judge_limits.hpp"
 #include "check/measure/recorder.hpp"
 #include "tests/scenarios/runs.hpp"
+#include "tests/support/golden.hpp"
 
 using namespace faultline;
 using namespace faultline::testing;
@@ -17,11 +17,6 @@ using namespace faultline::testing;
 namespace {
 
 const std::filesystem::path golden_file = scenario_folder / "digests.json";
-
-bool is_update() {
-  const char* wish = std::getenv("FAULTLINE_GOLDEN");
-  return wish && std::string_view(wish) == "update";
-}
 
 std::string hexadecimal(std::uint64_t n) {
   std::string text(16, '0');
@@ -54,7 +49,7 @@ Judged judge(const Scenario& s) {
 }  // namespace
 
 TEST_CASE("every scenario ends as it expects, each of its faults has an effect, and its digest is the golden one") {
-  nlohmann::json golden = is_update() ? nlohmann::json::object() : nlohmann::json::parse(contents(golden_file));
+  nlohmann::json golden = is_golden_update() ? nlohmann::json::object() : nlohmann::json::parse(contents(golden_file));
   REQUIRE(scenarios().size() >= 20);
   for (const auto& [file, scenario] : scenarios()) {
     INFO("scenarios/" << file);
@@ -73,14 +68,14 @@ TEST_CASE("every scenario ends as it expects, each of its faults has an effect, 
       CHECK(fault.began);
       CHECK((fault.effects > 0) != may_idle);
     }
-    if (is_update()) golden[file] = hexadecimal(run.digest);
+    if (is_golden_update()) golden[file] = hexadecimal(run.digest);
     CHECK(golden.value(file, "none") == hexadecimal(run.digest));
   }
   for (const auto& [file, _] : golden.items()) {
     INFO("scenarios/digests.json names " << file);
     CHECK(scenarios().contains(file));
   }
-  if (is_update()) std::ofstream(golden_file) << golden.dump(2) << '\n';
+  if (is_golden_update()) std::ofstream(golden_file) << golden.dump(2) << '\n';
 }
 
 TEST_CASE("every scenario tells a story") {

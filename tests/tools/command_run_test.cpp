@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "tests/support/golden.hpp"
 #include "tests/tools/command.hpp"
 
 using namespace faultline::command;
@@ -22,7 +23,7 @@ constexpr const char* hasty = R"({
 /// Compares with the file in tests/tools/golden; with FAULTLINE_GOLDEN=update, writes it.
 void is_golden(const std::string& name, const std::string& text) {
   const std::string file = "tests/tools/golden/" + name;
-  if (std::getenv("FAULTLINE_GOLDEN")) std::ofstream(file, std::ios::binary) << text;
+  if (faultline::testing::is_golden_update()) std::ofstream(file, std::ios::binary) << text;
   CHECK(text == read(file));
 }
 

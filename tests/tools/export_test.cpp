@@ -12,6 +12,7 @@
 #include <sstream>
 
 #include "tests/engine/trace_samples.hpp"
+#include "tests/support/golden.hpp"
 #include "tests/tools/small_run.hpp"
 #include "tools/trace/text.hpp"
 
@@ -37,8 +38,7 @@ std::vector<std::string> lines(const std::string& text) {
 /// Compares with tests/tools/golden/NAME; with FAULTLINE_GOLDEN=update, writes it instead.
 void check_golden(const std::string& name, const std::string& text) {
   const auto path = std::filesystem::path(__FILE__).parent_path() / "golden" / name;
-  const char* mode = std::getenv("FAULTLINE_GOLDEN");
-  if (mode && std::string(mode) == "update") std::ofstream(path) << text;
+  if (testing::is_golden_update()) std::ofstream(path) << text;
   std::ostringstream golden;
   golden << std::ifstream(path).rdbuf();
   INFO("golden file " << path.filename());
