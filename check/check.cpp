@@ -41,6 +41,14 @@ void Tally::broken(std::string_view check, std::optional<std::uint64_t> record, 
   e.record = record;
 }
 
+void Tally::broken(std::string_view check, std::optional<std::uint64_t> record, const Sentence& sentence) {
+  broken(check, record, [&] { return Violation{"broken", "{}", {sentence()}}; });
+}
+
+void Tally::open(std::string_view check, const Sentence& why, bool missed) {
+  open(check, missed ? Reason::TooShort : Reason::NotExercised, why, missed);
+}
+
 void Tally::open(std::string_view check, Reason reason, const Sentence& why, bool missed) {
   Entry& e = entry(check);
   e.missed = e.missed || missed;

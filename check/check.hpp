@@ -66,9 +66,13 @@ class Tally {
   void judged(std::string_view check, std::uint64_t times = 1);
   /// `check` is violated. Only the first violation is made and kept; the others are counted.
   void broken(std::string_view check, std::optional<std::uint64_t> record, const MakeViolation&);
+  /// The same with a plain sentence. All such violations of `check` have the code "broken", and so count as one bug.
+  void broken(std::string_view check, std::optional<std::uint64_t> record, const Sentence&);
   /// `check` cannot be judged on this run. Only the first reason is kept. `missed` says that a liveness property
   /// demands something that did not happen.
   void open(std::string_view check, Reason, const Sentence& why, bool missed = false);
+  /// The same without a reason: it is TooShort if something is `missed`, and else NotExercised.
+  void open(std::string_view check, const Sentence& why, bool missed = false);
   /// `check` demands something since that time, and it had not happened when the run ended.
   void missing(std::string_view check, Time since);
   /// Everything that `check` demands since that time, or since an earlier one, has happened, or is missing().

@@ -9,6 +9,7 @@ using namespace faultline;
 namespace {
 /// Before any test makes others known.
 const std::vector<const PortInfo*> our_ports = (know_protocols(), catalog().ports());
+const std::vector<const Algorithm*> our_algorithms = catalog().algorithms();
 template <class... P> std::set<std::string_view> names(types<P...>) { return {reflect::type_name<P>()...}; }
 }  // namespace
 
@@ -31,4 +32,15 @@ TEST_CASE("every port that an algorithm provides or uses has a checker, whose ev
 TEST_CASE("a port that nobody has a checker for") {
   know_checkers();
   CHECK_FALSE(make_checker("Telepathy", 3));
+}
+
+TEST_CASE("every parameter of our algorithms has a text for users") {
+  std::size_t parameters = 0;
+  for (const Algorithm* algorithm : our_algorithms)
+    for (const ParameterInfo& parameter : algorithm->parameters) {
+      INFO(algorithm->name << "." << parameter.name);
+      CHECK_FALSE(parameter.text.empty());
+      ++parameters;
+    }
+  CHECK(parameters > 100);
 }

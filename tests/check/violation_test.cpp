@@ -39,3 +39,20 @@ TEST_CASE("a finding has the first violation of its property, and its sentence")
   CHECK(findings[0].violation->code == std::string("first"));
   CHECK(findings[0].text == "process 1 did it (the first of 2)");
 }
+
+TEST_CASE("a violation may be a plain sentence, and an open property needs no reason") {
+  constexpr Property properties[] = {{"P1", "ONCE", PropertyKind::Safety, "It happens once."},
+                                     {"P2", "SOON", PropertyKind::Liveness, "It happens."},
+                                     {"P3", "FAIR", PropertyKind::Liveness, "It happens to all."}};
+  Tally tally;
+  tally.broken("ONCE", 7, [] { return std::string("{} came twice"); });
+  tally.open("SOON", [] { return "it is on its way"; }, true);
+  tally.open("FAIR", [] { return "nobody asked"; });
+  const auto findings = tally.findings("Port", properties, Needs::None, {});
+  REQUIRE(findings.size() == 3);
+  CHECK(findings[0].verdict == Verdict::Violated);
+  CHECK(findings[0].text == "{} came twice");
+  CHECK(findings[0].record == 7);
+  CHECK(findings[1].reason == Reason::TooShort);
+  CHECK(findings[2].reason == Reason::NotExercised);
+}

@@ -1,4 +1,4 @@
-// expect: a parameter needs a text for users
+// compiles
 #include "snippet.hpp"
 
 namespace faultline {
