@@ -20,7 +20,7 @@ namespace {
 using nlohmann::ordered_json;
 
 std::string label(std::uint32_t type, std::string_view body) {
-  return shortened(readable(label_text(LiveNames(), {.type = type, .body = body}, 2000)), 240);
+  return shortened(readable(label_text(LiveNames(), {.at = {}, .type = type, .body = body}, 2000)), 240);
 }
 
 /// A message is shown without the envelope of a link that adds nothing.
