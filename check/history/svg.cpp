@@ -12,7 +12,7 @@ namespace {
 // All in pixels.
 constexpr int margin = 24, lane_names = 92, top = 92, lane_height = 54, bar_height = 24, letter = 7;
 constexpr int least_gap = 12, badge = 9;
-constexpr std::size_t most_operations = 30, most_letters = 28, most_state_letters = 12, most_states = 6;
+constexpr std::size_t most_operations = 30, most_letters = 28, most_state_letters = 12, most_states_drawn = 6;
 
 constexpr std::string_view style = R"(<style>
   text { font: 11px ui-monospace, "DejaVu Sans Mono", Menlo, Consolas, monospace; fill: #1f2937 }
@@ -247,7 +247,7 @@ class Picture {
     int y = state_y() + 34;
     if (l_.obstacle && !l_.obstacle->possible.empty()) {
       drawing_.text(margin, y, "say", "States before " + label(of(l_.obstacle->blocked)) + ":");
-      const auto shown = std::min(l_.obstacle->possible.size(), most_states);
+      const auto shown = std::min(l_.obstacle->possible.size(), most_states_drawn);
       for (std::size_t i = 0; i < shown; ++i) {
         const Possible& p = l_.obstacle->possible[i];
         drawing_.text(margin + 16, y += 20, "",
