@@ -1,5 +1,5 @@
 # Installs the build into a folder of its own and builds examples/lock against it, as a user would who has nothing else
-# of Faultline. Then does what docs/tutorial.md and docs/ci.md do with it, also on ranks.
+# of Faultline. Then does what docs/tutorial.md and docs/ci.md do with it. `ranks` goes on from there.
 # Call: cmake -D build= -D compiler= -D version= -P.
 set(work ${build}/package)
 file(REMOVE_RECURSE ${work})
@@ -49,7 +49,7 @@ run(build/lock export lock.trace --format jsonl)
 expect([["type":"LockService::Acquired"]])
 
 # A build server finds the bug, and keeps what shows it.
-execute_process(COMMAND ./ci.sh 20s WORKING_DIRECTORY ${work}/lock OUTPUT_VARIABLE output ERROR_VARIABLE output
+execute_process(COMMAND ./ci.sh 10m WORKING_DIRECTORY ${work}/lock OUTPUT_VARIABLE output ERROR_VARIABLE output
   RESULT_VARIABLE result)
 if(NOT result EQUAL 1)
   message(FATAL_ERROR "ci.sh ended with ${result}, expected was 1:\n${output}")
@@ -63,16 +63,3 @@ file(SIZE ${work}/lock/results/failures.html size)
 if(size LESS 100000)
   message(FATAL_ERROR "results/failures.html has only ${size} bytes")
 endif()
-
-# The same file on ranks.
-if(NOT EXISTS ${work}/lock/build/lock-mpi)
-  message("skipped: lock-mpi, because there is no Open MPI")
-  return()
-endif()
-set(ENV{OMPI_ALLOW_RUN_AS_ROOT} 1)
-set(ENV{OMPI_ALLOW_RUN_AS_ROOT_CONFIRM} 1)
-run(timeout -k 5 60 mpirun --oversubscribe --bind-to none -n 3 build/lock-mpi run lock.json --record r
-  --set processes=3 --set workload.0.by=[1,2] --set until=2s)
-expect("3 processes of LeaseLock")
-run(build/lock replay r)
-expect("replayed exactly")
