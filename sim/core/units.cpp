@@ -32,9 +32,9 @@ constexpr Unit drifts[] = {{"%", 10'000'000}, {"ppm", 1'000}, {"ppb", 1}};
 /// Wrong units that people often write, with the right ones. They differ too much for nearest() to find the right one.
 constexpr struct {
   std::string_view written, meant;
-} slips[] = {{"\u00b5s", "us"},  {"\u03bcs", "us"},  {"m", "min"},       {"sec", "s"},       {"hr", "h"},
-             {"Mbps", "Mbit/s"}, {"Gbps", "Gbit/s"}, {"kbps", "kbit/s"}, {"Mb/s", "Mbit/s"}, {"Gb/s", "Gbit/s"},
-             {"kb/s", "kbit/s"}, {"bps", "bit/s"},   {"K", "KiB"},       {"M", "MiB"},       {"G", "GiB"}};
+} slips[] = {{"\u00b5s", "us"},  {"\u03bcs", "us"},  {"sec", "s"},       {"hr", "h"},        {"Mbps", "Mbit/s"},
+             {"Gbps", "Gbit/s"}, {"kbps", "kbit/s"}, {"Mb/s", "Mbit/s"}, {"Gb/s", "Gbit/s"}, {"kb/s", "kbit/s"},
+             {"bps", "bit/s"},   {"K", "KiB"},       {"M", "MiB"},       {"G", "GiB"}};
 
 /// A number with a unit. Its value is digits / scale.
 struct Decimal {
@@ -136,7 +136,10 @@ constexpr std::int64_t tebi = std::int64_t{1} << 40;
 }  // namespace
 
 Parsed<Duration> parse_span(std::string_view text, Duration low, Duration high, std::string_view outside) {
-  const auto ns = within(read_exact(text, durations, "150ms", "nanoseconds"), low.count(), high.count(), outside);
+  // "10m" is read as "10min". It is not in the table, because Faultline never writes it.
+  const bool has_short_unit = text.ends_with('m') && text.find_first_not_of("-0123456789.") == text.size() - 1;
+  const std::string spelled = std::string(text) + (has_short_unit ? "in" : "");
+  const auto ns = within(read_exact(spelled, durations, "150ms", "nanoseconds"), low.count(), high.count(), outside);
   if (auto* wrong = std::get_if<std::string>(&ns)) return *wrong;
   return Duration{std::get<std::int64_t>(ns)};
 }

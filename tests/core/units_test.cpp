@@ -49,6 +49,17 @@ TEST_CASE("Durations are exact decimals with a unit") {
   }
 }
 
+TEST_CASE("The unit m is a minute, and Faultline writes it as min") {
+  CHECK(std::get<Duration>(parse_duration("10m")) == std::chrono::minutes(10));
+  CHECK(std::get<Duration>(parse_duration("-1.5m")) == std::chrono::seconds(-90));
+  CHECK(std::get<Duration>(parse_span("10m")) == std::chrono::minutes(10));
+  CHECK(format_duration(std::get<Duration>(parse_duration("10m"))) == "10min");
+  for (const char* text : {"m", "10M", "10mm", "10sm", "1.m"}) {
+    INFO(text);
+    CHECK(std::holds_alternative<std::string>(parse_duration(text)));
+  }
+}
+
 TEST_CASE("Other quantities are exact or refused") {
   CHECK(std::get<std::int64_t>(parse_size("64KiB")) == 65536);
   CHECK(std::get<std::int64_t>(parse_size("1MB")) == 1'000'000);
@@ -78,7 +89,7 @@ TEST_CASE("A wrong unit gets the right one as an answer") {
   CHECK(said(parse_duration("150")) == ", which has no unit; write \"150ms\", for example" + units);
   CHECK(said(parse_duration("5\u00b5s")) == ", whose unit is not known here; did you mean \"5us\"?" + units);
   CHECK(said(parse_duration("2mins")) == ", whose unit is not known here; did you mean \"2min\"?" + units);
-  CHECK(said(parse_duration("5m")) == ", whose unit is not known here; did you mean \"5min\"?" + units);
+  CHECK(said(parse_duration("5 m")) == ", which has a space between number and unit; leave it out" + units);
   CHECK(said(parse_duration("5 ms")) == ", which has a space between number and unit; leave it out" + units);
   CHECK(said(parse_duration("fast")) == ", which is no number with a unit; write it like \"150ms\"" + units);
   CHECK(said(parse_size("64KB")).starts_with(", whose unit is not known here; did you mean \"64kB\"?"));
