@@ -7,9 +7,11 @@
 #include <iostream>
 #include <queue>
 #include <random>
+#include <set>
 
 #include "nodes/json_line.hpp"
 #include "protocols/broadcast/ports.hpp"
+#include "protocols/byzantine/ports.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/ports.hpp"
 #include "sim/process/item.hpp"
@@ -29,12 +31,19 @@ std::string to_hex(std::string_view bytes) {
   for (const unsigned char byte : bytes) text.append(1, digits[byte >> 4]).append(1, digits[byte & 15]);
   return text;
 }
-std::string from_hex(std::string_view text) {
+/// Returns nothing if to_hex() does not write such a text.
+std::optional<std::string> from_hex(std::string_view text) {
+  if (text.size() % 2 != 0 || text.find_first_not_of("0123456789abcdef") != text.npos) return std::nullopt;
   const auto value = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
   std::string bytes;
-  for (std::size_t i = 0; i + 1 < text.size(); i += 2)
-    bytes += static_cast<char>(value(text[i]) << 4 | (value(text[i + 1]) & 15));
+  for (std::size_t i = 0; i < text.size(); i += 2) bytes += static_cast<char>(value(text[i]) << 4 | value(text[i + 1]));
   return bytes;
+}
+
+/// The message of a broadcast's Deliver. All ports have the same fields, but a channel also has a label.
+Payload delivered_message(const Type& type, const std::string& event) {
+  if (type.name.ends_with("Channel::Deliver")) return codec::decode<ByzantineReliableChannel::Deliver>(event)->message;
+  return codec::decode<ReliableBroadcast::Deliver>(event)->message;
 }
 
 /// The members of an error. Its number says what the client may conclude.
@@ -60,13 +69,14 @@ class RealNode {
       if (poll(&input, 1, time_left()) <= 0) continue;
       char part[1 << 16];
       const auto size = ::read(STDIN_FILENO, part, sizeof part);
-      if (size <= 0) return;
+      if (size <= 0) break;
       unread.append(part, static_cast<std::size_t>(size));
       for (auto end = unread.find('\n'); end != unread.npos; end = unread.find('\n')) {
         hear(unread.substr(0, end));
         unread.erase(0, end + 1);
       }
     }
+    if (!unread.empty()) hear(unread);  // the last line has no line break
   }
 
  private:
@@ -92,28 +102,49 @@ class RealNode {
     const auto json = json::parse(line);
     const auto* const message = json ? std::get_if<json::Object>(&json->is) : nullptr;
     const auto members = message ? JsonBody(*message).get<json::Object>("body") : std::nullopt;
-    if (!members) return void(std::cerr << "this is no message: " << line << '\n');
-    const JsonBody body(*members);
-    const json::Value* const id = body.find("msg_id");
-    const Request request{JsonBody(*message).get<std::string>("src").value_or(""), id ? to_json_text(*id) : "null",
-                          body.type()};
-    if (body.type() == "init") return start(request, body);
-    if (!process_) return;
-    if (body.type() == "faultline") {
-      const auto from = std::ranges::find(names_, request.client) - names_.begin();
-      const std::string wire = from_hex(body.get<std::string>("wire").value_or(""));
-      return step([&](Process& process, Step& step) {
-        process.receive(step, ProcessId{static_cast<std::uint32_t>(from)}, wire);
-      });
+    const auto sender = members ? JsonBody(*message).get<std::string>("src") : std::nullopt;
+    if (!sender) {
+      std::cerr << "this is no message: " << line << '\n';
+      return;
     }
-    if (algorithm_.port->name == "ReplicatedStateMachine") use_store(request, body);
+    const JsonBody body(*members);
+    if (body.find("in_reply_to")) {  // two nodes that answer each other's errors would never stop
+      std::cerr << "this is an answer, but the node has asked nothing: " << line << '\n';
+      return;
+    }
+    if (!process_) own_name_ = JsonBody(*message).get<std::string>("dest").value_or("");
+    const json::Value* const id = body.find("msg_id");
+    const Request request{*sender, id ? to_json_text(*id) : "null", body.type()};
+    if (body.type() == "init") start(request, body);
+    else if (body.type() == "faultline") receive(*sender, body, line);
+    else if (!process_) answer(request, error(11, "the node has had no init yet"));
+    else if (algorithm_.port->name == "ReplicatedStateMachine") use_store(request, body);
     else use_broadcast(request, body);
   }
 
+  /// Gives the process a message of another node. Before init the message is lost, as on a network.
+  void receive(const std::string& sender, const JsonBody& body, const std::string& line) {
+    const auto from = std::ranges::find(names_, sender);
+    const auto wire = from_hex(body.get<std::string>("wire").value_or(""));
+    if (from == names_.end()) std::cerr << "no init has named the sender of this message: " << line << '\n';
+    else if (!wire) std::cerr << "the wire of this message is not hexadecimal: " << line << '\n';
+    else step([&](Process& process, Step& step) { process.receive(step, ids_[from - names_.begin()], *wire); });
+  }
+
   void start(const Request& request, const JsonBody& body) {
-    own_name_ = body.get<std::string>("node_id").value_or("");
+    const std::string own_name = body.get<std::string>("node_id").value_or("");
+    std::vector<std::string> names;
     for (const json::Value& name : body.get<json::Array>("node_ids").value_or(json::Array{}))
-      names_.push_back(JsonBody::as<std::string>(name).value_or(""));
+      names.push_back(JsonBody::as<std::string>(name).value_or(""));
+    if (process_) {  // a repeated init must not make the process forget
+      const bool is_same = own_name == own_name_ && names == names_;
+      return answer(request, is_same ? "\"type\":\"init_ok\"" : error(10, "the node has had another init"));
+    }
+    const std::set<std::string> distinct(names.begin(), names.end());
+    if (distinct.size() != names.size() || distinct.contains("") || !distinct.contains(own_name))
+      return answer(request, error(12, "init needs node_ids, a list of different names, and node_id, one of them"));
+    own_name_ = own_name;
+    names_ = std::move(names);
     for (std::uint32_t p = 0; p < names_.size(); ++p) ids_.push_back(ProcessId{p});
     self_ = ProcessId{static_cast<std::uint32_t>(std::ranges::find(names_, own_name_) - names_.begin())};
     process_.emplace(Stack::make({std::string(algorithm_.name), {}, {}}));
@@ -135,6 +166,7 @@ class RealNode {
       const std::string bytes(step_.text(e));
       if (e.kind == Effect::Kind::SetTimer) timers_.push({Clock::now() + e.after, bytes});
       else if (e.kind == Effect::Kind::Note) std::cerr << bytes << '\n';
+      else if (e.kind == Effect::Kind::Unreadable) std::cerr << "the process cannot read this: " << bytes << '\n';
       else if (e.kind == Effect::Kind::Indication) {
         std::string event(e.type->encoded_size(e.value), '\0');
         e.type->encode(e.value, event.data());
@@ -152,17 +184,21 @@ class RealNode {
     if (type.id == type_of<ReplicatedStateMachine::Output>.id)
       return end_command(codec::decode<ReplicatedStateMachine::Output>(event)->response);
     if (type.id == type_of<ReplicatedStateMachine::Unknown>.id) return end_command({});
-    // The Deliver of each broadcast has the same fields.
-    const auto delivered = codec::decode<ReliableBroadcast::Deliver>(event);
-    const auto item = delivered ? delivered->message.as<Item>() : std::nullopt;
-    if (item) delivered_ += (delivered_.empty() ? "" : ",") + item->text;
+    if (!type.name.ends_with("::Deliver")) return;  // Maelstrom does not ask for the views of a group
+    const auto item = delivered_message(type, event).as<Item>();
+    // A stubborn broadcast delivers each item for ever.
+    if (item && seen_.emplace(item->origin, item->number).second)
+      delivered_ += (delivered_.empty() ? "" : ",") + item->text;
   }
 
   // ---- its clients
   void use_broadcast(const Request& request, const JsonBody& body) {
     const bool is_read = request.type == "read";
-    const json::Value* const value = body.find(request.type == "add" ? "element" : "message");
-    if (value) {
+    if (request.type == "broadcast" || request.type == "add") {
+      const json::Value* const value = body.find(request.type == "add" ? "element" : "message");
+      if (!value) return answer(request, error(12, "broadcast needs a message, and add needs an element"));
+      if (algorithm_.port->usage == Usage::Once && items_ > 0)
+        return answer(request, error(10, "this algorithm broadcasts only one message of each node"));
       const Item item{self_, ++items_, to_json_text(*value)};
       const RequestInfo& broadcast = algorithm_.port->request_infos.front();
       const std::string bytes = broadcast.make({.item = item});
@@ -176,8 +212,10 @@ class RealNode {
   }
 
   void use_store(Request request, const JsonBody& body) {
+    bool is_complete = true;
     const auto member = [&](const char* name) {
       const json::Value* const value = body.find(name);
+      if (!value) is_complete = false;
       return value ? to_json_text(*value) : "null";
     };
     const std::string key = member("key");
@@ -186,6 +224,7 @@ class RealNode {
     else if (request.type == "cas")
       request.command = faultline::KeyValue::CompareAndSet{key, member("from"), member("to")};
     else return answer(request, error(10, "a store takes read, write and cas"));
+    if (!is_complete) return answer(request, error(12, "read needs key; write also value; cas also from and to"));
     requests_.push_back(std::move(request));
     if (requests_.size() == 1) execute();
   }
@@ -227,8 +266,9 @@ class RealNode {
   Step step_;
   std::priority_queue<Timer> timers_;
   std::uint64_t items_ = 0;
-  std::string delivered_;         // the values, as the elements of a JSON list
-  std::deque<Request> requests_;  // commands; the first one is in work
+  std::set<std::pair<ProcessId, std::uint64_t>> seen_;  // the origin and the number of each delivered item
+  std::string delivered_;                               // the values, as the elements of a JSON list
+  std::deque<Request> requests_;                        // commands; the first one is in work
 };
 
 class Node final : public Command {
@@ -258,11 +298,18 @@ class Node final : public Command {
     const Algorithm* const algorithm = find_algorithm(algorithm_, console);
     if (!algorithm) return bad_input;
     const auto& requests = algorithm->port->request_infos;
-    const bool is_broadcast = requests.size() == 1 && requests.front().type->name.ends_with("::Broadcast");
+    // In a terminating broadcast all processes must name the sender, and Maelstrom tells only one of them.
+    const bool is_broadcast = requests.size() == 1 && requests.front().type->name.ends_with("::Broadcast") &&
+                              requests.front().process_fields.empty();
     if (!is_broadcast && algorithm->port->name != "ReplicatedStateMachine") {
       complain("Maelstrom has no workload for " + algorithm_ + ", which provides " +
                    std::string(algorithm->port->name) +
                    "; `node` runs broadcasts and replicated services, such as LogStateMachine",
+               console);
+      return bad_input;
+    }
+    if (std::ranges::count(catalog().algorithms(), algorithm) == 0) {
+      complain(algorithm_ + " needs a server or a program that only a scenario can name, so `node` cannot run it",
                console);
       return bad_input;
     }

@@ -4,11 +4,12 @@ package main
 import (
 	"fmt"
 	"maps"
+	"os"
 )
 
-// The linker can set a mistake: "blind" writes without comparing, "skip" leaves a message out of a poll, "hang" answers
-// no poll, and "forget" shows a broadcast value only once.
-var mistake string
+// The last argument can name a mistake: "blind" writes without comparing, "skip" leaves a message out of a poll, "hang"
+// answers no poll, and "forget" shows a broadcast value only once.
+var mistake = os.Args[len(os.Args)-1]
 
 // onLists lets `change` work on a copy of the lists, and stores the copy if no other node was faster.
 func onLists(request Body, change func(request, lists Body) Body) Body {

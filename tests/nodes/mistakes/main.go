@@ -1,4 +1,4 @@
-// A node that makes the mistake for which it was built: go build -ldflags "-X main.mistake=loop"
+// A node that makes the mistake that its last argument names, such as "loop".
 package main
 
 import (
@@ -8,12 +8,10 @@ import (
 	"strings"
 )
 
-var mistake string
-
 func main() {
 	lines := bufio.NewScanner(os.Stdin)
 	lines.Scan()
-	switch mistake {
+	switch os.Args[len(os.Args)-1] {
 	case "exit":
 		os.Exit(3)
 	case "panic":
