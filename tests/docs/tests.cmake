@@ -1,0 +1,32 @@
+# page_test(NAME LABELS PAGE... [NEEDS LANGUAGE]): the fenced "$ commands" of the pages print what the pages show.
+set(tutorial_pages)
+function(page_test name labels)
+  cmake_parse_arguments(PARSE_ARGV 2 page "" NEEDS "")
+  if(page_NEEDS)
+    set(needs ${PROJECT_SOURCE_DIR}/tests/nodes/needs ${page_NEEDS})
+  endif()
+  add_test(NAME ${name}
+    COMMAND ${needs} ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/tutorial ${PROJECT_BINARY_DIR} ${page_UNPARSED_ARGUMENTS})
+  set_tests_properties(${name} PROPERTIES LABELS "${labels}" SKIP_RETURN_CODE 77 TIMEOUT 1800)
+  set(tutorial_pages ${tutorial_pages} ${page_UNPARSED_ARGUMENTS} PARENT_SCOPE)
+endfunction()
+
+page_test(readme quick README.md)
+page_test(verdicts quick docs/verdicts.md)
+page_test(tutorial "quick;one_build" docs/tutorial.md docs/gossip.md docs/histories.md docs/byzantine.md docs/layers.md
+  docs/crdt.md)
+page_test(questions "quick;one_build" docs/questions.md docs/elections.md docs/randomized.md)
+page_test(stores "quick;one_build" docs/availability.md docs/coding.md)
+page_test(transports documents docs/transports.md)
+page_test(any_language "quick;one_build" docs/any_language.md NEEDS go)
+set_tests_properties(any_language PROPERTIES RESOURCE_LOCK go)
+
+# All other commands of the documents and of the help. Some of the long ones build, so nothing runs beside them.
+add_test(NAME docs COMMAND ${CMAKE_CURRENT_LIST_DIR}/commands ${PROJECT_BINARY_DIR} --tutorial ${tutorial_pages})
+set_tests_properties(docs PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 1800)
+add_test(NAME docs_long COMMAND ${CMAKE_CURRENT_LIST_DIR}/commands ${PROJECT_BINARY_DIR} --long)
+set_tests_properties(docs_long PROPERTIES LABELS documents RUN_SERIAL ON TIMEOUT 3600)
+
+# The two scripts fail if a document is wrong.
+add_test(NAME docs_self_check COMMAND ${CMAKE_CURRENT_LIST_DIR}/self_check)
+set_tests_properties(docs_self_check PROPERTIES LABELS "quick;one_build" TIMEOUT 600)
