@@ -18,7 +18,7 @@
 
 namespace faultline {
 
-/// The format that this build writes and reads. In format 1, a cause was the position of its record in the file.
+/// The format that this build writes. It also reads all earlier ones, and migrates their records (trace_migration.hpp).
 inline constexpr std::uint32_t trace_format = 2;
 
 /// The run of which this is the trace. The header has all that is needed to run it again.
@@ -70,7 +70,7 @@ class TraceWriter {
 struct Trace {
   TraceHeader header;
   std::vector<Record> records;
-  std::uint64_t digest = 0;                                 ///< of `records`, calculated by the reader
+  std::uint64_t digest = 0;                                 ///< of `records`, as `format` defines it
   std::map<std::uint32_t, std::string> types;               ///< the names of types, by id
   std::map<std::string, std::string, std::less<>> modules;  ///< the names of algorithms, by path
   std::optional<TraceTrailer> trailer;                      ///< missing if the run or the file is not complete
@@ -80,6 +80,10 @@ struct Trace {
   /// The position in `records` of the cause of a record; nothing if it has none.
   std::optional<std::size_t> cause_of(const Record& r) const { return index.find(r.cause); }
   RecordIndex index;  ///< of `records`
+
+  std::uint32_t format = trace_format;  ///< of the file; `records` always have the form of today
+  /// Only if the trace was made of recordings: sentences that say which events of the run it does not have.
+  std::optional<std::string> missing{};
 };
 
 /// Reads a file. If a part cannot be read, the trace has all records before it, and `problem` says why. In the result,

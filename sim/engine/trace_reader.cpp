@@ -8,6 +8,7 @@
 #include "sim/engine/digest.hpp"
 #include "sim/engine/trace_file.hpp"
 #include "sim/engine/trace_format.hpp"
+#include "sim/engine/trace_migration.hpp"
 
 namespace faultline {
 using namespace trace_file;
@@ -81,11 +82,13 @@ class Reader {
     }
     const auto format = file_.fixed<std::uint32_t>();
     if (file_.failed()) return cut_short("its format number");
-    if (format != trace_format) {
-      return problem("it has format " + std::to_string(format) + ", and this build reads format " +
-                     std::to_string(trace_format) +
-                     ". Read it with the version that wrote it, or write it again: run its scenario with --trace.");
+    if (format == 0) return problem("it has format 0 at byte 8, and no release has this format.");
+    if (format > trace_format) {
+      return problem("it has format " + std::to_string(format) +
+                     ", so a later release of Faultline wrote it. This one reads the formats 1 to " +
+                     std::to_string(trace_format) + ". Use the later release.");
     }
+    trace_.format = format;
     while (!trace_.trailer) {
       chunk_at_ = trace_.bytes->size() - file_.left();
       if (!chunk()) return;
@@ -96,7 +99,7 @@ class Reader {
     }
   }
 
-  std::uint64_t digest() const { return chains_.digest(); }
+  std::uint64_t digest() const { return trace_.format == 1 ? migration_.digest() : chains_.digest(); }
 
  private:
   void problem(const std::string& what) {
@@ -163,7 +166,7 @@ class Reader {
     if (trailer.records != trace_.records.size()) {
       return damaged("the trailer speaks of " + std::to_string(trailer.records) + " records");
     }
-    if (trailer.digest != chains_.digest()) return damaged("the trailer's digest is not that of the records");
+    if (trailer.digest != digest()) return damaged("the trailer's digest is not that of the records");
     trace_.trailer = std::move(trailer);
     return true;
   }
@@ -192,15 +195,26 @@ class Reader {
     last_at_ += unzigzag(in.varint());
     r.at = Time{Duration{static_cast<std::int64_t>(last_at_)}};
     r.process = ProcessId{in.varint32()};
-    const bool has_room = index(r.process) < trace_.bytes->size() / smallest_record;  // each process has a record
-    if (r.process != nobody && !has_room) return "its process has an id that is too high for a file of this size";
-    if (parts & Cause && !cause(in, r.cause)) return "its cause is not before it";
+    std::optional<std::size_t> position;  // of the cause, in format 1
+    if (parts & Cause && !(trace_.format == 1 ? cause_position(in, position) : cause(in, r.cause)))
+      return "its cause is not before it";
     if (parts & Peer) r.peer = ProcessId{in.varint32()};
     if (parts & Number) r.number = in.varint();
     if (parts & Path && !path(in, r.path)) return "its path was never defined";
     if (parts & Type && !type(in, r.type)) return "its type was never defined";
     if (parts & Body) r.body = in.text();
-    return in.failed() ? "it is cut short or a number in it is too long" : nullptr;
+    if (in.failed()) return "it is cut short or a number in it is too long";
+    if (trace_.format == 1 && !migration_.migrate(r, position, trace_.records))
+      return "its cause is a record that can cause nothing";
+    const bool has_room = index(r.process) < trace_.bytes->size() / smallest_record;  // each process has a record
+    return r.process == nobody || has_room ? nullptr : "its process has an id that is too high for a file of this size";
+  }
+
+  bool cause_position(Cursor& in, std::optional<std::size_t>& position) const {
+    const std::uint64_t distance = in.varint();
+    if (distance == 0 || distance > trace_.records.size()) return false;
+    position = trace_.records.size() - distance;
+    return true;
   }
 
   bool cause(Cursor& in, RecordId& cause) {
@@ -240,6 +254,7 @@ class Reader {
   const std::string& name_;
   Cursor file_;
   RecordChains chains_;
+  Format1Migration migration_;
   std::uint64_t chunk_ = 0;
   std::size_t chunk_at_ = 0;
   std::uint64_t last_at_ = 0;

@@ -120,6 +120,19 @@ void RecordingWriter::add(const Entry& entry) {
 
 namespace {
 
+bool are_zeros(std::string_view bytes) { return bytes.find_first_not_of('\0') == std::string_view::npos; }
+
+/// Takes the bytes after the last good entry. A process that was killed leaves at most a part of one more entry there,
+/// and then the zeros of the mapped part of the file.
+bool is_end_of_killed_writer(std::string_view bytes) {
+  if (bytes.empty()) return true;
+  EntryHead head{};
+  if (bytes.size() < sizeof head) return are_zeros(bytes);
+  std::memcpy(&head, bytes.data(), sizeof head);
+  const std::size_t size = sizeof head + head.length;
+  return size <= bytes.size() && are_zeros(bytes.substr(size - 1)) && (size < bytes.size() || head.length == 0);
+}
+
 /// Decodes the entry at the beginning of `bytes`. Returns the entry and its size, or why there is none.
 std::variant<std::pair<Entry, std::size_t>, std::string> decode_entry(std::string_view bytes, std::uint64_t number) {
   constexpr const char* no_last_entry = "it has no last entry, so the process was killed";
@@ -127,7 +140,7 @@ std::variant<std::pair<Entry, std::size_t>, std::string> decode_entry(std::strin
   if (bytes.empty()) return no_last_entry;
   if (bytes.size() < sizeof head) return "an entry is cut short";
   std::memcpy(&head, bytes.data(), sizeof head);
-  if (head.length == 0) return no_last_entry;  // the zeros after the last entry
+  if (head.length == 0) return are_zeros(bytes) ? no_last_entry : "an entry has the length 0";
   const auto payload = bytes.substr(sizeof head, head.length);
   if (head.length > most_bytes || payload.size() < head.length) return "an entry is cut short";
   if (checksum_of(payload, number) != head.checksum) return "the checksum of an entry is wrong";
@@ -149,15 +162,22 @@ Recording decode_recording(std::string_view bytes, const std::string& name) {
   if (!bytes.starts_with(magic) || bytes.size() < at)
     return no_recording("it does not begin with \"" + std::string(magic) + "\" and a format number");
   std::memcpy(&format, bytes.data() + magic.size(), sizeof format);
-  if (format != recording_format)
-    return no_recording("it has format " + std::to_string(format) + ", but this build reads format " +
-                        std::to_string(recording_format));
+  if (format < oldest_recording_format || format > recording_format) {
+    const bool is_later = format > recording_format;
+    recording.problem = "The recording '" + name + "' has format " + std::to_string(format) +
+                        (is_later ? ", so a later release of Faultline wrote it" : ", which no release has") +
+                        ". This program reads the formats " + std::to_string(oldest_recording_format) + " to " +
+                        std::to_string(recording_format) + "." + (is_later ? " Use the later release." : "");
+    return recording;
+  }
+  recording.format = format;
 
   bool is_finished = false;
   for (std::uint64_t number = 0; !is_finished; ++number) {
     auto decoded = decode_entry(bytes.substr(at), number);
     if (const auto* reason = std::get_if<std::string>(&decoded)) {
       recording.cut_short = "'" + name + "' ends at byte " + std::to_string(at) + ": " + *reason;
+      recording.is_damaged = !is_end_of_killed_writer(bytes.substr(at));
       break;
     }
     auto& [entry, size] = std::get<0>(decoded);
@@ -171,8 +191,16 @@ Recording decode_recording(std::string_view bytes, const std::string& name) {
     is_finished = std::holds_alternative<Finished>(entry);
     recording.entries.push_back(std::move(entry));
   }
-  if (recording.head.ranks == 0) return no_recording("its first entry does not name the run");
+  if (recording.head.ranks == 0)
+    return no_recording("its first entry does not name the run" +
+                        (recording.is_damaged ? ", because " + *recording.cut_short : ""));
   return recording;
+}
+
+std::optional<std::string> why_no_replay(const Recording& recording) {
+  if (recording.format == recording_format) return {};
+  return "the recordings have format " + std::to_string(recording.format) +
+         ", and only the simulator of that format can repeat their random numbers and digests";
 }
 
 Recording read_recording(const std::filesystem::path& path) {

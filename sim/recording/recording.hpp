@@ -18,8 +18,11 @@
 
 namespace faultline {
 
-/// The format that this build writes and reads.
+/// The format that this build writes and replays.
 inline constexpr std::uint32_t recording_format = 3;
+/// The oldest format that it reads. The entries of format 2 have the bytes of the entries below. But their digests and
+/// their `Envelope::order` are those of another simulator, so no replay can use them.
+inline constexpr std::uint32_t oldest_recording_format = 2;
 
 // ---- entries ------------------------------------------------------------------------------------
 
@@ -104,7 +107,12 @@ struct Recording {
   std::optional<std::string> cut_short;
   /// Why the file is no recording at all, as a sentence.
   std::optional<std::string> problem;
+  std::uint32_t format = recording_format;  ///< of the file
+  bool is_damaged = false;                  ///< it is cut short, and the death of its process does not explain that
 };
+
+/// Returns why no replay can execute the recording, whatever its protocol is. It follows "because" in a sentence.
+std::optional<std::string> why_no_replay(const Recording&);
 
 /// Reads a file. If that fails, the result says why.
 Recording read_recording(const std::filesystem::path&);

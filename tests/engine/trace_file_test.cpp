@@ -217,17 +217,15 @@ TEST_CASE("an id that no process of a small file can have takes no memory") {
   CHECK(trace.records.empty());
 }
 
-TEST_CASE("a trace of another format is refused by its number") {
-  for (const char format : {1, 3}) {
-    std::string bytes = written({});
-    bytes[8] = format;
-    const Trace trace = decode_trace(std::move(bytes), "other.trace");
-    REQUIRE(trace.problem);
-    CHECK(*trace.problem ==
-          "The trace 'other.trace' cannot be read in full: it has format " + std::to_string(format) +
-              ", and this build reads format 2. Read it with the version that wrote it, or write it again: run its "
-              "scenario with --trace.");
-  }
+TEST_CASE("a trace of a later format is refused by its number") {
+  std::string bytes = written({});
+  bytes[8] = 3;
+  CHECK(decode_trace(bytes, "other.trace").problem ==
+        "The trace 'other.trace' cannot be read in full: it has format 3, so a later release of Faultline wrote it. "
+        "This one reads the formats 1 to 2. Use the later release.");
+  bytes[8] = 0;
+  CHECK(decode_trace(bytes, "other.trace").problem ==
+        "The trace 'other.trace' cannot be read in full: it has format 0 at byte 8, and no release has this format.");
 }
 
 TEST_CASE("what is no trace is said to be none") {
