@@ -4,15 +4,28 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/trace/live_names.hpp"
+#include "tools/trace/stored_run.hpp"
 
 namespace faultline::tools {
 namespace {
+
+/// Completes both runs or none, because a replay has events that recordings do not have.
+void complete_both(StoredRun& a, StoredRun& b) {
+  StoredRun whole_a = completed_by_replay(a), whole_b = completed_by_replay(b);
+  const bool is_a_whole = !whole_a.trace.missing, is_b_whole = !whole_b.trace.missing;
+  if (!is_a_whole || is_b_whole) a = std::move(whole_a);
+  if (!is_b_whole || is_a_whole) b = std::move(whole_b);
+}
 
 class Diff final : public Command {
   CommandHelp help() const override {
     return {.name = "diff",
             .topic = Topic::Explain,
             .summary = "Finds the first event in which two traces differ",
+            .details =
+                "The protocol of the runs may have changed or be unknown. A folder of recordings is replayed, which "
+                "gives all its events. If a replay is impossible or not exact, only the messages and the faults of "
+                "recordings are compared, and a sentence says why.",
             .examples =
                 "  faultline diff a.trace b.trace\n"
                 "  faultline diff a.trace b.trace --context 20\n",
@@ -23,19 +36,24 @@ class Diff final : public Command {
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("A"), a_, "A trace, which `faultline run --trace` wrote");
-    options.argument(Argument::file("B"), b_, "Another trace");
+    options.argument(Argument::file("A"), a_,
+                     "A trace, which `faultline run --trace` wrote, or a folder of recordings");
+    options.argument(Argument::file("B"), b_, "Another trace or folder");
     options.option("--context", Argument::number(0, 1000), context_,
                    "How many events to show before the first difference; default: 5");
+    options.flag("--records-only", records_only_, "Do not replay recordings; compare only their messages and faults");
   }
 
   int run(Console& console) override {
     require(!b_.empty(), "diff needs two traces");
-    const Trace a = read_trace(a_), b = read_trace(b_);
-    for (const Trace* trace : {&a, &b}) {
-      if (trace->problem) complain(*trace->problem, console);
-      if (trace->problem && trace->records.empty()) return bad_input;
+    StoredRun first = read_stored_run(a_), second = read_stored_run(b_);
+    if (!records_only_) complete_both(first, second);
+    for (const StoredRun* run : {&first, &second}) {
+      if (run->trace.problem) complain(*run->trace.problem, console);
+      if (run->trace.problem && run->trace.records.empty()) return bad_input;
+      if (const auto note = note_on_missing_events(*run)) complain(*note, console);
     }
+    const Trace &a = first.trace, &b = second.trace;
     const LiveNames live;
     const TraceDiff difference = compare(a, b, live);
     print(difference, a, b, live, console.out, context_);
@@ -45,6 +63,7 @@ class Diff final : public Command {
 
   std::string a_, b_;
   unsigned context_ = 5;
+  bool records_only_ = false;
 };
 
 }  // namespace

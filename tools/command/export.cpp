@@ -7,6 +7,7 @@
 #include "tools/run/load.hpp"
 #include "tools/trace/export.hpp"
 #include "tools/trace/live_names.hpp"
+#include "tools/trace/stored_run.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -27,32 +28,38 @@ const std::vector<std::string> formats = {"jsonl", "shiviz", "perfetto", "mermai
 
 class Export final : public Command {
   CommandHelp help() const override {
-    return {.name = "export",
-            .topic = Topic::Explain,
-            .summary = "Writes a trace in a format of other programs",
-            .details =
-                "If the trace is damaged, the part before the damage is written, the damage is reported, and "
-                "the exit code is 2.",
-            .examples =
-                "  faultline run scenarios/first.json --trace first.trace\n"
-                "  faultline export first.trace --format jsonl | head\n"
-                "  faultline export first.trace --format perfetto --out first.json   for ui.perfetto.dev\n"
-                "  faultline export first.trace --format scenario --out again.json   the run as a scenario\n"};
+    return {
+        .name = "export",
+        .topic = Topic::Explain,
+        .summary = "Writes a trace in a format of other programs",
+        .details =
+            "The protocol of the run may have changed or be unknown. A folder of recordings is replayed, which gives "
+            "all its events. If the replay is impossible or not exact, the recorded messages and the faults are "
+            "written, and a sentence says why. If the trace is damaged, the part before the damage is written, "
+            "the damage is reported, and the exit code is 2.",
+        .examples =
+            "  faultline run scenarios/first.json --trace first.trace\n"
+            "  faultline export first.trace --format jsonl | head\n"
+            "  faultline export first.trace --format perfetto --out first.json   for ui.perfetto.dev\n"
+            "  faultline export first.trace --format scenario --out again.json   the run as a scenario\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("TRACE"), trace_, "A file that `faultline run --trace` wrote");
+    options.argument(Argument::file("TRACE"), trace_,
+                     "A file that `faultline run --trace` wrote, or a folder of recordings");
     options.option(
         "--format", Argument::word("FORMAT", [] { return formats; }), format_,
         "jsonl (default): one object for each event; shiviz: bestchai.bitbucket.io/shiviz; perfetto: "
         "ui.perfetto.dev; mermaid: a sequence diagram; tla: a module for tools/tlc; scenario: the scenario of the "
         "run, with the processes that each fault affected");
     options.option("--out", Argument::file("FILE"), out_, "Write to this file instead of the standard output");
+    options.flag("--records-only", records_only_, "Do not replay recordings; write only their messages and faults");
   }
 
   int run(Console& console) override;
 
   std::string trace_, format_ = "jsonl", out_;
+  bool records_only_ = false;
 };
 
 int Export::run(Console& console) {
@@ -67,10 +74,13 @@ int Export::run(Console& console) {
     complain(*wrong, console);
     return bad_input;
   }
-  const Trace trace = read_trace(trace_);
+  StoredRun stored = read_stored_run(trace_);
+  if (!records_only_) stored = completed_by_replay(std::move(stored));
+  const Trace& trace = stored.trace;
   // The part before the damage is written too, because it may already show the problem.
   if (trace.problem) complain(*trace.problem, console);
   if (trace.problem && trace.records.empty()) return bad_input;
+  if (const auto note = note_on_missing_events(stored)) complain(*note, console);
 
   std::ofstream file;
   if (!out_.empty()) file.open(out_, std::ios::binary);

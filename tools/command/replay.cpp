@@ -21,6 +21,14 @@ void print_divergence(const ReplayDivergence& d, const Console& console) {
   if (!d.recorded.empty()) console.out << "  recorded: " << d.recorded << "\n  replayed: " << d.replayed << '\n';
 }
 
+/// For recordings that can be read, but not executed again.
+void name_other_commands(const std::string& folder, const Console& console) {
+  const std::string word = faultline::quoted(folder);
+  complain("`faultline report " + word + "` and `faultline export " + word +
+               "` show the recorded messages and faults without a replay",
+           console);
+}
+
 /// Writes the scenario with the schedule of the recorded run. Returns what went wrong, or nothing.
 std::optional<std::string> write_scenario(const std::string& file, const Scenario& scenario, const Replayed& replayed) {
   const auto* schedule = std::get_if<Schedule>(&replayed.schedule);
@@ -33,6 +41,7 @@ std::optional<std::string> write_scenario(const std::string& file, const Scenari
 int report(const ReplayArguments& arguments, const Loaded& loaded, const Replayed& replayed, Console& console) {
   if (replayed.divergence) {
     print_divergence(*replayed.divergence, console);
+    name_other_commands(arguments.folder, console);
     return not_expected;
   }
   if (!arguments.scenario.empty())
@@ -92,10 +101,15 @@ int replay(const ReplayArguments& arguments, Console& console) {
   auto read = load_recordings(arguments.folder);
   if (const auto* problem = std::get_if<std::string>(&read)) {
     complain(*problem, console);
+    if (read_recordings(arguments.folder).index() == 0) name_other_commands(arguments.folder, console);
     return bad_input;
   }
   if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
     print_problems(*problems, console);
+    complain("the run in " + arguments.folder +
+                 " cannot be executed again, because this program does not accept its scenario",
+             console);
+    name_other_commands(arguments.folder, console);
     return bad_input;
   }
   auto& [loaded, seed, recordings] = std::get<Recorded>(read);

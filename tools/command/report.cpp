@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <fstream>
 #include <ostream>
+#include <variant>
 
 #include "nodes/native_program.hpp"
 #include "sim/engine/trace_file.hpp"
@@ -9,6 +10,7 @@
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/page/page.hpp"
+#include "tools/page/unjudged_run.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/load_recordings.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -23,6 +25,30 @@ bool is_trace(const std::string& file) {
   return in.read(begin.data(), 8) && begin == "FAULTLIN";
 }
 
+/// Compares a run with the records of a trace, and asks the run to stop at the first difference.
+class TraceComparison final : public Sink {
+ public:
+  explicit TraceComparison(const Trace& trace) : records_(trace.records) {}
+
+  void add(const Record& r) override {
+    const auto fields = [](const Record& of) {
+      return std::tie(of.at, of.cause, of.kind, of.process, of.peer, of.number, of.path, of.type, of.body);
+    };
+    if (differs_ || equal_ == records_.size() || fields(r) != fields(records_[equal_])) differs_ = true;
+    else ++equal_;
+    if (differs_ || Interrupt::asked()) stop_ = true;
+  }
+  bool is_same_run() const { return !differs_ && equal_ == records_.size(); }
+  std::size_t count_equal_records() const { return equal_; }
+  const std::atomic<bool>& stop() const { return stop_; }
+
+ private:
+  const std::vector<Record>& records_;
+  std::size_t equal_ = 0;
+  bool differs_ = false;
+  std::atomic<bool> stop_ = false;
+};
+
 class Report final : public Command {
   CommandHelp help() const override {
     return {.name = "report",
@@ -33,7 +59,9 @@ class Report final : public Command {
                 "sentences, and has the latencies, leaders and faults over time, each message, the causes of "
                 "each event, and the state of each process at any time. With several files, or with the folder in "
                 "which `faultline fuzz` writes its failures, the page begins with a list of the runs, and compares two "
-                "of them from their first difference.",
+                "of them from their first difference. A trace or a folder of recordings is executed again and judged, "
+                "if that gives the same run. Otherwise the page shows the stored records, without verdicts and "
+                "states, and says why. The run is then not judged, so the exit code is 3.",
             .examples =
                 "  faultline report scenarios/raft_partition.json\n"
                 "  faultline report scenarios/raft_partition.json --seed 7 --out run.html\n"
@@ -52,20 +80,29 @@ class Report final : public Command {
                    "Write the page to this file. Default: the name of FILE with .html, in this folder");
     options.option("--seed", Argument::number(), seed_, "Use this seed instead of the scenario's");
     add_set_option(options, sets_);
+    options.flag("--records-only", records_only_, "Show a trace or recordings without executing or judging the run");
   }
 
   int run(Console&) override;
 
   /// Each of these runs something and adds it to the page. Returns an ExitCode.
   int add_scenario(const std::string& file, Console&);
-  int add_trace(const std::string& file, Console&);
-  int add_recordings(const std::string& folder, Console&);
+  int add_stored(const std::string& file, Console&);
   int add(const Loaded&, const RunResult&, const RunLog&, Console&);
+
+  /// An ExitCode if the run was added to the page. Otherwise the reason, which follows "because" in a sentence.
+  using Attempt = std::variant<int, std::string>;
+  Attempt add_executed_again(const StoredRun&, Console&);
+  Attempt add_simulated_again(const StoredRun&, Console&);
+  Attempt add_replayed(const std::string& folder, Console&);
+  bool has_several_runs() const { return files_.size() > 1 || std::filesystem::is_directory(files_.front()); }
 
   std::vector<std::string> files_;
   std::string out_;
   std::optional<std::uint64_t> seed_;
   std::vector<std::string> sets_;
+  bool records_only_ = false;
+  bool has_unjudged_run_ = false;
   std::vector<PageRun> runs_;
 };
 
@@ -83,6 +120,8 @@ int Report::run(Console& console) {
   require(past == files_.end() || (!seed_ && sets_.empty()),
           "--seed and --set are for scenarios: " + (past == files_.end() ? first : *past) +
               " is a run that has taken place");
+  require(!records_only_ || std::ranges::all_of(files_, is_past),
+          "--records-only is for traces and folders of recordings, because a scenario has no records");
   std::string out = out_;
   if (out.empty()) out = (first == "-" ? "run" : std::filesystem::weakly_canonical(first).stem().string()) + ".html";
   if (const auto wrong = why_not_writable(out, files_)) {
@@ -93,21 +132,20 @@ int Report::run(Console& console) {
   Interrupt interrupt;
   int worst = as_expected;
   for (const std::string& file : past == files_.end() ? scenario_files(files_) : files_)
-    worst = std::max(worst, has_recordings(file) ? add_recordings(file, console)
-                            : is_trace(file)     ? add_trace(file, console)
-                                                 : add_scenario(file, console));
+    worst = std::max(worst, is_past(file) ? add_stored(file, console) : add_scenario(file, console));
   if (runs_.empty()) return worst;
   if (const auto problem = write_file(out, page_of(out, runs_))) {
     complain(*problem, console);
     return bad_input;
   }
+  if (worst == as_expected && has_unjudged_run_) worst = open_question;
   console.out << "open " << out << " in a browser to see the run" << (runs_.size() > 1 ? "s" : "") << '\n';
   return worst;
 }
 
 int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log, Console& console) {
   runs_.push_back(page_run(loaded, result, log));
-  if (files_.size() > 1 || std::filesystem::is_directory(files_.front())) console.out << title_text(loaded) << ": ";
+  if (has_several_runs()) console.out << title_text(loaded) << ": ";
   print_verdict(loaded, result, console);
   return exit_code(result);
 }
@@ -124,50 +162,65 @@ int Report::add_scenario(const std::string& file, Console& console) {
   return add(loaded, result, log, console);
 }
 
-/// Makes the run of the trace again. It is the same run, because the trace has its scenario and its seed.
-int Report::add_trace(const std::string& file, Console& console) {
-  const Trace trace = read_trace(file);
+/// A run that is not judged gives no exit code of its own, so that it hides no violation in another run.
+int Report::add_stored(const std::string& file, Console& console) {
+  const StoredRun stored = read_stored_run(file);
+  const Trace& trace = stored.trace;
   if (trace.problem) complain(*trace.problem, console);
-  if (trace.header.scenario.empty()) return bad_input;
-  auto read = load_text(trace.header.scenario, file);
-  if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
-    print_problems(*problems, console);
-    return bad_input;
-  }
-  const Loaded& loaded = std::get<Loaded>(read);
-  RunLog log;
-  const RunResult result = run_scenario(loaded, options_for(log, trace.header.seed));
-  if (trace.trailer && trace.trailer->digest != result.digest) {
-    complain(file + " has the run " + digest_text(trace.trailer->digest) + " of Faultline " + trace.header.tool +
-                 ", but this program, " + version() + ", makes " + digest_text(result.digest) +
-                 " of its scenario: use the program that wrote the trace",
-             console);
-    return bad_input;
-  }
-  return add(loaded, result, log, console);
+  else if (trace.records.empty()) complain(file + " has no records", console);
+  if (trace.records.empty()) return bad_input;
+  const Attempt attempt = add_executed_again(stored, console);
+  if (const int* code = std::get_if<int>(&attempt)) return *code;
+
+  const std::string& why = std::get<std::string>(attempt);
+  runs_.push_back(page_run(make_unjudged_run(stored, why)));
+  has_unjudged_run_ = true;
+  if (has_several_runs()) console.out << runs_.back().name << ": ";
+  console.out << "not judged, because " << printable(why) << "; the page shows the stored records\n";
+  return trace.problem ? bad_input : as_expected;
 }
 
-int Report::add_recordings(const std::string& folder, Console& console) {
+Report::Attempt Report::add_executed_again(const StoredRun& stored, Console& console) {
+  if (stored.trace.problem) return "a file of the run is damaged or incomplete";
+  if (stored.why_no_replay) return *stored.why_no_replay;
+  if (records_only_) return "of the option --records-only";
+  Attempt attempt;
+  try {
+    attempt = stored.is_recorded ? add_replayed(stored.path, console) : add_simulated_again(stored, console);
+  } catch (const std::runtime_error& error) {
+    attempt = reason_of(error);
+  }
+  nodes::native_programs() = {};  // a replay has set it, and the next file may be a scenario
+  if (attempt.index() == 1 && Interrupt::asked()) return "the new execution of the run was interrupted";
+  return attempt;
+}
+
+/// The verdicts of a new run are those of the trace only if every record is the same.
+Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& console) {
+  const auto read = load_text(stored.trace.header.scenario, stored.path);
+  if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
+  const Loaded& loaded = std::get<Loaded>(read);
+  RunLog log;
+  TraceComparison comparison(stored.trace);
+  ScenarioRunOptions options = options_for_page(log, stored.trace.header.seed);
+  options.sinks.push_back(&comparison);
+  options.stop = &comparison.stop();
+  const RunResult result = run_scenario(loaded, options);
+  if (comparison.is_same_run()) return add(loaded, result, log, console);
+  return "this program makes another run of the scenario, from record #" +
+         std::to_string(comparison.count_equal_records()) +
+         " on (the protocol or the simulator has changed, or the run was on ranks or was interrupted)";
+}
+
+Report::Attempt Report::add_replayed(const std::string& folder, Console& console) {
   auto read = load_recordings(folder);
-  if (const auto* problem = std::get_if<std::string>(&read)) {
-    complain(*problem, console);
-    return bad_input;
-  }
-  if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
-    print_problems(*problems, console);
-    return bad_input;
-  }
+  if (const auto* problem = std::get_if<std::string>(&read)) return *problem;
+  if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
   auto& [loaded, seed, recordings] = std::get<Recorded>(read);
   RunLog log;
   const Replayed replayed = replay_run(loaded, std::move(recordings), options_for(log, seed));
-  nodes::native_programs() = {};  // the next file may be a scenario
-  if (replayed.divergence) {
-    complain("the replay differs from the recordings in " + folder + ": " + replayed.divergence->what +
-                 "; `faultline replay " + faultline::quoted(folder) + "` says more",
-             console);
-    return not_expected;
-  }
-  return add(loaded, replayed.result, log, console);
+  if (!replayed.divergence) return add(loaded, replayed.result, log, console);
+  return reason_of(*replayed.divergence, folder);
 }
 
 }  // namespace

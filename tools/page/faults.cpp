@@ -48,4 +48,16 @@ bool is_momentary(const Fault& fault) {
       fault.what);
 }
 
+ShownFault show_fault(const Fault& fault, std::uint32_t processes) {
+  ShownFault shown{.label = std::string(about(fault).name),
+                   .text = sentence(fault),
+                   .is_crash = std::holds_alternative<CrashFault>(fault.what),
+                   .is_momentary = is_momentary(fault)};
+  for (const ProcessId p : hit_by(fault, processes)) {
+    shown.hit.push_back(index(p));
+    shown.label += (shown.hit.size() == 1 ? " " : ", ") + std::to_string(index(p));
+  }
+  return shown;
+}
+
 }  // namespace faultline::tools

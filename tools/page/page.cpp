@@ -1,27 +1,19 @@
 #include "tools/page/page.hpp"
 
-#include <zlib.h>
-
 #include <algorithm>
-#include <cctype>
 #include <map>
 #include <nlohmann/json.hpp>
-#include <stdexcept>
 
 #include "sim/engine/names.hpp"
 #include "tools/page/faults.hpp"
 #include "tools/page/operations.hpp"
+#include "tools/page/page_file.hpp"
 #include "tools/page/page_story.hpp"
+#include "tools/page/unjudged_run.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
-// The files of tools/page/web, which cmake/page.cmake embeds.
-extern const char* const page_template;
-extern const char* const page_style;
-extern const char* const page_script;
-extern const char* const page_script_sha256;
-
 namespace {
 using nlohmann::ordered_json;
 
@@ -131,29 +123,23 @@ ordered_json lanes_json(const Deployment& deployment, const Measurements& m, con
 }
 
 /// The faults as they took effect, each with the processes that it hit.
-ordered_json faults_json(const Loaded& loaded, const RunResult& result, const RunLog& log) {
+ordered_json faults_json(const std::map<std::uint64_t, ShownFault>& shown, const RunLog& log, Time end) {
   std::map<std::uint64_t, ordered_json> by_line;
   for (std::size_t i = 0; i < log.events.size(); ++i) {
     const RunLog::Event& e = log.events[i];
-    if (e.kind == Kind::Fault && e.number < result.plan.size()) {
-      const Fault& fault = result.plan[e.number];
-      std::vector<std::uint32_t> hit;
-      std::string label(about(fault).name);  // "cut 3"
-      for (const ProcessId p : hit_by(fault, loaded.scenario.processes.count)) {
-        hit.push_back(index(p));
-        label += (hit.size() == 1 ? " " : ", ") + std::to_string(index(p));
-      }
+    if (e.kind == Kind::Fault && shown.contains(e.number)) {
+      const ShownFault& fault = shown.at(e.number);
       by_line[e.number] = {{"from", nanoseconds(e.at)},
-                           {"to", nanoseconds(is_momentary(fault) ? e.at : result.measured->end)},
+                           {"to", nanoseconds(fault.is_momentary ? e.at : end)},
                            {"record", i},
                            {"healed", nullptr},
-                           {"hit", hit},
-                           {"crash", std::holds_alternative<CrashFault>(fault.what)},
-                           {"label", label},
-                           {"text", sentence(fault)}};
+                           {"hit", fault.hit},
+                           {"crash", fault.is_crash},
+                           {"label", fault.label},
+                           {"text", fault.text}};
     }
     if (e.kind == Kind::Heal && by_line.contains(e.number)) {
-      if (!is_momentary(result.plan[e.number])) by_line[e.number]["to"] = nanoseconds(e.at);
+      if (!shown.at(e.number).is_momentary) by_line[e.number]["to"] = nanoseconds(e.at);
       by_line[e.number]["healed"] = i;
     }
   }
@@ -219,123 +205,81 @@ ordered_json story_json(const Story& story) {
   return lines;
 }
 
-ordered_json document(const Loaded& loaded, const RunResult& result, const RunLog& log) {
-  const Story story = tell_story(loaded, result, log);
-  const Measurements& m = *result.measured;
+/// The parts of the document that a page has whether the run was judged or not.
+ordered_json common_document(const Processes& processes, const Deployment& deployment, const Measurements& m,
+                             const RunLog& log, const std::map<std::uint64_t, ShownFault>& faults, const Story& story) {
   Time last_work{};
   for (const RunLog::Event& e : log.events)
     if (e.kind == Kind::Request || e.kind == Kind::Indication) last_work = e.at;
   std::vector<std::string> kind_names;
   for (std::uint8_t kind = 0; kind < kinds; ++kind) kind_names.push_back(kind_name(static_cast<Kind>(kind)));
-  return {{"name", title_text(loaded)},
-          {"system", processes_text(loaded.scenario)},
-          {"processes", loaded.scenario.processes.count},
-          {"members", loaded.scenario.processes.count - loaded.scenario.processes.clients},
-          {"twins", loaded.scenario.processes.twins},
-          {"seed", result.seed},
+  return {{"processes", processes.count},
+          {"members", processes.count - processes.clients},
+          {"twins", processes.twins},
           {"end", nanoseconds(m.end)},
           {"lastWork", nanoseconds(last_work == Time{} ? m.end : last_work)},
           {"statesUntil", log.states_until ? ordered_json(nanoseconds(*log.states_until)) : nullptr},
-          {"verdict", name_of(result.verdict)},
-          {"digest", digest_text(result.digest)},
-          {"scenario", ordered_json::parse(loaded.text, nullptr, false, true)},
           {"headline", story.headline},
           {"story", story_json(story)},
           {"opening", story.opening},
-          {"verdicts", verdicts_json(result)},
-          {"missedLimits", missed_limits_json(result)},
           {"kinds", kind_names},
           {"types", log.types.texts()},
           {"styles", colours_of_types(log)},
           {"bodies", log.bodies.texts()},
           {"events", events_json(log)},
-          {"lanes", lanes_json(loaded.deployment, m, log)},
+          {"lanes", lanes_json(deployment, m, log)},
           {"operations", operations_json(m)},
           {"history", ordered_json::parse(log.linearization)},
-          {"bands", faults_json(loaded, result, log)},
+          {"bands", faults_json(faults, log, m.end)},
           {"states", states_json(log)}};
 }
 
-// ---- the file ---------------------------------------------------------------------------------------
-
-std::string gzip(std::string text) {
-  constexpr int with_gzip_header = 16 + MAX_WBITS, usual_memory = 8;
-  z_stream stream{};
-  if (deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, with_gzip_header, usual_memory, Z_DEFAULT_STRATEGY) !=
-      Z_OK)
-    throw std::runtime_error("zlib cannot be used");
-  std::string packed(deflateBound(&stream, text.size()), '\0');
-  stream.next_in = reinterpret_cast<Bytef*>(text.data());
-  stream.avail_in = static_cast<uInt>(text.size());
-  stream.next_out = reinterpret_cast<Bytef*>(packed.data());
-  stream.avail_out = static_cast<uInt>(packed.size());
-  const int result = deflate(&stream, Z_FINISH);
-  packed.resize(stream.total_out);
-  deflateEnd(&stream);
-  if (result != Z_STREAM_END) throw std::runtime_error("the run is too large for a page");
-  return packed;
+/// An empty object if the text is no JSON object. Parts that are nested very deep are left out.
+ordered_json scenario_json(const std::string& text) {
+  const auto is_shallow = [](int depth, ordered_json::parse_event_t, ordered_json&) { return depth <= 200; };
+  const ordered_json scenario = ordered_json::parse(text, is_shallow, false, true);
+  return scenario.is_object() ? scenario : ordered_json::object();
 }
 
-std::string base64(std::string_view bytes) {
-  constexpr std::string_view digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  std::string text;
-  text.reserve((bytes.size() + 2) / 3 * 4);
-  for (std::size_t i = 0; i < bytes.size(); i += 3) {
-    std::uint32_t group = 0;
-    for (std::size_t k = 0; k < 3; ++k)
-      group = group << 8 | (i + k < bytes.size() ? static_cast<unsigned char>(bytes[i + k]) : 0u);
-    for (std::size_t k = 0; k < 4; ++k) text += i + k <= bytes.size() ? digits[group >> (18 - 6 * k) & 63] : '=';
-  }
-  return text;
+ordered_json document(const Loaded& loaded, const RunResult& result, const RunLog& log) {
+  const Processes& processes = loaded.scenario.processes;
+  std::map<std::uint64_t, ShownFault> faults;
+  for (const RunLog::Event& e : log.events)
+    if (e.kind == Kind::Fault && e.number < result.plan.size())
+      faults.emplace(e.number, show_fault(result.plan[e.number], processes.count));
+  ordered_json data =
+      common_document(processes, loaded.deployment, *result.measured, log, faults, tell_story(loaded, result, log));
+  data.update({{"name", title_text(loaded)},
+               {"system", processes_text(loaded.scenario)},
+               {"seed", result.seed},
+               {"digest", digest_text(result.digest)},
+               {"scenario", scenario_json(loaded.text)},
+               {"verdict", name_of(result.verdict)},
+               {"verdicts", verdicts_json(result)},
+               {"missedLimits", missed_limits_json(result)},
+               {"missing", nullptr},
+               {"hasCauses", true}});
+  return data;
 }
 
-std::string from_hexadecimal(std::string_view digits) {
-  std::string bytes;
-  for (std::size_t i = 0; i + 1 < digits.size(); i += 2)
-    bytes += static_cast<char>(std::stoi(std::string(digits.substr(i, 2)), nullptr, 16));
-  return bytes;
-}
-
-/// The title of the page becomes HTML, so only harmless characters stay.
-std::string harmless(std::string title) {
-  std::erase_if(title, [](unsigned char c) {
-    return !std::isalnum(c) && std::string_view(" -_.").find(static_cast<char>(c)) == std::string_view::npos;
-  });
-  return title;
-}
-
-/// Replaces each {{NAME}} of the template by its value.
-std::string fill_in(std::string_view form, const std::map<std::string_view, std::string>& values) {
-  std::string text;
-  for (std::size_t begin = form.find("{{"); begin != std::string_view::npos; begin = form.find("{{")) {
-    const std::size_t end = form.find("}}", begin);
-    text += form.substr(0, begin);
-    text += values.at(form.substr(begin + 2, end - begin - 2));
-    form.remove_prefix(end + 2);
-  }
-  return text.append(form);
+ordered_json document(const UnjudgedRun& run) {
+  const Deployment none(nullptr);  // only roles need it, and the log has none
+  ordered_json data = common_document(run.processes, none, run.measured, run.log, run.faults, run.story);
+  data.update({{"name", run.name},
+               {"system", run.system},
+               {"seed", run.header.seed},
+               {"digest", digest_text(run.digest)},
+               {"scenario", scenario_json(run.header.scenario)},
+               {"verdict", "not judged"},
+               {"verdicts", ordered_json::array()},
+               {"missedLimits", ordered_json::array()},
+               {"missing", run.missing},
+               {"hasCauses", run.has_causes}});
+  return data;
 }
 
 std::string text_of(const ordered_json& json) {
   return json.dump(-1, ' ', false, ordered_json::error_handler_t::replace);
-}
-
-std::string pack(std::string json) { return base64(gzip(std::move(json))); }
-
-/// A block of data that is no script.
-std::string block(const char* kind, const std::string& data) {
-  return std::string("<script type=\"text/plain\" class=\"") + kind + "\">" + data + "</script>\n";
-}
-
-std::string list_json(const std::vector<PageRun>& runs) {
-  ordered_json list = ordered_json::array();
-  for (const PageRun& run : runs)
-    list.push_back({{"name", run.name},
-                    {"headline", run.headline},
-                    {"verdict", run.verdict},
-                    {"seed", run.seed},
-                    {"broken", run.broken}});
-  return text_of(list);
 }
 
 }  // namespace
@@ -358,23 +302,19 @@ PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& lo
               .headline = data["headline"],
               .verdict = data["verdict"],
               .seed = result.seed,
-              .data = pack(text_of(data))};
+              .data = pack_for_page(text_of(data))};
   for (const Finding& f : result.findings)
     if (f.verdict == Verdict::Violated) run.broken.push_back(f.check);
   return run;
 }
 
-std::string page_of(const std::string& title, const std::vector<PageRun>& runs, const std::string& server) {
-  std::string data;
-  for (const PageRun& run : runs) data += block("run", run.data);
-  if (runs.size() > 1) data += block("list", pack(list_json(runs)));
-  if (!server.empty()) data += block("server", pack(server));
-  return fill_in(page_template, {{"TITLE", harmless(runs.size() == 1 ? runs.front().name : title)},
-                                 {"ALLOWED", base64(from_hexadecimal(page_script_sha256))},
-                                 {"CONNECT", server.empty() ? "" : " connect-src 'self';"},
-                                 {"STYLE", page_style},
-                                 {"SCRIPT", page_script},
-                                 {"DATA", data}});
+PageRun page_run(const UnjudgedRun& run) {
+  const ordered_json data = document(run);
+  return {.name = run.name,
+          .headline = run.story.headline,
+          .verdict = data["verdict"],
+          .seed = run.header.seed,
+          .data = pack_for_page(text_of(data))};
 }
 
 }  // namespace faultline::tools

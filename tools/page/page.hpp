@@ -21,6 +21,9 @@ ScenarioRunOptions options_for_page(RunLog&, std::uint64_t seed);
 
 /// The log must have been a sink of the run, and the run must have been measured.
 PageRun page_run(const Loaded&, const RunResult&, const RunLog&);
+struct UnjudgedRun;
+/// The verdict of the result is "not judged".
+PageRun page_run(const UnjudgedRun&);
 
 /// Returns the HTML file. With several runs, it begins with a list of them. `server` is for pages of `faultline serve`:
 /// JSON that tools/page/web/server.js reads. Such a page may send requests to its server, and no other page may.

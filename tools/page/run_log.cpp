@@ -130,7 +130,8 @@ void RunLog::add(const Record& r) {
   const bool ends_step = begins_step(r.kind) || r.kind == Kind::Crash || r.kind == Kind::Fault ||
                          r.kind == Kind::Heal || r.kind == Kind::End;
   if (ends_step) keep_state();
-  if (r.kind == Kind::Crash) keep_role(known_[index(r.process)], r.at, known_[index(r.process)].first_phase, {});
+  if (r.kind == Kind::Crash && !runs_.empty())
+    keep_role(known_[index(r.process)], r.at, known_[index(r.process)].first_phase, {});
   Event event{.at = r.at, .kind = r.kind, .process = r.process, .peer = r.peer, .number = r.number};
   if (r.kind == Kind::Drop) {
     event.process = sender_of(r);
@@ -186,7 +187,7 @@ void RunLog::add_content(const Record& r, Event& event) {
 
 /// Keeps how the last step has changed its process.
 void RunLog::keep_state() {
-  if (!stepped_ || states_until) return;
+  if (!stepped_ || states_until || runs_.empty()) return;
   const ProcessId p = events[*stepped_].process;
   const Time at = events[*stepped_].at;
   stepped_.reset();

@@ -57,7 +57,7 @@ class RunLog final : public Sink {
     std::optional<ProcessId> leader;
   };
 
-  /// Must be called before the run, for each of its simulators.
+  /// Must be called before the run, for each of its simulators. Without it, the log has no states and no roles.
   void watch(const Simulator& run);
   void add(const Record&) override;
 

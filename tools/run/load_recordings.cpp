@@ -7,7 +7,8 @@ namespace {
 
 constexpr const char* first_file = "rank-0.recording";
 
-/// Reads all recordings of a run, by rank. Returns a sentence if that is impossible.
+}  // namespace
+
 std::variant<std::vector<Recording>, std::string> read_recordings(const std::filesystem::path& folder) {
   std::vector<Recording> all;
   if (!has_recordings(folder))
@@ -24,14 +25,16 @@ std::variant<std::vector<Recording>, std::string> read_recordings(const std::fil
   return all;
 }
 
-}  // namespace
-
 bool has_recordings(const std::filesystem::path& folder) { return std::filesystem::exists(folder / first_file); }
 
 std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const std::string& folder) {
   auto read = read_recordings(folder);
   if (auto* problem = std::get_if<std::string>(&read)) return std::move(*problem);
   auto& recordings = std::get<std::vector<Recording>>(read);
+  if (const auto why = why_no_replay(recordings[0]))
+    return "the run in " + folder + " cannot be executed again, because " + *why;
+  for (const Recording& r : recordings)
+    if (r.is_damaged) return "the run in " + folder + " cannot be executed again, because " + *r.cut_short;
   const RecordingHead head = recordings[0].head;
   nodes::native_programs() = {nodes::NativePrograms::Mode::Replay, folder};
   auto scenario = load_text(head.scenario, folder);

@@ -17,7 +17,10 @@ struct Recorded {
 /// Has the folder the recordings of a run?
 bool has_recordings(const std::filesystem::path& folder);
 
-/// Returns the recorded run. If that is impossible, returns a sentence, or the problems of its scenario.
+/// Reads all recordings of a run, by rank. Returns a sentence if that is impossible.
+std::variant<std::vector<Recording>, std::string> read_recordings(const std::filesystem::path& folder);
+
+/// Returns the recorded run, for a replay. If that is impossible, returns a sentence, or the problems of its scenario.
 std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const std::string& folder);
 
 }  // namespace faultline::tools

@@ -29,6 +29,8 @@ void write_record(const Trace& trace, const TraceText& text, std::size_t number,
 void export_jsonl(const Trace& trace, const Names& live, std::ostream& out) {
   const TraceText text(trace, live);
   out << R"({"format":)" << trace_format << R"(,"tool":)" << json_string(trace.header.tool);
+  if (trace.format != trace_format) out << R"(,"migrated_from":)" << trace.format;
+  if (trace.missing) out << R"(,"missing":)" << json_string(*trace.missing);
   out << R"(,"seed":)" << trace.header.seed << R"(,"scenario":)";
   const std::string& scenario = trace.header.scenario;
   out << (is_json(scenario) ? nlohmann::ordered_json::parse(scenario).dump() : json_string(scenario));

@@ -168,6 +168,7 @@ std::string say_no_specification(const Algorithm& subject) {
 namespace faultline {
 
 std::optional<std::string> export_tla(const Trace& trace, const Names& live, std::ostream& out) {
+  if (trace.missing) return "A specification cannot judge recordings, because they do not have all events of the run.";
   const auto read = read_scenario(trace.header.scenario, "the trace");
   const Scenario* scenario = std::get_if<Scenario>(&read);
   if (!scenario) return "The trace holds no scenario that can be read.";

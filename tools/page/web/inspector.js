@@ -5,6 +5,9 @@ import {changesOf, fieldTree, withoutAlgorithm} from "./state.js";
 import {whyList} from "./why.js";
 import {brief, capitalized, duration, moment, sentence} from "./words.js";
 
+/** @returns {HTMLElement} */
+const noStates = () => make("p", {class: "when"}, "States are missing, because they need the code of the protocol.");
+
 export class Inspector {
   constructor(box, run, view) {
     this.box = box;
@@ -108,6 +111,7 @@ export class Inspector {
 
   state(chosen) {
     const {run, view} = this;
+    if (run.about.missing) return [make("h4", {}, "State"), noStates()];
     const found = run.stateAt(view.process, chosen);
     if (!found) return [make("p", {class: "when"}, "This process keeps no state that changes.")];
     const now = withoutAlgorithm(found.now);
@@ -128,6 +132,7 @@ export class Inspector {
 
   comparison(chosen) {
     const {run, view} = this;
+    if (run.about.missing) return noStates();
     const states = Array.from({length: run.about.processes}, (_, p) => run.stateAt(p, chosen)?.now ?? null);
     return comparisonOf(states.map((state) => state && withoutAlgorithm(state)), view.process);
   }

@@ -40,11 +40,22 @@ export function openRun(number, rest = "") {
   else goTo(`run=${number}&${rest}`);
 }
 
+/**
+ * @param {{verdict: string, broken: string[]}[]} runs
+ * @returns {string} a sentence that claims nothing about runs that were not judged
+ */
+function headlineOfRuns(runs) {
+  const all = plural(runs.length, "run");
+  const broken = runs.filter((run) => run.broken.length).length;
+  const unjudged = runs.filter((run) => run.verdict === "not judged").length;
+  const rest = `${unjudged} ${unjudged === 1 ? "was" : "were"} not judged`;
+  if (broken) return `${broken} of ${all} broke a property${unjudged ? `, and ${rest}` : ""}`;
+  return unjudged ? `${all}, of which ${rest}` : `${all}, and none broke a property`;
+}
+
 export function listRuns(runs) {
-  const broken = runs.filter((run) => run.broken.length);
   $("run").textContent = document.title;
-  $("headline").textContent = broken.length ? `${broken.length} of ${plural(runs.length, "run")} broke a property` :
-                                              `${plural(runs.length, "run")}, and none broke a property`;
+  $("headline").textContent = headlineOfRuns(runs);
   document.body.dataset.list = "";
   const compare = (a, b) => goTo(`compare=${a + 1},${b + 1}`);
   const lines = runLines(runs, (i) => openRun(i + 1), runs.length > 2 && compare);

@@ -59,6 +59,18 @@ function tellVerdicts(about, view) {
   };
 }
 
+/**
+ * A stored run that was not executed again has no verdicts.
+ * @param {string} missing the sentences that say what is missing, and why
+ */
+function tellMissing(missing) {
+  $("missing").textContent = missing;
+  $("missing").hidden = false;
+  $("verdicts").hidden = true;
+  $("badge").className = "open";
+  $("badge").textContent = "not judged";
+}
+
 function tellLegend(run, view) {
   const {about, lanes} = run;
   const {waits, quiet, short} = view.overview;
@@ -85,6 +97,7 @@ export function tellStory(run, view) {
   $("headline").textContent = about.headline;
   $("headline").className = about.headline.length > 78 ? "long" : "";
   $("story").replaceChildren(...about.story.map((line, i) => storyLine(line, i, view)));
-  tellVerdicts(about, view);
+  if (about.missing) tellMissing(about.missing);
+  else tellVerdicts(about, view);
   tellLegend(run, view);
 }

@@ -135,6 +135,9 @@ export function showPair(runs, numbers) {
   $("run").textContent = changes ? `${names}. What was changed: ${changes}` : `${names}, seed ${a.seed}`;
   $("headline").textContent = pair.difference.text;
   $("headline").className = "long";
+  const missing = [a, b].map(({missing}, k) => missing ? `${ORDER[k]} run: ${missing}` : "");
+  $("missing").textContent = missing.join(" ").trim();
+  $("missing").hidden = !a.missing && !b.missing;
   const button = (text, name, onclick) =>
       make("button", {class: "word", "aria-label": name, title: name, onclick}, text);
   const tools = make(

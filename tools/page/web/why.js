@@ -63,6 +63,8 @@ export function whyList(run, view, chosen, all, showAll) {
   const causes =
       run.why(chosen).slice(1).filter((i) => !["Send", "SetTimer"].includes(run.kindOf(i)) && !run.isWakeUp(i));
   const hasNotes = ["Fire", "Deliver"].includes(run.kindOf(chosen));
+  if (!causes.length && !run.about.hasCauses && !["Fault", "Heal", "Start"].includes(run.kindOf(chosen)))
+    return [title, make("p", {class: "when"}, "A recording does not say that.")];
   if (!causes.length && !hasNotes) return [title, make("p", {class: "when"}, rootCause(run.kindOf(chosen)))];
 
   // To the first time-out and what had set it: further back lies the ordinary course of things.

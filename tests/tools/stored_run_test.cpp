@@ -1,0 +1,225 @@
+// A trace and a folder of recordings open from their own records, and such a page claims no verdict.
+#include <catch2/catch.hpp>
+
+#include "sim/engine/digest.hpp"
+#include "sim/engine/trace_file.hpp"
+#include "sim/recording/recording.hpp"
+#include "tests/tools/command.hpp"
+#include "tests/tools/page_data.hpp"
+
+namespace faultline::stored_run_test {
+namespace {
+using Catch::Matchers::Contains;
+using command::call, command::data_of, command::Ran, testing::Folder;
+
+const std::string old_trace = "tests/compatibility/e648f02/first.trace";
+const std::string old_recordings = "tests/compatibility/e648f02/first-recording";
+
+std::string with(std::string text, const std::string& old, const std::string& now) {
+  const std::size_t at = text.find(old);
+  REQUIRE(at != std::string::npos);
+  return text.replace(at, old.size(), now);
+}
+
+/// Names every type "Gone::Message".
+struct GoneNames final : Names {
+  std::string type_name(std::uint32_t) const override { return "Gone::Message"; }
+  std::string module_name(std::string_view) const override { return "Gone"; }
+  std::string json(std::uint32_t, std::string_view body) const override { return hex_json(body); }
+};
+
+/// Returns the trace of scenarios/first.json. Its file is first.trace.
+Trace trace_of_first(const Folder& folder) {
+  REQUIRE(call("run scenarios/first.json --quiet --trace " + (folder / "first.trace")).code == 0);
+  return read_trace(folder / "first.trace");
+}
+
+/// Writes a whole trace, as another program would have done. Returns the file.
+std::string write_other_trace(const Folder& folder, const Trace& trace) {
+  const GoneNames names;
+  TraceWriter writer(folder / "other.trace", trace.header, names);
+  RecordChains chains;
+  for (Record r : trace.records) {
+    chains.add(r);
+    writer.add(r);
+  }
+  REQUIRE_FALSE(writer.finish(chains.digest(), trace.trailer.value().plan));
+  return folder / "other.trace";
+}
+
+/// Writes the kept recordings of a small run in today's format, each after `change`. Returns their folder.
+std::string write_other_recordings(const Folder& folder, const std::function<void(Recording&)>& change) {
+  std::filesystem::create_directory(folder / "r");
+  for (const char* name : {"/rank-0.recording", "/rank-1.recording"}) {
+    Recording recording = read_recording(std::string("tests/compatibility/a9898f9/recording") + name);
+    REQUIRE_FALSE(recording.problem);
+    change(recording);
+    RecordingWriter writer((folder / "r") + name, recording.head);
+    for (const Entry& entry : recording.entries) writer.add(entry);
+  }
+  return folder / "r";
+}
+
+/// Returns the data of the page, and checks that nothing claims a verdict. `why` is a part of the reason.
+nlohmann::json unjudged_page(const std::string& arguments, const std::string& why, int code = 3) {
+  const Folder folder;
+  const Ran ran = call("report " + arguments + " --out " + (folder / "page.html"));
+  INFO(ran.err);
+  REQUIRE(ran.code == code);
+  CHECK_THAT(ran.out, Contains("not judged, because") && Contains(why) && !Contains("ok:"));
+  nlohmann::json data = data_of(testing::read(folder / "page.html"));
+  CHECK(data["verdict"] == "not judged");
+  CHECK(data["verdicts"].empty());
+  CHECK(data["states"]["records"].empty());
+  CHECK_THAT(data["headline"].get<std::string>(), Contains("It was not judged."));
+  CHECK_THAT(data["missing"].get<std::string>(), Contains("This page shows only the stored records, because") &&
+                                                     Contains(why) && Contains("It has no verdicts, ") &&
+                                                     Contains("leaders or states of processes."));
+  return data;
+}
+
+}  // namespace
+
+TEST_CASE("a trace whose protocol has changed is shown from its records, and is not judged") {
+  const Folder folder;
+  Trace trace = trace_of_first(folder);
+  const auto send = std::ranges::find(trace.records.begin() + 1000, trace.records.end(), Kind::Send, &Record::kind);
+  send->body = "what the protocol sent before its repair";
+  const std::string place = "from record #" + std::to_string(send - trace.records.begin()) + " on";
+  const std::string file = write_other_trace(folder, trace);
+  const nlohmann::json data = unjudged_page(file, place);
+
+  REQUIRE(call("report " + (folder / "first.trace") + " --out " + (folder / "judged.html")).code == 0);
+  const nlohmann::json judged = data_of(testing::read(folder / "judged.html"));
+  CHECK(judged["missing"].is_null());
+  for (const char* part : {"name", "system", "processes", "end", "bands", "operations", "lanes"})
+    CHECK(data[part] == judged[part]);
+  for (const char* column : {"t", "kind", "p", "q", "cause"}) CHECK(data["events"][column] == judged["events"][column]);
+  CHECK(call("diff " + file + " " + (folder / "first.trace")).code == 1);
+}
+
+TEST_CASE("a trace of an unknown protocol is shown with the names that it has") {
+  const Folder folder;
+  Trace trace = trace_of_first(folder);
+  trace.header.scenario = with(trace.header.scenario, "\"EagerReliableBroadcast\"", "\"Gone\"");
+  for (Record& r : trace.records) {
+    if (r.type == 0) continue;
+    r.type = 7;
+    r.body = "\x01\x02";
+  }
+  const std::string file = write_other_trace(folder, trace);
+  const nlohmann::json data = unjudged_page(file, "this program does not accept the scenario (/protocol");
+  CHECK(data["system"] == "5 processes of Gone");
+  CHECK(data["events"]["t"].size() == trace.records.size());
+  CHECK(data["types"] == nlohmann::json{"", "Gone::Message"});
+  CHECK(data["bands"][0]["text"] == "process 2 crashes");
+  CHECK_THAT(data["missing"].get<std::string>(), Contains("latencies"));
+  const Ran exported = call("export " + file);
+  CHECK(exported.code == 0);
+  CHECK_THAT(exported.out, Contains(R"("type":"Gone::Message","body":{"hex":"0102"})"));
+}
+
+TEST_CASE("a trace is shown if neither its scenario nor its faults can be read") {
+  const Folder folder;
+  Trace trace = trace_of_first(folder);
+  trace.header.scenario = "no JSON";
+  std::ranges::find(trace.records, Kind::Fault, &Record::kind)->body = R"({"fault": "flood"})";
+  const nlohmann::json data = unjudged_page(write_other_trace(folder, trace), "does not accept the scenario");
+  CHECK(data["system"] == "5 processes of an unknown protocol");
+  CHECK(data["scenario"] == nlohmann::json::object());
+  CHECK(data["bands"][0]["text"] == R"(the fault {"fault": "flood"})");
+}
+
+TEST_CASE("a trace that is cut short is shown up to the damage, and does not get the verdict of the whole run") {
+  const Folder folder;
+  trace_of_first(folder);
+  const std::string bytes = testing::read(folder / "first.trace");
+  const std::string file = folder.write("cut.trace", bytes.substr(0, bytes.size() - 100));
+  const nlohmann::json data = unjudged_page(file, "damaged or incomplete", 2);
+  CHECK(data["events"]["t"].size() == read_trace(file).records.size());
+  CHECK_THAT(call("report " + file + " --out " + (folder / "p.html")).err, Contains("it ends inside chunk"));
+}
+
+TEST_CASE("with --records-only nothing is executed") {
+  const Folder folder;
+  trace_of_first(folder);
+  unjudged_page(folder / "first.trace --records-only", "--records-only");
+  CHECK(call("report scenarios/first.json --records-only --out " + (folder / "p.html")).code == 2);
+  const Ran ran = call("export --records-only " + write_other_recordings(folder, [](Recording&) {}));
+  CHECK_THAT(ran.err, Contains("is not executed again. A recording has only the messages"));
+  CHECK_THAT(ran.out, Contains(R"("kind":"Deliver")") && !Contains(R"("kind":"Request")"));
+}
+
+TEST_CASE("a run that is not judged hides no violation of another run on its page") {
+  const Folder folder;
+  const std::string broken = folder.write(
+      "broken.json", with(testing::read("scenarios/first.json"), R"("expect": "ok")", R"("expect": "violated")"));
+  CHECK(call("report " + old_trace + " " + broken + " --out " + (folder / "p.html")).code == 1);
+  CHECK(call("report " + old_trace + " scenarios/first.json --out " + (folder / "p.html")).code == 3);
+  const nlohmann::json list = data_of(testing::read(folder / "p.html"), "list");
+  CHECK(list[0]["verdict"] == "not judged");
+  CHECK(list[1]["verdict"] == "ok");
+}
+
+TEST_CASE("recordings that cannot be executed again are shown and exported, and each command says why") {
+  const Folder folder;
+  std::string recordings = old_recordings, why = "the recordings have format 2";
+  SECTION("their format is old") {}
+  SECTION("their protocol is unknown") {
+    why = "this program does not accept ";
+    recordings = write_other_recordings(
+        folder, [](Recording& r) { r.head.scenario = with(r.head.scenario, "EagerReliableBroadcast", "Gone"); });
+  }
+  SECTION("their protocol has changed") {
+    why = "differs";
+    recordings = write_other_recordings(folder, [](Recording& r) { ++std::get<Finished>(r.entries.back()).digest; });
+  }
+  const nlohmann::json data = unjudged_page(recordings, why);
+  CHECK_THAT(data["missing"].get<std::string>(), Contains("A recording has only the messages"));
+  CHECK(data["bands"][0]["crash"] == true);
+
+  const Ran exported = call("export " + recordings);
+  CHECK(exported.code == 0);
+  CHECK_THAT(exported.err, Contains("cannot be executed again, because") && Contains(why));
+  CHECK_THAT(exported.out, Contains(R"("missing":"A recording has only)") &&
+                               Contains(R"("type":"RetransmitUntilAcknowledged::Ack","body":{"number":1})"));
+  CHECK_THAT(call("export --format tla " + recordings).err, Contains("A specification cannot judge recordings"));
+  CHECK(call("diff " + recordings + " " + recordings).code == 0);
+
+  const Ran replayed = call("replay " + recordings);
+  CHECK(replayed.code == (why == "differs" ? 1 : 2));
+  CHECK_THAT(replayed.out + replayed.err, Contains(why) && Contains("`faultline report " + recordings + "`"));
+}
+
+TEST_CASE("diff compares the same kind of records if only one folder can be replayed") {
+  const Folder folder;
+  const std::string changed =
+      write_other_recordings(folder, [](Recording& r) { ++std::get<Finished>(r.entries.back()).digest; });
+  CHECK(call("diff tests/compatibility/a9898f9/recording " + changed).code == 0);
+  CHECK(call("diff " + changed + " tests/compatibility/a9898f9/recording").code == 0);
+}
+
+TEST_CASE("a damaged recording is named with the place and the cause, and its run is not judged") {
+  const Folder folder;
+  const std::string recordings = write_other_recordings(folder, [](Recording&) {});
+  std::string bytes = testing::read(recordings + "/rank-1.recording");
+  bytes.at(bytes.size() - 3) ^= 1;
+  folder.write("r/rank-1.recording", bytes);
+  unjudged_page(recordings, "damaged or incomplete", 2);
+  const Ran replayed = call("replay " + recordings);
+  CHECK(replayed.code == 2);
+  CHECK(replayed.out.empty());
+  const Ran exported = call("export " + recordings);
+  CHECK(exported.code == 2);
+  CHECK_THAT(exported.err, Contains("rank-1.recording' ends at byte") && Contains("the checksum of an entry is wrong"));
+  CHECK_THAT(exported.out, Contains(R"("kind":"Deliver")") && Contains(R"("whole":false)"));
+}
+
+TEST_CASE("the trace of release e648f02 is shown and exported whole") {
+  const nlohmann::json data = unjudged_page(old_trace, "this program makes another run of the scenario");
+  CHECK(data["events"]["t"].size() == 5845);
+  CHECK(data["digest"] == "1d5d5e7784aa20c6");
+  CHECK_THAT(call("export " + old_trace).out, Contains(R"("migrated_from":1)") && Contains(R"("whole":true)"));
+}
+
+}  // namespace faultline::stored_run_test
