@@ -58,7 +58,10 @@ class Shrinker {
   }
 
  private:
-  bool is_over() const { return RealClock::now() - began_ > options_.time || (options_.stop && *options_.stop); }
+  bool is_over() const {
+    if (trials_ >= options_.most_trials) return true;
+    return RealClock::now() - began_ > options_.time || (options_.stop && *options_.stop);
+  }
 
   /// Repeats the pass. Ends if an earlier scenario comes back, because some changes undo each other.
   template <class Pass> void until_nothing_changes(const Pass& pass) {

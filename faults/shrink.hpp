@@ -10,6 +10,7 @@ struct ShrinkOptions {
   std::chrono::milliseconds time{60'000};  ///< the longest real time that it may take
   const std::atomic<bool>* stop = nullptr;
   std::function<void(const Scenario&, std::uint64_t trials)> progress{};  ///< called after each successful change
+  std::uint64_t most_trials = ~std::uint64_t{0};  ///< a limit of runs; unlike `time`, it is the same on every machine
 };
 
 struct Shrunk {
@@ -17,7 +18,7 @@ struct Shrunk {
   Failure failure;    ///< of the smaller scenario
   std::uint64_t trials = 0;
   std::uint64_t events_before = 0, events_after = 0;
-  bool finished = false;  ///< false if the time was over or `stop` became true before all changes were tried
+  bool finished = false;  ///< false if a limit was reached or `stop` became true before all changes were tried
 };
 
 /// Removes faults, requests and processes, shortens the run and its faults, makes the network plainer, chooses

@@ -123,7 +123,6 @@ TEST_CASE("what is shrunk fails in the same way, with a tenth of the events") {
   know_checkers();
   FuzzTarget target;
   target.algorithm = catalog().algorithm("FloodingConsensus"), target.outside = true;
-  std::uint64_t before = 0, after = 0;  // of all three: one of them may be small as it is found
   for (std::uint64_t seed : {1u, 1000u, 2000u}) {
     const FuzzReport report = fuzz(target, {.seed = seed, .runs = 1000, .properties = {"CAGR"}});
     REQUIRE(report.bugs.size() == 1);
@@ -135,14 +134,27 @@ TEST_CASE("what is shrunk fails in the same way, with a tenth of the events") {
     CHECK(shrunk.failure.is_like(bug.failure));
     CHECK(shrunk.scenario.faults.size() <= 2);
     CHECK(shrunk.scenario.processes.count <= 3);
-    before += shrunk.events_before;
-    after += shrunk.events_after;
+    CHECK(shrunk.events_after * 10 <= shrunk.events_before);
     CHECK(shrunk.scenario.expect == Expect{Verdict::Violated, {{"CAGR", Verdict::Violated}}});
     const Trial again = try_scenario(shrunk.scenario);
     CHECK(std::ranges::any_of(again.failures, [&](const Failure& f) { return f.is_like(bug.failure); }));
     CHECK(shrink(found, bug.failure).scenario == shrunk.scenario);
   }
-  CHECK(after * 10 <= before);
+}
+
+TEST_CASE("shrinking ends after the given number of trials, and the failure stays") {
+  our_algorithms();
+  know_checkers();
+  FuzzTarget target;
+  target.algorithm = catalog().algorithm("FloodingConsensus");
+  target.outside = true;
+  const FuzzReport report = fuzz(target, {.properties = {"CAGR"}});
+  REQUIRE(report.bugs.size() == 1);
+  const Bug& bug = report.bugs.front();
+  const Shrunk shrunk = shrink(target.make(bug.recipe), bug.failure, {.most_trials = 10});
+  CHECK(shrunk.trials == 10);
+  CHECK_FALSE(shrunk.finished);
+  CHECK(shrunk.failure.is_like(bug.failure));
 }
 
 TEST_CASE("two failures are the same bug if their codes are, whatever their sentences say") {
