@@ -110,7 +110,7 @@ TEST_CASE("so is one that never ends, one that wants all memory, and a handler t
     return report.bugs.front().failure;
   };
   CHECK(the_one(trapped<Trap::Hang>(options)).check == "HANG");
-  const Failure thrown = the_one(trapped<Trap::Throw>(options));
+  const Failure thrown = the_one(trapped<Trap::Throw>({.runs = 2, .jobs = 1}));
   CHECK(thrown.check == "FAILURE");
   CHECK(thrown.code.starts_with("exception-std::"));
 }

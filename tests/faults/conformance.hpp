@@ -8,6 +8,7 @@
 #include "faults/generate.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/process/algorithm_info.hpp"
+#include "sim/scenario/deploy.hpp"
 
 namespace faultline::test {
 
@@ -23,25 +24,56 @@ inline std::string text(const ConformanceReport& report) {
   return text;
 }
 
-/// No property breaks in any layer, whatever happens inside the model; and each property of the algorithm's
-/// port really was judged, in at least a third of the runs (FD-COMP wants a crash, VALALL a correct broadcaster).
-inline void require_conformance(const Algorithm& algorithm, std::uint64_t first, std::uint64_t last,
-                                const ConformanceOptions& options = {}) {
-  INFO(algorithm.name);
+/// No property breaks in any layer, whatever happens inside the model. This holds for all seeds.
+inline ConformanceReport require_no_violation(const Algorithm& algorithm, std::uint64_t first, std::uint64_t last,
+                                              const ConformanceOptions& options = {}) {
+  INFO(algorithm.name << ", seeds " << first << " to " << last);
   const std::uint64_t seeds = last - first + 1;
-  const auto report = conform(algorithm, first, last, options);
+  ConformanceReport report = conform(algorithm, first, last, options);
   INFO(text(report));
   REQUIRE(report.failed == 0);
   REQUIRE(report.violated == 0);
   REQUIRE(report.runs == seeds);
   CHECK(report.properties.at("READABLE").ok == seeds);
+  return report;
+}
+
+inline bool has_liars(const Scenario& scenario) {
+  const Deployment deployment = deploy(scenario);
+  for (std::uint32_t p = 0; p < scenario.processes.count; ++p)
+    if (deployment.is_liar(ProcessId{p})) return true;
+  return false;
+}
+
+/// Makes `runs` runs without liars, with seeds from `first` on. Returns in how many of them the property was ok.
+inline std::uint64_t count_ok_without_liars(const Algorithm& algorithm, const std::string& check, std::uint64_t first,
+                                            std::uint64_t runs) {
+  const std::uint64_t end = first + 100 * runs;  // ends the loop if the generator always draws liars
+  std::uint64_t made = 0, ok = 0;
+  for (std::uint64_t seed = first; seed < end && made < runs; ++seed) {
+    if (has_liars(random_scenario(algorithm, seed))) continue;
+    ++made;
+    ok += require_no_violation(algorithm, seed, seed).properties.at(check).ok;
+  }
+  return ok;
+}
+
+/// No property breaks; and each property of the algorithm's port really was judged, in at least a third of the runs
+/// (FD-COMP wants a crash, VALALL a correct broadcaster). These shares need a thousand seeds or more.
+inline void require_conformance(const Algorithm& algorithm, std::uint64_t first, std::uint64_t last,
+                                const ConformanceOptions& options = {}) {
+  const ConformanceReport report = require_no_violation(algorithm, first, last, options);
+  INFO(algorithm.name);
+  const std::uint64_t seeds = report.runs;
   // What only other algorithms ask may say nothing in most runs: EP-LOCK wants two epochs that decide.
   const auto often = algorithm.port->usage == Usage::Inner ? seeds / 10 : seeds / 3;
   for (const auto& properties : {algorithm.port->properties, algorithm.properties})
     for (const Property& property : properties) {
-      INFO(property.check);
-      CHECK(report.properties.at(std::string(property.check)).ok >
-            (property.check == "CWVAL" ? seeds / 20 : often));  // CWVAL needs a run without liars
+      const std::string check(property.check);
+      INFO(check);
+      // CWVAL promises nothing if a process lies, and most runs have a liar. So it gets as many runs without one.
+      if (check == "CWVAL") CHECK(count_ok_without_liars(algorithm, check, first, seeds) > often);
+      else CHECK(report.properties.at(check).ok > often);
     }
   const bool has_model_without_crashes =
       algorithm.about.tolerates == "0" && has(algorithm.about.needs, Needs::Tolerated);

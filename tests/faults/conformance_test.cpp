@@ -2,19 +2,63 @@
 // promise too much are found out.
 #include "tests/faults/conformance.hpp"
 
+#include <iostream>
+
 #include "protocols/broadcast/ports.hpp"
 #include "protocols/detectors/ports.hpp"
 #include "protocols/links/ports.hpp"
 #include "sim/process/algorithm.hpp"
+#include "tests/faults/algorithm_sources.hpp"
+#include "tests/faults/environment.hpp"
 
 using namespace faultline;
 using namespace faultline::test;
 
-#if defined(__SANITIZE_ADDRESS__) || !defined(__OPTIMIZE__)
-constexpr std::uint64_t seeds = 100;  // ten times slower builds: the release build runs them all
-#else
 constexpr std::uint64_t seeds = 1'000;
-#endif
+
+// Hidden, because it is a ctest test of its own (tests.cmake). FAULTLINE_SLICE, from 0 to 9, chooses a tenth of the
+// seeds. FAULTLINE_CHANGED names changed files, and their algorithms get all seeds.
+TEST_CASE("inside its model every algorithm keeps every property, in every layer: a slice", "[.][slice]") {
+  constexpr std::uint64_t slices = 10;
+  const std::uint64_t slice = number_from_environment("FAULTLINE_SLICE", 0, slices - 1);
+  const std::uint64_t first = slice * (seeds / slices) + 1, last = (slice + 1) * (seeds / slices);
+  const std::vector<std::string> changed = words_from_environment("FAULTLINE_CHANGED");
+  for (const Algorithm* algorithm : our_algorithms()) {
+    DYNAMIC_SECTION(algorithm->name) {
+      if (algorithm == our_algorithms().front())
+        std::cout << "FAULTLINE_SLICE=" << slice << ": seeds " << first << " to " << last << '\n';
+      const auto is_its_source = [&](const std::string& file) { return is_source_of(file, *algorithm); };
+      if (std::ranges::any_of(changed, is_its_source)) {
+        std::cout << algorithm->name << " has changed: seeds 1 to " << seeds << '\n';
+        require_conformance(*algorithm, 1, seeds);
+      } else {
+        require_no_violation(*algorithm, first, last);
+      }
+    }
+  }
+}
+
+TEST_CASE("a changed file names its algorithms, and every algorithm has such a file") {
+  const auto algorithms_in = [](const std::string& file) {
+    std::string names;
+    for (const Algorithm* algorithm : our_algorithms())
+      if (is_source_of(file, *algorithm)) names += std::string(algorithm->name) + " ";
+    return names;
+  };
+  CHECK(algorithms_in("protocols/replication/multi_paxos.cpp") == "MultiPaxos ");
+  CHECK(algorithms_in("protocols/replication/raft.hpp") == "Raft ");
+  CHECK(algorithms_in("protocols/replication/raft_election.cpp") == "Raft ");
+  CHECK(algorithms_in("protocols/clocks/chandy_lamport.cpp") == "ChandyLamport SnapshotWithoutOrder ");
+  CHECK(algorithms_in("protocols/replication/deleted.cpp") == "");
+  CHECK(algorithms_in("tests/protocols/raft_test.cpp") == "");
+  std::vector<std::string> files;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator("protocols"))
+    if (entry.is_regular_file()) files.push_back(entry.path().string());
+  for (const Algorithm* algorithm : our_algorithms()) {
+    INFO(algorithm->name);
+    CHECK(std::ranges::any_of(files, [&](const std::string& file) { return is_source_of(file, *algorithm); }));
+  }
+}
 
 // In two halves, and hidden, so that ctest runs them at once, each as a test of its own.
 void require_half(std::size_t half) {
@@ -28,23 +72,6 @@ TEST_CASE("inside its model every algorithm keeps every property, in every layer
 }
 TEST_CASE("inside its model every algorithm keeps every property, in every layer: the other", "[.][other-half]") {
   require_half(1);
-}
-
-/// Seeds that once said that an algorithm was wrong.
-///   AppendLog: a request came so late that the third instance of a flooding consensus of seven processes was not over
-///     at the end; the checkers said that it was missing for good.
-///   MultiPaxos: who had asked for a command heard that it was decided, and had positions before it that the leader had
-///     not; the leader's own prefix, given as the index of a later read, missed a write that had been answered.
-///   ReadImposeWriteConsultMajority: of 13 times that a link sent a message, over a network that lost a quarter to the
-///     end, two came through; the checkers wanted three.
-TEST_CASE("seeds that once broke a property break none") {
-  const auto [name, seed] = GENERATE(std::pair("AppendLog", 6'009u), std::pair("MultiPaxos", 17'045u),
-                                     std::pair("ReadImposeWriteConsultMajority", 18'830u));
-  const auto algorithm = std::ranges::find(our_algorithms(), name, &Algorithm::name);
-  const auto report = conform(**algorithm, seed, seed);
-  INFO(text(report));
-  CHECK(report.runs == 1);
-  CHECK(report.violated == 0);
 }
 
 // ---- algorithms that promise too much ---------------------------------------------------------------

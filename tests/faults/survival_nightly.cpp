@@ -1,22 +1,25 @@
-// The right algorithms survive campaigns: a million runs of each. It takes a night, and can be had in parts, as
-// conformance can:
+// The right algorithms survive campaigns. Each FAULTLINE_ROUND has its own seeds for every algorithm, which take about
+// four CPU minutes. FAULTLINE_RUNS chooses another number of runs, and -c one algorithm:
 //
-//     FAULTLINE_RUNS=100000 build/release/tests/test_faults_nightly -c Raft "a million runs*"
-#include <cstdlib>
+//     FAULTLINE_RUNS=1000000 build/release/tests/test_faults_nightly -c Raft "a campaign*"
 #include <iostream>
 #include <thread>
 
 #include "check/check.hpp"
 #include "faults/campaign.hpp"
 #include "tests/faults/conformance.hpp"
+#include "tests/faults/environment.hpp"
 
 using namespace faultline;
 using namespace faultline::test;
 
-TEST_CASE("a million runs of each algorithm inside its model find nothing") {
-  const char* text = std::getenv("FAULTLINE_RUNS");
-  FuzzOptions options{.runs = text ? std::strtoull(text, nullptr, 10) : 1'000'000,
-                      .jobs = std::max(1u, std::thread::hardware_concurrency())};
+TEST_CASE("a campaign for each algorithm inside its model finds nothing", "[survival]") {
+  constexpr std::uint64_t runs_of_round = 1'000;
+  constexpr std::uint64_t usual_seeds = 1'000;  // the first runs of `faultline fuzz`, which other tests make
+  const std::uint64_t runs = number_from_environment("FAULTLINE_RUNS", runs_of_round);
+  const FuzzOptions options{.seed = usual_seeds + round_from_environment() * runs + 1,
+                            .runs = runs,
+                            .jobs = std::max(1u, std::thread::hardware_concurrency())};
   REQUIRE(options.runs > 0);
   know_checkers();
   for (const Algorithm* algorithm : our_algorithms()) {
@@ -24,7 +27,8 @@ TEST_CASE("a million runs of each algorithm inside its model find nothing") {
       FuzzTarget target;
       target.algorithm = algorithm;
       const FuzzReport report = fuzz(target, options);
-      std::cerr << algorithm->name << ": " << report.runs << " runs, " << report.events << " events\n";
+      std::cerr << "faultline fuzz " << algorithm->name << " --seed " << options.seed << " --runs " << runs << ": "
+                << report.events << " events\n";
       for (const Bug& bug : report.bugs) UNSCOPED_INFO(name_of(bug.failure) << ": " << bug.failure.text);
       CHECK(report.bugs.empty());
       CHECK(report.runs == options.runs);

@@ -2,6 +2,7 @@
 // whatever the seed, so that none depends on how the messages of one run happen to fall.
 #include <catch2/catch.hpp>
 
+#include "check/judged_run.hpp"
 #include "tests/scenarios/runs.hpp"
 
 using namespace faultline;
@@ -32,9 +33,27 @@ Scenario read(const std::string& text, const std::string& place) {
 TEST_CASE("what once went wrong goes right, with every seed") {
   std::size_t count = 0;
   for (const auto& file : std::filesystem::directory_iterator("tests/scenarios/regressions")) {
+    if (file.is_directory()) continue;  // the next case has these
     const Scenario scenario = read(contents(file.path()), file.path().string());
     CHECK(scenario.name + ".json" == file.path().filename());
     require_expected(scenario, 20);
+    ++count;
+  }
+  CHECK(count > 0);
+}
+
+TEST_CASE("an answer that comes after the end of a run is found by extending the run, with every seed") {
+  std::size_t count = 0;
+  for (const auto& file : std::filesystem::directory_iterator("tests/scenarios/regressions/extended")) {
+    Scenario scenario = read(contents(file.path()), file.path().string());
+    for (scenario.seed = 1; scenario.seed <= 20; ++scenario.seed) {
+      INFO(scenario.name << ", seed " << scenario.seed);
+      const auto surprises_with = [&](GoOn go_on) {
+        return surprises(scenario.expect, judged_run(scenario, deploy(scenario), {.go_on = go_on}).findings);
+      };
+      CHECK_FALSE(surprises_with(GoOn::Never).empty());  // or else the scenario tests nothing
+      CHECK(surprises_with(GoOn::IfViolated) == std::vector<std::string>{});
+    }
     ++count;
   }
   CHECK(count > 0);

@@ -1,0 +1,17 @@
+# Conformance: random scenarios inside the model of each algorithm. The test files say which variables choose the seeds.
+
+# A tenth of the fixed seeds, and all of them for a changed algorithm.
+add_test(NAME conformance COMMAND test_faults [slice] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(conformance PROPERTIES LABELS quick COST 600)
+
+# All fixed seeds, and how often each property was judged. Two halves, so that two cores work.
+foreach(half one other)
+  add_test(NAME conformance_${half}_half COMMAND test_faults [${half}-half] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  set_tests_properties(conformance_${half}_half PROPERTIES LABELS conformance)
+endforeach()
+
+# Other seeds in each round.
+foreach(kind conformance survival)
+  add_test(NAME ${kind}_new_seeds COMMAND test_faults_nightly [${kind}] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  set_tests_properties(${kind}_new_seeds PROPERTIES LABELS new-seeds)
+endforeach()
