@@ -2,6 +2,7 @@
 
 #include "sim/scenario/maelstrom.hpp"
 #include "sim/scenario/reader.hpp"
+#include "sim/scenario/version.hpp"
 
 namespace faultline {
 
@@ -25,6 +26,7 @@ void ScenarioReader::scenario(Value root) {
   object(root, "a scenario",
          {
              {"$schema", [](Value) {}},  // for editors
+             {"version", [](Value) {}},  // read_partly has checked it
              {"name", text(out_.name)},
              {"about",
               [this](Value v) {  // lines of prose, or one string
@@ -210,6 +212,7 @@ void ScenarioReader::work(Value v, Work& out) {
 }
 
 PartlyRead read_partly(std::string_view text, std::string_view file_name) {
+  if (auto problem = check_version(text, file_name, scenario_file_version)) return {{}, {*std::move(problem)}};
   ScenarioReader reader(text, file_name);
   const auto parsed = json_text::parse(text);
   if (const auto* document = std::get_if<json_text::Document>(&parsed)) reader.scenario(document->root());

@@ -1,6 +1,7 @@
 #include "sim/scenario/write.hpp"
 
 #include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/version.hpp"
 #include "sim/scenario/write_parts.hpp"
 
 namespace faultline {
@@ -297,7 +298,8 @@ std::string to_json(const Fault& f) { return laid_out(fault(f), json_text::one_l
 
 std::string to_json(const Scenario& s) {
   Object o;
-  o.put("name", s.name, std::string{}, quote)
+  o.put("version", whole(scenario_file_version))
+      .put("name", s.name, std::string{}, quote)
       .put("about", s.about, std::string{}, prose)
       .put("seed", s.seed, std::uint64_t{1}, whole<std::uint64_t>)
       .put("processes", processes_and_groups(s.processes))

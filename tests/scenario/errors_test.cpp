@@ -9,9 +9,8 @@ using namespace faultline::testing;
 namespace {
 
 const std::string scenario_keys =
-    " (keys: $schema, name, about, seed, until, clients, twins, processes, network, protocol, clocks, storage, "
-    "workload, "
-    "faults, expect, schedule and extends)";
+    " (keys: $schema, version, name, about, seed, until, clients, twins, processes, network, protocol, clocks, "
+    "storage, workload, faults, expect, schedule and extends)";
 const std::string time_units = " (units: h, min, s, ms, us and ns)";
 
 }  // namespace

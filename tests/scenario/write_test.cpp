@@ -55,6 +55,7 @@ TEST_CASE("A scenario is written as a person would") {
   s.until = Time{std::chrono::hours(1)};
   s.expect.properties["UAGREE"] = Verdict::Violated;
   CHECK(to_json(s) == R"({
+  "version": 1,
   "name": "example",
   "about": ["First line.", "Second line."],
   "processes": {"count": 9, "groups": {"rack": [0, "2..5"]}},

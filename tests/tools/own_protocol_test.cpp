@@ -108,6 +108,15 @@ TEST_CASE("--verify names the first event in which two runs differ, and both sta
   CHECK_THAT(said.out, Contains("/last: "));
 }
 
+TEST_CASE("--verify --json has a version, and the first event in which two runs differ") {
+  const faultline::command::Folder folder;
+  const auto said = main_says({"run", folder.write("unsteady.json", scenario("UnsteadyShout")), "--verify", "--json"});
+  CHECK(said.code == 1);
+  CHECK_THAT(said.out, Contains(R"("version": 1,)") && Contains(R"("deterministic": false,)"));
+  for (const std::string key : {"scenario", "file", "seed", "record", "one", "other", "state", "process", "path"})
+    CHECK_THAT(said.out, Contains('"' + key + "\": "));
+}
+
 TEST_CASE("a divergence has the place in the state that differs") {
   faultline::know_protocols();
   faultline::know<faultline::UnsteadyShout>();

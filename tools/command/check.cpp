@@ -4,6 +4,7 @@
 
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/report/json_version.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/scenario_files.hpp"
 
@@ -56,7 +57,10 @@ int Check::run(Console& console) {
                            {"column", p.column},
                            {"pointer", p.pointer},
                            {"message", p.message}});
-      all.push_back({{"file", file_name(file)}, {"ok", !problems}, {"problems", std::move(found)}});
+      all.push_back({{"version", json_output_version},
+                     {"file", file_name(file)},
+                     {"ok", !problems},
+                     {"problems", std::move(found)}});
     } else if (problems) {
       print_problems(*problems, console);
     } else if (!quiet_) {

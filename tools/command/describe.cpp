@@ -6,6 +6,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
+#include "tools/report/json_version.hpp"
 #include "tools/report/scenario_schema.hpp"
 #include "tools/run/values.hpp"
 
@@ -291,8 +292,10 @@ class Describe final : public Command {
       complain("nothing here is called \"" + name_ + "\"" + suggestion(name_), console);
       return bad_input;
     }
-    if (json_) console.out << found->about;
-    else found->print(ordered_json::parse(found->about), console);
+    ordered_json about{{"version", json_output_version}};
+    about.update(ordered_json::parse(found->about));
+    if (json_) console.out << about.dump(2) << '\n';
+    else found->print(about, console);
     return as_expected;
   }
 

@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "faults/near_run.hpp"
+#include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -166,7 +167,7 @@ ExploreOptions Explore::search_options(const Scenario& scenario) const {
   set(options.faults.lies, lies_);
   if (!crashes_) options.faults.crashes = std::max(options.faults.crashes, options.faults.restarts);
   options.faults.restarts = std::min(options.faults.restarts, options.faults.crashes);
-  options.identity = faultline::to_json(scenario) +
+  options.identity = without_default_version(faultline::to_json(scenario)) +
                      codec::encode(std::tuple(options.faults, timers_, draws_, no_luck_, no_reductions_));
   return options;
 }

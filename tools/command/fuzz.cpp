@@ -12,12 +12,14 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
+#include "tools/report/json_version.hpp"
 #include "tools/report/junit.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/load.hpp"
@@ -30,6 +32,8 @@ using nlohmann::ordered_json;
 using std::chrono::milliseconds;
 
 const std::vector<std::string> known_models = {"inside", "outside"};
+/// The latest version of model files that this build reads.
+constexpr std::uint64_t model_file_version = 1;
 
 /// A bug and its scenario, made small.
 struct Kept {
@@ -45,7 +49,12 @@ std::optional<CustomModel> read_model(const std::string& file, Console& console)
     print_problems({*problem}, console);
     return std::nullopt;
   }
-  const auto value = json::parse(std::get<std::string>(read));
+  const std::string& text = std::get<std::string>(read);
+  if (const auto problem = check_version(text, file, model_file_version)) {
+    print_problems({*problem}, console);
+    return std::nullopt;
+  }
+  const auto value = json::parse(without_default_version(text));
   CustomModel model;
   std::string allowed = "a JSON object";
   if (value && json::get(*value, model, allowed)) return model;
@@ -200,7 +209,9 @@ class FuzzRun {
     kept.file = place.file();
     const std::string text = to_json(with_story(kept.shrunk, title_));
     for (int n = 1; n < place.number; ++n) {
-      if (read_file(place.file(n)) != std::variant<std::string, Problem>(text)) continue;
+      const auto read = read_file(place.file(n));
+      const auto* earlier = std::get_if<std::string>(&read);
+      if (!earlier || without_default_version(*earlier) != without_default_version(text)) continue;
       std::filesystem::remove(place.file());
       kept.file = place.file(n);
       return true;
@@ -237,6 +248,7 @@ class FuzzRun {
 
   void print_json() const {
     ordered_json all;
+    all["version"] = json_output_version;
     all["target"] = arguments_.target, all["model"] = arguments_.model, all["strategy"] = arguments_.strategy;
     all["seed"] = arguments_.seed, all["runs"] = report_.runs, all["interrupted"] = report_.interrupted;
     all["events"] = report_.events, all["messages"] = report_.messages;
@@ -247,6 +259,7 @@ class FuzzRun {
       all["failures"].push_back({{"module", k.bug.failure.module},
                                  {"check", k.bug.failure.check},
                                  {"code", k.bug.failure.code},
+                                 {"shape", k.bug.failure.code},  // the older name of "code"
                                  {"text", k.shrunk.failure.text},
                                  {"first_run", k.bug.first},
                                  {"runs", k.bug.times},

@@ -12,6 +12,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/report/json_version.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -134,7 +135,11 @@ ordered_json operation_json(const History& h, std::size_t i) {
 }
 
 ordered_json to_json(const std::string& file, const History& h, const Linearizability& l) {
-  ordered_json json{{"file", file}, {"verdict", name_of(l.verdict)}, {"why", l.why}, {"judged", l.judged}};
+  ordered_json json{{"version", json_output_version},
+                    {"file", file},
+                    {"verdict", name_of(l.verdict)},
+                    {"why", l.why},
+                    {"judged", l.judged}};
   json.update({{"objects", l.objects}, {"steps", l.steps}, {"configurations", l.configurations}, {"bytes", l.bytes}});
   json["order"] = ordered_json::array();
   for (const Placed& p : l.order) json["order"].push_back(p.operation);
@@ -150,7 +155,11 @@ ordered_json to_json(const std::string& file, const History& h, const Linearizab
 }
 
 ordered_json to_json(const std::string& file, const Isolated& i) {
-  ordered_json json{{"file", file}, {"verdict", name_of(i.verdict)}, {"why", i.why}, {"judged", i.judged}};
+  ordered_json json{{"version", json_output_version},
+                    {"file", file},
+                    {"verdict", name_of(i.verdict)},
+                    {"why", i.why},
+                    {"judged", i.judged}};
   json["keeps"] = i.keeps ? ordered_json(isolation_names[static_cast<std::size_t>(*i.keeps)]) : ordered_json();
   json["anomalies"] = ordered_json::array();
   for (const Anomaly& a : i.anomalies)
@@ -162,7 +171,7 @@ ordered_json problems_json(const std::string& file, const std::vector<Problem>& 
   ordered_json found = ordered_json::array();
   for (const Problem& p : problems)
     found.push_back({{"file", p.file}, {"line", p.line}, {"column", p.column}, {"message", p.message}});
-  return {{"file", file}, {"verdict", nullptr}, {"problems", std::move(found)}};
+  return {{"version", json_output_version}, {"file", file}, {"verdict", nullptr}, {"problems", std::move(found)}};
 }
 
 /// Returns what is wrong with the options, or nothing.

@@ -9,6 +9,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/algorithms_page.hpp"
 #include "tools/report/descriptions.hpp"
+#include "tools/report/json_version.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -132,6 +133,7 @@ int List::run(Console& console) {
     return as_expected;
   }
   ordered_json document;
+  document["version"] = json_output_version;
   bool first = true;
   for (const Section& section : sections()) {
     if (!what_.empty() && what_ != section.name) continue;

@@ -10,6 +10,7 @@
 #include "check/goals.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/report/json_version.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
@@ -265,7 +266,8 @@ void print_near_runs(const Loaded& loaded, std::uint32_t changes, const NearRuns
 }
 
 std::string exploration_json(const ExploreOptions& options, const Exploration& e, const std::string& file) {
-  ordered_json out = {{"verdict", e.violation ? "violated"
+  ordered_json out = {{"version", json_output_version},
+                      {"verdict", e.violation ? "violated"
                                   : is_ok(e)  ? "ok"
                                               : "inconclusive"},
                       {"budget", budget_text(options)},

@@ -2,6 +2,7 @@
 
 #include "check/assumptions.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/report/json_version.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"
@@ -13,6 +14,7 @@ using nlohmann::ordered_json;
 std::string report_json(const Loaded& loaded, const RunResult& result) {
   const RunCounts& c = result.counts;
   ordered_json report;
+  report["version"] = json_output_version;
   report["scenario"] = loaded.scenario.name;
   report["file"] = loaded.file;
   report["seed"] = result.seed;
@@ -86,7 +88,8 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
 }
 
 std::string divergence_json(const Loaded& loaded, std::uint64_t seed, const Divergence& d) {
-  ordered_json report{{"scenario", loaded.scenario.name},
+  ordered_json report{{"version", json_output_version},
+                      {"scenario", loaded.scenario.name},
                       {"file", loaded.file},
                       {"seed", seed},
                       {"deterministic", false},

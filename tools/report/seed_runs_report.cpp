@@ -3,6 +3,7 @@
 #include <ostream>
 
 #include "sim/scenario/write.hpp"
+#include "tools/report/json_version.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/seed_runs.hpp"
 #include "tools/trace/text.hpp"
@@ -125,6 +126,7 @@ void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandFor
 
 std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const CommandForSeed& command) {
   ordered_json report;
+  report["version"] = json_output_version;
   report["scenario"] = loaded.scenario.name;
   report["file"] = loaded.file;
   report["seeds"] = {all.first, all.last};

@@ -8,6 +8,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
+#include "sim/scenario/version.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -43,8 +44,12 @@ std::variant<std::vector<ScenarioSource>, std::vector<Problem>> sources_of(const
                                                                            const std::string& file) {
   std::vector<ScenarioSource> sources{{file, text}};
   std::vector<std::string> seen{identity(file)};
-  while (const auto name = base_named_in(sources.back().text)) {
+  while (true) {
     const ScenarioSource& last = sources.back();
+    if (auto problem = check_version(last.text, last.file, scenario_file_version))
+      return std::vector{*std::move(problem)};
+    const auto name = base_named_in(last.text);
+    if (!name) break;
     const auto refused = [&](const std::string& why) {
       return std::vector{locate(last.text, last.file, "/extends", "found " + name->dump() + why)};
     };

@@ -10,6 +10,7 @@
 #include <stdexcept>
 
 #include "faults/workers.hpp"
+#include "sim/scenario/version.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/options.hpp"
 #include "tools/run/sweep_file.hpp"
@@ -147,7 +148,7 @@ std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, co
       return std::move(*problems);
     }
     one.loaded = std::get<Loaded>(std::move(loaded));
-    one.id = fingerprint(one.loaded.text + '\0' + version());
+    one.id = fingerprint(without_default_version(one.loaded.text) + '\0' + version());
     require(seen.insert(one.id).second,
             "--vary: the combination " + enumerate(one.values) + " is the same scenario as another one");
   }
