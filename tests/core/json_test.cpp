@@ -56,7 +56,9 @@ TEST_CASE("An enumerator is written and read by its name, and another value by i
   CHECK(encode(std::vector{Color::Red, static_cast<Color>(7)}) == R"(["Red",7])");
   CHECK(encode(ProcessId{1}) == "1");
   CHECK(set<Color>("\"Green\"") == "\"Green\"");
-  CHECK(set<Color>("1") == "allowed is \"Red\" or \"Green\"");
+  CHECK(set<Color>("1") == "\"Green\"");  // as scenarios of release e648f02 have it
+  CHECK(set<Color>("2") == "allowed is \"Red\" or \"Green\"");
+  CHECK(set<Color>("-1") == "allowed is \"Red\" or \"Green\"");
   Writer writer;
   writer.put(std::pair(Color::Green, std::vector{Color::Red}));
   CHECK(writer.enumerators == std::vector<std::string_view>{"Green"});
