@@ -1,0 +1,3 @@
+// export.hpp: the older name of the header below. Programs of users may include it (docs/compatibility.md).
+#pragma once
+#include "tools/trace/export.hpp"

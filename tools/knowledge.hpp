@@ -1,0 +1,3 @@
+// knowledge.hpp: the older name of the header below. Programs of users may include it (docs/compatibility.md).
+#pragma once
+#include "tools/report/descriptions.hpp"

@@ -1,0 +1,3 @@
+// trace_sink.hpp: the older name of the header below. Programs of users may include it (docs/compatibility.md).
+#pragma once
+#include "tools/trace/trace_sink.hpp"
