@@ -1,0 +1,238 @@
+#!/usr/bin/env -S python3 -B
+"""keep_release.py NAME SOURCE BUILD: makes the folder of a new release, and its checksums.
+
+SOURCE is a checkout of the release, and BUILD is its build, with faultline-mpi. The programs of that build write all
+files and all expected results.
+"""
+import json
+import pathlib
+import shutil
+import sys
+import tempfile
+
+from check import HERE, checksums
+from running import Build, keys_in, options_in, require, verdicts_in
+
+# Together they use most keys of scenario files, and most kinds of fault.
+SCENARIOS = """first small bad-clocks bad-hour bit-rot busy-uplink impostor key-value lossy majority-ring new-members
+    one-stream one-way-cut remote-clients single-messages split-vote star two-faced-leader two-halves
+    beyond/reliable-is-not-uniform outside/raft-forgets outside/raft-without-majority
+    questions/leader-cut-off""".split()
+
+INPUTS = {
+    "scenarios/tiny.json": """{
+  "name": "tiny",
+  "processes": 2,
+  "protocol": "EagerReliableBroadcast",
+  "network": {"latency": ["1ms", "3ms"]},
+  "workload": [{"request": "Broadcast", "by": 0, "at": "10ms", "text": "hello"}],
+  "faults": [{"at": "200ms", "fault": "crash", "target": 1}],
+  "until": "300ms"
+}
+""",
+    "scenarios/extends.json": """// A file may have comments.
+{"extends": "tiny.json", "name": "extends", "processes": 3, "faults": null, "expect": "ok"}
+""",
+    "model.json": '{"crashes": 2, "restarts": false, "late": true, "lost": true}\n',
+    "wrong.json": '{"processes": 0}\n',
+    "histories/good.jsonl": """{"process": 0, "type": "invoke", "f": "write", "value": 1}
+{"process": 0, "type": "ok", "f": "write", "value": 1}
+{"process": 1, "type": "invoke", "f": "read"}
+{"process": 1, "type": "ok", "f": "read", "value": 1}
+""",
+    "histories/stale.jsonl": """{"process": 0, "type": "invoke", "f": "write", "value": 1}
+{"process": 0, "type": "ok", "f": "write", "value": 1}
+{"process": 1, "type": "invoke", "f": "read"}
+{"process": 1, "type": "ok", "f": "read", "value": null}
+""",
+    "histories/aborted-read.edn": """{:process 0 :type :invoke :f :txn :value [[:append 1 1]]}
+{:process 0 :type :fail :f :txn :value [[:append 1 1]]}
+{:process 1 :type :invoke :f :txn :value [[:r 1 nil]]}
+{:process 1 :type :ok :f :txn :value [[:r 1 [1]]]}
+""",
+}
+
+JSON_COMMANDS = [
+    "run scenarios/key-value.json", "run scenarios/questions/leader-cut-off.json",
+    "run scenarios/outside/raft-forgets.json", "run scenarios/outside/raft-without-majority.json",
+    "run scenarios/tiny.json scenarios/small.json", "run scenarios/questions/leader-cut-off.json --seeds 1..2",
+    "run scenarios/outside/raft-forgets.json --seeds 1..4", "replay recording",
+    "check scenarios/tiny.json wrong.json", "list", "describe Raft", "describe Raft.election_low",
+    "describe ReliableBroadcast", "describe AGREE", "describe partition", "describe first", "describe messages",
+    "describe workload", "describe LogStateMachine", "explore scenarios/small.json",
+    "explore scenarios/small.json --set protocol=DirectLink --set workload.0.request=Send --set workload.0.to=1 "
+    "--duplicates 1 --out found",
+    "fuzz FloodingConsensus --model outside --jobs 1 --out found",
+    "history check histories/good.jsonl histories/stale.jsonl wrong.json --model register",
+    "history check histories/aborted-read.edn --model list-append",
+]
+
+TINY = {"name": "tiny", "formats": ["shiviz", "perfetto", "mermaid", "scenario"],
+        "differs_from": "scenarios/small.json"}
+
+REQUESTS = [
+    ("GET", "/", None), ("POST", "/run", {"file": "tiny.json"}),
+    ("POST", "/run", {"file": "tiny.json", "seed": "7", "text": INPUTS["scenarios/tiny.json"]}),
+    ("GET", "/run/1", None), ("GET", "/runs/1,2", None), ("POST", "/run", {"file": "tiny.json", "text": "{}"}),
+    ("POST", "/run", {"file": "absent.json"}), ("GET", "/run/99", None),
+]
+
+
+def write_inputs(source, folder):
+    files = {f"scenarios/{name}.json": (source / f"scenarios/{name}.json").read_text() for name in SCENARIOS}
+    for name in ("CMakeLists.txt", "lock.cpp", "lock.json"):
+        files[f"lock/{name}"] = (source / "examples/lock" / name).read_text()
+    for name, text in {**files, **INPUTS}.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text)
+
+
+def scenarios(build):
+    """Also lets the release write scenarios: a failure, a counterexample, a random one, and a recorded run."""
+    build.faultline("fuzz", "FloodingConsensus", "--model", "outside", "--jobs", 1, "--out", "written", exits=(1,))
+    build.faultline("explore", "scenarios/small.json", "--set", "protocol=DirectLink", "--set",
+                    "workload.0.request=Send", "--set", "workload.0.to=1", "--duplicates", 1, "--out", "written",
+                    exits=(1,))
+    (build.work / "written/random.json").write_text(build.faultline("random", "Raft"))
+    build.faultline("replay", "recording", "--to-scenario", "written/recorded.json")
+    for folder in ("scenarios", "written"):
+        for path in sorted((build.work / folder).rglob("*.json")):
+            file = str(path.relative_to(build.work))
+            report = build.json("run", file, exits=(0, 1, 3))
+            yield {"file": file, "verdict": report["verdict"], "exit": report["exit"],
+                   "properties": verdicts_in(report)}
+
+
+def models(build):
+    build.faultline("fuzz", "FloodingConsensus", "--runs", 2000, "--property", "CAGR", "--model", "model.json",
+                    "--out", build.work.parent / "unused", exits=(1,))
+    yield {"file": "model.json", "algorithm": "FloodingConsensus", "runs": 2000, "violates": "CAGR"}
+
+
+def traces(build):
+    build.faultline("run", "scenarios/tiny.json", "--trace", "tiny.trace")
+    build.faultline("export", "tiny.trace", "--out", "tiny.jsonl")
+    tail = json.loads((build.work / "tiny.jsonl").read_text().splitlines()[-1])
+    yield {"file": "tiny.trace", "digest": tail["digest"], "records": tail["records"], "export": "tiny.jsonl", **TINY}
+
+
+def recordings(_):
+    yield {"file": "recording", "ranks": 2, **TINY}
+
+
+def replays(build):
+    trace = build.work.parent / "replayed.trace"
+    report = build.json("replay", "recording", "--trace", trace)
+    build.faultline("export", trace, "--out", "replayed.jsonl")
+    yield {"file": "recording", "verdict": report["verdict"], "digest": report["digest"], "export": "replayed.jsonl"}
+
+
+def searches(build):
+    command = ("explore", "scenarios/small.json", "--crashes", "2", "--threads", "1")
+    saved = build.json(*command, "--depth", 2, "--save", "small.search", exits=(3,))
+    whole = build.json(*command)
+    fresh = build.json(*command, "--depth", 1, exits=(3,))
+    require(fresh["states"] < saved["states"] < whole["states"], "the search must be saved in its middle")
+    yield {"file": "small.search", "scenario": command[1], "options": command[2:], "saved_states": saved["states"],
+           "result": {key: whole[key] for key in ("verdict", "complete", "states", "transitions", "properties")}}
+
+
+def sweeps(build):
+    vary = ["--vary", "network.loss=0,10%"]
+    build.faultline("sweep", "scenarios/extends.json", *vary, "--seeds", "1..2", "--jobs", 1, "--out", "sweep.csv")
+    yield {"file": "sweep.csv", "scenario": "scenarios/extends.json", "options": [*vary, "--seeds", "1..3"],
+           "missing_runs": 2}
+
+
+def commands(build, command=""):
+    """Keeps the words of an option only if they are few. The section "names" has the others."""
+    options = options_in(build.help("faultline", command))
+    before = ["", *(option[:-1] for option in options if option.startswith("--") and option.endswith("="))]
+    words = {option: build.completions(*command.split(), *option.split()) for option in before}
+    yield {"command": command, "options": options, "words": {o: w for o, w in words.items() if 0 < len(w) <= 24}}
+    if "COMMAND [options]" in build.help("faultline", command):
+        for word in words[""]:
+            yield from commands(build, f"{command} {word}".strip())
+
+
+def mpi_commands(build):
+    for command in ("", "run", "fuzz"):
+        yield {"command": command, "options": options_in(build.help("faultline-mpi", command))}
+    plan = "plan scenarios/first.json"
+    yield {"command": plan, "prints": build.call(build.folder / "faultline-mpi", *plan.split())}
+
+
+def json_outputs(build):
+    for command in JSON_COMMANDS:
+        ran = build.run(build.folder / "faultline", *command.split(), "--json")
+        document = json.loads(ran.stdout)
+        first = document[0] if isinstance(document, list) else document
+        yield {"command": command, "exit": ran.returncode, "version": first.get("version", 1),
+               "keys": sorted(keys_in(document))}
+    shutil.rmtree(build.work / "found")
+
+
+def routes(build):
+    requests = []
+    with build.server("scenarios") as request:
+        for method, path, body in REQUESTS:
+            status, content_type, answer = request(method, path, body)
+            requests.append({"method": method, "path": path, "body": body, "status": status, "type": content_type})
+            if content_type == "application/json":
+                requests[-1]["keys"] = sorted(keys_in(json.loads(answer)))
+    yield {"file": "scenarios", "requests": requests}
+
+
+def headers(build):
+    prefix = build.work.parent / "prefix"
+    build.call("cmake", "--install", build.folder, "--prefix", prefix)
+    include = prefix / "include/faultline"
+    return sorted(str(path.relative_to(include)) for path in include.rglob("*") if path.is_file())
+
+
+def programs(_):
+    yield {"file": "lock", "runs": [
+        {"command": "lock test", "exit": 0, "prints": "process 2 acquired the lock 1 times"},
+        {"command": "lock run lock/lock.json", "exit": 0, "prints": "ok: "},
+        {"command": "lock describe LeaseLock", "exit": 0, "prints": "A server lends the lock"}]}
+
+
+def names(build):
+    yield {"name": "describe", "names": sorted(set(build.completions("describe")))}
+
+
+def text_of(manifest):
+    """JSON with one entry in each line."""
+    sections = []
+    for name, value in manifest.items():
+        lines = ",\n".join("    " + json.dumps(entry) for entry in value)
+        sections.append(f'  "{name}": [\n{lines}\n  ]')
+    return "{\n" + ",\n".join(sections) + "\n}\n"
+
+
+def keep(folder, manifest):
+    (folder / "release.json").write_text(text_of(manifest))
+    (folder.parent / f"{folder.name}.sha256").write_text("".join(line + "\n" for line in checksums(folder)))
+
+
+def main(name, source, build_folder):
+    if (HERE / name).exists():
+        sys.exit(f"{name} exists already")
+    with tempfile.TemporaryDirectory() as work:
+        build = Build(build_folder, pathlib.Path(work, name))
+        write_inputs(pathlib.Path(source), build.work)
+        build.call("mpirun", "--oversubscribe", "--bind-to", "none", "-n", 2, build.folder / "faultline-mpi", "run",
+                   "scenarios/tiny.json", "--record", "recording")
+        for file in build.work.glob("recording/*.pid"):
+            file.unlink()
+        manifest = {"about": [f"keep_release.py made these files and results with the programs of release {name}."]}
+        for section in (scenarios, models, traces, recordings, replays, searches, sweeps, commands, mpi_commands,
+                        names, json_outputs, routes, headers, programs):
+            manifest[section.__name__] = list(section(build))
+        keep(shutil.copytree(build.work, HERE / name), manifest)
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 4:
+        sys.exit(__doc__)
+    main(*sys.argv[1:])

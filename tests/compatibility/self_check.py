@@ -1,0 +1,149 @@
+#!/usr/bin/env -S python3 -B
+"""self_check.py BUILD: shows that each check of check.py can fail.
+
+Each case copies a release, and keeps one entry of its release.json. It then damages this entry or a file. The check
+must fail with the right sentence.
+"""
+import contextlib
+import io
+import json
+import pathlib
+import shutil
+import sys
+import tempfile
+
+from check import HERE, PARTS, changed_files, try_part
+
+RELEASE = "a9898f9"
+
+
+def entry_with(**members):
+    return lambda entry, _: {**entry, **members}
+
+
+def file_with(name, old, new):
+    """Replaces the first `old` in a file of the release."""
+    def damage(entry, folder):
+        before = (folder / name).read_bytes()
+        if old not in before:
+            raise ValueError(f"{name} does not have {old}")
+        (folder / name).write_bytes(before.replace(old, new, 1))
+        return entry
+    return damage
+
+
+def request_with(**members):
+    return lambda entry, _: {**entry, "requests": [{**entry["requests"][1], **members}]}
+
+
+def program_that_prints(text):
+    """Replaces the project by one that compiles fast."""
+    def damage(entry, folder):
+        (folder / "lock/CMakeLists.txt").write_text("project(lock CXX)\nadd_executable(lock lock.cpp)\n")
+        (folder / "lock/lock.cpp").write_text(f'#include <cstdio>\nint main() {{ std::puts("{text}"); }}\n')
+        return {**entry, "runs": [{"command": "lock", "exit": 0, "prints": "expected words"}]}
+    return damage
+
+
+# The section, a text in the entry, the damage, and a text in the problem.
+CASES = [
+    ("scenarios", "tiny.json", file_with("scenarios/tiny.json", b'"until"', b'"till"'), "ends with 2"),
+    ("scenarios", "tiny.json", entry_with(verdict="violated"), 'the verdict is "ok", and was "violated"'),
+    ("scenarios", "tiny.json", entry_with(exit=1), "the exit code is 0, and was 1"),
+    ("scenarios", "tiny.json", entry_with(properties={"GONE": "ok"}), 'GONE is null, and was "ok"'),
+    ("models", "", file_with("model.json", b'"late": true, "lost": true', b'"late": false'), "failures is []"),
+    ("traces", "", file_with("tiny.trace", b"hello", b"HELLO"), "ends with 2"),
+    ("traces", "", entry_with(records=1), "the number of records"),
+    ("traces", "", entry_with(digest="0"), "the digest is"),
+    ("traces", "", entry_with(name="other"), "the name of the scenario"),
+    ("traces", "", entry_with(formats=["gone"]), "--format gone` ends with 2"),
+    ("traces", "", entry_with(differs_from="scenarios/tiny.json"), "other.trace` ends with 0"),
+    ("traces", "", file_with("tiny.jsonl", b'"kind":"Send"', b'"kind":"Sent"'), "a record is"),
+    ("recordings", "", file_with("recording/rank-0.recording", b"FAULTREC", b"FAULTRED"), "is no recording"),
+    ("recordings", "", file_with("recording/rank-1.json", b'"received": ', b'"received": 1'), "messages to rank 1"),
+    ("replays", "", entry_with(digest="0"), "the digest is"),
+    ("replays", "", file_with("replayed.jsonl", b'"kind":"Send"', b'"kind":"Sent"'), "a record is"),
+    ("searches", "", file_with("small.search", b"search 2", b"search 1"), "ends with 2"),
+    ("searches", "", entry_with(file="absent.search"), "the search begins with"),
+    ("searches", "", entry_with(result={"states": 1}), '"states" of the result'),
+    ("sweeps", "", file_with("scenarios/tiny.json", b"300ms", b"301ms"), "is of another scenario"),
+    ("sweeps", "", entry_with(missing_runs=6), "the number of new lines is 2"),
+    ("commands", '"diff", "options"', entry_with(command="gone"), "there is no such command"),
+    ("commands", '"diff", "options"', entry_with(options=["--gone"]), "options are missing: --gone"),
+    ("commands", '"diff", "options"', entry_with(options=["--context"]), "options are missing: --context"),
+    ("commands", '"export", "options"', entry_with(words={"--format": ["gone"]}), "are missing: gone"),
+    ("names", "", entry_with(names=["Raft.gone"]), "names are missing: Raft.gone"),
+    ("json_outputs", '"list"', entry_with(keys=[".gone list"]), "keys are missing: .gone"),
+    ("json_outputs", '"list"', entry_with(keys=[".ports string"]), "keys are missing: .ports string"),
+    ("json_outputs", '"list"', entry_with(version=0), "the version is 1"),
+    ("routes", "", request_with(path="/gone"), "the answer to POST /gone"),
+    ("routes", "", request_with(keys=[".gone number"]), "keys are missing: .gone"),
+    ("mpi_commands", "--record", entry_with(options=["--gone"]), "options are missing: --gone"),
+    ("mpi_commands", "prints", entry_with(prints=""), "the output is"),
+    ("headers", "", lambda *_: "tools/gone.hpp", "it is not installed"),
+    ("programs", "", file_with("lock/lock.cpp", b"#include", b'#include "gone.hpp"\n#include'), "gone.hpp"),
+    ("programs", "", program_that_prints("other words"), 'does not print "expected words"'),
+]
+
+
+def problems_of(root, build, section, entry, known_breaks=()):
+    (root / RELEASE / "release.json").write_text(json.dumps({section: [entry]}))
+    (root / "known_breaks.json").write_text(json.dumps(known_breaks))
+    part = next((part for part, sections in PARTS.items() if section in sections), "stored")
+    with contextlib.redirect_stdout(io.StringIO()):
+        return try_part(root, part, build, root.parent)
+
+
+def fresh_copy(root):
+    shutil.rmtree(root, ignore_errors=True)
+    shutil.copytree(HERE / RELEASE, root / RELEASE)
+    shutil.copy(HERE / f"{RELEASE}.sha256", root)
+    return root / RELEASE
+
+
+def damaged_entries(root, build):
+    """Yields the problems of each case, and the text that they must have."""
+    manifest = json.loads((HERE / RELEASE / "release.json").read_text())
+    for section, mark, damage, sentence in CASES:
+        if section == "mpi_commands" and not pathlib.Path(build, "faultline-mpi").exists():
+            print(f"not tried: {section}: this build has no Open MPI")
+            continue
+        entry = next(entry for entry in manifest[section] if mark in json.dumps(entry))
+        yield problems_of(root, build, section, damage(entry, fresh_copy(root))), sentence
+
+
+def wrong_lists(root, build):
+    fresh_copy(root)
+    known = [{"release": RELEASE, "section": "names", "names": ["x"], "problem": "these names are missing: Gone"}]
+    yield problems_of(root, build, "names", {"name": "x", "names": ["Raft"]}, known), "it works; remove it"
+    yield problems_of(root, build, "names", {"name": "x", "names": ["Other"]}, known), "missing: Other"
+    yield problems_of(root, build, "misspelt", {}), "no test reads the section misspelt"
+
+
+def changed_releases(root):
+    (fresh_copy(root) / "model.json").write_text("{}")
+    yield changed_files(root), f"{RELEASE}/model.json: the files of a release never change"
+    (fresh_copy(root) / "tiny.trace").unlink()
+    yield changed_files(root), f"{RELEASE}/tiny.trace: "
+    (fresh_copy(root) / "new.json").touch()
+    yield changed_files(root), f"{RELEASE}/new.json: "
+    shutil.rmtree(fresh_copy(root))
+    yield changed_files(root), f"{RELEASE}/release.json: "
+
+
+def main(build):
+    with tempfile.TemporaryDirectory() as work:
+        root = pathlib.Path(work, "releases")
+        results = [*damaged_entries(root, build), *wrong_lists(root, build), *changed_releases(root)]
+    wrong = [f"expected a problem with: {sentence}\nfound: {problems}" for problems, sentence in results
+             if not any(sentence in problem for problem in problems)]
+    covered = {case[0] for case in CASES}
+    wrong += [f"no case damages the section {name}" for part in PARTS.values() for name in part if name not in covered]
+    print("\n".join(wrong) or f"each of {len(results)} damages was noticed")
+    return 1 if wrong else 0
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    sys.exit(main(sys.argv[1]))

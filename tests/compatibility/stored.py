@@ -1,0 +1,124 @@
+"""The second promise: what users stored with a release opens, whole. Each function tries one entry of release.json."""
+import base64
+import gzip
+import json
+import re
+
+from running import require, require_equal, verdicts_in
+
+VERDICT_EXITS = (0, 1, 3)
+
+
+def scenario(build, entry):
+    """The verdicts must be the same. The digest may differ, because a protocol may have been corrected."""
+    report = build.json("run", entry["file"], exits=VERDICT_EXITS)
+    require_equal("the verdict", report["verdict"], entry["verdict"])
+    require_equal("the exit code", report["exit"], entry["exit"])
+    for name, verdict in entry["properties"].items():
+        require_equal(name, verdicts_in(report).get(name), verdict)
+
+
+def model(build, entry):
+    """The model must still allow the faults that break the algorithm."""
+    campaign = ("fuzz", entry["algorithm"], "--runs", entry["runs"], "--jobs", 1, "--property", entry["violates"])
+    report = build.json(*campaign, "--model", entry["file"], exits=(0, 1))
+    require_equal("the list of failures", [failure["check"] for failure in report["failures"]], [entry["violates"]])
+
+
+def is_part_of(old, new):
+    """Does `new` have all that `old` has? It may have more keys."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        return all(key in new and is_part_of(value, new[key]) for key, value in old.items())
+    return old == new
+
+
+def exported(build, file):
+    """The head, the records and the tail of a trace, or of a folder of recordings."""
+    head, *records, tail = map(json.loads, build.faultline("export", file, "--format", "jsonl").splitlines())
+    require(tail["whole"], f"the export is not whole: {tail}")
+    return head, records, tail
+
+
+def require_old_export(build, file, records):
+    old_records = (build.work / file).read_text().splitlines()[1:-1]
+    require_equal("the number of records", len(records), len(old_records))
+    for old, new in zip(map(json.loads, old_records), records):
+        require(is_part_of(old, new), f"a record is {json.dumps(new)}, and was {json.dumps(old)}")
+
+
+def run_on_page(build, file):
+    """The data of the page that `report` writes. Its exit code is 3 if it shows the records without a verdict."""
+    page = build.work / "page.html"
+    page.unlink(missing_ok=True)
+    build.faultline("report", file, "--out", page.name, exits=(0, 3))
+    block = re.search(r'class="run">([^<]+)<', page.read_text() if page.exists() else "")
+    require(block, "report writes no page of this run")
+    return json.loads(gzip.decompress(base64.b64decode(block[1])))
+
+
+def require_other_commands(build, entry, records):
+    """The run also opens in the other formats of export, in diff and in report."""
+    file = entry["file"]
+    for name in entry["formats"]:
+        require(build.faultline("export", file, "--format", name).strip(), f"the export as {name} is empty")
+
+    build.faultline("diff", file, file)
+    build.faultline("run", entry["differs_from"], "--quiet", "--trace", "other.trace")
+    build.faultline("diff", file, "other.trace", exits=(1,))
+
+    run = run_on_page(build, file)
+    require_equal("the name on the page", run["name"], entry["name"])
+    events = len(run["events"]["t"])  # more than the records, if a recording was executed again
+    require(events >= len(records), f"the page has {events} events, and the export has {len(records)}")
+
+
+def trace(build, entry):
+    head, records, tail = exported(build, entry["file"])
+    require_equal("the name of the scenario", head["scenario"]["name"], entry["name"])
+    require_equal("the digest", tail["digest"], entry["digest"])
+    require_equal("the number of records", len(records), entry["records"])
+    if "export" in entry:
+        require_old_export(build, entry["export"], records)
+    require_other_commands(build, entry, records)
+
+
+def recording(build, entry):
+    """The export has each message that a rank has received. The rank counted them itself, in rank-N.json."""
+    head, records, _ = exported(build, entry["file"])
+    require_equal("the name of the scenario", head["scenario"]["name"], entry["name"])
+    for rank in range(entry["ranks"]):
+        counters = json.loads((build.work / entry["file"] / f"rank-{rank}.json").read_text())
+        arrived = [r for r in records if r["kind"] in ("Deliver", "Drop") and r["process"] == rank != r["peer"]]
+        require_equal(f"the number of messages to rank {rank}", len(arrived), counters["received"])
+    require_other_commands(build, entry, records)
+
+
+def replay(build, entry):
+    """The recorded run is executed again, and has the same events."""
+    report = build.json("replay", entry["file"], "--trace", "replayed.trace", exits=VERDICT_EXITS)
+    require_equal("the verdict", report["verdict"], entry["verdict"])
+    if "export" in entry:
+        require_equal("the digest", report["digest"], entry["digest"])
+        require_old_export(build, entry["export"], exported(build, "replayed.trace")[1])
+
+
+def search(build, entry):
+    """The search goes on from the file, and ends as a search that was never interrupted."""
+    command = ("explore", entry["scenario"], *entry["options"], "--save", entry["file"])
+    # A new search would have only a few states at this depth.
+    at_once = build.json(*command, "--depth", 1, exits=(3,))
+    require(at_once["states"] >= entry["saved_states"],
+            f"the search begins with {at_once['states']} states, and the file has {entry['saved_states']}")
+    result = build.json(*command, exits=VERDICT_EXITS)
+    for key, value in entry["result"].items():
+        require_equal(f'"{key}" of the result', result[key], value)
+
+
+def sweep(build, entry):
+    """The sweep keeps the lines of the file, and adds only the runs that are missing."""
+    file = build.work / entry["file"]
+    before = file.read_bytes()
+    build.faultline("sweep", entry["scenario"], *entry["options"], "--jobs", 1, "--out", entry["file"])
+    after = file.read_bytes()
+    require(after.startswith(before), "the sweep has changed the lines of the file")
+    require_equal("the number of new lines", after[len(before):].count(b"\n"), entry["missing_runs"])
