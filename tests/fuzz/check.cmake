@@ -1,7 +1,7 @@
 # Fuzzes each target for some seconds, from a corpus that the fuzzer itself writes. What it finds stays in the
 # work folder. Call: cmake -D fuzzer= -D work= -D seconds= -P.
 set(failed "")
-foreach(target wire process trace scenario)
+foreach(target wire process trace scenario recording history)
   set(folder ${work}/${target})
   file(REMOVE_RECURSE ${folder})
   file(MAKE_DIRECTORY ${folder})

@@ -24,7 +24,8 @@ extern "C" int LLVMFuzzerInitialize(int* argc, char*** argv) {
   for (const Target& target : faultline::fuzz::targets)
     if (*argc > 1 && target.name == (*argv)[1]) chosen = &target;
   if (!chosen) {
-    std::fprintf(stderr, "fuzz_decode: the first argument is a target: wire, process, trace or scenario\n");
+    std::fprintf(stderr, "fuzz_decode: the first argument is a target: %s\n",
+                 "wire, process, trace, scenario, recording or history");
     std::exit(2);
   }
   if (*argc == 4 && std::string_view((*argv)[2]) == "--corpus") {

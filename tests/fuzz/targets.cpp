@@ -10,13 +10,14 @@
 #include "tests/process/random_run.hpp"
 
 namespace faultline::fuzz {
-namespace {
 
 void expect(bool ok, const char* what) {
   if (ok) return;
   std::fprintf(stderr, "fuzz: %s\n", what);
   std::abort();
 }
+
+namespace {
 
 /// A stack, states of its processes from the middle of a run, and the messages of that run.
 struct Subject {
@@ -132,9 +133,11 @@ std::vector<std::string> scenario_corpus() {
 
 }  // namespace
 
-const Target targets[4] = {{"wire", wire, wire_corpus},
+const Target targets[6] = {{"wire", wire, wire_corpus},
                            {"process", process, process_corpus},
                            {"trace", trace, trace_corpus},
-                           {"scenario", scenario, scenario_corpus}};
+                           {"scenario", scenario, scenario_corpus},
+                           {"recording", recording, recording_corpus},
+                           {"history", history_text, history_corpus}};
 
 }  // namespace faultline::fuzz
