@@ -1,0 +1,48 @@
+"""What the checks of this folder know about a build, and about the slice that tools/test has chosen."""
+import concurrent.futures
+import json
+import os
+import pathlib
+import shlex
+import subprocess
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+LIBRARIES = ["sim", "protocols", "check", "nodes", "explore", "faults", "mpi_backend", "tools"]
+SLICES = 10
+
+
+def compile_commands(build):
+    """Returns the arguments that compile each source file, by the path of this file."""
+    entries = json.loads((build / "compile_commands.json").read_text())
+    return {pathlib.Path(entry["file"]): shlex.split(entry["command"]) for entry in entries}
+
+
+def common_flags(build):
+    """Returns flags with which every file of the project compiles, without a precompiled header."""
+    flags = {}
+    for command in compile_commands(build).values():
+        for before, flag in zip(command, command[1:]):
+            if flag.startswith(("-I", "-D")):
+                flags.setdefault(flag.split("=")[0], flag)
+            elif before == "-isystem":
+                flags[flag] = "-isystem" + flag
+    return ["-std=c++20", *flags.values()]
+
+
+def changed_files():
+    return {ROOT / path for path in os.environ.get("FAULTLINE_CHANGED", "").split()}
+
+
+def slice_of(items):
+    return items[int(os.environ.get("FAULTLINE_SLICE", "0"))::SLICES]
+
+
+def run(command, folder=ROOT):
+    """Returns the result of a command, with both of its outputs in `stdout`."""
+    return subprocess.run(command, cwd=folder, text=True, errors="replace", stdin=subprocess.DEVNULL,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+
+def in_parallel(function, items):
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        return list(pool.map(function, items))
