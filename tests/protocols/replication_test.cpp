@@ -239,8 +239,6 @@ TEST_CASE("service: rough networks and crashes, every machine over every log") {
     }
     if (draws.below(200) == 0) {
       const ProcessId p{static_cast<std::uint32_t>(draws.below(5))};
-      // Commands of unknown fate make the histories of queues too hard to judge.
-      if (machine == "QueueMachine" && service.is_waiting(p)) continue;
       service.crash(p);
       service.run_for(Duration(draws.below(100'000'000)));
       service.restart(p);
