@@ -2,6 +2,7 @@
 #include <sys/resource.h>
 
 #include <catch2/catch.hpp>
+#include <cstdio>
 
 #include "protocols/catalog.hpp"
 #include "sim/engine/simulator.hpp"
@@ -9,7 +10,7 @@
 
 using namespace faultline;
 
-TEST_CASE("a million processes fit in 24 GiB with room", "[engine][memory]") {
+TEST_CASE("a million processes fit in 1 GiB", "[engine][memory]") {
   know_protocols();
   Scenario s;
   s.processes.count = 1'000'000;
@@ -25,6 +26,6 @@ TEST_CASE("a million processes fit in 24 GiB with room", "[engine][memory]") {
   CHECK(sim.counts().delivered == 3'000'000);
   rusage used{};
   getrusage(RUSAGE_SELF, &used);
-  WARN("at most " << used.ru_maxrss / 1024 << " MiB, " << used.ru_utime.tv_sec << " s");
-  CHECK(used.ru_maxrss < 12l << 20);  // KiB: half of it
+  std::printf("at most %ld MiB\n", used.ru_maxrss / 1024);
+  CHECK(used.ru_maxrss < 1l << 20);  // KiB
 }
