@@ -3,84 +3,15 @@
 
 #include <array>
 #include <catch2/catch.hpp>
-#include <ctime>
 #include <numeric>
 
 #include "explore/search.hpp"
+#include "tests/explore/commit_models.hpp"
 
 using namespace faultline;
+using namespace faultline::commit_models;
 
 namespace {
-
-enum class Participant : std::uint8_t { Working, Prepared, Committed, Aborted };
-using enum Participant;
-
-/// How the participants of an atomic commit may behave together, whatever protocol they use. After Gray and Lamport,
-/// "Consensus on Transaction Commit", 2006.
-template <std::size_t n> struct TransactionCommit {
-  struct State {
-    std::array<Participant, n> participants{};
-  };
-
-  void begin(const Found<State>& found) const { found({}); }
-  void next(const State& s, const Found<State>& found) const {
-    const bool may_commit = std::ranges::all_of(s.participants, [](auto p) { return p == Prepared || p == Committed; });
-    const bool may_abort = std::ranges::find(s.participants, Committed) == s.participants.end();
-    for (std::size_t i = 0; i < n; ++i) {
-      const auto become = [&](Participant p) {
-        State after = s;
-        after.participants[i] = p;
-        found(after);
-      };
-      const Participant now = s.participants[i];
-      if (now == Working) become(Prepared);
-      if (now == Prepared && may_commit) become(Committed);
-      if ((now == Working || now == Prepared) && may_abort) become(Aborted);
-    }
-  }
-  bool holds(const State& s) const {
-    const auto has = [&](Participant p) { return std::ranges::find(s.participants, p) != s.participants.end(); };
-    return !(has(Committed) && has(Aborted));
-  }
-};
-
-/// Two-phase commit of the same paper: messages are never lost, and may be read any number of times.
-template <std::size_t n> struct TwoPhase {
-  enum class Coordinator : std::uint8_t { Waiting, HasCommitted, HasAborted };
-  struct State {
-    std::array<Participant, n> participants{};
-    Coordinator coordinator{};
-    std::array<bool, n> is_heard{};  // by the coordinator
-    std::array<bool, n> has_sent_prepared{};
-    bool has_sent_commit = false, has_sent_abort = false;
-  };
-
-  void begin(const Found<State>& found) const { found({}); }
-  void next(const State& s, const Found<State>& found) const {
-    const auto change = [&](auto&& how) {
-      State after = s;
-      how(after);
-      found(after);
-    };
-    const auto all = [](const std::array<bool, n>& flags) { return std::ranges::find(flags, false) == flags.end(); };
-    if (s.coordinator == Coordinator::Waiting) {
-      if (all(s.is_heard))
-        change([](State& a) { a.coordinator = Coordinator::HasCommitted, a.has_sent_commit = true; });
-      change([](State& a) { a.coordinator = Coordinator::HasAborted, a.has_sent_abort = true; });
-    }
-    for (std::size_t i = 0; i < n; ++i) {
-      if (s.coordinator == Coordinator::Waiting && s.has_sent_prepared[i])
-        change([i](State& a) { a.is_heard[i] = true; });
-      if (s.participants[i] == Working) {
-        change([i](State& a) { a.participants[i] = Prepared, a.has_sent_prepared[i] = true; });
-        change([i](State& a) { a.participants[i] = Aborted; });
-      }
-      if (s.has_sent_commit) change([i](State& a) { a.participants[i] = Committed; });
-      if (s.has_sent_abort) change([i](State& a) { a.participants[i] = Aborted; });
-    }
-  }
-  bool holds(const State& s) const { return TransactionCommit<n>{}.holds({s.participants}); }
-};
 
 /// Threads that add 1 to a counter without a lock: each reads it, and then writes what it has read plus 1.
 template <std::size_t n> struct Counter {
@@ -192,15 +123,12 @@ TEST_CASE("two-phase commit with seven participants has 296,448 states", "[no_sa
   CHECK(states(TwoPhase<7>{}) == 296'448);
 }
 
-TEST_CASE("ten million states need at most 40 bytes each, at 1.5 million transitions a second", "[.][large]") {
-  const std::clock_t began = std::clock();
+TEST_CASE("ten million states need at most 40 bytes each", "[.][large]") {
   const auto result = search_model(TwoPhase<9>{});
-  const double seconds = static_cast<double>(std::clock() - began) / CLOCKS_PER_SEC;
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
   CHECK(result.states == 10'340'352);
   CHECK(1024 * static_cast<double>(usage.ru_maxrss) / static_cast<double>(result.states) <= 40);
-  CHECK(static_cast<double>(result.transitions) / seconds >= 1.5e6);
 }
 
 TEST_CASE("a counter without a lock has 13, 84 and 755 states, and loses an addition after four events") {

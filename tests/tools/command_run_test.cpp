@@ -1,5 +1,7 @@
 // faultline run, from outside.
+#include <fcntl.h>
 #include <signal.h>
+#include <spawn.h>
 
 #include <catch2/catch.hpp>
 #include <chrono>
@@ -199,24 +201,51 @@ TEST_CASE("a property that many seeds leave open is told with a command that sho
   CHECK(report["first_unexpected"] == 3);
 }
 
-/// What many seeds print when they are interrupted after a while, with these further arguments.
-std::string interrupted(std::vector<const char*> arguments, const std::string& out) {
+/// Has the process set its handler for the interrupt key? The line SigCgt has a bit for each signal with a handler.
+bool handles_interrupt(pid_t process) {
+  std::ifstream status("/proc/" + std::to_string(process) + "/status");
+  for (std::string line; std::getline(status, line);)
+    if (line.starts_with("SigCgt:")) return (std::stoull(line.substr(7), nullptr, 16) >> (SIGINT - 1) & 1) != 0;
+  return false;
+}
+
+/// Starts many seeds with these further arguments, and interrupts them `pause` after the handler is set. Returns what
+/// they print.
+std::string interrupt_after(std::chrono::milliseconds pause, const std::vector<const char*>& arguments,
+                            const std::string& out) {
   std::vector<const char*> all = {"faultline", "run", "scenarios/first.json", "--seeds", "1..1000000000"};
   all.insert(all.end(), arguments.begin(), arguments.end());
   all.push_back(nullptr);
-  const pid_t child = fork();
-  if (child == 0) {
-    if (!std::freopen(out.c_str(), "w", stdout) || !std::freopen("/dev/null", "w", stderr)) _exit(99);
-    execv(FAULTLINE_BINARY, const_cast<char**>(all.data()));
-    _exit(99);
-  }
-  std::this_thread::sleep_for(std::chrono::milliseconds(1000));
-  kill(child, SIGINT);
+  posix_spawn_file_actions_t files;
+  posix_spawn_file_actions_init(&files);
+  posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, out.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0600);
+  pid_t child = 0;
+  const int error = posix_spawn(&child, FAULTLINE_BINARY, &files, nullptr, const_cast<char**>(all.data()), environ);
+  posix_spawn_file_actions_destroy(&files);
+  REQUIRE(error == 0);
   int status = 0;
+  for (int waited = 0; waited < 12'000 && !handles_interrupt(child); ++waited) {  // two minutes end a hanging test
+    if (waitpid(child, &status, WNOHANG) != 0) FAIL("the command ended before it was interrupted");
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  }
+  std::this_thread::sleep_for(pause);
+  kill(child, SIGINT);
   waitpid(child, &status, 0);
   REQUIRE(WIFEXITED(status));
   CHECK(WEXITSTATUS(status) == 3);
   return read(out);
+}
+
+/// What many seeds print when they are interrupted after at least one run. With --quiet nothing tells earlier that a
+/// run has ended. So the pause grows until the output reports one, and the speed of the machine decides nothing.
+std::string interrupted(const std::vector<const char*>& arguments, const std::string& out) {
+  const std::regex no_run("nothing was run to its end|\"done\": ?0");
+  std::string printed;
+  for (std::chrono::milliseconds pause(50); pause < std::chrono::minutes(1); pause *= 2) {
+    printed = interrupt_after(pause, arguments, out);
+    if (!std::regex_search(printed, no_run)) break;
+  }
+  return printed;
 }
 
 TEST_CASE("the interrupt key stops many seeds with what was found so far") {
