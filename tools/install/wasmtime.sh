@@ -11,6 +11,8 @@ fetch_wasmtime() {
   say "fetching the engine Wasmtime $version, 10 MB"
   mkdir -p "$cache"
   part=$(mktemp -d "$cache/part.XXXXXX")
+  # shellcheck disable=SC2064  # $part is local
+  trap "rm -r '$part'" EXIT
   echo "wasmtime==$version" \
     --hash=sha256:cc14c3a17654e0394e0225b11813532ef0cd7bd1e222a0c5494cdedaabeddac4 \
     --hash=sha256:675484e525c028dc02762b777f1db4477ea70caa3fec6775426daff4d64edfb1 >"$part/wanted"
@@ -18,5 +20,4 @@ fetch_wasmtime() {
     -d "$part" -r "$part/wanted"
   python3 -m zipfile -e "$part"/wasmtime-*.whl "$part/unpacked"
   mv "$part"/unpacked/wasmtime/linux-*/_libwasmtime.so "$engine"
-  rm -r "$part"
 }
