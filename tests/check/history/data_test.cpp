@@ -1,8 +1,10 @@
 // Histories of real systems, whose verdicts are known. They lie beside the repository, not in it.
+//
+// Catch2 2 cannot skip a case. So each case is hidden and has a ctest test of its own (tests/check/tests.cmake), which
+// is skipped if the case prints "skipped: ". shapes_test.cpp has small histories of the same shapes for every clone.
 #include <catch2/catch.hpp>
 #include <cstdio>
 #include <cstdlib>
-#include <ctime>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -16,12 +18,6 @@ namespace faultline::history::testing {
 
 namespace {
 
-#ifdef __OPTIMIZE__
-constexpr bool optimized = true;
-#else
-constexpr bool optimized = false;
-#endif
-
 std::string text_of(const std::filesystem::path& file) {
   std::ifstream in(file, std::ios::binary);
   return {std::istreambuf_iterator<char>(in), {}};
@@ -33,7 +29,7 @@ std::optional<std::filesystem::path> histories(const std::string& part) {
   const char* shared = std::getenv("FAULTLINE_SHARED");
   const auto folder = std::filesystem::path(shared ? shared : "../shared") / "data/histories";
   if (std::filesystem::exists(folder / part)) return folder;
-  WARN("skipped: the histories in " << (folder / part).string() << ", which are not there");
+  std::printf("skipped: the public histories in %s are absent\n", (folder / part).c_str());
   return std::nullopt;
 }
 
@@ -46,15 +42,12 @@ History read_file(const std::filesystem::path& file, const history::Model& model
   return std::get<History>(std::move(read));
 }
 
-double cpu_seconds() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
-
 }  // namespace
 
-TEST_CASE("histories of etcd and of key-value stores have their known verdicts, in under a second") {
+TEST_CASE("histories of etcd and of key-value stores have their known verdicts", "[.][etcd-histories]") {
   const auto folder = histories("verdicts.csv");
   if (!folder) return;
   std::ifstream verdicts(*folder / "verdicts.csv");
-  const double before = cpu_seconds();
   std::size_t good = 0, bad = 0;
   std::uint64_t steps = 0, operations = 0;
   std::string line;
@@ -73,15 +66,14 @@ TEST_CASE("histories of etcd and of key-value stores have their known verdicts, 
     (expected ? good : bad) += 1;
     steps += l.steps, operations += l.judged;
   }
-  const double seconds = cpu_seconds() - before;
-  std::printf("%zu histories, %llu operations, %llu steps, %.3f s\n", good + bad,
-              static_cast<unsigned long long>(operations), static_cast<unsigned long long>(steps), seconds);
+  std::printf("%zu histories, %llu operations, %llu steps\n", good + bad, static_cast<unsigned long long>(operations),
+              static_cast<unsigned long long>(steps));
   CHECK(good > 5);
   CHECK(bad > 20);
-  if (optimized) CHECK(seconds < 1);
+  CHECK(steps < 100'000);  // the work of the search; bench/history_speed measures its time
 }
 
-TEST_CASE("histories that Knossos knows to be good or bad are judged so") {
+TEST_CASE("histories that Knossos knows to be good or bad are judged so", "[.][knossos-histories]") {
   const auto folder = histories("knossos");
   if (!folder) return;
   std::size_t good = 0, bad = 0;
@@ -103,7 +95,7 @@ TEST_CASE("histories that Knossos knows to be good or bad are judged so") {
   CHECK(bad > 2);
 }
 
-TEST_CASE("histories of Elle have the anomalies that they are known for") {
+TEST_CASE("histories of Elle have the anomalies that they are known for", "[.][elle-histories]") {
   const auto folder = histories("elle");
   if (!folder) return;
   const auto judge = [&](const char* file, Isolation level) {
