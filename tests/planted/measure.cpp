@@ -1,5 +1,5 @@
 // measure [CAMPAIGNS|STRATEGY]...: hunts every planted bug, with each strategy in as many campaigns as the number
-// before it says, and prints docs/planted_bugs.md. Without arguments: 10, and all strategies.
+// before it says, and prints tables of the bugs and of the times. Without arguments: 10, and all strategies.
 #include <iostream>
 
 #include "tests/planted/hunt.hpp"

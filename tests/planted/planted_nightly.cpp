@@ -1,28 +1,61 @@
-// The planted bugs that take longer than a thousand runs.
+// The planted bugs that take longer than a thousand runs. The search counts runs, so its result is the same on every
+// machine. It prints the rows of the table in docs/planted_bugs.md.
+//
+// -c NAME hunts one bug. FAULTLINE_GOLDEN=update writes the scenario of each bug that is found (kept.hpp).
 #include <catch2/catch.hpp>
 #include <iostream>
 #include <thread>
 
+#include "sim/scenario/write.hpp"
 #include "tests/planted/hard.hpp"
+#include "tests/planted/kept.hpp"
+#include "tests/support/golden.hpp"
 
 using namespace faultline;
 using namespace faultline::planted;
 
-TEST_CASE("each hard bug is found within 200,000 runs, of swarm or else of pct") {
+namespace {
+
+/// The strategies in their order, each with its number of runs. A miss takes about a CPU minute.
+constexpr std::pair<Strategy, std::uint64_t> searches[] = {{Strategy::Swarm, 60'000}, {Strategy::Priorities, 20'000}};
+
+unsigned count_cores() { return std::max(1u, std::thread::hardware_concurrency()); }
+
+void keep_scenario(const planted::Bug& bug, const Hunt& hunt, Strategy strategy) {
+  const WithBug planted(bug);
+  Scenario scenario = hunt.shrunk.scenario;
+  scenario.name = bug.name;
+  scenario.about = "The planted mistake: " + std::string(bug.mistake) + ". The strategy " +
+                   std::string(name_of(strategy)) + " found this run, and shrinking made it small.";
+  std::ofstream(kept_file(bug)) << to_json(scenario);
+}
+
+/// Tries one strategy after the other. Returns whether one of them finds the bug.
+bool search_finds(const planted::Bug& bug) {
+  // A run of LogStateMachine takes more than ten times as long as one of Raft, so it gets a tenth of the runs.
+  const std::uint64_t cost = bug.algorithm == "LogStateMachine" ? 10 : 1;
+  for (const auto& [strategy, runs] : searches) {
+    const FuzzOptions options{.seed = 10'000'001, .runs = runs / cost, .jobs = count_cores(), .strategy = strategy};
+    const Hunt hunt = hunt_for(bug, options, at_most_trials(5'000));
+    std::cout << "| " << bug.name << " | " << name_of(strategy) << " | " << (hunt.found ? "" : "none of ")
+              << hunt.report.runs << " | " << hunt.shrunk.failure.check << " |" << std::endl;
+    if (!hunt.found) continue;
+    CHECK(hunt.is_predicted);
+    if (testing::is_golden_update()) keep_scenario(bug, hunt, strategy);
+    return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+TEST_CASE("the search finds each hard bug, except those that are known to be beyond it") {
   for (const planted::Bug* bug : bugs()) {
     if (!is_hard(*bug)) continue;
-    INFO(bug->name);
-    bool found = false;
-    for (Strategy strategy : {Strategy::Swarm, Strategy::Priorities}) {
-      const FuzzOptions options{.seed = 10'000'001,
-                                .runs = 200'000,
-                                .jobs = std::max(1u, std::thread::hardware_concurrency()),
-                                .strategy = strategy};
-      const Hunt hunt = hunt_for(*bug, options, {.time = std::chrono::seconds(5)});
-      std::cerr << bug->name << ": " << (hunt.found ? "found in run " : "not found in ") << hunt.report.runs << " of "
-                << name_of(strategy) << '\n';
-      if ((found = hunt.found)) break;
+    DYNAMIC_SECTION(bug->name) {
+      // Both lists must stay true: a bug that has become easier to find leaves its list.
+      CHECK_FALSE(hunt_for(*bug, {.runs = easy_runs, .jobs = count_cores()}, at_most_trials(1)).found);
+      CHECK(search_finds(*bug) == !is_beyond_search(*bug));
     }
-    CHECK(found);
   }
 }

@@ -5,9 +5,33 @@
 #include "protocols/catalog.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/planted/hard.hpp"
+#include "tests/planted/kept.hpp"
 
 using namespace faultline;
 using namespace faultline::planted;
+
+namespace {
+
+/// Does a run violate this property because of the bug? It is the bug's own scenario, or else one of `runs` random
+/// ones.
+bool is_seen_violated(const std::string& check, const planted::Bug& bug, std::uint64_t runs) {
+  const WithBug planted(bug);
+  if (has_kept_scenario(bug)) return !try_scenario(kept_scenario(bug), {.properties = {check}}).failures.empty();
+  FuzzTarget target;
+  target.algorithm = catalog().algorithm(bug.name);
+  const auto is_violation = [&](const faultline::Bug& found) { return found.failure.check == check; };
+  return std::ranges::any_of(fuzz(target, {.runs = runs, .properties = {check}}).bugs, is_violation);
+}
+
+/// Tries the bugs that claim to break the property. Few runs come first, because they are mostly enough for one bug.
+bool is_seen_violated(const std::string& check) {
+  for (const std::uint64_t runs : {std::uint64_t{30}, easy_runs})
+    for (const planted::Bug* bug : bugs())
+      if (breaks(*bug, check) && is_seen_violated(check, *bug, runs)) return true;
+  return false;
+}
+
+}  // namespace
 
 TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few faults and processes") {
   std::vector<std::size_t> faults, processes;
@@ -15,7 +39,7 @@ TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few 
   for (const planted::Bug* bug : bugs()) {
     if (is_hard(*bug) || needs_adversary(*bug)) continue;
     INFO(bug->name);
-    const Hunt hunt = hunt_for(*bug, {.runs = 1'000, .jobs = 2}, {.time = std::chrono::seconds(5)});
+    const Hunt hunt = hunt_for(*bug, {.runs = easy_runs}, at_most_trials(300));
     CHECK(hunt.found);
     if (!hunt.found) continue;
     INFO(name_of(hunt.shrunk.failure) << ": " << hunt.shrunk.failure.text << "\n" << to_json(hunt.shrunk.scenario));
@@ -28,25 +52,27 @@ TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few 
     percent_gone.push_back(100 - 100 * static_cast<double>(hunt.shrunk.events_after) /
                                      static_cast<double>(hunt.shrunk.events_before));
   }
+  std::printf("%zu bugs shrink to a median of %zu faults and %zu processes, and %.0f %% of the events are gone\n",
+              faults.size(), median(faults), median(processes), median(percent_gone));
   CHECK(faults.size() >= 40);
   CHECK(median(faults) <= 4);
   CHECK(median(processes) <= 5);
   CHECK(median(percent_gone) >= 90);
 }
 
-TEST_CASE("every safety property is broken by some planted bug") {
+TEST_CASE("every safety property is seen violated by some planted bug") {
   know_protocols();
-  std::string broken = " ";
-  for (const planted::Bug* bug : bugs()) broken += std::string(bug->breaks) + " ";
-  const auto look = [&](std::string_view who, std::span<const Property> properties) {
-    for (const Property& property : properties) {
-      if (property.kind != PropertyKind::Safety) continue;
-      INFO(who << " promises " << property.check);
-      CHECK(broken.find(" " + std::string(property.check) + " ") != std::string::npos);
-    }
+  std::set<std::string> checks;
+  const auto add = [&](std::span<const Property> properties) {
+    for (const Property& property : properties)
+      if (property.kind == PropertyKind::Safety) checks.emplace(property.check);
   };
-  for (const PortInfo* port : catalog().ports()) look(port->name, port->properties);
-  for (const Algorithm* algorithm : catalog().algorithms()) look(algorithm->name, algorithm->properties);
+  for (const PortInfo* port : catalog().ports()) add(port->properties);
+  for (const Algorithm* algorithm : catalog().algorithms()) add(algorithm->properties);
+  for (const std::string& check : checks) {
+    INFO(check);
+    CHECK(is_seen_violated(check));
+  }
 }
 
 TEST_CASE("the bugs that take longer are planted ones, in order of name") {
@@ -55,4 +81,5 @@ TEST_CASE("the bugs that take longer are planted ones, in order of name") {
     INFO(name);
     CHECK(find(name));
   }
+  for (std::string_view name : beyond_search) CHECK(std::ranges::count(hard, name) == 1);
 }
