@@ -18,7 +18,7 @@ inline std::string text_from_environment(const char* name) {
 }
 
 /// Returns nothing unless the whole text is a number, such as "25000".
-inline std::optional<std::uint64_t> to_number(std::string_view text) {
+inline std::optional<std::uint64_t> to_number(const std::string& text) {
   std::uint64_t number = 0;
   const char* const end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, number);

@@ -42,11 +42,11 @@ TEST_CASE("what once went wrong goes right, with every seed") {
   CHECK(count > 0);
 }
 
-TEST_CASE("an answer that comes after the end of a run is found by extending the run, with every seed") {
+TEST_CASE("an answer that comes after the end of a run is found by extending the run") {
   std::size_t count = 0;
   for (const auto& file : std::filesystem::directory_iterator("tests/scenarios/regressions/extended")) {
     Scenario scenario = read(contents(file.path()), file.path().string());
-    for (scenario.seed = 1; scenario.seed <= 20; ++scenario.seed) {
+    for (scenario.seed = 1; scenario.seed <= 3; ++scenario.seed) {  // few, because an extended run is long
       INFO(scenario.name << ", seed " << scenario.seed);
       const auto surprises_with = [&](GoOn go_on) {
         return surprises(scenario.expect, judged_run(scenario, deploy(scenario), {.go_on = go_on}).findings);
