@@ -38,7 +38,7 @@ TEST_CASE("every parameter of our algorithms has a text for users") {
   std::size_t parameters = 0;
   for (const Algorithm* algorithm : our_algorithms)
     for (const ParameterInfo& parameter : algorithm->parameters) {
-      INFO(algorithm->name << "." << parameter.name);
+      INFO(algorithm->name << "." << parameter.field);
       CHECK_FALSE(parameter.text.empty());
       ++parameters;
     }

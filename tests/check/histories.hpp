@@ -13,7 +13,7 @@ concept Link = requires { typename P::Send; } && !requires { typename P::Stamp; 
 template <class P>
 concept ClockPort = requires { typename P::Stamp; };
 template <class P>
-concept Recording = requires { typename P::RecordedChannel; };
+concept RecordsChannels = requires { typename P::RecordedChannel; };
 template <class P>
 concept Grouped = requires { typename P::View; };
 template <class P>
@@ -187,7 +187,7 @@ template <ClockPort P> void hold(Script<P>& h) {
   h.at(20, p1, typename P::Deliver{p0, a, {1, 1}});
   h.at(30, p0, typename P::Stamp{}).at(30, p0, typename P::Stamped{{2, 0}});
 }
-template <Recording P> void hold(Script<P>& h) {
+template <RecordsChannels P> void hold(Script<P>& h) {
   h.at(10, p0, typename P::Sent{p1, 1, 30}).at(20, p1, typename P::Received{p0, 1, 30});
   const snapshots::Id id{p2, 1};
   h.at(30, p0, typename P::Recorded{id, 70}).at(30, p1, typename P::Recorded{id, 130});

@@ -29,10 +29,13 @@ LimitFinding judged(const Limits& limits, const Measurements& m = hundred_puts()
   return all.front();
 }
 Limits latency(const std::string& operation, const std::string& quantile, Comparison c, Duration value) {
-  return {.latency = {{operation, {{quantile, {c, value}}}}}};
+  return {.latency = {{operation, {{quantile, {c, value}}}}}, .outage = {}, .operations = {}};
 }
 Limits number(const std::string& result, Comparison c, std::uint64_t value) {
-  return {.operations = {{result, {c, value}}}};
+  return {.latency = {}, .outage = {}, .operations = {{result, {c, value}}}};
+}
+Limits outage_of(Comparison c, Duration value) {
+  return {.latency = {}, .outage = Limit<Duration>{c, value}, .operations = {}};
 }
 
 }  // namespace
@@ -71,7 +74,7 @@ TEST_CASE("a limit on something that did not happen is missed") {
   const LimitFinding nothing = judged(number("unknown", Comparison::Equal, 0), Measurements{});
   CHECK_FALSE(nothing.holds);
   CHECK(nothing.measured == "unknown, because clients made no operation");
-  CHECK_FALSE(judged({.outage = Limit<Duration>{Comparison::Below, 1s}}, Measurements{}).holds);
+  CHECK_FALSE(judged(outage_of(Comparison::Below, 1s), Measurements{}).holds);
 }
 
 TEST_CASE("numbers of operations are exact or have a limit") {
@@ -85,8 +88,8 @@ TEST_CASE("numbers of operations are exact or have a limit") {
 TEST_CASE("the longest outage is the one that reports show") {
   const Measurements m = hundred_puts();  // the Get waited from 19 s to the end
   CHECK(longest_outages(m, 1).front().length() == 1s);
-  CHECK(judged({.outage = Limit<Duration>{Comparison::AtMost, 1s}}).holds);
-  CHECK(judged({.outage = Limit<Duration>{Comparison::Below, 1s}}).sentence() == "outage is 1000ms, expected was < 1s");
+  CHECK(judged(outage_of(Comparison::AtMost, 1s)).holds);
+  CHECK(judged(outage_of(Comparison::Below, 1s)).sentence() == "outage is 1000ms, expected was < 1s");
 }
 
 TEST_CASE("the longest time without a leader is between two leaderships, or from the last one to the end") {

@@ -212,7 +212,7 @@ template <ClockPort P> bool violate(Script<P>& h, std::string_view check) {
   h.at(20, p1, typename P::Stamp{}).at(20, p1, typename P::Stamped{{4}});
   return check == "CONCURRENT";
 }
-template <Recording P> bool violate(Script<P>& h, std::string_view check) {
+template <RecordsChannels P> bool violate(Script<P>& h, std::string_view check) {
   const snapshots::Id id{p0, 1};
   h.at(10, p0, typename P::Recorded{id, 100}).at(20, p0, typename P::Sent{p1, 1, 30});
   if (check == "SNAP-TERM") return true;
