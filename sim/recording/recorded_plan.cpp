@@ -100,4 +100,54 @@ std::optional<std::vector<RecordedFault>> recorded_plan(std::span<const Recordin
   return plan;
 }
 
+CutsAndPauses::CutsAndPauses(std::span<const RecordedFault> plan, const RecordingHead& head)
+    : plan_(plan),
+      process_(ProcessId{head.rank}),
+      processes_(head.ranks) {
+  for (std::size_t line = 0; line < plan.size(); ++line)
+    if (const auto began = plan[line].began; began && !plan[line].was_resolved) changes_.insert({*began, {line, true}});
+}
+
+void CutsAndPauses::begin_batch(const Batch& batch) {
+  for (const ResolvedTargets& resolved : batch.resolved_targets)
+    if (resolved.line < plan_.size() && plan_[resolved.line].began) changes_.insert({now_, {resolved.line, true}});
+  now_ = batch.at;
+}
+
+bool CutsAndPauses::apply_next(Time until, bool is_up) {
+  if (changes_.empty() || changes_.begin()->first > until) return false;
+  const Change change = changes_.begin()->second;
+  changes_.erase(changes_.begin());
+  if (!change.begins) {
+    cuts_.erase(change.line);
+    pauses_.erase(change.line);
+    return true;
+  }
+  begin(change.line, is_up);
+  const RecordedFault& line = plan_[change.line];
+  // A rank counts the length of a fault from the batch in which it begins.
+  if (line.fault.lasts && *line.fault.lasts <= Time::max() - now_)
+    changes_.insert({now_ + *line.fault.lasts, {change.line, false}});
+  return true;
+}
+
+void CutsAndPauses::begin(std::size_t line, bool is_up) {
+  const auto& what = plan_[line].fault.what;
+  const auto is_hit = [&](const Target& target) {
+    return resolved(target).empty() || std::ranges::count(resolved(target), process_) > 0;
+  };
+  if (const auto* pause = std::get_if<PauseFault>(&what); pause && is_up && is_hit(pause->target)) pauses_.insert(line);
+  if (const auto* resume = std::get_if<ResumeFault>(&what); resume && is_hit(resume->target)) pauses_.clear();
+  if (std::holds_alternative<HealFault>(what)) cuts_.clear();
+  std::visit(
+      [&]<class F>(const F& fault) {
+        if constexpr (cuts_links<F>) cuts_.emplace(line, fault.cut(processes_));
+      },
+      what);
+}
+
+bool CutsAndPauses::is_cut_from(ProcessId sender) const {
+  return std::ranges::any_of(cuts_, [&](const auto& cut) { return cut.second.separates(sender, process_); });
+}
+
 }  // namespace faultline

@@ -1,8 +1,11 @@
 // recorded_plan.hpp: finds out which faults a recorded run had, from its scenario and its recordings.
 #pragma once
+#include <map>
 #include <optional>
+#include <set>
 #include <span>
 
+#include "sim/fault/cut_links.hpp"
 #include "sim/recording/recording.hpp"
 
 namespace faultline {
@@ -19,5 +22,36 @@ struct RecordedFault {
 /// Returns all lines of the plan. `end` is the time of the last batch. Returns nothing if this program cannot read the
 /// plan in the scenario of the recordings. Other parts of the scenario may be wrong.
 std::optional<std::vector<RecordedFault>> recorded_plan(std::span<const Recording>, Time end);
+
+/// The cuts and pauses that are in force at one rank, while its batches go by.
+class CutsAndPauses {
+ public:
+  /// The plan must live longer than this object.
+  CutsAndPauses(std::span<const RecordedFault> plan, const RecordingHead&);
+
+  /// Call it for each batch. The faults whose targets it names begin before its other events.
+  void begin_batch(const Batch&);
+  /// Begins or ends the next fault that is due at `until` or before. Returns false if there is none.
+  bool apply_next(Time until, bool is_up);
+  void note_crash() { pauses_.clear(); }
+
+  bool is_cut_from(ProcessId sender) const;
+  bool is_paused() const { return !pauses_.empty(); }
+
+ private:
+  struct Change {
+    std::size_t line = 0;
+    bool begins = false;
+  };
+  void begin(std::size_t line, bool is_up);
+
+  std::span<const RecordedFault> plan_;
+  ProcessId process_;
+  std::uint32_t processes_;
+  Time now_{};
+  std::multimap<Time, Change> changes_;
+  std::map<std::size_t, CutLinks> cuts_;  // by line
+  std::set<std::size_t> pauses_;          // lines
+};
 
 }  // namespace faultline

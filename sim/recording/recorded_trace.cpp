@@ -7,6 +7,7 @@
 
 #include "sim/recording/recorded_plan.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 
 namespace faultline {
@@ -32,7 +33,7 @@ class TraceDraft {
 
   /// Fills in the records, the names of their types, and the digest.
   void finish(Trace& trace) {
-    copy_texts(trace);
+    std::string texts;
     std::vector<std::size_t> order(items_.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
     std::ranges::stable_sort(order, {}, [&](std::size_t i) { return std::pair(items_[i].record.at, items_[i].stage); });
@@ -47,23 +48,13 @@ class TraceDraft {
       chains.add(r);
       trace.index.add(r);
       trace.records.push_back(r);
+      texts.append(r.path).append(r.body);
     }
+    keep_texts(trace, std::move(texts));
     trace.digest = chains.digest();
   }
 
  private:
-  void copy_texts(Trace& trace) {
-    const auto bytes = std::make_shared<std::string>();
-    for (const Item& item : items_) bytes->append(item.record.path).append(item.record.body);
-    std::size_t at = 0;
-    for (Item& item : items_)
-      for (std::string_view* text : {&item.record.path, &item.record.body}) {
-        *text = std::string_view(*bytes).substr(at, text->size());
-        at += text->size();
-      }
-    trace.bytes = bytes;
-  }
-
   std::vector<Item> items_;
 };
 
@@ -87,6 +78,14 @@ EndReason recorded_end_reason(std::span<const Recording> recordings) {
   return EndReason::Interrupted;
 }
 
+/// When the scenario ends. The last batch of a rank may be later.
+Time planned_end(const RecordingHead& head) {
+  const PartlyRead read = read_partly(head.scenario, "the recording");
+  const bool is_known = read.scenario.processes.count == head.ranks && read.scenario.until > Time{} &&
+                        std::ranges::count(read.problems, "/until", &Problem::pointer) == 0;
+  return is_known ? read.scenario.until : Time::max();
+}
+
 /// The list "faults" as the scenario has it.
 std::string faults_as_written(const std::string& scenario) {
   const auto parsed = json_text::parse(scenario);
@@ -100,6 +99,7 @@ class RecordedTraceMaker {
  public:
   explicit RecordedTraceMaker(std::span<const Recording> recordings)
       : recordings_(recordings),
+        until_(planned_end(recordings.front().head)),
         end_(time_of_last_batch(recordings)) {}
 
   Trace make() {
@@ -107,14 +107,18 @@ class RecordedTraceMaker {
     trace_.header = {head.scenario, head.seed, head.tool};
     trace_.missing =
         "A recording has only the messages that reached another rank, and the faults. Requests, answers, timers, "
-        "other messages and the cause of each message are missing.";
+        "other messages and the cause of each message are missing. Whether and when a message was delivered follows "
+        "from the plan of faults. A recording does not say whether the message waited for a slow step, or whether it "
+        "came before a fault that began or ended at nearly the same time.";
     std::string plan_text;
     if (auto plan = recorded_plan(recordings_, end_)) {
       plan_ = std::move(*plan);
       plan_text = add_plan();
     } else {
       plan_text = faults_as_written(head.scenario);
-      *trace_.missing += " Here the faults are missing too, because this program cannot read their plan.";
+      *trace_.missing +=
+          " Here the faults are missing too, because this program cannot read their plan. So a message is shown as "
+          "delivered even if a cut, a crash or a pause stopped it.";
     }
     for (const Recording& recording : recordings_) add_rank(recording);
     add_duplicates();
@@ -131,10 +135,13 @@ class RecordedTraceMaker {
   /// What is known about the rank whose entries are being added.
   struct RankState {
     ProcessId id{};
-    Time now{};  ///< of its last batch
+    CutsAndPauses faults;
+    Time now{};     ///< of its last batch
+    Time before{};  ///< of the batch before it
     bool is_up = true;
     std::vector<std::size_t> crashes{};   ///< the lines of the plan that will crash its process
     std::span<const Envelope> waiting{};  ///< of its last batch; they have no records yet
+    std::vector<const Envelope*> held{};  ///< they wait for the end of a pause
   };
   /// A message of which at least one copy has arrived.
   struct KnownMessage {
@@ -165,7 +172,7 @@ class RecordedTraceMaker {
   }
 
   void add_rank(const Recording& recording) {
-    RankState rank{.id = ProcessId{recording.head.rank}};
+    RankState rank{.id = ProcessId{recording.head.rank}, .faults = {plan_, recording.head}};
     for (std::size_t i = 0; i < plan_.size(); ++i) {
       const auto* crash = plan_[i].began ? std::get_if<CrashFault>(&plan_[i].fault.what) : nullptr;
       if (crash && (resolved(crash->target).empty() || std::ranges::count(resolved(crash->target), rank.id) > 0))
@@ -202,7 +209,8 @@ class RecordedTraceMaker {
   }
 
   void add_batch(RankState& rank, const Batch& batch) {
-    rank.now = batch.at;
+    rank.before = std::exchange(rank.now, batch.at);
+    rank.faults.begin_batch(batch);
     rank.waiting = batch.envelopes;
     for (auto line = rank.crashes.begin(); line != rank.crashes.end();) {
       const RecordedFault& crash = plan_[*line];
@@ -222,6 +230,8 @@ class RecordedTraceMaker {
   void add_crash(RankState& rank, std::string_view why, Stage stage, std::optional<std::size_t> cause) {
     if (!std::exchange(rank.is_up, false)) return;
     draft_.add({{.at = rank.now, .kind = Kind::Crash, .process = rank.id, .body = why}, stage, cause});
+    rank.faults.note_crash();
+    for (const Envelope* e : std::exchange(rank.held, {})) add_arrival(rank, *e, DropReason::Down, stage);
   }
 
   /// Adds the waiting envelopes that were due before `until`.
@@ -234,19 +244,44 @@ class RecordedTraceMaker {
                          " processes.";
         continue;
       }
-      Record r{.at = std::max(rank.now, e.sent), .kind = Kind::Deliver, .process = rank.id, .peer = e.from};
-      if (!rank.is_up) {
-        r.kind = Kind::Drop;
-        r.number = static_cast<std::uint64_t>(DropReason::Down);
-      } else if (e.corrupted) {
-        r.body = e.bytes;
-      }
-      draft_.add({r, r.at == e.sent ? Stage::AfterSend : Stage::Input, add_send(e, rank.id)});
+      apply_faults(rank, std::max(e.due, rank.before));
+      add_send(e, rank.id);
+      if (e.due > until_) continue;
+      if (rank.faults.is_cut_from(e.from)) add_arrival(rank, e, DropReason::Cut);
+      else if (!rank.is_up) add_arrival(rank, e, DropReason::Down);
+      else if (rank.faults.is_paused()) rank.held.push_back(&e);
+      else add_arrival(rank, e, {});
+    }
+    apply_faults(rank, until);
+  }
+
+  /// Begins and ends the cuts and pauses that were due at `until` or before.
+  void apply_faults(RankState& rank, Time until) {
+    bool was_paused = rank.faults.is_paused();
+    while (rank.faults.apply_next(std::min({until, rank.now, until_}), rank.is_up)) {
+      if (was_paused == rank.faults.is_paused()) continue;
+      was_paused = !was_paused;
+      draft_.add({{.at = rank.now, .kind = was_paused ? Kind::Pause : Kind::Resume, .process = rank.id}, Stage::Input});
+      for (const Envelope* e : std::exchange(rank.held, {})) add_arrival(rank, *e, {});
     }
   }
 
-  /// Returns the item of the Send of an envelope. The Send has no content if all copies were changed on their way.
-  std::size_t add_send(const Envelope& e, ProcessId to) {
+  /// Adds a Deliver, or a Drop if there is a reason. The envelope must have its Send.
+  void add_arrival(const RankState& rank, const Envelope& e, std::optional<DropReason> reason,
+                   Stage stage = Stage::Input) {
+    Record r{.at = std::max(rank.now, e.sent), .kind = Kind::Deliver, .process = rank.id, .peer = e.from};
+    if (reason) {
+      r.kind = Kind::Drop;
+      r.number = static_cast<std::uint64_t>(*reason);
+    } else if (e.corrupted) {
+      r.body = e.bytes;
+    }
+    if (r.at == e.sent) stage = std::max(stage, Stage::AfterSend);
+    draft_.add({r, stage, messages_.at({e.from, e.record}).send});
+  }
+
+  /// Adds the Send of an envelope. The Send has no content if all copies were changed on their way.
+  void add_send(const Envelope& e, ProcessId to) {
     const auto [known, is_new] = messages_.try_emplace({e.from, e.record});
     KnownMessage& message = known->second;
     if (is_new)
@@ -259,7 +294,6 @@ class RecordedTraceMaker {
       send.type = wire.type;
       send.body = wire.body;
     }
-    return message.send;
   }
 
   void add_duplicates() {
@@ -274,6 +308,7 @@ class RecordedTraceMaker {
   }
 
   const std::span<const Recording> recordings_;
+  const Time until_;
   const Time end_;
   std::vector<RecordedFault> plan_;
   std::vector<std::string> fault_texts_;                                  // by line
@@ -284,6 +319,16 @@ class RecordedTraceMaker {
 };
 
 }  // namespace
+
+void keep_texts(Trace& trace, std::string texts) {
+  trace.bytes = std::make_shared<const std::string>(std::move(texts));
+  std::size_t at = 0;
+  for (Record& r : trace.records)
+    for (std::string_view* text : {&r.path, &r.body}) {
+      *text = std::string_view(*trace.bytes).substr(at, text->size());
+      at += text->size();
+    }
+}
 
 Trace trace_of_recordings(std::span<const Recording> recordings) { return RecordedTraceMaker(recordings).make(); }
 

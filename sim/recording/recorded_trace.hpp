@@ -3,7 +3,8 @@
 // A recording has what came to a process from outside. So the trace has the messages that reached another rank, the
 // faults of the plan, and the crashes and restarts. It does not have what only the code of the protocol can tell:
 // requests, indications, timers, stores, messages of a process to itself, messages that never arrived, and the cause of
-// a Send. A message is delivered when it reaches the rank of its receiver, and dropped if the receiver is down then.
+// a Send. A message that reaches the rank of its receiver is dropped if its link is cut or the receiver is down. It
+// waits while the receiver is paused. It has only a Send if it still waits when the run ends, or is due after the end.
 // The number of a Send counts the known messages of its sender.
 #pragma once
 #include <span>
@@ -17,5 +18,8 @@ namespace faultline {
 /// the result has the entries before the damage, and `Trace::problem` says so. The digest is that of the records of the
 /// result, and not the digest of the replay.
 Trace trace_of_recordings(std::span<const Recording>);
+
+/// Gives `texts` to the trace, and lets its records point there. `texts` has the path and then the body of each record.
+void keep_texts(Trace&, std::string texts);
 
 }  // namespace faultline

@@ -50,11 +50,12 @@ Recording through_file(const RecordingHead& head, const std::vector<Entry>& entr
 struct RecordedPart final : Sink {
   void add(const Record& r) override {
     if (r.kind == Kind::Send) bodies[r.id()] = r.body;
-    const bool is_arrival =
-        r.kind == Kind::Deliver || (r.kind == Kind::Drop && r.number == static_cast<std::uint64_t>(DropReason::Down));
+    const bool is_arrival = r.kind == Kind::Deliver || (r.kind == Kind::Drop && r.cause.process != r.process);
     const std::string what = kind_name(r.kind) + " " + std::to_string(index(r.process)) + " ";
     if (is_arrival && r.peer != r.process)
-      events.insert(what + std::to_string(index(r.peer)) + hex_json(bodies[r.cause]));
+      events.insert(what + std::to_string(index(r.peer)) + hex_json(bodies[r.cause]) + " " + std::to_string(r.number) +
+                    " at " + std::to_string(r.at.time_since_epoch().count()));
+    if (r.kind == Kind::Pause || r.kind == Kind::Resume) events.insert(what);
     if (r.kind == Kind::Crash || r.kind == Kind::Restart || r.kind == Kind::Fault)
       events.insert(what + std::string(r.body));
     if (r.kind == Kind::Heal || r.kind == Kind::End) events.insert(what + std::to_string(r.number));
@@ -131,10 +132,20 @@ TEST_CASE("recordings whose plan cannot be read give their messages, and say tha
 }
 
 TEST_CASE("recordings give the arrivals, faults, crashes and restarts that their replay has") {
+  const std::string faults = GENERATE(as<std::string>{},
+                                      R"({"at": "800ms", "fault": "crash", "target": "leader", "for": "300ms"},
+         {"at": "1500ms", "fault": "crash", "target": 2}, {"at": "1900ms", "fault": "restart", "target": 2})",
+                                      R"({"at": "802ms", "fault": "cut", "from": 0, "to": 1, "for": "300ms"},
+         {"at": "1503ms", "fault": "cut", "from": "leader", "to": "all"}, {"at": "1900ms", "fault": "heal"})",
+                                      R"({"at": "800ms", "fault": "pause", "target": "leader", "for": "300ms"},
+         {"at": "1300ms", "fault": "pause", "target": 2}, {"at": "1600ms", "fault": "resume", "target": 2},
+         {"at": "1800ms", "fault": "pause", "target": 1}, {"at": "2s", "fault": "crash", "target": 1, "for": "99ms"},
+         {"at": "2700ms", "fault": "pause", "target": 0})");
+  INFO(faults);
   const std::string text = R"({"processes": 3, "protocol": "LogStateMachine", "until": "3s",
       "network": {"latency": ["1ms", "5ms"], "duplication": "5%"}, "workload": [{"by": "all", "think": "50ms"}],
-      "faults": [{"at": "800ms", "fault": "crash", "target": "leader", "for": "300ms"},
-                 {"at": "1500ms", "fault": "crash", "target": 2}, {"at": "1900ms", "fault": "restart", "target": 2}]})";
+      "faults": [)" + faults +
+                           "]}";
   know_protocols();
   const testing::RecordedRun run(std::get<Scenario>(read_scenario(text, "test")));
   std::vector<Recording> recordings = run.recordings();
@@ -161,7 +172,8 @@ TEST_CASE("the recordings of release e648f02 open whole") {
     CHECK(r.format == 2);
   }
   // rank-0.json says how many batches this rank had, and how many messages came to it.
-  CHECK(std::ranges::count_if(recordings[0].entries, [](const Entry& e) { return e.index() == 1; }) == 177);
+  CHECK(std::ranges::count_if(recordings[0].entries, [](const Entry& e) { return std::holds_alternative<Batch>(e); }) ==
+        177);
   const Trace trace = trace_of_recordings(recordings);
   CHECK(trace.problem.value_or("") == "");
   const auto count = [&](Kind kind, std::uint32_t p) {
