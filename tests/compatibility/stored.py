@@ -4,7 +4,7 @@ import gzip
 import json
 import re
 
-from running import require, require_equal, verdicts_in
+from running import Problem, require, require_equal, verdicts_in
 
 VERDICT_EXITS = (0, 1, 3)
 
@@ -47,27 +47,70 @@ def require_old_export(build, file, records):
 
 
 def run_on_page(build, file):
-    """The data of the page that `report` writes. Its exit code is 3 if it shows the records without a verdict."""
+    """The data of the page that `report` writes. Its exit code is 1 or 3 if the page has no verdict."""
     page = build.work / "page.html"
     page.unlink(missing_ok=True)
-    build.faultline("report", file, "--out", page.name, exits=(0, 3))
+    build.faultline("report", file, "--out", page.name, exits=(0, 1, 3) if (build.work / file).is_dir() else (0, 3))
     block = re.search(r'class="run">([^<]+)<', page.read_text() if page.exists() else "")
     require(block, "report writes no page of this run")
     return json.loads(gzip.decompress(base64.b64decode(block[1])))
 
 
-def require_other_commands(build, entry, records):
+def parsed(name, text):
+    try:
+        return json.loads(text)
+    except ValueError as error:
+        raise Problem(f"the export as {name} is no JSON: {error}") from error
+
+
+def require_export(build, entry, name, records):
+    """The export has the form of its format, and the events of the run."""
+    text = build.faultline("export", entry["file"], "--format", name)
+    if name == "shiviz":
+        events = re.findall(r"^(\S+) (\{.*\})\n\S+ .+$", text, re.M)
+        require_equal("the number of events for ShiViz", len(events), len(records))
+        require(all(host in parsed(name, clock) for host, clock in events), "a vector clock lacks its own host")
+    elif name == "perfetto":
+        shown = {event.get("args", {}).get("record") for event in parsed(name, text)["traceEvents"]}
+        require(all(r["record"] in shown for r in records if r["kind"] in ("Send", "Deliver")),
+                "the export as perfetto lacks a message")
+    elif name == "mermaid":
+        arrows = re.findall(r"^ +p\d+-+[)x>]+p\d+: ", text, re.M)
+        require(text.startswith("sequenceDiagram\n") and arrows, "the export as mermaid is no diagram of messages")
+    else:
+        require_equal("the name of the exported scenario", parsed(name, text).get("name"), entry["name"])
+        (build.work / "exported.json").write_text(text)
+        build.faultline("check", "exported.json")
+
+
+def require_verdict(build, entry, head, page):
+    """The page is judged if this build still makes the stored run."""
+    if "missing" in head:
+        return
+    if "digest" in entry:
+        (build.work / "again.json").write_text(json.dumps(head["scenario"]))
+        report = build.json("run", "again.json", "--seed", head["seed"], exits=VERDICT_EXITS)
+        if report["digest"] != entry["digest"]:
+            return
+    else:
+        report = build.json("replay", entry["file"], exits=VERDICT_EXITS)
+    require_equal("the verdict on the page", page["verdict"], report["verdict"])
+
+
+def require_other_commands(build, entry, head, records):
     """The run also opens in the other formats of export, in diff and in report."""
     file = entry["file"]
     for name in entry["formats"]:
-        require(build.faultline("export", file, "--format", name).strip(), f"the export as {name} is empty")
+        require_export(build, entry, name, records)
 
     build.faultline("diff", file, file)
     build.faultline("run", entry["differs_from"], "--quiet", "--trace", "other.trace")
-    build.faultline("diff", file, "other.trace", exits=(1,))
+    # diff refuses to compare a whole run with recordings that it cannot replay.
+    build.faultline("diff", file, "other.trace", exits=(2,) if "missing" in head else (1,))
 
     run = run_on_page(build, file)
     require_equal("the name on the page", run["name"], entry["name"])
+    require_verdict(build, entry, head, run)
     events = len(run["events"]["t"])  # more than the records, if a recording was executed again
     require(events >= len(records), f"the page has {events} events, and the export has {len(records)}")
 
@@ -79,7 +122,7 @@ def trace(build, entry):
     require_equal("the number of records", len(records), entry["records"])
     if "export" in entry:
         require_old_export(build, entry["export"], records)
-    require_other_commands(build, entry, records)
+    require_other_commands(build, entry, head, records)
 
 
 def recording(build, entry):
@@ -90,7 +133,7 @@ def recording(build, entry):
         counters = json.loads((build.work / entry["file"] / f"rank-{rank}.json").read_text())
         arrived = [r for r in records if r["kind"] in ("Deliver", "Drop") and r["process"] == rank != r["peer"]]
         require_equal(f"the number of messages to rank {rank}", len(arrived), counters["received"])
-    require_other_commands(build, entry, records)
+    require_other_commands(build, entry, head, records)
 
 
 def replay(build, entry):

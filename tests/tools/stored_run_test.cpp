@@ -131,14 +131,54 @@ TEST_CASE("a trace is shown if neither its scenario nor its faults can be read")
   CHECK(data["bands"][0]["text"] == R"(the fault {"fault": "flood"})");
 }
 
-TEST_CASE("a trace that is cut short is shown up to the damage, and does not get the verdict of the whole run") {
+TEST_CASE("a trace that is cut gets the verdict of the run made again, and the page says so") {
+  const Folder folder;
+  Trace trace = trace_of_first(folder);
+  const std::string bytes = testing::read(folder / "first.trace");
+  for (const std::size_t size : {bytes.size() - 100, std::size_t{3000}}) {
+    const Ran ran =
+        call("report " + folder.write("cut.trace", bytes.substr(0, size)) + " --out " + (folder / "p.html"));
+    CHECK(ran.code == 0);
+    CHECK_THAT(ran.err, Contains("it ends inside chunk"));
+    const nlohmann::json data = data_of(testing::read(folder / "p.html"));
+    CHECK(data["verdict"] == "ok");
+    CHECK_THAT(data.value("note", ""), Contains("The trace was cut") && Contains("of the run made again"));
+  }
+  std::ranges::find(trace.records, Kind::Send, &Record::kind)->body = "another message";
+  const std::string other = testing::read(write_other_trace(folder, trace));
+  const std::string file = folder.write("cut.trace", other.substr(0, other.size() - 100));
+  CHECK(unjudged_page(file, "makes another run", 2)["events"]["t"].size() == read_trace(file).records.size());
+}
+
+TEST_CASE("no command overwrites a recording that it reads, and a refused export leaves its file") {
+  const Folder folder;
+  const std::string recordings = write_other_recordings(folder, [](Recording&) {});
+  const std::string file = recordings + "/rank-1.recording", before = testing::read(file);
+  for (const char* command : {"export --out ", "report --out ", "replay --trace ", "replay --to-scenario "})
+    CHECK_THAT(call(std::string(command).append(file).append(" ").append(recordings)).err, Contains("would be lost"));
+  CHECK(testing::read(file) == before);
+  CHECK(call("export --format tla --records-only " + recordings + " --out " + folder.write("T.tla", "old")).code == 2);
+  CHECK(testing::read(folder / "T.tla") == "old");
+}
+
+TEST_CASE("a message says which file of a stored run is wrong") {
+  const Folder folder;
+  const std::string recordings = write_other_recordings(folder, [](Recording&) {}), out = " --out " + (folder / "p");
+  CHECK_THAT(call("report " + recordings + "/rank-0.recording" + out).err, Contains("give the folder"));
+  CHECK_THAT(call("export " + recordings + "/rank-0.recording").err, Contains("give the folder"));
+  CHECK_THAT(call("report nope.trace --records-only" + out).err, Contains("No such file"));
+  REQUIRE(call("replay " + recordings + " --trace " + (folder / "r.trace")).code == 0);
+  unjudged_page(folder / "r.trace", "a run on ranks");
+  CHECK(call("diff --records-only " + recordings + " " + (folder / "r.trace")).code == 2);
+  std::filesystem::remove(recordings + "/rank-0.recording");
+  CHECK_THAT(call("report " + recordings + out).err, Contains("rank-0.recording': No such file"));
+}
+
+TEST_CASE("diff compares the names of modules if the traces have different formats") {
   const Folder folder;
   trace_of_first(folder);
-  const std::string bytes = testing::read(folder / "first.trace");
-  const std::string file = folder.write("cut.trace", bytes.substr(0, bytes.size() - 100));
-  const nlohmann::json data = unjudged_page(file, "damaged or incomplete", 2);
-  CHECK(data["events"]["t"].size() == read_trace(file).records.size());
-  CHECK_THAT(call("report " + file + " --out " + (folder / "p.html")).err, Contains("it ends inside chunk"));
+  CHECK_THAT(call("diff " + old_trace + " " + (folder / "first.trace")).out,
+             Contains("The runs part after") && !Contains("after 6 equal") && !Contains("path:"));
 }
 
 TEST_CASE("with --records-only nothing is executed") {
@@ -175,7 +215,7 @@ TEST_CASE("recordings that cannot be executed again are shown and exported, and 
     why = "differs";
     recordings = write_other_recordings(folder, [](Recording& r) { ++std::get<Finished>(r.entries.back()).digest; });
   }
-  const nlohmann::json data = unjudged_page(recordings, why);
+  const nlohmann::json data = unjudged_page(recordings, why, why == "differs" ? 1 : 3);
   CHECK_THAT(data["missing"].get<std::string>(), Contains("A recording has only the messages"));
   CHECK(data["bands"][0]["crash"] == true);
 
@@ -200,16 +240,17 @@ TEST_CASE("diff compares the same kind of records if only one folder can be repl
   CHECK(call("diff " + changed + " tests/compatibility/a9898f9/recording").code == 0);
 }
 
-TEST_CASE("a damaged recording is named with the place and the cause, and its run is not judged") {
+TEST_CASE("a damaged recording is named with the place and the cause, and its good part is replayed") {
   const Folder folder;
   const std::string recordings = write_other_recordings(folder, [](Recording&) {});
   std::string bytes = testing::read(recordings + "/rank-1.recording");
   bytes.at(bytes.size() - 3) ^= 1;
   folder.write("r/rank-1.recording", bytes);
-  unjudged_page(recordings, "damaged or incomplete", 2);
+  CHECK(call("report " + recordings + " --out " + (folder / "p.html")).code == 0);
+  CHECK_THAT(data_of(testing::read(folder / "p.html")).value("note", ""), Contains("was cut or damaged"));
   const Ran replayed = call("replay " + recordings);
-  CHECK(replayed.code == 2);
-  CHECK(replayed.out.empty());
+  CHECK(replayed.code == 0);
+  CHECK_THAT(replayed.err, Contains("rank-1.recording' ends at byte"));
   const Ran exported = call("export " + recordings);
   CHECK(exported.code == 2);
   CHECK_THAT(exported.err, Contains("rank-1.recording' ends at byte") && Contains("the checksum of an entry is wrong"));

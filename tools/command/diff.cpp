@@ -32,7 +32,7 @@ class Diff final : public Command {
             .exit_codes =
                 "  0  the traces have the same events\n"
                 "  1  they differ\n"
-                "  2  a trace is damaged or missing\n"};
+                "  2  a trace is damaged or missing, or only one of the runs has all its events\n"};
   }
 
   void declare(Options& options) override {
@@ -54,6 +54,12 @@ class Diff final : public Command {
       if (const auto note = note_on_missing_events(*run)) complain(*note, console);
     }
     const Trace &a = first.trace, &b = second.trace;
+    if (a.missing.has_value() != b.missing.has_value()) {
+      complain((a.missing ? b_ : a_) + " has all events of its run, and " + (a.missing ? a_ : b_) +
+                   " has only messages and faults: compare two traces, or two folders of recordings",
+               console);
+      return bad_input;
+    }
     const LiveNames live;
     const TraceDiff difference = compare(a, b, live);
     print(difference, a, b, live, console.out, context_);

@@ -1,6 +1,7 @@
 // faultline export: writes a trace in a format of other programs.
 #include <fstream>
 #include <ostream>
+#include <sstream>
 
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
@@ -70,7 +71,9 @@ int Export::run(Console& console) {
              console);
     return bad_input;
   }
-  if (const auto wrong = why_not_writable(out_, {trace_})) {
+  auto wrong = why_overwrites_recording(out_, trace_);
+  if (!wrong) wrong = why_not_writable(out_, {trace_});
+  if (wrong) {
     complain(*wrong, console);
     return bad_input;
   }
@@ -82,14 +85,18 @@ int Export::run(Console& console) {
   if (trace.problem && trace.records.empty()) return bad_input;
   if (const auto note = note_on_missing_events(stored)) complain(*note, console);
 
+  // These formats may be refused, and the file must then stay as it is.
+  const bool may_refuse = format_ == "tla" || format_ == "scenario";
+  std::ostringstream accepted;
+  if (const auto problem = may_refuse ? write(trace, format_, accepted) : std::nullopt) {
+    complain(*problem, console);
+    return bad_input;
+  }
   std::ofstream file;
   if (!out_.empty()) file.open(out_, std::ios::binary);
   std::ostream& out = out_.empty() ? console.out : file;
-  if (out)
-    if (auto problem = write(trace, format_, out)) {
-      complain(*problem, console);
-      return bad_input;
-    }
+  if (may_refuse) out << accepted.str();
+  else if (out) write(trace, format_, out);
   out.flush();
   if (!out && !out_.empty()) {
     complain(out_ + " cannot be written", console);

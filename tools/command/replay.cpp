@@ -87,6 +87,11 @@ class Replay final : public Command {
   int run(Console& console) override {
     require(!arguments_.folder.empty(),
             "replay needs a FOLDER, which `mpirun ... faultline-mpi run FILE --record FOLDER` makes");
+    for (const std::string& out : {arguments_.trace, arguments_.scenario})
+      if (const auto wrong = why_overwrites_recording(out, arguments_.folder)) {
+        complain(*wrong, console);
+        return bad_input;
+      }
     return replay(arguments_, console);
   }
 
@@ -101,7 +106,8 @@ int replay(const ReplayArguments& arguments, Console& console) {
   auto read = load_recordings(arguments.folder);
   if (const auto* problem = std::get_if<std::string>(&read)) {
     complain(*problem, console);
-    if (read_recordings(arguments.folder).index() == 0) name_other_commands(arguments.folder, console);
+    if (std::holds_alternative<std::vector<Recording>>(read_recordings(arguments.folder)))
+      name_other_commands(arguments.folder, console);
     return bad_input;
   }
   if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {

@@ -1,10 +1,8 @@
 // faultline report: writes a page that shows runs.
 #include <filesystem>
-#include <fstream>
 #include <ostream>
 #include <variant>
 
-#include "nodes/native_program.hpp"
 #include "sim/engine/trace_file.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -19,32 +17,33 @@
 namespace faultline::tools {
 namespace {
 
-bool is_trace(const std::string& file) {
-  std::ifstream in(file, std::ios::binary);
-  std::string begin(8, '\0');
-  return in.read(begin.data(), 8) && begin == "FAULTLIN";
-}
+/// A trace may be cut because its run had no end and was killed. A page keeps all records in memory.
+constexpr std::size_t most_records_after_cut = 2'000'000;
 
-/// Compares a run with the records of a trace, and asks the run to stop at the first difference.
+/// Compares a run with the records of a trace, and asks the run to stop at the first difference. The run may
+/// go on after the last record of a trace that is cut.
 class TraceComparison final : public Sink {
  public:
-  explicit TraceComparison(const Trace& trace) : records_(trace.records) {}
+  explicit TraceComparison(const Trace& trace) : records_(trace.records), is_cut_(!trace.trailer) {}
 
   void add(const Record& r) override {
     const auto fields = [](const Record& of) {
       return std::tie(of.at, of.cause, of.kind, of.process, of.peer, of.number, of.path, of.type, of.body);
     };
-    if (differs_ || equal_ == records_.size() || fields(r) != fields(records_[equal_])) differs_ = true;
+    if (is_cut_ && equal_ == records_.size()) ++after_cut_;
+    else if (differs_ || equal_ == records_.size() || fields(r) != fields(records_[equal_])) differs_ = true;
     else ++equal_;
-    if (differs_ || Interrupt::asked()) stop_ = true;
+    if (differs_ || is_too_long() || Interrupt::asked()) stop_ = true;
   }
   bool is_same_run() const { return !differs_ && equal_ == records_.size(); }
+  bool is_too_long() const { return after_cut_ > most_records_after_cut; }
   std::size_t count_equal_records() const { return equal_; }
   const std::atomic<bool>& stop() const { return stop_; }
 
  private:
   const std::vector<Record>& records_;
-  std::size_t equal_ = 0;
+  const bool is_cut_;
+  std::size_t equal_ = 0, after_cut_ = 0;
   bool differs_ = false;
   std::atomic<bool> stop_ = false;
 };
@@ -61,7 +60,8 @@ class Report final : public Command {
                 "which `faultline fuzz` writes its failures, the page begins with a list of the runs, and compares two "
                 "of them from their first difference. A trace or a folder of recordings is executed again and judged, "
                 "if that gives the same run. Otherwise the page shows the stored records, without verdicts and "
-                "states, and says why. The run is then not judged, so the exit code is 3.",
+                "states, and says why. The run is then not judged, so the exit code is 3, or 1 if a replay differs "
+                "from its recordings.",
             .examples =
                 "  faultline report scenarios/raft_partition.json\n"
                 "  faultline report scenarios/raft_partition.json --seed 7 --out run.html\n"
@@ -88,13 +88,13 @@ class Report final : public Command {
   /// Each of these runs something and adds it to the page. Returns an ExitCode.
   int add_scenario(const std::string& file, Console&);
   int add_stored(const std::string& file, Console&);
-  int add(const Loaded&, const RunResult&, const RunLog&, Console&);
+  int add(const Loaded&, const RunResult&, const RunLog&, Console&, const std::string& note = {});
 
   /// An ExitCode if the run was added to the page. Otherwise the reason, which follows "because" in a sentence.
   using Attempt = std::variant<int, std::string>;
   Attempt add_executed_again(const StoredRun&, Console&);
   Attempt add_simulated_again(const StoredRun&, Console&);
-  Attempt add_replayed(const std::string& folder, Console&);
+  Attempt add_replayed(const StoredRun&, Console&);
   bool has_several_runs() const { return files_.size() > 1 || std::filesystem::is_directory(files_.front()); }
 
   std::vector<std::string> files_;
@@ -102,7 +102,7 @@ class Report final : public Command {
   std::optional<std::uint64_t> seed_;
   std::vector<std::string> sets_;
   bool records_only_ = false;
-  bool has_unjudged_run_ = false;
+  bool has_unjudged_run_ = false, has_divergence_ = false;
   std::vector<PageRun> runs_;
 };
 
@@ -115,7 +115,10 @@ ScenarioRunOptions options_for(RunLog& log, std::uint64_t seed) {
 int Report::run(Console& console) {
   require(!files_.empty(), "report needs a FILE: a scenario, a trace or a folder");
   const std::string& first = files_.front();
-  const auto is_past = [](const std::string& file) { return has_recordings(file) || is_trace(file); };
+  const auto is_past = [&](const std::string& file) {
+    std::error_code none;
+    return is_stored_run(file) || (records_only_ && file != "-" && !std::filesystem::exists(file, none));
+  };
   const auto past = std::ranges::find_if(files_, is_past);
   require(past == files_.end() || (!seed_ && sets_.empty()),
           "--seed and --set are for scenarios: " + (past == files_.end() ? first : *past) +
@@ -124,14 +127,18 @@ int Report::run(Console& console) {
           "--records-only is for traces and folders of recordings, because a scenario has no records");
   std::string out = out_;
   if (out.empty()) out = (first == "-" ? "run" : std::filesystem::weakly_canonical(first).stem().string()) + ".html";
-  if (const auto wrong = why_not_writable(out, files_)) {
+  const std::vector<std::string> files = past == files_.end() ? scenario_files(files_) : files_;
+  auto wrong = why_not_writable(out, files);
+  for (const std::string& file : files)
+    if (!wrong) wrong = why_overwrites_recording(out, file);
+  if (wrong) {
     complain(*wrong, console);
     return bad_input;
   }
 
   Interrupt interrupt;
   int worst = as_expected;
-  for (const std::string& file : past == files_.end() ? scenario_files(files_) : files_)
+  for (const std::string& file : files)
     worst = std::max(worst, is_past(file) ? add_stored(file, console) : add_scenario(file, console));
   if (runs_.empty()) return worst;
   if (const auto problem = write_file(out, page_of(out, runs_))) {
@@ -143,8 +150,10 @@ int Report::run(Console& console) {
   return worst;
 }
 
-int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log, Console& console) {
-  runs_.push_back(page_run(loaded, result, log));
+int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log, Console& console,
+                const std::string& note) {
+  if (!note.empty()) complain(note, console);
+  runs_.push_back(page_run(loaded, result, log, note));
   if (has_several_runs()) console.out << title_text(loaded) << ": ";
   print_verdict(loaded, result, console);
   return exit_code(result);
@@ -162,65 +171,88 @@ int Report::add_scenario(const std::string& file, Console& console) {
   return add(loaded, result, log, console);
 }
 
-/// A run that is not judged gives no exit code of its own, so that it hides no violation in another run.
+/// A run that is not judged does not give the exit code 3 here, so that it hides no violation in another run.
 int Report::add_stored(const std::string& file, Console& console) {
   const StoredRun stored = read_stored_run(file);
   const Trace& trace = stored.trace;
   if (trace.problem) complain(*trace.problem, console);
   else if (trace.records.empty()) complain(file + " has no records", console);
-  if (trace.records.empty()) return bad_input;
+  if (trace.records.empty() && (!trace.problem || trace.header.scenario.empty())) return bad_input;
+  has_divergence_ = false;
   const Attempt attempt = add_executed_again(stored, console);
   if (const int* code = std::get_if<int>(&attempt)) return *code;
 
   const std::string& why = std::get<std::string>(attempt);
+  if (trace.records.empty()) {
+    complain("there is no page of " + file + ", because " + printable(why), console);
+    return bad_input;
+  }
   runs_.push_back(page_run(make_unjudged_run(stored, why)));
   has_unjudged_run_ = true;
   if (has_several_runs()) console.out << runs_.back().name << ": ";
   console.out << "not judged, because " << printable(why) << "; the page shows the stored records\n";
+  if (has_divergence_) return not_expected;
   return trace.problem ? bad_input : as_expected;
 }
 
 Report::Attempt Report::add_executed_again(const StoredRun& stored, Console& console) {
-  if (stored.trace.problem) return "a file of the run is damaged or incomplete";
   if (stored.why_no_replay) return *stored.why_no_replay;
   if (records_only_) return "of the option --records-only";
   Attempt attempt;
   try {
-    attempt = stored.is_recorded ? add_replayed(stored.path, console) : add_simulated_again(stored, console);
+    attempt = stored.is_recorded ? add_replayed(stored, console) : add_simulated_again(stored, console);
   } catch (const std::runtime_error& error) {
     attempt = reason_of(error);
   }
-  nodes::native_programs() = {};  // a replay has set it, and the next file may be a scenario
-  if (attempt.index() == 1 && Interrupt::asked()) return "the new execution of the run was interrupted";
+  if (std::holds_alternative<std::string>(attempt) && Interrupt::asked())
+    return "the new execution of the run was interrupted";
   return attempt;
 }
 
 /// The verdicts of a new run are those of the trace only if every record is the same.
 Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& console) {
-  const auto read = load_text(stored.trace.header.scenario, stored.path);
+  const Trace& trace = stored.trace;
+  if (!trace.records.empty() && trace.records.back().kind == Kind::End &&
+      trace.records.back().number == static_cast<std::uint64_t>(EndReason::Interrupted))
+    return "the run was interrupted";
+  const auto read = load_text(trace.header.scenario, stored.path);
   if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
   const Loaded& loaded = std::get<Loaded>(read);
   RunLog log;
-  TraceComparison comparison(stored.trace);
-  ScenarioRunOptions options = options_for_page(log, stored.trace.header.seed);
+  TraceComparison comparison(trace);
+  ScenarioRunOptions options = options_for_page(log, trace.header.seed);
   options.sinks.push_back(&comparison);
   options.stop = &comparison.stop();
   const RunResult result = run_scenario(loaded, options);
-  if (comparison.is_same_run()) return add(loaded, result, log, console);
+  if (comparison.is_too_long())
+    return "the trace was cut, and its run goes on for more than " + std::to_string(most_records_after_cut) +
+           " records";
+  const std::string note = "The trace was cut after " + std::to_string(trace.records.size()) +
+                           " records. The page and the verdict are of the run made again from its scenario and seed. "
+                           "No stored record differs from this run.";
+  if (comparison.is_same_run()) return add(loaded, result, log, console, trace.trailer ? "" : note);
+  // A simulated process starts at time 0, and a rank starts later.
+  if (comparison.count_equal_records() == 0 && trace.records.front().at > Time{})
+    return "the trace is of a run on ranks, which only its folder of recordings can repeat";
   return "this program makes another run of the scenario, from record #" +
-         std::to_string(comparison.count_equal_records()) +
-         " on (the protocol or the simulator has changed, or the run was on ranks or was interrupted)";
+         std::to_string(comparison.count_equal_records()) + " on (the protocol or the simulator has changed)";
 }
 
-Report::Attempt Report::add_replayed(const std::string& folder, Console& console) {
-  auto read = load_recordings(folder);
-  if (const auto* problem = std::get_if<std::string>(&read)) return *problem;
-  if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
-  auto& [loaded, seed, recordings] = std::get<Recorded>(read);
-  RunLog log;
-  const Replayed replayed = replay_run(loaded, std::move(recordings), options_for(log, seed));
-  if (!replayed.divergence) return add(loaded, replayed.result, log, console);
-  return reason_of(*replayed.divergence, folder);
+Report::Attempt Report::add_replayed(const StoredRun& stored, Console& console) {
+  const std::string note =
+      "A recording was cut or damaged. The page and the verdict are of a replay of its good part, in which its rank "
+      "counts as killed there.";
+  int code = as_expected;
+  const auto why = try_replay(stored.path, [&](Recorded& recorded) {
+    RunLog log;
+    const Replayed replayed =
+        replay_run(recorded.loaded, std::move(recorded.recordings), options_for(log, recorded.seed));
+    has_divergence_ = replayed.divergence.has_value();
+    if (!has_divergence_) code = add(recorded.loaded, replayed.result, log, console, stored.trace.problem ? note : "");
+    return replayed.divergence;
+  });
+  if (why) return *why;
+  return code;
 }
 
 }  // namespace

@@ -297,7 +297,12 @@ ScenarioRunOptions options_for_page(RunLog& log, std::uint64_t seed) {
 }
 
 PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& log) {
-  const ordered_json data = document(loaded, result, log);
+  return page_run(loaded, result, log, {});
+}
+
+PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& log, const std::string& note) {
+  ordered_json data = document(loaded, result, log);
+  if (!note.empty()) data["note"] = note;
   PageRun run{.name = data["name"],
               .headline = data["headline"],
               .verdict = data["verdict"],

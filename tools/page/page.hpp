@@ -21,6 +21,8 @@ ScenarioRunOptions options_for_page(RunLog&, std::uint64_t seed);
 
 /// The log must have been a sink of the run, and the run must have been measured.
 PageRun page_run(const Loaded&, const RunResult&, const RunLog&);
+/// The page shows `note` above the run, unless it is empty.
+PageRun page_run(const Loaded&, const RunResult&, const RunLog&, const std::string& note);
 struct UnjudgedRun;
 /// The verdict of the result is "not judged".
 PageRun page_run(const UnjudgedRun&);

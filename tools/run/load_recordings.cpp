@@ -1,11 +1,19 @@
 #include "tools/run/load_recordings.hpp"
 
+#include <algorithm>
+
 #include "nodes/native_program.hpp"
 
 namespace faultline::tools {
 namespace {
 
-constexpr const char* first_file = "rank-0.recording";
+std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& folder) {
+  std::vector<std::filesystem::path> files;
+  std::error_code problem;
+  for (std::filesystem::directory_iterator at(folder, problem), end; !problem && at != end; at.increment(problem))
+    if (at->path().filename().string().starts_with("rank-")) files.push_back(at->path());
+  return files;
+}
 
 }  // namespace
 
@@ -25,7 +33,17 @@ std::variant<std::vector<Recording>, std::string> read_recordings(const std::fil
   return all;
 }
 
-bool has_recordings(const std::filesystem::path& folder) { return std::filesystem::exists(folder / first_file); }
+bool has_recordings(const std::filesystem::path& folder) {
+  return std::ranges::any_of(files_of_ranks(folder), [](const auto& file) { return file.extension() == ".recording"; });
+}
+
+std::optional<std::string> why_overwrites_recording(const std::string& file, const std::filesystem::path& folder) {
+  std::error_code none;
+  for (const auto& recorded : files_of_ranks(folder))
+    if (std::filesystem::equivalent(file, recorded, none))
+      return file + " is read, and would be lost: write to another file";
+  return {};
+}
 
 std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const std::string& folder) {
   auto read = read_recordings(folder);
@@ -33,8 +51,6 @@ std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const 
   auto& recordings = std::get<std::vector<Recording>>(read);
   if (const auto why = why_no_replay(recordings[0]))
     return "the run in " + folder + " cannot be executed again, because " + *why;
-  for (const Recording& r : recordings)
-    if (r.is_damaged) return "the run in " + folder + " cannot be executed again, because " + *r.cut_short;
   const RecordingHead head = recordings[0].head;
   nodes::native_programs() = {nodes::NativePrograms::Mode::Replay, folder};
   auto scenario = load_text(head.scenario, folder);

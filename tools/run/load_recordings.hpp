@@ -14,8 +14,11 @@ struct Recorded {
   std::vector<Recording> recordings;
 };
 
-/// Has the folder the recordings of a run?
+/// Has the folder the recording of at least one rank?
 bool has_recordings(const std::filesystem::path& folder);
+
+/// Returns a sentence if `file` is one of the files that the ranks have left in `folder`.
+std::optional<std::string> why_overwrites_recording(const std::string& file, const std::filesystem::path& folder);
 
 /// Reads all recordings of a run, by rank. Returns a sentence if that is impossible.
 std::variant<std::vector<Recording>, std::string> read_recordings(const std::filesystem::path& folder);

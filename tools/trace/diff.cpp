@@ -12,7 +12,7 @@ namespace {
 /// Names the fields that differ between two records, with both values.
 class Fields {
  public:
-  Fields(const TraceText& a, const TraceText& b) : a_(a), b_(b) {}
+  Fields(const TraceText& a, const TraceText& b, bool compares_paths) : a_(a), b_(b), compares_paths_(compares_paths) {}
 
   std::vector<std::string> of(const Record& a, const Record& b) {
     differs("time", time_text(a.at), time_text(b.at));
@@ -21,7 +21,10 @@ class Fields {
     differs("peer", process_text(a.peer), process_text(b.peer));
     differs("cause", cause(a), cause(b));
     if (a.number != b.number) differs("number", number(a), number(b));
-    differs("path", quoted(a.path), quoted(b.path));
+    const std::string module_a = a_.module(a.path), module_b = b_.module(b.path);
+    if (compares_paths_) differs("path", quoted(a.path), quoted(b.path));
+    if (!compares_paths_ || (!module_a.empty() && !module_b.empty()))
+      differs("module", quoted(module_a), quoted(module_b));
     if (a.type != b.type) differs("type", type(a_, a), type(b_, b));
     if (a.body != b.body) bodies(a, b);
     return std::move(found_);
@@ -46,7 +49,16 @@ class Fields {
   static std::string shown(const TraceText& text, const Record& r) {
     return r.body.empty() ? "nothing" : text.label(r, 200);
   }
-  static std::string quoted(std::string_view text) { return '\'' + std::string(text) + '\''; }
+  static std::string quoted(std::string_view text) {
+    constexpr std::string_view digits = "0123456789abcdef";
+    std::string out = "'";
+    for (const char c : text) {
+      const auto byte = static_cast<unsigned char>(c);
+      if (byte >= ' ' && byte < 127 && c != '\\') out += c;
+      else out += std::string("\\x") + digits[byte >> 4] + digits[byte & 15];
+    }
+    return out + '\'';
+  }
   static std::string type(const TraceText& text, const Record& r) {
     return r.type == 0 ? "none" : text.type(r.type) + " (id " + std::to_string(r.type) + ')';
   }
@@ -59,12 +71,13 @@ class Fields {
 
   const TraceText& a_;
   const TraceText& b_;
+  const bool compares_paths_;
   std::vector<std::string> found_;
 };
 
-bool equal(const Record& a, const Record& b) {
+bool equal_but_for_path(const Record& a, const Record& b) {
   return a.at == b.at && a.cause == b.cause && a.kind == b.kind && a.process == b.process && a.peer == b.peer &&
-         a.number == b.number && a.path == b.path && a.type == b.type && a.body == b.body;
+         a.number == b.number && a.type == b.type && a.body == b.body;
 }
 
 /// The first line in which two texts differ, in both versions.
@@ -123,12 +136,17 @@ void print_counts(const TraceDiff& diff, std::ostream& out) {
 TraceDiff compare(const Trace& a, const Trace& b, const Names& live) {
   TraceDiff diff;
   diff.header = header_differences(a.header, b.header);
+  const TraceText text_a(a, live), text_b(b, live);
+  const bool compares_paths = a.format == b.format;  // each format has its own encoding of paths
+  const auto equal = [&](const Record& x, const Record& y) {
+    return equal_but_for_path(x, y) &&
+           (compares_paths ? x.path == y.path : text_a.module(x.path) == text_b.module(y.path));
+  };
   const auto [in_a, in_b] =
       std::mismatch(a.records.begin(), a.records.end(), b.records.begin(), b.records.end(), equal);
   diff.same = static_cast<std::uint64_t>(in_a - a.records.begin());
   if (in_a != a.records.end() && in_b != b.records.end()) {
-    const TraceText text_a(a, live), text_b(b, live);
-    diff.fields = Fields(text_a, text_b).of(*in_a, *in_b);
+    diff.fields = Fields(text_a, text_b, compares_paths).of(*in_a, *in_b);
   }
   diff.records_a = a.records.size();
   diff.records_b = b.records.size();

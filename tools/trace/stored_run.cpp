@@ -1,5 +1,7 @@
 #include "tools/trace/stored_run.hpp"
 
+#include <fstream>
+
 #include "nodes/native_program.hpp"
 #include "sim/recording/recorded_trace.hpp"
 #include "sim/scenario/write.hpp"
@@ -26,13 +28,7 @@ class TraceInMemory final : public Sink {
   }
 
   Trace finish(TraceHeader header, const MergedRun& run) {
-    trace_.bytes = std::make_shared<const std::string>(std::move(bytes_));
-    std::size_t at = 0;
-    for (Record& r : trace_.records)
-      for (std::string_view* text : {&r.path, &r.body}) {
-        *text = std::string_view(*trace_.bytes).substr(at, text->size());
-        at += text->size();
-      }
+    keep_texts(trace_, std::move(bytes_));
     std::string plan;
     for (const Fault& fault : run.resolved()) plan += (plan.empty() ? "" : ",") + to_json(fault);
     trace_.header = std::move(header);
@@ -47,25 +43,41 @@ class TraceInMemory final : public Sink {
   Trace trace_;
 };
 
-/// Returns the trace of the replay, or the reason why there is none.
-std::variant<Trace, std::string> trace_of_replay(const StoredRun& run) {
-  auto read = load_recordings(run.path);
-  if (auto* problem = std::get_if<std::string>(&read)) return std::move(*problem);
-  if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
-  auto& [loaded, seed, recordings] = std::get<Recorded>(read);
-  loaded.scenario.seed = seed;
-  LiveNames names;
-  TraceInMemory trace(names);
-  faultline::Replay replay(loaded.scenario, loaded.deployment, std::move(recordings), {.sink = &trace});
-  for (const Simulator* part : replay.parts()) names.watch(part);
-  while (replay.step()) {}
-  if (replay.divergence()) return reason_of(*replay.divergence(), run.path);
-  return trace.finish({loaded.text, seed, run.trace.header.tool}, replay);
+bool file_begins_with(const std::string& file, std::string_view letters) {
+  std::error_code none;
+  if (!std::filesystem::is_regular_file(file, none)) return false;  // reading would empty a pipe
+  std::ifstream in(file, std::ios::binary);
+  std::string begin(letters.size(), '\0');
+  return in.read(begin.data(), std::ssize(begin)) && begin == letters;
 }
 
 }  // namespace
 
+bool is_stored_run(const std::string& path) {
+  return has_recordings(path) || file_begins_with(path, "FAULTLIN") || file_begins_with(path, "FAULTREC");
+}
+
+std::optional<std::string> try_replay(const std::string& folder,
+                                      const std::function<std::optional<ReplayDivergence>(Recorded&)>& replay) {
+  std::optional<std::string> why;
+  try {
+    auto read = load_recordings(folder);
+    if (const auto* problem = std::get_if<std::string>(&read)) why = *problem;
+    else if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) why = reason_of(*problems);
+    else if (const auto divergence = replay(std::get<Recorded>(read))) why = reason_of(*divergence, folder);
+  } catch (const std::runtime_error& error) {
+    why = reason_of(error);
+  }
+  nodes::native_programs() = {};  // load_recordings() has set it
+  return why;
+}
+
 StoredRun read_stored_run(const std::string& path) {
+  if (file_begins_with(path, "FAULTREC")) {
+    StoredRun single{path, {}};
+    single.trace.problem = path + " is the recording of only one rank: give the folder that it is in";
+    return single;
+  }
   std::error_code none;
   if (!std::filesystem::is_directory(path, none)) return {path, read_trace(path)};
   StoredRun run{path, {}, true};
@@ -76,20 +88,23 @@ StoredRun read_stored_run(const std::string& path) {
   }
   const auto& recordings = std::get<std::vector<Recording>>(read);
   run.trace = trace_of_recordings(recordings);
-  run.why_no_replay = run.trace.problem ? "a recording is damaged" : why_no_replay(recordings.front());
+  run.why_no_replay = why_no_replay(recordings.front());
   return run;
 }
 
 StoredRun completed_by_replay(StoredRun run) {
   if (!run.is_recorded || run.trace.problem || run.why_no_replay) return run;
-  try {
-    auto replayed = trace_of_replay(run);
-    if (auto* trace = std::get_if<Trace>(&replayed)) run.trace = std::move(*trace);
-    else run.why_no_replay = std::get<std::string>(std::move(replayed));
-  } catch (const std::runtime_error& error) {
-    run.why_no_replay = reason_of(error);
-  }
-  nodes::native_programs() = {};  // load_recordings() has set it
+  run.why_no_replay = try_replay(run.path, [&](Recorded& recorded) {
+    auto& [loaded, seed, recordings] = recorded;
+    loaded.scenario.seed = seed;
+    LiveNames names;
+    TraceInMemory trace(names);
+    faultline::Replay replay(loaded.scenario, loaded.deployment, std::move(recordings), {.sink = &trace});
+    for (const Simulator* part : replay.parts()) names.watch(part);
+    while (replay.step()) {}
+    if (!replay.divergence()) run.trace = trace.finish({loaded.text, seed, run.trace.header.tool}, replay);
+    return replay.divergence();
+  });
   return run;
 }
 

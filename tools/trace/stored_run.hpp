@@ -3,9 +3,12 @@
 //
 // Each reason in this file follows "because" in a sentence.
 #pragma once
+#include <functional>
+
 #include "sim/engine/trace_file.hpp"
 #include "sim/recording/replay.hpp"
 #include "sim/scenario/problem.hpp"
+#include "tools/run/load_recordings.hpp"
 
 namespace faultline::tools {
 
@@ -15,6 +18,14 @@ struct StoredRun {
   bool is_recorded = false;
   std::optional<std::string> why_no_replay{};  ///< of recordings, if it is known that a replay is impossible
 };
+
+/// Is it a trace, a folder of recordings, or a single recording?
+bool is_stored_run(const std::string& path);
+
+/// Loads the recordings of a folder, and gives them to `replay`. Returns the reason if that fails or finds a
+/// divergence.
+std::optional<std::string> try_replay(const std::string& folder,
+                                      const std::function<std::optional<ReplayDivergence>(Recorded&)>& replay);
 
 /// Executes nothing.
 StoredRun read_stored_run(const std::string& path);

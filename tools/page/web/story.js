@@ -99,5 +99,6 @@ export function tellStory(run, view) {
   $("story").replaceChildren(...about.story.map((line, i) => storyLine(line, i, view)));
   if (about.missing) tellMissing(about.missing);
   else tellVerdicts(about, view);
+  if (about.note) Object.assign($("missing"), {textContent: about.note, hidden: false});
   tellLegend(run, view);
 }

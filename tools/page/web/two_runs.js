@@ -135,9 +135,9 @@ export function showPair(runs, numbers) {
   $("run").textContent = changes ? `${names}. What was changed: ${changes}` : `${names}, seed ${a.seed}`;
   $("headline").textContent = pair.difference.text;
   $("headline").className = "long";
-  const missing = [a, b].map(({missing}, k) => missing ? `${ORDER[k]} run: ${missing}` : "");
+  const missing = [a, b].map(({missing, note}, k) => missing || note ? `${ORDER[k]} run: ${missing ?? note}` : "");
   $("missing").textContent = missing.join(" ").trim();
-  $("missing").hidden = !a.missing && !b.missing;
+  $("missing").hidden = !$("missing").textContent;
   const button = (text, name, onclick) =>
       make("button", {class: "word", "aria-label": name, title: name, onclick}, text);
   const tools = make(
