@@ -211,7 +211,12 @@ class Search {
   }
   void load() {
     SavedFile file(options_.file, "rb");
-    if (file.read_text() != format) throw std::runtime_error(options_.file + " has no search of this version");
+    const std::string found = file.read_text();
+    const std::string_view name = format.substr(0, format.rfind(' ') + 1);
+    if (found.starts_with(name) && (found.size() > format.size() || found > format))
+      throw std::runtime_error(options_.file +
+                               " has a search of a later version: you need a later release of Faultline");
+    if (found != format) throw std::runtime_error(options_.file + " has no search of this version");
     if (file.read_text() != options_.identity)
       throw std::runtime_error(options_.file + " has a search of another scenario, or with other options");
     for (std::uint64_t* n : {&result_.states, &result_.transitions, &result_.depth, &result_.ends, &left_in_level_})
