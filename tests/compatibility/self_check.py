@@ -64,6 +64,7 @@ CASES = [
     ("replays", "", entry_with(digest="0"), "the digest is"),
     ("replays", "", file_with("replayed.jsonl", b'"kind":"Send"', b'"kind":"Sent"'), "a record is"),
     ("searches", "", file_with("small.search", b"search 2", b"search 1"), "ends with 2"),
+    ("searches", "", file_with("small.search", b"search 2", b"search 3"), "you need a later release"),
     ("searches", "", entry_with(file="absent.search"), "the search begins with"),
     ("searches", "", entry_with(result={"states": 1}), '"states" of the result'),
     ("sweeps", "", file_with("scenarios/tiny.json", b"300ms", b"301ms"), "is of another scenario"),
@@ -112,6 +113,22 @@ def damaged_entries(root, build):
         yield problems_of(root, build, section, damage(entry, fresh_copy(root))), sentence
 
 
+def wrong_programs(root, build):
+    """Each program is the right one, except for one line of shell."""
+    entry = json.loads((fresh_copy(root) / "release.json").read_text())["traces"][0]
+    junk = '[ "$4" = {} ] && echo junk && exit'
+    program = root.parent / "wrong/faultline"
+    program.parent.mkdir()
+    for line, sentence in [(junk.format("shiviz"), "events for ShiViz"),
+                           (junk.format("perfetto"), "perfetto is no JSON"),
+                           (junk.format("mermaid"), "no diagram"),
+                           (junk.format("scenario"), "scenario is no JSON"),
+                           ('[ "$1" = report ] && set -- "$@" --records-only', "the verdict on the page")]:
+        program.write_text(f'#!/bin/sh\n{line}\nexec "{pathlib.Path(build, "faultline").resolve()}" "$@"\n')
+        program.chmod(0o755)
+        yield problems_of(root, program.parent, "traces", entry), sentence
+
+
 def wrong_lists(root, build):
     fresh_copy(root)
     known = [{"release": RELEASE, "section": "names", "names": ["x"], "problem": "these names are missing: Gone"}]
@@ -134,7 +151,8 @@ def changed_releases(root):
 def main(build):
     with tempfile.TemporaryDirectory() as work:
         root = pathlib.Path(work, "releases")
-        results = [*damaged_entries(root, build), *wrong_lists(root, build), *changed_releases(root)]
+        results = [*damaged_entries(root, build), *wrong_programs(root, build), *wrong_lists(root, build),
+                   *changed_releases(root)]
     wrong = [f"expected a problem with: {sentence}\nfound: {problems}" for problems, sentence in results
              if not any(sentence in problem for problem in problems)]
     covered = {case[0] for case in CASES}
