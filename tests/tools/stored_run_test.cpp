@@ -150,6 +150,13 @@ TEST_CASE("a trace that is cut gets the verdict of the run made again, and the p
   CHECK(unjudged_page(file, "makes another run", 2)["events"]["t"].size() == read_trace(file).records.size());
 }
 
+TEST_CASE("the trace of an interrupted run is not judged, and the sentence says why") {
+  const Folder folder;
+  Trace trace = trace_of_first(folder);
+  trace.records.back().number = static_cast<std::uint64_t>(EndReason::Interrupted);
+  unjudged_page(write_other_trace(folder, trace), "because the run was interrupted");
+}
+
 TEST_CASE("no command overwrites a recording that it reads, and a refused export leaves its file") {
   const Folder folder;
   const std::string recordings = write_other_recordings(folder, [](Recording&) {});
