@@ -86,6 +86,8 @@ inline void hold(Script<ByzantineLeaderDetector>& h) {
   h.at(10, p1, P::Complain{p0});
   for (ProcessId q : {p0, p1, p2}) h.at(20, q, P::Trust{p1});
 }
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wmissing-braces"  // the state of a Byzantine epoch has one more level
 template <EpochDeciding P> void hold(Script<P>& h) {
   for (ProcessId q : {p0, p1, p2}) h.at(5, q, typename P::Init{1, p0, {}});
   h.at(6, p0, typename P::Propose{a}).at(10, p0, typename P::Decide{a});
@@ -94,6 +96,7 @@ template <EpochDeciding P> void hold(Script<P>& h) {
   h.at(13, p1, typename P::Propose{b});
   for (ProcessId q : {p0, p1, p2}) h.at(20, q, typename P::Decide{a});
 }
+#pragma GCC diagnostic pop
 template <RegisterPort P> void hold(Script<P>& h) {
   h.at(10, p0, typename P::Write{a}).at(20, p0, typename P::WriteReturn{});
   h.at(30, p1, typename P::Read{}).at(40, p1, typename P::ReadReturn{a});

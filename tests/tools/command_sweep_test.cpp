@@ -48,7 +48,7 @@ TEST_CASE("a sweep runs all combinations with the same seeds, and each run is th
   CHECK(column(csv, "seed")[9] == "7");
   const auto run = nlohmann::json::parse(
       call("run " + file + " --set network.latency=2ms --set network.loss=20% --seed 7 --json").out);
-  CHECK(column(csv, "digest")[9] == run["digest"]);
+  CHECK(column(csv, "digest")[9] == run["digest"].get<std::string>());
   CHECK(column(csv, "messages")[9] == run["messages"]["sent"].dump());
 }
 
@@ -130,7 +130,7 @@ TEST_CASE("settings that are joined change together") {
   CHECK_THAT(ran.out, Contains("2 combinations") && Contains("latency+until") && Contains("8ms+2s"));
   const auto run =
       nlohmann::json::parse(call("run " + file + " --set network.latency=8ms --set until=2s --seed 2 --json").out);
-  CHECK(column(read(out), "digest")[3] == run["digest"]);
+  CHECK(column(read(out), "digest")[3] == run["digest"].get<std::string>());
 }
 
 TEST_CASE("a wrong --vary is refused with its place") {

@@ -73,9 +73,9 @@ constexpr About promise(Needs needs, const BrokenModels& outside) {
 }
 /// A test algorithm. No other algorithm uses its port, so it becomes part of no other stack.
 template <int number> struct Outside {
-  static constexpr std::string_view names[] = {"Good", "Elsewhere", "Alive"}, name = names[number];
+  static constexpr std::string_view name = number == 0 ? "Good" : number == 1 ? "Elsewhere" : "Alive";
   using Port = FifoLink;
-  static constexpr BrokenModels says[] = {
+  static constexpr BrokenModels says[3] = {
       {{.without = {Assumption::Links}, .breaks = "NODUP", .why = "it counts badly"},
        {.without = {Assumption::Links}, .breaks = "LINKFIFO", .why = "it counts badly", .scenario = "late"},
        {.without = {Assumption::Stop}, .why = "it is simple"}},
