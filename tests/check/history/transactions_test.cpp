@@ -99,7 +99,7 @@ TEST_CASE("each anomaly of registers has its name and the levels that forbid it"
 namespace {
 
 Value steps_of(const char* name, const char* key, Value value) {
-  return Value::List{Value::List{name, key, std::move(value)}};
+  return Value::List{Value(Value::List{name, key, std::move(value)})};  // clang would copy a list, and not nest it
 }
 
 }  // namespace
