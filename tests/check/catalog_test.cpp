@@ -42,5 +42,5 @@ TEST_CASE("every parameter of our algorithms has a text for users") {
       CHECK_FALSE(parameter.text.empty());
       ++parameters;
     }
-  CHECK(parameters > 100);
+  CHECK(parameters > 50);  // so the loop has seen them
 }

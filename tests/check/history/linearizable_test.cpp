@@ -243,7 +243,7 @@ TEST_CASE("where no answer depends on the state, nothing was tested") {
   CHECK(judged(model_of<KeyValue>(), "put", 1) == 0);
   CHECK(judged(model_of<Counter>(), "add", 1) == 0);
   CHECK(judged(model_of<Queue>(), "enqueue", 1) == 0);
-  const Value::List write{"w", "x", 1}, read{"r", "x", {}};
+  const Value write = Value::List{"w", "x", 1}, read = Value::List{"r", "x", {}};
   CHECK(judged(model_of<MultiRegister>(), "txn", Value::List{write}, Value::List{write}) == 0);
   CHECK(judged(model_of<MultiRegister>(), "txn", Value::List{read}, Value::List{read}) == 1);
   CHECK(judged(model_of<CasRegister>(), "cas", Value::List{1, 2}, false) == 1);
