@@ -253,15 +253,31 @@ TEST_CASE("a damaged recording is named with the place and the cause, and its go
   std::string bytes = testing::read(recordings + "/rank-1.recording");
   bytes.at(bytes.size() - 3) ^= 1;
   folder.write("r/rank-1.recording", bytes);
-  CHECK(call("report " + recordings + " --out " + (folder / "p.html")).code == 0);
+  CHECK(call("report " + recordings + " --out " + (folder / "p.html")).code == 3);
   CHECK_THAT(data_of(testing::read(folder / "p.html")).value("note", ""), Contains("was cut or damaged"));
   const Ran replayed = call("replay " + recordings);
-  CHECK(replayed.code == 0);
+  CHECK(replayed.code == 3);  // never ok, because the lost part may have a violation
+  CHECK_THAT(replayed.out, Contains("\ninconclusive"));
+  CHECK_THAT(call("replay " + recordings + "/rank-1.recording").err, Contains("give the folder"));
   CHECK_THAT(replayed.err, Contains("rank-1.recording' ends at byte"));
   const Ran exported = call("export " + recordings);
   CHECK(exported.code == 2);
   CHECK_THAT(exported.err, Contains("rank-1.recording' ends at byte") && Contains("the checksum of an entry is wrong"));
   CHECK_THAT(exported.out, Contains(R"("kind":"Deliver")") && Contains(R"("whole":false)"));
+}
+
+TEST_CASE("an export beside the recordings may be written again") {
+  const Folder folder;
+  const std::string recordings = write_other_recordings(folder, [](Recording&) {});
+  for (int i = 0; i < 2; ++i) CHECK(call("export " + recordings + " --out " + recordings + "/rank-1.jsonl").code == 0);
+}
+
+TEST_CASE("a trace of release e648f02 that has lost all records gets no verdict") {
+  const Folder folder;
+  const std::string file = folder.write("cut.trace", testing::read(old_trace).substr(0, 3000));
+  const Ran ran = call("report " + file + " --out " + (folder / "p.html"));
+  CHECK(ran.code == 2);
+  CHECK_THAT(ran.err, Contains("its release made other runs"));
 }
 
 TEST_CASE("the trace of release e648f02 is shown and exported whole") {

@@ -215,6 +215,7 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
   if (!trace.records.empty() && trace.records.back().kind == Kind::End &&
       trace.records.back().number == static_cast<std::uint64_t>(EndReason::Interrupted))
     return "the run was interrupted";
+  if (trace.records.empty() && trace.format != trace_format) return "its release made other runs from the same seed";
   const auto read = load_text(trace.header.scenario, stored.path);
   if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
   const Loaded& loaded = std::get<Loaded>(read);
@@ -228,8 +229,9 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
     return "the trace was cut, and its run goes on for more than " + std::to_string(most_records_after_cut) +
            " records";
   const std::string note = "The trace was cut after " + std::to_string(trace.records.size()) +
-                           " records. The page and the verdict are of the run made again from its scenario and seed. "
-                           "No stored record differs from this run.";
+                           " records. The page and the verdict are of the run made again from its scenario and seed. " +
+                           (trace.records.empty() ? "No record could be compared, so the stored run may be another one."
+                                                  : "No stored record differs from this run.");
   if (comparison.is_same_run()) return add(loaded, result, log, console, trace.trailer ? "" : note);
   // A simulated process starts at time 0, and a rank starts later.
   if (comparison.count_equal_records() == 0 && trace.records.front().at > Time{})

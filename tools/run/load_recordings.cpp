@@ -7,11 +7,17 @@
 namespace faultline::tools {
 namespace {
 
+bool is_written_by_rank(const std::filesystem::path& file) {
+  const std::string name = file.filename().string(), ending = file.extension().string();
+  if (name.starts_with("program-")) return ending == ".output";
+  return name.starts_with("rank-") && (ending == ".recording" || ending == ".json" || ending == ".disk");
+}
+
 std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& folder) {
   std::vector<std::filesystem::path> files;
   std::error_code problem;
   for (std::filesystem::directory_iterator at(folder, problem), end; !problem && at != end; at.increment(problem))
-    if (at->path().filename().string().starts_with("rank-")) files.push_back(at->path());
+    if (is_written_by_rank(at->path())) files.push_back(at->path());
   return files;
 }
 
@@ -19,6 +25,8 @@ std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& f
 
 std::variant<std::vector<Recording>, std::string> read_recordings(const std::filesystem::path& folder) {
   std::vector<Recording> all;
+  if (folder.extension() == ".recording" && std::filesystem::is_regular_file(folder))
+    return folder.string() + " is the recording of only one rank: give the folder that it is in";
   if (!has_recordings(folder))
     return "there is no recording in \"" + folder.string() + "\": allowed is a folder that `faultline-mpi run FILE " +
            "--record FOLDER` has made";

@@ -49,7 +49,8 @@ std::string untyped_json(const Record& r) {
 /// A path that people can read. Where it has the number of a field, the name of the algorithm stands instead.
 std::string place_text(const std::string& module, std::string_view path) {
   const bool readable = std::all_of(path.begin(), path.end(), [](char c) { return c > ' ' && c < 127; });
-  return readable || module.empty() ? std::string(path) : module;
+  if (readable) return std::string(path);
+  return module.empty() ? "an unknown module" : module;
 }
 
 std::string labelled(const std::string& type, const std::string& body_json, std::size_t width) {
