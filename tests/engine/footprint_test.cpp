@@ -27,6 +27,11 @@ std::int64_t bytes_live = 0;  // with the allocator's own word for each block
 // AddressSanitizer has its own operator new. So builds with it leave out the tests that count allocations.
 #ifndef __SANITIZE_ADDRESS__
 void* operator new(std::size_t n) { return counted(std::malloc(n)); }
+// The slice of tests/suite/sanitized links AddressSanitizer, whose version of this would not call the one above.
+void* operator new(std::size_t n, const std::nothrow_t&) noexcept {
+  void* const p = std::malloc(n);
+  return p ? counted(p) : nullptr;
+}
 void* operator new(std::size_t n, std::align_val_t a) {
   const auto line = static_cast<std::size_t>(a);
   return counted(std::aligned_alloc(line, (n + line - 1) / line * line));
