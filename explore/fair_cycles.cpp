@@ -93,7 +93,7 @@ std::vector<std::vector<FairCycles::Node>> FairCycles::components(const std::vec
       }
       const std::span<Edge> all = edges(node);
       bool goes_down = false;
-      while (edge < all.size() && !goes_down) {
+      while (!goes_down && edge < all.size()) {  // after push_back, `edge` refers to freed memory
         const Edge& e = all[edge++];
         if (e.is_left_out || component_[e.to] != part) continue;
         if (!order.contains(e.to)) {
