@@ -73,6 +73,12 @@ set(CPACK_COMPONENT_MPI_DESCRIPTION
 Open MPI job.")
 set(CPACK_DEBIAN_DEV_PACKAGE_NAME faultline-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "g++, cmake, make | ninja-build, libspdlog-dev, libxxhash-dev, zlib1g-dev")
+if(SODIUM)
+  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libsodium-dev")
+endif()
+if(ISAL)
+  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libisal-dev")
+endif()
 set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "faultline, libopenmpi-dev")
 set(CPACK_COMPONENT_DEV_DESCRIPTION
   "Headers, libraries and a CMake package, to write protocols of your own.
