@@ -1,6 +1,7 @@
 #include "check/judged_run.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "check/assumptions.hpp"
 #include "sim/recording/scheduled.hpp"
@@ -64,10 +65,10 @@ class Extension {
     constexpr int most_times = 3;
     if (undecided_.empty()) return;
     Duration beyond = extension(run_.facts);
-    JudgedRun longer = run_longer(beyond);
-    for (int times = 1; times < most_times && is_catching_up(longer); ++times) {
+    JudgedRun shorter = run_, longer = run_longer(beyond);
+    for (int times = 1; times < most_times && is_catching_up(shorter, longer); ++times) {
       beyond *= 4;
-      longer = run_longer(beyond);
+      shorter = std::exchange(longer, run_longer(beyond));
     }
     run_.went_on_until = longer.facts.end;
     for (Finding* f : undecided_) decide(*f, longer);
@@ -96,11 +97,11 @@ class Extension {
     });
     return at == other.findings.end() ? nullptr : &*at;
   }
-  /// Are fewer things missing than before, but still some?
-  bool is_catching_up(const JudgedRun& longer) const {
+  /// Are fewer things missing in the longer run than in the shorter one, but still some?
+  bool is_catching_up(const JudgedRun& shorter, const JudgedRun& longer) const {
     return std::ranges::any_of(undecided_, [&](const Finding* f) {
-      const Finding* later = find_same(*f, longer);
-      return later && later->verdict == Verdict::Violated && later->missing < f->missing;
+      const Finding *earlier = find_same(*f, shorter), *later = find_same(*f, longer);
+      return earlier && later && later->verdict == Verdict::Violated && later->missing < earlier->missing;
     });
   }
   void decide(Finding& f, const JudgedRun& longer) const {
@@ -173,13 +174,38 @@ class ReplayJudge final : public Observer {
   Time last_indication_{};
 };
 
+/// Passes what a run observes to its judge, and also to its sink if that is an Observer.
+class JudgeAndSink final : public Observer {
+ public:
+  JudgeAndSink(Observer& judge, Sink* sink) : judge_(judge), sink_(dynamic_cast<Observer*>(sink)) {}
+  /// The observer to give to the run.
+  Observer* observer() { return sink_ ? this : &judge_; }
+  void observe(const Observation& o) override {
+    judge_.observe(o);
+    sink_->observe(o);
+  }
+  void crash(ProcessId p, Time at) override {
+    judge_.crash(p, at);
+    sink_->crash(p, at);
+  }
+  void restart(ProcessId p, Time at) override {
+    judge_.restart(p, at);
+    sink_->restart(p, at);
+  }
+
+ private:
+  Observer& judge_;
+  Observer* const sink_;
+};
+
 }  // namespace
 
 JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const JudgedRunOptions& options) {
   Judge judge(deployment, scenario.processes.count, options.depth);
   judge.limit_search(options.most_search);
+  JudgeAndSink both(judge, options.sink);
   const RunOptions how{.sink = options.sink,
-                       .observer = &judge,
+                       .observer = both.observer(),
                        .layers = judge.wants_layers(),
                        .check_determinism = options.check_determinism,
                        .most_events = options.most_events};
@@ -204,7 +230,8 @@ JudgedReplay judged_replay(const Scenario& scenario, Deployment deployment, std:
   constexpr std::uint64_t steps_between = 256;
   Judge judge(deployment, scenario.processes.count);
   ReplayJudge observer(judge);
-  const RunOptions how{.sink = options.sink, .observer = &observer, .layers = judge.wants_layers()};
+  JudgeAndSink both(observer, options.sink);
+  const RunOptions how{.sink = options.sink, .observer = both.observer(), .layers = judge.wants_layers()};
   Replay replay(scenario, std::move(deployment), std::move(recordings), how);
   if (options.before)
     for (const Simulator* part : replay.parts()) options.before(*part);
