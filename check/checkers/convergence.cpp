@@ -1,5 +1,5 @@
-// The checkers of convergent objects: CONVERGE, NOCREATE and SPREAD of what clients see, and MERGE of the data types
-// below.
+// The checkers of convergent objects: CONVERGE, NOCREATE, SPREAD and VALUE (crdt_values.hpp) of what clients see, and
+// MERGE of the data types below.
 //
 // CONVERGE compares the value at a process with the first value that any process had with the same updates. SPREAD is
 // judged at the end, for each update. Memory: a hash for each different set of updates, and 32 bytes for each update.
@@ -8,6 +8,7 @@
 // in the run, and merges them itself, in every order, with a data type of its own.
 #include <bit>
 
+#include "check/crdt_values.hpp"
 #include "check/goals.hpp"
 #include "check/key_index.hpp"
 #include "protocols/crdt/ports.hpp"
@@ -17,12 +18,19 @@ namespace {
 
 class ObjectChecker final : public Checker {
  public:
-  explicit ObjectChecker(std::uint32_t processes) : seen_(processes), updates_(processes), requests_(processes) {}
+  explicit ObjectChecker(std::uint32_t processes)
+      : seen_(processes),
+        updates_(processes),
+        requests_(processes),
+        values_(tally_, processes) {}
 
   void see(const Observation& o) override {
-    if (o.as<ConvergentObject::Update>()) requests_[index(o.process)].push_back({o.at, o.record});
-    else if (auto* e = o.as<ConvergentObject::Changed>()) changed(o, *e);
+    if (auto* e = o.as<ConvergentObject::Update>()) {
+      requests_[index(o.process)].push_back({o.at, o.record});
+      values_.request(o, e->command);
+    } else if (auto* e = o.as<ConvergentObject::Changed>()) changed(o, *e);
   }
+  void crash(ProcessId p, Time) override { values_.crash(p); }
 
   Tally finish(const RunFacts& run) override {
     tally_.judged("CONVERGE", compared_);
@@ -63,6 +71,7 @@ class ObjectChecker final : public Checker {
       for (std::uint64_t n = number_of(seen, origin); n < number; ++n) updates[n] = {o.at, o.record};
     }
     raise_to(seen, e.seen);
+    values_.changed(o, e);
     const MessageKey value(nobody, nobody, e.value);
     const auto version = versions_.insert({nobody, nobody, Payload(0, codec::encode(e.seen))});
     if (version == firsts_.size()) return firsts_.push_back({value, o.process, o.at});
@@ -109,6 +118,7 @@ class ObjectChecker final : public Checker {
   std::vector<First> firsts_;  // by number in versions_
   std::uint64_t changes_ = 0, compared_ = 0;
   Tally tally_;
+  crdt::ValueJudge values_;
 };
 
 class DataTypeChecker final : public Checker {

@@ -1,9 +1,10 @@
-// The checker of FRESH and SPREAD, two properties of QuorumStore, from what its processes report.
+// The checker of the properties of QuorumStore, from what its processes report. DURABLE is in durable_writes.hpp.
 //
-// Both compare version vectors. A vector includes the number of each write that it has or has replaced. So one vector
-// for each key and process is enough, however many writes there are. But the vectors come from the algorithm. So
+// FRESH and SPREAD compare version vectors. A vector includes the number of each write that it has or has replaced. So
+// one vector for each key and process is enough, however many writes there are. But they come from the algorithm. So
 // FRESH also uses a rule that needs only what clients see: no put can have replaced the put that began last.
 #include "protocols/storage/quorum_store.hpp"
+#include "check/durable_writes.hpp"
 #include "check/goals.hpp"
 #include "protocols/storage/ports.hpp"
 
@@ -15,6 +16,7 @@ class QuorumChecker final : public Checker {
   explicit QuorumChecker(std::uint32_t processes) : gets_(processes), newest_(processes) {}
 
   void see(const Observation& o) override {
+    durable_.see(o);
     if (auto* e = o.as<EventuallyConsistentStore::Execute>()) {
       const auto get = e->command.as<KeyValue::Get>();
       gets_[index(o.process)] = get ? keys_[get->key].ended : VersionVector{};
@@ -23,8 +25,16 @@ class QuorumChecker final : public Checker {
         keys_[put->key].newest = NewestPut{put->key, put->value, o.process, o.at, o.record};
     } else if (auto* e = o.as<EventuallyConsistentStore::Output>()) {
       if (const auto siblings = e->response.as<Siblings>()) judge_newest(o, *siblings);
+    } else if (auto* e = o.as<StoreReport::Began>()) {
+      Key& key = keys_[e->key];
+      // A delete may have read the newest put. If the last write wins, any concurrent put may win.
+      if (is_tombstone(e->text) || (e->is_timed && key.unanswered > 0)) key.newest.reset();
+      ++key.unanswered;
+    } else if (auto* e = o.as<StoreReport::Dropped>()) {
+      raise_to(keys_[e->key].dropped, writes_in(e->tombstones));
     } else if (auto* e = o.as<StoreReport::Put>()) {
       Key& key = keys_[e->key];
+      --key.unanswered;
       raise_to(key.ended, e->writes);
       if (key.newest && key.newest->by == o.process) key.newest->has_ended = true;
       key.last_put = {o.at, o.record};
@@ -45,6 +55,7 @@ class QuorumChecker final : public Checker {
       for (ProcessId p : key.replicas)
         if (is_correct(run, p)) judge(goals, run, name, key, p);
     goals.close("no text had to reach a correct process");
+    durable_.finish(run);
     return std::move(tally_);
   }
 
@@ -67,6 +78,8 @@ class QuorumChecker final : public Checker {
   struct Key {
     std::optional<NewestPut> newest;  // the put that began last
     VersionVector ended;              // all puts that have ended
+    VersionVector dropped;            // deletes whose tombstones have expired, and what they replace
+    std::int64_t unanswered = 0;      // puts and deletes
     Moment last_put{};
     std::uint64_t copies = ~std::uint64_t{0};  // the fewest copies that a put had when it ended
     std::vector<ProcessId> replicas;
@@ -80,7 +93,7 @@ class QuorumChecker final : public Checker {
     if (!overlaps || ended.empty()) return;
     tally_.judged("FRESH");
     for (const auto& [writer, number] : ended)
-      if (number_of(e.writes, writer) < number)
+      if (std::max(number_of(e.writes, writer), number_of(keys_[e.key].dropped, writer)) < number)
         return tally_.broken("FRESH", o.record, [&, writer = writer] {
           return Violation{"missed-a-put",
                            "{} read {} at {}, and missed a text that {} had put there before",
@@ -89,7 +102,9 @@ class QuorumChecker final : public Checker {
   }
   void judge_newest(const Observation& o, const Siblings& answer) {
     const auto& put = newest_[index(o.process)];
-    if (!put || !put->has_ended || keys_[put->key].newest->record != put->record) return;
+    if (!put || !put->has_ended) return;
+    const auto& newest = keys_[put->key].newest;
+    if (!newest || newest->record != put->record) return;
     if (answer.texts.contains(put->text)) return;
     tally_.broken("FRESH", o.record, [&] {
       return Violation{"missed-a-put",
@@ -100,7 +115,8 @@ class QuorumChecker final : public Checker {
   /// Does process `p` have all that it must have? A put is lost for good if all processes that had stored it failed.
   void judge(Goals& goals, const RunFacts& run, const std::string& name, const Key& key, ProcessId p) {
     const auto own = key.has.find(p);
-    const VersionVector& writes = own == key.has.end() ? nothing_ : own->second.writes;
+    VersionVector writes = key.dropped;
+    if (own != key.has.end()) raise_to(writes, own->second.writes);
     const auto demand = [&](const VersionVector& wanted, const Moment& since) {
       goals.add(since.at, includes(writes, wanted), since.record, [&] {
         return Violation{"never-got", "{} never got a text under {} that was there at {}", {p, name, since.at}};
@@ -111,11 +127,11 @@ class QuorumChecker final : public Checker {
       if (q != p && is_correct(run, q)) demand(copy.writes, copy.since);
   }
 
-  const VersionVector nothing_{};
   std::vector<VersionVector> gets_;               // by process: the puts that had ended when its last get began
   std::vector<std::optional<NewestPut>> newest_;  // likewise
   std::map<std::string, Key> keys_;
   Tally tally_;
+  DurableWrites durable_{tally_};
 };
 
 }  // namespace

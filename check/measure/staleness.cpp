@@ -31,6 +31,8 @@ void StalenessRecorder::request(const Record& r) {
     keys_[append->key].has_only_puts = false;
   } else if (const auto change = as(std::type_identity<KeyValue::CompareAndSet>{})) {
     keys_[change->key].has_only_puts = false;
+  } else if (const auto deletion = as(std::type_identity<EventuallyConsistentStore::Delete>{})) {
+    keys_[deletion->key].has_only_puts = false;
   }
 }
 

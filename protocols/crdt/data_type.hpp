@@ -15,9 +15,14 @@
 //
 // Some states have a name for each update, such as a time or a number. They say so with `names_updates`, because a
 // process that has lost its disk gives a name twice, and then the result of a merge depends on the order.
+//
+// A set, a map or a register should declare its `specification` (specification.hpp). A state in which the last write
+// wins may declare `has_write_times`. It then has the parameter `clock`, and `update` also gets a WriteClock.
 #pragma once
 #include "protocols/crdt/commands.hpp"
 #include "protocols/crdt/ports.hpp"
+#include "protocols/crdt/specification.hpp"
+#include "protocols/crdt/write_clock.hpp"
 #include "sim/process/algorithm.hpp"
 
 namespace faultline {
@@ -26,6 +31,26 @@ template <class State>
 concept NamesUpdates = requires { State::names_updates; };
 inline constexpr BrokenModels merges_without_disk{
     {.without = {Assumption::Storage}, .why = "merging two states does not depend on the disk"}};
+
+template <class State>
+concept HasWriteTimes = requires { State::has_write_times; };
+struct NoClock {};
+/// The parameter `clock`, for a state that has times.
+template <class State> auto clock_parameter() {
+  if constexpr (HasWriteTimes<State>)
+    return Param<std::string>{"counter",
+                              "What gives a write its time: counter, physical or hybrid. With the physical clock, a "
+                              "process whose clock is behind loses its writes."};
+  else return NoClock{};
+}
+
+template <class State> bool declare_specification() {
+  if constexpr (requires { Specification{State::specification}; })
+    declared_specifications()[reflect::type_name<State>()] = State::specification;
+  return true;
+}
+/// A use of this variable calls declare_specification() before `main` begins.
+template <class State> inline const bool declared_specification = declare_specification<State>();
 
 template <class State> struct DataType {
   static constexpr std::string_view name = reflect::type_name<State>();
@@ -42,6 +67,7 @@ template <class State> struct DataType {
 
   Stable<VersionVector> seen;
   Stable<State> state;
+  decltype(clock_parameter<State>()) clock = clock_parameter<State>();
 
   void on(Context& ctx, const ConvergentDataType::Update& e) { update(ctx, e.command, Commands{}); }
   void on(Context& ctx, const ConvergentDataType::Merge& e) {
@@ -58,10 +84,24 @@ template <class State> struct DataType {
   template <class C> bool update(Context& ctx, const Payload& bytes) {
     const auto command = bytes.as<C>();
     if (!command) return false;
-    const State delta = state.get().update(ctx.self(), *command);
+    (void)declared_specification<State>;
+    const State delta = delta_of(ctx, *command);
     const std::uint64_t number = number_of(seen.get(), ctx.self()) + 1;
     merge(ctx, {{{ctx.self(), number}}, delta}, delta, true);
     return true;
+  }
+
+  template <class C> State delta_of(Context& ctx, const C& command) const {
+    if constexpr (HasWriteTimes<State>)
+      return state.get().update(ctx.self(), command, WriteClock{WriteClock::named(*clock), ctx.now()});
+    else return state.get().update(ctx.self(), command);
+  }
+  std::optional<std::string> problem(std::uint32_t) const {
+    if constexpr (HasWriteTimes<State>) {
+      if (*clock != "counter" && *clock != "physical" && *clock != "hybrid")
+        return std::string(name) + ".clock is \"" + *clock + "\"; allowed are counter, physical and hybrid";
+    }
+    return {};
   }
 
   /// Merges a delta whose state is `other`. Nothing happens if the replica contains it already.

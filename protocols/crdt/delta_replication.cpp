@@ -1,7 +1,7 @@
 // Delta Replication: each process sends only what is new to the receiver (Almeida, Shoker and Baquero, "Delta state
 // replicated data types", 2018, Algorithm 2).
 //
-// Model: fail-recovery, asynchronous, fair-loss links. Guarantees CRDT1-CRDT3 for any number of crashes.
+// Model: fail-recovery, asynchronous, fair-loss links. Guarantees CRDT1-CRDT3 and CRDT5 for any number of crashes.
 // Cost: 2 messages for each process that lacks something, in each period. No message if there is nothing new.
 //
 // A process numbers the deltas that it makes or receives, and remembers up to which number each other process has

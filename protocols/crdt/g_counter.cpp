@@ -1,7 +1,7 @@
 // G-Counter, a counter that only grows: Shapiro et al., "A comprehensive study of Convergent and Commutative Replicated
 // Data Types", 2011, Specification 6.
 //
-// Model: any. The data type runs at one process and sends no messages. Guarantees CRDT4.
+// Model: any. The data type runs at one process and sends no messages. Guarantees CRDT4. The value stops at 2^64 - 1.
 #include "protocols/crdt/data_type.hpp"
 
 namespace faultline {
@@ -13,11 +13,13 @@ struct GCounter {
 
   VersionVector added;  // by each process
 
-  GCounter update(ProcessId self, const Counter::Add& c) const { return {{{self, number_of(added, self) + c.amount}}}; }
+  GCounter update(ProcessId self, const Counter::Add& c) const {
+    return {{{self, saturated_sum(number_of(added, self), c.amount)}}};
+  }
   void merge(const GCounter& other) { raise_to(added, other.added); }
   Counter::Value value() const {
     std::uint64_t sum = 0;
-    for (const auto& [_, amount] : added) sum += amount;
+    for (const auto& [_, amount] : added) sum = saturated_sum(sum, amount);
     return {sum};
   }
 };

@@ -11,14 +11,20 @@ namespace faultline {
 struct LWWMap {
   using Commands = types<KeyValue::Put, ConvergentMap::Remove>;
   static constexpr bool names_updates = true;
+  static constexpr Specification specification = Specification::LastWriteWins;
+  static constexpr bool has_write_times = true;
   static constexpr std::string_view title = "LWW-Map", source = "after Shapiro et al. 2011, Specification 8",
                                     summary = "A map in which the last write of each key wins. Commands: put, remove.";
 
   using Entry = Latest<std::optional<std::string>>;  // no text: the key was removed
   std::map<std::string, Entry> entries;
 
-  LWWMap update(ProcessId self, const KeyValue::Put& c) const { return write(self, c.key, c.value); }
-  LWWMap update(ProcessId self, const ConvergentMap::Remove& c) const { return write(self, c.key, {}); }
+  LWWMap update(ProcessId self, const KeyValue::Put& c, const WriteClock& clock) const {
+    return write(self, c.key, c.value, clock);
+  }
+  LWWMap update(ProcessId self, const ConvergentMap::Remove& c, const WriteClock& clock) const {
+    return write(self, c.key, {}, clock);
+  }
   void merge(const LWWMap& other) {
     for (const auto& [key, entry] : other.entries) entries[key].merge(entry);
   }
@@ -29,9 +35,10 @@ struct LWWMap {
     return all;
   }
 
-  LWWMap write(ProcessId self, const std::string& key, const std::optional<std::string>& value) const {
+  LWWMap write(ProcessId self, const std::string& key, const std::optional<std::string>& value,
+               const WriteClock& clock) const {
     const auto known = entries.find(key);
-    return {{{key, (known == entries.end() ? Entry{} : known->second).write(self, value)}}};
+    return {{{key, (known == entries.end() ? Entry{} : known->second).write(self, value, clock)}}};
   }
 };
 

@@ -4,7 +4,7 @@
 // Model: any. The data type runs at one process and sends no messages. Guarantees CRDT4. Of two writes at the same
 // time, one is lost.
 //
-// Difference from the paper: times are those of a Lamport clock, so a wrong clock loses no write.
+// Difference from the paper: by default times are those of a Lamport clock, so a wrong clock loses no write.
 #include "protocols/crdt/data_type.hpp"
 #include "protocols/crdt/latest.hpp"
 
@@ -13,12 +13,16 @@ namespace faultline {
 struct LWWRegister {
   using Commands = types<Register::Write>;
   static constexpr bool names_updates = true;
+  static constexpr Specification specification = Specification::LastWriteWins;
+  static constexpr bool has_write_times = true;
   static constexpr std::string_view title = "LWW-Register", source = "Shapiro et al. 2011, Specification 8",
                                     summary = "A register in which the last write wins. Commands: write.";
 
   Latest<std::optional<std::uint64_t>> latest;
 
-  LWWRegister update(ProcessId self, const Register::Write& c) const { return {latest.write(self, c.value)}; }
+  LWWRegister update(ProcessId self, const Register::Write& c, const WriteClock& clock) const {
+    return {latest.write(self, c.value, clock)};
+  }
   void merge(const LWWRegister& other) { latest.merge(other.latest); }
   Register::Value value() const { return {latest.value}; }
 };

@@ -1,7 +1,7 @@
 // Operation Replication: each process broadcasts its updates in causal order (operation-based replication, Shapiro et
 // al., "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011, section 2.3).
 //
-// Model: that of the broadcast below. Guarantees CRDT1-CRDT3 for f < N.
+// Model: that of the broadcast below. Guarantees CRDT1-CRDT3 and CRDT5 for f < N.
 // Cost: that of the broadcast, for each update.
 //
 // An update goes out as the delta that its own process has merged: what the paper calls the operation after its

@@ -1,8 +1,8 @@
 // Operational Transformation: a text that several people write, with a server that orders their edits (Nichols, Curtis,
 // Dixon and Lamping, "High-Latency, Low-Bandwidth Windowing in the Jupiter Collaboration System", UIST 1995).
 //
-// Model: fail-silent without crashes. Guarantees CRDT1-CRDT3. If the server (the first process) crashes or is cut off,
-// everybody can still write, but nobody sees the edits of others. SharedText needs no server.
+// Model: fail-silent without crashes. Guarantees CRDT1-CRDT3 and CRDT5. If the server (the first process) crashes or
+// is cut off, everybody can still write, but nobody sees the edits of others. SharedText needs no server.
 // Cost: N + 1 messages for each edit, and 2 steps until all have it.
 //
 // A process changes its own text at once. Its edit names a position, and this position may mean another place when the

@@ -2,6 +2,7 @@
 // Replicated Data Types", 2011, Specification 7.
 //
 // Model: any. The data type runs at one process and sends no messages. Guarantees CRDT4. The value may be negative.
+// It stops at -2^63 and at 2^63 - 1.
 //
 // It has two numbers for each process, because a merge takes the larger of two numbers, and a number that also falls
 // would lose what was subtracted.
@@ -17,20 +18,20 @@ struct PNCounter {
   VersionVector added, subtracted;  // by each process
 
   PNCounter update(ProcessId self, const Counter::Add& c) const {
-    return {{{self, number_of(added, self) + c.amount}}, {}};
+    return {{{self, saturated_sum(number_of(added, self), c.amount)}}, {}};
   }
   PNCounter update(ProcessId self, const ConvergentCounter::Subtract& c) const {
-    return {{}, {{self, number_of(subtracted, self) + c.amount}}};
+    return {{}, {{self, saturated_sum(number_of(subtracted, self), c.amount)}}};
   }
   void merge(const PNCounter& other) {
     raise_to(added, other.added);
     raise_to(subtracted, other.subtracted);
   }
   ConvergentCounter::Value value() const {
-    std::uint64_t sum = 0;
+    __extension__ __int128 sum = 0;
     for (const auto& [_, amount] : added) sum += amount;
     for (const auto& [_, amount] : subtracted) sum -= amount;
-    return {static_cast<std::int64_t>(sum)};
+    return {static_cast<std::int64_t>(std::clamp<decltype(sum)>(sum, INT64_MIN, INT64_MAX))};
   }
 };
 

@@ -38,7 +38,9 @@ struct ConvergentObject {
       {"CRDT2", "NOCREATE", PropertyKind::Safety, "A process sees only updates that some process has made."},
       {"CRDT3", "SPREAD", PropertyKind::Liveness,
        "Every correct process sees every update of a correct process, and every update that a correct process has "
-       "seen."}};
+       "seen."},
+      {"CRDT5", "VALUE", PropertyKind::Safety,
+       "A process has the value that the specification of the data type gives for the updates that it has seen."}};
 };
 
 /// The data type of a convergent object, with the state of one replica.

@@ -1,7 +1,7 @@
 // State Replication: each process sends its whole state again and again (state-based replication, Shapiro et al., "A
 // comprehensive study of Convergent and Commutative Replicated Data Types", 2011, section 2.2).
 //
-// Model: fail-recovery, asynchronous, fair-loss links. Guarantees CRDT1-CRDT3 for any number of crashes.
+// Model: fail-recovery, asynchronous, fair-loss links. Guarantees CRDT1-CRDT3 and CRDT5 for any number of crashes.
 // Cost: N - 1 messages for each process in each period, forever. Each message contains the whole state. The data type
 // makes up for messages that are lost, repeated or out of order, because it merges states.
 #include "protocols/crdt/ports.hpp"

@@ -15,6 +15,8 @@ inline std::uint64_t number_of(const VersionVector& vector, ProcessId p) {
   const auto at = vector.find(p);
   return at == vector.end() ? 0 : at->second;
 }
+/// The sum, or the largest number if the sum does not fit. A number that wrapped would lose every later merge.
+inline std::uint64_t saturated_sum(std::uint64_t a, std::uint64_t b) { return a + std::min(b, ~a); }
 /// Raises each number to that of `other` if that is larger.
 inline void raise_to(VersionVector& vector, const VersionVector& other) {
   for (const auto& [p, number] : other) vector[p] = std::max(vector[p], number);

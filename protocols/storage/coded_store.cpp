@@ -6,11 +6,13 @@
 // keep the blocks. If disks lose blocks, an object survives the loss of `parity` blocks between two repairs.
 // Cost: 2 messages for each block and request. Each process also sends N - 1 messages in each period, forever.
 //
+// - A Store needs all processes that have a block of the object. While one of them is down, the answer is Unavailable.
 // - An object is named by its number (ObjectStore). Requests of clients have numbers of their own.
 // - Each block has a checksum. A block that has changed on a disk counts as lost. A message with a block that has
 //   changed on its way counts as lost.
 // - Each process tells the others which blocks it has. If it lacks one of an object of which another process has a
-//   block, that process says so. Then it reads `data` blocks from others, and makes its own block again.
+//   block, that process says so. Then it reads blocks from others until it has `data` with its own, and makes its
+//   block again.
 // - An object is lost if two rounds of answers in a row name the same blocks, and they are not enough. One round does
 //   not show that, because a block may be made again at one process while another process loses its block.
 // - A client that has lost its disk does not know which numbers it has used, and failed requests leave gaps between
@@ -270,6 +272,11 @@ struct CodedStore {
     for (const auto& [name, blocks] : disk.get())
       for (const auto& [position, block] : blocks)
         if (is_whole(name, position, block)) have.blocks[name].insert(position);
+    for (const auto& [name, positions] : have.blocks) {
+      if (positions.size() < data || !lacks_blocks(store, store.self(), name, positions)) continue;
+      repairs.try_emplace(name);
+      repair(store, Found{0, name, {}});  // its own blocks are enough
+    }
     for (ProcessId p : store.processes())
       if (p != store.self()) store.send(p, have);
   }
@@ -302,7 +309,8 @@ struct CodedStore {
   void repair(Context& store, const Found& m) {
     const auto repair = repairs.find(m.name);
     if (repair == repairs.end()) return;
-    const auto object = collect(repair->second.found, m);
+    auto object = collect(repair->second.found, m);
+    if (!object) object = collect(repair->second.found, Found{0, m.name, whole_blocks(m.name)});
     if (!object) return;
     repairs.erase(repair);
     const std::vector<Block> blocks = make_blocks(m.name, *object);

@@ -6,8 +6,14 @@
 namespace faultline {
 
 /// A store whose copies may differ for a while. Each process has one client, which executes one command at a time. The
-/// commands are KeyValue::Get and KeyValue::Put, so the same workload runs on a ReplicatedStateMachine.
+/// commands are KeyValue::Get and KeyValue::Put, so the same workload runs on a ReplicatedStateMachine. A store may
+/// also take Delete.
 struct EventuallyConsistentStore {
+  /// A command that removes the texts of a key. It is answered by Done.
+  struct Delete {
+    std::string key;
+    static constexpr bool by_hand = true;
+  };
   struct Execute {
     Payload command;
   };
@@ -27,7 +33,10 @@ struct EventuallyConsistentStore {
   static constexpr Property properties[] = {
       {"ECS1", "RESP", PropertyKind::Liveness,
        "Every command of a correct process is answered, or its client is told that too few processes are there."},
-      {"ECS2", "NOCREATE", PropertyKind::Safety, "A get returns only texts that some client has put under its key."}};
+      {"ECS2", "NOCREATE", PropertyKind::Safety, "A get returns only texts that some client has put under its key."},
+      {"ECS3", "VISIBLE", PropertyKind::Liveness,
+       "After a put was answered, eventually every get of its key returns its text, or that of a concurrent or later "
+       "put, unless the key is deleted."}};
 };
 
 /// The answer to a get: all texts under the key that no other text has replaced. There are several if clients put them

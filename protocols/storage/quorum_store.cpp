@@ -1,7 +1,7 @@
 // Quorum Store: a key-value store that stays available (DeCandia et al., "Dynamo: Amazon's Highly Available Key-value
 // Store", SOSP 2007).
 //
-// Model: fail-recovery, asynchronous, fair-loss links. Guarantees ECS1 and ECS2, and the two properties below. A put
+// Model: fail-recovery, asynchronous, fair-loss links. Guarantees ECS1-ECS3, and the properties below. A put
 // that was answered survives if fewer than `write_quorum` processes never come back.
 // Cost: 2 messages for each replica and request. Each process also sends N - 1 messages in each period, forever.
 //
@@ -9,7 +9,8 @@
 //   coordinates its request. It asks all replicas, and waits for `write_quorum` or `read_quorum` answers.
 // - A put replaces the texts that its client has read or put before, also before a restart. Texts of clients that did
 //   not know of each other are all kept (versions.hpp), because the last writer would otherwise delete a text that was
-//   acknowledged.
+//   acknowledged. With another `clock` the last write wins, as in Cassandra, and a wrong clock loses writes.
+// - A delete reads the key, and puts a tombstone. If tombstones expire, a replica that missed one brings the text back.
 // - Sloppy quorums: if a replica does not answer, the next process on the ring stands in for it. It keeps the text with
 //   a hint, and hands it over when the replica is there again.
 // - Read repair: a process that answers a get with old versions receives the newer ones.
@@ -44,9 +45,12 @@ struct QuorumStore {
        "replaced it."},
       {"QS2", "SPREAD", PropertyKind::Liveness,
        "Every correct replica of a key gets every text whose put has ended and every text of another correct replica, "
-       "or a text that has replaced it."}};
-  using Reports = types<StoreReport::Put, StoreReport::Got, StoreReport::Has>;
-  using Commands = types<KeyValue::Get, KeyValue::Put>;
+       "or a text that has replaced it."},
+      {"QS3", "DURABLE", PropertyKind::Safety,
+       "A put or a delete that was answered stays in effect until a later one replaces it."}};
+  using Reports = types<StoreReport::Put, StoreReport::Got, StoreReport::Has, StoreReport::Began, StoreReport::Hinted,
+                        StoreReport::Dropped, StoreReport::Started>;
+  using Commands = types<KeyValue::Get, KeyValue::Put, Port::Delete>;
 
   /// Asks the receiver to keep these versions. `home` is the replica for which it does so, mostly itself.
   struct Write {
@@ -102,6 +106,7 @@ struct QuorumStore {
     std::map<ProcessId, ProcessId> copies{};  // by replica: the last process that has answered for it
     std::uint64_t sent = 0;                   // how often
     bool is_open = false;
+    bool deletes = false;  // a put of a tombstone follows this get
   };
 
   Param<std::uint64_t> replicas{3, "The number of copies of each key, N in the paper, at least 1."};
@@ -122,10 +127,15 @@ struct QuorumStore {
                          "processes, above 0. Shorter periods cost more messages."};
   Param<std::uint64_t> tries{
       3, "How often a request is sent before its client is told that the store is unavailable, at least 1."};
+  Param<std::string> clock{"vector",
+                           "What orders the writes of a key: vector, which keeps concurrent texts, or physical or "
+                           "hybrid, with which the last write wins."};
+  Param<Duration> tombstone_life{0s,
+                                 "The time after a delete at which its tombstone is dropped; 0: never. If a replica is "
+                                 "away for longer, the deleted text returns."};
 
   // The client at this process
   Stable<std::uint64_t> sessions;                // number of starts
-  std::uint64_t number = 0;                      // number of the last request
   std::map<std::string, VersionVector> context;  // what the client has read
   Stable<std::map<std::string, VersionVector>> last_puts;
   Request request;
@@ -135,23 +145,37 @@ struct QuorumStore {
   Stable<std::map<std::pair<ProcessId, std::string>, Versions>> hints;  // by replica and key
 
   void on(Context& store, const Start&) {
-    number = ++*sessions << 32;
-    for (const auto& [key, versions] : data.get()) store.report(StoreReport::Has{key, writes_in(versions)});
+    request.number = ++*sessions << 32;
+    store.report(StoreReport::Started{});
+    for (const auto& [key, versions] : data.get()) store.report(StoreReport::Has{key, writes_in(versions), versions});
+    for (const auto& [hint, _] : hints.get()) report_hints(store, hint.second);
     if (spread) store.set_timer(period, Timeout{});
   }
 
   // ---- the coordinator
   void on(Context& store, const Port::Execute& e) {
-    const auto get = e.command.as<KeyValue::Get>();
     const auto put = e.command.as<KeyValue::Put>();
-    if (!get && !put) return store.trigger(Port::Output{Done{false}});
-    request = {.number = ++number, .key = get ? get->key : put->key, .is_open = true};
-    if (put) {
-      VersionVector& vector = (*last_puts)[put->key];
-      raise_to(vector, context[put->key]);
-      vector[store.self()] = number;
-      request.put = Versions{{vector, put->value}};
+    if (put && !is_tombstone(put->value)) return write(store, *put);
+    const auto get = e.command.as<KeyValue::Get>();
+    const auto deletion = e.command.as<Port::Delete>();
+    if (!get && !deletion) return store.trigger(Port::Output{Done{false}});
+    request = {.number = request.number + 1, .key = get ? get->key : deletion->key, .is_open = true, .deletes = !get};
+    ask(store);
+  }
+  void write(Context& store, const KeyValue::Put& put) {
+    request = {.number = request.number + 1, .key = put.key, .is_open = true};
+    VersionVector& vector = (*last_puts)[put.key];
+    const bool is_timed = *clock != "vector";
+    if (is_timed) {  // the times of one client always grow, so no two writes have the same
+      const std::uint64_t seen = std::max(time_in(context[put.key]), time_in(writes_in(held(put.key))));
+      const std::uint64_t time = WriteClock{WriteClock::named(*clock), store.now()}.after(seen);
+      vector = timed_vector(std::max(time, time_in(vector) + 1), store.self());
+    } else {
+      raise_to(vector, context[put.key]);
+      vector[store.self()] = request.number;
     }
+    request.put = Versions{{vector, put.value}};
+    store.report(StoreReport::Began{put.key, vector, put.value, is_timed});
     ask(store);
   }
   std::uint64_t quorum() const { return request.put ? write_quorum : read_quorum; }
@@ -233,11 +257,13 @@ struct QuorumStore {
     request.is_open = false;
     const Versions found = newest_answer();
     Siblings siblings;
-    for (const auto& [_, text] : found) siblings.texts.insert(text);
+    for (const auto& [_, text] : found)
+      if (!is_tombstone(text)) siblings.texts.insert(text);
     raise_to(context[request.key], writes_in(found));
     const bool is_overlapping = !sloppy && read_quorum + write_quorum > replicas_of(store, request.key).size();
     store.report(StoreReport::Got{request.key, writes_in(found), is_overlapping,
-                                  replicas_of(store, request.key).size() - count_copies()});
+                                  replicas_of(store, request.key).size() - count_copies(), found});
+    if (request.deletes) return write(store, {request.key, tombstone_at(store.now())});
     store.trigger(Port::Output{siblings});
     if (spread) repair(store);
   }
@@ -260,26 +286,38 @@ struct QuorumStore {
   void keep(Context& store, const std::string& key, const Versions& versions) {
     Versions merged = data.get().contains(key) ? data.get().at(key) : Versions{};
     merge(merged, versions);
+    const Versions dropped = *tombstone_life > 0s ? take_tombstones(merged, store.now() - *tombstone_life) : Versions{};
+    if (!dropped.empty()) store.report(StoreReport::Dropped{key, dropped});
     if (data.get().contains(key) && merged == data.get().at(key)) return;
-    store.report(StoreReport::Has{key, writes_in(merged)});
-    (*data)[key] = merged;
+    store.report(StoreReport::Has{key, writes_in(merged), merged});
+    if (merged.empty() && !dropped.empty()) data->erase(key);
+    else (*data)[key] = merged;
+  }
+  /// Adds the versions that this process keeps for other replicas.
+  Versions with_hints(const std::string& key, Versions found) const {
+    for (const auto& [hint, versions] : hints.get())
+      if (hint.second == key) merge(found, versions);
+    return found;
+  }
+  Versions held(const std::string& key) const {
+    return with_hints(key, data.get().contains(key) ? data.get().at(key) : Versions{});
+  }
+  void report_hints(Context& store, const std::string& key) const {
+    store.report(StoreReport::Hinted{key, with_hints(key, {})});
   }
   void on(Context& store, ProcessId from, const Write& m) {
     if (m.home == store.self()) keep(store, m.key, m.versions);
     else merge((*hints)[{m.home, m.key}], m.versions);
+    if (m.home != store.self()) report_hints(store, m.key);
     store.send(from, Written{m.number, m.home});
   }
-  void on(Context& store, ProcessId from, const Read& m) {
-    Versions found;
-    if (const auto own = data.get().find(m.key); own != data.get().end()) found = own->second;
-    for (const auto& [hint, versions] : hints.get())
-      if (hint.second == m.key) merge(found, versions);
-    store.send(from, Found{m.number, found, m.home});
-  }
+  void on(Context& store, ProcessId from, const Read& m) { store.send(from, Found{m.number, held(m.key), m.home}); }
 
   // ---- all replicas become equal
   void on(Context& store, const Timeout&) {
     store.set_timer(period, Timeout{});
+    if (*tombstone_life > 0s)  // goes through a copy, because a key is erased with its last tombstone
+      for (const auto& [key, _] : std::map(data.get())) keep(store, key, {});
     Compare compare;
     for (const auto& [key, versions] : data.get()) compare.hashes[key] = hash_of(codec::encode(versions));
     for (ProcessId p : store.processes())
@@ -304,18 +342,23 @@ struct QuorumStore {
     keep(store, m.key, m.versions);
     store.send(from, HandedOver{m.key, writes_in(m.versions)});
   }
-  void on(Context&, ProcessId from, const HandedOver& m) {
+  void on(Context& store, ProcessId from, const HandedOver& m) {
     const auto hint = hints.get().find({from, m.key});
-    if (hint != hints.get().end() && includes(m.writes, writes_in(hint->second))) hints->erase({from, m.key});
+    if (hint == hints.get().end() || !includes(m.writes, writes_in(hint->second))) return;
+    hints->erase({from, m.key});
+    report_hints(store, m.key);
   }
 
-  std::optional<std::string> problem(std::uint32_t) const {
+  std::optional<std::string> problem(std::uint32_t processes) const {
     if (*replicas == 0 || *read_quorum == 0 || *write_quorum == 0 || *tries == 0)
       return "QuorumStore.replicas, read_quorum, write_quorum and tries must be at least 1";
     if (*read_quorum > *replicas || *write_quorum > *replicas)
       return "a quorum of QuorumStore has more than QuorumStore.replicas, which is " + std::to_string(*replicas) +
              "; allowed is at most that many";
     if (*period <= Duration::zero()) return "QuorumStore.period is 0; allowed is more than that";
+    if (*clock != "vector" && *clock != "physical" && *clock != "hybrid")
+      return "QuorumStore.clock is \"" + *clock + "\"; allowed are vector, physical and hybrid";
+    if (*clock != "vector" && processes > 1U << writer_bits) return "this QuorumStore.clock allows 4,096 processes";
     return {};
   }
 };

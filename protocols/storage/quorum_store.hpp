@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/crdt/version_vector.hpp"
+#include "protocols/storage/versions.hpp"
 
 namespace faultline {
 
@@ -21,12 +21,33 @@ struct StoreReport {
     VersionVector writes;
     bool is_overlapping;        ///< every two quorums for reading and writing have a process in common
     std::uint64_t unheard = 0;  ///< the number of replicas that have not answered
+    Versions versions{};        ///< what it has found, with tombstones
   };
   /// The replica at this process now includes these writes.
   struct Has {
     std::string key;
     VersionVector writes;
+    Versions versions{};
   };
+  /// A put or a delete has got its version. A delete ends with the report Put too.
+  struct Began {
+    std::string key;
+    VersionVector writes;
+    std::string text;
+    bool is_timed;  ///< the last write wins
+  };
+  /// This process now keeps these versions for other replicas.
+  struct Hinted {
+    std::string key;
+    Versions versions;
+  };
+  /// This process has dropped tombstones, because their time is over.
+  struct Dropped {
+    std::string key;
+    Versions tombstones;
+  };
+  /// This process has started. It then reports all that its disk has.
+  struct Started {};
 };
 
 }  // namespace faultline

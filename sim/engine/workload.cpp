@@ -97,7 +97,7 @@ void plan_commands(const Stack& stack, const Work& work, const std::string& wher
   for (const auto& [name, weight] : work.commands.mix)
     attempts.run([&] {
       const CommandInfo* command = find(name, "/commands");
-      if (command->by_hand)
+      if (command->by_hand && !command->has_key)  // a command on a key can be drawn if the mix names it
         throw ScenarioError(where + "/commands", name + " is not drawn; spell it out in \"fields\"");
       plan.commands.emplace_back(command, sum += weight);
     });

@@ -154,8 +154,8 @@ inline void hold(Script<ObjectStore>& h) {
 }
 inline void hold(Script<ConvergentObject>& h) {
   using P = ConvergentObject;
-  h.at(10, p0, P::Update{a}).at(10, p0, P::Changed{{{p0, 1}}, a});
-  for (ProcessId q : {p1, p2}) h.at(20, q, P::Changed{{{p0, 1}}, a});
+  h.at(10, p0, P::Update{Counter::Add{2}}).at(10, p0, P::Changed{{{p0, 1}}, Counter::Value{2}});
+  for (ProcessId q : {p1, p2}) h.at(20, q, P::Changed{{{p0, 1}}, Counter::Value{2}});
 }
 
 /// A data type that keeps the larger of two numbers. A wrong one adds them, so it counts what it merges twice.

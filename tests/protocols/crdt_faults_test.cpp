@@ -37,7 +37,7 @@ void require_convergence(const std::string& replication, const std::string& cras
       REQUIRE(run.failure == "");
       REQUIRE(run.counts.lost > 0);
       REQUIRE(run.counts.cut > 0);
-      for (const char* check : {"CONVERGE", "NOCREATE", "SPREAD", "MERGE"}) {
+      for (const char* check : {"CONVERGE", "NOCREATE", "SPREAD", "MERGE", "VALUE"}) {
         const auto finding = std::ranges::find(run.findings, check, &Finding::check);
         REQUIRE(finding != run.findings.end());
         INFO(check << ": " << finding->text);

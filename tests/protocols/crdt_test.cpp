@@ -59,6 +59,13 @@ TEST_CASE("counters add up what all processes have counted") {
   CHECK(stock.update(p2, Counter::Add{4}).common<ConvergentCounter::Value>().value == 1);
 }
 
+TEST_CASE("a counter stops at its limit, and does not wrap") {
+  const Counter::Add half{std::uint64_t{1} << 63};
+  CHECK(Replicas("GCounter").update(p0, half).update(p0, half).common<Counter::Value>().value == UINT64_MAX);
+  CHECK(Replicas("GCounter").update(p0, half).update(p1, half).common<Counter::Value>().value == UINT64_MAX);
+  CHECK(Replicas("PNCounter").update(p0, half).common<ConvergentCounter::Value>().value == INT64_MAX);
+}
+
 TEST_CASE("a set that only grows has all elements") {
   Replicas set("GSet");
   CHECK(set.update(p0, Set::Add{1}).update(p1, Set::Add{2}).common<Set::Elements>().elements == Elements{1, 2});

@@ -1,0 +1,158 @@
+#include "check/crdt_values.hpp"
+
+#include "check/goals.hpp"
+
+namespace faultline::crdt {
+namespace {
+
+/// The specification that this algorithm declares, or one below it.
+std::optional<Specification> declared_by(const Layer& layer) {
+  const auto declared = declared_specifications().find(layer.algorithm->name);
+  if (declared != declared_specifications().end()) return declared->second;
+  for (const Layer* part : layer.parts)
+    if (const auto below = part ? declared_by(*part) : std::nullopt) return below;
+  return {};
+}
+
+constexpr const char* unknown_request = "a replica has seen an update whose request is not known";
+
+}  // namespace
+
+void ValueJudge::request(const Observation& o, const Payload& command) {
+  if (!is_over_) clients_[index(o.process)].waiting.push_back({.command = command, .at = o.at});
+}
+
+void ValueJudge::crash(ProcessId p) {
+  Client& client = clients_[index(p)];
+  client.has_crashed = true;
+  client.interrupted.insert(client.interrupted.end(), client.waiting.begin(), client.waiting.end());
+  client.waiting.clear();
+}
+
+void ValueJudge::changed(const Observation& o, const ConvergentObject::Changed& e) {
+  if (is_over_ || (family_ == Family::Unknown && !choose_model(o, e.value))) return;
+  if (gives_number_twice(o, number_of(e.seen, o.process))) return;
+  View& view = views_[index(o.process)];
+  if (!includes(e.seen, view.seen)) view = {};  // the process has lost its state
+  for (const auto& [origin, number] : e.seen)
+    if (origin != o.process && number > 0 && !number_interrupted(origin, number)) return;
+  const std::deque<Update>& updates = clients_[index(o.process)].updates;
+  const std::size_t known = updates.size();
+  const VersionVector before = view.seen;
+  if (!number_waiting(o.process, e.seen) || !advance(view, e.seen)) return;
+  const bool is_only_own = updates.size() == known + 1 && includes(before, updates.back().past);
+  tally_.judged("VALUE");
+  const auto expected = problem(view, e.value, is_only_own ? &updates.back() : nullptr);
+  if (!expected) return;
+  is_over_ = true;
+  tally_.broken("VALUE", o.record, [&] {
+    return Violation{"wrong-value",
+                     "{} had the value {} at {}, but the updates that it had seen give {}",
+                     {o.process, show(e.value), o.at, *expected}};
+  });
+}
+
+bool ValueJudge::choose_model(const Observation& o, const Payload& value) {
+  const auto declared = o.module ? declared_by(o.module->layer()) : std::nullopt;
+  if (declared == Specification::Own) return give_up("the data type has a specification of its own");
+  specifications_ = KeyModel::specifications_for(value);
+  if (!specifications_.empty()) family_ = Family::Keys;
+  else if (SumModel::is_value(value)) family_ = Family::Counter;
+  else if (value.is<Document::Value>()) family_ = Family::Text;
+  else return give_up("no specification is known for the values of this data type");
+  if (declared) specifications_ = {*declared};
+  return true;
+}
+
+/// A process that has lost its state counts its updates again. All replicas then take two updates for one.
+bool ValueJudge::gives_number_twice(const Observation& o, std::uint64_t number) {
+  const Client& client = clients_[index(o.process)];
+  if (!client.has_crashed || client.waiting.empty() || number == 0 || number > client.updates.size()) return false;
+  if (number == client.updates.size() && client.waiting.back().at != o.at) return false;  // it may be a merge
+  is_over_ = true;
+  tally_.judged("VALUE");
+  tally_.broken("VALUE", o.record, [&] {
+    return Violation{"number-given-twice",
+                     "{} gave the number {} to its update at {}, and had lost its update of {} with this number",
+                     {o.process, number, o.at, client.updates[number - 1].at}};
+  });
+  return true;
+}
+
+/// Gives the numbers up to `number` to requests that a crash has interrupted, if they are not given yet.
+bool ValueJudge::number_interrupted(ProcessId origin, std::uint64_t number) {
+  Client& client = clients_[index(origin)];
+  if (number <= client.updates.size()) return true;
+  if (number - client.updates.size() != client.interrupted.size()) return give_up(unknown_request);
+  for (Update& update : std::exchange(client.interrupted, {})) {
+    add_update(origin, std::move(update));
+    if (family_ == Family::Text) return give_up("a crash has hidden the text after an edit");
+    if (!advance(views_[index(origin)], {{origin, client.updates.size()}})) return false;
+  }
+  return true;
+}
+
+/// Gives the new numbers in `seen`, which `origin` has indicated, to the requests of `origin`.
+bool ValueJudge::number_waiting(ProcessId origin, VersionVector seen) {
+  Client& client = clients_[index(origin)];
+  const std::uint64_t last = number_of(seen, origin);
+  if (last > client.waiting.size() && !number_interrupted(origin, last - client.waiting.size())) return false;
+  View& view = views_[index(origin)];
+  for (bool is_first = true; client.updates.size() < last; is_first = false) {
+    seen[origin] = client.updates.size();
+    if (family_ == Family::Text && !(is_first && includes(view.seen, seen)))
+      return give_up("a process has edited a text that it had not indicated");
+    if (!advance(view, seen)) return false;
+    add_update(origin, std::move(client.waiting.front()));
+    client.waiting.pop_front();
+    client.interrupted.clear();
+  }
+  return true;
+}
+
+/// Gives the update the next number. Its past is what the view of its origin has seen.
+void ValueJudge::add_update(ProcessId origin, Update update) {
+  std::deque<Update>& updates = clients_[index(origin)].updates;
+  const View& view = views_[index(origin)];
+  update.origin = origin;
+  update.number = updates.size() + 1;
+  update.past = view.seen;
+  if (family_ == Family::Text) view.text.describe(update);
+  else update.has_target = view.keys.has_had(update.command);
+  updates.push_back(std::move(update));
+}
+
+/// Adds the updates in `seen` that the view lacks.
+bool ValueJudge::advance(View& view, const VersionVector& seen) {
+  for (const auto& [origin, last] : seen) {
+    for (std::uint64_t n = number_of(view.seen, origin); n < last; ++n) {
+      const Update& update = clients_[index(origin)].updates[n];
+      const bool is_known = family_ == Family::Counter ? view.sum.add(update)
+                            : family_ == Family::Keys  ? view.keys.add(update)
+                                                       : view.text.add(update);
+      if (!is_known) return give_up("no specification is known for the commands of this data type");
+      view.seen[origin] = n + 1;
+    }
+  }
+  return true;
+}
+
+std::optional<std::string> ValueJudge::problem(View& view, const Payload& value, const Update* own) {
+  if (family_ == Family::Counter) return view.sum.problem(value);
+  if (family_ == Family::Text) return view.text.problem(value.as<Document::Value>().value_or(Document::Value{}), own);
+  std::optional<std::string> first;
+  std::erase_if(specifications_, [&](Specification specification) {
+    const auto wrong = view.keys.problem(value, specification);
+    if (!first) first = wrong;
+    return wrong.has_value();
+  });
+  return specifications_.empty() ? first : std::nullopt;
+}
+
+bool ValueJudge::give_up(const char* why) {
+  is_over_ = true;
+  tally_.open("VALUE", Reason::NotExercised, [&] { return std::string(why); });
+  return false;
+}
+
+}  // namespace faultline::crdt
