@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "check/measure/detection.hpp"
+#include "check/measure/waits.hpp"
 #include "check/statistics.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/process/item.hpp"
@@ -66,22 +68,6 @@ template <class T> LimitFinding miss(const std::string& name, const Limit<T>& li
   return {name, to_text(limit), why, false, std::numeric_limits<std::int64_t>::max()};
 }
 
-Duration quantile(const Latencies& l, std::string_view name) {
-  if (name == "p50") return l.p50;
-  if (name == "p90") return l.p90;
-  if (name == "p99") return l.p99;
-  return name == "p99.9" ? l.p999 : l.max;
-}
-
-/// The latencies if each operation without an answer had been answered when its client stopped waiting.
-Latencies least_latencies(const Measurements& m, const std::string& kind) {
-  std::vector<Duration> waits;
-  for (const ClientOperation& o : m.operations)
-    if (m.kinds[o.kind] == kind && o.result != OperationResult::Refused)
-      waits.push_back(std::min(o.ended, m.end) - o.due);
-  return latencies_of(std::move(waits));
-}
-
 /// Are so many requests stuck behind a slow one that they could decide the quantile?
 bool has_backlog(const Measurements& m, std::uint64_t never_made, std::string_view quantile, Duration limit) {
   const auto is_slow = [&](const ClientOperation& o) {
@@ -92,11 +78,49 @@ bool has_backlog(const Measurements& m, std::uint64_t never_made, std::string_vi
              share_above(quantile) * static_cast<double>(m.operations.size() + never_made);
 }
 
-std::uint64_t count(const OperationSummary& all, std::string_view result) {
+std::uint64_t count(const Measurements& m, std::string_view result) {
+  const OperationSummary all = summarize_all(m);
   if (result == "succeeded") return all.succeeded;
   if (result == "failed") return all.failed;
   if (result == "refused") return all.refused;
-  return result == "unknown" ? all.unknown : all.open;
+  return result == "unknown" ? all.unknown : all.open + m.undelivered.size();
+}
+
+LimitFinding judge_latency(const Measurements& m, const std::string& operation, const std::string& quantile,
+                           const Limit<Duration>& limit, std::uint64_t never_made) {
+  const std::string place = "latency." + operation + "." + quantile;
+  const std::vector<OperationSummary> kinds = summarize(m);
+  const auto kind = std::ranges::find(kinds, operation, &OperationSummary::kind);
+  if (kind == kinds.end())
+    return miss(place, limit,
+                "unknown, because " + (m.unmeasured.empty() ? "no " + operation + " was measured" : m.unmeasured));
+  if (kind->answered() == 0) return miss(place, limit, "unknown, because no " + operation + " was answered");
+  const Waits waits = waits_for_answers(m, [&](const ClientOperation& o) { return m.kinds[o.kind] == operation; });
+  const Percentile& percentile = waits.at(quantile);
+  LimitFinding finding = judge(place, limit, percentile.time);
+  if (percentile.is_lower_bound) finding.measured = "at least " + finding.measured;
+  if (finding.holds && limit.value >= percentile.time) {
+    if (has_backlog(m, never_made, quantile, limit.value))
+      finding = miss(place, limit, "unknown, because " + text_of(never_made) + " requests still wait to be made");
+    else if (waits.final_outage)
+      finding = miss(place, limit, "unknown, because the run ended in an outage of " + text_of(*waits.final_outage));
+  }
+  finding.operations = kind->answered();
+  finding.false_pass = false_pass(m, *kind, quantile, limit);
+  return finding;
+}
+
+void judge_detector(const Limits& limits, const Measurements& m, std::vector<LimitFinding>& all) {
+  const std::string no_detector = "unknown, because the protocol has no failure detector";
+  if (const auto& limit = limits.wrong_suspicions)
+    all.push_back(m.detectors.empty() ? miss("wrong_suspicions", *limit, no_detector)
+                                      : judge("wrong_suspicions", *limit, count_wrong_suspicions(m)));
+  if (!limits.detection) return;
+  const std::string why = m.detectors.empty()           ? no_detector
+                          : crash_detections(m).empty() ? "unknown, because no process crashed"
+                                                        : "unknown, because a crash was not detected by all";
+  const auto longest = longest_detection(m);
+  all.push_back(longest ? judge("detection", *limits.detection, *longest) : miss("detection", *limits.detection, why));
 }
 
 }  // namespace
@@ -113,26 +137,10 @@ std::string LimitFinding::doubt() const {
 
 std::vector<LimitFinding> judge_limits(const Limits& limits, const Measurements& m, std::uint64_t never_made) {
   std::vector<LimitFinding> all;
-  const std::vector<OperationSummary> kinds = summarize(m);
-  for (const auto& [operation, quantiles] : limits.latency) {
-    const auto kind = std::ranges::find(kinds, operation, &OperationSummary::kind);
-    const bool is_answered = kind != kinds.end() && kind->answered() > 0;
-    for (const auto& [name, limit] : quantiles) {
-      const std::string place = "latency." + operation + "." + name;
-      if (!is_answered) {
-        all.push_back(miss(place, limit, "unknown, because no " + operation + " was answered"));
-        continue;
-      }
-      const Duration answered = quantile(kind->latency, name), least = quantile(least_latencies(m, operation), name);
-      all.push_back(judge(place, limit, std::max(answered, least)));
-      if (least > answered) all.back().measured = "at least " + all.back().measured;
-      if (all.back().holds && limit.value >= least && has_backlog(m, never_made, name, limit.value))
-        all.back() = miss(place, limit, "unknown, because " + text_of(never_made) + " requests still wait to be made");
-      all.back().operations = kind->answered();
-      all.back().false_pass = false_pass(m, *kind, name, limit);
-    }
-  }
-  const std::string nothing = "unknown, because clients made no operation";
+  for (const auto& [operation, quantiles] : limits.latency)
+    for (const auto& [quantile, limit] : quantiles)
+      all.push_back(judge_latency(m, operation, quantile, limit, never_made));
+  const std::string nothing = "unknown, because " + (m.unmeasured.empty() ? "clients made no operation" : m.unmeasured);
   const bool is_used = !m.operations.empty();
   const std::size_t of_latency = all.size();
   if (limits.outage) {
@@ -140,10 +148,15 @@ std::vector<LimitFinding> judge_limits(const Limits& limits, const Measurements&
     const Duration length = longest.empty() ? Duration{} : longest.front().length();
     all.push_back(is_used ? judge("outage", *limits.outage, length) : miss("outage", *limits.outage, nothing));
   }
-  const OperationSummary sum = summarize_all(m);
-  for (const auto& [result, limit] : limits.operations)
-    all.push_back(is_used ? judge(result, limit, count(sum, result)) : miss(result, limit, nothing));
+  if (const auto& limit = limits.downtime)
+    all.push_back(is_used ? judge("downtime", *limit, downtime(m).total) : miss("downtime", *limit, nothing));
+  const bool has_messages = !m.deliveries.empty() || !m.undelivered.empty();
+  for (const auto& [result, limit] : limits.operations) {
+    const bool is_counted = is_used || (result == "open" && has_messages);
+    all.push_back(is_counted ? judge(result, limit, count(m, result)) : miss(result, limit, nothing));
+  }
   for (std::size_t i = of_latency; i < all.size(); ++i) all[i].operations = m.operations.size();
+  judge_detector(limits, m, all);
   return all;
 }
 

@@ -11,23 +11,43 @@ Duration quantile(const std::vector<Duration>& sorted, std::uint64_t per_mille) 
   return sorted[std::max<std::uint64_t>(rank, 1) - 1];
 }
 
-/// The fault that began closest to the beginning of the outage. An outage begins at the last answer, and this answer
-/// may arrive some time before the fault. So a fault counts too if it began within the usual latency after that, or in
-/// the first quarter of the outage. The usual latency is the median of the answers before the outage.
+bool is_idle(const Measurements& m, std::size_t line) { return std::ranges::count(m.idle_faults, line) > 0; }
+
+/// The longest of the outages between the first answer and the first fault with an effect. No fault has caused it.
+Duration longest_without_fault(const Measurements& m, const std::vector<Outage>& outages) {
+  Time first_answer = Time::max(), first_fault = Time::max();
+  for (const ClientOperation& o : m.operations)
+    if (o.is_answered()) first_answer = std::min(first_answer, o.ended);
+  for (const auto& [at, line] : m.faults)
+    if (!is_idle(m, line)) first_fault = std::min(first_fault, at);
+  Duration longest{};
+  for (const Outage& outage : outages)
+    if (outage.from >= first_answer && outage.to <= first_fault) longest = std::max(longest, outage.length());
+  return longest;
+}
+
+/// The fault with an effect that began closest to the beginning of the outage. An outage begins at the last answer, and
+/// this answer may arrive some time before the fault. So a fault counts too if it began within the usual latency after
+/// that, or in the first quarter of the outage. The usual latency is the median of the answers before the outage.
+///
+/// No fault explains an outage that is hardly longer than `without_fault`. A fault that neither began nor ended at that
+/// time explains only an outage of more than ten usual latencies.
 std::optional<std::size_t> fault_before(const Measurements& m, const std::vector<const ClientOperation*>& operations,
-                                        const Outage& outage) {
+                                        const Outage& outage, Duration without_fault) {
   std::vector<Duration> latencies;
   for (const ClientOperation* o : operations)
     if (o->is_answered() && o->ended <= outage.from) latencies.push_back(o->latency());
-  const Duration usual = latencies_of(std::move(latencies)).p50;
-  if (outage.length() <= 2 * usual) return {};
-  const Time latest = outage.from + std::max(usual, outage.length() / 4);
+  const Duration usual = latencies_of(std::move(latencies)).p50, length = outage.length();
+  if (length <= 2 * usual || length <= without_fault + without_fault / 2) return {};
+  const Time latest = outage.from + std::max(usual, length / 4);
   std::optional<std::size_t> closest;
   Duration least = Duration::max();
   for (const auto& [at, line] : m.faults) {
-    if (m.healed.contains(line) && m.healed.at(line) + outage.length() < outage.from) continue;  // it is long over
+    const Time healed = m.healed.contains(line) ? m.healed.at(line) : Time::max();
+    if (is_idle(m, line) || healed < outage.from - length) continue;  // it is long over
     const Duration distance = std::chrono::abs(at - outage.from);
     if (at > latest || at >= outage.to || distance > least) continue;
+    if (distance > length && healed > outage.to && length / 10 <= usual) continue;
     least = distance;
     closest = line;
   }
@@ -44,12 +64,8 @@ std::vector<Outage> all_outages(const Measurements& m, const std::vector<const C
   for (const ClientOperation* o : operations)
     if (o->is_answered()) answers.push_back(o);
   std::ranges::stable_sort(answers, {}, &ClientOperation::ended);
-  const Time last_due = operations.back()->due;
-  // The client waits until then. If it goes on without an answer, the request counts as long as there are new ones.
   const auto end_of_wait = [&](const ClientOperation& o) {
-    if (o.result == OperationResult::Refused) return o.due;
-    if (o.result != OperationResult::Open) return o.ended;
-    return o.is_awaited ? m.end : last_due;
+    return o.result == OperationResult::Open && o.is_abandoned ? o.due : std::min(o.ended, m.end);
   };
 
   std::vector<Outage> all;
@@ -88,8 +104,9 @@ std::vector<Outage> all_outages(const Measurements& m, const std::vector<const C
 std::vector<Outage> outages_of(const Measurements& m, const std::vector<const ClientOperation*>& operations,
                                std::size_t most) {
   std::vector<Outage> longest = all_outages(m, operations);
+  const Duration without_fault = longest_without_fault(m, longest);
   if (longest.size() > most) longest.resize(most);
-  for (Outage& outage : longest) outage.fault = fault_before(m, operations, outage);
+  for (Outage& outage : longest) outage.fault = fault_before(m, operations, outage, without_fault);
   return longest;
 }
 
@@ -174,7 +191,7 @@ std::vector<std::size_t> faults_at_once(const Measurements& m, std::size_t line)
   const Time then = std::ranges::find(m.faults, line, &std::pair<Time, std::size_t>::second)->first;
   std::vector<std::size_t> lines;
   for (const auto& [at, other] : m.faults)
-    if (at == then) lines.push_back(other);
+    if (at == then && !is_idle(m, other)) lines.push_back(other);
   return lines;
 }
 
@@ -183,7 +200,7 @@ std::vector<Outage> longest_outages(const Measurements& m, std::size_t most) {
 }
 
 Downtime downtime(const Measurements& m) {
-  Downtime all{.longer_than = 10 * summarize_all(m).latency.p50};
+  Downtime all{.longer_than = m.downtime_above};
   for (const Outage& outage : all_outages(m, by_due_time(m, {}))) {
     if (outage.length() <= all.longer_than) break;
     all.total += outage.length();

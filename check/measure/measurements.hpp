@@ -35,6 +35,7 @@ struct ClientOperation {
   std::uint64_t request = 0;  ///< the number of its record in the trace
   std::uint64_t answer = 0;   ///< the number of the record of the answer; only if is_answered()
   std::string text{};         ///< the payload of a request without an answer, such as `Put {"key": "k1"}`
+  bool is_abandoned = false;  ///< it is Unknown because the process of its client crashed
 
   bool is_answered() const { return result == OperationResult::Succeeded || result == OperationResult::Failed; }
   Duration latency() const { return ended - due; }
@@ -47,6 +48,28 @@ struct Leadership {
   std::optional<std::uint64_t> term{};  ///< or ballot, if the protocol counts them
   Time from{}, to{};
 };
+
+/// How far the payload of a request has spread that is meant for all processes, such as a broadcast.
+struct Spread {
+  std::uint32_t reached = 0;  ///< the number of processes that have indicated it
+  Time last{};                ///< when the last of them did so
+};
+
+/// A time in which the failure detector of one process took another process for crashed.
+struct SuspectedSpan {
+  ProcessId by{}, of{};
+  Time from{}, to = Time::max();  ///< Time::max() if it lasts to the end
+};
+
+/// A time in which a process was down.
+struct DownSpan {
+  ProcessId process{};
+  Time from{}, to = Time::max();  ///< Time::max() if it lasts to the end
+};
+
+/// Outages count as downtime if they are longer than this, unless the user sets another time. It does not depend on the
+/// run, because a slow run would then excuse its own outages.
+inline constexpr Duration default_downtime_above = std::chrono::milliseconds(100);
 
 struct Measurements {
   Time end{};
@@ -71,6 +94,20 @@ struct Measurements {
   /// The number of messages that were sent from one region of the network to another one. Nothing if it has no regions.
   std::optional<std::uint64_t> between_regions;
   std::uint64_t shared_between_regions = 0;  ///< those of shared modules, such as heartbeats
+  /// For each message of a request such as `Send` that has not arrived: how long ago it was due at the end.
+  std::vector<Duration> undelivered;
+  std::vector<Spread> spreads;   ///< one for each request that is meant for all processes
+  std::uint64_t never_made = 0;  ///< requests that were due, and still waited behind an earlier one at the end
+  /// For replicas: whether all of them had seen all updates at the end. Nothing for other protocols.
+  std::optional<bool> has_converged;
+  std::vector<ProcessId> detectors;       ///< the processes that have a failure detector
+  std::vector<SuspectedSpan> suspicions;  ///< in the order in which they began
+  std::vector<DownSpan> down_spans;       ///< in the order in which they began
+  std::map<std::string, std::vector<ProcessId>> regions;
+  std::vector<std::size_t> idle_faults;  ///< the lines of the faults that began, but changed nothing
+  Duration downtime_above = default_downtime_above;
+  /// Why requests were made that are not among `operations`, and what the port lacks for it. Empty if there are none.
+  std::string unmeasured;
 };
 
 /// Exact quantiles: `p99` is the smallest latency that at least 99 % of the operations did not exceed.
@@ -80,7 +117,7 @@ struct Latencies {
 /// Returns zeros if there are no values.
 Latencies latencies_of(std::vector<Duration> values);
 
-/// The operations of one kind. Latencies are those of answered operations.
+/// The operations of one kind. Latencies are those of answered operations; waits.hpp counts the others too.
 struct OperationSummary {
   std::string kind;
   std::uint64_t succeeded = 0, failed = 0, refused = 0, unknown = 0, open = 0;
@@ -101,7 +138,7 @@ struct Outage {
   std::optional<ProcessId> client;
   Time from{}, to{};
   bool ended = false;  ///< by an answer
-  /// The line of the plan that began last before it. None if the outage is at most twice the usual latency.
+  /// The line of the plan that began last before it and had an effect. None if the outage is not unusual for the run.
   std::optional<std::size_t> fault;
   Duration length() const { return to - from; }
 };
@@ -109,7 +146,7 @@ struct Outage {
 std::vector<std::size_t> faults_at_once(const Measurements&, std::size_t line);
 /// The longest outages of all clients together, the longest first.
 std::vector<Outage> longest_outages(const Measurements&, std::size_t most);
-/// All outages of all clients together that last longer than ten usual answers.
+/// All outages of all clients together that last longer than Measurements::downtime_above.
 struct Downtime {
   Duration total{}, longer_than{};
   std::uint64_t outages = 0;

@@ -8,6 +8,7 @@
 #include "protocols/replication/ports.hpp"
 #include "protocols/storage/objects.hpp"
 #include "protocols/storage/ports.hpp"
+#include "sim/core/words.hpp"
 #include "sim/process/item.hpp"
 
 namespace faultline {
@@ -47,12 +48,17 @@ std::uint32_t OperationRecorder::kind_of(const Record& r, const std::optional<Pa
 
 void OperationRecorder::request(const Record& r, OperationResult result) {
   const Match match = match_of(r.process, r.type);
+  ++clients_[r.process].balance;
+  if (match != Match::Next) requested_.insert(r.type);
   if (match == Match::None) return;
   const auto payload = payload_at_end(r.body);
   const std::size_t number = operations_.size();
   const Duration waited{result == OperationResult::Open ? static_cast<std::int64_t>(r.number) : 0};
   if (match == Match::Delivery) {
-    if (payload) on_their_way_.emplace(PayloadKey(payload->type, payload->bytes), r.at - waited);
+    if (!payload) return;
+    if (result == OperationResult::Open)
+      on_their_way_.emplace(PayloadKey(payload->type, payload->bytes), r.at - waited);
+    else unsent_.push_back(r.at);
     return;
   }
   operations_.push_back({.client = r.process,
@@ -81,6 +87,8 @@ void OperationRecorder::request(const Record& r, OperationResult result) {
 
 void OperationRecorder::indication(const Record& r) {
   Client& client = clients_[r.process];
+  has_indication_ = true;
+  has_unasked_indication_ = has_unasked_indication_ || --client.balance < 0;
   if (!client.open.empty()) {
     const OperationResult result = result_of(r);
     for (const std::size_t operation : client.open) end(operation, r.at, result);
@@ -94,12 +102,14 @@ void OperationRecorder::indication(const Record& r) {
   const auto payload = payload_at_end(r.body);
   if (!payload) return;
   const PayloadKey key(payload->type, payload->bytes);
-  if (const auto sent = on_their_way_.find(key); sent != on_their_way_.end()) {
+  if (const auto sent = on_their_way_.lower_bound(key); sent != on_their_way_.end() && sent->first == key) {
+    has_payload_arrived_ = true;
     deliveries_.push_back(r.at - sent->second);
     on_their_way_.erase(sent);
   }
   const auto asked = client.by_payload.find(key);
   if (asked == client.by_payload.end()) return;
+  has_payload_arrived_ = true;
   end(asked->second, r.at, OperationResult::Succeeded);
   client.by_payload.erase(asked);
 }
@@ -133,8 +143,12 @@ OperationResult OperationRecorder::result_of(const Record& r) {
 /// The client crashes with its process, so it never gets the answers to its requests.
 void OperationRecorder::crash(const Record& r) {
   Client& client = clients_[r.process];
-  for (const std::size_t operation : client.open) end(operation, r.at, OperationResult::Unknown);
-  for (const auto& [_, operation] : client.by_payload) end(operation, r.at, OperationResult::Unknown);
+  const auto abandon = [&](std::size_t operation) {
+    end(operation, r.at, OperationResult::Unknown);
+    operations_[operation].is_abandoned = true;
+  };
+  for (const std::size_t operation : client.open) abandon(operation);
+  for (const auto& [_, operation] : client.by_payload) abandon(operation);
   client = {};
 }
 
@@ -145,7 +159,39 @@ void OperationRecorder::end(std::size_t operation, Time at, OperationResult resu
   if (operations_[operation].is_answered()) unanswered_.erase(operation);
 }
 
+/// Did only clients that had asked get indications, but none with the payload of a request? Then these are answers.
+bool OperationRecorder::has_other_answers() const {
+  return has_indication_ && !has_unasked_indication_ && !has_payload_arrived_;
+}
+
+/// See Measurements::unmeasured. A port whose requests name processes is mostly one of messages, which have no answers.
+std::string OperationRecorder::missing_usage() const {
+  const PortInfo& port = *deployment_.main()->root().algorithm->port;
+  const auto names_process = [](const RequestInfo& request) { return !request.process_fields.empty(); };
+  if (!has_other_answers() && std::ranges::any_of(port.request_infos, names_process)) return "";
+  std::vector<std::string> names;
+  for (const RequestInfo& request : port.request_infos) {
+    const std::string_view name = request.type->name;
+    if (requested_.contains(request.type->id) && (!request.has_payload || has_other_answers()))
+      names.emplace_back(name.substr(name.rfind(':') + 1));
+  }
+  if (names.empty()) return "";
+  return "the port " + std::string(port.name) + " does not say which indication answers " + enumerate(names) +
+         ". If a client waits for each answer, add this line to the port: " +
+         "`static constexpr Usage usage = Usage::Sequential;`";
+}
+
+void OperationRecorder::add_undelivered(Measurements& m, Time end) const {
+  if (has_indication_ && !has_payload_arrived_) return;  // the indications do not end with the payload
+  for (const auto& [_, due] : on_their_way_) m.undelivered.push_back(end - due);
+  for (const Time due : unsent_) m.undelivered.push_back(end - due);
+}
+
 void OperationRecorder::finish(Measurements& m) {
+  m.unmeasured = missing_usage();
+  if (!m.unmeasured.empty() && has_other_answers()) return;  // the operations only look open
+  for (ClientOperation& o : operations_)
+    if (!o.is_answered() && deployment_.is_liar(o.client)) o.is_abandoned = true;
   for (const auto& [operation, payload] : unanswered_) operations_[operation].text = show(payload);
   m.kinds.resize(kinds_.size());
   for (const auto& [name, number] : kinds_) m.kinds[number] = name;
@@ -214,68 +260,6 @@ void LeaderRecorder::finish(Measurements& m) {
   std::ranges::stable_sort(leaderships_, {}, &Leadership::from);
   m.leaderships = std::move(leaderships_);
   m.knows_leaders = knows_leaders_;
-}
-
-// ---- the run ------------------------------------------------------------------------------------
-
-/// Returns the interval of the time series: 100 ms, but 10 ms for a short run. For a long run it is so long that the
-/// series has at most 10,000 rows.
-static Duration interval_for(Duration run) {
-  using namespace std::chrono_literals;
-  if (run < 2s) return 10ms;
-  return std::max<Duration>(100ms, (run / 10'000 / 1s + (run > 1000s)) * 1s);
-}
-
-RunRecorder::RunRecorder(const Scenario& s, Deployment deployment)
-    : operations_(deployment),
-      leaders_(std::move(deployment)) {
-  all_.interval = interval_for(s.until.time_since_epoch());
-  if (s.network.regions.empty()) return;
-  all_.between_regions = 0;
-  regions_.assign(s.processes.count, -1);
-  for (int region = 0; const auto& [_, members] : s.network.regions) {
-    for (ProcessId p : members) regions_[index(p)] = region;
-    ++region;
-  }
-}
-
-void RunRecorder::add(const Record& r) {
-  operations_.add(r);
-  leaders_.add(r);
-  staleness_.add(r);
-  if (r.kind == Kind::Send) {
-    const auto i = static_cast<std::size_t>(r.at.time_since_epoch() / all_.interval);
-    if (i >= all_.messages.size()) all_.messages.resize(i + 1);
-    ++all_.messages[i];
-    if (!regions_.empty() && regions_[index(r.process)] != regions_[index(r.peer)]) {
-      ++*all_.between_regions;
-      all_.shared_between_regions += r.path.starts_with(Module::service_hop);
-    }
-  } else if (r.kind == Kind::Request) {
-    all_.last_request = r.at;
-  } else if (r.kind == Kind::Indication) {
-    all_.first_indications.emplace(r.process, r.at);
-    all_.last_indication = r.at;
-  } else if (r.kind == Kind::Heal) {
-    all_.healed.emplace(r.number, r.at);
-  } else if (r.kind == Kind::Fault) {
-    all_.faults.emplace_back(r.at, r.number);
-  } else if (r.kind == Kind::Crash) {
-    all_.down.push_back(r.process);
-    all_.last_crash[r.process] = r.at;
-  } else if (r.kind == Kind::Restart) {
-    std::erase(all_.down, r.process);
-  } else if (r.kind == Kind::End) {
-    all_.end = r.at;
-  }
-}
-
-Measurements RunRecorder::finish() {
-  operations_.finish(all_);
-  leaders_.finish(all_);
-  all_.missed_puts = staleness_.finish();
-  std::ranges::sort(all_.down);
-  return std::move(all_);
 }
 
 }  // namespace faultline

@@ -36,6 +36,10 @@ struct Limits {
   std::map<std::string, std::map<std::string, Limit<Duration>>> latency;  ///< operation -> quantile -> limit
   std::optional<Limit<Duration>> outage;                                  ///< of the longest outage
   std::map<std::string, Limit<std::uint64_t>> operations;                 ///< result -> limit of their number
+  std::optional<Limit<std::uint64_t>> wrong_suspicions{};  ///< of processes that were up, by failure detectors
+  std::optional<Limit<Duration>> detection{};              ///< of the longest time until all had detected a crash
+  std::optional<Limit<Duration>> downtime{};               ///< of the sum of the outages
+  std::optional<Duration> downtime_above{};                ///< shorter outages are no downtime
 
   bool empty() const { return *this == Limits{}; }
   bool operator==(const Limits&) const = default;

@@ -32,7 +32,11 @@ ScenarioReader::Read ScenarioReader::expect(Expect& out) {
                        }
                      }},
                     {"latency", latency_limits(out.limits)},
-                    {"outage", [&](Value x) { limit(out.limits.outage.emplace())(x); }}};
+                    {"outage", [&](Value x) { limit(out.limits.outage.emplace())(x); }},
+                    {"downtime", [&](Value x) { limit(out.limits.downtime.emplace())(x); }},
+                    {"downtime_above", [&](Value x) { duration(out.limits.downtime_above.emplace())(x); }},
+                    {"wrong_suspicions", [&](Value x) { limit(out.limits.wrong_suspicions.emplace())(x); }},
+                    {"detection", [&](Value x) { limit(out.limits.detection.emplace())(x); }}};
     for (const std::string_view result : Limits::results)
       members.push_back({result, [&, result](Value x) { limit(out.limits.operations[std::string(result)])(x); }});
     object(v, "\"expect\"", members);

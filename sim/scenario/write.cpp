@@ -228,7 +228,11 @@ std::string expect(const Expect& e) {
       .put("properties", e.properties, {}, [](const auto& m) { return named(m, verdict); })
       .put("latency", e.limits.latency, {},
            [](const auto& m) { return named(m, [](const auto& limits) { return named(limits, time_limit); }); })
-      .put("outage", e.limits.outage, time_limit);
+      .put("outage", e.limits.outage, time_limit)
+      .put("downtime", e.limits.downtime, time_limit)
+      .put("downtime_above", e.limits.downtime_above, [](Duration d) { return duration(d); })
+      .put("wrong_suspicions", e.limits.wrong_suspicions, count_limit)
+      .put("detection", e.limits.detection, time_limit);
   for (const auto& [result, limit] : e.limits.operations) o.put(result, count_limit(limit));
   return o.text();
 }

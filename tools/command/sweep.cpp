@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <ostream>
+#include <set>
 #include <thread>
 
 #include "tools/command_line/command.hpp"
@@ -33,7 +34,8 @@ class SweepCommand final : public Command {
             .details =
                 "Each combination is run with the same seeds. Without --vary, the scenario is run as it is. The table "
                 "has the median and the quartiles of what was "
-                "measured. With --out, each run is a line of a CSV file. If the sweep was interrupted, the same "
+                "measured. A run that lacks a time or a share, because something never arrived, counts as the worst. "
+                "With --out, each run is a line of a CSV file. If the sweep was interrupted, the same "
                 "command goes on where it was. It also goes on if you add values or seeds.",
             .examples =
                 "  faultline sweep scenarios/first.json --vary network.loss=0,1%,5%\n"
@@ -75,6 +77,8 @@ class SweepCommand final : public Command {
   std::vector<std::string> vary_, sets_, show_;
   unsigned jobs_ = 0;
   std::ofstream results_;  // open if there is an `out_`
+  bool has_first_columns_ = false;
+  std::set<std::pair<std::size_t, std::uint64_t>> in_file_;  // the combinations and seeds that `out_` had
 };
 
 /// Reads the runs that the file has, and opens it to append more.
@@ -87,7 +91,10 @@ void SweepCommand::open_results(const Sweep& sweep, std::vector<SweepRow>& rows)
     if (const auto* wrong = std::get_if<std::string>(&read))
       throw Misuse{"--out " + out_ + " cannot go on: " + *wrong + ". Write to another file"};
     auto& file = std::get<SweepFile>(read);
-    rows = std::move(file.rows), size = file.whole_bytes;
+    for (const SweepRow& row : file.rows) in_file_.emplace(row.combination, row.seed);
+    has_first_columns_ = file.has_first_columns;
+    if (!has_first_columns_) rows = std::move(file.rows);
+    size = file.whole_bytes;
     std::filesystem::resize_file(out_, size);
   }
   results_.open(out_, std::ios::binary | std::ios::app);
@@ -101,7 +108,8 @@ void SweepCommand::make_runs(const Sweep& sweep, std::vector<SweepRow>& rows, co
   options.stop = &Interrupt::asked();
   if (results_.is_open())
     options.row = [&](const SweepRow& row) {
-      results_ << csv_line(sweep, row) << std::flush;
+      if (in_file_.contains({row.combination, row.seed})) return;
+      results_ << (has_first_columns_ ? csv_line_of_first_columns(sweep, row) : csv_line(sweep, row)) << std::flush;
       require(results_.good(), out_ + " cannot be written. The same command goes on where it was");
     };
   const auto began = std::chrono::steady_clock::now();
@@ -161,7 +169,14 @@ int SweepCommand::run(Console& console) {
   console.out << console.paint(Style::Bold, title_text(sweep.combinations.front().loaded)) << ": "
               << counted(sweep.combinations.size(), "combination") << " with seeds " << first << " to " << last
               << std::endl;
-  if (!rows.empty()) console.out << grouped(rows.size()) << " of these runs are in " << out_ << " already" << std::endl;
+  if (!in_file_.empty())
+    console.out << grouped(in_file_.size()) << " of these runs are in " << out_ << " already" << std::endl;
+  if (has_first_columns_)
+    console.out
+        << "warning: an earlier release began this file, and its values leave out what never arrived. So its runs\n"
+           "are made again for the table. Its lines stay as they are; new ones differ in the column scenario.\n"
+           "Write to another file to get all values anew."
+        << std::endl;
   Interrupt interrupt;
   make_runs(sweep, rows, console);
   return report(sweep, rows, console);

@@ -4,6 +4,7 @@
 #include <cctype>
 #include <map>
 
+#include "check/measure/waits.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/page/faults.hpp"
 #include "tools/page/lies.hpp"
@@ -81,19 +82,16 @@ class Storyteller {
   void tell_clients() {
     if (m_.operations.empty()) return;
     const ClientOperation& first = *std::ranges::min_element(m_.operations, {}, &ClientOperation::due);
-    std::vector<Duration> latencies;
     std::map<ProcessId, std::uint64_t> clients;
-    for (const ClientOperation& o : m_.operations) {
-      if (o.is_answered()) latencies.push_back(o.latency());
-      ++clients[o.client];
-    }
-    const Duration median = latencies_of(std::move(latencies)).p50;
+    for (const ClientOperation& o : m_.operations) ++clients[o.client];
+    const Percentile median = waits_for_answers(m_).p50;
     std::string text = clients.size() == 1                      ? "A client at " + process_name(first.client)
                        : loaded_.scenario.processes.clients > 0 ? counted(clients.size(), "client")
                                                                 : "Clients at " + counted(clients.size(), "process");
     text += " began to make ";
     text += m_.operations.size() == 1 ? "one request." : "requests, " + grouped(m_.operations.size()) + " in all.";
-    if (median > Duration{}) text += " Half of the answers came within " + length(median) + ".";
+    if (median.time > Duration{} && !median.is_lower_bound)
+      text += " Half were answered within " + length(median.time) + ".";
     StoryLine& line = say(first.due, Tone::Clients, {{text}}, 10ms, 90ms);
     line.event = first.request;
   }
@@ -125,11 +123,12 @@ class Storyteller {
     }
   }
 
+  Duration usual_gap() const { return std::min(m_.downtime_above, 10 * summarize_all(m_).latency.p50); }
   /// The longest time in which no client was answered, if a fault explains it.
   void tell_outage() {
     for (const Outage& o : longest_outages(m_, 1)) {
       const auto reasons = explain_outage(result_);
-      const bool is_usual = m_.operations.size() > 2 * loaded_.scenario.processes.count && downtime(m_).outages == 0;
+      const bool is_usual = m_.operations.size() > 2 * loaded_.scenario.processes.count && o.length() <= usual_gap();
       if (reasons.empty() && (!o.fault || is_usual)) return;
       outage_ = o;
       std::vector<StoryPart> parts{{"For " + length(o.length()) + " no client got an answer."}};
@@ -155,18 +154,20 @@ class Storyteller {
     const auto all = longest_outage_of_each_client(m_);
     if (all.empty() || !all.front().fault) return;
     const Outage& o = all.front();
-    if (o.length() <= std::max(downtime(m_).longer_than, outage_ ? 2 * outage_->length() : Duration{})) return;
+    if (o.length() <= std::max(usual_gap(), outage_ ? 2 * outage_->length() : Duration{})) return;
     const std::string text =
         "The client of process " + std::to_string(index(*o.client)) + " got no answer for " + length(o.length()) + ".";
     say(o.to, Tone::Clients, {{text}}, o.length() + 20ms, 20ms).process = o.client;
   }
 
   void tell_deliveries() {
-    if (m_.deliveries.empty()) return;
-    const Latencies l = latencies_of(m_.deliveries);
-    const std::string text = counted(m_.deliveries.size(), "message") +
-                             " of clients arrived. Half of them took at most " + length(l.p50) +
-                             ", and the slowest one took " + length(l.max) + ".";
+    const Waits w = waits_for_deliveries(m_);
+    if (w.arrived + w.missing == 0) return;
+    std::string text = counted(w.arrived, "message") + " of clients arrived";
+    if (w.missing > 0) text += ", and " + grouped(w.missing) + " had not arrived at the end.";
+    else
+      text += ". Half of them took at most " + length(w.p50.time) + ", and the slowest one took " + length(w.max.time) +
+              ".";
     say(m_.last_indication.value_or(m_.end), Tone::Clients, {{text}}, 100ms, 20ms);
   }
 
@@ -193,7 +194,7 @@ class Storyteller {
       const Leadership &old = m_.leaderships[i - 1], &l = m_.leaderships[i];
       std::string text = began_to_lead(l);
       for (const auto& [at, number] : std::vector(m_.faults.rbegin(), m_.faults.rend()))
-        if (at < l.from && at > old.from && number < result_.plan.size() &&
+        if (at < l.from && at > old.from && number < result_.plan.size() && result_.faults[number].effects > 0 &&
             contains(hit_by(result_.plan[number], loaded_.scenario.processes.count), old.leader)) {
           text += ", " + length(l.from - at) + " after the fault";
           break;

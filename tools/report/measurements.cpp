@@ -10,6 +10,9 @@
 
 #include "check/assumptions.hpp"
 #include "sim/core/words.hpp"
+#include "tools/report/clients_report.hpp"
+#include "tools/report/detection_report.hpp"
+#include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"
 
@@ -19,15 +22,6 @@ namespace {
 using nlohmann::ordered_json;
 
 double seconds(Duration span) { return std::chrono::duration<double>(span).count(); }
-std::string rounded(Duration span) { return span == Duration{} ? "0 s" : approximate(seconds(span)); }
-/// A late time has decimals too, because two events may follow each other closely: "240.02 s".
-std::string rounded(Time at) {
-  const double span = seconds(at.time_since_epoch());
-  if (span < 100) return rounded(at.time_since_epoch());
-  char text[32];
-  std::snprintf(text, sizeof text, "%.2f s", span);
-  return text;
-}
 std::string process_name(ProcessId p) { return "process " + std::to_string(index(p)); }
 std::int64_t to_nanoseconds(Time at) { return at.time_since_epoch().count(); }
 
@@ -36,80 +30,6 @@ double answers_per_second(const Measurements& m) {
   for (const ClientOperation& o : m.operations) answers += o.is_answered();
   const Duration span = time_of_load(m);
   return span > Duration{} ? static_cast<double>(answers) / seconds(span) : 0;
-}
-
-/// Prints the text in lines that are indented, the second and later ones more than the first.
-void print_wrapped(const std::string& text, Style style, const Console& console) {
-  std::string indent = "  ";
-  for (const std::string& line : wrapped(text, console.width - 4)) {
-    console.out << indent << console.paint(style, line) << '\n';
-    indent = "    ";
-  }
-}
-
-// ---- operations ---------------------------------------------------------------------------------
-
-/// Names the first requests whose clients do not know whether they took effect.
-void print_unanswered(const Measurements& m, const Console& console) {
-  constexpr std::size_t most = 3;
-  const Duration usual = summarize_all(m).latency.p99;
-  std::size_t count = 0;
-  for (const ClientOperation& o : m.operations) {
-    const bool is_unknown = o.result == OperationResult::Unknown;
-    const bool is_late = o.result == OperationResult::Open && m.end - o.due > usual;  // and was not made just now
-    if (!is_unknown && !is_late) continue;
-    if (++count > most) continue;
-    const std::string request = o.text.empty() ? m.kinds[o.kind] : value_in_words(o.text);
-    print_wrapped(std::string(is_unknown ? "unknown: " : "still open: ") + request + " of " + process_name(o.client) +
-                      ", asked at " + rounded(o.due + o.waited),
-                  Style::Plain, console);
-  }
-  if (count > most) console.out << "  and " << grouped(count - most) << " more without an answer\n";
-}
-
-void print_operations(const Measurements& m, const Console& console) {
-  const std::vector<OperationSummary> kinds = summarize(m);
-  bool failed = false, refused = false, unknown = false, open = false;
-  bool has_latency = false;  // false for requests that are answered in the step that handles them
-  for (const OperationSummary& k : kinds) {
-    failed = failed || k.failed > 0;
-    refused = refused || k.refused > 0;
-    unknown = unknown || k.unknown > 0;
-    open = open || k.open > 0;
-    has_latency = has_latency || k.latency.max > Duration{};
-  }
-  Table table;
-  const auto add = [&table](const std::vector<std::string>& cells, Style style) {
-    std::vector<Table::Cell> row;
-    for (const std::string& cell : cells) row.push_back({cell, style, !row.empty()});
-    table.row(std::move(row));
-  };
-  const auto columns = [&](const std::string& name, const std::vector<std::string>& counts,
-                           const std::vector<std::string>& latencies) {
-    std::vector<std::string> cells{name, counts[0]};
-    if (failed) cells.push_back(counts[1]);
-    if (refused) cells.push_back(counts[2]);
-    if (unknown) cells.push_back(counts[3]);
-    if (open) cells.push_back(counts[4]);
-    if (has_latency) cells.insert(cells.end(), latencies.begin(), latencies.end());
-    return cells;
-  };
-  add(columns("", {"succeeded", "failed", "refused", "unknown", "still open"}, {"p50", "p90", "p99", "p99.9", "max"}),
-      Style::Dim);
-  for (const OperationSummary& k : kinds) {
-    std::vector<std::string> latencies(5, "-");
-    if (k.answered() > 0)
-      latencies = {rounded(k.latency.p50), rounded(k.latency.p90), rounded(k.latency.p99), rounded(k.latency.p999),
-                   rounded(k.latency.max)};
-    add(columns(k.kind,
-                {grouped(k.succeeded), grouped(k.failed), grouped(k.refused), grouped(k.unknown), grouped(k.open)},
-                latencies),
-        Style::Plain);
-  }
-  table.print(console);
-  print_unanswered(m, console);
-  if (has_latency && std::ranges::any_of(m.operations, [](const ClientOperation& o) { return o.waited > Duration{}; }))
-    console.out << "  A latency includes the time for which a request waited for an earlier one of its client.\n";
 }
 
 // ---- outages ------------------------------------------------------------------------------------
@@ -151,8 +71,8 @@ void print_chart(const Measurements& m, Duration longest_outage, const Console& 
   std::string bar, marks(answers.size(), ' ');
   for (const std::uint64_t n : answers) bar += bars[(n * 8 + highest - 1) / highest];
   bool has_mark = false;
-  for (const auto& [at, _] : m.faults) {
-    if (at < first || at > last) continue;
+  for (const auto& [at, line] : m.faults) {
+    if (at < first || at > last || std::ranges::count(m.idle_faults, line) > 0) continue;
     marks[column(at)] = '^';
     has_mark = true;
   }
@@ -224,39 +144,26 @@ ordered_json json_of(const RunResult& result, const Outage& o) {
 void print_measurements(const RunResult& result, const Console& console) {
   if (!result.measured) return;
   const Measurements& m = *result.measured;
+  if (!m.operations.empty() || !m.unmeasured.empty()) console.heading("Clients");
+  if (!m.unmeasured.empty()) print_wrapped("no latencies, because " + m.unmeasured, Style::Doubt, console);
   if (!m.operations.empty()) {
-    console.heading("Clients");
     print_operations(m, console);
     if (const double rate = answers_per_second(m); rate >= 1)
       console.out << "  " << grouped(static_cast<std::uint64_t>(rate + 0.5)) << " answers a second\n";
+    for (const std::string& sentence : result.costly_defaults) print_wrapped(sentence, Style::Doubt, console);
     for (const std::string& sentence : explain_outage(result)) print_wrapped(sentence, Style::Doubt, console);
     print_outages(result, console);
   }
-  if (!m.deliveries.empty()) {
-    const Latencies l = latencies_of(m.deliveries);
-    console.heading("Deliveries");
-    console.out << "  " << counted(m.deliveries.size(), "message") << " of clients: p50 " << rounded(l.p50) << ", p99 "
-                << rounded(l.p99) << ", max " << rounded(l.max) << '\n';
-  }
+  print_deliveries(m, console);
   print_leaders(m, console);
+  print_detection(result, console);
 }
 
 std::string measurements_json(const RunResult& result) {
   if (!result.measured) return "{}";
   ordered_json report;
   const Measurements& m = *result.measured;
-  report["operations"] = ordered_json::array();
-  for (const OperationSummary& k : summarize(m)) {
-    ordered_json row{{"kind", k.kind},       {"succeeded", k.succeeded}, {"failed", k.failed},
-                     {"refused", k.refused}, {"unknown", k.unknown},     {"open", k.open}};
-    if (k.answered() > 0)
-      row["latency_ns"] = {{"p50", k.latency.p50.count()},
-                           {"p90", k.latency.p90.count()},
-                           {"p99", k.latency.p99.count()},
-                           {"p99.9", k.latency.p999.count()},
-                           {"max", k.latency.max.count()}};
-    report["operations"].push_back(std::move(row));
-  }
+  add_clients_json(m, report);
   report["answers_per_second"] = answers_per_second(m);
   report["outages"] = ordered_json::array();
   for (const Outage& o : longest_outages(m, 10)) report["outages"].push_back(json_of(result, o));
@@ -274,6 +181,8 @@ std::string measurements_json(const RunResult& result) {
   }
   if (m.between_regions) report["messages_between_regions"] = *m.between_regions;
   report["explanations"] = explain_outage(result);
+  report["costly_defaults"] = result.costly_defaults;
+  add_detection_json(m, report);
   return report.dump();
 }
 

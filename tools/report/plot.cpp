@@ -59,7 +59,8 @@ class PanelWriter {
   PanelWriter(const Plot& plot, const Plot::Panel& panel, double y) : plot_(plot), panel_(panel), top_(y) {
     for (const auto& line : panel.series)
       for (const Quartiles& q : line)
-        if (std::isfinite(q.high)) highest_ = std::max(highest_, q.high);
+        for (const double value : {q.middle, q.high})
+          if (std::isfinite(value)) highest_ = std::max(highest_, value);
     if (highest_ <= 0) highest_ = 1;
     distance_ = tick_distance(highest_);
     highest_ = std::ceil(highest_ / distance_ - 1e-9) * distance_;
@@ -105,7 +106,8 @@ class PanelWriter {
       const double x = at_x(place, i), y = at_y(q.middle);
       path += (is_connected ? " L" : " M") + pixels(x) + "," + pixels(y);
       is_connected = true;
-      marks += line_between(x, at_y(q.low), x, at_y(q.high), stroke + " stroke-width=\"1.5\" stroke-opacity=\"0.6\"");
+      const double low = std::isfinite(q.low) ? q.low : 0, high = std::isfinite(q.high) ? q.high : highest_;
+      marks += line_between(x, at_y(low), x, at_y(high), stroke + " stroke-width=\"1.5\" stroke-opacity=\"0.6\"");
       marks += "<circle cx=\"" + pixels(x) + "\" cy=\"" + pixels(y) + "\" r=\"3.5\" fill=\"" + colour_of(i) + "\"/>\n";
     }
     if (path.empty()) return {};
@@ -141,6 +143,7 @@ Quartiles quartiles_of(std::vector<double> values) {
   const auto at = [&](double part) {
     const double place = part * static_cast<double>(values.size() - 1);
     const auto below = static_cast<std::size_t>(place);
+    if (place == static_cast<double>(below)) return values[below];  // the next one may be infinite
     const std::size_t above = std::min(below + 1, values.size() - 1);
     return values[below] + (place - static_cast<double>(below)) * (values[above] - values[below]);
   };

@@ -6,6 +6,7 @@
 #include <ostream>
 
 #include "sim/core/units.hpp"
+#include "tools/report/measured_text.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
@@ -226,6 +227,7 @@ void print_faults(const RunResult& result, const Console& console) {
   if (result.faults.empty()) return;
   console.heading("Faults");
   Table table;
+  bool has_idle_slow_disk = false;
   for (const FaultReport& report : result.faults) {
     const auto fault = nlohmann::ordered_json::parse(report.fault);
     const auto at = fault.find("at");
@@ -234,8 +236,15 @@ void print_faults(const RunResult& result, const Console& console) {
     if (!report.began) effect = {"warning: never began: nobody fitted its target, or the run was over", Style::Doubt};
     else if (report.effects == 0) effect = {"warning: did nothing (" + report.what + ": 0)", Style::Doubt};
     table.row({{time, Style::Plain, true}, {fault.value("fault", "")}, {fault_rest(fault)}, effect});
+    if (report.began && report.effects == 0 && fault.value("fault", "") == "disk" && fault.contains("slow"))
+      has_idle_slow_disk = true;
   }
   table.print(console);
+  if (has_idle_slow_disk)
+    print_wrapped(
+        "a slow disk multiplies the time of a store, which is 0 unless the scenario sets storage.write or "
+        "storage.flush",
+        Style::Doubt, console);
 }
 
 void print_summary(const RunResult& result, const Console& console) {

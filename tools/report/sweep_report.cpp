@@ -3,13 +3,16 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <limits>
 #include <map>
 #include <ostream>
 #include <sstream>
 
+#include "sim/core/units.hpp"
 #include "sim/core/words.hpp"
 #include "sim/process/type_names.hpp"
 #include "tools/command_line/options.hpp"
+#include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/values.hpp"
 
@@ -34,11 +37,11 @@ std::string spread_text(const Quartiles& q) {
   return short_number(q.middle) + " (" + short_number(q.low) + " to " + short_number(q.high) + ")";
 }
 
-/// " of 15" if only 15 of the runs have the value, because nobody was answered in the others, for example.
+/// ", none in 5 runs" if only some of the runs have the value, because nobody was answered in the others, for example.
 std::string part_text(const std::vector<const SweepRow*>& rows, std::size_t value) {
-  const auto with = std::ranges::count_if(rows, [&](const SweepRow* row) { return std::isfinite(row->values[value]); });
-  if (with == 0 || static_cast<std::size_t>(with) == rows.size()) return "";
-  return " of " + grouped(static_cast<std::uint64_t>(with)) + (with == 1 ? " run" : " runs");
+  const auto without = std::ranges::count_if(rows, [&](const SweepRow* row) { return std::isnan(row->values[value]); });
+  if (without == 0 || without == std::ssize(rows)) return "";
+  return ", none in " + counted(static_cast<std::uint64_t>(without), "run");
 }
 
 /// The rows of one combination. All rows are sorted by combination.
@@ -49,11 +52,34 @@ std::vector<const SweepRow*> rows_of(const std::vector<SweepRow>& rows, std::siz
   return some;
 }
 
-Quartiles quartiles_of_value(const std::vector<const SweepRow*>& rows, std::size_t value) {
+/// A run that lacks a value that ranks systems counts as the worst. With `bounds_as_worst`, a lower bound does too.
+Quartiles quartiles_of_value(const std::vector<const SweepRow*>& rows, std::size_t value, Better better,
+                             bool bounds_as_worst = false) {
+  const double worst = std::numeric_limits<double>::infinity() * (better == Better::Lower ? 1 : -1);
   std::vector<double> numbers;
-  for (const SweepRow* row : rows)
-    if (std::isfinite(row->values[value])) numbers.push_back(row->values[value]);
+  for (const SweepRow* row : rows) {
+    const bool is_bound = bounds_as_worst && std::ranges::count(row->lower_bounds, value) > 0;
+    if (std::isfinite(row->values[value]) && !is_bound) numbers.push_back(row->values[value]);
+    else if (better != Better::Neither) numbers.push_back(worst);
+  }
   return quartiles_of(std::move(numbers));
+}
+
+/// Begins with ">" if the median depends on a lower bound.
+std::string cell_text(const std::vector<const SweepRow*>& rows, std::size_t value, Better better) {
+  const Quartiles q = quartiles_of_value(rows, value, better);
+  const bool is_bound = std::isfinite(q.middle) && quartiles_of_value(rows, value, better, true).middle != q.middle;
+  return (is_bound ? ">" : "") + spread_text(q) + part_text(rows, value);
+}
+
+/// Says which outages are downtime, unless the sweep varies that.
+void print_downtime_threshold(const Sweep& sweep, const Console& console) {
+  const auto threshold_of = [](const Combination& c) { return c.loaded.scenario.expect.limits.downtime_above; };
+  const auto threshold = threshold_of(sweep.combinations.front());
+  if (!threshold || std::ranges::count(sweep.combinations, threshold, threshold_of) < std::ssize(sweep.combinations))
+    return;
+  console.out << "Downtime is the sum of the outages of more than " << format_duration(*threshold)
+              << ". --set expect.downtime_above=TIME changes that.\n";
 }
 
 /// "50 ok", or "48 ok, 2 violated", or "50 ok (3 not as expected)"
@@ -65,9 +91,13 @@ std::string verdicts_text(const std::vector<const SweepRow*>& rows) {
   const auto wrong =
       std::ranges::count_if(rows, [](const SweepRow* row) { return row->verdict == "ok" && !row->expected; });
   if (wrong > 0) text += " (" + grouped(static_cast<std::uint64_t>(wrong)) + " not as expected)";
-  const std::size_t skipped = values_to_show({"skipped_faults"}, {}, {}).front();
-  const auto spared = std::ranges::count_if(rows, [&](const SweepRow* row) { return row->values[skipped] > 0; });
-  if (spared > 0) text += " (a fault never began in " + grouped(static_cast<std::uint64_t>(spared)) + ")";
+  const auto note = [&](const std::string& name, const std::string& words) {
+    const std::size_t value = values_to_show({name}, {}, {}).front();
+    const auto runs = std::ranges::count_if(rows, [&](const SweepRow* row) { return row->values[value] > 0; });
+    if (runs > 0) text += " (" + words + " in " + grouped(static_cast<std::uint64_t>(runs)) + ")";
+  };
+  note("skipped_faults", "a fault never began");
+  note("idle_faults", "a fault did nothing");
   return text.empty() ? "no runs" : text;
 }
 
@@ -131,18 +161,27 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
   for (std::size_t i : shown) heading.push_back({title_of(values[i]), Style::Bold, true});
   heading.push_back({"runs", Style::Bold});
   table.row(std::move(heading));
+  bool has_bound = false;
   for (std::size_t c = 0; c < sweep.combinations.size(); ++c) {
     const auto some = rows_of(rows, c);
     std::vector<Table::Cell> cells;
     for (const std::string& value : sweep.combinations[c].values) cells.push_back({value, Style::Plain, true});
-    for (std::size_t i : shown)
-      cells.push_back({spread_text(quartiles_of_value(some, i)) + part_text(some, i), Style::Plain, true});
+    for (std::size_t i : shown) {
+      cells.push_back({cell_text(some, i, values[i].better), Style::Plain, true});
+      has_bound = has_bound || cells.back().text.starts_with('>');
+    }
     const bool is_wrong = std::ranges::any_of(some, [](const SweepRow* row) { return row->went_wrong(); });
     cells.push_back({verdicts_text(some), is_wrong ? Style::Bad : Style::Plain});
     table.row(std::move(cells));
   }
   table.print(console);
   console.out << "Values are medians, with the lower and the upper quartile in brackets.\n";
+  if (has_bound)
+    console.out << "A value after > is a lower bound, because requests or messages had not arrived at the end.\n";
+  if (std::ranges::any_of(shown, [&](std::size_t i) { return values[i].name == "downtime"; }))
+    print_downtime_threshold(sweep, console);
+  const auto unmeasured = std::ranges::find_if(rows, [](const SweepRow& row) { return !row.unmeasured.empty(); });
+  if (unmeasured != rows.end()) print_wrapped("no latencies, because " + unmeasured->unmeasured, Style::Doubt, console);
 }
 
 Plot plot_of(const Sweep& sweep, const std::vector<SweepRow>& rows, const std::vector<std::size_t>& shown) {
@@ -164,7 +203,7 @@ Plot plot_of(const Sweep& sweep, const std::vector<SweepRow>& rows, const std::v
     Plot::Panel& panel = plot.panels.emplace_back(Plot::Panel{title_of(values[value]), {}});
     panel.series.resize(lines);
     for (std::size_t c = 0; c < sweep.combinations.size(); ++c)
-      panel.series[c % lines].push_back(quartiles_of_value(rows_of(rows, c), value));
+      panel.series[c % lines].push_back(quartiles_of_value(rows_of(rows, c), value, values[value].better));
   }
   return plot;
 }

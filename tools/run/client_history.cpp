@@ -16,7 +16,8 @@ bool is_history_file(const std::string& path) { return is_picture(path) || histo
 std::optional<std::string> write_history_file(const std::optional<ClientHistory>& clients, const std::string& path) {
   if (!clients)
     return "there is no history to write to " + path +
-           ": the outermost protocol is no register or service, or nobody asked it for anything";
+           ": the outermost protocol is no register or service, or nobody asked it for anything. A port of your own "
+           "has a history if its checker overrides Checker::history()";
   const auto& [history, model] = *clients;
   std::string text;
   try {

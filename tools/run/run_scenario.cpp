@@ -5,6 +5,7 @@
 
 #include "check/measure/recorder.hpp"
 #include "tools/cli.hpp"
+#include "tools/run/costly_defaults.hpp"
 #include "tools/trace/live_names.hpp"
 
 namespace faultline::tools {
@@ -15,7 +16,7 @@ bool wants_measurements(const ScenarioRunOptions& options, const Scenario& scena
 }
 
 /// Passes records on to other sinks, and measures the run for the report.
-class RunWatcher final : public Sink {
+class RunWatcher final : public Sink, public Observer {
  public:
   RunWatcher(const ScenarioRunOptions& options, const Scenario& scenario, const Deployment& deployment,
              RunResult& result)
@@ -38,12 +39,18 @@ class RunWatcher final : public Sink {
     if (r.kind == Kind::Unreadable) ++result_.unreadable[std::string(r.body)];
     for (Sink* sink : sinks_) sink->add(r);
   }
+  void observe(const Observation& o) override {
+    if (recorder_) recorder_->observe(o);
+  }
 
   /// Stores the measurements in the result, if the run was measured. Call this after the run.
-  void finish() {
+  void finish(const JudgedRun& run) {
     if (!recorder_) return;
     result_.traffic = traffic();
     result_.measured = recorder_->finish();
+    result_.measured->never_made = run.counts.overdue;
+    for (std::size_t line = 0; line < run.faults.size(); ++line)
+      if (run.faults[line].began && run.faults[line].effects == 0) result_.measured->idle_faults.push_back(line);
   }
 
  private:
@@ -161,9 +168,11 @@ RunResult run_scenario(const Loaded& loaded, const ScenarioRunOptions& options) 
 
   RunWatcher watcher(options, scenario, loaded.deployment, result);
   JudgedRun run = judged_run(scenario, loaded.deployment, judging_options(options, scenario, watcher));
-  watcher.finish();
+  watcher.finish(run);
   conclude(std::move(run), scenario, result);
   result.real_seconds = watch.seconds();
+  if (options.explain && result.measured)
+    result.costly_defaults = find_costly_defaults(scenario, loaded.deployment, result, options.stop);
   return result;
 }
 
@@ -179,7 +188,7 @@ Replayed replay_run(const Loaded& loaded, std::vector<Recording> recordings, con
   RunWatcher watcher(options, scenario, loaded.deployment, result);
   JudgedReplay replay = judged_replay(scenario, loaded.deployment, std::move(recordings),
                                       judging_options(options, scenario, watcher), options.between);
-  watcher.finish();
+  watcher.finish(replay.run);
   replayed.divergence = std::move(replay.divergence);
   if (!replayed.divergence) {
     replayed.schedule = std::move(replay.schedule);

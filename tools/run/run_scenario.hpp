@@ -22,6 +22,7 @@ struct ScenarioRunOptions {
   std::function<void(const Simulator&)> before;  ///< called before the run, for each of its simulators
   std::function<void()> between;                 ///< called now and then during a replay
   std::function<void(const Judge&)> after;       ///< called when the run has been judged
+  bool explain = false;  ///< look for defaults that dominate a latency; this may take further runs
 };
 
 /// The messages of one type that one module sent. `message` is the innermost message of a protocol that they carry, for
@@ -41,7 +42,8 @@ struct RunResult : JudgedRun {
   std::optional<Measurements> measured;
   std::map<std::string, std::uint64_t> unreadable;  ///< the number of unreadable messages, by reason
   double real_seconds = 0;
-  bool is_damaged = false;  ///< a part of a recording is lost, and may have a violation
+  bool is_damaged = false;                   ///< a part of a recording is lost, and may have a violation
+  std::vector<std::string> costly_defaults;  ///< a sentence for each default that dominates a latency
 };
 
 /// Requests that had no answer when the run ended, though their processes were up.

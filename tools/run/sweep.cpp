@@ -9,6 +9,7 @@
 #include <set>
 #include <stdexcept>
 
+#include "check/measure/recorder.hpp"
 #include "faults/workers.hpp"
 #include "sim/scenario/version.hpp"
 #include "tools/cli.hpp"
@@ -65,7 +66,11 @@ SweepRow run_one(const Sweep& sweep, std::uint64_t number) {
   row.verdict = name_of(run.verdict);
   row.expected = run.expected;
   row.digest = hexadecimal(run.digest);
-  for (const RunValue& v : values_of(run, sweep.messages)) row.values.push_back(v.value);
+  for (const RunValue& v : values_of(run, sweep.messages)) {
+    if (v.is_lower_bound) row.lower_bounds.push_back(row.values.size());
+    row.values.push_back(v.value);
+  }
+  row.unmeasured = run.measured->unmeasured;
   return row;
 }
 
@@ -133,6 +138,8 @@ std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, co
   Sweep sweep;
   sweep.variations = std::move(variations);
   std::set<std::string> seen;
+  const auto base = load_text(text, file_name(file), sets);
+  const Loaded* unvaried = std::get_if<Loaded>(&base);
   for (std::size_t i = 0; i < count; ++i) {
     Combination& one = sweep.combinations.emplace_back(Combination{{}, {{}, {}, {}, Deployment(nullptr)}, {}});
     std::size_t rest = i;
@@ -143,12 +150,14 @@ std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, co
       std::ranges::copy(sweep.variations[k].assignments(one.values[k]), std::back_inserter(all));
     auto loaded = load_text(text, file_name(file), all);
     if (auto* problems = std::get_if<std::vector<Problem>>(&loaded)) {
-      const bool is_base_right = std::holds_alternative<Loaded>(load_text(text, file_name(file), sets));
-      if (is_base_right) name_option(*problems);
+      if (unvaried) name_option(*problems);
       return std::move(*problems);
     }
     one.loaded = std::get<Loaded>(std::move(loaded));
-    one.id = fingerprint(without_default_version(one.loaded.text) + '\0' + version());
+    auto& threshold = one.loaded.scenario.expect.limits.downtime_above;
+    if (!threshold) threshold = downtime_threshold((unvaried ? *unvaried : sweep.combinations.front().loaded).scenario);
+    one.first_id = fingerprint(without_default_version(one.loaded.text) + '\0' + version());
+    one.id = fingerprint(one.first_id + " with downtime above " + std::to_string(threshold->count()));
     require(seen.insert(one.id).second,
             "--vary: the combination " + enumerate(one.values) + " is the same scenario as another one");
   }
@@ -165,14 +174,17 @@ void run_sweep(const Sweep& sweep, std::vector<SweepRow>& rows, const SweepOptio
   const auto work = [&](std::string_view task) {
     const std::uint64_t number = std::stoull(std::string(task));
     try {
-      return csv_line(sweep, run_one(sweep, number));
+      const SweepRow row = run_one(sweep, number);
+      return csv_line(sweep, row) + row.unmeasured;
     } catch (const std::exception& e) {
       throw std::runtime_error("with seed " + std::to_string(sweep.first_seed + number % sweep.seeds()) + ": " +
                                e.what());
     }
   };
   const auto row_from = [&](const Answer& answer) {
-    SweepRow row = row_in(sweep, csv_cells(std::string_view(answer.text).substr(0, answer.text.size() - 1))).value();
+    const std::size_t end_of_line = answer.text.find('\n');
+    SweepRow row = row_in(sweep, csv_cells(std::string_view(answer.text).substr(0, end_of_line))).value();
+    row.unmeasured = answer.text.substr(end_of_line + 1);
     row.combination = answer.id / sweep.seeds();
     return row;
   };

@@ -30,7 +30,8 @@ Variation variation_from(std::string_view text);
 struct Combination {
   std::vector<std::string> values;  ///< one for each variation
   Loaded loaded;
-  std::string id;  ///< 16 hexadecimal digits, a hash of the scenario's text and of the version of Faultline
+  std::string id;          ///< 16 hexadecimal digits, a hash of the scenario's text and of how Faultline measures it
+  std::string first_id{};  ///< its id in a file with the first columns (sweep_file.hpp)
 };
 
 struct Sweep {
@@ -45,7 +46,8 @@ struct Sweep {
 
 inline constexpr std::size_t most_combinations = 10'000;
 
-/// Reads the scenario once for each combination. Returns the problems of the first one that is wrong.
+/// Reads the scenario once for each combination. Returns the problems of the first one that is wrong. Combinations
+/// that set no threshold of downtime get that of the scenario without variations.
 std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, const std::vector<std::string>& sets,
                                                      std::vector<Variation>);
 
@@ -57,6 +59,8 @@ struct SweepRow {
   bool expected = false;         ///< the run is as the scenario expects
   std::string digest{};          ///< 16 hexadecimal digits
   std::vector<double> values{};  ///< of values_of(), with Sweep::messages; not a number where the run has none
+  std::vector<std::size_t> lower_bounds{};  ///< the places of the values that are only lower bounds
+  std::string unmeasured{};                 ///< Measurements::unmeasured; not kept in files
   bool went_wrong() const { return !expected && verdict != "inconclusive"; }
 };
 

@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <sstream>
 
 #include "sim/core/units.hpp"
 #include "tools/command_line/options.hpp"
@@ -36,24 +37,53 @@ std::optional<double> number_in(const std::string& text) {
   return number;
 }
 
-}  // namespace
-
-std::string csv_header(const Sweep& sweep) {
+std::vector<std::string> header_cells(const Sweep& sweep) {
   std::vector<std::string> cells;
   for (const Variation& v : sweep.variations) cells.push_back(v.path);
   cells.insert(cells.end(), {"seed", "verdict", "expected", "digest"});
   for (const RunValue& v : values_of({}, sweep.messages)) cells.push_back(column_name(v));
-  cells.push_back("scenario");
-  return line_of(cells);
+  cells.insert(cells.end(), {"at_least", "scenario"});
+  return cells;
 }
 
-std::string csv_line(const Sweep& sweep, const SweepRow& row) {
+std::vector<std::string> cells_of_row(const Sweep& sweep, const SweepRow& row) {
   const Combination& combination = sweep.combinations[row.combination];
   std::vector<std::string> cells = combination.values;
   cells.insert(cells.end(), {std::to_string(row.seed), row.verdict, row.expected ? "yes" : "no", row.digest});
   for (double value : row.values) cells.push_back(std::isfinite(value) ? format_number(value) : "");
-  cells.push_back(combination.id);
-  return line_of(cells);
+  std::string names;
+  for (const std::size_t place : row.lower_bounds) names += (names.empty() ? "" : " ") + values_of({})[place].name;
+  cells.insert(cells.end(), {names, combination.id});
+  return cells;
+}
+
+/// The place of the first cell after those of the first values, and the number of values that were added there.
+std::pair<std::ptrdiff_t, std::ptrdiff_t> later_values(const Sweep& sweep) {
+  constexpr std::ptrdiff_t first_values = 27;
+  return {std::ssize(sweep.variations) + 4 + first_values, std::ssize(values_of({})) - first_values};
+}
+
+std::vector<std::string> to_first_columns(const Sweep& sweep, std::vector<std::string> cells) {
+  const auto [place, count] = later_values(sweep);
+  cells.erase(cells.end() - 2);
+  cells.erase(cells.begin() + place, cells.begin() + place + count);
+  return cells;
+}
+
+std::vector<std::string> from_first_columns(const Sweep& sweep, std::vector<std::string> cells) {
+  const auto [place, count] = later_values(sweep);
+  if (std::ssize(cells) <= place) return {};
+  cells.insert(cells.begin() + place, static_cast<std::size_t>(count), "");
+  cells.insert(cells.end() - 1, "");
+  return cells;
+}
+
+}  // namespace
+
+std::string csv_header(const Sweep& sweep) { return line_of(header_cells(sweep)); }
+std::string csv_line(const Sweep& sweep, const SweepRow& row) { return line_of(cells_of_row(sweep, row)); }
+std::string csv_line_of_first_columns(const Sweep& sweep, const SweepRow& row) {
+  return line_of(to_first_columns(sweep, cells_of_row(sweep, row)));
 }
 
 std::vector<std::string> csv_cells(std::string_view line) {
@@ -71,7 +101,8 @@ std::vector<std::string> csv_cells(std::string_view line) {
 
 std::optional<SweepRow> row_in(const Sweep& sweep, const std::vector<std::string>& cells) {
   const std::size_t settings = sweep.variations.size();
-  if (cells.size() != settings + 5 + values_of({}, sweep.messages).size()) return {};
+  const std::vector<RunValue> known = values_of({}, sweep.messages);
+  if (cells.size() != settings + 6 + known.size()) return {};
   const auto seed = number_from(cells[settings]);
   if (!seed) return {};
   SweepRow row;
@@ -79,19 +110,27 @@ std::optional<SweepRow> row_in(const Sweep& sweep, const std::vector<std::string
   row.verdict = cells[settings + 1];
   row.expected = cells[settings + 2] == "yes";
   row.digest = cells[settings + 3];
-  for (std::size_t i = settings + 4; i + 1 < cells.size(); ++i) {
+  for (std::size_t i = settings + 4; i + 2 < cells.size(); ++i) {
     const auto value = number_in(cells[i]);
     if (!value) return {};
     row.values.push_back(*value);
+  }
+  std::istringstream names(cells[cells.size() - 2]);
+  for (std::string name; names >> name;) {
+    const auto value = std::ranges::find(known, name, &RunValue::name);
+    if (value == known.end()) return {};
+    row.lower_bounds.push_back(static_cast<std::size_t>(value - known.begin()));
   }
   return row;
 }
 
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::string_view text) {
   SweepFile file;
-  const std::string header = csv_header(sweep);
+  const std::string first_header = line_of(to_first_columns(sweep, header_cells(sweep)));
+  file.has_first_columns = text.starts_with(first_header);
+  const std::string header = file.has_first_columns ? first_header : csv_header(sweep);
   if (text.find('\n') == text.npos) {  // nothing, or a header that was cut off
-    if (header.starts_with(text)) return file;
+    if (header.starts_with(text) || first_header.starts_with(text)) return file;
     return "it is no result of a sweep";
   }
   if (!text.starts_with(header))
@@ -104,7 +143,8 @@ std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::st
   for (std::size_t number = 2; at < text.size(); ++number) {
     const std::size_t end = text.find('\n', at);
     if (end == text.npos) break;
-    const auto cells = csv_cells(text.substr(at, end - at));
+    auto cells = csv_cells(text.substr(at, end - at));
+    if (file.has_first_columns) cells = from_first_columns(sweep, std::move(cells));
     at = end + 1;
     auto row = row_in(sweep, cells);
     if (!row) return "line " + std::to_string(number) + " is no result of a sweep";
@@ -113,7 +153,8 @@ std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::st
       ++file.others;
       continue;
     }
-    if (cells.back() != sweep.combinations[found->second].id)
+    const Combination& combination = sweep.combinations[found->second];
+    if (cells.back() != combination.id && !(file.has_first_columns && cells.back() == combination.first_id))
       return "line " + std::to_string(number) + " is of another scenario or another version of Faultline";
     row->combination = found->second;
     if (seen.emplace(row->combination, row->seed).second) file.rows.push_back(*std::move(row));

@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <limits>
 
+#include "check/measure/detection.hpp"
+#include "check/measure/spread.hpp"
+#include "check/measure/waits.hpp"
+
 namespace faultline::tools {
 
 std::string column_name(const RunValue& v) { return v.unit.empty() ? v.name : v.name + "_" + v.unit; }
@@ -24,75 +28,105 @@ double traffic_of(const RunResult& run) {
   return bytes / 1000;
 }
 
-/// The part of the gets that have missed at least so many puts.
-double share_of_stale_gets(const Measurements& measured, std::uint64_t puts) {
-  const auto stale = std::ranges::count_if(measured.missed_puts, [&](std::uint64_t missed) { return missed >= puts; });
-  return static_cast<double>(stale) / static_cast<double>(measured.missed_puts.size());
+constexpr double no_value = std::numeric_limits<double>::quiet_NaN();
+
+double as_value(std::uint64_t n) { return static_cast<double>(n); }
+double in_milliseconds(std::optional<Duration> d) {
+  return d ? std::chrono::duration<double, std::milli>(*d).count() : no_value;
+}
+
+RunValue time_value(const std::string& name, std::optional<Duration> time, const std::string& text) {
+  return {name, "ms", in_milliseconds(time), text, Better::Lower};
+}
+
+RunValue percentile_value(const std::string& name, const Waits& waits, std::string_view quantile,
+                          const std::string& text) {
+  if (waits.arrived == 0 || waits.final_outage) return time_value(name, {}, text);
+  const Percentile& percentile = waits.at(quantile);
+  return {name, "ms", in_milliseconds(percentile.time), text, Better::Lower, percentile.is_lower_bound};
+}
+
+/// The part of the gets that have missed at least so many puts. A dead store has no value, although it misses none.
+RunValue stale_value(const std::string& name, const Measurements& m, std::uint64_t puts, const std::string& text) {
+  if (m.missed_puts.empty() || final_outage(m)) return {name, "", no_value, text, Better::Lower};
+  const auto stale = std::ranges::count_if(m.missed_puts, [&](std::uint64_t missed) { return missed >= puts; });
+  return {name, "", static_cast<double>(stale) / as_value(m.missed_puts.size()), text, Better::Lower};
+}
+
+std::uint32_t count_honest(const RunFacts& run) {
+  std::uint32_t honest = 0;
+  for (std::size_t p = 0; p < run.correct.size(); ++p) honest += run.correct[p] || run.crashed[p];
+  return honest;
 }
 
 }  // namespace
 
 std::vector<RunValue> values_of(const RunResult& run, const std::vector<std::string>& messages) {
-  constexpr double none = std::numeric_limits<double>::quiet_NaN();
-  const auto number = [](std::uint64_t n) { return static_cast<double>(n); };
-  const auto ms = [](Duration d) { return std::chrono::duration<double, std::milli>(d).count(); };
-  const Measurements measured = run.measured.value_or(Measurements{});
-  const OperationSummary all = summarize_all(measured);
-  const bool has_answers = all.answered() > 0;
-  const Latencies& latency = all.latency;
-  const bool has_deliveries = !measured.deliveries.empty();
-  const Latencies delivery = latencies_of(measured.deliveries);
-  const auto outages = longest_outages(measured, 1);
-  const auto without_leader = longest_time_without_leader(measured);
-  const std::map<ProcessId, Time>& reached = measured.first_indications;
-  const auto by_time = [](const auto& a, const auto& b) { return a.second < b.second; };
-  const auto last = std::max_element(reached.begin(), reached.end(), by_time);
+  const Measurements nothing;
+  const Measurements& m = run.measured ? *run.measured : nothing;
+  const OperationSummary all = summarize_all(m);
+  const Waits latency = waits_for_answers(m), delivery = waits_for_deliveries(m);
+  const auto outages = longest_outages(m, 1);
+  const auto if_used = [&](Duration d) { return m.operations.empty() ? std::nullopt : std::optional(d); };
+  const std::uint32_t honest = count_honest(run.facts);
+  const std::optional<Time> reached = last_reached(m, honest);
+  const std::string of_answers =
+      " A request without an answer counts until the end of the run. No value if the run ends in an outage.";
+  const std::string of_messages = " A message that has not arrived counts until the end of the run.";
   std::vector<RunValue> values{
-      {"latency_p50", "ms", has_answers ? ms(latency.p50) : none, "Half of the answers took at most so long."},
-      {"latency_p99", "ms", has_answers ? ms(latency.p99) : none, "99 % of the answers took at most so long."},
-      {"outage", "ms", !outages.empty() ? ms(outages.front().length()) : none,
-       "The longest time in which clients waited, and none was answered."},
-      {"latency_max", "ms", has_answers ? ms(latency.max) : none, "The longest time that an answer took."},
-      {"succeeded", "", number(all.succeeded), "Requests that were carried out."},
-      {"failed", "", number(all.failed), "Requests that were answered, but not carried out."},
-      {"refused", "", number(all.refused), "Requests that were not made, because the process was down."},
-      {"unknown", "", number(all.unknown), "Requests whose clients do not know whether they took effect."},
-      {"open", "", number(all.open), "Requests without an answer at the end of the run."},
-      {"leaderships", "", measured.knows_leaders ? number(measured.leaderships.size()) : none,
+      percentile_value("latency_p50", latency, "p50", "Half of the requests took at most so long." + of_answers),
+      percentile_value("latency_p99", latency, "p99", "99 % of the requests took at most so long." + of_answers),
+      time_value("outage", if_used(outages.empty() ? Duration{} : outages.front().length()),
+                 "The longest time in which clients waited, and none was answered."),
+      percentile_value("latency_max", latency, "max", "The longest time that a request took." + of_answers),
+      {"succeeded", "", as_value(all.succeeded), "Requests that were carried out.", Better::Higher},
+      {"failed", "", as_value(all.failed), "Requests that were answered, but not carried out."},
+      {"refused", "", as_value(all.refused), "Requests that were not made, because the process was down."},
+      {"unknown", "", as_value(all.unknown), "Requests whose clients do not know whether they took effect."},
+      {"open", "", as_value(all.open + m.undelivered.size()),
+       "Requests without an answer at the end of the run, and messages of clients that had not arrived."},
+      {"leaderships", "", m.knows_leaders ? as_value(m.leaderships.size()) : no_value,
        "How often a process became leader."},
-      {"without_leader", "ms", without_leader ? ms(*without_leader) : none,
-       "The longest time without a leader, after the first one."},
-      {"downtime", "ms", all.answered() > 0 ? ms(downtime(measured).total) : none,
-       "All outages that lasted longer than ten usual answers."},
-      {"messages", "", number(run.counts.sent), "Messages that were sent."},
-      {"between_regions", "", measured.between_regions ? number(*measured.between_regions) : none,
+      time_value("without_leader", longest_time_without_leader(m),
+                 "The longest time without a leader, after the first one."),
+      time_value(
+          "downtime", if_used(downtime(m).total),
+          "The sum of all outages that lasted longer than expect.downtime_above, which is the same for all rows."),
+      {"messages", "", as_value(run.counts.sent), "Messages that were sent."},
+      {"between_regions", "", m.between_regions ? as_value(*m.between_regions) : no_value,
        "Messages that were sent from one region to another."},
-      {"lost", "", number(run.counts.lost + run.counts.cut), "Messages that the network lost, or that met a cut link."},
-      {"indications", "", number(run.counts.indications), "Indications of the protocol, such as deliveries."},
-      {"residue", "", reached.empty() ? none : 1 - number(reached.size()) / number(run.facts.processes),
-       "The part of the processes that had no indication."},
-      {"last_reached", "ms", reached.empty() ? none : ms(last->second.time_since_epoch()),
-       "The time at which the last process had its first indication."},
-      {"stale", "", share_of_stale_gets(measured, 1), "The part of the gets that missed at least one earlier put."},
-      {"stale_by_2", "", share_of_stale_gets(measured, 2),
-       "The part of the gets that missed at least two earlier puts."},
-      {"stale_by_3", "", share_of_stale_gets(measured, 3),
-       "The part of the gets that missed at least three earlier puts."},
+      {"lost", "", as_value(run.counts.lost + run.counts.cut),
+       "Messages that the network lost, or that met a cut link."},
+      {"indications", "", as_value(run.counts.indications), "Indications of the protocol, such as deliveries."},
+      {"residue", "", residue(m, honest).value_or(no_value),
+       "The part of the deliveries that are missing: for one broadcast, the part of the processes that it did not "
+       "reach. Without broadcasts and messages, the part of the processes that had no indication.",
+       Better::Lower},
+      time_value("last_reached", reached ? std::optional(reached->time_since_epoch()) : std::nullopt,
+                 "The time at which the last process had its first indication. No value if one was never reached."),
+      stale_value("stale", m, 1, "The part of the gets that missed at least one earlier put."),
+      stale_value("stale_by_2", m, 2, "The part of the gets that missed at least two earlier puts."),
+      stale_value("stale_by_3", m, 3, "The part of the gets that missed at least three earlier puts."),
       {"traffic", "kB", traffic_of(run), "The size of all messages."},
-      {"delivery_p50", "ms", has_deliveries ? ms(delivery.p50) : none,
-       "Half of the messages between clients were on their way for at most so long."},
-      {"delivery_p99", "ms", has_deliveries ? ms(delivery.p99) : none,
-       "99 % of the messages between clients were on their way for at most so long."},
-      {"settled", "ms",
-       measured.last_request && measured.last_indication >= measured.last_request
-           ? ms(*measured.last_indication - *measured.last_request)
-           : none,
-       "The time from the last request to the last indication, in which replicas converge."},
+      percentile_value("delivery_p50", delivery, "p50",
+                       "Half of the messages between clients were on their way for at most so long." + of_messages),
+      percentile_value("delivery_p99", delivery, "p99",
+                       "99 % of the messages between clients were on their way for at most so long." + of_messages),
+      time_value(
+          "settled", time_to_settle(m, honest),
+          "The time from the last request to the last indication, in which replicas converge. No value if a "
+          "process lacked an update, a message or an answer at the end, or if clients that think had not finished."),
       {"work_between_regions", "",
-       measured.between_regions ? number(*measured.between_regions - measured.shared_between_regions) : none,
+       m.between_regions ? as_value(*m.between_regions - m.shared_between_regions) : no_value,
        "Messages between regions, without those of shared modules such as failure detectors."},
       {"skipped_faults", "", static_cast<double>(std::ranges::count(run.faults, false, &FaultReport::began)),
        "Faults that never began, because no process fitted their target or the run was over."},
+      {"wrong_suspicions", "", m.detectors.empty() ? no_value : as_value(count_wrong_suspicions(m)),
+       "How often a failure detector began to suspect a process that was up."},
+      time_value("detection", longest_detection(m),
+                 "The longest time from a crash until the failure detectors of all processes suspected it. No value if "
+                 "a crash was not detected."),
+      {"idle_faults", "", as_value(m.idle_faults.size()), "Faults that began, but changed nothing."},
   };
   for (const std::string& type : messages) values.push_back({type, "", count_messages(run, type), ""});
   return values;

@@ -7,11 +7,21 @@
 
 namespace faultline::tools {
 
+/// Which of two numbers is that of the better system. A value that ranks systems never gets better with a longer fault
+/// or a dead service. If a run lacks such a value, that is worse than any number.
+enum class Better : std::uint8_t {
+  Lower,
+  Higher,
+  Neither,  ///< it counts costs or events, of which a dead system has few
+};
+
 struct RunValue {
   std::string name;  ///< such as "latency_p99"; for a column of a table
   std::string unit;  ///< such as "ms"; empty for a number of things
   double value = 0;  ///< not a number if the run has no such value
   std::string text;  ///< explains it to users
+  Better better = Better::Neither;
+  bool is_lower_bound = false;  ///< the true value is greater, because something had not arrived at the end
 };
 /// "latency_p99_ms"
 std::string column_name(const RunValue&);

@@ -1,0 +1,20 @@
+// measured_text.hpp: measured times as reports print them.
+#pragma once
+#include <string>
+
+#include "check/measure/waits.hpp"
+#include "tools/command_line/console.hpp"
+
+namespace faultline::tools {
+
+/// "12.3 ms"
+std::string rounded(Duration);
+/// A late time has decimals too, because two events may follow each other closely: "240.02 s".
+std::string rounded(Time);
+/// "12.3 ms", or ">12.3 ms" for a lower bound.
+std::string rounded(const Percentile&);
+
+/// Prints the text in lines that are indented, the second and later ones more than the first.
+void print_wrapped(const std::string& text, Style, const Console&);
+
+}  // namespace faultline::tools
