@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "check/assumptions.hpp"
+#include "check/unknown_property.hpp"
 
 namespace faultline {
 
@@ -125,8 +126,7 @@ std::vector<Finding> Tally::findings(std::string_view name, std::span<const Prop
   for (const auto& [check, _] : entries_) {
     bool promised = false;
     for (const Finding& f : all) promised = promised || f.check == check;
-    if (!promised)
-      throw std::logic_error("a checker judges " + check + ", which " + std::string(name) + " does not promise");
+    if (!promised) throw std::invalid_argument(unknown_property(check, name, properties));
   }
   return all;
 }

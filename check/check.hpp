@@ -82,8 +82,8 @@ class Tally {
 
   /// Returns a finding for each property of `name`, a port or an algorithm. The verdict is Violated if the property is
   /// broken, Inconclusive if it is open or was never judged, and else Ok. But a broken liveness property is
-  /// Inconclusive if one of `needs` did not hold on the run. Throws std::logic_error if a result is for a property that
-  /// is not in the list.
+  /// Inconclusive if one of `needs` did not hold on the run. Throws std::invalid_argument if a result is for a property
+  /// that is not in the list.
   std::vector<Finding> findings(std::string_view name, std::span<const Property>, Needs, const RunFacts&) const;
   std::vector<Finding> findings(const PortInfo& port, Needs needs, const RunFacts& run) const {
     return findings(port.name, port.properties, needs, run);

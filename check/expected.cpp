@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/judge.hpp"
+#include "check/progress.hpp"
 
 namespace faultline {
 namespace {
@@ -62,7 +63,9 @@ std::vector<std::string> surprises(const Expect& expect, std::span<const Finding
   std::vector<const Finding*> named;
   for (const auto& [name, should] : expect.properties) {
     const auto meant = find_named(name, findings);
-    if (meant.empty()) all.push_back("no module has a property " + name);
+    if (meant.empty() && name == progress_check) {  // this finding exists only if there is no progress
+      if (should != Verdict::Ok) all.push_back(differs(name, Verdict::Ok, should));
+    } else if (meant.empty()) all.push_back("no module has a property " + name);
     else if (auto is = worst(meant); is != should) all.push_back(differs(name, is, should));
     named.insert(named.end(), meant.begin(), meant.end());
   }
@@ -99,6 +102,7 @@ std::set<std::string> property_names(const Deployment& deployment) {
   }
   for (const auto& [_, layer] : deployment.main()->layers())  // instances exist only during a run
     for (const Property& property : layer.algorithm->port->properties) names.emplace(property.check);
+  if (!promises_liveness(*deployment.main()->root().algorithm->port)) names.emplace(progress_check);
   return names;
 }
 

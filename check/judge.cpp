@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/assumptions.hpp"
+#include "check/progress.hpp"
 
 namespace faultline {
 
@@ -59,6 +60,8 @@ Judge::Judge(Deployment deployment, std::uint32_t processes, Depth depth)
       processes_(processes),
       depth_(depth),
       memberships_(processes),
+      progress_(std::make_shared<Progress>(*deployment_.main()->root().algorithm->port, processes,
+                                           deployment_.members(processes))),
       bounds_(processes) {
   for (const auto& stack : deployment_.stacks()) add_stack(*stack);
 }
@@ -224,6 +227,7 @@ void Judge::observe(const Observation& o) {
   if (o.module->path().empty()) {
     was_asked_ = was_asked_ || o.request;
     memberships_.see(o);
+    progress_->see(o);
   }
   Place* place = find(*o.module);
   if (!place) return note_bound(o);
@@ -244,6 +248,7 @@ void Judge::report(Place& place, const StatusChange& change) {
 void Judge::crash(ProcessId p, Time at) {
   status_changes_.push_back({p, at, false});
   memberships_.crash(p);
+  progress_->crash(p);
   for (auto& [_, place] : places_) report(place, status_changes_.back());
 }
 void Judge::restart(ProcessId p, Time at) {
@@ -345,6 +350,7 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
     }
   }
   if (!was_asked_ && !deployment_.main()->root().algorithm->port->request_infos.empty()) excuse_idle(all);
+  progress_->judge(all, run);
   all.push_back(readable(run));
   return all;
 }

@@ -8,6 +8,8 @@
 
 namespace faultline {
 
+class Progress;
+
 /// The needs of the algorithm and of all algorithms below it, including shared services.
 Needs needs_of(const Layer&);
 /// The largest number of faulty processes that all algorithms of the stack tolerate in a system of n processes. It is
@@ -43,7 +45,7 @@ class Judge final : public Observer {
   /// Returns all findings: first of the outermost module, then of the shared services, then of the inner modules. The
   /// last one is READABLE, a property of the whole run. A property without a checker is inconclusive. A single instance
   /// never violates a liveness property, because a process may have retired it early. Must be called once. Throws
-  /// std::logic_error if a checker judges a property that its port does not have.
+  /// std::invalid_argument if a checker judges a property that its port does not have.
   std::vector<Finding> finish(const RunFacts&);
   /// The history of the clients of the outermost module, if its checker keeps one. It lives as long as the judge.
   std::optional<ClientHistory> history() const;
@@ -91,6 +93,7 @@ class Judge final : public Observer {
   const Depth depth_;
   std::uint64_t most_search_ = RunFacts{}.most_search;
   Memberships memberships_;
+  std::shared_ptr<Progress> progress_;                       // of the outermost module
   bool was_asked_ = false;                                   // a client made a request
   bool reports_ = false;                                     // an algorithm of the stack reports to its checker
   using Places = std::map<std::string, Place, std::less<>>;  // by key_of; never removed

@@ -12,6 +12,7 @@
 #include <iostream>
 
 #include "check/check.hpp"
+#include "check/unknown_property.hpp"
 #include "mpi_backend/watchdog.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
@@ -108,8 +109,12 @@ int run_and_report_exceptions(int argc, char** argv, Console& console, bool& can
   try {
     return run_command_line(argc, argv, console, can_finalize);
   } catch (const std::exception& e) {
-    complain(std::string("a mistake in Faultline itself: ") + e.what() + ". Please report it.", console);
     can_finalize = false;
+    if (tells_of_unknown_property(e.what())) {
+      complain(e.what(), console);
+      return bad_input;
+    }
+    complain(std::string("a mistake in Faultline itself: ") + e.what() + ". Please report it.", console);
     return own_failure;
   }
 }

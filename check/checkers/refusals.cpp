@@ -1,0 +1,46 @@
+// The events of our ports that are no service for a client (check/progress.hpp). An abort of atomic commit is not among
+// them, because it is a decision, and AC-ABORT judges it.
+#include "check/measure/measurements.hpp"
+#include "check/progress.hpp"
+#include "protocols/commit/bank.hpp"
+#include "protocols/gossip/ports.hpp"
+#include "protocols/links/ports.hpp"
+#include "protocols/replication/ports.hpp"
+#include "protocols/storage/objects.hpp"
+#include "protocols/storage/ports.hpp"
+
+namespace faultline {
+namespace {
+
+template <class Execute> void know_carrier_of_commands() {
+  know_client_event(type_of<Execute>,
+                    [](const Observation& o) { return ClientEvent{.command = o.as<Execute>()->command.type()}; });
+}
+
+/// The event is local if its field `peer` names its own process.
+template <class Event, ProcessId Event::* peer> void know_local_event() {
+  know_client_event(type_of<Event>, [](const Observation& o) {
+    return ClientEvent{o.as<Event>()->*peer == o.process ? ClientEvent::Role::Local : ClientEvent::Role::Usual};
+  });
+}
+
+}  // namespace
+
+void refusals_checkers() {
+  know_refusal<ReplicatedStateMachine::Unknown>();
+  know_refusal<EventuallyConsistentStore::Unavailable>();
+  know_refusal<ObjectStore::Unavailable>();
+  know_refusal<RequestFailed>();
+  know_client_event(type_of<TransactionalBank::Output>, [](const Observation& o) {
+    return ClientEvent{o.as<TransactionalBank::Output>()->done ? ClientEvent::Role::Usual : ClientEvent::Role::Refusal};
+  });
+  know_client_event(type_of<ObjectStore::Lost>,
+                    [](const Observation&) { return ClientEvent{ClientEvent::Role::Empty}; });
+  know_carrier_of_commands<ReplicatedStateMachine::Execute>();
+  know_carrier_of_commands<EventuallyConsistentStore::Execute>();
+  know_local_event<ProbabilisticBroadcast::Deliver, &ProbabilisticBroadcast::Deliver::from>();
+  know_local_event<FairLossLink::Send, &FairLossLink::Send::to>();
+  know_local_event<FairLossLink::Deliver, &FairLossLink::Deliver::from>();
+}
+
+}  // namespace faultline

@@ -1,0 +1,94 @@
+// progress.hpp: decides whether the outermost module has served its clients, whatever its port is.
+//
+// A service that stays mute, or that refuses every request, violates no safety property. Often it violates no liveness
+// property either, because its port allows a refusal or a loss. Such a run must not be ok. docs/verdicts.md has the
+// rules.
+#pragma once
+#include "check/check.hpp"
+
+namespace faultline {
+
+/// What a request or an indication means for clients.
+struct ClientEvent {
+  enum class Role : std::uint8_t {
+    Usual,    ///< a request that asks for service, or an indication that gives it
+    Refusal,  ///< an answer with which the service refuses a request, or gives it up
+    Empty,    ///< an answer that may be right but gives nothing, such as "there is no such object"
+    Local,    ///< it concerns no other process, so it counts only in a system of one process
+  };
+  Role role = Role::Usual;
+  std::uint32_t command = 0;  ///< the type of the command that a request carries; 0: it carries none
+};
+using ReadClientEvent = ClientEvent (*)(const Observation&);
+/// Registers the meaning of a type of events. Events of all other types are Usual.
+void know_client_event(const Type&, ReadClientEvent);
+/// Registers an indication with which a port refuses a request or gives it up. Example: know_refusal<MyPort::Busy>().
+template <class Indication> void know_refusal() {
+  know_client_event(type_of<Indication>, [](const Observation&) { return ClientEvent{ClientEvent::Role::Refusal}; });
+}
+
+/// The name of the finding that a port without a liveness property gets if it makes no progress.
+inline constexpr std::string_view progress_check = "PROGRESS";
+bool promises_liveness(const PortInfo&);
+
+class Progress {
+ public:
+  /// `members` of the processes take part in the protocol.
+  Progress(const PortInfo&, std::uint32_t processes, std::uint32_t members);
+
+  void see(const Observation&);  ///< an event of the outermost module
+  void crash(ProcessId);
+  /// If the service has made no progress, says so in the first liveness property of the port, unless that has failed
+  /// already. A port without such a property gets a new finding.
+  void judge(std::vector<Finding>&, const RunFacts&) const;
+
+ private:
+  struct Request {
+    std::uint32_t kind = 0;  ///< the type of its command, or else its own type
+    Time at{};
+    std::uint64_t record = 0;
+  };
+  struct Client {
+    std::optional<Request> first, last;
+    bool waits = false;              ///< no indication has come since its last request
+    std::uint64_t served_after = 0;  ///< `served_` at its last request
+    std::vector<Request> unserved;   ///< its first requests since then
+  };
+  struct Answer {
+    ProcessId client;
+    Request request;
+    Time at;
+    bool is_refusal;
+  };
+  /// The refusals with which some answers end.
+  struct Streak {
+    std::uint64_t length = 0, after_faults = 0;
+    Request first{};
+    std::optional<Time> served{};  ///< the time of the answer before them
+  };
+  /// Why there is no progress, and the record of a request that shows it.
+  struct Lack {
+    std::string text;
+    std::uint64_t record;
+  };
+
+  void ask(const Observation&, std::uint32_t command);
+  void answer(const Observation&, ClientEvent::Role);
+  std::optional<Lack> find_lack(const RunFacts&) const;
+  std::optional<Lack> nothing_served(const RunFacts&) const;
+  std::optional<Lack> refused_to_the_end(const RunFacts&) const;
+  std::optional<Lack> silent_to_the_end(const RunFacts&) const;
+  std::optional<Lack> left_waiting(const RunFacts&) const;
+  static bool is_lasting(const Streak&, const RunFacts&);
+
+  const PortInfo& port_;
+  const bool is_alone_;
+  std::vector<std::pair<const Type*, ReadClientEvent>> events_;  // of the port; null: it is Usual
+  bool can_refuse_ = false;                                      // does an indication have a registered meaning?
+  std::vector<Client> clients_;                                  // by process
+  std::uint64_t requests_ = 0, refusals_ = 0, served_ = 0;
+  Time last_request_{}, last_served_{};
+  std::vector<Answer> answers_;  // only if can_refuse_, and only those that end a request
+};
+
+}  // namespace faultline
