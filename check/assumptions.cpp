@@ -97,13 +97,15 @@ std::optional<std::string> reason_against(const RunFacts& run, Needs one) {
       if (run.liars <= run.tolerated_liars) return {};
       return std::to_string(run.liars) + (run.liars == 1 ? " process lies" : " processes lie") +
              ", and the algorithm tolerates " + (run.tolerated_liars ? std::to_string(run.tolerated_liars) : "none");
+    case Needs::BlindSchedule:  // the simulated network knows no coin, and a written schedule has an end
+      return {};
   }
   return {};
 }
 
 constexpr Needs all_needs[] = {Needs::Fair,       Needs::Synchrony, Needs::Gst,      Needs::Majority,
                                Needs::OneCorrect, Needs::Recovery,  Needs::Lossless, Needs::Stop,
-                               Needs::Luck,       Needs::Tolerated, Needs::Honest};
+                               Needs::Luck,       Needs::Tolerated, Needs::Honest,   Needs::BlindSchedule};
 
 }  // namespace
 
@@ -144,6 +146,8 @@ std::vector<std::string_view> names_of(Needs needs) {
         return "few faulty processes";
       case Needs::Honest:
         return "few liars";
+      case Needs::BlindSchedule:
+        return "blind schedule";
     }
     return "";
   };

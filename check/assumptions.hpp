@@ -29,6 +29,7 @@ bool was_always_up(const RunFacts&, ProcessId);
 ///   Luck        no event was left at the end
 ///   Tolerated   no more processes are faulty than the stack tolerates
 ///   Honest      no more processes lie than the stack tolerates
+///   BlindSchedule  always, because the simulated network knows no coin
 Needs held(const RunFacts&);
 /// `missing` has assumptions that did not hold. Would they have held if the run had been longer?
 bool would_hold(const RunFacts&, Needs missing);

@@ -114,7 +114,8 @@ std::uint64_t Counterexample::take_oldest(std::uint32_t message) {
 
 /// The search drops idle messages (local_graph.hpp). On a FIFO link they must arrive before any later message.
 void Counterexample::deliver_idle_messages_before(const SystemEvent& event) {
-  if (explored_.network.base.fifo != true || states_.steps().message(event.message).is_heartbeat) return;
+  const SentMessage& m = states_.steps().message(event.message);
+  if (!states_.link_order().is_fifo(m.from, m.to) || m.is_heartbeat) return;
   const std::vector<Copy>& copies = link_of(event.message).on_their_way;
   while (copies.at(0).message != event.message) {
     const SystemEvent idle{
@@ -199,6 +200,27 @@ void Counterexample::add_to_schedule(const Entry& entry, Scenario& s) const {
     case ExploredEvent::Kind::Restart:
       return add_fault<RestartFault>(p, s);
   }
+}
+
+std::optional<Scenario> Counterexample::without_coincidence() const {
+  Scenario s = scenario();
+  std::vector<std::size_t> drawn(s.processes.count);  // by process
+  std::set<std::uint64_t> values;
+  std::uint64_t count = 0;
+  for (const auto& entries : entries_)
+    for (const Entry& entry : entries) {
+      const Outcome* const outcome = entry.event.outcome;
+      for (std::size_t i = 0; outcome && i < outcome->draws.size(); ++i) {
+        std::uint64_t& number = s.schedule.random[entry.event.process][drawn[entry.event.process]++];
+        if (i >= 64 || (outcome->huge >> i & 1) == 0) continue;
+        values.insert(number);
+        number = number == 0 ? count : number - count;
+        ++count;
+      }
+    }
+  if (values.size() == count) return {};
+  s.until += std::chrono::milliseconds(1);  // the numbers may be those of time-outs
+  return s;
 }
 
 Scenario Counterexample::scenario() const {

@@ -15,6 +15,8 @@ class Counterexample {
   std::vector<ExploredEvent> events(std::size_t end = ~std::size_t{0}) const;
   /// A scenario in which exactly these events happen. It ends with the last one.
   Scenario scenario() const;
+  /// The same scenario, in which all huge random numbers differ (Outcome::huge). Nothing if they already do.
+  std::optional<Scenario> without_coincidence() const;
 
  private:
   /// An event, and the number of its message on the link.

@@ -13,7 +13,7 @@ class DecisionChance::Collector final : public StateVisitor {
   explicit Collector(SystemStates& s) : states_(s) {}
   void visit(std::string_view state) override {
     const SystemEvent& e = states_.last_event();
-    const double chance = e.outcome ? e.outcome->chance : 1;
+    const double chance = states_.chance_of_last_event();
     if (chance == 0) throw std::invalid_argument("a process draws from more than eight numbers, so not all were tried");
     next.push_back({std::string(state), e.draw, chance});
   }
@@ -51,7 +51,7 @@ double DecisionChance::worst(const std::vector<Next>& all) const {
     const std::uint32_t draw = all[i].draw;
     for (; i < all.size() && all[i].draw == draw; ++i) {
       sum += all[i].chance * known_.at(hash_of(all[i].state));
-      chances += all[i].chance;  // less than 1 if a common coin has been tossed before
+      chances += all[i].chance;
     }
     worst = std::min(worst, sum / chances);
   }

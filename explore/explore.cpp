@@ -5,6 +5,7 @@
 #include "check/judged_run.hpp"
 #include "explore/adversary.hpp"
 #include "explore/counterexample.hpp"
+#include "explore/coverage.hpp"
 #include "explore/decision_chance.hpp"
 #include "explore/fair_cycles.hpp"
 #include "explore/system_states.hpp"
@@ -42,6 +43,27 @@ void confirm(Exploration& e) {
                             : Expect{verdict(run.findings), {}};
 }
 
+/// The search tries two values of a huge random number, so it draws equal ones where no run does. Throws
+/// NeedsNewNumbers unless the violation also happens with different ones.
+void check_coincidence(const Counterexample& way, const Finding& violation, const ExploreOptions& options) {
+  if (options.has_new_numbers) return;
+  const std::optional<Scenario> s = way.without_coincidence();
+  const auto is_same = [&](const Finding& f) { return f.check == violation.check && f.verdict == Verdict::Violated; };
+  if (s && std::ranges::none_of(judged_run(*s, deploy(*s)).findings, is_same)) throw NeedsNewNumbers{};
+}
+
+/// Notes what the runs of the scenario can do beyond a search that has found no violation.
+void compare_with_runs(Exploration& e, const Scenario& s, const SystemStates& states, const ExploreOptions& options) {
+  e.gaps = gaps_of(s, options, states);
+  e.has_seeded_requests = has_seeded_requests(s);
+  const std::optional<ViolatingRun> run = find_violating_run(s, options.runs);
+  if (!run) return;
+  e.violation = run->violation;
+  e.scenario = run->scenario;
+  e.scenario->expect = expect_violation(deploy(s), run->violation.module, run->violation.check);
+  e.is_found_by_run = e.is_confirmed = true;
+}
+
 /// The scenario, which expects the verdict that its run has.
 Scenario with_own_verdict(Scenario s) {
   s.expect = {.verdict = verdict(judged_run(s, deploy(s)).findings), .properties = {}};
@@ -71,6 +93,7 @@ void judge_endless_runs(Exploration& e, const Scenario& s, SystemStates& states,
   for (std::size_t n = 1; n < times && repeated.size() < most_events; ++n)
     repeated.insert(repeated.end(), run->cycle.begin() + 1, run->cycle.end());
   const Counterexample way(s, states, repeated, true);
+  check_coincidence(Counterexample(s, states, e.path, true), *e.violation, options);
   e.repeats_from = way.events(run->way.size() - 1).size();
   e.events = way.events(e.path.size() - 1);
   e.scenario = way.scenario();
@@ -102,16 +125,21 @@ Exploration explore_once(const Scenario& scenario, ExploreOptions options) {
     result.path = states.real_run(result.path);
     result.violation = states.violation_in(result.path.back());
     const Counterexample way(s, states, result.path, result.violation->kind == PropertyKind::Liveness);
+    check_coincidence(way, *result.violation, options);
     result.events = way.events();
     result.scenario = way.scenario();
   } else if (result.is_complete()) {
     judge_endless_runs(result, s, states, options);
   }
   if (result.violation) confirm(result);
+  else if (result.is_complete()) compare_with_runs(result, scenario, states, options);
   result.judged = states.histories().judged();
   result.liveness = states.histories().liveness_properties();
   result.excused = states.histories().excused();
   result.has_skipped_numbers = states.steps().has_skipped_numbers();
+  result.has_reached_limit = states.has_reached_limit();
+  result.has_new_numbers = options.has_new_numbers;
+  result.has_begun_anew = options.begins_anew;
   return result;
 }
 
@@ -126,6 +154,11 @@ template <class Attempt> auto with_fitting_options(ExploreOptions options, const
       options.use_local_graph = options.use_symmetry = false;
     } catch (NeedsClocks) {
       options.keeps_clocks = true;
+    } catch (NeedsNewNumbers) {
+      options.has_new_numbers = true;
+      options.use_local_graph = options.use_symmetry = false;  // a process that counts its numbers has no end of states
+    } catch (SavedIncomplete) {
+      options.begins_anew = true;
     }
   }
 }

@@ -3,7 +3,8 @@
 // A run of a scenario shows one schedule. A search shows all of them: each message may arrive at any time, each timer
 // may fire as soon as it is the next one of its process, and processes may crash at any time. Any message of a process
 // that has crashed may be lost. A liar may keep back each message, or send it with other values. Random numbers take
-// every value (of more than eight values, only the smallest and the largest).
+// every value (of more than eight values, only the smallest and the largest). coverage.hpp says which runs of the
+// scenario this covers.
 //
 // Time. There is no common time. If a timer fires, the clock of its process has reached that time, and the other clocks
 // have not moved. If an algorithm relies on synchrony, its timers fire only when no message is on its way, because it
@@ -41,6 +42,18 @@ struct ExploreOptions : SearchOptions {
   std::uint64_t graph_memory = 3'000'000;
   /// The clock of each process is a part of its state. explore() sets this if messages have times in them.
   bool keeps_clocks = false;
+  /// A random number with a million values or more never comes twice. explore() sets this if a violation depends on
+  /// such a coincidence.
+  bool has_new_numbers = false;
+  /// If a complete search finds no violation, the scenario is also run with at most so many seeds, because its runs may
+  /// do what the search does not.
+  std::uint32_t runs = 0;
+};
+
+/// Something that runs of the scenario can do, and that the search has not covered.
+struct Gap {
+  std::string text;
+  bool is_only_of_liveness = false;  ///< the verdicts on safety hold all the same
 };
 
 /// One event on the way to a violation.
@@ -88,11 +101,23 @@ struct Exploration : SearchResult {
   bool is_synchronous = false;       ///< no time-out was too early
   bool has_skipped_numbers = false;  ///< of a random number, only the smallest and the largest value were tried
   bool is_confirmed = false;         ///< the run of `scenario` has the verdict "violated" for the same property
+  /// Only of a complete search without a violation. If there is a gap, a run of the scenario may still fail.
+  std::vector<Gap> gaps{};
+  bool has_seeded_requests = false;  ///< with another seed, the clients make other requests
+  bool has_reached_limit = false;    ///< of timers or of draws
+  bool has_new_numbers = false;      ///< see ExploreOptions
+  bool has_begun_anew = false;       ///< the saved search had left out states
+  /// Not the search but one of ExploreOptions::runs has found the violation. `scenario` has its seed, and there are no
+  /// `events`.
+  bool is_found_by_run = false;
 };
 
 /// The faults that the algorithm of a scenario tolerates: one crash if it tolerates one more faulty process than its
 /// liars, and one restart if its system model has restarts. If the scenario has a fault `lie`, any number of lies.
 FaultBudget tolerated_faults(const Scenario&);
+/// These faults, and those of the scenario: up to two crashes and restarts, one loss and one duplicate. It has no
+/// losses and duplicates if with_simple_links() replaces the links that repair them.
+FaultBudget faults_to_try(const Scenario&);
 
 /// Makes the perfect links DirectLink if no message may be lost or come twice, because links that send again would only
 /// add states. Changes nothing if the scenario names an algorithm for them.

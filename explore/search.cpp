@@ -94,7 +94,7 @@ class Search {
 
   SearchResult run() {
     if (!options_.file.empty()) check_file();
-    if (!options_.file.empty() && std::filesystem::exists(options_.file)) {
+    if (!options_.file.empty() && !options_.begins_anew && std::filesystem::exists(options_.file)) {
       load();
     } else {
       NextStates first;
@@ -245,6 +245,12 @@ class Search {
 
 double SearchResult::chance_of_a_miss() const {
   return static_cast<double>(states) * static_cast<double>(states) / 2 / 18446744073709551616.0;
+}
+
+std::optional<std::string> saved_identity(const std::string& path) {
+  if (!std::filesystem::exists(path)) return {};
+  SavedFile file(path, "rb");
+  return file.read_text().starts_with("Faultline search ") ? std::optional(file.read_text()) : std::nullopt;
 }
 
 SearchResult search(StateSpace& space, const SearchOptions& options) { return Search(space, options).run(); }

@@ -13,6 +13,7 @@
 #include <functional>
 #include <limits>
 #include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -105,7 +106,11 @@ struct SearchOptions {
   /// `identity`.
   std::string file{};
   std::string identity{};
+  bool begins_anew = false;  ///< does not go on from `file`, and replaces it
 };
+
+/// The `identity` of the search that is saved in the file. Nothing if there is no such file.
+std::optional<std::string> saved_identity(const std::string& file);
 
 SearchResult search(StateSpace&, const SearchOptions& = {});
 

@@ -2,13 +2,25 @@
 
 #include <algorithm>
 
+#include "explore/step_choices.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/engine/lies.hpp"
 
 namespace faultline {
 namespace {
 
-/// The requests that the clients make in a run without faults, by process.
+std::string bytes_of_event(const Effect& e) {
+  std::string bytes(e.type->encoded_size(e.value), '\0');
+  e.type->encode(e.value, bytes.data());
+  return bytes;
+}
+
+std::uint64_t memory_of(const Outcome& o) {
+  return sizeof(std::vector<Outcome>) + sizeof o + 8 * (o.sent.size() + o.seen.size() + o.draws.size());
+}
+
+}  // namespace
+
 std::vector<std::vector<WorkloadRequest>> requests_of(Scenario s, const Deployment& deployment) {
   s.faults.clear();
   s.schedule = {};
@@ -25,73 +37,6 @@ std::vector<std::vector<WorkloadRequest>> requests_of(Scenario s, const Deployme
   return by_process;
 }
 
-std::string bytes_of_event(const Effect& e) {
-  std::string bytes(e.type->encoded_size(e.value), '\0');
-  e.type->encode(e.value, bytes.data());
-  return bytes;
-}
-
-std::uint64_t memory_of(const Outcome& o) {
-  return sizeof(std::vector<Outcome>) + sizeof o + 8 * (o.sent.size() + o.seen.size() + o.draws.size());
-}
-
-}  // namespace
-
-// ---- random numbers -------------------------------------------------------------------------------
-
-/// Chooses the random numbers of a step. After each run of the step, next() changes the last number that has another
-/// value left, so that all combinations come up. Of many numbers, it takes the smallest and the largest.
-class Steps::Choices final : public Chooser {
- public:
-  explicit Choices(Steps& steps) : steps_(steps) {}
-
-  std::uint64_t choose(std::uint64_t n) override {
-    const std::uint64_t options = !steps_.has_luck_ ? 1 : n <= most_options ? n : 2;
-    if (at_ == taken_.size()) taken_.push_back({0, options});
-    const std::uint64_t chosen = taken_[at_++].chosen;
-    const std::uint64_t number = options == 2 ? chosen * (n - 1) : chosen;
-    draws.push_back(number);
-    chance = steps_.has_luck_ && options < n ? 0 : chance / static_cast<double>(options);
-    return number;
-  }
-  std::uint64_t choose_common(std::string_view place, std::uint64_t n) override {
-    const std::string key(place);
-    for (std::uint32_t coin : coins)  // the step has looked at it before
-      if (steps_.coins_[coin].first == key) return steps_.coins_[coin].second;
-    const std::uint64_t result = choose(n);
-    coins.push_back(steps_.number_of_coin(key, result));
-    return result;
-  }
-
-  /// Prepares the same combination again.
-  void rewind() {
-    at_ = 0;
-    draws.clear();
-    coins.clear();
-    chance = 1;
-  }
-  /// Prepares the next combination. Returns false if there is none.
-  bool next() {
-    while (!taken_.empty() && taken_.back().chosen + 1 == taken_.back().options) taken_.pop_back();
-    if (taken_.empty()) return false;
-    ++taken_.back().chosen;
-    return true;
-  }
-
-  std::vector<std::uint64_t> draws;
-  std::vector<std::uint32_t> coins;
-  double chance = 1;
-
- private:
-  static constexpr std::uint64_t most_options = 8;
-  struct Taken {
-    std::uint64_t chosen, options;
-  };
-  Steps& steps_;
-  std::vector<Taken> taken_;
-  std::size_t at_ = 0;
-};
-
 // ---- states -----------------------------------------------------------------------------------------
 
 std::size_t LocalState::due_timers() const {
@@ -107,6 +52,7 @@ Steps::Steps(const Scenario& s, const Deployment& deployment, const ExploreOptio
       may_restart_(options.faults.restarts > 0),
       has_luck_(options.has_luck),
       keeps_clocks_(options.keeps_clocks),
+      has_new_numbers_(options.has_new_numbers),
       is_sequential_(deployment.main()->root().algorithm->port->usage == Usage::Sequential),
       histories_(histories) {
   for (std::uint32_t p = 0; p < deployment.members(s.processes.count); ++p) ids_.push_back(ProcessId{p});
@@ -152,19 +98,13 @@ std::uint32_t Steps::number_of(const SentMessage& m) {
   return at->second;
 }
 
-std::uint32_t Steps::number_of_coin(const std::string& place, std::uint64_t result) {
-  const auto number = std::ranges::find(coins_, std::pair(place, result)) - coins_.begin();
-  if (static_cast<std::size_t>(number) == coins_.size()) coins_.emplace_back(place, result);
-  return static_cast<std::uint32_t>(number);
-}
-
 // ---- steps ------------------------------------------------------------------------------------------
 
 const std::vector<Outcome>& Steps::compute(std::uint32_t state, const Input& input) {
   if (is_frozen) throw StateSpace::NeedsOwner{};
   constexpr std::size_t most_outcomes = 100'000;
   std::vector<Outcome> all;
-  Choices choices(*this);
+  Choices choices(*this, states_[state]);
   do {
     const Outcome& outcome = all.emplace_back(take(state, input, choices));
     memory_ += memory_of(outcome);
@@ -217,6 +157,8 @@ Outcome Steps::take(std::uint32_t state, const Input& input, Choices& choices) {
   outcome.coins = choices.coins;
   outcome.draws = choices.draws;
   outcome.chance = choices.chance;
+  outcome.huge = choices.huge;
+  s.new_numbers += choices.new_numbers;
   outcome.state = number_of(std::move(s));
   return outcome;
 }
@@ -360,15 +302,17 @@ void Steps::save(SavedFile& file) const {
   steps_.each([&](std::uint64_t key, std::uint32_t) { file.write(key); });
 }
 
-void Steps::load(SavedFile& file) {
-  const auto read = [&]<class T>(T value) {
-    if (!codec::read(file.read_text(), value)) throw std::runtime_error("the file of the search is damaged");
+void Steps::load(SavedFile& file, bool is_old) {
+  const auto read = [&]<class T>(T value, const std::string& missing = {}) {
+    if (!codec::read(file.read_text() + missing, value)) throw std::runtime_error("the file of the search is damaged");
     return value;
   };
+  const std::string no_new_numbers = is_old ? codec::encode(std::uint32_t{0}) : std::string();
   std::uint64_t count = 0;
-  for (file.read(count); count > 0; --count) number_of(read(LocalState{}));
+  for (file.read(count); count > 0; --count) number_of(read(LocalState{}, no_new_numbers));
   for (const SentMessage& m : read(std::vector<SentMessage>{})) number_of(m);
-  coins_ = read(decltype(coins_){});
+  if (!is_old) coins_ = read(decltype(coins_){});
+  else if (!read(std::vector<std::pair<std::string, std::uint64_t>>{}).empty()) throw SavedIncomplete{};  // no domains
   has_skipped_numbers_ = read(false);
   for (file.read(count); count > 0; --count) {  // may_repeat() needs all steps
     std::uint64_t key = 0;

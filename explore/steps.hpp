@@ -38,6 +38,7 @@ struct Outcome {
   std::vector<std::uint32_t> coins;  ///< common coins that it has looked at
   std::vector<std::uint64_t> draws;  ///< its random numbers
   double chance = 1;                 ///< the probability of these numbers; 0: not all numbers were tried
+  std::uint64_t huge = 0;            ///< bit i: draw i is of the process alone, and has a million values or more
   /// Nothing outside the process can tell that the step has happened.
   bool is_invisible() const { return sent.empty() && seen.empty() && coins.empty(); }
 };
@@ -52,10 +53,11 @@ struct LocalState {
   ProcessId id;
   std::string process;  ///< Process::bytes
   bool has_started = false, is_up = true;
-  std::vector<Timer> timers{};  ///< the next one first
-  std::uint32_t requests = 0;   ///< that its client has made
-  bool is_waiting = false;      ///< the client waits for an answer, and makes no other request
-  Time now{};                   ///< on its clock; always 0 unless ExploreOptions::keeps_clocks
+  std::vector<Timer> timers{};    ///< the next one first
+  std::uint32_t requests = 0;     ///< that its client has made
+  bool is_waiting = false;        ///< the client waits for an answer, and makes no other request
+  Time now{};                     ///< on its clock; always 0 unless ExploreOptions::keeps_clocks
+  std::uint32_t new_numbers = 0;  ///< that it has drawn; always 0 unless ExploreOptions::has_new_numbers
 
   /// How many timers fire next: more than one if they are due at the same time.
   std::size_t due_timers() const;
@@ -63,6 +65,13 @@ struct LocalState {
 
 /// A step depends on the absolute time. So the search must keep the clocks (ExploreOptions::keeps_clocks).
 struct NeedsClocks {};
+/// A violation depends on two huge random numbers that are equal. See ExploreOptions::has_new_numbers.
+struct NeedsNewNumbers {};
+/// The release a9898f9 has saved the search, and may have left out states that a run can reach.
+struct SavedIncomplete {};
+
+/// The requests that the clients make in a run without faults, by process.
+std::vector<std::vector<WorkloadRequest>> requests_of(Scenario, const Deployment&);
 
 class Steps {
  public:
@@ -72,12 +81,15 @@ class Steps {
   std::uint32_t first_state(ProcessId);
   const LocalState& state(std::uint32_t number) const { return states_[number]; }
   const SentMessage& message(std::uint32_t number) const { return messages_[number]; }
+  std::size_t count_messages() const { return messages_.size(); }
   std::size_t count_requests(std::uint32_t p) const { return requests_[p].size(); }
   bool has_request(const LocalState& s) const { return !s.is_waiting && s.requests < requests_[index(s.id)].size(); }
-  /// Do the two coins contradict each other: the same place with two results?
-  bool contradict(std::uint32_t coin, std::uint32_t other) const {
-    return coin != other && coins_[coin].first == coins_[other].first;
-  }
+  /// Do the two coins contradict each other: the same place with two results that no run has together?
+  bool contradict(std::uint32_t coin, std::uint32_t other) const;
+  /// The probability of the outcome if the processes have seen these coins before. 0: not all numbers were tried.
+  double chance_of(const Outcome&, std::vector<std::uint32_t> known) const;
+  /// Was a coin asked with several domains, and were not all values of one of them tried?
+  bool has_uneven_large_coin() const;
 
   static std::uint64_t key_of(std::uint32_t state, const Input& input) {
     return std::uint64_t{state} << 32 | std::uint64_t{input.number} << 3 | static_cast<std::uint64_t>(input.kind);
@@ -108,6 +120,7 @@ class Steps {
     return s.timers.size() == 1 && is_of_detector(s.timers.front().wire);
   }
   bool keeps_clocks() const { return keeps_clocks_; }
+  bool has_new_numbers() const { return has_new_numbers_; }
   bool is_liar(ProcessId p) const { return deployment_.is_liar(p); }
   bool has_fired_timer() const { return has_fired_timer_; }
   /// Has a step drawn a number of which not all values were tried?
@@ -119,10 +132,16 @@ class Steps {
   /// While this is true, outcomes() throws StateSpace::NeedsOwner for a step that it does not know.
   bool is_frozen = false;
   void save(SavedFile&) const;
-  void load(SavedFile&);
+  /// `is_old`: the release a9898f9 has saved the file. May throw SavedIncomplete then.
+  void load(SavedFile&, bool is_old = false);
 
  private:
   class Choices;
+  struct Coin {
+    std::string place;
+    std::uint64_t result, domain;
+    bool operator==(const Coin&) const = default;
+  };
   static std::pair<std::uint32_t, Input> step_of(std::uint64_t key) {
     return {static_cast<std::uint32_t>(key >> 32),
             {static_cast<Input::Kind>(key & 7), static_cast<std::uint32_t>(key) >> 3}};
@@ -139,12 +158,12 @@ class Steps {
   void see(Outcome&, SeenEvent);
   std::uint32_t number_of(LocalState);
   std::uint32_t number_of(const SentMessage&);
-  std::uint32_t number_of_coin(const std::string& place, std::uint64_t result);
+  std::uint32_t number_of_coin(const Coin&);
 
   const Deployment deployment_;
   const SignatureScheme signatures_;
   const std::vector<std::vector<WorkloadRequest>> requests_;
-  const bool may_restart_, has_luck_, keeps_clocks_;
+  const bool may_restart_, has_luck_, keeps_clocks_, has_new_numbers_;
   const bool is_sequential_;
   std::string detector_;  // the path of the perfect failure detector
   Histories& histories_;
@@ -160,10 +179,10 @@ class Steps {
   std::unordered_map<std::string, std::uint32_t> state_numbers_;
   std::vector<SentMessage> messages_;
   std::unordered_map<std::string, std::uint32_t> message_numbers_;
-  std::vector<std::pair<std::string, std::uint64_t>> coins_;  // place and result
-  std::deque<std::vector<Outcome>> outcomes_;                 // by the numbers of `steps_`
-  std::vector<bool> is_ignored_;                              // likewise
-  NumberMap steps_;                                           // by state and input
+  std::vector<Coin> coins_;
+  std::deque<std::vector<Outcome>> outcomes_;  // by the numbers of `steps_`
+  std::vector<bool> is_ignored_;               // likewise
+  NumberMap steps_;                            // by state and input
 };
 
 }  // namespace faultline

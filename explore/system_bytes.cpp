@@ -33,6 +33,9 @@ bool succeeds_in_child_process(const std::function<void()>& action) {
   return child > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
+/// The bits of the first byte that SystemStates saves. The release a9898f9 knows only the first one.
+constexpr std::uint8_t saved_with_clocks = 1, saved_with_domains = 2, saved_with_new_numbers = 4;
+
 }  // namespace
 
 SystemStates::Tables::Tables(const Scenario& s, const Deployment& deployment, const ExploreOptions& options)
@@ -42,7 +45,8 @@ SystemStates::Tables::Tables(const Scenario& s, const Deployment& deployment, co
   const auto make_graph = [&] { graph.emplace(steps, s.processes.count, options); };
   if (!succeeds_in_child_process(make_graph)) return;
   make_graph();
-  if (options.use_symmetry && !deployment.has_liars()) symmetries = find_symmetries(steps, *graph, s.processes.count);
+  if (options.use_symmetry && !deployment.has_liars() && LinkOrder(s).is_uniform())
+    symmetries = find_symmetries(steps, *graph, s.processes.count);
   if (!options.use_local_graph) graph.reset();
 }
 
@@ -54,7 +58,8 @@ void SystemStates::freeze(bool is_frozen) {
 }
 
 void SystemStates::save(SavedFile& file) const {
-  file.write(std::uint8_t{steps().keeps_clocks()});
+  file.write(static_cast<std::uint8_t>((steps().keeps_clocks() ? saved_with_clocks : 0) | saved_with_domains |
+                                       (steps().has_new_numbers() ? saved_with_new_numbers : 0)));
   file.write(std::uint8_t{has_local_graph()});
   file.write(std::uint8_t{symmetries() > 0});
   tables_->histories.save(file);
@@ -62,10 +67,14 @@ void SystemStates::save(SavedFile& file) const {
   file.write(std::uint8_t{has_reached_limit()});
 }
 void SystemStates::load(SavedFile& file) {
-  std::uint8_t kept_clocks = 0, had_graph = 0, was_symmetric = 0;
-  file.read(kept_clocks);
+  std::uint8_t bits = 0, had_graph = 0, was_symmetric = 0;
+  file.read(bits);
   file.read(had_graph);
   file.read(was_symmetric);
+  const bool kept_clocks = (bits & saved_with_clocks) != 0, is_old = (bits & saved_with_domains) == 0;
+  const bool had_new_numbers = (bits & saved_with_new_numbers) != 0;
+  if (is_old && is_fifo_) throw SavedIncomplete{};  // it took every link for FIFO, or none
+  if (had_new_numbers && !steps().has_new_numbers()) throw NeedsNewNumbers{};
   if (kept_clocks && !steps().keeps_clocks()) throw NeedsClocks{};
   if (!had_graph && has_local_graph()) throw SavedWithoutGraph{};
   if (had_graph && !has_local_graph()) throw std::runtime_error("the saved search needs more --memory");
@@ -74,7 +83,7 @@ void SystemStates::load(SavedFile& file) {
     throw std::runtime_error(
         "the saved search relied on a reduction that does not fit this algorithm; run it without --save");
   tables_->histories.load(file);
-  tables_->steps.load(file);
+  tables_->steps.load(file, is_old);
   std::uint8_t has_reached = 0;
   file.read(has_reached);
   tables_->has_reached_limit = has_reached != 0;

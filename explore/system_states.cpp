@@ -11,7 +11,8 @@ SystemStates::SystemStates(const Scenario& s, const Deployment& deployment, cons
       faults_(options.faults),
       most_timers_(options.most_timers),
       most_draws_(options.most_draws),
-      is_fifo_(s.network.base.fifo.value_or(false)),
+      link_order_(s),
+      is_fifo_(link_order_.has_fifo()),
       is_synchronous_(has(needs_of(deployment.main()->root()), Needs::Synchrony)),
       has_common_rounds_(is_synchronous_ && deployment.main()->root().algorithm->about.model == Model::FailArbitrary),
       tables_(std::make_shared<Tables>(s, deployment, options)),
@@ -68,10 +69,13 @@ void SystemStates::add_message(State& s, std::uint32_t message) const {
   else insert_message(s, message);
 }
 
-/// Messages are in the order of their numbers, so that their order does not matter. If links are FIFO, they are in the
-/// order of the links, and on each link in the order in which they were sent.
+/// Messages are in the order of their numbers, so that their order does not matter. If a link is FIFO, they are in the
+/// order of the links, and on such a link in the order in which they were sent.
 void SystemStates::insert_message(State& s, std::uint32_t message) const {
-  const auto link = [this](std::uint32_t m) { return std::pair(sender(m), receiver(m)); };
+  const auto link = [this](std::uint32_t m) {
+    const SentMessage& sent = steps().message(m);
+    return std::tuple(sent.from, sent.to, link_order_.is_fifo(sent.from, sent.to) ? 0 : m);
+  };
   const auto place = is_fifo_ ? std::ranges::upper_bound(s.messages, link(message), {}, link)
                               : std::ranges::upper_bound(s.messages, message);
   s.messages.insert(place, message);
@@ -96,7 +100,7 @@ bool SystemStates::is_next(std::size_t i) const {
   const std::uint32_t previous = now_.messages[i - 1], message = now_.messages[i];
   if (!is_fifo_) return previous != message;
   const SentMessage &a = steps().message(previous), &b = steps().message(message);
-  return a.from != b.from || a.to != b.to;
+  return a.from != b.from || a.to != b.to || (previous != message && !link_order_.is_fifo(b.from, b.to));
 }
 
 // ---- events -----------------------------------------------------------------------------------------
@@ -276,7 +280,7 @@ void SystemStates::apply_crash(State& s, std::uint32_t p) const {
   for (auto* list : {&s.messages, &s.optional}) std::erase_if(*list, [&](std::uint32_t m) { return receiver(m) == p; });
 }
 
-/// Returns false if the step saw another result of a common coin than a step before.
+/// Returns false if the step saw a result of a common coin that does not fit those of the steps before.
 bool SystemStates::add_coins(State& s, const Outcome& outcome) const {
   for (std::uint32_t coin : outcome.coins) {
     for (std::uint32_t known : s.coins)

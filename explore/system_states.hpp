@@ -9,6 +9,7 @@
 
 #include "explore/commuting.hpp"
 #include "explore/explore.hpp"
+#include "explore/link_order.hpp"
 #include "explore/steps.hpp"
 #include "explore/symmetry.hpp"
 #include "sim/process/deployment.hpp"
@@ -45,6 +46,7 @@ class SystemStates final : public StateSpace {
   const Steps& steps() const { return tables_->steps; }
   const Histories& histories() const { return tables_->histories; }
   bool is_synchronous() const { return is_synchronous_; }
+  const LinkOrder& link_order() const { return link_order_; }
   std::uint32_t processes() const { return processes_; }
   std::uint32_t history_of(std::string_view state) const;
 
@@ -52,6 +54,8 @@ class SystemStates final : public StateSpace {
   Finding violation_in(std::string_view state);
   /// The event that leads to the state that was visited last.
   const SystemEvent& last_event() const { return last_; }
+  /// The probability of its random numbers. 0: not all numbers were tried.
+  double chance_of_last_event() const { return last_.outcome ? steps().chance_of(*last_.outcome, now_.coins) : 1; }
   /// The event that leads from one state to the next one.
   SystemEvent event_between(const std::string& before, const std::string& after);
   /// Symmetric states are one. Returns a real run that goes through the states of `path`, or through states that are
@@ -162,7 +166,9 @@ class SystemStates final : public StateSpace {
   const std::uint32_t processes_;
   const FaultBudget faults_;
   const std::optional<std::uint32_t> most_timers_, most_draws_;
-  const bool is_fifo_, is_synchronous_;
+  const LinkOrder link_order_;
+  const bool is_fifo_;  // some link is
+  const bool is_synchronous_;
   const bool has_common_rounds_;          // the algorithm needs clocks that agree
   const std::shared_ptr<Tables> tables_;  // readers share them
   Commuting commuting_{tables_->steps};

@@ -1,6 +1,10 @@
 // The checker of common coins. It judges COIN-TERM and COIN-HIDE of one toss. COIN-MATCH and COIN-BIAS are about many
 // tosses, so tests judge them with statistics.hpp. threshold_coin.cpp judges COIN-MATCH of a coin that always matches.
+//
+// A coin that is made of shares gives no output before its own release, even if the liars know its value all along. So
+// its COIN-HIDE is judged by the shares: as many of them as there may be liars must not give the secret.
 #include "check/goals.hpp"
+#include "protocols/byzantine/secret_sharing.hpp"
 #include "protocols/consensus/ports.hpp"
 
 namespace faultline {
@@ -13,10 +17,12 @@ class CoinChecker final : public Checker {
   void see(const Observation& o) override {
     if (o.as<CommonCoin::Release>()) release(o);
     else if (auto* e = o.as<CommonCoin::Output>()) output(o, e->value);
+    else if (auto* e = o.as<shamir::Released>()) shares_.try_emplace(o.process, Share{e->share, o.record});
   }
 
   Tally finish(const RunFacts& run) override {
-    tally_.judged("COIN-HIDE", outputs_);
+    if (shares_.empty()) tally_.judged("COIN-HIDE", outputs_);
+    else judge_shares(run.tolerated_liars);
     judge_termination(run);
     return std::move(tally_);
   }
@@ -28,6 +34,29 @@ class CoinChecker final : public Checker {
     bool learned = false;
   };
 
+  struct Share {
+    std::uint64_t value, record;
+  };
+
+  /// If the polynomial has fewer than f + 1 coefficients, one share more than f does not change the result.
+  void judge_shares(std::size_t f) {
+    if (f == 0 || shares_.size() <= f)
+      return tally_.open("COIN-HIDE", Reason::NotExercised, [&]() -> std::string {
+        return f == 0 ? "no process may lie, so no share is known before a release" : "too few shares were released";
+      });
+    tally_.judged("COIN-HIDE");
+    std::map<ProcessId, std::uint64_t> some;
+    auto next = shares_.begin();
+    for (; some.size() < f; ++next) some.emplace(next->first, next->second.value);
+    const std::uint64_t guess = shamir::combine(some);
+    some.emplace(next->first, next->second.value);
+    if (shamir::combine(some) != guess) return;
+    tally_.broken("COIN-HIDE", next->second.record, [&] {
+      return Violation{"few-shares-reveal",
+                       "the secret follows from {} of its shares, and so many processes may lie",
+                       {std::uint64_t{f}}};
+    });
+  }
   void release(const Observation& o) {
     Toss& toss = tosses_[index(o.process)];
     if (!toss.released) {
@@ -68,6 +97,7 @@ class CoinChecker final : public Checker {
   }
 
   std::vector<Toss> tosses_;  // by process
+  std::map<ProcessId, Share> shares_;
   bool is_released_ = false;
   std::uint64_t outputs_ = 0;
   Tally tally_;

@@ -10,6 +10,10 @@
 // A process decides a value in phase 2 if more than (N + f) / 2 processes have sent it. Every other process then has it
 // from more than f processes, and adopts it. So all correct processes decide at the latest in the next round.
 //
+// RC1 needs a schedule that does not depend on the coin. When the first process releases the coin, a slow process may
+// not have voted yet, and its vote with those of the liars lets others adopt the opposite of the coin.
+// SignatureFreeConsensus needs no such assumption.
+//
 // Difference from the book: a process stops after the round that follows its decision, and broadcasts no decision.
 #include "protocols/byzantine/ports.hpp"
 #include "protocols/consensus/ports.hpp"
@@ -28,7 +32,7 @@ struct ByzantineRandomizedBinaryConsensus {
       .liars = "(N - 1) / 5",
       .messages = "4 * N^2",
       .steps = "2",
-      .needs = Needs::Fair | Needs::Tolerated | Needs::Luck,
+      .needs = Needs::Fair | Needs::Tolerated | Needs::Luck | Needs::BlindSchedule,
       .outside = {{.without = {Assumption::Stop}, .why = "a process that has lost its proposal no longer takes part"},
                   {.without = {Assumption::Honesty}, .breaks = "CVALID"},
                   {.without = {Assumption::Honesty},

@@ -12,6 +12,11 @@ namespace faultline::shamir {
 
 inline constexpr std::uint64_t prime = (std::uint64_t{1} << 61) - 1;
 
+/// A coin reports the share of its process when it gives it away. So a checker can tell what a few shares reveal.
+struct Released {
+  std::uint64_t share;
+};
+
 constexpr std::uint64_t product(std::uint64_t a, std::uint64_t b) {
   return static_cast<std::uint64_t>(static_cast<__uint128_t>(a) * b % prime);
 }

@@ -36,6 +36,7 @@ struct ThresholdCoin {
     std::uint64_t value;
   };
   using Messages = types<Share>;
+  using Reports = types<shamir::Released>;
 
   Use<AuthenticatedLink> al;
   std::optional<std::uint64_t> domain;  // from the release to the output
@@ -53,7 +54,9 @@ struct ThresholdCoin {
 
   void on(Context& coin, const CommonCoin::Release& e) {
     domain = std::max<std::uint64_t>(e.domain, 1);
-    send_to_all(coin, al, Share{dealt_to(coin, coin.self())});
+    const std::uint64_t share = dealt_to(coin, coin.self());
+    coin.report(shamir::Released{share});
+    send_to_all(coin, al, Share{share});
   }
   void on(Context& coin, const AuthenticatedLink::Deliver& e, const Share& m) {
     if (m.value == dealt_to(coin, e.from)) shares.emplace(e.from, m.value);

@@ -5,6 +5,8 @@
 // Model: fail-silent. No assumption about time. Guarantees RC1-RC4 for f < N/2, and agreement also with processes
 // that crash, because every process that ends the round of a decision adopts the decided value. If the coin matches
 // with probability d and the schedule does not depend on it, consensus takes at most 1 + 2/d rounds on average.
+// RC1 needs this assumption of the book: with a common coin, an adversary that sees the coin of a round can still lead
+// a slow process to the other value, in every round (docs/randomized.md). BindingRandomizedConsensus prevents that.
 // Cost: 2 N^2 messages and 2 steps in each round, and one reliable broadcast from each process that decides. If all
 // messages take the same time, binary consensus needs one round when all proposals are equal. Consensus with a
 // large domain needs two rounds when all proposals differ, and N reliable broadcasts more.
@@ -69,7 +71,7 @@ template <class Consensus> struct RandomizedConsensusWithCoin {
       .tolerates = "(N - 1) / 2",
       .messages = large ? "2 * N^3 + 6 * N^2" : "N^3 + 3 * N^2",
       .steps = large ? "5" : "3",
-      .needs = Needs::Fair | Needs::Majority,
+      .needs = Needs::Fair | Needs::Majority | Needs::BlindSchedule,
       .outside = {{.without = {Assumption::Stop},
                    .breaks = "CINT"}},  // a process that has lost its proposal does not vote again
       .summary = large ? "Randomized binary consensus for any values. The coin chooses one of the proposals that a "

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/core/hash.hpp"
 #include "sim/engine/engine.hpp"
 #include "sim/scenario/write.hpp"
 
@@ -9,14 +10,32 @@ namespace faultline {
 
 // ---- random numbers -----------------------------------------------------------------------------
 
+std::uint64_t& ScheduledCoins::point_at(std::string_view place) {
+  return points_.try_emplace(std::string(place), Draws(key_.of(hash_of(place))).next()).first->second;
+}
+
+std::uint64_t ScheduledCoins::toss(std::string_view place, std::uint64_t n) {
+  return static_cast<std::uint64_t>(static_cast<__uint128_t>(point_at(place)) * n >> 64);
+}
+
+void ScheduledCoins::note(std::string_view place, std::uint64_t n, std::uint64_t result) {
+  const auto first_point_of = [n](__uint128_t interval) { return ((interval << 64) + n - 1) / n; };
+  std::uint64_t& point = point_at(place);
+  point = std::clamp(point, static_cast<std::uint64_t>(first_point_of(result)),
+                     static_cast<std::uint64_t>(first_point_of(result + 1) - 1));
+}
+
 std::uint64_t ScheduledNumbers::choose(std::uint64_t n) {
   const std::size_t place = next_++;
   return place < numbers_.size() ? std::min(numbers_[place], n - 1) : Draws(key_.of(place)).below(n);
 }
 
 std::uint64_t ScheduledNumbers::choose_common(std::string_view place, std::uint64_t n) {
-  const auto [known, is_new] = common_.try_emplace(std::string(place));
-  if (is_new) known->second = choose(n);
+  const auto [known, is_new] = common_.try_emplace(std::string(place) + '/' + std::to_string(n));
+  if (!is_new) return known->second;
+  if (next_ < numbers_.size()) coins_.note(place, n, std::min(numbers_[next_], n - 1));
+  ++next_;
+  known->second = coins_.toss(place, n);
   return known->second;
 }
 
@@ -32,12 +51,15 @@ static bool is_about_message(const ScheduledEvent& e) {
 
 // ---- events -------------------------------------------------------------------------------------
 
-EventOrder::EventOrder(Engine& engine) : engine_(engine), events_(engine.scenario.schedule.events) {
+EventOrder::EventOrder(Engine& engine)
+    : engine_(engine),
+      events_(engine.scenario.schedule.events),
+      coins_(Key(engine.scenario.seed, stream("coins"))) {
   static const std::vector<std::uint64_t> none;
   const auto& lists = engine.scenario.schedule.random;
   const Key key(engine.scenario.seed, stream("schedule"));
   for (ProcessId p : engine.ids)
-    numbers_.emplace_back(index(p) < lists.size() ? lists[index(p)] : none, key.of(index(p)));
+    numbers_.emplace_back(index(p) < lists.size() ? lists[index(p)] : none, key.of(index(p)), coins_);
   while (next_ < events_.size() && events_[next_].kind == ScheduledEvent::Kind::Start) ++next_;
   is_active_ = next_ < events_.size();
 }

@@ -20,11 +20,30 @@ namespace faultline {
 
 struct Engine;
 
+/// The common coins of a run with a schedule. As in other runs, the coin at a place is one point between 0 and 1, and
+/// a process that asks for one of n values learns in which of n equal intervals it lies.
+class ScheduledCoins {
+ public:
+  explicit ScheduledCoins(Key key) : key_(key) {}
+  std::uint64_t toss(std::string_view place, std::uint64_t n);
+  /// The schedule has given this result to a process. Moves the point into its interval.
+  void note(std::string_view place, std::uint64_t n, std::uint64_t result);
+
+ private:
+  std::uint64_t& point_at(std::string_view place);
+
+  const Key key_;
+  std::map<std::string, std::uint64_t> points_;  // by place, in units of 2^-64
+};
+
 /// Gives the steps of one process the random numbers of a schedule. When there are none left, it draws them from the
-/// seed.
+/// seed, and its common coins agree with those that the other processes have seen.
 class ScheduledNumbers final : public Chooser {
  public:
-  ScheduledNumbers(const std::vector<std::uint64_t>& numbers, Key key) : numbers_(numbers), key_(key) {}
+  ScheduledNumbers(const std::vector<std::uint64_t>& numbers, Key key, ScheduledCoins& coins)
+      : numbers_(numbers),
+        key_(key),
+        coins_(coins) {}
   std::uint64_t choose(std::uint64_t n) override;
   std::uint64_t choose_common(std::string_view place, std::uint64_t n) override;
 
@@ -35,8 +54,9 @@ class ScheduledNumbers final : public Chooser {
  private:
   const std::vector<std::uint64_t>& numbers_;
   const Key key_;
+  ScheduledCoins& coins_;
   std::size_t used_ = 0, next_ = 0;  // how many numbers the steps before have used, and how many with this step
-  std::map<std::string, std::uint64_t, std::less<>> common_;  // in this step, by place
+  std::map<std::string, std::uint64_t, std::less<>> common_;  // in this step, by place and domain
 };
 
 class EventOrder {
@@ -82,7 +102,8 @@ class EventOrder {
   std::vector<Waiting> waiting_;  // the events that are not in the queue of the scheduler
   std::map<Link, std::uint64_t> link_counts_;
   std::map<std::pair<ProcessId, std::uint64_t>, std::uint64_t> numbers_on_link_;  // by sender and Send record
-  std::vector<ScheduledNumbers> numbers_;                                         // by process
+  ScheduledCoins coins_;
+  std::vector<ScheduledNumbers> numbers_;  // by process
 };
 
 }  // namespace faultline

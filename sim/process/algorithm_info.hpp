@@ -16,17 +16,18 @@ namespace faultline {
 /// is a set of bits.
 enum class Needs : std::uint32_t {
   None = 0,
-  Fair = 1,         ///< no link between correct processes loses every message
-  Synchrony = 2,    ///< no delay and no stall is longer than the bound that the failure detector was set for
-  Gst = 4,          ///< `Synchrony` holds from some time before the end on
-  Majority = 8,     ///< fewer than half of the processes are faulty
-  OneCorrect = 16,  ///< at least one process is correct
-  Recovery = 32,    ///< a process that recovers stays up in the end, and disks lose nothing
-  Lossless = 64,    ///< no message between correct processes is lost (links that do not repeat messages)
-  Stop = 128,       ///< a crashed process never restarts; the judge needs it in every model but fail-recovery
-  Luck = 256,       ///< no event was left at the end, so a random choice had all the time that it may need
-  Tolerated = 512,  ///< no more processes are faulty than `tolerates` says, where this is not simply half of them
-  Honest = 1024,    ///< no more processes lie than `liars` says; the judge needs it in every model
+  Fair = 1,              ///< no link between correct processes loses every message
+  Synchrony = 2,         ///< no delay and no stall is longer than the bound that the failure detector was set for
+  Gst = 4,               ///< `Synchrony` holds from some time before the end on
+  Majority = 8,          ///< fewer than half of the processes are faulty
+  OneCorrect = 16,       ///< at least one process is correct
+  Recovery = 32,         ///< a process that recovers stays up in the end, and disks lose nothing
+  Lossless = 64,         ///< no message between correct processes is lost (links that do not repeat messages)
+  Stop = 128,            ///< a crashed process never restarts; the judge needs it in every model but fail-recovery
+  Luck = 256,            ///< no event was left at the end, so a random choice had all the time that it may need
+  Tolerated = 512,       ///< no more processes are faulty than `tolerates` says, where this is not simply half of them
+  Honest = 1024,         ///< no more processes lie than `liars` says; the judge needs it in every model
+  BlindSchedule = 2048,  ///< the order of the messages does not depend on what a common coin has shown
 };
 constexpr Needs operator|(Needs a, Needs b) { return Needs(std::uint32_t(a) | std::uint32_t(b)); }
 constexpr Needs operator&(Needs a, Needs b) { return Needs(std::uint32_t(a) & std::uint32_t(b)); }

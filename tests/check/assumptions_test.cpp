@@ -16,7 +16,8 @@ RunFacts good() {
 /// Only `one` failed on this run, and why.
 void only(Needs one, const RunFacts& run, std::string_view why) {
   constexpr auto all = Needs::Fair | Needs::Synchrony | Needs::Gst | Needs::Majority | Needs::OneCorrect |
-                       Needs::Recovery | Needs::Lossless | Needs::Stop | Needs::Tolerated | Needs::Honest;
+                       Needs::Recovery | Needs::Lossless | Needs::Stop | Needs::Tolerated | Needs::Honest |
+                       Needs::BlindSchedule;
   CHECK((held(run) | one) == all);
   CHECK((held(run) & one) == Needs::None);
   CHECK(why_not(run, one) == why);

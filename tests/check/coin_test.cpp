@@ -1,5 +1,6 @@
 #include <catch2/catch.hpp>
 
+#include "protocols/byzantine/secret_sharing.hpp"
 #include "protocols/consensus/ports.hpp"
 #include "tests/check/script.hpp"
 
@@ -41,4 +42,23 @@ TEST_CASE("when all correct processes have released a coin, each of them learns 
     h.at(4, p1, CommonCoin::Output{0}).crash(5, p2);
     CHECK(h.finding("COIN-TERM").verdict == Verdict::Ok);
   }
+}
+
+TEST_CASE("a coin of shares is hidden only if the shares of the liars do not give its secret") {
+  const auto hiding = [](const std::vector<std::uint64_t>& coefficients, std::uint32_t liars) {
+    const auto checker = make_checker("CommonCoin", 7);
+    for (std::uint32_t p = 0; p < 3; ++p) {
+      const shamir::Released released{shamir::share_of(ProcessId{p}, coefficients)};
+      checker->see({Time{}, p, ProcessId{p}, nullptr, false, &type_of<shamir::Released>, &released, Time{}});
+    }
+    RunFacts run;
+    run.tolerated_liars = liars;
+    const auto all = checker->finish(run).findings("CommonCoin", CommonCoin::properties, Needs::None, run);
+    return std::ranges::find(all, "COIN-HIDE", &Finding::check)->verdict;
+  };
+  know_checkers();
+  CHECK(hiding({3, 5, 7}, 2) == Verdict::Ok);
+  CHECK(hiding({5, 7}, 2) == Verdict::Violated);
+  CHECK(hiding({7}, 1) == Verdict::Violated);
+  CHECK(hiding({7}, 0) == Verdict::Inconclusive);
 }

@@ -47,7 +47,7 @@ Sends sends_of_path(SystemStates& states, const std::vector<std::string>& path) 
 struct MessageLog final : Sink {
   Sends sends;
   std::map<std::pair<ProcessId, ProcessId>, std::set<RecordId>> on_their_way;
-  std::set<ProcessId> overtaking;  // senders of messages that arrived before an earlier message of the same link
+  std::set<std::pair<ProcessId, ProcessId>> overtaking;  // links on which a message arrived before an earlier one
   std::string failure;
 
   void add(const Record& r) override {
@@ -57,7 +57,7 @@ struct MessageLog final : Sink {
       sends.emplace_back(r.process, r.peer, r.type, r.body);
       link.insert(r.id());
     }
-    if (r.kind == Kind::Deliver && !link.empty() && *link.begin() < r.cause) overtaking.insert(r.peer);
+    if (r.kind == Kind::Deliver && !link.empty() && *link.begin() < r.cause) overtaking.emplace(r.peer, r.process);
     if (r.kind == Kind::Deliver || r.kind == Kind::Drop) link.erase(r.cause);
   }
 };
@@ -80,8 +80,9 @@ std::size_t compare_paths(const Scenario& s, const ExploreOptions& options, Draw
     Simulator(replay, deploy(replay), {.sink = &log}).run();
     CHECK(log.failure == "");
     CHECK((log.sends == sends_of_path(states, path)));
-    if (s.network.base.fifo == true && !states.steps().has_detector())  // heartbeats arrive at once
-      for (ProcessId sender : log.overtaking) CHECK(states.steps().is_liar(sender));
+    if (!states.steps().has_detector())  // heartbeats arrive at once
+      for (const auto& [from, to] : log.overtaking)
+        if (states.link_order().is_fifo(from, to)) CHECK(states.steps().is_liar(from));
     compared += log.sends.size();
   }
   return compared;

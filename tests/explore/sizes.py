@@ -95,8 +95,8 @@ system("LayeredEpochConsensus", 2, proposals, below="LeaderDrivenConsensus", tim
 system("LoggedLeaderDrivenConsensus LoggedReadWriteEpochConsensus", 2, proposals, below="LoggedLeaderDrivenConsensus",
        crashes=1, restarts=1, timers=0)
 system("IdealCoin LocalCoin", 3, [ask("Release")])
-system("BenOr", 3, yes)
-system("BenOr RandomizedBinaryConsensusWithCoin", 2, yes_and_no, draws=4)
+system("BenOr BindingRandomizedConsensus", 3, yes)
+system("BenOr RandomizedBinaryConsensusWithCoin BindingRandomizedConsensus", 2, yes_and_no, draws=4)
 system("RandomizedConsensusWithLargeDomain RandomizedAsUniformConsensus", 2, proposals, draws=4)
 for votes in (all_commit, one_aborts):
     system("TwoPhaseCommit", 3, votes, crashes=1, restarts=1, timers=2)

@@ -43,8 +43,11 @@ inline constexpr std::array<std::string_view, 6> beyond_search{"FirstAnswerServi
                                                                "HastyMembersRaft",       "RepeatedChangeRaft",
                                                                "StalePromiseMultiPaxos", "StaleRoundRaft"};
 
-/// No random run shows this bug, because it needs an adversary that sees the coin. coin_attack_test.cpp has one.
-inline bool needs_adversary(const Bug& bug) { return bug.name == "EarlyCoinConsensus"; }
+/// No random run shows these bugs. One needs an adversary that sees the coin (coin_attack_test.cpp), and one a leader
+/// that acts on an old certificate (stale_leader_test.cpp).
+inline bool needs_adversary(const Bug& bug) {
+  return bug.name == "EarlyCoinConsensus" || bug.name == "UnlockedHotStuff";
+}
 
 inline bool is_hard(const Bug& bug) { return std::ranges::find(hard, bug.name) != hard.end(); }
 inline bool is_beyond_search(const Bug& bug) { return std::ranges::count(beyond_search, bug.name) > 0; }

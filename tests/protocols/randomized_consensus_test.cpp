@@ -61,6 +61,8 @@ const std::vector<Contender> contenders{{"RandomizedBinaryConsensusWithCoin", "I
                                         {"RandomizedBinaryConsensusWithCoin", "LocalCoin"},
                                         {"RandomizedConsensusWithLargeDomain", "IdealCoin"},
                                         {"RandomizedConsensusWithLargeDomain", "LocalCoin"},
+                                        {"BindingRandomizedConsensus", "IdealCoin"},
+                                        {"BindingRandomizedConsensus", "LocalCoin"},
                                         {"BenOr", ""}};
 
 /// Runs to the end in an order chosen by the seed, with up to f crashes, in the midst of a step or between two; of

@@ -3,10 +3,12 @@
 
 #include <sys/resource.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <ostream>
 #include <thread>
 
+#include "check/judge.hpp"
 #include "faults/near_run.hpp"
 #include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
@@ -22,6 +24,10 @@
 namespace faultline::tools {
 namespace {
 
+bool needs_blind_schedule(const Loaded& loaded) {
+  return has(needs_of(loaded.deployment.main()->root()), Needs::BlindSchedule);
+}
+
 class Explore final : public Command {
   CommandHelp help() const override {
     return {
@@ -30,8 +36,9 @@ class Explore final : public Command {
         .summary = "Visits every state that the processes of a small scenario can reach",
         .details =
             "Messages arrive in every order, and timers fire at every time. Processes crash at any time, also in the "
-            "middle of a step, as often as the options say. Clients make the requests of the scenario. Its times and "
-            "latencies do not matter. Of its faults only \"lie\" counts: it names the liars. Every safety property is "
+            "middle of a step, as often as the options say. Clients make the requests of the scenario. If its runs can "
+            "do more than the search, such as corrupt a message, the verdict is inconclusive, and the report says why. "
+            "Every safety property is "
             "checked in each state, and the liveness properties in states in which nothing can happen any more, and in "
             "fair cycles. The report has the shortest way to a "
             "violation, and a scenario file that `faultline run` and `faultline report` repeat. The number of states "
@@ -43,7 +50,7 @@ class Explore final : public Command {
             "  0  no reachable state violates a property\n"
             "  1  a property is violated\n"
             "  2  wrong usage or a wrong file\n"
-            "  3  the search ended before it had visited all states, or no property could be judged\n"
+            "  3  the search was not finished, did not cover the faults of the file, or could judge no property\n"
             "  4  a mistake in Faultline itself\n"};
   }
 
@@ -51,11 +58,17 @@ class Explore final : public Command {
     options.argument(Argument::file("SCENARIO"), file_, "The scenario, a JSON file; - for the standard input");
     const Argument some = Argument::number(0, FaultBudget::most);
     options.option("--crashes", some, crashes_,
-                   "How many crashes a run may have. Default: 1 if the algorithm tolerates any, else 0");
+                   "How many crashes a run may have. Default: those of the file, at most 2; at least 1 if the "
+                   "algorithm tolerates any");
     options.option("--restarts", some, restarts_,
-                   "How many restarts. Default: 1 if the algorithm has stable storage for them, else 0");
-    options.option("--losses", some, losses_, "How many messages may be lost. Default: 0");
-    options.option("--duplicates", some, duplicates_, "How many messages may come twice. Default: 0");
+                   "How many restarts. Default: those of the file, at most 2; at least 1 if the algorithm has stable "
+                   "storage for them");
+    options.option(
+        "--losses", some, losses_,
+        "How many messages may be lost. Default: 1 if the file has losses that no perfect link repairs, else 0");
+    options.option(
+        "--duplicates", some, duplicates_,
+        "How many messages may come twice. Default: 1 if the file has duplicates that no perfect link removes, else 0");
     options.option("--lies", some, lies_,
                    "How many messages the liars of the scenario may change; 255 is any number. They may always be "
                    "silent. Default: any number if the scenario has a fault \"lie\", else 0");
@@ -94,7 +107,7 @@ class Explore final : public Command {
   }
 
   int run(Console&) override;
-  ExploreOptions search_options(const Scenario&) const;
+  ExploreOptions search_options(const Scenario&, const FaultBudget& by_default) const;
   int search(const Loaded&, Console&);
   int search_near(const Loaded&, Console&);
   int prevent(const Loaded&, Console&);
@@ -145,8 +158,9 @@ int Explore::run(Console& console) {
   return bad_input;
 }
 
-ExploreOptions Explore::search_options(const Scenario& scenario) const {
+ExploreOptions Explore::search_options(const Scenario& scenario, const FaultBudget& by_default) const {
   ExploreOptions options;
+  options.runs = 100;
   options.has_luck = !no_luck_;
   options.threads = threads_;
   options.use_local_graph = options.use_symmetry = options.use_partial_order = !no_reductions_;
@@ -156,7 +170,7 @@ ExploreOptions Explore::search_options(const Scenario& scenario) const {
   // The starts come first, and the search judges a state when it looks for the next events.
   if (depth_) options.most_depth = scenario.processes.count + *depth_ + 1;
   options.most_memory = megabytes_ * 1'000'000;
-  options.faults = tolerated_faults(scenario);
+  options.faults = by_default;
   const auto set = [](std::uint32_t& budget, const std::optional<std::uint64_t>& given) {
     if (given) budget = static_cast<std::uint32_t>(*given);
   };
@@ -176,7 +190,10 @@ int Explore::search(const Loaded& scenario, Console& console) {
   if (lies_.value_or(0) > 0 && !scenario.deployment.has_liars())
     throw std::invalid_argument(
         R"(--lies needs a liar, such as "faults": [{"at": 0, "fault": "lie", "target": 0, "says": "other"}])");
-  ExploreOptions options = search_options(scenario.scenario);
+  // A search that the release a9898f9 has saved goes on with the default budget of that release.
+  ExploreOptions options = search_options(scenario.scenario, tolerated_faults(scenario.scenario));
+  if (save_.empty() || saved_identity(save_) != options.identity)
+    options = search_options(scenario.scenario, faults_to_try(scenario.scenario));
   Interrupt interrupt;
   options.go_on = [&](const SearchResult& so_far) {
     if (console.progress)
@@ -247,6 +264,11 @@ int Explore::prevent(const Loaded& scenario, Console& console) {
   }
   if (!keep(with_way(*found, title, prevent_), title + "-without-" + prevent_, console)) return bad_input;
   print_prevention(*found, prevent_, written_, console);
+  const auto draws = [](const ExploredEvent& e) { return !e.draws.empty(); };
+  if (!no_luck_ && needs_blind_schedule(scenario) && std::ranges::any_of(found->events, draws)) {
+    console.out << "inconclusive: " << prevent_ << " is not promised, because this schedule knows the coins\n";
+    return open_question;
+  }
   return found->returned ? not_expected : open_question;
 }
 
@@ -259,6 +281,8 @@ int Explore::calculate_chances(const Loaded& scenario, Console& console) const {
   };
   console.out << console.paint(Style::Bold, title_text(scenario)) << ": " << processes_text(scenario.scenario)
               << ", the worst schedule\n\n";
+  if (needs_blind_schedule(scenario))
+    console.out << "  This schedule sees each coin that is released. The algorithm promises no termination then.\n";
   for (std::uint32_t rounds = 1; rounds <= *rounds_; ++rounds) {
     const auto chance = chance_to_decide(scenario.scenario, rounds, go_on);
     if (console.progress) console.err << "\r\033[K" << std::flush;

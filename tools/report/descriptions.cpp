@@ -71,7 +71,8 @@ std::vector<std::string> in_words(Needs needs) {
       {Needs::Recovery, "a restarted process stays up in the end, and disks lose nothing"},
       {Needs::Lossless, "nothing between correct processes is lost"},
       {Needs::Stop, "who crashes stays down"},
-      {Needs::Luck, "the run goes on until it comes to rest, however long luck takes"}};
+      {Needs::Luck, "the run goes on until it comes to rest, however long luck takes"},
+      {Needs::BlindSchedule, "a blind schedule: the order of the messages does not depend on what a coin has shown"}};
   std::vector<std::string> words;
   for (const auto& [need, sentence] : all)
     if (has(needs, need)) words.emplace_back(sentence);

@@ -147,11 +147,12 @@ std::string budget_text(const ExploreOptions& options) {
 }
 
 /// Sentences about the runs that the search has left out.
-std::vector<std::string> limits_of(const Scenario& s, const ExploreOptions& options, const Exploration& e) {
+std::vector<std::string> limits_of(const ExploreOptions& options, const Exploration& e) {
   std::vector<std::string> all;
-  if (std::ranges::any_of(s.faults, [](const Fault& f) { return !std::holds_alternative<LieFault>(f.what); }))
+  if (e.has_begun_anew) all.push_back("The search began anew, because the saved one may have left out states.");
+  if (e.has_new_numbers)
     all.push_back(
-        "The faults of the file were not used. See --crashes, --restarts, --losses, --duplicates and --changes.");
+        "No random number with a million values or more came twice. If one does, a property can be violated.");
   if (e.violation) return all;
   if (e.requests > 0)
     all.push_back("The clients made " + counted(e.requests, "request") +
@@ -184,9 +185,30 @@ std::vector<std::string> limits_of(const Scenario& s, const ExploreOptions& opti
 std::string verdict_on(const std::string& check, const Exploration& e) {
   if (e.violation && e.violation->check == check) return "violated";
   const bool is_open = e.liveness.contains(check) && (e.endless_runs != EndlessRuns::Judged || e.violation);
-  if (!e.is_complete() || is_open) return "inconclusive";
+  const auto matters = [&](const Gap& gap) { return !gap.is_only_of_liveness || e.liveness.contains(check); };
+  if (!e.is_complete() || is_open || e.is_found_by_run || std::ranges::any_of(e.gaps, matters)) return "inconclusive";
   if (e.excused.contains(check)) return "not promised";
   return e.judged.at(check) > 0 ? "ok" : "not exercised";
+}
+
+/// What a verdict "ok" does not go beyond, besides the faults of the budget.
+std::vector<std::string> conditions_of(const ExploreOptions& options, const Exploration& e) {
+  std::vector<std::string> all;
+  if (e.has_seeded_requests) all.push_back("the requests of this seed");
+  if (e.has_reached_limit) all.push_back("the time-outs and draws of the budget");
+  if (!options.has_luck) all.push_back("random numbers that are 0");
+  if (e.has_skipped_numbers) all.push_back("two values of each large random number");
+  return all;
+}
+
+std::string conclusion(const ExploreOptions& options, const Exploration& e, bool is_open) {
+  if (!e.is_complete()) return "the search was not finished, and found no violation";
+  if (!e.gaps.empty()) return "no violation was found, but runs of the file can do what the search has not covered";
+  if (!is_ok(e)) return "no property could be judged in all of these schedules";
+  const std::vector<std::string> conditions = conditions_of(options, e);
+  return (is_open ? "no schedule violates safety; liveness is inconclusive"
+                  : "no schedule violates a property that is promised") +
+         (conditions.empty() ? "" : "; only for " + enumerate(conditions));
 }
 
 void print_paragraph(const std::string& text, const Console& console) {
@@ -202,7 +224,7 @@ void print_violation(const Finding& violation, const std::string& file, const Co
 }  // namespace
 
 bool is_ok(const Exploration& e) {
-  return !e.violation &&
+  return !e.violation && e.gaps.empty() &&
          std::ranges::any_of(e.judged, [&](const auto& entry) { return verdict_on(entry.first, e) == "ok"; });
 }
 
@@ -219,7 +241,14 @@ void print_exploration(const Loaded& loaded, const ExploreOptions& options, cons
   if (e.is_complete())
     console.out << "  The probability that two states had the same fingerprint is below 1e"
                 << std::ceil(std::log10(e.chance_of_a_miss())) << ".\n";
-  for (const std::string& sentence : limits_of(loaded.scenario, options, e)) print_paragraph(sentence, console);
+  for (const std::string& sentence : limits_of(options, e)) print_paragraph(sentence, console);
+  if (!e.gaps.empty()) console.heading("Not covered");
+  for (const Gap& gap : e.gaps) print_paragraph(gap.text, console);
+  if (e.is_found_by_run) {
+    console.heading("The run of the file with seed " + std::to_string(e.scenario->seed));
+    print_paragraph("It has a violation that the search has not found.", console);
+    return print_violation(*e.violation, file, console);
+  }
   if (e.violation) {
     print_way(e, console);
     if (!e.is_confirmed)
@@ -236,11 +265,7 @@ void print_exploration(const Loaded& loaded, const ExploreOptions& options, cons
   }
   table.print(console);
   console.out << '\n' << (is_ok(e) ? console.paint(Style::Good, "ok") : console.paint(Style::Doubt, "inconclusive"));
-  if (!e.is_complete()) console.out << ": the search was not finished, and found no violation\n";
-  else if (!is_ok(e)) console.out << ": no property could be judged in all of these schedules\n";
-  else
-    console.out << (is_open ? ": no schedule violates safety; liveness is inconclusive\n"
-                            : ": no schedule violates a property that is promised\n");
+  console.out << ": " << conclusion(options, e, is_open) << '\n';
 }
 
 void print_near_runs(const Loaded& loaded, std::uint32_t changes, const NearRuns& near, const std::string& file,
@@ -279,6 +304,10 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
                       {"missed", e.chance_of_a_miss()},
                       {"judged", e.judged}};
   for (const auto& [check, _] : e.judged) out["properties"][check] = verdict_on(check, e);
+  out["only_for"] = conditions_of(options, e);
+  out["not_covered"] = ordered_json::array();
+  for (const Gap& gap : e.gaps) out["not_covered"].push_back(gap.text);
+  if (e.is_found_by_run) out["seed"] = e.scenario->seed;
   if (e.violation) {
     out["violated"] = e.violation->check;
     out["kind"] = e.violation->kind == PropertyKind::Safety ? "safety" : "liveness";
@@ -286,6 +315,7 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
     out["file"] = file;
     out["confirmed"] = e.is_confirmed;
     if (e.repeats_from) out["repeats_from"] = count_told(e.events, *e.repeats_from);
+    out["events"] = ordered_json::array();
     for (const ExploredEvent& event : e.events)
       if (is_worth_telling(event)) out["events"].push_back(sentence(event));
   }
@@ -325,7 +355,8 @@ Scenario with_way(const Exploration& e, const std::string& title) {
   s.name = title + " violates " + e.violation->check;
   s.about = "`faultline explore` has found this run.";
   if (e.repeats_from) s.about += " Its last events can repeat for ever.";
-  if (e.violation->kind == PropertyKind::Safety) s.about += " No shorter one leads to the violation.";
+  if (e.violation->kind == PropertyKind::Safety && !e.is_found_by_run)
+    s.about += " No shorter one leads to the violation.";
   s.about += numbered(e.events);
   if (e.repeats_from)
     s.about += "\nThe events from number " + std::to_string(count_told(e.events, *e.repeats_from) + 1) + " on repeat.";

@@ -18,7 +18,7 @@ void print_prevention(const Prevention&, const std::string& property, const std:
 Scenario with_way(const Exploration&, const std::string& title);
 Scenario with_way(const Prevention&, const std::string& title, const std::string& property);
 
-/// Was the search complete, without a violation, and could it have found one?
+/// Was the search complete, without a violation and without a gap, and could it have found one?
 bool is_ok(const Exploration&);
 void print_near_runs(const Loaded&, std::uint32_t changes, const NearRuns&, const std::string& file, const Console&);
 

@@ -1,0 +1,236 @@
+#include "explore/coverage.hpp"
+
+#include <algorithm>
+
+#include "check/judged_run.hpp"
+#include "sim/engine/links.hpp"
+#include "sim/scenario/deploy.hpp"
+
+namespace faultline {
+namespace {
+
+/// What the runs of a scenario can do besides changing the order of events.
+struct Disturbances {
+  explicit Disturbances(const Scenario&);
+
+  std::uint64_t crashes = 0, restarts = 0;
+  bool loses = false, duplicates = false, corrupts = false;
+  bool overtakes = false;  // even on a FIFO link
+  bool stalls = false;     // processes or messages wait for longer than `latency` says
+  bool has_wrong_clocks = false, damages_disks = false;
+  bool tells_other = false;       // a liar says "other"
+  std::set<std::string> unknown;  // faults that the search has nothing for
+  Duration latency{};             // the longest one
+
+ private:
+  void add(const Distribution& delay);
+  void add(const LinkModel&);
+  void add(const LieFault&);
+  void add(const Fault&, const Scenario&);
+};
+
+Duration longest_of(const Distribution& d) {
+  Duration longest = longest_sample;
+  if (const auto* constant = std::get_if<Constant>(&d.shape)) longest = constant->value;
+  if (const auto* uniform = std::get_if<Uniform>(&d.shape)) longest = uniform->high;
+  if (const auto* table = std::get_if<Table>(&d.shape)) longest = table->quantiles.back().second;
+  return std::min(std::max(longest, d.minimum), d.maximum.value_or(longest_sample));
+}
+
+std::uint64_t count_hit(const Target& target, const Scenario& s) {
+  if (const auto* list = std::get_if<std::vector<ProcessId>>(&target))
+    return list->empty() ? s.processes.count : list->size();
+  if (const auto* random = std::get_if<RandomTarget>(&target)) return random->count;
+  const auto* named = std::get_if<GroupTarget>(&target);
+  if (!named) return 1;
+  for (const auto* groups : {&s.processes.groups, &s.network.regions})
+    if (groups->contains(named->group)) return groups->at(named->group).size();
+  return s.processes.count;
+}
+
+template <class... Kinds> bool is_one_of(const Fault& f) { return (std::holds_alternative<Kinds>(f.what) || ...); }
+
+Disturbances::Disturbances(const Scenario& s) {
+  add(s.network.base.latency.value_or(Link().latency));
+  add(s.network.loopback);
+  add(s.network.base);
+  for (const RegionLink& rule : s.network.between) add(rule.model);
+  for (const LinkOverride& rule : s.network.links) add(rule.model);
+  if (s.network.uplink) loses = stalls = true;
+  if (s.processes.step + longest_of(s.storage.write) + longest_of(s.storage.flush) > Duration{}) stalls = true;
+  has_wrong_clocks =
+      std::ranges::any_of(s.clocks, [](const Clock& c) { return c.offset != Duration{} || c.drift_ppb != 0; });
+  for (const Fault& f : s.faults) add(f, s);
+  restarts = std::min(restarts, crashes);
+  if (restarts > 0 && s.storage.torn > 0) damages_disks = true;
+}
+
+void Disturbances::add(const Distribution& delay) { latency = std::max(latency, longest_of(delay)); }
+
+void Disturbances::add(const LinkModel& m) {
+  if (m.latency) add(*m.latency);
+  if (m.loss.value_or(0) > 0 || m.burst) loses = true;
+  if (m.bandwidth) loses = stalls = true;  // its queue may be full
+  if (m.reordering && m.reordering->rate > 0) stalls = true;
+  if (m.duplication.value_or(0) > 0) duplicates = true;
+  if (m.corruption.value_or(0) > 0) corrupts = true;
+}
+
+void Disturbances::add(const LieFault& lie) {
+  if (lie.late > Duration{}) stalls = true;
+  if (lie.says == Says::Other) tells_other = true;
+  else if (lie.says != Says::Truth && lie.says != Says::Nothing)
+    unknown.insert(R"(Liars told the truth, were silent, or said "other". The file has another lie.)");
+}
+
+void Disturbances::add(const Fault& f, const Scenario& s) {
+  if (const auto* crash = std::get_if<CrashFault>(&f.what)) {
+    crashes += count_hit(crash->target, s);
+    if (f.lasts) restarts += count_hit(crash->target, s);
+  } else if (const auto* restart = std::get_if<RestartFault>(&f.what)) {
+    restarts += count_hit(restart->target, s);
+  } else if (const auto* link = std::get_if<LinkFault>(&f.what)) {
+    add(link->model);
+    if (link->model.fifo == false) overtakes = true;
+  } else if (const auto* lie = std::get_if<LieFault>(&f.what)) {
+    add(*lie);
+  } else if (const auto* disk = std::get_if<DiskFault>(&f.what)) {
+    stalls = true;
+    if (*disk != DiskFault{.target = disk->target, .slow = disk->slow}) damages_disks = true;
+  } else if (is_one_of<BridgeFault, CutFault, DropFault, MajorityRingFault, PartitionFault, StarFault>(f)) {
+    loses = true;
+  } else if (is_one_of<HoldFault>(f)) {
+    stalls = overtakes = true;
+  } else if (is_one_of<PauseFault, SlowFault>(f)) {
+    stalls = true;
+  } else if (is_one_of<ReplayFault>(f)) {
+    duplicates = true;
+  } else if (is_one_of<ClockFault>(f)) {
+    has_wrong_clocks = true;
+  } else if (!is_one_of<HealFault, ResumeFault>(f)) {
+    unknown.insert("The fault \"" + std::string(about(f).name) + "\" of the file was not tried.");
+  }
+}
+
+bool gets_simple_links(const Scenario& s, const FaultBudget& faults) {
+  return with_simple_links(s, faults).protocol != s.protocol;
+}
+
+/// Did DirectLink carry all messages of the search, in place of perfect links that repair losses and duplicates?
+bool is_network_hidden(const Scenario& s, const FaultBudget& faults, const Steps& steps) {
+  const auto has_direct_link = [](const auto& stack) { return stack->layer("DirectLink") != nullptr; };
+  if (!gets_simple_links(s, faults) || std::ranges::any_of(deploy(s).stacks(), has_direct_link)) return false;
+  for (std::uint32_t message = 0; message < steps.count_messages(); ++message) {
+    Wire wire;
+    const Type* const type = wire.read(steps.message(message).wire) ? find_type(wire.type) : nullptr;
+    if (!type || type->name != "DirectLink::Data") return false;
+  }
+  return true;
+}
+
+/// Can a message of a run be later than a time-out?
+bool may_break_synchrony(const Scenario& s, const Disturbances& d) {
+  const RunFacts facts = judged_run(s, deploy(s), {.go_on = GoOn::Never, .most_events = 100'000}).facts;
+  const Duration bound = facts.bound.value_or(facts.shortest_timer);
+  return d.loses || d.stalls || (bound > Duration{} && d.latency > bound);
+}
+
+std::string tried_only(std::uint64_t in_file, std::uint32_t tried, const std::string& faults) {
+  return "The number of " + faults + " is " + std::to_string(in_file) + " in the file, and " + std::to_string(tried) +
+         " in the search. See --" + faults + ".";
+}
+
+void add_network_gaps(const Scenario& s, const Disturbances& d, const FaultBudget& budget, const SystemStates& states,
+                      std::vector<Gap>& gaps) {
+  if (d.corrupts) gaps.push_back({"The network of the file corrupts messages, and the search does not."});
+  if (d.overtakes && states.link_order().has_fifo())
+    gaps.push_back({"A fault of the file lets messages overtake others on a FIFO link, and the search does not."});
+  if (is_network_hidden(s, budget, states.steps())) return;
+  if (d.duplicates)
+    gaps.push_back({"In the file any number of messages may come twice, and in the search " +
+                    std::to_string(budget.duplicates) + ". See --duplicates."});
+  const bool is_safety_covered = !states.link_order().has_fifo();
+  const bool is_liveness_promised =
+      !states.histories().liveness_properties().empty() && !has(needs_of(deploy(s).main()->root()), Needs::Lossless);
+  if (d.loses && (!is_safety_covered || is_liveness_promised))
+    gaps.push_back({"In the file any number of messages may be lost, and in the search " +
+                        std::to_string(budget.losses) + ". See --losses.",
+                    is_safety_covered});
+}
+
+}  // namespace
+
+FaultBudget faults_to_try(const Scenario& s) {
+  const Disturbances d(s);
+  const auto at_most_two = [](std::uint64_t n) { return static_cast<std::uint32_t>(std::min<std::uint64_t>(n, 2)); };
+  FaultBudget budget = tolerated_faults(s);
+  budget.crashes = std::max(budget.crashes, at_most_two(d.crashes));
+  budget.restarts = std::max(budget.restarts, at_most_two(d.restarts));
+  if (gets_simple_links(s, budget)) return budget;
+  budget.losses = d.loses;
+  budget.duplicates = d.duplicates;
+  return budget;
+}
+
+std::vector<Gap> gaps_of(const Scenario& s, const ExploreOptions& options, const SystemStates& states) {
+  const Disturbances d(s);
+  const FaultBudget& budget = options.faults;
+  std::vector<Gap> gaps;
+  if (d.crashes > budget.crashes) gaps.push_back({tried_only(d.crashes, budget.crashes, "crashes")});
+  if (d.restarts > budget.restarts) gaps.push_back({tried_only(d.restarts, budget.restarts, "restarts")});
+  if (d.restarts > 0 && gets_simple_links(s, budget))
+    gaps.push_back(
+        {"The perfect links of the file may deliver a message again after a restart. The search used "
+         "DirectLink, because the file names no algorithm for PerfectLink."});
+  add_network_gaps(s, d, budget, states, gaps);
+  if ((states.is_synchronous() || states.steps().has_detector()) && may_break_synchrony(s, d))
+    gaps.push_back(
+        {"In the file a message may be later than a time-out. In the search none is, because the algorithm "
+         "relies on synchrony."});
+  if (d.has_wrong_clocks) gaps.push_back({"The wrong clocks of the file were not tried."});
+  if (d.damages_disks) gaps.push_back({"The disks of the file lose or damage data, and those of the search do not."});
+  if (d.tells_other && budget.lies < FaultBudget::most)
+    gaps.push_back({"In the file liars may change any number of messages, and in the search " +
+                    std::to_string(budget.lies) + ". See --lies."});
+  for (const std::string& text : d.unknown) gaps.push_back({text});
+  if (states.steps().has_uneven_large_coin())
+    gaps.push_back(
+        {"Processes ask a common coin with different domains, and one of them has more than 8 values. Not "
+         "all combinations of their results were tried."});
+  return gaps;
+}
+
+bool has_seeded_requests(const Scenario& scenario) {
+  const Deployment deployment = deploy(scenario);
+  const auto bytes_with = [&](std::uint64_t seed) {
+    Scenario s = scenario;
+    s.seed = seed;
+    std::vector<std::tuple<ProcessId, std::uint32_t, std::string>> all;
+    for (const auto& of_process : requests_of(std::move(s), deployment))
+      for (const WorkloadRequest& r : of_process) all.emplace_back(r.process, r.request->type->id, r.bytes);
+    return all;
+  };
+  const auto own = bytes_with(scenario.seed);
+  constexpr std::uint64_t seeds = 20;  // a single random bit is the same in all of them once in a million
+  for (std::uint64_t i = 1; i <= seeds && !own.empty(); ++i)
+    if (bytes_with(scenario.seed + i) != own) return true;
+  return false;
+}
+
+std::optional<ViolatingRun> find_violating_run(Scenario s, std::uint32_t runs) {
+  constexpr std::uint64_t events_of_run = 2'000'000, events_of_all = 200'000;
+  const Deployment deployment = deploy(s);
+  if (!s.schedule.empty()) runs = std::min(runs, 1u);  // it belongs to its seed
+  for (std::uint64_t events = 0; runs > 0 && events < events_of_all; --runs, ++s.seed) {
+    JudgedRun run = judged_run(s, deployment, {.go_on = GoOn::IfViolated, .most_events = events_of_run});
+    if (run.ended == EndReason::Limit || run.ended == EndReason::Failed) excuse_unfinished(run.findings);
+    const auto violated = std::ranges::find(run.findings, Verdict::Violated, &Finding::verdict);
+    if (violated != run.findings.end()) return ViolatingRun{s, *violated};
+    if (run.ended == EndReason::Failed)
+      throw std::runtime_error("the run with seed " + std::to_string(s.seed) + " fails: " + run.failure);
+    events += run.counts.events;
+  }
+  return {};
+}
+
+}  // namespace faultline
