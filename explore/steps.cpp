@@ -5,6 +5,8 @@
 #include "explore/step_choices.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/engine/lies.hpp"
+#include "sim/process/handler_call.hpp"
+#include "sim/process/unlisted.hpp"
 
 namespace faultline {
 namespace {
@@ -207,7 +209,7 @@ void Steps::run(Process& process, const LocalState& before, const Input& input, 
     case Input::Kind::Lie: {
       const SentMessage& m = messages_[input.number];
       received_ = input.kind == Input::Kind::Lie ? m.lie : m.wire;
-      return process.receive(step_, deployment_.identity(m.from), received_);
+      return receive_watched(process, step_, deployment_.identity(m.from), received_);
     }
     case Input::Kind::Timer:
       return process.wake(step_, before.timers[input.number].wire);
@@ -268,7 +270,9 @@ void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
       return;
     }
     case Effect::Kind::Unreadable:
-      if (!deployment_.has_liars()) see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr, std::string(step_.text(e))});
+      if (deployment_.has_liars()) return;
+      see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr,
+                    explain_unlisted(e, deployment_).value_or(std::string(step_.text(e)))});
       return;
     default:
       return;

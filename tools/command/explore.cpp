@@ -19,6 +19,7 @@
 #include "tools/report/exploration.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -147,9 +148,11 @@ int Explore::run(Console& console) {
   }
   const Loaded& scenario = std::get<Loaded>(loaded);
   try {
-    if (!prevent_.empty()) return prevent(scenario, console);
-    if (rounds_) return calculate_chances(scenario, console);
-    return changes_ ? search_near(scenario, console) : search(scenario, console);
+    return name_crash(console, [&](Console& to) {
+      if (!prevent_.empty()) return prevent(scenario, to);
+      if (rounds_) return calculate_chances(scenario, to);
+      return changes_ ? search_near(scenario, to) : search(scenario, to);
+    });
   } catch (const std::invalid_argument& e) {
     complain(std::string(file_name(file_)) + ": " + e.what(), console);
   } catch (const std::runtime_error& e) {
@@ -162,9 +165,9 @@ ExploreOptions Explore::search_options(const Scenario& scenario, const FaultBudg
   ExploreOptions options;
   options.runs = 100;
   options.has_luck = !no_luck_;
-  options.threads = threads_;
+  options.threads = is_rehearsing() ? 1 : threads_;
   options.use_local_graph = options.use_symmetry = options.use_partial_order = !no_reductions_;
-  options.file = save_;
+  options.file = is_rehearsing() ? "" : save_;
   if (timers_) options.most_timers = static_cast<std::uint32_t>(*timers_);
   if (draws_) options.most_draws = static_cast<std::uint32_t>(*draws_);
   // The starts come first, and the search judges a state when it looks for the next events.
