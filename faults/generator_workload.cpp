@@ -24,6 +24,14 @@ void Generator::workload() {
         request_freely(port);
         break;
     }
+  if (port.name == "Transport" && !s_.workload.empty() &&
+      below(4) == 0) {  // more messages at once than the first window of 10 holds
+    Work burst = s_.workload[below(s_.workload.size())];
+    burst.start = burst.first();
+    burst.at.reset();
+    burst.count = 11 + below(30);
+    s_.workload.push_back(burst);
+  }
   if (is_replicated && may(Habit::LogCommands)) request_log_commands();
   std::ranges::stable_sort(s_.workload, {}, [](const Work& work) { return work.first(); });
 }

@@ -21,6 +21,11 @@ class CommandWriter {
 
   /// Returns false if only the ranks can simulate this fault.
   bool write() {
+    bool has_follower = false;  // tools/cluster knows only the leader
+    for_each_target(fault_, [&](const Target& target, std::string_view) {
+      if (target == Target{RoleTarget{"follower"}}) has_follower = true;
+    });
+    if (has_follower) return false;
     return std::visit(
         [&]<class F>(const F& fault) {
           if constexpr (requires { fault.cut(1); }) {

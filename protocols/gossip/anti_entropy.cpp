@@ -30,6 +30,9 @@ struct AntiEntropy {
                                .steps = "",
                                .needs = Needs::Fair,
                                .summary = "Compares all messages with those of a random process in each period."};
+  static constexpr Property properties[] = {
+      {"AE1", "SPREAD", PropertyKind::Liveness,
+       "With probability 1 every correct process delivers every message that a correct process has."}};
 
   using Id = std::pair<ProcessId, std::uint64_t>;  // origin and number
   /// The messages that the sender has.
@@ -50,6 +53,14 @@ struct AntiEntropy {
     Range range;
     std::set<Id> known;
   };
+  /// CompareDigests and CompareRange of the process that was called, if it matters which of the two has called.
+  struct AnswerDigests {
+    std::map<Range, std::uint64_t> digests;
+  };
+  struct AnswerRange {
+    Range range;
+    std::set<Id> known;
+  };
   /// Asks for messages.
   struct Ask {
     std::set<Id> wanted;
@@ -58,7 +69,8 @@ struct AntiEntropy {
     std::map<Id, Payload> messages;
   };
   struct Timeout {};
-  using Messages = types<Compare, CompareDigests, CompareRange, Ask, News>;
+  enum class Role : std::uint8_t { Caller, Called };  // of a process in one comparison
+  using Messages = types<Compare, CompareDigests, CompareRange, Ask, News, AnswerDigests, AnswerRange>;
   using Timers = types<Timeout>;
 
   Param<bool> push{true, "Whether a process sends what the other one lacks. Push or pull must be true."};
@@ -82,27 +94,11 @@ struct AntiEntropy {
     if (*digests) pb.send(random_other(pb), CompareDigests{{{Range{}, digest(Range{})}}});
     else pb.send(random_other(pb), Compare{known_in(Range{})});
   }
-  void on(Context& pb, ProcessId from, const Compare& m) { compare(pb, from, Range{}, m.known); }
-  void on(Context& pb, ProcessId from, const CompareRange& m) { compare(pb, from, m.range, m.known); }
-  void on(Context& pb, ProcessId from, const CompareDigests& m) {
-    constexpr std::size_t parts = 16;
-    CompareDigests smaller;
-    for (const auto& [range, theirs] : m.digests) {
-      if (theirs == digest(range)) continue;
-      const std::set<Id> known = known_in(range);
-      if (known.size() <= parts) {
-        pb.send(from, CompareRange{range, known});
-        continue;
-      }
-      const std::vector<Id> ids(known.begin(), known.end());
-      for (std::size_t i = 0; i < parts; ++i) {
-        const Id first = i == 0 ? range.first : ids[i * ids.size() / parts];
-        const Id end = i + 1 == parts ? range.end : ids[(i + 1) * ids.size() / parts];
-        smaller.digests.emplace(Range{first, end}, digest({first, end}));
-      }
-    }
-    if (!smaller.digests.empty()) pb.send(from, smaller);
-  }
+  void on(Context& pb, ProcessId from, const Compare& m) { compare(pb, Role::Called, from, Range{}, m.known); }
+  void on(Context& pb, ProcessId from, const CompareRange& m) { compare(pb, Role::Called, from, m.range, m.known); }
+  void on(Context& pb, ProcessId from, const AnswerRange& m) { compare(pb, Role::Caller, from, m.range, m.known); }
+  void on(Context& pb, ProcessId from, const CompareDigests& m) { compare_digests(pb, Role::Called, from, m.digests); }
+  void on(Context& pb, ProcessId from, const AnswerDigests& m) { compare_digests(pb, Role::Caller, from, m.digests); }
   void on(Context& pb, ProcessId from, const Ask& m) {
     News news;
     for (const Id& id : m.wanted)
@@ -113,16 +109,41 @@ struct AntiEntropy {
     for (const auto& [id, message] : m.messages) deliver(pb, id, message);
   }
 
-  /// Compares with what another process has in a range.
-  void compare(Context& pb, ProcessId other, const Range& range, const std::set<Id>& known) {
+  /// Names the messages of each small range that differs, and divides each large one.
+  void compare_digests(Context& pb, Role role, ProcessId other, const std::map<Range, std::uint64_t>& of_other) {
+    constexpr std::size_t parts = 16;
+    const bool answers = role == Role::Called && *push != *pull;  // with both, the two roles do the same
+    std::map<Range, std::uint64_t> smaller;
+    for (const auto& [range, theirs] : of_other) {
+      if (theirs == digest(range)) continue;
+      const std::set<Id> known = known_in(range);
+      if (known.size() <= parts) {
+        if (answers) pb.send(other, AnswerRange{range, known});
+        else pb.send(other, CompareRange{range, known});
+        continue;
+      }
+      const std::vector<Id> ids(known.begin(), known.end());
+      for (std::size_t i = 0; i < parts; ++i) {
+        const Id first = i == 0 ? range.first : ids[i * ids.size() / parts];
+        const Id end = i + 1 == parts ? range.end : ids[(i + 1) * ids.size() / parts];
+        smaller.emplace(Range{first, end}, digest({first, end}));
+      }
+    }
+    if (smaller.empty()) return;
+    if (answers) pb.send(other, AnswerDigests{smaller});
+    else pb.send(other, CompareDigests{smaller});
+  }
+  /// Compares with what another process has in a range. A push goes from the caller to the process that it has called.
+  void compare(Context& pb, Role role, ProcessId other, const Range& range, const std::set<Id>& known) {
+    const bool gives = role == Role::Caller ? *push : *pull, takes = role == Role::Caller ? *pull : *push;
     News news;
     for (const Id& id : known_in(range))
       if (!known.contains(id)) news.messages.emplace(id, delivered.at(id));
-    if (*pull && !news.messages.empty()) pb.send(other, news);
+    if (gives && !news.messages.empty()) pb.send(other, news);
     Ask ask;
     for (const Id& id : known)
       if (!delivered.contains(id)) ask.wanted.insert(id);
-    if (*push && !ask.wanted.empty()) pb.send(other, ask);
+    if (takes && !ask.wanted.empty()) pb.send(other, ask);
   }
   std::set<Id> known_in(const Range& range) const {
     std::set<Id> known;

@@ -4,8 +4,13 @@
 // Model: fail-recovery. Guarantees RSM1 and RSM2 if the service does, and if the network does not lose everything.
 // Cost: 2 messages and 2 steps more than a command of the client beside the server.
 //
-// The clients spread over the servers. A client that gets no answer sends the same command to the next server. The
-// servers store the number of the last command of each client, so each command takes effect once.
+// The clients spread over the servers, or each has a list of `servers`, such as the nearest first. A client that gets
+// no answer sends the same command to the next server. The servers store the number of the last command of each client,
+// so each command takes effect once. A client that has left the first server of its list sends each new command to an
+// earlier server too, and goes back when that server answers.
+//
+// Retries can keep servers overloaded after the cause is gone. `backoff`, `jitter`, `budget` and `breaker` limit them
+// (docs/clients.md).
 //
 // If servers may lie, the client signs its commands, and waits until `answers` servers have given the same answer
 // (Castro and Liskov, OSDI 1999). It then sends a command that is not answered to all servers.
@@ -35,12 +40,13 @@ struct RemoteClient {
   struct Retry {
     std::uint64_t number;
   };
-  using Timers = types<Retry>;
+  struct PauseEnds {};
+  using Timers = types<Retry, PauseEnds>;
 
   Param<Duration> retry{
       100ms,
       "The time after which a client sends a command without an answer to the next server, above 0. It "
-      "doubles after every 5 tries, up to 8 times this time."};
+      "doubles after every 5 tries, up to 8 times this time, unless there is a backoff."};
   Param<std::uint64_t> patience{
       0, "How often a client sends a command before it gives up and makes its next request. 0 for no limit."};
 
@@ -49,53 +55,127 @@ struct RemoteClient {
                                "Above 1, the client signs its commands, and all servers answer. Pbft and HotStuff need "
                                "that, and have f + 1 by default."};
 
-  Stable<std::uint64_t> sessions;      // number of sessions
-  std::uint64_t number = 0;            // number of the last command; a new session has higher numbers
-  std::optional<Payload> command;      // for which the client waits
-  std::uint64_t tries = 0;             // how often it was sent
-  std::size_t server = 0;              // index of the server that gets the commands
-  std::map<ProcessId, Payload> given;  // answers to the last command, by server
+  Param<bool> nearest{true,
+                      "Whether a client tries the servers in the order of their latency, if the network has regions. "
+                      "If not, client c begins with server c modulo the number of servers."};
+  Param<std::vector<ProcessId>> servers{
+      {}, "The servers that a client asks, in the order in which it tries them. Empty: all, as nearest says."};
+
+  Param<Duration> backoff{0s,
+                          "If above 0, the time to wait for an answer doubles with each try, up to this time. It must "
+                          "not be shorter than retry."};
+  Param<bool> jitter{false,
+                     "Whether each wait is a random time from 50 to 150 % of its length, so that clients do not try "
+                     "again at the same time."};
+  Param<std::uint64_t> budget{0,
+                              "How many retries a client may make for 100 commands. It can save up 3 retries, and "
+                              "begins with these. Without a retry left, it gives the command up. 0 for no limit."};
+  Param<std::uint64_t> breaker{0,
+                               "After so many tries in a row without an answer, a client gives up, and sends nothing "
+                               "for breaker_pause. Then one such try is enough for the next pause. 0 for no breaker."};
+  Param<Duration> breaker_pause{1s, "For how long an open circuit breaker gives up each command after 1 ms, above 0."};
+
+  static constexpr std::uint64_t retry_cost = 100, most_savings = 3 * retry_cost;
+  /// The command for which the client waits.
+  struct Pending {
+    Payload command;
+    std::uint64_t tries = 0;             // how often it was sent
+    std::map<ProcessId, Payload> given;  // answers, by server
+  };
+  struct Restraint {
+    std::uint64_t savings = most_savings;  // of the budget
+    std::uint64_t failures = 0;            // tries in a row without an answer; only with a breaker
+    bool is_open = false;                  // the breaker lets no command through
+  };
+
+  Stable<std::uint64_t> sessions;  // number of sessions
+  std::uint64_t number = 0;        // number of the last command; a new session has higher numbers
+  std::optional<Pending> pending;
+  std::size_t server = 0;  // index of the server that gets the commands, in choices()
+  Restraint restraint;
+
+  std::span<const ProcessId> choices(Context& client) const {
+    return servers->empty() ? client.processes() : std::span<const ProcessId>(*servers);
+  }
 
   void on(Context& client, const Start&) {
     number = ++*sessions << 32;
-    server = index(client.self()) % client.N();
+    server = servers->empty() ? index(client.self()) % client.N() : 0;
   }
 
   void on(Context& client, const ReplicatedStateMachine::Execute& e) {
-    if (command) client.trigger(ReplicatedStateMachine::Unknown{});  // it no longer waits for its last command
+    if (pending) client.trigger(ReplicatedStateMachine::Unknown{});  // it no longer waits for its last command
     ++number;
-    command = e.command;
-    tries = 0;
-    given.clear();
+    pending = Pending{e.command, 0, {}};
+    // It gives up later and not at once, because a workload may make its next request as soon as it has the answer.
+    if (restraint.is_open) return client.set_timer(1ms, Retry{number});
+    restraint.savings += std::min(*budget, most_savings - restraint.savings);
     submit(client);
+    if (wants_first_server() && server > 0)
+      client.send((*servers)[number % server], ClientRequest{number, pending->command});
   }
+  /// Not if servers may lie, because a server could answer and never pass a command on.
+  bool wants_first_server() const { return !servers->empty() && answers <= 1; }
   void submit(Context& client) {
-    const auto doublings = std::min<std::uint64_t>(++tries / 5, 3);
-    if (answers <= 1) client.send(client.processes()[server], ClientRequest{number, *command});
+    ++pending->tries;
+    const ProcessId chosen = choices(client)[server];
+    if (answers <= 1) client.send(chosen, ClientRequest{number, pending->command});
     else {
-      const SignedSubmission signed_command{client.sign(Submission{client.self(), number, *command})};
+      const SignedSubmission signed_command{client.sign(Submission{client.self(), number, pending->command})};
       for (ProcessId p : client.processes())
-        if (tries > 1 || p == client.processes()[server]) client.send(p, signed_command);
+        if (pending->tries > 1 || p == chosen) client.send(p, signed_command);
     }
-    client.set_timer(*retry * (1 << doublings), Retry{number});
+    client.set_timer(with_jitter(client, time_to_wait()), Retry{number});
   }
+  Duration time_to_wait() const {
+    if (*backoff == Duration{}) return *retry * (1 << std::min<std::uint64_t>(pending->tries / 5, 3));
+    Duration wait = *retry;
+    for (std::uint64_t i = 1; i < pending->tries && wait < *backoff; ++i) wait *= 2;
+    return std::min(wait, *backoff);
+  }
+  Duration with_jitter(Context& client, Duration wait) const {
+    return *jitter && wait > Duration{} ? client.random(wait - wait / 2, wait + wait / 2) : wait;
+  }
+
   void on(Context& client, const Retry& t) {
-    if (!command || t.number != number) return;
-    if (patience > 0 && tries >= patience) {
-      command.reset();
-      return client.trigger(ReplicatedStateMachine::Unknown{});
+    if (!pending || t.number != number) return;
+    if (pending->tries == 0) return give_up(client);  // the breaker was open
+    if (breaker > 0 && ++restraint.failures >= breaker) {
+      restraint.is_open = true;
+      client.set_timer(with_jitter(client, breaker_pause), PauseEnds{});
     }
-    server = (server + 1) % client.N();
+    const bool may_retry = !restraint.is_open && (budget == 0 || restraint.savings >= retry_cost);
+    if (may_retry && patience > 0 && pending->tries >= patience) return give_up(client);
+    server = (server + 1) % choices(client).size();  // also without a retry, or the client would stay at a dead server
+    if (!may_retry) return give_up(client);
+    if (budget > 0) restraint.savings -= retry_cost;
     submit(client);
   }
+  void on(Context&, const PauseEnds&) { restraint.is_open = false; }
+  void give_up(Context& client) {
+    pending.reset();
+    client.trigger(ReplicatedStateMachine::Unknown{});
+  }
+
   void on(Context& client, ProcessId from, const ClientResponse& m) {
-    if (!command || m.number != number) return;  // the answer to an earlier command, or to one that was sent twice
-    given.try_emplace(from, m.response);
+    if (wants_first_server())
+      server = std::min(server, static_cast<std::size_t>(std::ranges::find(*servers, from) - servers->begin()));
+    if (!pending || m.number != number) return;  // the answer to an earlier command, or to one that was sent twice
+    pending->given.try_emplace(from, m.response);
     const auto is_same = [&](const auto& other) { return other.second == m.response; };
     const auto needed = std::min<std::uint64_t>(answers, client.N());  // a single server gives a single answer
-    if (static_cast<std::uint64_t>(std::ranges::count_if(given, is_same)) < needed) return;
-    command.reset();
+    if (static_cast<std::uint64_t>(std::ranges::count_if(pending->given, is_same)) < needed) return;
+    pending.reset();
+    restraint.failures = 0;
     client.trigger(ReplicatedStateMachine::Output{m.response});
+  }
+
+  std::optional<std::string> problem(std::uint32_t) const {
+    if (*backoff != Duration{} && *backoff < *retry)
+      return "RemoteClient.backoff is " + json::to_text(*backoff) +
+             "; allowed is 0, or at least RemoteClient.retry, which is " + json::to_text(*retry);
+    if (*breaker_pause <= Duration{}) return "RemoteClient.breaker_pause is 0; allowed is more than that";
+    return {};
   }
 };
 

@@ -13,12 +13,16 @@
 //   which packet has arrived, and gives a right measurement of the round trip.
 // - A packet is lost if a packet was acknowledged that was sent three packets later, or 9/8 of a round trip later.
 // - If no acknowledgement comes, the sender probes with its oldest message. The probe time-out doubles each time.
+// - With an `idle_timeout`, a process that hears nothing for so long forgets the connection, and sends no word of it
+//   (RFC 9000, section 10.1). Messages that were not acknowledged may then be lost, so TP1 does not hold. With
+//   `known_peers`, a process that has forgotten a connection may deliver a late copy of its first messages again.
 //
 // Differences from the RFCs:
 // - A packet has one message. So a long message is lost as a whole.
 // - Each packet is acknowledged at once, in a message of its own.
 // - There is no limit on the number of streams, no flow control, and no persistent congestion.
-// - A connection that is idle is not closed.
+// - The port has no indication for the end of a connection. A note in the trace says how many messages were given up.
+// - Shortly before an idle connection ends, a sender opens a new one. In the RFC it may test the old one with a ping.
 #include "protocols/transports/congestion_window.hpp"
 #include "protocols/transports/connection.hpp"
 #include "protocols/transports/number_ranges.hpp"
@@ -61,8 +65,12 @@ struct Quic {
     ProcessId peer;
     std::uint64_t connection, number;
   };
+  struct Idle {
+    ProcessId peer;
+    std::uint64_t connection;
+  };
   using Messages = types<Hello, Data, Ack, Reset, Challenge>;
-  using Timers = types<Alarm>;
+  using Timers = types<Alarm, Idle>;
 
   struct Frame {
     std::optional<std::uint64_t> stream;
@@ -78,9 +86,19 @@ struct Quic {
     std::uint64_t delivered = 0;
     std::map<std::uint64_t, Payload> early;
   };
+  /// What has come from the other process.
+  struct Incoming {
+    NumberRanges packets;
+    std::map<std::uint64_t, Stream> streams;
+    NumberRanges without_stream;  // messages that were delivered
+  };
+  /// Only with an idle time-out.
+  struct Silence {
+    std::optional<Time> since;  // the last packet from the other process, or the first packet to it since then
+    bool has_sent = false;      // since the last packet from the other process
+  };
   struct Connection {
     ConnectionIds ids;
-    // to the other process
     std::uint64_t last_frame = 0, last_packet = 0;
     std::map<std::optional<std::uint64_t>, std::uint64_t> written;  // the last number in each stream
     std::map<std::uint64_t, Frame> frames;                          // not yet acknowledged
@@ -92,20 +110,23 @@ struct Quic {
     RoundTrip round_trip;
     Duration probe_timeout{};  // PTO, doubled for each probe without an answer
     std::uint64_t alarm = 0;   // the number of the last timer; older ones have no effect
-    // from the other process
-    NumberRanges received;  // packets
-    std::map<std::uint64_t, Stream> streams;
-    NumberRanges without_stream;  // messages that were delivered
+    Incoming incoming;
+    Silence silence;
   };
 
   Param<Duration> initial_round_trip{333ms, "The round trip that is assumed before one was measured, above 0."};
   Param<bool> known_peers{false,
                           "Whether the processes know each other from before the run. Then the first messages need no "
                           "handshake, but a process that restarts may deliver them again."};
+  Param<Duration> idle_timeout{0s,
+                               "A connection ends if nothing arrives for this time, but at least for three probe "
+                               "time-outs. Its messages that were not acknowledged are given up. 0: it never ends."};
   std::map<ProcessId, Connection> connections;
 
   void on(Context& tp, const Transport::Send& e) {
     if (e.to == tp.self()) return tp.trigger(Transport::Deliver{e.to, e.stream, e.message});
+    if (const auto old = connections.find(e.to); old != connections.end() && may_end_soon(tp, old->second))
+      connections.erase(old);
     const auto [at, is_new] = connections.try_emplace(e.to);
     Connection& c = at->second;
     c.frames.emplace(++c.last_frame, Frame{e.stream, ++c.written[e.stream], e.message});
@@ -117,9 +138,42 @@ struct Quic {
     send_frames(tp, e.to, c);
   }
 
+  // ---- idle connections
+  /// Returns the connection of a packet that has arrived, or null.
+  Connection* find(Context& tp, ProcessId from, const ConnectionIds& ids) {
+    Connection* const c = find_connection(tp, connections, from, ids);
+    if (c) restart_idle_time(tp, from, *c, false);
+    return c;
+  }
+  void restart_idle_time(Context& tp, ProcessId peer, Connection& c, bool has_sent) {
+    if (*idle_timeout <= Duration{}) return;
+    if (!c.silence.since) tp.set_timer(idle_timeout, Idle{peer, c.ids.own});
+    c.silence.since = tp.now();
+    c.silence.has_sent = has_sent;
+  }
+  Duration first_probe_timeout(const Connection& c) const {
+    return c.round_trip.smoothed > Duration{} ? c.round_trip.timeout() : 3 * *initial_round_trip;
+  }
+  /// Could the other process forget this idle connection before a new message arrives? The message would be lost.
+  bool may_end_soon(Context& tp, const Connection& c) const {
+    if (!c.silence.since || !c.frames.empty()) return false;
+    return tp.now() - *c.silence.since >= *idle_timeout - std::min(first_probe_timeout(c), *idle_timeout / 2);
+  }
+  void on(Context& tp, const Idle& t) {
+    const auto known = connections.find(t.peer);
+    if (known == connections.end() || known->second.ids.own != t.connection) return;
+    const Connection& c = known->second;
+    const Duration idle = tp.now() - c.silence.since.value_or(tp.now());
+    const Duration left = std::max(*idle_timeout, 3 * first_probe_timeout(c)) - idle;
+    if (left > Duration{}) return tp.set_timer(left, t);
+    tp.note("the connection to process " + std::to_string(index(t.peer)) +
+            " has timed out; messages given up: " + std::to_string(c.frames.size()));
+    connections.erase(known);
+  }
+
   // ---- resets
   void on(Context& tp, ProcessId from, const Challenge& m) {
-    if (find_connection(tp, connections, from, m.ids)) return;
+    if (find(tp, from, m.ids)) return;
     const auto known = connections.find(from);
     if (known != connections.end() && !known->second.ids.peer) send_packet(tp, from, known->second, 0);
   }
@@ -140,6 +194,7 @@ struct Quic {
   }
   /// Sends a packet with that frame, or a Hello if it is 0.
   void send_packet(Context& tp, ProcessId to, Connection& c, std::uint64_t frame) {
+    if (!c.silence.has_sent) restart_idle_time(tp, to, c, true);
     c.in_flight.emplace(++c.last_packet, Packet{tp.now(), frame});
     if (frame == 0) {
       tp.send(to, Hello{c.ids, c.last_packet});
@@ -152,7 +207,7 @@ struct Quic {
     set_alarm(tp, to, c);
   }
   void on(Context& tp, ProcessId from, const Ack& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (!c) return;
     const std::uint64_t in_flight = c->in_flight.size();
     std::uint64_t arrived = 0;
@@ -230,14 +285,14 @@ struct Quic {
 
   // ---- receiving
   void on(Context& tp, ProcessId from, const Hello& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (c) acknowledge(tp, from, *c, m.packet);
   }
   void on(Context& tp, ProcessId from, const Data& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (!c) return;
-    if (m.stream) receive(tp, from, c->streams[*m.stream], m);
-    else if (c->without_stream.insert(m.number)) tp.trigger(Transport::Deliver{from, {}, m.message});
+    if (m.stream) receive(tp, from, c->incoming.streams[*m.stream], m);
+    else if (c->incoming.without_stream.insert(m.number)) tp.trigger(Transport::Deliver{from, {}, m.message});
     acknowledge(tp, from, *c, m.packet);
   }
   static void receive(Context& tp, ProcessId from, Stream& stream, const Data& m) {
@@ -251,9 +306,10 @@ struct Quic {
   /// The numbers of lost packets are never used again, so only the last ranges are kept.
   void acknowledge(Context& tp, ProcessId from, Connection& c, std::uint64_t packet) {
     constexpr std::size_t most_ranges = 32;
-    c.received.insert(packet);
-    if (c.received.ranges.size() > most_ranges) c.received.ranges.erase(c.received.ranges.begin());
-    tp.send(from, Ack{c.ids, c.received});
+    c.incoming.packets.insert(packet);
+    if (c.incoming.packets.ranges.size() > most_ranges)
+      c.incoming.packets.ranges.erase(c.incoming.packets.ranges.begin());
+    tp.send(from, Ack{c.ids, c.incoming.packets});
     send_frames(tp, from, c);  // if the answer to the Hello was lost, this packet stands for it
   }
 

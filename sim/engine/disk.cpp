@@ -53,4 +53,21 @@ std::uint32_t SimulatedDisk::flip_bits(std::uint32_t count, Draws& draws) {
   return count;
 }
 
+void SimulatedDisk::keep_in_cache(std::string_view path, Time now, Duration unsafe, FaultLine fault) {
+  while (!cache_.empty() && cache_.front().safe_at <= now) cache_.pop_front();
+  const auto at = contents_.find(path);
+  cache_.push_back({now + unsafe, std::string(path), at == contents_.end() ? std::string() : at->second, fault});
+}
+
+/// The disk writes its stores in their order. So if one is safe, all earlier ones are.
+std::vector<FaultLine> SimulatedDisk::lose_cache(Time now) {
+  std::vector<FaultLine> lost;
+  for (auto last = cache_.rbegin(); last != cache_.rend() && last->safe_at > now; ++last) {
+    store(last->path, last->bytes_before);
+    lost.push_back(last->fault);
+  }
+  cache_.clear();
+  return lost;
+}
+
 }  // namespace faultline

@@ -1,5 +1,7 @@
 // disk.hpp: the disk of a process, with its content and its faults.
 #pragma once
+#include <list>
+
 #include "sim/core/random.hpp"
 #include "sim/process/process.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -24,15 +26,30 @@ class SimulatedDisk {
   void wipe() {
     contents_.clear();
     damaged_.clear();
+    cache_.clear();
   }
   /// Does the disk have flipped bits? They are gone if their path was stored again.
   bool is_damaged() const { return !damaged_.empty(); }
 
+  // ---- a disk that acknowledges stores before they are safe
+  /// Call this before a store to `path` that a crash loses for the time `unsafe`, because of line `fault` of the plan.
+  void keep_in_cache(std::string_view path, Time now, Duration unsafe, FaultLine fault);
+  /// Makes all stores safe.
+  void flush_cache() { cache_.clear(); }
+  /// Takes back the last stores, as far as they are not safe yet. Returns the line of the plan for each of them.
+  std::vector<FaultLine> lose_cache(Time now);
+
  private:
+  struct CachedStore {
+    Time safe_at;
+    std::string path, bytes_before;
+    FaultLine fault;
+  };
   DiskSnapshot::iterator find_place(std::string_view path);  ///< like std::map::lower_bound
 
   DiskSnapshot contents_;
   std::set<std::string> damaged_;  // paths
+  std::list<CachedStore> cache_;   // the oldest first; a deque would take memory even if it is empty
 };
 
 }  // namespace faultline

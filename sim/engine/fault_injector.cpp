@@ -1,6 +1,7 @@
 #include "sim/engine/fault_injector.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 #include "sim/engine/engine.hpp"
@@ -24,6 +25,34 @@ bool depends_on_status(Fault& fault) {
   });
 }
 
+bool is_follower(const Target& target) {
+  const auto* role = std::get_if<RoleTarget>(&target);
+  return role && role->role == "follower";
+}
+
+/// The process that most processes hold for the leader.
+std::optional<ProcessId> find_leader(std::span<const ProcessStatus> statuses) {
+  std::map<ProcessId, std::size_t> votes;
+  for (const ProcessStatus& status : statuses)
+    if (status.up && status.leader) ++votes[*status.leader];
+  const auto most = std::ranges::max_element(votes, {}, [](const auto& vote) { return vote.second; });
+  return most == votes.end() ? std::nullopt : std::optional(most->first);
+}
+
+/// Keeps only the followers among the candidates. A process that still holds itself for the leader is none. If there is
+/// a choice, it keeps those that are not `taken`, and of these the ones that know the leader.
+void keep_followers(std::vector<ProcessId>& candidates, std::span<const ProcessStatus> statuses,
+                    const std::set<ProcessId>& taken) {
+  const auto leader = find_leader(statuses);
+  std::erase_if(candidates,
+                [&](ProcessId p) { return p == leader || (statuses[index(p)].up && statuses[index(p)].leader == p); });
+  const auto prefer = [&](const auto& is_better) {
+    if (std::ranges::any_of(candidates, is_better)) std::erase_if(candidates, std::not_fn(is_better));
+  };
+  prefer([&](ProcessId p) { return !taken.contains(p); });
+  prefer([&](ProcessId p) { return statuses[index(p)].leader == leader; });
+}
+
 template <class F> constexpr bool is_lie = requires(F f) { f.says; };
 template <class F>
 constexpr bool hits_processes = requires(F f) { f.target; } && !requires(F f) { f.cut(1); } && !is_lie<F>;
@@ -32,6 +61,7 @@ template <class F> constexpr bool hits_network = requires(F f) { f.from; } || re
 }  // namespace
 
 FaultInjector::FaultInjector(Engine& engine) : engine_(engine), lines_(engine.scenario.faults.size()) {
+  engine.network.adapt_to_transports(engine.deployment);
   for (std::uint32_t i = 0; i < lines_.size(); ++i) {
     const Time at = engine.scenario.faults[i].at;
     engine.scheduler.schedule(at, order::of(order::fault_begins, i), EventKind::FaultBegins).line = i;
@@ -69,17 +99,15 @@ Key FaultInjector::key_of(std::size_t line, Stream what) const {
       .of(static_cast<std::uint64_t>(f.at.time_since_epoch().count()), kind, static_cast<std::uint64_t>(alike));
 }
 
-/// The processes that a target means now.
+/// The processes that a target means now. `taken` has the processes of the other targets of the fault.
 std::vector<ProcessId> FaultInjector::resolve_target(std::size_t line, std::size_t target_number, const Target& target,
-                                                     std::span<const ProcessStatus> statuses) const {
+                                                     std::span<const ProcessStatus> statuses,
+                                                     const std::set<ProcessId>& taken) const {
   const Scenario& s = engine_.scenario;
   if (auto named = named_processes(s, target)) return std::move(*named);
-  if (std::holds_alternative<RoleTarget>(target)) {
-    std::map<ProcessId, std::size_t> votes;
-    for (const ProcessStatus& status : statuses)
-      if (status.up && status.leader) ++votes[*status.leader];
-    const auto most = std::ranges::max_element(votes, {}, [](const auto& vote) { return vote.second; });
-    return most == votes.end() ? std::vector<ProcessId>{} : std::vector{most->first};
+  if (std::holds_alternative<RoleTarget>(target) && !is_follower(target)) {
+    const auto leader = find_leader(statuses);
+    return leader ? std::vector{*leader} : std::vector<ProcessId>{};
   }
   const Among among = about(s.faults[line]).among;
   std::vector<ProcessId> able;
@@ -88,7 +116,9 @@ std::vector<ProcessId> FaultInjector::resolve_target(std::size_t line, std::size
     const bool is_able = among == Among::Down ? !status.up : among == Among::Paused ? status.paused : status.up;
     if (is_able && engine_.deployment.takes_part(p)) able.push_back(p);
   }
-  const auto count = std::min<std::size_t>(std::get<RandomTarget>(target).count, able.size());
+  if (is_follower(target)) keep_followers(able, statuses, taken);
+  const auto* random = std::get_if<RandomTarget>(&target);
+  const auto count = std::min<std::size_t>(random ? random->count : 1, able.size());
   Draws draws(key_of(line, stream("target")).of(target_number));
   for (std::size_t i = 0; i < count; ++i) std::swap(able[i], able[i + draws.below(able.size() - i)]);
   able.resize(count);
@@ -98,14 +128,20 @@ std::vector<ProcessId> FaultInjector::resolve_target(std::size_t line, std::size
 
 ResolvedTargets FaultInjector::resolve(std::size_t line, std::span<const ProcessStatus> statuses) const {
   Fault fault = engine_.scenario.faults[line];
-  ResolvedTargets all{line, true, {}};
-  for (std::size_t number = 0; Target * target : targets_of(fault)) {
-    const auto* list = std::get_if<std::vector<ProcessId>>(target);
-    const bool is_everyone = list && list->empty();
-    auto processes = resolve_target(line, number++, *target, statuses);
-    all.hits = all.hits && !processes.empty();
-    all.targets.push_back(is_everyone ? std::vector<ProcessId>{} : std::move(processes));
-  }
+  const std::vector<Target*> targets = targets_of(fault);
+  const bool has_follower = std::ranges::any_of(targets, [](const Target* t) { return is_follower(*t); });
+  ResolvedTargets all{line, true, std::vector<std::vector<ProcessId>>(targets.size())};
+  std::set<ProcessId> of_others;
+  for (const bool followers : {false, true})  // followers come last, so that they can differ from the other targets
+    for (std::size_t number = 0; number < targets.size(); ++number) {
+      if (is_follower(*targets[number]) != followers) continue;
+      const auto* list = std::get_if<std::vector<ProcessId>>(targets[number]);
+      auto processes = resolve_target(line, number, *targets[number], statuses, of_others);
+      all.hits = all.hits && !processes.empty();
+      if (list && list->empty()) continue;  // all processes
+      if (has_follower) of_others.insert(processes.begin(), processes.end());
+      all.targets[number] = std::move(processes);
+    }
   if (!groups_of(fault) || !all.hits) return all;
   std::set<ProcessId> taken;  // random groups may overlap; a process then stays only in the first one
   std::erase_if(all.targets, [&](std::vector<ProcessId>& group) {
@@ -228,8 +264,7 @@ class FaultInjector::Site final : public FaultSite {
     injector_.count_effect(line_, processes().flip_disk_bits(process_, count, Draws(key)));
   }
   void wipe_disk() override {
-    injector_.count_effect(line_);
-    processes().wipe_disk(process_);
+    if (processes().wipe_disk(process_)) injector_.count_effect(line_);
   }
 
  private:

@@ -1,6 +1,7 @@
 // fault_injector.hpp: begins and ends the faults of the plan.
 #pragma once
 #include <map>
+#include <set>
 #include <span>
 
 #include "sim/core/random.hpp"
@@ -49,7 +50,7 @@ class FaultInjector {
 
   Key key_of(std::size_t line, Stream what) const;
   std::vector<ProcessId> resolve_target(std::size_t line, std::size_t target_number, const Target&,
-                                        std::span<const ProcessStatus>) const;
+                                        std::span<const ProcessStatus>, const std::set<ProcessId>& taken) const;
   std::vector<ProcessId> hit_processes(const Fault&) const;
   template <class F> std::optional<std::size_t> first_in_force(ProcessId) const;
   template <class F> bool end_all(ProcessId);

@@ -1,8 +1,10 @@
 #include "sim/engine/network.hpp"
 
 #include <algorithm>
+#include <span>
 
 #include "sim/engine/facts.hpp"
+#include "sim/process/deployment.hpp"
 
 namespace faultline {
 
@@ -10,7 +12,26 @@ Fate SimulatedNetwork::send_disturbed(const Link& link, const Message& m, Key ke
   if (const FaultLine cut = cut_between(m.from, m.to)) return Fate::drop(DropReason::Cut, cut);
   if (!message_faults_.is_idle())
     if (const auto fate = message_faults_.see(m)) return *fate;
-  return links_.carry(link, key, m);
+  Fate fate = links_.carry(link, key, m);
+  if (keeps_ties_in_order_ && !fate.dropped && m.from != m.to)
+    for (Fate::Copy& copy : std::span(fate.copy, fate.copies)) order_after_ties(m, copy);
+  return fate;
+}
+
+void SimulatedNetwork::adapt_to_transports(const Deployment& deployment) {
+  for (const auto& stack : deployment.stacks())
+    for (const auto& [_, layer] : stack->layers())
+      if (layer.algorithm->port->name == "Transport") keeps_ties_in_order_ = true;
+}
+
+/// The first message of a link that arrives at some time keeps its random order. The others follow it.
+void SimulatedNetwork::order_after_ties(const Message& m, Fate::Copy& copy) {
+  constexpr std::uint64_t last_order = (std::uint64_t{1} << EventQueue::order_bits) - 1;
+  while (!last_orders_.empty() && std::get<Time>(last_orders_.begin()->first) < m.sent)
+    last_orders_.erase(last_orders_.begin());
+  const auto [at, is_first] = last_orders_.try_emplace({m.sent + copy.after, m.from, m.to}, copy.order);
+  if (!is_first) at->second = std::min(at->second + 1, last_order);
+  copy.order = at->second;
 }
 
 std::vector<KeptMessage> SimulatedNetwork::end(std::size_t line) {

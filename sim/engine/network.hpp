@@ -1,11 +1,15 @@
 // network.hpp: the simulated network, which decides when and whether a message arrives.
 #pragma once
+#include <map>
+#include <tuple>
+
 #include "sim/engine/links.hpp"
 #include "sim/engine/message_faults.hpp"
 #include "sim/fault/cut_links.hpp"
 
 namespace faultline {
 
+class Deployment;
 struct RunFacts;
 
 class SimulatedNetwork {
@@ -19,7 +23,7 @@ class SimulatedNetwork {
   /// limited bandwidth, bursts of losses or FIFO order, it also depends on the time and on other messages.
   Fate send(const Message& m, Key key) {
     const Link& link = links_.between(m.from, m.to);
-    if (has_faults_ || !link.has_only_latency) return send_disturbed(link, m, key);
+    if (has_faults_ || keeps_ties_in_order_ || !link.has_only_latency) return send_disturbed(link, m, key);
     Fate fate;
     fate.copy[0] = Links::delay(link, key);
     fate.fault = link.fault;
@@ -36,6 +40,9 @@ class SimulatedNetwork {
 
   /// This process runs the services of Maelstrom. As there, a partition is between nodes, and spares it.
   void set_services(ProcessId p) { services_ = p; }
+  /// If a process has a transport, the messages of a link that arrive at the same time keep the order of their sending.
+  /// A transport sends a whole window at once, and would take another order for losses.
+  void adapt_to_transports(const Deployment&);
 
   // ---- faults, with resolved targets
   void begin(std::size_t line, const auto& fault) {
@@ -63,6 +70,7 @@ class SimulatedNetwork {
     CutLinks links;
   };
   Fate send_disturbed(const Link&, const Message&, Key);
+  void order_after_ties(const Message&, Fate::Copy&);
   bool spares(const Cut& cut, ProcessId from, ProcessId to) const {
     const bool names_links = cut.links.kind == CutLinks::Kind::OneWay || cut.links.kind == CutLinks::Kind::BothWays;
     return !names_links && (from == services_ || to == services_);
@@ -72,6 +80,9 @@ class SimulatedNetwork {
   std::uint32_t processes_;
   ProcessId services_ = nobody;
   bool has_faults_ = false;  // cuts, or faults of single messages
+  bool keeps_ties_in_order_ = false;
+  /// The order of the last message that arrives at that time, from that process, at that process.
+  std::map<std::tuple<Time, ProcessId, ProcessId>, std::uint64_t> last_orders_;
   Links links_;
   std::vector<Cut> cuts_;  // in force
   MessageFaults message_faults_;

@@ -19,8 +19,14 @@ void ProcessRunner::crash(ProcessId id, RecordId cause, std::string_view why) {
   engine_.faults.note_crash(id);
   engine_.clients.note_crash(id);
   if (!p.extras) return;
+  const std::vector<FaultLine> forgotten = p.extras->disk.lose_cache(now);
+  for (const FaultLine& line : forgotten) engine_.faults.count_effect(line);
+  if (!forgotten.empty()) {
+    engine_.facts.known.disks_honest = false;
+    if (engine_.options.environment) engine_.options.environment->replace(p.extras->disk.contents());
+  }
   if (p.extras->unfinished) {
-    tear_unfinished_store(p);
+    if (forgotten.empty()) tear_unfinished_store(p);  // else the disk had not come as far as this store
     p.extras->unfinished->reset();
     spare_steps_.push_back(std::move(p.extras->unfinished));
   }
@@ -61,6 +67,7 @@ void ProcessRunner::restart(ProcessId id, RecordId cause) {
 void ProcessRunner::set_condition(ProcessId id, const ProcessCondition& condition, RecordId cause) {
   SimulatedProcess& p = at(id);
   p.need_extras().condition = condition;
+  if (!condition.disk_forgets_by) p.extras->disk.flush_cache();
   if (condition.clock_changed_by) engine_.facts.known.clocks_true = false;
   const auto drift = condition.drift_ppb.value_or(configured_drift(id));
   if (drift != p.clock.drift_ppb()) p.own_clock().set_drift(engine_.scheduler.now(), drift);

@@ -53,7 +53,7 @@ class ProcessRunner {
   void set_condition(ProcessId, const ProcessCondition&, RecordId cause);
   void set_clock_forward(ProcessId, Duration by);
   std::uint32_t flip_disk_bits(ProcessId, std::uint32_t count, Draws);  ///< returns how many bits it flipped
-  void wipe_disk(ProcessId);
+  bool wipe_disk(ProcessId);                                            ///< returns false if it was empty
 
   // ---- the state of a process
   const Process& process(ProcessId p) const { return at(p).process; }

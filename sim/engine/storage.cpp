@@ -28,11 +28,13 @@ Duration ProcessRunner::time_to_store(SimulatedProcess& p, const Step& step, std
     if (extras.disk.holds(path, bytes)) continue;
     const auto content = hash_of(step.text(e));
     Draws draws(Key(engine_.scenario.seed, stream("disk")).of(index(p.id), content, extras.stores.next(content)));
-    takes += model.write.sample(draws) + model.flush.sample(draws);
+    const Duration usual = model.write.sample(draws) + model.flush.sample(draws);
+    takes += usual;
     if (condition.disk_full) failure = "its disk is full";
     else if (condition.disk_errors > 0 && draws.chance(threshold(condition.disk_errors)))
       failure = "its disk gave an input/output error";
-    if (!failure.empty() || condition.disk_slow > 1) engine_.faults.count_effect(condition.disk_changed_by);
+    const bool is_slower = condition.disk_slow > 1 && usual > Duration{};
+    if (!failure.empty() || is_slower) engine_.faults.count_effect(condition.disk_changed_by);
     if (!failure.empty()) engine_.facts.known.disks_honest = false;
   }
   return takes * condition.disk_slow;
@@ -44,7 +46,11 @@ bool ProcessRunner::store(SimulatedProcess& p, const Step& step, RecordId cause)
   for (const Effect& e : step.effects) {
     if (e.kind != Effect::Kind::Store) continue;
     const auto [path, bytes] = stored_path(step, e);
-    if (!p.need_extras().disk.store(path, bytes)) continue;
+    SimulatedDisk& disk = p.need_extras().disk;
+    const ProcessCondition& condition = p.extras->condition;
+    if (condition.disk_forgets_by && !disk.holds(path, bytes))
+      disk.keep_in_cache(path, engine_.scheduler.now(), condition.disk_forgets, condition.disk_forgets_by);
+    if (!disk.store(path, bytes)) continue;
     ++engine_.facts.counts.stores;
     engine_.scheduler.record({.at = engine_.scheduler.now(),
                               .cause = cause,
@@ -98,11 +104,13 @@ std::uint32_t ProcessRunner::flip_disk_bits(ProcessId id, std::uint32_t count, D
   return flipped;
 }
 
-void ProcessRunner::wipe_disk(ProcessId id) {
+bool ProcessRunner::wipe_disk(ProcessId id) {
   SimulatedDisk& disk = at(id).need_extras().disk;
+  const bool had_content = !disk.contents().empty();
   disk.wipe();
   engine_.facts.known.disks_honest = false;
   if (engine_.options.environment) engine_.options.environment->replace(disk.contents());
+  return had_content;
 }
 
 }  // namespace faultline

@@ -27,6 +27,8 @@ struct ProcessCondition {
   bool disk_full = false;
   Probability disk_errors = 0;  ///< that a store fails
   FaultLine disk_changed_by;
+  Duration disk_forgets{};  ///< a crash loses a store that is younger than this
+  FaultLine disk_forgets_by;
   bool operator==(const ProcessCondition&) const = default;
 };
 

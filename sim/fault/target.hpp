@@ -15,7 +15,8 @@ struct RandomTarget {
   std::uint32_t count = 1;
   bool operator==(const RandomTarget&) const = default;
 };
-/// The process that most processes hold for the leader when the fault begins. The only role is "leader".
+/// The process that has a role when the fault begins. The "leader" is the one that most processes hold for the leader.
+/// A "follower" is drawn among the other members that are up.
 struct RoleTarget {
   std::string role;
   bool operator==(const RoleTarget&) const = default;

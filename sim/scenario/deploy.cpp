@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "sim/process/meant_stack.hpp"
+#include "sim/scenario/near_servers.hpp"
 
 namespace faultline {
 namespace {
@@ -75,6 +76,16 @@ std::optional<ChoiceProblem> choose_answers(Choice& client, const Stack* servers
   return ChoiceProblem{"parameters/" + key, message};
 }
 
+/// Does the remote client get a list of `servers` with the nearest first?
+bool wants_near_servers(const Scenario& s, const Algorithm& algorithm, const Choice& client) {
+  const auto is = [&](const std::string& parameter, std::string_view by_default) {
+    const auto given = client.parameters.find(client.algorithm + "." + parameter);
+    return given == client.parameters.end() || given->second == by_default;
+  };
+  const bool can_choose = std::ranges::count(algorithm.parameters, "nearest", &ParameterInfo::field) > 0;
+  return can_choose && !s.network.regions.empty() && is("nearest", "true") && is("servers", "[]");
+}
+
 /// Calls `make` with the choice of all processes, of the remote clients, and of each exception.
 template <class Make>
 Deployment deploy_with(const Scenario& s, std::vector<ChoiceProblem>& problems, const Make& make) {
@@ -84,17 +95,32 @@ Deployment deploy_with(const Scenario& s, std::vector<ChoiceProblem>& problems, 
   const Algorithm* const client = server && processes.clients > 0 ? catalog().client_of(*server) : nullptr;
   const auto of_clients = client ? take_parameters(client->name, p.parameters) : std::map<std::string, std::string>();
   Deployment deployment(make(Choice{p.algorithm, p.uses, p.parameters}, std::string()));
-  const auto make_client = [&](Choice choice, const std::string& place) {
+  const auto place_clients = [&](Choice choice, const std::string& place, const std::vector<ProcessId>& clients) {
+    const std::size_t before = problems.size();
     choice.parameters.insert(of_clients.begin(), of_clients.end());
     if (const auto problem = choose_answers(choice, deployment.main().get(), processes.members()))
       problems.push_back({place + problem->where, problem->message});
     if (const auto transport = p.uses.find("Transport"); transport != p.uses.end()) choice.uses.insert(*transport);
-    return make(choice, place);
+    const std::shared_ptr<const Stack> stack = make(choice, place);
+    for (ProcessId process : clients) deployment.set(process, stack);
+    if (problems.size() > before || !wants_near_servers(s, *client, choice)) return;
+    NearServers near(s);
+    std::map<std::vector<ProcessId>, std::shared_ptr<const Stack>> stacks;  // by the list of servers
+    stacks[{}] = stack;
+    for (ProcessId process : clients) {
+      const auto [at, is_new] = stacks.try_emplace(near.of(process));
+      if (is_new) {
+        choice.parameters[choice.algorithm + ".servers"] = json::encode(at->first);
+        at->second = make(choice, place);
+      }
+      deployment.set(process, at->second);
+    }
   };
   if (client) {
-    const auto stack = make_client({std::string(client->name), {}, {}}, "");
+    std::vector<ProcessId> clients;
     for (std::uint32_t i = 0; i < std::min(processes.clients, processes.count); ++i)
-      deployment.set(ProcessId{processes.count - 1 - i}, stack);
+      clients.push_back(ProcessId{processes.count - 1 - i});
+    place_clients({std::string(client->name), {}, {}}, "", clients);
   }
   for (std::size_t i = 0; i < p.except.size(); ++i) {
     const ProtocolException& e = p.except[i];
@@ -105,11 +131,14 @@ Deployment deploy_with(const Scenario& s, std::vector<ChoiceProblem>& problems, 
       inherit_parameters(choice, p);
     }
     const std::string place = "except/" + std::to_string(i) + "/";
-    const auto stack = client && choice.algorithm == client->name ? make_client(choice, place) : make(choice, place);
-    for (ProcessId process : e.processes) {
-      deployment.set(process, stack);
-      if (e.lies) deployment.set_liar(process);
+    if (client && choice.algorithm == client->name) {
+      place_clients(choice, place, e.processes);
+    } else {
+      const auto stack = make(choice, place);
+      for (ProcessId process : e.processes) deployment.set(process, stack);
     }
+    if (e.lies)
+      for (ProcessId process : e.processes) deployment.set_liar(process);
   }
   add_liars(s, deployment);
   return deployment;

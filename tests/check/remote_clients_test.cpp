@@ -31,8 +31,14 @@ Scenario service(std::string machine, std::string rest, std::string more_paramet
 struct Seen final : Sink {
   std::map<std::uint32_t, int> to_clients;  // messages by type
   std::map<ProcessId, int> answers, requests;
-  std::set<ProcessId> servers;  // that got a command of a client
+  std::set<ProcessId> servers;   // that got a command of a client
+  std::vector<Duration> times;   // at which clients sent commands, from 1 s
+  std::vector<ProcessId> asked;  // to which they sent them
   void add(const Record& r) override {
+    if (r.kind == Kind::Send && index(r.process) >= 3) {
+      times.push_back(r.at - Time(1s));
+      asked.push_back(r.peer);
+    }
     if (r.kind == Kind::Send && index(r.peer) >= 3) ++to_clients[r.type];
     if (r.kind == Kind::Send && r.type == type_of<ClientRequest>.id) servers.insert(r.peer);
     if (r.kind == Kind::Request) ++requests[r.process];
@@ -66,6 +72,19 @@ Verdict verdict_on(const JudgedRun& run, const std::string& property) {
   return {};
 }
 const std::string think = "'workload': [{'start': '1s', 'think': '20ms', 'count': 100}], 'until': '20s'";
+
+/// Client 5 makes requests from 1 s on, and its messages are lost for the first `cut` of the run.
+Judged cut_off(const std::string& parameters, const std::string& work, const std::string& cut = "1min") {
+  return judge(service("KeyValueStore",
+                       "'workload': [{'by': 5, 'start': '1s', " + work +
+                           "}], 'until': '25s', 'faults': [{'at': 0, 'fault': 'cut', 'from': 5, 'to': 'all', 'for': '" +
+                           cut + "'}]",
+                       parameters));
+}
+/// All clients are beside server 2. Server 1 is nearer to them than server 0.
+const std::string regions =
+    "'network': {'latency': '1ms', 'regions': {'far': [0], 'near': [1], 'here': ['2..7']}, 'between': [{'regions': "
+    "['far', 'here'], 'latency': '20ms'}, {'regions': ['near', 'here'], 'latency': '10ms'}]}, ";
 
 }  // namespace
 
@@ -145,4 +164,72 @@ TEST_CASE("clients of a protocol that serves none are refused, and a client alon
       problem("RemoteClient") ==
       "/protocol/algorithm: RemoteClient is a client of LogStateMachine; write LogStateMachine here, and the number of "
       "clients as \"clients\"");
+}
+
+TEST_CASE("with a back-off, the wait of a remote client doubles with each try, up to its limit") {
+  const Judged judged =
+      cut_off("'RemoteClient.retry': '10ms', 'RemoteClient.backoff': '80ms', 'RemoteClient.patience': 6", "'count': 1");
+  CHECK(judged.seen.times == std::vector<Duration>{0ms, 10ms, 30ms, 70ms, 150ms, 230ms});
+}
+
+TEST_CASE("with jitter, each wait of a remote client is from 50 to 150 % of its length") {
+  const Judged judged = cut_off(
+      "'RemoteClient.retry': '10ms', 'RemoteClient.backoff': '10ms', 'RemoteClient.jitter': true, "
+      "'RemoteClient.patience': 100",
+      "'count': 1");
+  const std::vector<Duration>& times = judged.seen.times;
+  REQUIRE(times.size() == 100);
+  std::set<Duration> waits;
+  for (std::size_t i = 1; i < times.size(); ++i) waits.insert(times[i] - times[i - 1]);
+  CHECK((*waits.begin() >= 5ms && *waits.begin() < 6ms));
+  CHECK((*waits.rbegin() > 14ms && *waits.rbegin() <= 15ms));
+}
+
+TEST_CASE("a remote client with a budget makes the 3 retries that it has saved, and then its share") {
+  const Judged judged = cut_off("'RemoteClient.budget': 10", "'every': '1s', 'count': 20");
+  CHECK(judged.seen.times.size() == 20 + 3 + 1);
+  CHECK(judged.run.counts.indications == 20);  // Unknown
+}
+
+TEST_CASE("an open circuit breaker sends nothing, lets one try through after its pause, and closes at an answer") {
+  const std::string breaker = "'RemoteClient.breaker': 3, 'RemoteClient.retry': '20ms'";
+  const std::string work = "'every': '100ms', 'count': 15";
+  const Judged dead = cut_off(breaker, work);
+  CHECK(dead.seen.times == std::vector<Duration>{0ms, 20ms, 40ms, 1100ms});
+  CHECK(dead.run.counts.indications == 15);  // Unknown
+  const Judged healed = cut_off(breaker, work, "1500ms");
+  CHECK(healed.seen.times == std::vector<Duration>{0ms, 20ms, 40ms, 1100ms, 1200ms, 1300ms, 1400ms});
+  CHECK(healed.seen.answers.at(ProcessId{5}) == 4);
+}
+
+TEST_CASE("a remote client in a region asks the nearest server, unless the scenario says otherwise") {
+  const auto asked = [](const std::string& parameter) {
+    const Judged judged = judge(service("KeyValueStore", regions + think, "'RemoteClient.retry': '1s'" + parameter));
+    CHECK(verdict(judged.run.findings) == Verdict::Ok);
+    return std::set(judged.seen.asked.begin(), judged.seen.asked.end());
+  };
+  CHECK(asked("") == std::set{ProcessId{2}});
+  CHECK(asked(", 'RemoteClient.servers': [1, 0]") == std::set{ProcessId{1}});
+  CHECK(asked(", 'RemoteClient.nearest': false").size() == 3);
+}
+
+TEST_CASE("a remote client asks the second nearest server while the nearest one is down, and then goes back") {
+  const Judged judged = judge(service(
+      "CounterMachine", regions + think + ", 'faults': [{'at': '2s', 'fault': 'crash', 'target': 2, 'for': '2s'}]",
+      "'RemoteClient.retry': '1s'"));
+  CHECK(verdict(judged.run.findings) == Verdict::Ok);
+  const std::vector<ProcessId>& asked = judged.seen.asked;
+  CHECK(std::set(asked.begin(), asked.end()) == std::set{ProcessId{1}, ProcessId{2}});
+  CHECK(std::count(asked.end() - 50, asked.end(), ProcessId{2}) == 50);
+}
+
+TEST_CASE("a follower is a member and not the leader") {
+  Scenario s = service("KeyValueStore",
+                       "'until': '1100ms', 'workload': [{'start': '1s', 'think': '5ms'}], 'faults': [{'at': '1s', "
+                       "'fault': 'crash', 'target': 'follower'}]");
+  for (s.seed = 1; s.seed <= 8; ++s.seed) {
+    const Judged judged = judge(s);
+    CHECK(std::count(judged.run.facts.crashed.begin(), judged.run.facts.crashed.begin() + 3, true) == 1);
+    CHECK(judged.seen.answers.size() >= 3);  // an election would take longer than the rest of the run
+  }
 }

@@ -17,6 +17,7 @@ page_test(tutorial "quick;one_build" docs/tutorial.md docs/gossip.md docs/histor
   docs/crdt.md)
 page_test(questions "quick;one_build" docs/questions.md docs/elections.md docs/randomized.md)
 page_test(stores "quick;one_build" docs/availability.md docs/coding.md)
+page_test(clients "quick;one_build" docs/clients.md docs/detectors.md)
 page_test(transports documents docs/transports.md)
 page_test(any_language "quick;one_build" docs/any_language.md NEEDS go)
 set_tests_properties(any_language PROPERTIES RESOURCE_LOCK go)

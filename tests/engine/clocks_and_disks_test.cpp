@@ -209,4 +209,43 @@ TEST_CASE("a torn store leaves a part of the new over the old, unless there are 
   CHECK(outcomes("'torn': '50%', 'checksums': false") == Seen{std::nullopt, 1});
 }
 
+TEST_CASE("a slow disk does nothing if stores take no time", "[engine]") {
+  World world(writes("", "{'at': '500ms', 'fault': 'disk', 'target': 0, 'slow': 50}"));
+  CHECK(world.told<Lab::Wrote>().back().at == at(1s));
+  CHECK(world.sim.faults()[0].effects == 0);
+}
+
+TEST_CASE("wiping a disk has an effect only if the disk holds something", "[engine]") {
+  World world(writes("",
+                     "{'at': '2s', 'fault': 'disk', 'target': 0, 'wiped': true}, "
+                     "{'at': '3s', 'fault': 'disk', 'target': 0, 'wiped': true}"));
+  CHECK(world.sim.faults()[0].effects == 1);
+  CHECK(world.sim.faults()[1].effects == 0);
+}
+
+TEST_CASE("a disk that forgets loses the stores that it has acknowledged shortly before a crash", "[engine]") {
+  const auto [disk, crash, left, lost] = GENERATE(table<std::string, std::string, std::uint64_t, int>({
+      {"'forgets': '100ms'", "1099ms", 1, 1},
+      {"'forgets': '100ms'", "1100ms", 2, 0},
+      {"'forgets': '2s'", "1500ms", 0, 2},
+      {"'forgets': '2s', 'for': '1200ms'", "1500ms", 2, 0},  // the end of the fault makes all stores safe
+  }));
+  INFO(disk << ", crash at " << crash);
+  World world(writes("", "{'at': 0, 'fault': 'disk', 'target': 0, " + disk + "}, {'at': '" + crash +
+                             "', 'fault': 'crash', 'target': 0, 'for': '1s'}"));
+  CHECK(world.told<Lab::Wrote>().size() == 2);
+  CHECK(found(world) == left);
+  CHECK((world.sim.faults()[0].effects > 0) == (lost > 0));
+  CHECK(world.sim.facts().disks_honest == (lost == 0));
+}
+
+TEST_CASE("the sentence of a disk fault says what the disk does", "[engine]") {
+  const Target first = std::vector{p0};
+  CHECK(DiskFault{.target = first, .slow = 50}.sentence() == "the disk of process 0 is 50 times as slow");
+  CHECK(DiskFault{.target = first, .full = true, .rot = 1}.sentence() ==
+        "the disk of process 0 flips 1 bit and is full");
+  CHECK(DiskFault{.target = RoleTarget{"follower"}, .forgets = 1s}.sentence() ==
+        "the disk of a follower forgets the last 1s at a crash");
+}
+
 }  // namespace faultline::test

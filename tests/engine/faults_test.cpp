@@ -282,6 +282,25 @@ TEST_CASE("a target is a process, a list, everyone, a group, a region or a role"
   CHECK(crashed("{'random': 6}") == Who{0, 1, 2, 3, 4, 5});
 }
 
+TEST_CASE("a follower is up, is not the leader, and differs from the other targets of its fault", "[engine]") {
+  const auto scenario = [](const std::string& fault) {
+    return actors(
+        "'processes': 4, 'until': '1s', 'workload': [{'request': 'Follow', 'to': 2, 'at': 0}], 'faults': ["
+        "{'at': '50ms', 'fault': 'crash', 'target': 3}, {'at': '100ms', " +
+        fault + "}]");
+  };
+  Scenario crash = scenario("'fault': 'crash', 'target': 'follower'");
+  Scenario cut = scenario("'fault': 'cut', 'from': {'role': 'follower'}, 'to': 0");
+  const Scenario expected = scenario("'fault': 'cut', 'from': 1, 'to': 0");
+  std::set<ProcessId> crashed;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    crash.seed = cut.seed = seed;
+    crashed.insert(World(crash).all(Kind::Crash).at(1).process);
+    CHECK(World(cut).sim.faults()[1].fault == World(expected).sim.faults()[1].fault);
+  }
+  CHECK(crashed == std::set{p0, p1});
+}
+
 TEST_CASE("every process is picked by chance about as often as any other", "[engine]") {
   Scenario s = actors(
       "'processes': 8, 'until': '1s', "

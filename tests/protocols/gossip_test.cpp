@@ -132,8 +132,12 @@ TEST_CASE("pushed to all n processes, a message needs log2 n + ln n rounds, and 
 // ---- anti-entropy -----------------------------------------------------------------------------------
 
 TEST_CASE("anti-entropy is faster by pull than by push, and fastest by both") {
-  const auto rounds = [](const char* push, const char* pull) {
-    return rounds_for_all("AntiEntropy", {{"AntiEntropy.push", push}, {"AntiEntropy.pull", pull}}, 300, 20);
+  const char* const digests = GENERATE("false", "true");
+  INFO("digests " << digests);
+  const auto rounds = [&](const char* push, const char* pull) {
+    return rounds_for_all("AntiEntropy",
+                          {{"AntiEntropy.push", push}, {"AntiEntropy.pull", pull}, {"AntiEntropy.digests", digests}},
+                          300, 20);
   };
   const double push = rounds("true", "false"), pull = rounds("false", "true"), both = rounds("true", "true");
   CHECK(push == Approx(std::log2(300) + std::log(300)).margin(2));

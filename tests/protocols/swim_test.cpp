@@ -15,7 +15,9 @@ using Suspect = EventuallyPerfectFailureDetector::Suspect;
 using Restore = EventuallyPerfectFailureDetector::Restore;
 constexpr Duration period = 100ms;  // the default
 
-Choice swim(const char* suspicion = "5") { return {"Swim", {}, {{"Swim.suspicion", suspicion}}}; }
+Choice swim(const char* suspicion = "5", const char* lifeguard = "false") {
+  return {"Swim", {}, {{"Swim.suspicion", suspicion}, {"Swim.lifeguard", lifeguard}}};
+}
 
 /// Loses every message between the two groups from `from` to `to`.
 TestNetwork cut(std::set<ProcessId> group, Time from, Time to) {
@@ -38,7 +40,7 @@ std::map<ProcessId, std::set<ProcessId>> suspects(const TimedWorld& world) {
 }  // namespace
 
 TEST_CASE("SWIM suspects nobody at delays up to the bound that it declares") {
-  TimedWorld world(8, swim("0"));
+  TimedWorld world(8, swim("0", GENERATE("false", "true")));
   const auto bound = world[p0].synchrony_bound();
   REQUIRE(bound == 50ms - 1ns);
   world.network = GENERATE(0, 1) ? steady(*bound) : jittery(*bound);
@@ -48,7 +50,7 @@ TEST_CASE("SWIM suspects nobody at delays up to the bound that it declares") {
 }
 
 TEST_CASE("SWIM reports every crash at every correct process, once and for good") {
-  TimedWorld world(8, swim());
+  TimedWorld world(8, swim("5", GENERATE("false", "true")));
   world.run_until(after(1030ms));
   world.crash(p1), world.crash(p6);
   world.run_until(after(4s));
@@ -97,7 +99,8 @@ TEST_CASE("a process that SWIM suspects objects in time, and without that time i
 }
 
 TEST_CASE("SWIM reaches a process through others if the link to it is cut") {
-  TimedWorld world(5, swim("0"));
+  const auto n = GENERATE(3u, 5u);  // with 3 processes, only one can help
+  TimedWorld world(n, {"Swim", {}, {{"Swim.suspicion", "0"}, {"Swim.helpers", GENERATE("1", "3")}}});
   world.network = [](const Sent& m) {
     const bool is_cut = std::set{m.from, m.to} == std::set{p0, p1};
     return is_cut ? std::vector<Duration>{} : std::vector<Duration>{1ms};
@@ -129,6 +132,18 @@ TEST_CASE("a SWIM process that restarts without its incarnation number is truste
     world.run_for(3s);
     for (ProcessId p : {p0, p1, p2}) CHECK(suspects(world)[p].empty());
   }
+}
+
+TEST_CASE("with Lifeguard, a process that gets its messages late reports no healthy process") {
+  const bool has_lifeguard = GENERATE(false, true);
+  TimedWorld world(10, swim("5", has_lifeguard ? "true" : "false"));
+  world.network = [](const Sent& m) {
+    return std::vector<Duration>{m.to == p3 && m.at > after(1s) && m.at < after(11s) ? Duration(1s) : Duration(1ms)};
+  };
+  world.run_until(after(20s));
+  const auto reports = world.seen<Suspect>();
+  CHECK(std::ranges::all_of(reports, [](const auto& report) { return report.event.process == p3; }) == has_lifeguard);
+  for (const auto& [_, suspected] : suspects(world)) CHECK(suspected.empty());
 }
 
 TEST_CASE("each SWIM process sends two messages in a period, however many there are") {

@@ -7,6 +7,7 @@
 #include "protocols/transports/congestion_window.hpp"
 #include "protocols/transports/number_ranges.hpp"
 #include "protocols/transports/round_trip.hpp"
+#include "sim/engine/simulator.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/transport.hpp"
 #include "tests/protocols/timed_world.hpp"
@@ -100,6 +101,56 @@ TEST_CASE("TCP closes an idle connection, and the next message waits for a new h
   send(world, 2);
   world.run_until(after(2s));
   CHECK(delivered(world).find(2)->second == after(1120ms));
+}
+
+TEST_CASE("QUIC ends a connection over a dead path after its idle time-out, and the next message opens a new one") {
+  TimedWorld world(2, Choice{"Quic", {}, {{"Quic.idle_timeout", "\"30s\""}}});
+  world.network = [](const Sent& m) {
+    return std::vector<Duration>(m.at > after(1s) && m.at < after(60s) ? 0 : 1, 10ms);
+  };
+  send(world, 1);
+  world.run_until(after(2s));
+  send(world, 2);
+  world.run_until(after(32s));
+  CHECK(world.messages.back().at > after(10s));
+  const auto sent = world.messages.size();
+  world.run_until(after(600s));
+  CHECK(world.messages.size() == sent);
+  send(world, 3);
+  world.run_until(after(601s));
+  CHECK(delivered(world) == std::multimap<std::uint64_t, Time>{{1, after(30ms)}, {3, after(600'030ms)}});
+}
+
+TEST_CASE("QUIC loses no message that is sent about when its idle connection ends") {
+  for (Duration pause = 900ms; pause <= 1100ms; pause += 5ms) {
+    TimedWorld world(2, Choice{"Quic", {}, {{"Quic.idle_timeout", "\"1s\""}}});
+    world.network = steady(10ms);
+    for (std::uint64_t n = 0; n < 6; ++n) {
+      if (n % 3 == 2) send(world, n, 0, p1, p0);
+      else send(world, n);
+      world.run_for(pause);
+    }
+    CHECK(delivered(world).size() == 6);
+  }
+}
+
+TEST_CASE("a link of constant latency keeps a window in order, so slow start sends 1,270 messages in 7 rounds") {
+  struct Arrivals final : Observer {
+    std::vector<Time> times;
+    void observe(const Observation& o) override {
+      if (o.as<Transport::Deliver>()) times.push_back(o.at);
+    }
+  } arrivals;
+  know_protocols();
+  Scenario s;
+  s.processes.count = 2;
+  s.network.base.latency = Distribution{Constant{50ms}, {}, {}};
+  s.until = Time(1s);
+  Work& work = s.workload.emplace_back();
+  work.by = {p0}, work.to = {p1}, work.count = 1270;
+  Simulator(s, Stack::make(choose(GENERATE("Tcp", "Quic"))), {.observer = &arrivals}).run();
+  REQUIRE(arrivals.times.size() == 1270);
+  CHECK(arrivals.times.back() == after(750ms));  // the handshake, 6 round trips, and one way
 }
 
 TEST_CASE("TCP repeats a segment after three later ones, even if its halved window is full") {

@@ -75,9 +75,9 @@ class NameCheck {
   }
   void role(std::size_t fault, std::string_view member, const Target& target) {
     const auto* named = std::get_if<RoleTarget>(&target);
-    if (!named || named->role == "leader") return;
+    if (!named || named->role == "leader" || named->role == "follower") return;
     problem("/faults/" + std::to_string(fault) + "/" + std::string(member),
-            "found the role \"" + named->role + "\"; the only role that processes have is \"leader\"");
+            "found the role \"" + named->role + "\"; the roles of processes are \"leader\" and \"follower\"");
   }
 
   void message_types() {

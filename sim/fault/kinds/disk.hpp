@@ -18,6 +18,7 @@ struct DiskFault {
   Probability errors = 0;  ///< that a store fails
   std::uint32_t rot = 0;   ///< bits that are flipped in what is stored, once
   bool wiped = false;      ///< everything that was stored is gone
+  Duration forgets{};      ///< a store is acknowledged so long before it is safe from a crash
   bool operator==(const DiskFault&) const = default;
 
   static constexpr FaultAbout about{.name = "disk",
@@ -41,6 +42,9 @@ struct DiskFault {
           {.about = "So many bits of what is stored flip at once. Default: 0.", .is_change = true, .most = 1'000'000});
     field("wiped", &DiskFault::wiped,
           {.about = "Everything that was stored is gone at once. Default: false.", .is_change = true});
+    field("forgets", &DiskFault::forgets,
+          {.about = "The disk acknowledges a store but keeps it in a cache for this time, and a crash loses the cache.",
+           .is_change = true});
   }
 
   void begin(FaultSite& site) const {
@@ -52,9 +56,21 @@ struct DiskFault {
     condition.disk_slow = std::max(condition.disk_slow, slow);
     condition.disk_full = condition.disk_full || full;
     condition.disk_errors = std::max(condition.disk_errors, errors);
+    if (forgets > condition.disk_forgets) condition.disk_forgets_by = line;
+    condition.disk_forgets = std::max(condition.disk_forgets, forgets);
   }
 
-  std::string sentence() const { return "the disk of " + in_words(target) + (wiped ? " is wiped" : " fails"); }
+  std::string sentence() const {
+    std::string deeds;
+    const auto add = [&](const std::string& deed) { deeds += (deeds.empty() ? " " : " and ") + deed; };
+    if (wiped) add("is wiped");
+    if (rot > 0) add("flips " + std::to_string(rot) + (rot == 1 ? " bit" : " bits"));
+    if (slow > 1) add("is " + std::to_string(slow) + " times as slow");
+    if (full) add("is full");
+    if (errors > 0) add("fails " + format_probability(errors) + " of its stores");
+    if (forgets > Duration{}) add("forgets the last " + format_duration(forgets) + " at a crash");
+    return "the disk of " + in_words(target) + deeds;
+  }
 };
 
 }  // namespace faultline
