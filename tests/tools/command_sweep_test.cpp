@@ -110,7 +110,10 @@ TEST_CASE("a sweep counts the messages of a type, and the processes that a run h
   const std::string csv = read(out);
   CHECK(column(csv, "Data") == std::vector<std::string>{"16", "16"});  // process 0, and the relays of three
   CHECK(column(csv, "residue") == std::vector<std::string>{"0.25", "0.25"});
-  CHECK(column(csv, "last_reached_ms") == std::vector<std::string>{"12", "15"});
+  CHECK(column(csv, "last_reached_ms") == std::vector<std::string>{"", ""});  // process 3 never is
+  const std::string whole = folder / "whole.csv";
+  call("sweep " + file + " --vary network.latency=2ms,5ms --seeds 1..1 --set 'faults=[]' --out " + whole);
+  CHECK(column(read(whole), "last_reached_ms") == std::vector<std::string>{"12", "15"});
 }
 
 TEST_CASE("the plot of a sweep has its axes, a panel for each value and a legend") {

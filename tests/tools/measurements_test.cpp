@@ -139,3 +139,88 @@ TEST_CASE("the story of many small faults still tells the one that matters, and 
   CHECK_THAT(data["story"].dump(), Contains("400ms") && Contains("properties held"));
   CHECK(data["history"]["operations"].size() > 100);
 }
+
+namespace {
+
+constexpr const char* slow_disk = R"({"processes": 3, "protocol": "LogStateMachine", "until": "4s",
+  "network": {"latency": ["200us", "1ms"]},
+  "workload": [{"request": "Execute", "start": "1s", "think": "10ms", "commands": ["Put", "Get"], "keys": 20}],
+  "faults": [{"at": "2s", "fault": "disk", "target": "leader", "slow": 50, "for": "1s"}]})";
+
+nlohmann::json json_report(const std::string& arguments) {
+  return nlohmann::json::parse(call("run --json " + arguments).out);
+}
+
+}  // namespace
+
+TEST_CASE("a slow disk whose stores take no time is called without effect, and is blamed for nothing") {
+  const Folder folder;
+  const std::string file = scenario(folder, slow_disk);
+  CHECK_THAT(call("run --brief " + file).out,
+             Contains("warning: did nothing") && Contains("storage.flush") && !Contains("after the fault"));
+  CHECK_THAT(call("sweep --seeds 1..2 " + file).out, Contains("a fault did nothing in 2"));
+  CHECK_THAT(call("run " + file + " --brief --set storage.flush=1ms").out,
+             Contains("after the fault at 2.00 s") && !Contains("did nothing"));
+}
+
+TEST_CASE("clients that think wait to the end for processes that stay down") {
+  const Folder folder;
+  const nlohmann::json report =
+      json_report(scenario(folder, slow_disk) + R"( --set 'faults=[{"at": "2s", "fault": "crash", "target": "all"}]')");
+  CHECK(report["outages"][0]["length_ns"].get<double>() == Approx(2e9).margin(2e7));
+  CHECK(report["outages"][0]["ended"] == false);
+  CHECK(report["outages"][0]["fault"] == 0);
+}
+
+TEST_CASE("a default that dominates the latency is named, unless the scenario sets it") {
+  const Folder folder;
+  const std::string run = "run " + scenario(folder, slow_disk) + " --brief --set 'faults=[]' --set storage.flush=1ms";
+  CHECK_THAT(call(run).out, Contains("the default LogStateMachine.snapshot_every = 10 dominates the latency"));
+  const std::string set = R"( --set 'protocol={"algorithm": "LogStateMachine",
+    "parameters": {"LogStateMachine.snapshot_every": 10}}')";
+  CHECK_THAT(call(run + set).out, Contains("Clients") && !Contains("snapshot_every"));
+}
+
+TEST_CASE("messages that have not arrived are counted, and make percentiles lower bounds") {
+  const Folder folder;
+  const std::string file = scenario(folder, R"({"processes": 2, "protocol": "Tcp", "network": {"latency": "50ms"},
+    "workload": [{"request": "Send", "by": 0, "to": 1, "start": "0s", "count": 1270}], "until": "300ms"})");
+  const nlohmann::json deliveries = json_report(file)["deliveries"];
+  CHECK(deliveries["arrived"].get<int>() + deliveries["open"].get<int>() == 1270);
+  CHECK(deliveries["latency_ns"]["p50"] == 300'000'000);
+  CHECK_THAT(call("run --brief " + file).out, Contains("1,270 messages of clients: p50 >300 ms"));
+}
+
+TEST_CASE("latencies are shown for each region that has clients") {
+  const Folder folder;
+  const std::string file = scenario(folder, R"({"processes": 3, "until": "5s",
+    "protocol": {"algorithm": "ReadImposeWriteConsultMajority", "uses": {"PerfectLink": "DirectLink"}},
+    "network": {"latency": "1ms", "regions": {"east": [0, 1], "west": [2]},
+                "between": [{"regions": ["east", "west"], "latency": "40ms"}]},
+    "workload": [{"request": "Write", "think": "100ms", "count": 5}]})");
+  const nlohmann::json regions = json_report(file)["regions"];
+  CHECK(regions["east"][0]["latency_ns"]["max"] == 4'000'000);  // two round trips to a majority
+  CHECK(regions["west"][0]["latency_ns"]["p50"] == 160'000'000);
+  CHECK_THAT(call("run --brief " + file).out, Contains("Write in east") && Contains("Write in west"));
+}
+
+TEST_CASE("downtime has a threshold that does not depend on the latencies of the run, and can be set") {
+  const Folder folder;
+  const std::string file = scenario(folder, R"({"processes": 3, "until": "5s", "network": {"latency": "1ms"},
+    "protocol": {"algorithm": "MajorityVotingRegularRegister", "uses": {"PerfectLink": "DirectLink"}},
+    "workload": [{"request": "Write", "by": 0, "start": "1s", "think": "10ms", "count": 5}],
+    "faults": [{"at": "0s", "fault": "link", "latency": "100ms"}]})");
+  CHECK(json_report(file)["downtime"]["total_ns"] == 1'000'000'000);
+  CHECK(json_report(file + " --set expect.downtime_above=200ms")["downtime"]["total_ns"] == 0);
+  CHECK(call("run " + file + " --set 'expect.downtime=< 1s'").code == 1);
+  CHECK_THAT(call("sweep " + file + " --seeds 1..1 --show downtime").out, Contains("outages of more than 100ms"));
+}
+
+TEST_CASE("the residue of several broadcasts is the part of their deliveries that is missing") {
+  const Folder folder;
+  const std::string file = scenario(folder, R"({"processes": 4, "until": "1s", "network": {"latency": "1ms"},
+    "protocol": {"algorithm": "BasicBroadcast", "uses": {"PerfectLink": "DirectLink"}},
+    "workload": [{"by": 0, "start": "0s", "every": "100ms", "count": 4}],
+    "faults": [{"at": "150ms", "fault": "partition", "groups": [[3]]}]})");
+  CHECK_THAT(call("sweep " + file + " --seeds 1..1 --show residue").out, Contains(" 0.125  "));
+}

@@ -1,0 +1,51 @@
+// A user's port that does not say which indication answers a request.
+#include <catch2/catch.hpp>
+
+#include "protocols/catalog.hpp"
+#include "sim/process/algorithm.hpp"
+#include "tools/run/run_scenario.hpp"
+
+namespace faultline {
+
+struct Doorbell {
+  struct Press {};
+  struct Rang {};
+  using Requests = types<Press>;
+  using Indications = types<Rang>;
+  static constexpr std::string_view source = "these tests";
+  static constexpr std::string_view summary = "For these tests.";
+  static constexpr std::string_view by_default = "";
+  static constexpr Property properties[] = {{"DB1", "NODUP", PropertyKind::Safety, "It rings once for each press."}};
+};
+
+struct PromptDoorbell {
+  using Port = Doorbell;
+  static constexpr About about{.title = "Prompt Doorbell",
+                               .source = "these tests",
+                               .model = Model::CrashStop,
+                               .tolerates = "N",
+                               .messages = "0",
+                               .steps = "0",
+                               .needs = Needs::None,
+                               .summary = "Answers at once."};
+  void on(Context& ctx, const Doorbell::Press&) { ctx.trigger(Doorbell::Rang{}); }
+};
+
+template const Algorithm& algorithm<PromptDoorbell>();
+
+}  // namespace faultline
+
+TEST_CASE("a limit of latency names the line that a port lacks") {
+  using namespace faultline;
+  know<PromptDoorbell>();
+  const auto loaded = tools::load_text(R"({"processes": 2, "protocol": "PromptDoorbell", "until": "1s",
+    "workload": [{"every": "10ms", "count": 5}], "expect": {"latency": {"Press": {"p99": "< 1s"}}}})",
+                                       "a test");
+  REQUIRE(std::holds_alternative<tools::Loaded>(loaded));
+  const tools::RunResult run = tools::run_scenario(std::get<tools::Loaded>(loaded), {});
+  REQUIRE(run.limits.size() == 1);
+  CHECK_FALSE(run.limits[0].holds);
+  CHECK_THAT(run.limits[0].measured,
+             Catch::Matchers::Contains("the port Doorbell does not say which indication answers Press") &&
+                 Catch::Matchers::Contains("Usage usage = Usage::Sequential;"));
+}
