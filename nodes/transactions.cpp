@@ -37,7 +37,8 @@ template <bool has_lists> struct TransactionWorkload {
   static Param<std::string> isolation() {
     return {has_lists ? "strict-serializable" : "read-committed",
             "The isolation level that the program promises: read-uncommitted, read-committed, snapshot-isolation, "
-            "serializable, session-serializable or strict-serializable."};
+            "repeatable-read, serializable, session-serializable or strict-serializable. The first three may have the "
+            "prefix strong-session- (the order of each client counts) or strong- (real time counts)."};
   }
   static std::optional<std::string> problem_of(const std::string& level) {
     if (history::isolation_named(level)) return {};
@@ -141,9 +142,11 @@ class IsolationChecker final : public Checker {
     Tally tally;
     judge_visible(tally, run);
     if (history_.operations.empty()) return tally;
-    const auto result = history::isolated(history_, *history()->model, *history::isolation_named(promised_.isolation));
+    const auto result = history::isolated(history_, *history()->model, *history::isolation_named(promised_.isolation),
+                                          {.steps = run.most_search});
     tally.judged("ISOLATED", result.judged);
-    if (result.verdict == Verdict::Inconclusive) tally.open("ISOLATED", Reason::NoProgress, [&] { return result.why; });
+    const Reason reason = result.judged == 0 ? Reason::NoProgress : Reason::Undecided;
+    if (result.verdict == Verdict::Inconclusive) tally.open("ISOLATED", reason, [&] { return result.why; });
     if (result.verdict != Verdict::Violated) return tally;
     const history::Anomaly& anomaly = result.anomalies.front();
     std::uint64_t record = 0;

@@ -20,6 +20,7 @@ enum Dependency : std::uint8_t {
   RealTime = 16,   ///< it had returned before the other one was invoked
   Relayed = 32,    ///< the reason is that of the edge before
   Observed = 64,   ///< only in Edge::ordered_by
+  Forced = 128,    ///< only in Edge::ordered_by: the other order of the two versions leads to a cycle
 };
 
 class DependencyGraph {
@@ -40,7 +41,7 @@ class DependencyGraph {
   void add(const Edge& edge) {
     if (edge.from != edge.to) edges_.push_back(edge);
   }
-  /// Call it once, after the last edge and before the questions below.
+  /// Call it after the last edge and before the questions below.
   void finish();
 
   Node size() const { return nodes_; }

@@ -9,7 +9,7 @@ namespace faultline::edn {
 namespace {
 
 constexpr int max_depth = 64;
-constexpr std::size_t max_parts = 100'000;
+constexpr std::size_t max_parts = 1'000'000;  // the last read of a set has an element for each operation
 
 bool blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == ','; }
 bool ends_word(char c) {
@@ -78,7 +78,7 @@ bool Reader::read(Form& form, int depth) {
   form.offset = at_;
   if (done()) return fail(at_, "found the end, allowed is a form");
   if (++parts_ > max_parts)
-    return fail(begin_, "found a form of more than 100,000 parts; is its closing bracket missing?");
+    return fail(begin_, "found a form of more than 1,000,000 parts; is its closing bracket missing?");
   switch (const char c = text_[at_]; c) {
     case '(':
     case '[':

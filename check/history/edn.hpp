@@ -1,6 +1,6 @@
 // edn.hpp: extensible data notation (the data syntax of Clojure), as far as logs of clients use it.
 //
-// Input may be hostile: reading never throws, never recurses over 64 deep, and one form has at most 100,000 parts.
+// Input may be hostile: reading never throws, never recurses over 64 deep, and one form has at most 1,000,000 parts.
 #pragma once
 #include <cstdint>
 #include <optional>

@@ -37,6 +37,7 @@ std::variant<Value, Complaint> value_of(const edn::Form& form) {
       return Complaint{form.offset, "found " + json_text::shorten(form.text, 40) + "; " + std::string(values_allowed)};
   }
   Value::List list;
+  list.reserve(form.items.size());
   for (const edn::Form& item : form.items) {
     auto value = value_of(item);
     if (auto* wrong = std::get_if<Complaint>(&value)) return std::move(*wrong);

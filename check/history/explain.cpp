@@ -52,7 +52,9 @@ std::string explain(const History& h, const Linearizability& l) {
     text = "once " + short_text(last) + " has returned, " + short_text(blocked) + " fits nowhere";
   }
   if (!l.obstacle->shortest) text += " (an answer before it may be wrong already)";
-  return text + ".\n" + states_text(*l.obstacle) + order_text(h, l.order);
+  text += ".\n";
+  if (!l.obstacle->finding.empty()) text += l.obstacle->finding + "\n";
+  return text + states_text(*l.obstacle) + order_text(h, l.order);
 }
 
 }  // namespace faultline::history

@@ -6,8 +6,8 @@
 
 namespace faultline::history {
 
-/// Of a violation: which operation fits nowhere, the states that were possible before it with what each would have
-/// answered, and the end of a longest order. Lines of at most some 150 characters; each ends with a newline.
+/// Of a violation: which operation fits nowhere, what was lost or invented, the states that were possible before it
+/// with what each would have answered, and the end of a longest order. Each line ends with a newline.
 std::string explain(const History&, const Linearizability&);
 
 /// A picture as an SVG document: a lane for each client, a bar for each operation, the order as numbered points, the

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <stdexcept>
 
+#include "check/history/collections.hpp"
 #include "check/history/guess.hpp"
 #include "check/history/models.hpp"
 #include "check/history/search.hpp"
@@ -69,6 +70,14 @@ class Allowance {
     stopped = stopped || search.gave_up() == Search::GaveUp::Stopped;
     return fits;
   }
+  /// The judge of a set, queue or counter gets half of the steps, so that the search has a chance where it fails.
+  CollectionVerdict run(const History& history, const Model& model, const std::vector<std::size_t>& operations) {
+    CollectionVerdict judgement =
+        judge_collection(history, model, operations, {left() / 2, limits_.bytes, limits_.stop});
+    steps += judgement.steps;
+    stopped = stopped || judgement.stopped;
+    return judgement;
+  }
   std::uint64_t left() const { return limits_.steps - std::min(steps, limits_.steps); }
   std::string why(Search::GaveUp gave_up) const {
     if (stopped) return "it was stopped";
@@ -94,11 +103,12 @@ class Group {
         model_(model),
         operations_(std::move(operations)) {}
 
-  /// Tries to reach a verdict without a search. Tries the guessed order first, and then zones if the model allows them.
+  /// Tries to reach a verdict without a search. Tries the guessed order first, and then the method of the model.
   void judge_quickly(const std::vector<std::size_t>& guess, Allowance& allowance) {
     if (!guess.empty()) order_ = follow(guess, history_, model_, operations_);
     const bool is_register = model_.name == Register::name || model_.name == CasRegister::name;
-    if (order_ || !(is_register || model_.name == KeyValue::name)) return;
+    if (order_) return;
+    if (!is_register && model_.name != KeyValue::name) return judge_as_collection(allowance);
     std::vector<Value> initial{history_.initial.value_or(is_register ? Value() : Value(""))};
     if (initial[0] == Value("") && !is_register) initial.emplace_back();
     const Zones zones(history_, operations_, initial);
@@ -132,6 +142,18 @@ class Group {
 
  private:
   static constexpr std::uint64_t steps_to_explain = 100'000;
+  static constexpr std::size_t operations_to_explain = 2000;  // a search needs a bit for each one without answer
+
+  void judge_as_collection(Allowance& allowance) {
+    CollectionVerdict judgement = allowance.run(history_, model_, operations_);
+    order_ = std::move(judgement.order);
+    if (!judgement.obstacle) return;
+    if (operations_.size() <= operations_to_explain) search(steps_to_explain, allowance);  // which knows the states
+    drop_search(allowance);
+    if (order_) throw std::logic_error("the search finds an order although " + judgement.obstacle->finding);
+    if (failure_) failure_->obstacle.finding = std::move(judgement.obstacle->finding);
+    else failure_ = Failure{std::move(*judgement.obstacle), {}};
+  }
 
   void drop_search(Allowance& allowance) {
     if (search_) allowance.held -= search_->bytes();

@@ -4,7 +4,8 @@
 // Objects that no operation touches together are judged apart, each by the cheapest method that can tell:
 // 1. An order that the caller guesses is checked in linear time (guess.hpp).
 // 2. A register whose writes all differ is judged by zones (Gibbons and Korach), in time N log N (zones.hpp).
-// 3. An order is searched depth first (Wing and Gong), with a memory of the pairs (set of placed operations, state)
+// 3. Sets, queues and counters have judges of their own, which mostly take time N log N (collections.hpp).
+// 4. An order is searched depth first (Wing and Gong), with a memory of the pairs (set of placed operations, state)
 //    that lead nowhere (Lowe); operations that cannot matter are not tried (search.hpp).
 // The search takes exponential time at worst, but a wrong answer is mostly found soon. So every object gets a few steps
 // first and then eight times as many, until one has no order or the limits of all are reached.
@@ -40,6 +41,7 @@ struct Obstacle {
   std::vector<Possible> possible;  ///< states before `blocked`, in any order of the others; at most 1000
   std::uint64_t states = 0;        ///< how many there are
   bool shortest = true;            ///< false: an earlier return may leave no order already
+  std::string finding{};           ///< of a set, queue or counter: a sentence that names what was lost or invented
 };
 
 /// One place of an order. An operation takes effect after `point`, an event's order, and before the next event.

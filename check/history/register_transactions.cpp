@@ -1,7 +1,7 @@
 // What transactions that write and read registers tell of their order. A read tells only one version, so less is known
 // than of lists. The order of the versions of a register follows from these rules (Elle, section 5):
 //   - The initial value comes before all that was written.
-//   - A transaction that writes a register after it has read it writes a newer version than the one it read.
+//   - From snapshot isolation on, a transaction that writes a register after it has read it writes the next version.
 //   - If transactions take effect in the order of each client, or of real time, then one that comes later in that order
 //     finds or writes the same version or a newer one. Edges that need this rule say so (Edge::ordered_by), because
 //     weaker isolation levels do not promise it.
@@ -31,8 +31,9 @@ struct Version {
 };
 struct Key {
   const Value* key;
-  std::vector<Read> reads;      ///< of values that other transactions wrote, and of the initial value
-  std::vector<Update> updates;  ///< writes after such a read
+  std::vector<Read> reads;         ///< of values that other transactions wrote, and of the initial value
+  std::vector<Update> updates;     ///< writes after such a read
+  std::vector<Read> unexpected{};  ///< reads that contradict what their transaction had read or written before
 };
 
 class Registers {
@@ -49,12 +50,17 @@ class Registers {
     if (!d_.unfit.empty()) return std::move(d_);
     for (std::size_t i = 0; i < history_.operations.size(); ++i)
       if (history_.operations[i].outcome == Outcome::Returned) read_transaction(i);
-    for (auto& [_, key] : keys_)
-      for (const Read& read : key.reads)
-        if (!is_initial(*read.value)) judge_read(history_, d_, writes_, read.transaction, *key.key, *read.value);
+    each_write(history_,
+               [&](std::size_t, const Value& key, const Value&) { keys_.try_emplace(key, Key{&key, {}, {}}); });
     for (auto& [_, key] : keys_) {
-      order(key);
+      for (const Read& read : key.reads) add_read(key, read);
+      for (const Read& read : key.unexpected) add_read(key, read);
+    }
+    for (auto& [_, key] : keys_) {
       const std::vector<Version> versions = versions_of(key);
+      const Successors next = successors_of(key);
+      order(key, next);
+      add_chains(key, versions, next);
       order_by_sessions(key, versions);
       order_by_time(key, versions);
     }
@@ -68,6 +74,7 @@ class Registers {
   /// The values that a transaction itself has read from a register and written to it.
   struct Known {
     const Value *read = nullptr, *written = nullptr;
+    std::vector<const Value*> all_read;
   };
   void read_transaction(std::size_t i) {
     std::map<Value, Known> known;
@@ -78,16 +85,22 @@ class Registers {
       if (parts[0] != Value("r")) {
         if (own.read && !own.written) key.updates.push_back({i, own.read, &parts[2]});
         own.written = &parts[2];
+        if (std::ranges::any_of(own.all_read, [&](const Value* read) { return *read == parts[2]; }))
+          d_.add("future-read", Isolation::ReadCommitted,
+                 text(i) + " read " + to_text(parts[2]) + " from key " + to_text(parts[1]) + " before it wrote it\n",
+                 {i});
         continue;
       }
       ++d_.reads;
+      own.all_read.push_back(&parts[2]);
       const Value* expected = own.written ? own.written : own.read;
       if (!expected) own.read = &parts[2], key.reads.push_back({i, own.read});
-      else if (*expected != parts[2])
-        d_.add("internal", Isolation::SnapshotIsolation,
-               text(i) + " contradicts itself: it read " + to_text(parts[2]) + " from key " + to_text(parts[1]) +
-                   " after it had read or written " + to_text(*expected) + "\n",
-               {i});
+      if (!expected || *expected == parts[2]) continue;
+      key.unexpected.push_back({i, &parts[2]});
+      d_.add("internal", Isolation::SnapshotIsolation,
+             text(i) + " contradicts itself: it read " + to_text(parts[2]) + " from key " + to_text(parts[1]) +
+                 " after it had read or written " + to_text(*expected) + "\n",
+             {i});
     }
   }
 
@@ -99,8 +112,22 @@ class Registers {
     return at != of_key->second.end() && d_.committed[at->second.transaction] ? &at->second : nullptr;
   }
 
-  void order(const Key& key) {
-    std::map<Value, const Update*> next;  // by the version that was read and overwritten
+  void add_read(const Key& key, const Read& read) {
+    if (is_initial(*read.value) || !judge_read(history_, d_, writes_, read.transaction, *key.key, *read.value)) return;
+    const Written& written = *find(key, *read.value);
+    d_.graph.add({static_cast<Node>(written.transaction), static_cast<Node>(read.transaction), WriteRead, key.key,
+                  read.value, nullptr});
+    if (!written.is_final && written.transaction != read.transaction)
+      d_.add("G1b", Isolation::ReadCommitted,
+             text(read.transaction) + " read " + to_text(*read.value) + " from key " + to_text(*key.key) +
+                 ", which was not the last that its writer wrote there:\n" + text(written.transaction) + "\n",
+             {written.transaction, read.transaction});
+  }
+
+  /// By the version that was read and overwritten.
+  using Successors = std::map<Value, const Update*>;
+  Successors successors_of(const Key& key) {
+    Successors next;
     for (const Update& u : key.updates) {
       const auto [at, fresh] = next.try_emplace(*u.read, &u);
       if (!fresh)
@@ -108,31 +135,35 @@ class Registers {
                "both wrote key " + to_text(*key.key) + " after they had read " + to_text(*u.read) + " from it:\n" +
                    text(at->second->transaction) + "\n" + text(u.transaction) + "\n",
                {at->second->transaction, u.transaction});
-      if (const Written* written = find(key, *u.read))
-        d_.graph.add({static_cast<Node>(written->transaction), static_cast<Node>(u.transaction), WriteWrite, key.key,
-                      u.read, u.written});
     }
+    return next;
+  }
+  void order(const Key& key, const Successors& next) {
     EdgesToMany all(d_.graph, *key.key, writers(key));
     for (const Read& read : key.reads) {
       const auto self = static_cast<Node>(read.transaction);
-      if (const Written* written = find(key, *read.value)) {
-        d_.graph.add({static_cast<Node>(written->transaction), self, WriteRead, key.key, read.value, nullptr});
-        if (written->transaction == read.transaction)
-          d_.add("internal", Isolation::SnapshotIsolation,
-                 text(read.transaction) + " read " + to_text(*read.value) + " from key " + to_text(*key.key) +
-                     " before it wrote it\n",
-                 {read.transaction});
-        if (!written->is_final && written->transaction != read.transaction)
-          d_.add("G1b", Isolation::ReadCommitted,
-                 text(read.transaction) + " read " + to_text(*read.value) + " from key " + to_text(*key.key) +
-                     ", which was not the last that its writer wrote there:\n" + text(written->transaction) + "\n",
-                 {written->transaction, read.transaction});
-      }
       if (is_initial(*read.value)) all.add(self, ReadWrite, read.value);
       else if (const auto u = next.find(*read.value); u != next.end())
         d_.graph.add(
             {self, static_cast<Node>(u->second->transaction), ReadWrite, key.key, read.value, u->second->written});
     }
+  }
+  /// Each chain begins with a transaction that overwrote the initial value, or wrote without a read before. The chain
+  /// of the initial value is the first one, but only from snapshot isolation on. So the search finds that out too.
+  void add_chains(const Key& key, const std::vector<Version>& versions, const Successors& next) {
+    std::set<std::size_t> continuing;
+    for (const Update& u : key.updates)
+      if (!is_initial(*u.read)) continuing.insert(u.transaction);
+    OpenOrder open{key.key, {}};
+    for (const Version& first : versions) {
+      if (continuing.contains(first.writer)) continue;
+      const Version* last = &first;
+      for (auto u = next.find(*last->value); u != next.end(); u = next.find(*last->value))
+        last = &*std::ranges::lower_bound(versions, u->second->transaction, {}, &Version::writer);
+      open.chains.push_back({first.writer, last->writer, first.value, last->value});
+      for (const Read* read : last->reads) open.chains.back().readers.push_back(static_cast<Node>(read->transaction));
+    }
+    if (open.chains.size() > 1) d_.open.push_back(std::move(open));
   }
   /// Returns the committed transactions that wrote the register, in order of invocation, each with its last value.
   std::vector<Writer> writers(const Key& key) const {

@@ -17,7 +17,7 @@ Writes writes_of(const History& history, Dependencies& d) {
                 to_text(history.operations[at->second.transaction].invoked) + " and " +
                 to_text(history.operations[i].invoked) + "); each value is to be written once";
     Written*& before = last[{i, &of_key->first}];
-    if (before && before != &at->second) before->is_final = false;
+    if (before && before != &at->second) before->is_final = false, at->second.previous = before;
     before = &at->second;
   });
   return writes;

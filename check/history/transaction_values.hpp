@@ -13,6 +13,7 @@ struct Written {
   std::size_t transaction;
   const Value* value;  ///< in the history, where it stays
   bool is_final = true;
+  const Written* previous = nullptr;  ///< the write of the same transaction to the same key before this one
 };
 /// By value, for each key.
 using Writes = std::map<Value, std::map<Value, Written>>;
@@ -33,6 +34,10 @@ Writes writes_of(const History&, Dependencies& d);
 /// Judges a value that a committed transaction read from others: was it ever written, undone, or not final? Returns
 /// whether its writer committed. A writer without answer did if somebody read its value.
 bool judge_read(const History&, Dependencies&, const Writes&, std::size_t reader, const Value& key, const Value& value);
+
+/// What lists tell if each transaction without answer has aborted, although its elements were read. Read uncommitted
+/// allows that.
+Dependencies dependencies_of_answered_lists(const History&);
 
 /// A transaction and the value that it wrote to a key.
 using Writer = std::pair<Node, const Value*>;

@@ -3,16 +3,14 @@
 #include <algorithm>
 #include <map>
 
+#include "check/history/cycle_story.hpp"
+#include "check/history/isolation_levels.hpp"
 #include "check/history/models.hpp"
+#include "check/history/transaction_values.hpp"
+#include "check/history/version_search.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {
-
-std::optional<Isolation> isolation_named(std::string_view name) {
-  const auto at = std::ranges::find(isolation_names, name);
-  if (at == std::end(isolation_names)) return std::nullopt;
-  return static_cast<Isolation>(at - std::begin(isolation_names));
-}
 
 std::string transaction_text(const Operation& o) {
   const Value& steps = o.outcome == Outcome::Returned ? o.result : o.argument;
@@ -86,100 +84,123 @@ void add_real_time(const History& history, Dependencies& d) {
   }
 }
 
-/// Names two transactions that show that version `e.before` is older than `e.after`. The first one read or wrote the
-/// older version. It returned before the second one began, which read or wrote the newer version.
-std::string order_of_versions(const History& history, const DependencyGraph::Edge& e) {
-  struct Pair {
-    const Operation *first = nullptr, *second = nullptr;
-  };
-  std::map<std::uint64_t, Pair> pairs;  // by client, if only the order of each client counts
-  for (const Operation& o : history.operations) {
-    if (o.outcome == Outcome::Failed) continue;
-    Pair& pair = pairs[e.ordered_by & Session ? o.client : 0];
-    for (const Value& step : *(o.outcome == Outcome::Returned ? o.result : o.argument).as<Value::List>()) {
-      const auto& parts = *step.as<Value::List>();
-      if (parts[1] != *e.key) continue;
-      if (parts[2] == *e.before && (!pair.first || o.returned.order < pair.first->returned.order)) pair.first = &o;
-      if (parts[2] == *e.after) pair.second = &o;  // invoked after all that came before it in the history
-    }
+Dependencies with_orders(const History& history, Dependencies d) {
+  add_sessions(history, d);
+  add_real_time(history, d);
+  d.graph.finish();
+  return d;
+}
+
+/// Judges one history at any level. It keeps what it has found out, because the levels imply each other.
+class LevelJudge {
+ public:
+  LevelJudge(const History& history, bool has_lists, Dependencies d, const SearchLimits& limits)
+      : history_(history),
+        has_lists_(has_lists),
+        all_(with_orders(history, std::move(d))),
+        limits_(limits) {}
+
+  /// Nothing if the search reached its limit.
+  std::optional<bool> holds(Isolation level) { return holds(level, limits_.steps); }
+
+  /// The strongest level up to StrictSerializable that a short search shows to hold.
+  std::optional<Isolation> strongest() {
+    for (auto number = static_cast<int>(Isolation::StrictSerializable); number >= 0; --number)
+      if (holds(static_cast<Isolation>(number), short_search()) == true) return static_cast<Isolation>(number);
+    return std::nullopt;
   }
-  for (const auto& [_, pair] : pairs)
-    if (pair.first && pair.second && pair.first->precedes(*pair.second))
-      return ": " + transaction_text(*pair.first) + " was over before " + transaction_text(*pair.second) + " began";
-  return "";
-}
 
-std::string reason(const History& history, const DependencyGraph::Edge& e, const std::string& from,
-                   const std::string& to) {
-  const std::string key = e.key ? to_text(*e.key) : "", after = e.after ? to_text(*e.after) : "";
-  const std::string order = e.ordered_by ? order_of_versions(history, e) : "";
-  switch (e.why) {
-    case WriteWrite:
-      return to + " wrote " + after + " to " + key + " after " + from + " had written " + to_text(*e.before) + order;
-    case WriteRead:
-      return to + " read the " + to_text(*e.before) + " that " + from + " wrote to " + key;
-    case ReadWrite:
-      return from + " read " + key + " without the " + after + " that " + to + " wrote" + order;
-    case Session:
-      return "client " + std::to_string(history.operations[e.from].client) + " did first " + from + " and then " + to;
-    case RealTime:
-      return from + " had returned (" + to_text(history.operations[e.from].returned) + ") before " + to +
-             " was invoked (" + to_text(history.operations[e.to].invoked) + ")";
-    case Relayed:
-    case Observed:
-      break;
+  /// Of a level that does not hold: what the values show, and the cycle of the weakest level that has one.
+  std::vector<Anomaly> anomalies(Isolation level) {
+    const Dependencies& d = dependencies(level);
+    std::vector<Anomaly> found;
+    for (const Anomaly& a : d.anomalies)
+      if (implies(level, a.forbidden_from)) found.push_back(a);
+    if (auto cycle = weakest_cycle(d, level)) found.push_back(std::move(*cycle));
+    for (const Isolation weaker : levels_by_strength)
+      if (found.empty() && implies(level, weaker) && dilemmas_.contains(weaker))
+        found.push_back(anomaly_of(history_, d, weaker, dilemmas_.at(weaker)));
+    for (Anomaly& a : found)  // read uncommitted allows it if a transaction without answer has aborted
+      if (const auto [cycles, order] = rules_of(a.forbidden_from);
+          cycles == Cycles::OfWrites && holds(a.forbidden_from) == true)
+        a.forbidden_from = level_with({Cycles::OfWritesAndReads, order});
+    std::ranges::stable_sort(found, {},
+                             [](const Anomaly& a) { return std::ranges::find(levels_by_strength, a.forbidden_from); });
+    return found;
   }
-  return "";
-}
 
-std::string story_of(const History& history, const Cycle& cycle) {
-  constexpr std::size_t most = 10;
-  const auto name = [&](std::size_t i) { return "T" + std::to_string(i % cycle.size() + 1); };
-  const std::size_t shown = std::min(cycle.size(), most);
-  std::string text;
-  for (std::size_t i = 0; i < shown; ++i)
-    text += name(i) + " = " + transaction_text(history.operations[cycle[i].from]) + "\n";
-  for (std::size_t i = 0; i < shown; ++i)
-    text += name(i) + " comes before " + name(i + 1) + ", because " + reason(history, cycle[i], name(i), name(i + 1)) +
-            ".\n";
-  if (shown < cycle.size()) return text + "... and so on, " + std::to_string(cycle.size()) + " in all, back to T1.\n";
-  return text + "So T1 would come before itself.\n";
-}
+  std::uint64_t steps() const { return steps_; }
+  bool was_stopped() const { return stopped_; }
 
-/// The name that Adya and the authors of Elle gave a cycle: by the worst that it needs.
-std::string cycle_name(const Cycle& cycle) {
-  const auto number = [&](Dependency why) { return std::ranges::count(cycle, why, &DependencyGraph::Edge::why); };
-  const auto needs = [&](Dependency order) {
-    return std::ranges::any_of(cycle, [=](const auto& edge) { return edge.why == order || (edge.ordered_by & order); });
-  };
-  const auto reads = number(ReadWrite);
-  bool apart = true;
-  for (std::size_t i = 0; i < cycle.size(); ++i)
-    apart = apart && !(cycle[i].why == ReadWrite && cycle[(i + 1) % cycle.size()].why == ReadWrite);
-  std::string name = reads == 1          ? "G-single"
-                     : reads > 1         ? (apart ? "G-nonadjacent" : "G2-item")
-                     : number(WriteRead) ? "G1c"
-                                         : "G0";
-  if (needs(RealTime)) name += "-realtime";
-  else if (needs(Session)) name += "-process";
-  return name;
-}
+ private:
+  std::uint64_t short_search() const {
+    return std::min<std::uint64_t>(limits_.steps, 1'000'000 + 500 * history_.operations.size());
+  }
 
-/// Cycles that need Observed come last, because their stories are harder to follow.
-struct Rule {
-  Isolation forbidden_from;
-  unsigned kinds;
-  bool apart;
+  const Dependencies& dependencies(Isolation level) {
+    if (!has_lists_ || rules_of(level).cycles != Cycles::OfWrites) return all_;
+    if (!answered_) answered_ = with_orders(history_, dependencies_of_answered_lists(history_));
+    return *answered_;
+  }
+
+  std::optional<bool> holds(Isolation asked, std::uint64_t most_steps) {
+    const LevelRules rules = rules_of(asked);
+    const Isolation level = level_with(rules);
+    for (const auto& [other, kept] : known_)
+      if (kept ? implies(other, level) : implies(level, other)) return kept;
+    const Dependencies& d = dependencies(level);
+    const auto is_forbidden = [&](const Anomaly& a) { return implies(level, a.forbidden_from); };
+    if (std::ranges::any_of(d.anomalies, is_forbidden) || find_cycle(d.graph, rules.kinds(), rules.is_snapshot()))
+      return known_[level] = false;
+    // Where no edge depends on the order of the other versions, any order of the graph will do for them.
+    if (rules.cycles < Cycles::WithoutAdjacentReadWrites || d.open.empty() || (has_lists_ && !rules.is_snapshot()))
+      return known_[level] = true;
+    // Real time leaves few orders to try, and most databases keep it.
+    if (rules.order != Order::RealTime && holds(level_with({rules.cycles, Order::RealTime}), short_search()) == true)
+      return true;
+    return search(level, most_steps);
+  }
+
+  std::optional<bool> search(Isolation level, std::uint64_t most_steps) {
+    if (stopped_ || spent_[level] >= most_steps) return std::nullopt;
+    spent_[level] = most_steps;
+    VersionOrders result =
+        search_version_orders(history_, all_, rules_of(level), {.steps = most_steps, .stop = limits_.stop});
+    steps_ += result.steps, stopped_ = result.stopped;
+    if (result.dilemma) dilemmas_.emplace(level, std::move(*result.dilemma));
+    if (result.exists) known_[level] = *result.exists;
+    return result.exists;
+  }
+
+  std::optional<Anomaly> weakest_cycle(const Dependencies& d, Isolation level) const {
+    // Cycles that need Observed come after the others of their order, because their stories are harder to follow.
+    for (const Order order : {Order::None, Order::Session, Order::RealTime})
+      for (const unsigned without : {unsigned{Observed}, 0u})
+        for (const Isolation weaker : levels_by_strength) {
+          const LevelRules rules = rules_of(weaker);
+          if (rules.order != order || !implies(level, weaker)) continue;
+          if (without == 0 && !(rules.kinds() & Observed)) continue;  // tried already
+          auto cycle = find_cycle(d.graph, rules.kinds() & ~without, rules.is_snapshot());
+          if (!cycle) continue;
+          std::ranges::rotate(*cycle, std::ranges::min_element(*cycle, {}, &DependencyGraph::Edge::from));
+          Anomaly anomaly{cycle_name(*cycle), weaker, story_of(history_, *cycle), {}};
+          for (const auto& edge : *cycle) anomaly.transactions.push_back(edge.from);
+          return anomaly;
+        }
+    return std::nullopt;
+  }
+
+  const History& history_;
+  bool has_lists_;
+  Dependencies all_;
+  std::optional<Dependencies> answered_;  // made when a level needs it
+  const SearchLimits& limits_;
+  std::map<Isolation, bool> known_;           // whether a level holds
+  std::map<Isolation, Dilemma> dilemmas_;     // of the levels that the search has refuted
+  std::map<Isolation, std::uint64_t> spent_;  // the highest limit that the search of a level has had
+  std::uint64_t steps_ = 0;
+  bool stopped_ = false;
 };
-constexpr unsigned all_values = WriteWrite | WriteRead | ReadWrite;
-constexpr Rule rules[] = {{Isolation::ReadUncommitted, WriteWrite, false},
-                          {Isolation::ReadCommitted, WriteWrite | WriteRead, false},
-                          {Isolation::SnapshotIsolation, all_values, true},
-                          {Isolation::Serializable, all_values, false},
-                          {Isolation::SessionSerializable, all_values | Session, false},
-                          {Isolation::SessionSerializable, all_values | Session | Observed, false},
-                          {Isolation::StrictSerializable, all_values | RealTime, false},
-                          {Isolation::StrictSerializable, all_values | RealTime | Observed, false}};
 
 }  // namespace
 
@@ -188,29 +209,23 @@ bool is_transactional(const Model& model) {
 }
 
 Isolated isolated(const History& history, const Model& model, Isolation level) {
-  Dependencies d = model.name == ListAppend::name ? dependencies_of_lists(history) : dependencies_of_registers(history);
+  return isolated(history, model, level, SearchLimits{});
+}
+
+Isolated isolated(const History& history, const Model& model, Isolation level, const SearchLimits& limits) {
+  const bool has_lists = model.name == ListAppend::name;
+  Dependencies d = has_lists ? dependencies_of_lists(history) : dependencies_of_registers(history);
   Isolated all{.judged = d.reads};
   if (!d.unfit.empty()) return all.why = d.unfit, all;
   if (d.reads == 0) return all.why = "no transaction that committed has read anything", all;
-  add_sessions(history, d);
-  add_real_time(history, d);
-  d.graph.finish();
-  // A circle that a weak level forbids is one of all stronger levels, too: the first rule that finds one names it.
-  for (const Rule& rule : rules)
-    if (auto cycle = find_cycle(d.graph, rule.kinds, rule.apart)) {
-      std::ranges::rotate(*cycle, std::ranges::min_element(*cycle, {}, &DependencyGraph::Edge::from));
-      std::vector<std::size_t> transactions;
-      for (const auto& edge : *cycle) transactions.push_back(edge.from);
-      d.add(cycle_name(*cycle), rule.forbidden_from, story_of(history, *cycle), std::move(transactions));
-      break;
-    }
-  std::ranges::stable_sort(d.anomalies, {}, &Anomaly::forbidden_from);
-  if (d.anomalies.empty()) all.keeps = Isolation::StrictSerializable;
-  else if (const auto worst = d.anomalies[0].forbidden_from; worst != Isolation::ReadUncommitted)
-    all.keeps = static_cast<Isolation>(static_cast<int>(worst) - 1);
-  for (Anomaly& a : d.anomalies)
-    if (a.forbidden_from <= level) all.anomalies.push_back(std::move(a));
-  all.verdict = all.anomalies.empty() ? Verdict::Ok : Verdict::Violated;
+  LevelJudge judge(history, has_lists, std::move(d), limits);
+  const std::optional<bool> holds = judge.holds(level);
+  if (holds) all.verdict = *holds ? Verdict::Ok : Verdict::Violated;
+  else if (judge.was_stopped()) all.why = "it was stopped";
+  else all.why = "undecided after " + std::to_string(limits.steps) + " search steps";
+  all.keeps = judge.strongest();
+  if (holds == false) all.anomalies = judge.anomalies(level);
+  all.steps = judge.steps();
   return all;
 }
 

@@ -57,6 +57,14 @@ TEST_CASE("history check tells which isolation level transactions keep, and the 
   CHECK(all[0]["anomalies"][0]["name"] == "G2-item");
 }
 
+TEST_CASE("history check says that a read of nil is an answer like any other") {
+  const Folder folder;
+  const Ran ran = call("history check " + folder.write("nil.edn", done(0, "write", "3") + done(1, "read", "nil")) +
+                       " --model register");
+  CHECK(ran.code == 1);
+  CHECK_THAT(ran.out, Contains("Knossos accepts such a read"));
+}
+
 TEST_CASE("history check --json is one document") {
   const Folder folder;
   const std::string a = folder.write("a.edn", good), b = folder.write("b.edn", bad), c = folder.write("c.edn", "{:x}");
@@ -90,9 +98,9 @@ TEST_CASE("history check draws") {
 TEST_CASE("history check is inconclusive at a limit, or if nothing returned") {
   const Folder folder;
   std::string hard;
-  for (int i = 0; i < 16; ++i) hard += line(i, "invoke", "enqueue", std::to_string(i));
-  for (int i = 0; i < 16; ++i) hard += line(i, "ok", "enqueue", std::to_string(i));
-  hard += line(0, "invoke", "dequeue", "nil") + line(0, "ok", "dequeue", "99");
+  for (int i = 0; i < 16; ++i) hard += line(i, "invoke", "enqueue", std::to_string(i % 15));
+  for (int i = 0; i < 16; ++i) hard += line(i, "ok", "enqueue", std::to_string(i % 15));
+  hard += line(0, "invoke", "dequeue", "nil") + line(0, "ok", "dequeue", "nil");
   const std::string file = folder.write("hard.edn", hard);
   const Ran steps = call("history check " + file + " --model queue --steps 1000");
   CHECK(steps.code == 3);
@@ -102,6 +110,11 @@ TEST_CASE("history check is inconclusive at a limit, or if nothing returned") {
   CHECK_THAT(time.out, Contains("it takes longer than the --timeout"));
   const std::string none = folder.write("none.edn", line(0, "invoke", "read", "nil"));
   CHECK(call("history check " + none + " --model register").code == 3);
+  const std::string refused =
+      folder.write("refused.edn", line(0, "invoke", "cas", "[1 2]") + line(0, "fail", "cas", "[1 2]"));
+  const Ran only_refused = call("history check " + refused + " --model cas-register --fail refused");
+  CHECK(only_refused.code == 3);
+  CHECK_THAT(only_refused.out, Contains("not exercised: no operation succeeded"));
 }
 
 TEST_CASE("history check refuses wrong usage and wrong files with a place") {

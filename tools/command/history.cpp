@@ -1,4 +1,5 @@
 // faultline history check: judges whether histories of client operations are linearizable, or isolated.
+#include <algorithm>
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <ostream>
@@ -72,7 +73,8 @@ std::variant<History, std::vector<Problem>> read(const std::string& file, const 
   return history;
 }
 
-Linearizability judge(const History& history, const Model& model, const HistoryArguments& arguments) {
+/// Calls `judge` with the limits that the options set.
+template <class Judge> auto within_limits(const HistoryArguments& arguments, Judge judge) {
   using Clock = std::chrono::steady_clock;
   const Clock::time_point begin = Clock::now();
   SearchLimits limits;
@@ -82,9 +84,30 @@ Linearizability judge(const History& history, const Model& model, const HistoryA
     late = arguments.timeout && Clock::now() - begin >= *arguments.timeout;
     return late || Interrupt::asked();
   };
-  Linearizability l = linearizable(history, model, limits);
-  if (l.verdict == Verdict::Inconclusive && late) l.why = "it takes longer than the --timeout";
+  auto result = judge(limits);
+  if (result.verdict == Verdict::Inconclusive && late) result.why = "it takes longer than the --timeout";
+  return result;
+}
+
+Linearizability judge(const History& history, const Model& model, const HistoryArguments& arguments) {
+  Linearizability l =
+      within_limits(arguments, [&](const SearchLimits& limits) { return linearizable(history, model, limits); });
+  // A refused cas is an answer that can be wrong. But an object that only refuses has shown nothing.
+  const auto succeeded = [&](const Operation& o) {
+    return o.outcome == Outcome::Returned &&
+           !(model.find(o.function)->returns == Returns::Success && o.result == Value(false));
+  };
+  if (l.verdict == Verdict::Ok && std::ranges::none_of(history.operations, succeeded))
+    l.verdict = Verdict::Inconclusive, l.judged = 0, l.why = "no operation succeeded";
   return l;
+}
+
+/// Users compare the verdict with that of Jepsen, so the report says where the two are known to differ.
+std::string note_on_nil(const History& h, const Model& model, const Obstacle& obstacle) {
+  const Operation& blocked = h.operations[obstacle.blocked];
+  const bool is_register = model.name == Register::name || model.name == CasRegister::name;
+  if (!is_register || blocked.function != "read" || !blocked.result.nil()) return "";
+  return "A read of nil says that the register was empty. Knossos accepts such a read in any state.\n";
 }
 
 std::string sentence(const History& h, const Model& model, const Linearizability& l) {
@@ -92,7 +115,7 @@ std::string sentence(const History& h, const Model& model, const Linearizability
     case Verdict::Ok:
       return "linearizable (" + std::string(model.name) + "), " + counted(l.judged, "answer") + " judged";
     case Verdict::Violated:
-      return explain(h, l);
+      return explain(h, l) + note_on_nil(h, model, *l.obstacle);
     case Verdict::Inconclusive:
       break;
   }
@@ -150,7 +173,8 @@ ordered_json to_json(const std::string& file, const History& h, const Linearizab
                       {"blocked", operation_json(h, l.obstacle->blocked)},
                       {"shortest", l.obstacle->shortest},
                       {"states", l.obstacle->states},
-                      {"possible", states}};
+                      {"possible", states},
+                      {"finding", l.obstacle->finding}};
   return json;
 }
 
@@ -161,6 +185,7 @@ ordered_json to_json(const std::string& file, const Isolated& i) {
                     {"why", i.why},
                     {"judged", i.judged}};
   json["keeps"] = i.keeps ? ordered_json(isolation_names[static_cast<std::size_t>(*i.keeps)]) : ordered_json();
+  json["steps"] = i.steps;
   json["anomalies"] = ordered_json::array();
   for (const Anomaly& a : i.anomalies)
     json["anomalies"].push_back({{"name", a.name}, {"story", a.story}, {"transactions", a.transactions}});
@@ -208,7 +233,8 @@ std::optional<std::string> unfit(const HistoryArguments& arguments, const Wish& 
 std::optional<Verdict> check_one(const std::string& file, const History& history, const Wish& wish,
                                  const HistoryArguments& arguments, ordered_json& all, Console& console) {
   if (is_transactional(*wish.model)) {
-    const Isolated i = isolated(history, *wish.model, wish.level);
+    const Isolated i = within_limits(
+        arguments, [&](const SearchLimits& limits) { return isolated(history, *wish.model, wish.level, limits); });
     if (arguments.json) all.push_back(to_json(file, i));
     else print(file, sentence(i, wish.level), i.verdict, console);
     return i.verdict;

@@ -186,8 +186,8 @@ TEST_CASE("a bracket that is not closed is told where it opens") {
   CHECK_THAT(refusal(line + open + line + line, Format::Edn), Contains("h:2:1: found { without its }"));
   CHECK_THAT(refusal("[" + line + open + line + "]", Format::Edn), Contains("h:2:1: found { without its }"));
   std::string many = line + open;
-  for (int i = 0; i < 20'000; ++i) many += line;
-  CHECK_THAT(refusal(many, Format::Edn), Contains("h:2:1: found a form of more than 100,000 parts"));
+  for (int i = 0; i < 150'000; ++i) many += line;
+  CHECK_THAT(refusal(many, Format::Edn), Contains("h:2:1: found a form of more than 1,000,000 parts"));
 }
 
 TEST_CASE("steps of transactions have long and short names, and transactions need no function") {
@@ -267,8 +267,8 @@ TEST_CASE("what is wrong is told with its line, what was found and what is allow
   CHECK_THAT(refusal(std::string(100'000, '['), Format::Edn), Contains("64"));
   CHECK_THAT(refusal("{:a #" + std::string(100'000, '#') + "}", Format::Edn), Contains("h:1:"));
   std::string long_list = "{:process 0 :value [";
-  for (int n = 0; n < 100'000; ++n) long_list += "1 ";
-  CHECK_THAT(refusal(long_list + "]}", Format::Edn), Contains("100,000 parts"));
+  for (int n = 0; n < 1'000'000; ++n) long_list += "1 ";
+  CHECK_THAT(refusal(long_list + "]}", Format::Edn), Contains("1,000,000 parts"));
   CHECK(std::get<1>(read_history(std::string(100, '\n') + std::string(2000, '}'), "h", Format::Edn, model_of<Set>()))
             .size() == 1);
   CHECK_FALSE(guess_format("", "x"));

@@ -155,12 +155,12 @@ TEST_CASE("zones judge registers with different writes as the search does") {
 
 namespace {
 
-/// Enqueues that all overlap and differ, and a dequeue of what nobody put in: all orders have to be tried.
+/// Enqueues that all overlap, and a dequeue that finds nothing. One value is enqueued twice, so all orders are tried.
 History hard(int enqueues) {
   History h;
-  for (int i = 0; i < enqueues; ++i) h.invoke(static_cast<std::uint64_t>(i), "enqueue", i);
+  for (int i = 0; i < enqueues; ++i) h.invoke(static_cast<std::uint64_t>(i), "enqueue", std::max(i, 1));
   for (int i = 0; i < enqueues; ++i) h.returns(static_cast<std::size_t>(i));
-  h.returns(h.invoke(0, "dequeue"), "never there");
+  h.returns(h.invoke(0, "dequeue"));
   return h;
 }
 

@@ -1,8 +1,7 @@
-// Isolation of transactions: each anomaly by name, and random histories against a judge that tries every order.
+// Isolation of transactions: each anomaly by name. isolation_oracle_test.cpp has random histories.
 #include "check/history/transactions.hpp"
 
 #include <catch2/catch.hpp>
-#include <cstdio>
 
 #include "check/history/formats.hpp"
 #include "check/history/models.hpp"
@@ -172,10 +171,10 @@ TEST_CASE("a write of the initial value leaves open what a read saw") {
   }
 }
 
-TEST_CASE("a transaction that reads its own write before it wrote contradicts itself") {
-  CHECK(worst(at_once({"ok [[:r :x [1]] [:append :x 1]]"})).name == "internal");
+TEST_CASE("a transaction that reads its own write before it wrote is not read committed") {
+  CHECK(worst(at_once({"ok [[:r :x [1]] [:append :x 1]]"})).name == "future-read");
   const auto& registers = model_of<ReadWriteRegisters>();
-  CHECK(worst(at_once({"ok [[:r :x 1] [:w :x 1]]"}, registers), registers).name == "internal");
+  CHECK(worst(at_once({"ok [[:r :x 1] [:w :x 1]]"}, registers), registers).name == "future-read");
 }
 
 TEST_CASE("an empty transaction does nothing and is no reason to refuse a history") {
@@ -207,112 +206,56 @@ TEST_CASE("transactions that read nothing, or write a value twice, tell nothing"
   CHECK_THAT(twice.why, Contains("two writes of 1 to key \"x\" cannot be told apart (line 1 and line 2)"));
 }
 
-namespace {
-
-/// A database that does the steps of its transactions one at a time, each on the newest state: no isolation at all.
-/// With `careful`, mostly all steps of a transaction at once. In the end one client reads everything.
-template <class M> History random_transactions(std::uint64_t seed, bool careful) {
-  constexpr bool lists = std::same_as<M, ListAppend>;
-  const char* const write = lists ? "append" : "w";
-  Draws draws(Key(seed, stream("transactions")));
-  History h;
-  M database;
-  struct Client {
-    std::optional<std::size_t> operation;
-    std::size_t done = 0;
-    Value::List result;
-  };
-  std::vector<Client> clients(3);
-  std::int64_t next = 1;
-  const std::size_t most = 3 + draws.below(3);
-  const auto busy = [](const Client& c) { return c.operation.has_value(); };
-  while (h.operations.size() < most || std::ranges::any_of(clients, busy)) {
-    const auto number = draws.below(clients.size());
-    Client& c = clients[number];
-    if (!c.operation) {
-      if (h.operations.size() >= most) continue;
-      Value::List steps;
-      for (auto n = 1 + draws.below(3); n > 0; --n) {
-        const Value key = draws.below(2) ? "x" : "y";
-        if (draws.below(2)) steps.push_back(Value::List{"r", key, {}});
-        else steps.push_back(Value::List{write, key, next++});
-      }
-      c = {h.invoke(number, "txn", std::move(steps)), 0, {}};
-      continue;
-    }
-    const auto& steps = *h.operations[*c.operation].argument.template as<Value::List>();
-    const bool at_once = careful && draws.below(4) > 0;
-    do {
-      if (c.done == steps.size()) break;
-      Operation one;
-      one.function = "txn", one.argument = Value::List{steps[c.done++]};
-      c.result.push_back((*database.apply(one)->template as<Value::List>())[0]);
-    } while (at_once);
-    if (c.done < steps.size() || draws.below(2)) continue;
-    const auto end = draws.below(20);
-    if (end == 0) h.fails(*c.operation);  // a lie: it did happen
-    else if (end > 2) h.returns(*c.operation, c.result);
-    c.operation.reset();
-  }
-  const Value all = Value::List{Value::List{"r", "x", {}}, Value::List{"r", "y", {}}};
-  Operation last;
-  last.function = "txn", last.argument = all;
-  h.returns(h.invoke(9, "txn", all), *database.apply(last));
-  return h;
+TEST_CASE("an anomaly is found although no single order of the writes is certain") {
+  using enum Isolation;
+  const auto& registers = model_of<ReadWriteRegisters>();
+  const History mixed =
+      at_once({"ok [[:w :a 10] [:w :b 10]]", "ok [[:w :a 20] [:w :b 20]]", "ok [[:r :a 10] [:r :b 20]]"}, registers);
+  CHECK(worst(mixed, registers).name == "G-single");
+  CHECK(worst(mixed, registers).keeps == ReadCommitted);
+  CHECK_THAT(isolated(mixed, registers, Serializable).anomalies.at(0).story,
+             Contains("If 10 was written to") && Contains("If 20 was written to"));
+  const Isolated undecided = isolated(mixed, registers, Serializable, {.steps = 1});
+  CHECK(undecided.verdict == Verdict::Inconclusive);
+  CHECK(undecided.why == "undecided after 1 search steps");
+  const History unread = at_once({"ok [[:r :s []] [:append :t 6]]", "ok [[:r :t []] [:append :t 7] [:append :s 8]]"});
+  CHECK(worst(unread).keeps == ReadCommitted);
 }
 
-/// The same, but all overlap.
-History without_time(const History& h) {
-  History same;
-  for (const Operation& o : h.operations) same.invoke(o.client, o.function, o.argument);
-  for (std::size_t i = 0; i < h.operations.size(); ++i) {
-    if (h.operations[i].outcome == Outcome::Returned) same.returns(i, h.operations[i].result);
-    if (h.operations[i].outcome == Outcome::Failed) same.fails(i);
-  }
-  return same;
+TEST_CASE("a read of half of each of two transactions is an anomaly, also if other reads see each of them whole") {
+  const auto& registers = model_of<ReadWriteRegisters>();
+  const History h = at_once({"ok [[:w :a 1] [:w :b 1]]", "ok [[:r :a 1] [:r :b 1]]", "ok [[:w :a 2] [:w :b 2]]",
+                             "ok [[:r :a 1] [:r :b 2]]", "ok [[:r :a 2] [:r :b 2]]"},
+                            registers);
+  for (const char* level : {"snapshot-isolation", "repeatable-read", "serializable"})
+    CHECK(isolated(h, registers, *isolation_named(level)).verdict == Verdict::Violated);
+  CHECK(isolated(h, registers, Isolation::ReadCommitted).verdict == Verdict::Ok);
 }
 
-/// `complete`: nothing that every order contradicts is missed, either. Else little is missed where real time counts.
-template <class M> void compare_with_orders(std::uint64_t histories, bool complete) {
-  std::uint64_t good = 0, bad = 0, missed = 0, bad_in_time = 0, missed_in_time = 0;
-  for (std::uint64_t seed = 0; seed < histories; ++seed) {
-    const History h = random_transactions<M>(seed, seed % 2);
-    std::string text;
-    for (const Operation& o : h.operations) text += transaction_text(o) + "\n";
-    INFO(text);
-    const bool strict = Permutations<M>(h).any(), sessions = Permutations<M>(h, true).any(),
-               serializable = Permutations<M>(without_time(h)).any();
-    for (const auto& [level, any] :
-         {std::pair(Isolation::StrictSerializable, strict), std::pair(Isolation::SessionSerializable, sessions),
-          std::pair(Isolation::Serializable, serializable)}) {
-      const Isolated i = isolated(h, model_of<M>(), level);
-      REQUIRE(i.verdict != Verdict::Inconclusive);
-      if (i.verdict == Verdict::Violated) {
-        INFO(i.anomalies[0].name << "\n" << i.anomalies[0].story);
-        CHECK_FALSE(any);
-      }
-      if (complete && !any) CHECK(i.verdict == Verdict::Violated);
-      missed += i.verdict == Verdict::Ok && !any;
-      if (level == Isolation::StrictSerializable && !any) ++bad_in_time, missed_in_time += i.verdict == Verdict::Ok;
-      (any ? good : bad) += 1;
-    }
-  }
-  std::printf("%-15s %5llu with an order, %5llu without, %llu of them missed (%llu in real time)\n", M::name.data(),
-              static_cast<unsigned long long>(good), static_cast<unsigned long long>(bad),
-              static_cast<unsigned long long>(missed), static_cast<unsigned long long>(missed_in_time));
-  CHECK(missed_in_time * 50 < bad_in_time);
-  CHECK(good > histories / 10);
-  CHECK(bad > histories / 10);
+TEST_CASE("the second read of a register is a dependency too") {
+  const auto& registers = model_of<ReadWriteRegisters>();
+  CHECK(
+      worst(at_once({"ok [[:w :m 8] [:r :n 9]]", "ok [[:w :n 9] [:r :m nil] [:r :m 8]]"}, registers), registers).name ==
+      "G1c");
 }
 
-}  // namespace
-
-TEST_CASE("a history of lists has an anomaly if and only if no order of its transactions explains it") {
-  compare_with_orders<ListAppend>(4000, true);
+TEST_CASE("read uncommitted allows that a transaction without answer has aborted, although it was read") {
+  const History h = at_once({"info [[:append :q 4] [:append :q 6]]", "ok [[:append :q 5]]", "ok [[:r :q [4 5]]]"});
+  CHECK(worst(h).keeps == Isolation::ReadUncommitted);
+  CHECK(isolated(h, model_of<ListAppend>(), Isolation::ReadCommitted).anomalies.at(0).forbidden_from ==
+        Isolation::ReadCommitted);
 }
 
-TEST_CASE("registers have an anomaly only if no order explains them, and nearly always if none does in real time") {
-  compare_with_orders<ReadWriteRegisters>(4000, false);
+TEST_CASE("strong session snapshot isolation allows write skew, but no client may miss its own write") {
+  const Isolation level = *isolation_named("strong-session-snapshot-isolation");
+  History h = at_once({"ok [[:r :a []] [:append :b 1]]", "ok [[:r :b []] [:append :a 1]]"});
+  h.returns(h.invoke(2, "txn", steps_of("append", "c", 1)), steps_of("append", "c", 1));
+  CHECK(isolated(h, model_of<ListAppend>(), level).verdict == Verdict::Ok);
+  h.returns(h.invoke(2, "txn", steps_of("r", "c", {})), steps_of("r", "c", {}));
+  const Isolated i = isolated(h, model_of<ListAppend>(), level);
+  REQUIRE(i.anomalies.size() == 1);
+  CHECK(i.anomalies[0].name == "G-single-process");
+  CHECK(isolation_named("strong-session-serializable") == Isolation::SessionSerializable);
 }
 
 TEST_CASE("a hundred thousand transactions are judged in linear time") {

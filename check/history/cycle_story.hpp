@@ -1,0 +1,15 @@
+// cycle_story.hpp: a cycle of transactions, for people.
+#pragma once
+#include <string>
+
+#include "check/history/dependency_graph.hpp"
+#include "check/history/history.hpp"
+
+namespace faultline::history {
+
+/// The transactions of a cycle, and why each one comes before the next. Each line ends with a newline.
+std::string story_of(const History&, const Cycle&);
+/// The name that Adya and the authors of Elle gave a cycle, such as "G-single-realtime".
+std::string cycle_name(const Cycle&);
+
+}  // namespace faultline::history
