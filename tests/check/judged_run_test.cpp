@@ -14,7 +14,8 @@
 namespace faultline::testing {
 using namespace std::chrono_literals;
 
-/// Perfect links that gather messages for two seconds. The period is a constant, so no parameter tells of it.
+/// Perfect links that gather messages for two seconds. The period is a constant, so no parameter tells of it. They
+/// forget the messages to process 2.
 struct GatheringLink {
   using Port = PerfectLink;
   static constexpr About about{.title = "Gathering",
@@ -34,7 +35,9 @@ struct GatheringLink {
   std::map<ProcessId, std::vector<Payload>> waiting;
 
   void on(Context& pl, const Start&) { pl.set_timer(2s, Now{}); }
-  void on(Context&, const PerfectLink::Send& e) { waiting[e.to].push_back(e.message); }
+  void on(Context&, const PerfectLink::Send& e) {
+    if (e.to != ProcessId{2}) waiting[e.to].push_back(e.message);
+  }
   void on(Context& pl, const Now&) {
     for (auto& [to, all] : waiting)
       if (!all.empty()) pl.send(to, Data{std::exchange(all, {})});
@@ -113,6 +116,15 @@ TEST_CASE("a message that never comes is missing, however short the run was") {
     const JudgedRun never = run(over("ForgetfulLink", until));
     CHECK(find(never, "LINKVAL").verdict == Verdict::Violated);
   }
+}
+
+TEST_CASE("a run does not go on again after an extension in which nothing more has arrived") {
+  const JudgedRun lost = run(R"({"processes": 3, "protocol": "testing::GatheringLink", "until": "1500ms",
+      "workload": [{"by": 0, "to": 1, "at": "100ms"}, {"by": 0, "to": 2, "at": "100ms"}]})");
+  CHECK(find(lost, "LINKVAL").verdict == Verdict::Violated);
+  REQUIRE(lost.went_on_until);
+  CHECK(*lost.went_on_until > Time(240s));  // the first extension of 60 s brought a message, so a second one followed
+  CHECK(*lost.went_on_until < Time(250s));
 }
 
 TEST_CASE("what a run is does not depend on whether it goes on") {

@@ -181,6 +181,11 @@ bool violate(Script<StateMachine>& h, std::string_view check) {
   return check == "SM-SAME";
 }
 bool violate(Script<TextStore>& h, std::string_view check) {
+  if (check == "VISIBLE") {
+    h.at(10, p0, TextStore::Execute{KeyValue::Put{"k", "a"}}).at(20, p0, TextStore::Output{Done{}});
+    h.at(900, p1, TextStore::Execute{KeyValue::Get{"k"}}).at(910, p1, TextStore::Output{Siblings{}});
+    return true;
+  }
   h.at(10, p0, TextStore::Execute{KeyValue::Get{"k"}});
   if (check == "NOCREATE") h.at(20, p0, TextStore::Output{Siblings{{"a"}}});
   return true;
@@ -196,6 +201,10 @@ bool violate(Script<ObjectStore>& h, std::string_view check) {
 bool violate(Script<ConvergentObject>& h, std::string_view check) {
   using P = ConvergentObject;
   if (check == "NOCREATE") return h.at(20, p1, P::Changed{{{p0, 1}}, a}), true;
+  if (check == "VALUE") {
+    h.at(10, p0, P::Update{Counter::Add{2}}).at(10, p0, P::Changed{{{p0, 1}}, Counter::Value{1}});
+    return true;
+  }
   h.at(10, p0, P::Update{a}).at(10, p0, P::Changed{{{p0, 1}}, a});
   if (check == "SPREAD") return true;
   h.at(20, p1, P::Changed{{{p0, 1}}, b});
@@ -278,9 +287,10 @@ template <class... P> void judge_all(types<P...>) { (judge_port<P>(), ...); }
 
 TEST_CASE("every property of every port can hold, break, prove nothing and stay unjudged") { judge_all(TriedPorts{}); }
 
-TEST_CASE("a checker that judges what its port does not promise is our mistake") {
+TEST_CASE("a checker that judges what its port does not promise is refused by name") {
   Tally tally;
   tally.judged("AGREE");
   CHECK_THROWS_WITH(tally.findings(detail::port_info<BestEffortBroadcast>(), Needs::None, {}),
-                    "a checker judges AGREE, which BestEffortBroadcast does not promise");
+                    Catch::StartsWith("the checker of BestEffortBroadcast judges the unknown property \"AGREE\"") &&
+                        Catch::Contains("(BestEffortBroadcast has VALALL, NODUP and NOCREATE)"));
 }

@@ -1,0 +1,131 @@
+// The rules by which a run has made no progress, on a port that no other code knows, and on real services.
+#include "check/progress.hpp"
+
+#include "check/judged_run.hpp"
+#include "check/tally_of.hpp"
+#include "check/unknown_property.hpp"
+#include "sim/scenario/read.hpp"
+#include "tests/faults/conformance.hpp"
+
+using namespace faultline;
+
+namespace {
+
+template <Usage port_usage> struct Shelf {
+  struct Fill {};
+  struct Look {};
+  struct Here {};
+  struct Busy {};
+  using Requests = types<Fill, Look>;
+  using Indications = types<Here, Busy>;
+  static constexpr Property properties[] = {{"S1", "PREFIX", PropertyKind::Safety, "It keeps the order."}};
+  static constexpr std::array<const Type*, 2> requests{&type_of<Fill>, &type_of<Look>};
+  static constexpr std::array<const Type*, 2> indications{&type_of<Here>, &type_of<Busy>};
+  static constexpr PortInfo info{"Shelf", 1, "", "", properties, requests, indications, "", {}, port_usage};
+};
+
+/// Has the service made progress in this story? Each letter is one request, 10 ms after the one before: `s` is served,
+/// `r` is refused, and `m` gets no answer. Capitals are another kind of request. `1` changes to the second client, `0`
+/// back, `|` is the last fault, and `+` is an extension that serves the last request.
+template <Usage usage = Usage::Sequential> bool makes_progress(const std::string& story) {
+  using Port = Shelf<usage>;
+  using namespace std::chrono_literals;
+  know_refusal<typename Port::Busy>();
+  Progress progress(Port::info, 2, 2);
+  RunFacts run;
+  run.processes = 2;
+  run.correct = {true, true};
+  run.crashed = {false, false};
+  run.end = Time(10s);
+  Observation o;
+  const auto see = [&](bool request, const Type* type) {
+    o.request = request;
+    o.type = type;
+    progress.see(o);
+  };
+  for (const char c : story) {
+    o.at += 10ms;
+    if (c == '0' || c == '1') o.process = ProcessId{c == '1' ? 1u : 0u};
+    else if (c == '|') run.last_disturbance = o.at;
+    else if (c == '+') {
+      run.extension = run.end - o.at;
+      o.at += 10ms;
+      see(false, Port::indications[0]);
+    } else {
+      see(true, Port::requests[c < 'a' ? 1 : 0]);
+      if (c != 'm' && c != 'M') see(false, Port::indications[c == 'r' || c == 'R' ? 1 : 0]);
+    }
+  }
+  std::vector<Finding> findings{{.port = "Shelf", .check = "PREFIX", .verdict = Verdict::Ok}};
+  progress.judge(findings, run);
+  return verdict(findings) == Verdict::Ok;
+}
+
+template <const char* name>
+concept CompilesAsProperty =
+    requires { typename std::bool_constant<PropertyOf<Shelf<Usage::Free>>(name).check.empty()>; };
+constexpr char right_name[] = "PREFIX", misspelt_name[] = "PREFX";
+static_assert(CompilesAsProperty<right_name> && !CompilesAsProperty<misspelt_name>);
+
+/// The outermost finding that says "no progress", as "RESP: why". Empty if there is none.
+std::string lack_of_progress(const std::string& text) {
+  test::our_algorithms();
+  know_checkers();
+  const Scenario s = std::get<Scenario>(read_scenario(text, "a test"));
+  for (const Finding& f : judged_run(s, deploy(s)).findings)
+    if (f.module.empty() && f.reason == Reason::NoProgress) return f.check + ": " + f.text;
+  return "";
+}
+
+}  // namespace
+
+TEST_CASE("a service makes progress if it refuses only now and then, or only during faults") {
+  for (const char* story : {"", "s", "rrrs", "srrrrrrrrrrrr|s", "srrrrrrrrrrrr|", "s|rr", "s|srrrrrrrrr", "sRR"}) {
+    INFO(story);
+    CHECK(makes_progress(story));
+  }
+  CHECK(makes_progress<Usage::Free>("smmmmmmmmm"));
+  CHECK(makes_progress<Usage::Free>("smmmmmmmmmms"));
+}
+
+TEST_CASE("a service makes no progress if it never serves, or stops to serve a kind of request or a client") {
+  for (const char* story :
+       {"m", "r", "s|rrr", "srr|r", "s|srrrrrrrrrr", "RRR|s", "sS|RsRsRs", "sm", "s1rrrrr0s1rrrrr0s", "s|rrrm+"}) {
+    INFO(story);
+    CHECK_FALSE(makes_progress(story));
+  }
+  CHECK_FALSE(makes_progress<Usage::Free>("m"));
+  CHECK_FALSE(makes_progress<Usage::Free>("smmmmmmmmmm"));
+}
+
+TEST_CASE("a store that lacks a holder makes no progress") {
+  CHECK(lack_of_progress(R"({"processes": 5, "protocol": "CodedStore", "until": "20s",
+      "workload": [{"request": "Store", "by": [0, 1, 2, 3], "start": "1s", "think": "100ms", "count": 10}],
+      "faults": [{"at": "100ms", "fault": "crash", "target": 4}]})") ==
+        "RESP: none of the 40 requests was served; the service refused or gave up 40");
+}
+
+TEST_CASE("gossip that reaches no other process makes no progress") {
+  const auto gossip = [](const std::string& loss) {
+    return R"({"processes": 5, "protocol": "AntiEntropy", "until": "2s", "workload": [{"by": 0, "at": "10ms"}],
+        "network": {"loss": ")" +
+           loss + "\"}}";
+  };
+  CHECK(lack_of_progress(gossip("100%")) == "PROGRESS: the only request was not served");
+  CHECK(lack_of_progress(gossip("10%")) == "");
+}
+
+TEST_CASE("a misspelt property is refused by name, and a tally that knows its port takes the right names") {
+  using Port = Shelf<Usage::Free>;
+  TallyOf<Port> tally;
+  tally.judged("PREFIX");
+  tally.open("PREFIX", Reason::Blocked, [] { return "it waits"; });
+  tally.broken("PREFIX", 1, [] { return Violation{"forked", "it forked"}; });
+  CHECK(tally.findings(Port::info, Needs::None, {}).at(0).text == "it forked");
+  Tally& plain = tally;
+  plain.judged("PREFX");
+  CHECK_THROWS_WITH(plain.findings(Port::info, Needs::None, {}),
+                    Catch::Contains(R"(unknown property "PREFX"; did you mean "PREFIX"?)"));
+  CHECK(tells_of_unknown_property("with seed 1: " + unknown_property("PREFX", "Shelf", Port::properties)));
+  CHECK_FALSE(tells_of_unknown_property("no such reason"));
+}
