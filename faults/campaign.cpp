@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "faults/coverage.hpp"
+#include "faults/process_end.hpp"
 #include "sim/core/codec.hpp"
 
 namespace faultline {
@@ -76,7 +77,7 @@ class Planner {
 
   bool needs_coverage(std::uint64_t run) const { return strategy_of(run) == Strategy::Guided; }
   Recipe recipe(std::uint64_t run) const {
-    const std::uint64_t seed = options_.seed + run;
+    const std::uint64_t seed = seed_of_run(options_, run);
     Recipe fresh{seed, strategy_of(run) == Strategy::Priorities, {}};
     if (strategy_of(run) != Strategy::Guided) return fresh;
     const auto known = known_to(run);
@@ -214,6 +215,14 @@ std::string_view name_of(Strategy strategy) {
   throw std::logic_error("no such strategy");
 }
 
+std::uint64_t seed_of_run(const FuzzOptions& options, std::uint64_t run) {
+  return run > 0 && options.second_seed ? *options.second_seed + (run - 1) : options.seed + run;
+}
+
+std::uint64_t independent_second_seed(std::uint64_t seed) {
+  return seed == 1 ? 2 : Key(seed, stream("campaign")).value >> 12;  // small enough for each reader of JSON
+}
+
 Scenario FuzzTarget::make(const Recipe& recipe) const {
   GenerateOptions options;
   options.swarm = !recipe.priorities;
@@ -244,12 +253,19 @@ FuzzReport fuzz(const FuzzTarget& target, const FuzzOptions& options) {
 FuzzReport fuzz(const FuzzOptions& options, WorkerPool& workers) { return Campaign(options, workers).run(); }
 
 Trial try_in_worker(const Scenario& scenario, const TrialOptions& options, const WorkLimits& limits) {
+  const SharedWithForks<std::uint64_t> events;
+  TrialOptions counting = options;
+  counting.after_event = [&](const Simulator& run) {
+    *events = run.counts().events;
+    if (options.after_event) options.after_event(run);
+  };
   Workers one(
-      1, [&](std::string_view) { return codec::encode(try_within_limits(scenario, options).failures); }, limits);
+      1, [&](std::string_view) { return codec::encode(try_within_limits(scenario, counting).failures); }, limits);
   one.give(0, {});
   std::vector<Answer> answers;
   while (answers.empty()) answers = one.wait(std::chrono::milliseconds(100));
   Trial trial;
+  trial.counts.events = *events;
   if (answers.front().how != Answer::How::Done) trial.failures = {failure_of(answers.front())};
   else trial.failures = codec::decode<std::vector<Failure>>(answers.front().text).value();
   return trial;

@@ -66,7 +66,14 @@ struct FuzzOptions {
   const std::atomic<bool>* stop = nullptr;
   std::function<void(const FuzzReport&)> progress{};  ///< called a few times a second
   WorkLimits limits{};
+  std::optional<std::uint64_t> second_seed{};  ///< of the second run; the next runs count up from it. Default: seed + 1
 };
+
+/// The seed of the run with this number, from 0.
+std::uint64_t seed_of_run(const FuzzOptions&, std::uint64_t run);
+/// A `second_seed` with which campaigns of different seeds practically never share a run after their first one. It is 2
+/// for the seed 1, and otherwise a random number below 2^52.
+std::uint64_t independent_second_seed(std::uint64_t seed);
 
 /// Runs a campaign with its own workers. No other thread may run then.
 FuzzReport fuzz(const FuzzTarget&, const FuzzOptions&);

@@ -42,9 +42,12 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
   trial.interrupted = run.ended == EndReason::Interrupted;
   trial.failure_code = run.failure_code;
   for (const auto& name : options.properties) trial.judged += std::ranges::count(checks_of_any_run, name);
+  // A service that does nothing violates no safety property, so such a run proves nothing.
+  const bool has_served = std::ranges::none_of(
+      run.findings, [](const Finding& f) { return f.module.empty() && f.reason == Reason::NoProgress; });
   for (const Finding& finding : run.findings) {
     if (!is_wanted(finding.check, options)) continue;
-    if (!finding.port.empty()) trial.judged += finding.judged;
+    if (has_served && !finding.port.empty()) trial.judged += finding.judged;
     if (finding.verdict != Verdict::Violated) continue;
     if (finding.kind == PropertyKind::Liveness && !options.liveness) continue;
     trial.failures.push_back(failure_of(finding));

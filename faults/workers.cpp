@@ -13,10 +13,11 @@
 #include <algorithm>
 #include <csignal>
 #include <cstring>
-#include <ctime>
 #include <sstream>
 #include <stdexcept>
 #include <system_error>
+
+#include "faults/process_end.hpp"
 
 namespace faultline {
 namespace {
@@ -80,24 +81,6 @@ void limit_memory(std::uint64_t more) {
   const rlim_t most = memory_in_use() + more;
   const rlimit limit{most, most};
   setrlimit(RLIMIT_DATA, &limit);
-}
-
-/// The CPU time that the process has used.
-std::chrono::nanoseconds cpu_time(pid_t process) {
-  clockid_t clock;
-  timespec time{};
-  if (clock_getcpuclockid(process, &clock) == 0) clock_gettime(clock, &time);
-  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
-
-/// The last line of the file.
-std::string last_line(int file) {
-  const auto size = lseek(file, 0, SEEK_END);
-  const auto from = std::max<off_t>(0, size - 2000);
-  std::string text(static_cast<std::size_t>(size - from), '\0');
-  if (pread(file, text.data(), text.size(), from) < 0) return {};
-  while (text.ends_with('\n')) text.pop_back();
-  return text.substr(text.rfind('\n') + 1);
 }
 
 }  // namespace
@@ -261,8 +244,7 @@ Answer Workers::end(Worker& w, bool hung) {
   } else {
     answer.code = WIFSIGNALED(status) ? "signal-" + std::to_string(WTERMSIG(status))
                                       : "exit-" + std::to_string(WEXITSTATUS(status));
-    answer.text = WIFSIGNALED(status) ? std::string("ended by the signal ") + strsignal(WTERMSIG(status))
-                                      : "the process exited with code " + std::to_string(WEXITSTATUS(status));
+    answer.text = describe_end(status);
     if (const auto said = last_line(w.errors); !said.empty()) answer.text += ": " + said;
   }
   close(w.socket);

@@ -1,6 +1,7 @@
 #!/bin/sh
-# ci.sh [TIME]: what a build server does. Builds the lock, runs its scenario, and looks for faults that break it, for
-# ten minutes or for TIME. The folder results/ then has the reports and, if something failed, the scenario and its page.
+# ci.sh [TIME]: what a build server does. Builds the lock, runs its saved failures and its scenario, and looks for
+# faults that break it, for ten minutes or for TIME. The folder results/ then has the reports and, if something failed,
+# the scenario and its page.
 set -eu
 cmake -B build
 cmake --build build
@@ -8,11 +9,16 @@ rm -rf results
 mkdir results
 
 code=0
+if [ -d regressions ]; then
+  build/lock run regressions --regression --junit results/regressions.xml || code=$?
+fi
 build/lock run lock.json --junit results/run.xml || code=$?
 if [ $code -ne 0 ]; then
   build/lock report lock.json --out results/run.html || true
 fi
-build/lock fuzz lock.json --for "${1:-10m}" --out results/failures --junit results/fuzz.xml || code=$?
+seed=${BUILD_NUMBER:-${GITHUB_RUN_NUMBER:-${CI_PIPELINE_IID:-}}}
+build/lock fuzz lock.json --seed "${seed:-1}" --for "${1:-10m}" \
+  --out results/failures --junit results/fuzz.xml || code=$?
 if [ -d results/failures ]; then
   build/lock report results/failures --out results/failures.html
 fi

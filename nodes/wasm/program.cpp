@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -59,6 +60,17 @@ std::string text_of(wasm_trap_t* trap) {
   return is_known ? texts[code] : "it made an illegal operation";
 }
 
+/// Wasmtime learns of a trap by a signal. It sets its handlers only once, and a worker of a campaign resets them. So
+/// the first call remembers them, and each later call sets them again.
+void keep_trap_handlers() {
+  static const auto handlers = [] {
+    std::map<int, struct sigaction> all;
+    for (int signal : {SIGSEGV, SIGBUS, SIGILL, SIGFPE}) sigaction(signal, nullptr, &all[signal]);
+    return all;
+  }();
+  for (const auto& [signal, action] : handlers) sigaction(signal, &action, nullptr);
+}
+
 wasm_engine_t* engine() {
   static wasm_engine_t* const engine = [] {
     const Wasmtime& w = wasmtime();
@@ -72,6 +84,7 @@ wasm_engine_t* engine() {
     w.wasmtime_config_parallel_compilation_set(config, false);
     return w.wasm_engine_new_with_config(config);
   }();
+  keep_trap_handlers();  // each process of a run asks for the engine when it starts
   return engine;
 }
 

@@ -7,6 +7,8 @@
 #include <new>
 #include <typeinfo>
 
+#include "sim/process/handler_call.hpp"
+
 namespace faultline {
 
 std::string name_of(const FailureCode& code) {
@@ -25,6 +27,8 @@ std::string name_of(const FailureCode& code) {
       return "time-stands-still";
     case FailureKind::WrongSchedule:
       return "wrong-schedule";
+    case FailureKind::Crash:
+      return "crash";
   }
   throw std::logic_error("no such kind of failure");
 }
@@ -40,6 +44,7 @@ static std::string type_name(const std::exception& e) {
 FailureCode code_of(const std::exception& e) {
   if (dynamic_cast<const std::bad_alloc*>(&e)) return {FailureKind::OutOfMemory};
   if (dynamic_cast<const NondeterminismError*>(&e)) return {FailureKind::Nondeterminism};
+  if (dynamic_cast<const HandlerCrash*>(&e)) return {FailureKind::Crash};
   return {FailureKind::Exception, type_name(e)};
 }
 

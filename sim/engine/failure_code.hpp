@@ -15,6 +15,7 @@ enum class FailureKind : std::uint8_t {
   TooManyEvents,    ///< there is no room for more pending events
   TimeStandsStill,  ///< events cause other events without end, and no simulated time passes
   WrongSchedule,    ///< an event of the schedule is not possible
+  Crash,            ///< a handler would have ended the program, or would not have ended (HandlerCrash)
 };
 
 struct FailureCode {
@@ -22,8 +23,8 @@ struct FailureCode {
   std::string exception{};  ///< if a handler threw: the type, such as "std::runtime_error"
   bool operator==(const FailureCode&) const = default;
 };
-/// Returns "exception-std::runtime_error", "out-of-memory", "nondeterminism", "too-many-events", "time-stands-still" or
-/// "wrong-schedule", and "" for None.
+/// Returns "exception-std::runtime_error", "out-of-memory", "nondeterminism", "too-many-events", "time-stands-still",
+/// "wrong-schedule" or "crash", and "" for None.
 std::string name_of(const FailureCode&);
 
 /// Two copies of a process have handled the same events, and differ.

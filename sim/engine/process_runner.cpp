@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "sim/engine/engine.hpp"
+#include "sim/process/handler_call.hpp"
 
 namespace faultline {
 
@@ -156,7 +157,7 @@ void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
   }
   const RecordId cause = engine_.scheduler.record(delivery);
   const ProcessId from = has_twins_ ? engine_.deployment.identity(e.from) : e.from;
-  take_step(p, cause, [&](Process& process, Step& step) { process.receive(step, from, e.bytes); });
+  take_step(p, cause, [&](Process& process, Step& step) { receive_watched(process, step, from, e.bytes); });
 }
 
 /// Handles the events that wait, until there are none, or until the process is busy, paused or down.

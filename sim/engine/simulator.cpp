@@ -47,7 +47,9 @@ void Engine::end(EndReason reason) {
 
 void Engine::fail(ProcessId p, RecordId cause, FailureCode code, std::string_view what) {
   failure_code = std::move(code);
-  failure = p == nobody ? std::string(what) : "process " + std::to_string(index(p)) + ": " + std::string(what);
+  const bool is_crash = failure_code.kind == FailureKind::Crash;
+  const std::string when = is_crash ? " at " + json::to_text(scheduler.now().time_since_epoch()) : "";
+  failure = p == nobody ? std::string(what) : "process " + std::to_string(index(p)) + when + ": " + std::string(what);
   scheduler.record({.at = scheduler.now(), .cause = cause, .kind = Kind::Failure, .process = p, .body = what});
   end(EndReason::Failed);
 }

@@ -1,6 +1,7 @@
 // Carries out the effects of a step: stores, messages, timers and indications.
 #include "sim/engine/engine.hpp"
 #include "sim/engine/process_runner.hpp"
+#include "sim/process/unlisted.hpp"
 
 namespace faultline {
 
@@ -38,6 +39,9 @@ void ProcessRunner::release_effects(SimulatedProcess& p, const Step& step, const
                                   .process = p.id,
                                   .path = e.module->path(),
                                   .body = step.text(e)});
+        if (e.kind == Effect::Kind::Note || engine_.facts.known.corrupted > 0 || engine_.options.environment) break;
+        if (const auto mistake = explain_unlisted(e, engine_.deployment))
+          return engine_.fail(p.id, cause.id, std::logic_error(*mistake));
         break;
       case Effect::Kind::Store:
         break;  // store() has done it

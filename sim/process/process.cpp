@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/process/handler_call.hpp"
+
 namespace faultline {
 
 Process::Process(std::shared_ptr<const Stack> stack) : stack_(std::move(stack)) {
@@ -117,7 +119,11 @@ void Process::request(Step& step, const RequestInfo& info, std::string_view byte
   step.add_unreadable(*root_.get(), "a request that cannot be read");
 }
 
-void Process::wake(Step& step, std::string_view wire) { handle_input(step, false, wire); }
+void Process::wake(Step& step, std::string_view wire) {
+  const HandlerCall call(step, [&] { return describe_handler(*this, wire, nobody); });
+  step.sender_ = nobody;
+  handle_input(step, false, wire);
+}
 
 Module* Process::find(std::string_view path, Process* maker, Step* step, bool& readable,
                       std::string_view* entry) const {

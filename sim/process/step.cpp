@@ -1,6 +1,9 @@
 #include "sim/process/step.hpp"
 
+#include "sim/process/handler_call.hpp"
 #include "sim/process/process.hpp"
+#include "sim/process/transport.hpp"
+#include "sim/process/unlisted.hpp"
 
 namespace faultline {
 
@@ -31,6 +34,17 @@ void Step::run() {
 
 void Step::dispatch(const LocalEvent& event) {
   Module& m = *event.target;
+  const HandlerCall call(*this, [&] {
+    if (event.kind == LocalEvent::Start) return describe_handler(m, "its start");
+    if (event.kind == LocalEvent::Recover) return describe_handler(m, "its restart");
+    if (event.kind == LocalEvent::Joined) return describe_handler(m, "Joined");
+    if (event.type) return describe_handler(m, describe_event(*event.type, event.value));
+    if (event.kind != LocalEvent::Carried)
+      return describe_handler(m, describe_input(incoming_.type, incoming_.body, sender_));
+    const auto& delivered = *static_cast<const Transport::Deliver*>(event.value);
+    const Payload message = delivered.message.as<Carried>().value().message;
+    return describe_handler(m, describe_input(message.type(), message.bytes(), delivered.from));
+  });
   Context ctx(*this, m);
   switch (event.kind) {
     case LocalEvent::Start:
@@ -118,6 +132,10 @@ void Step::add_unhandled(const Module& at, std::uint32_t type, const Module* fro
   text.append(" cannot read ").append(known ? known->name : "a message of unknown type");
   if (from) text.append(" from ").append(from->algorithm().name);
   add_unreadable(at, text);
+  if (!from) return note_if_unlisted(effects.back(), type, sender_ == nobody && type == incoming_.type);
+  for (const LocalEvent& event : queue_)
+    if (event.kind == LocalEvent::Indication && event.target == &at && event.source == from && event.type->id == type)
+      note_if_unlisted(effects.back(), *event.type, event.value);
 }
 
 void Step::retire(std::unique_ptr<Module> module) {

@@ -27,8 +27,8 @@ TEST_CASE("a campaign for each algorithm inside its model finds nothing", "[surv
       FuzzTarget target;
       target.algorithm = algorithm;
       const FuzzReport report = fuzz(target, options);
-      std::cerr << "faultline fuzz " << algorithm->name << " --seed " << options.seed << " --runs " << runs << ": "
-                << report.events << " events\n";
+      std::cerr << "faultline fuzz " << algorithm->name << " --seeds-from " << options.seed << " --runs " << runs
+                << ": " << report.events << " events\n";
       for (const Bug& bug : report.bugs) UNSCOPED_INFO(name_of(bug.failure) << ": " << bug.failure.text);
       CHECK(report.bugs.empty());
       CHECK(report.runs == options.runs);

@@ -24,6 +24,7 @@ file(COPY ${work}/prefix/share/faultline/examples/lock DESTINATION ${work})
 set(ENV{CMAKE_PREFIX_PATH} ${work}/prefix)
 set(ENV{CMAKE_GENERATOR} Ninja)
 set(ENV{CXX} ${compiler})
+set(ENV{BUILD_NUMBER} 1)
 run(${CMAKE_COMMAND} -B build)
 run(${CMAKE_COMMAND} --build build)
 
@@ -63,3 +64,15 @@ file(SIZE ${work}/lock/results/failures.html size)
 if(size LESS 100000)
   message(FATAL_ERROR "results/failures.html has only ${size} bytes")
 endif()
+
+# The failure is committed, and the next build runs it first.
+file(COPY ${work}/lock/results/failures/lock-MUTEX.json DESTINATION ${work}/lock/regressions)
+set(ENV{BUILD_NUMBER} 2)
+execute_process(COMMAND ./ci.sh 10m WORKING_DIRECTORY ${work}/lock OUTPUT_VARIABLE output ERROR_VARIABLE output
+  RESULT_VARIABLE result)
+if(NOT result EQUAL 1)
+  message(FATAL_ERROR "ci.sh with a saved failure ended with ${result}, expected was 1:\n${output}")
+endif()
+expect("from seed 2")
+file(READ ${work}/lock/results/regressions.xml output)
+expect("not fixed: MUTEX is violated")

@@ -67,6 +67,17 @@ TEST_CASE("what a campaign has found, no other one overwrites") {
   CHECK_FALSE(std::filesystem::exists(folder / "found/FloodingConsensus-CAGR-3.json"));
 }
 
+TEST_CASE("campaigns with neighbouring seeds search other runs, and --seeds-from goes on with a campaign") {
+  const auto events = [](const std::string& options) {
+    return json::parse(call("fuzz BasicBroadcast --jobs 1 --json " + options).out)["events"].get<std::uint64_t>();
+  };
+  const std::uint64_t first = events("--runs 1"), rest = events("--seeds-from 2 --runs 19");
+  CHECK(events("--seed 1 --runs 20") == first + rest);
+  CHECK(events("--seed 2 --runs 19") != rest);
+  CHECK(events("--seed 2 --runs 1") == events("--seeds-from 2 --runs 1"));
+  CHECK(events("--seed 2 --runs 20") != events("--seed 2 --runs 1") + events("--seed 3 --runs 19"));
+}
+
 TEST_CASE("where nothing can be written, nothing is begun, and what is read is not written to") {
   const Folder folder;
   const std::string input = folder / "in.json", text = read("scenarios/first.json");

@@ -10,7 +10,6 @@
 #include "faults/shrink.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/json_text.hpp"
 #include "sim/scenario/maelstrom.hpp"
 #include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
@@ -22,6 +21,7 @@
 #include "tools/report/json_version.hpp"
 #include "tools/report/junit.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/fuzz_target.hpp"
 #include "tools/run/load.hpp"
 #include "tools/trace/text.hpp"
 
@@ -32,8 +32,6 @@ using nlohmann::ordered_json;
 using std::chrono::milliseconds;
 
 const std::vector<std::string> known_models = {"inside", "outside"};
-/// The latest version of model files that this build reads.
-constexpr std::uint64_t model_file_version = 1;
 
 /// A bug and its scenario, made small.
 struct Kept {
@@ -41,67 +39,6 @@ struct Kept {
   Shrunk shrunk;
   std::string file;  ///< empty: it could not be written
 };
-
-/// Reads a file such as {"crashes": 2, "late": true}. Reports an error and returns nothing if it is wrong.
-std::optional<CustomModel> read_model(const std::string& file, Console& console) {
-  auto read = read_file(file);
-  if (auto* problem = std::get_if<Problem>(&read)) {
-    print_problems({*problem}, console);
-    return std::nullopt;
-  }
-  const std::string& text = std::get<std::string>(read);
-  if (const auto problem = check_version(text, file, model_file_version)) {
-    print_problems({*problem}, console);
-    return std::nullopt;
-  }
-  const auto value = json::parse(without_default_version(text));
-  CustomModel model;
-  std::string allowed = "a JSON object";
-  if (value && json::get(*value, model, allowed)) return model;
-  complain(file + " is no model: allowed is " + allowed, console);
-  return {};
-}
-
-/// A scenario for a program that was written for Maelstrom.
-std::string scenario_of_program(const FuzzArguments& arguments) {
-  // Requests that must spread end with the faults, because a later request often repairs what a fault has lost.
-  const MaelstromWorkload* const known = find_workload(arguments.workload);
-  const bool spreads = known && catalog().algorithm(known->algorithm)->port->usage == Usage::Free;
-  return R"({"processes": 5, "network": {"latency": ["1ms", "10ms"]}, "until": "5s", "protocol": {"maelstrom": )" +
-         json_text::quote(arguments.target) + R"(, "workload": )" + json_text::quote(arguments.workload) +
-         (spreads ? R"(}, "workload": [{"rate": "5/s", "count": 4}]})" : "}}");
-}
-
-/// The algorithm or the scenario file of that name. Reports an error and returns nothing if there is none.
-std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& console) {
-  FuzzTarget target;
-  target.outside = arguments.model == "outside";
-  if (arguments.model != "inside" && !target.outside) {
-    target.custom = read_model(arguments.model, console);
-    if (!target.custom) return {};
-  }
-  target.algorithm = catalog().algorithm(arguments.target);
-  if (target.algorithm) return target;
-  const bool is_file = arguments.target == "-" || std::filesystem::exists(arguments.target);
-  if (!is_file && arguments.target.find_first_of("/.") == std::string::npos) {
-    complain("there is no algorithm and no file \"" + arguments.target + "\"" + algorithm_like(arguments.target) +
-                 "; `faultline list protocols` lists the algorithms",
-             console);
-    return {};
-  }
-  auto read =
-      arguments.workload.empty() ? load(arguments.target) : load_text(scenario_of_program(arguments), arguments.target);
-  if (auto* wrong = std::get_if<std::vector<Problem>>(&read)) {
-    print_problems(*wrong, console);
-    return std::nullopt;
-  }
-  target.scenario = std::get<Loaded>(read).scenario;
-  std::string& name = target.scenario->name;
-  if (name.empty())
-    name = arguments.target == "-" ? "scenario" : std::filesystem::path(arguments.target).stem().string();
-  if (has_schedule(*target.scenario, console)) return std::nullopt;
-  return target;
-}
 
 class FuzzRun {
  public:
@@ -134,9 +71,14 @@ class FuzzRun {
 
  private:
   std::uint64_t runs() const { return arguments_.runs.value_or(10'000); }  // without --for
+  /// Options in which only the seeds are set.
+  FuzzOptions seeds() const {
+    if (arguments_.seeds_from) return {.seed = *arguments_.seeds_from};
+    return {.seed = arguments_.seed, .second_seed = independent_second_seed(arguments_.seed)};
+  }
   FuzzOptions options() {
-    FuzzOptions options;
-    options.seed = arguments_.seed, options.properties = arguments_.properties;
+    FuzzOptions options = seeds();
+    options.properties = arguments_.properties;
     options.keep_going = arguments_.keep_going;
     for (Strategy strategy : all_strategies)
       if (name_of(strategy) == arguments_.strategy) options.strategy = strategy;
@@ -159,7 +101,7 @@ class FuzzRun {
     console_.out << console_.paint(Style::Bold, printable(title_)) << ": ";
     if (arguments_.time) console_.out << "runs for " << time_text(*arguments_.time);
     else console_.out << counted(runs(), "run");
-    console_.out << " from seed " << arguments_.seed << ", "
+    console_.out << " from seed " << seeds().seed << ", "
                  << (target_.custom ? "model " + arguments_.model : arguments_.model + " its model") << ", "
                  << arguments_.strategy << std::endl;
   }
@@ -238,9 +180,10 @@ class FuzzRun {
                  << " runs a second\n";
     if (report_.idle > 0)
       console_.out << console_.paint(Style::Doubt, "warning: ") << "in " << counted(report_.idle, "run")
-                   << " no property could have been violated\n";
-    if (report_.interrupted)
-      console_.out << "the same command with --seed " << arguments_.seed + report_.runs << " goes on from here\n";
+                   << " no property could have been violated, or the service made no progress\n";
+    if (report_.interrupted && report_.runs > 0)
+      console_.out << "the same command with --seeds-from " << seed_of_run(seeds(), report_.runs)
+                   << " goes on from here\n";
     console_.out << (kept_.empty() ? console_.paint(Style::Good, "no failure")
                                    : console_.paint(Style::Bad, counted(kept_.size(), "failure")))
                  << '\n';
@@ -250,7 +193,7 @@ class FuzzRun {
     ordered_json all;
     all["version"] = json_output_version;
     all["target"] = arguments_.target, all["model"] = arguments_.model, all["strategy"] = arguments_.strategy;
-    all["seed"] = arguments_.seed, all["runs"] = report_.runs, all["interrupted"] = report_.interrupted;
+    all["seed"] = seeds().seed, all["runs"] = report_.runs, all["interrupted"] = report_.interrupted;
     all["events"] = report_.events, all["messages"] = report_.messages;
     all["judged"] = report_.judged, all["idle"] = report_.idle;
     all["digest"] = digest_text(report_.digest);
@@ -280,8 +223,9 @@ class FuzzRun {
       tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, k.shrunk.failure.text,
                        k.file.empty() ? "" : console_.command_for(k.file)});
     if (tests.empty())
-      tests.push_back({counted(report_.runs, "run"), code, report_.seconds,
-                       report_.interrupted ? "interrupted" : "no property could have been violated"});
+      tests.push_back(
+          {counted(report_.runs, "run"), code, report_.seconds,
+           report_.interrupted ? "interrupted" : "no property could have been violated, or there was no progress"});
     return junit_report("faultline fuzz " + title_, tests);
   }
 
@@ -312,7 +256,7 @@ class Fuzz final : public Command {
                 "  0  no failure\n"
                 "  1  there are failures; their scenarios are in --out\n"
                 "  2  wrong usage or a wrong file\n"
-                "  3  interrupted, or no run could have violated a property\n"};
+                "  3  interrupted, or no run made progress and could have violated a property\n"};
   }
 
   void declare(Options& options) override { declare_fuzz(options, arguments_, "one for each core"); }
@@ -350,7 +294,12 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
   options.option("--runs", Argument::number(1), arguments.runs,
                  "Stop after so many runs. Default: 10000, or no limit if there is --for");
   options.option("--for", Argument::time(), arguments.time, "Stop after this time, such as 60s");
-  options.option("--seed", Argument::number(), arguments.seed, "The seed of the first run. Default: 1");
+  options.option("--seed", Argument::number(), arguments.seed,
+                 "The seed of the first run, such as the number of a build. It also chooses the later runs, so each "
+                 "seed searches other runs. Default: 1");
+  options.option(
+      "--seeds-from", Argument::number(), arguments.seeds_from,
+      "Instead of --seed: the runs have this seed and the next numbers. It goes on with an interrupted campaign");
   options.option("--jobs", Argument::number(1, 1024), arguments.jobs,
                  "Processes that run at one time; the results do not depend on it. Default: " + default_jobs);
   options.option("--model", Argument::word_or_file("MODEL", [] { return known_models; }), arguments.model,

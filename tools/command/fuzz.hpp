@@ -28,7 +28,8 @@ struct FuzzArguments {
   /// Makes all runs. faultline-mpi spreads them over its ranks.
   std::function<FuzzReport(const FuzzTarget&, const FuzzOptions&)> campaign =
       [](const FuzzTarget& target, const FuzzOptions& options) { return faultline::fuzz(target, options); };
-  std::function<void()> between{};  ///< called before each failure is made smaller
+  std::function<void()> between{};            ///< called before each failure is made smaller
+  std::optional<std::uint64_t> seeds_from{};  ///< replaces `seed`; the seeds of the runs count up from it
 };
 
 /// Declares the arguments and options. `default_jobs` is what the help says of --jobs.

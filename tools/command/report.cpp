@@ -10,8 +10,10 @@
 #include "tools/page/page.hpp"
 #include "tools/page/unjudged_run.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/run/standby.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -114,6 +116,7 @@ ScenarioRunOptions options_for(RunLog& log, std::uint64_t seed) {
 
 int Report::run(Console& console) {
   require(!files_.empty(), "report needs a FILE: a scenario, a trace or a folder");
+  catch_crashes();
   const std::string& first = files_.front();
   const auto is_past = [&](const std::string& file) {
     std::error_code none;
@@ -156,6 +159,10 @@ int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log
   runs_.push_back(page_run(loaded, result, log, note));
   if (has_several_runs()) console.out << title_text(loaded) << ": ";
   print_verdict(loaded, result, console);
+  if (const std::string failure = handler_failure(result); !failure.empty()) {
+    console.out.flush();
+    complain(failure, console);
+  }
   return exit_code(result);
 }
 
@@ -166,9 +173,13 @@ int Report::add_scenario(const std::string& file, Console& console) {
     return bad_input;
   }
   const Loaded& loaded = std::get<Loaded>(read);
-  RunLog log;
-  const RunResult result = run_scenario(loaded, options_for(log, seed_.value_or(loaded.scenario.seed)));
-  return add(loaded, result, log, console);
+  const auto work = [&](bool) {
+    RunLog log;
+    const RunResult result = run_guarded(loaded, options_for(log, seed_.value_or(loaded.scenario.seed)));
+    return add(loaded, result, log, console);
+  };
+  std::string trouble;
+  return guarded(console, may_be_saved_crash(loaded.scenario), work, trouble);
 }
 
 /// A run that is not judged does not give the exit code 3 here, so that it hides no violation in another run.
@@ -224,7 +235,13 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
   ScenarioRunOptions options = options_for_page(log, trace.header.seed);
   options.sinks.push_back(&comparison);
   options.stop = &comparison.stop();
-  const RunResult result = run_scenario(loaded, options);
+  RunResult result;
+  std::string trouble;
+  const auto work = [&](bool) {
+    result = run_guarded(loaded, options);
+    return as_expected;
+  };
+  if (guarded(console, false, work, trouble) != as_expected) return "the new execution of the run crashed";
   if (comparison.is_too_long())
     return "the trace was cut, and its run goes on for more than " + std::to_string(most_records_after_cut) +
            " records";

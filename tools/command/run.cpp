@@ -13,9 +13,12 @@
 #include "tools/report/junit.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/client_history.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/log.hpp"
+#include "tools/run/regression.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/seed_runs.hpp"
+#include "tools/run/standby.hpp"
 #include "tools/run/verify.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
@@ -36,17 +39,19 @@ std::string printed(const std::function<void(const Console&)>& print) {
 std::string command_with_seed(const RunArguments& arguments, std::uint64_t seed, const Console& console) {
   std::string text = console.command_for(arguments.file) + " --seed " + std::to_string(seed);
   for (const std::string& set : arguments.sets) text += " --set " + quoted(set);
-  return text;
+  return arguments.regression ? text + " --regression" : text;
 }
 
-// Each function that runs something fills in its test for --junit, apart from the exit code, which it returns.
+// Each function that runs something fills in its test for --junit, apart from the exit code, which it returns. With
+// `is_again`, a first try has printed the header and the log, and has crashed.
 
-int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t seed, Console& console,
+int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t seed, bool is_again, Console& console,
              TestCase& test) {
   LiveNames names;
   ScenarioRunOptions options;
   options.seed = seed;
   options.measure = !arguments.quiet || !arguments.series.empty();
+  options.explain = !arguments.quiet;
   options.stop = &Interrupt::asked();
   options.before = [&](const Simulator& run) { names.watch(&run); };
 
@@ -64,13 +69,21 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
     options.sinks.push_back(&*trace);
   }
   std::optional<Log> log;
-  if (arguments.log != "off") options.sinks.push_back(&log.emplace(arguments.log, names));
+  if (arguments.log != "off" && !is_again) options.sinks.push_back(&log.emplace(arguments.log, names));
   const bool text = !arguments.json && !arguments.quiet;
-  if (text) print_header(loaded, seed, console), console.out.flush();
+  if (text && !is_again) print_header(loaded, seed, console), console.out.flush();
 
-  const RunResult result = run_scenario(loaded, options);
+  RunResult result = run_guarded(loaded, options);
+  const Expect& expect = loaded.scenario.expect;
+  const bool is_regression = arguments.regression && expects_violation(expect);
+  const std::string regression = is_regression ? judge_as_regression(expect, result) : "";
+  const auto print_last_line = [&](const Console& to) {
+    if (is_regression) to.out << to.paint(result.expected ? Style::Good : Style::Bad, regression) << '\n';
+    else print_verdict(loaded, result, to);
+  };
+  const std::string failure = handler_failure(result);
   test.seconds = result.real_seconds;
-  test.message = printed([&](const Console& text_only) { print_verdict(loaded, result, text_only); });
+  test.message = printed(print_last_line) + (failure.empty() ? "" : "\n" + failure);
   test.command = command_with_seed(arguments, seed, console);
   if (trace)
     if (auto problem = trace->finish(result)) {
@@ -80,6 +93,8 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
 
   std::optional<std::string> no_series;
   if (!arguments.series.empty()) no_series = write_file(arguments.series, to_csv(time_series(*result.measured)));
+  if (!arguments.series.empty() && !result.measured->unmeasured.empty())
+    complain("warning: the series counts no requests, because " + result.measured->unmeasured, console);
 
   if (arguments.json) console.out << report_json(loaded, result);
   if (text && !arguments.brief) print_details(loaded, result, console);
@@ -89,7 +104,11 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
     console.out << '\n';
   }
   if (text && arguments.verify) console.out << "deterministic: two runs were the same, event by event\n";
-  if (!arguments.json) print_verdict(loaded, result, console);
+  if (!arguments.json) print_last_line(console);
+  if (!arguments.json && (arguments.quiet || arguments.brief) && !failure.empty()) {
+    console.out.flush();
+    complain(failure, console);
+  }
   for (const auto& problem : {no_history, no_series})
     if (problem) {
       complain(*problem, console);
@@ -100,7 +119,8 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
 
 int run_twice(const RunArguments& arguments, const Loaded& loaded, std::uint64_t seed, Console& console,
               TestCase& test) {
-  const auto found = find_divergence(loaded, seed, Interrupt::asked());
+  std::optional<Divergence> found;
+  rehearsed([&] { found = find_divergence(loaded, seed, Interrupt::asked()); });
   if (!found) return as_expected;
   test.message = "not deterministic: two runs with seed " + std::to_string(seed) + " differ";
   test.command = command_with_seed(arguments, seed, console) + " --verify";
@@ -126,12 +146,12 @@ void draw_progress(const SeedRuns& all, const Console& console) {
   console.err << "\033[K" << std::flush;
 }
 
-int run_many(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
+int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again, Console& console, TestCase& test) {
   const auto [first, last] = *arguments.seeds;
   const unsigned cores = std::max(1u, std::thread::hardware_concurrency());
   const auto jobs =
       static_cast<unsigned>(std::min<std::uint64_t>(arguments.jobs ? arguments.jobs : cores, last - first + 1));
-  if (!arguments.json && !arguments.quiet)
+  if (!arguments.json && !arguments.quiet && !is_again)
     console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << processes_text(loaded.scenario)
                 << ", seeds " << first << " to " << last << std::endl;
   std::function<void(const SeedRuns&)> progress;
@@ -141,6 +161,9 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, Console& conso
   const auto command = [&](std::uint64_t seed) { return command_with_seed(arguments, seed, console); };
   test.seconds = all.real_seconds;
   test.message = printed([&](const Console& text_only) { print_seed_runs(loaded, all, command, true, text_only); });
+  for (const PropertyRow& row : all.properties)
+    if (row.like.check == "FAILURE")
+      test.message += "\n" + readable(row.text[static_cast<std::size_t>(Verdict::Violated)]);
   if (all.unexpected > 0) test.command = command(all.first_unexpected);
   if (arguments.json) console.out << seed_runs_json(loaded, all, command);
   else print_seed_runs(loaded, all, command, arguments.quiet, console);
@@ -149,16 +172,20 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, Console& conso
 
 int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
   Interrupt interrupt;
-  if (arguments.seeds) return run_many(arguments, loaded, console, test);
+  const auto many = [&](bool is_again) { return run_many(arguments, loaded, is_again, console, test); };
+  if (arguments.seeds) return guarded(console, false, many, test.message);
   const std::uint64_t seed = arguments.seed.value_or(loaded.scenario.seed);
+  const bool at_once = may_be_saved_crash(loaded.scenario);
+  const auto twice = [&](bool) { return run_twice(arguments, loaded, seed, console, test); };
   if (arguments.verify)
-    if (const int code = run_twice(arguments, loaded, seed, console, test)) return code;
+    if (const int code = guarded(console, at_once, twice, test.message)) return code;
   if (Interrupt::asked()) {
     test.message = "interrupted; until then, two runs were the same";
     complain(test.message, console);
     return open_question;
   }
-  return run_once(arguments, loaded, seed, console, test);
+  const auto once = [&](bool is_again) { return run_once(arguments, loaded, seed, is_again, console, test); };
+  return guarded(console, at_once, once, test.message);
 }
 
 /// Prints what is wrong with a file. Returns the exit code.
@@ -217,6 +244,9 @@ class Run final : public Command {
                    "Write requests, answers, failures, latencies and messages over time to this file, as CSV");
     options.option("--junit", Argument::file("OUT"), run_.junit,
                    "Write a JUnit report for build servers to this file, with a test for each scenario");
+    options.flag("--regression", run_.regression,
+                 "For saved failures: a file that expects a violation fails as long as anything is violated, and "
+                 "passes when the bug is gone");
     options.flag("--verify", run_.verify, "Run two copies side by side and compare them after each event");
     options.option("--log", Argument::one_of("LEVEL", log_levels), run_.log,
                    "Print events with their simulated time on the error stream: off (default), warn (faults and "
@@ -233,6 +263,7 @@ class Run final : public Command {
     if (!seeds_.empty()) {
       run_.seeds = seeds_from(seeds_);
       require(!run_.seed, "--seed and --seeds do not go together");
+      require(!run_.regression, "--regression and --seeds do not go together, because a saved failure is one run");
       refuse_details("use --seed instead of --seeds");
     }
     const std::vector<std::string> files = scenario_files(paths_);
@@ -293,7 +324,9 @@ int run_files(const RunArguments& arguments, const std::vector<std::string>& fil
   constexpr std::pair<int, const char*> codes[] = {{as_expected, "as expected"},
                                                    {open_question, "inconclusive"},
                                                    {not_expected, "not as expected"},
-                                                   {bad_input, "not valid"}};
+                                                   {bad_input, "not valid"},
+                                                   {own_failure, "crashed"}};
+  catch_crashes();
   std::map<int, std::size_t> counts;
   RunArguments each = arguments;
   each.quiet = !arguments.json;

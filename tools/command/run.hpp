@@ -20,6 +20,7 @@ struct RunArguments {
   std::string log = "off";
   unsigned jobs = 0;  ///< threads; 0: one for each core
   bool verify = false, json = false, brief = false, quiet = false;
+  bool regression = false;  ///< a file that expects a violation fails as long as there is one
 };
 
 /// Runs the scenario and prints the report. Returns an ExitCode.

@@ -27,5 +27,6 @@ Interrupt::~Interrupt() {
 }
 
 const std::atomic<bool>& Interrupt::asked() { return wish; }
+void Interrupt::ask() { wish = true; }
 
 }  // namespace faultline::tools

@@ -1,0 +1,39 @@
+// process_end.hpp: finds out how a child process fares, and how it has ended.
+#pragma once
+#include <sys/mman.h>
+#include <sys/types.h>
+
+#include <cerrno>
+#include <chrono>
+#include <new>
+#include <string>
+#include <system_error>
+
+namespace faultline {
+
+/// The CPU time that the process has used.
+std::chrono::nanoseconds cpu_time(pid_t);
+/// The last line of the open file.
+std::string last_line(int file);
+/// "ended by the signal Aborted" or "the process exited with code 3", for a status that waitpid() gave.
+std::string describe_end(int status);
+
+/// A value that this process shares with the forks that it makes later. They can leave a result in it as they crash.
+template <class T> class SharedWithForks {
+ public:
+  static_assert(std::is_trivially_destructible_v<T>);
+  SharedWithForks() {
+    void* const memory = mmap(nullptr, sizeof(T), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (memory == MAP_FAILED) throw std::system_error(errno, std::generic_category(), "cannot share memory");
+    value_ = new (memory) T{};
+  }
+  ~SharedWithForks() { munmap(value_, sizeof(T)); }
+  SharedWithForks(const SharedWithForks&) = delete;
+  T& operator*() const { return *value_; }
+  T* operator->() const { return value_; }
+
+ private:
+  T* value_ = nullptr;
+};
+
+}  // namespace faultline

@@ -1,0 +1,29 @@
+// faultline run --regression, from outside.
+#include <catch2/catch.hpp>
+
+#include "tests/tools/command.hpp"
+
+using namespace faultline::command;
+using Catch::Matchers::Contains;
+
+TEST_CASE("a saved failure fails as a regression until its bug is gone") {
+  const Folder folder;
+  const std::string saved = folder / "FloodingConsensus-CAGR.json";
+  REQUIRE(call("fuzz FloodingConsensus --model outside --property CAGR --jobs 1 --out " + (folder / "")).code == 1);
+  CHECK(call("run " + saved).code == 0);
+
+  const Ran red = call("run " + saved + " scenarios/first.json --regression --junit " + (folder / "j.xml"));
+  CHECK(red.code == 1);
+  CHECK_THAT(red.out, Contains("not fixed: CAGR is violated") && Contains("1 as expected, 1 not as expected"));
+  CHECK_THAT(read(folder / "j.xml"), Contains(R"(tests="2" failures="1")") && Contains(" --regression</failure>"));
+
+  const Ran green = call("run " + saved + " --regression --quiet --set faults=[] --set network={} --set until=5s");
+  CHECK(green.code == 0);
+  CHECK(green.out == "fixed: nothing is violated\n");
+}
+
+TEST_CASE("a regression is one run") {
+  const Ran ran = call("run scenarios/first.json --regression --seeds 1..2");
+  CHECK(ran.code == 2);
+  CHECK_THAT(ran.err, Contains("--regression and --seeds do not go together"));
+}

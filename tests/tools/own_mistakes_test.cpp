@@ -1,0 +1,145 @@
+// A user's program whose handlers crash, or whose lists of messages lack a type.
+#include <fcntl.h>
+
+#include <catch2/catch.hpp>
+#include <iostream>
+
+#include "faults/rehearsal.hpp"
+#include "faults/trial.hpp"
+#include "protocols/catalog.hpp"
+#include "tests/tools/clumsy_broadcast.hpp"
+#include "tests/tools/command.hpp"
+#include "tools/cli.hpp"
+#include "tools/run/load.hpp"
+
+namespace faultline::command {
+namespace {
+
+using Catch::Matchers::Contains;
+
+/// Does the work in a process of its own, without the handlers that Catch2 has for signals.
+Ran in_own_process(const std::function<int()>& work) {
+  const Folder folder;
+  std::cout.flush();
+  std::fflush(nullptr);
+  const pid_t child = fork();
+  REQUIRE(child >= 0);
+  if (child == 0) {
+    for (int signal : {SIGABRT, SIGSEGV, SIGFPE, SIGILL}) std::signal(signal, SIG_DFL);
+    dup2(creat((folder / "out").c_str(), 0600), STDOUT_FILENO);
+    dup2(creat((folder / "err").c_str(), 0600), STDERR_FILENO);
+    know<ClumsyBroadcast>();
+    const int code = work();
+    std::cout.flush();
+    _exit(code);
+  }
+  int status = 0;
+  REQUIRE(waitpid(child, &status, 0) == child);
+  return {WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), read(folder / "out"), read(folder / "err")};
+}
+
+Ran call_clumsy(std::vector<std::string> words) {
+  return in_own_process([&] {
+    words.insert(words.begin(), "clumsy");
+    std::vector<char*> argv;
+    argv.reserve(words.size());
+    for (std::string& word : words) argv.push_back(word.data());
+    return tools::main(static_cast<int>(argv.size()), argv.data());
+  });
+}
+
+/// Process 0 broadcasts at 10 ms and process 1 at 20 ms. A message takes 2 ms.
+std::string clumsy_scenario(const std::string& mistake, const std::string& place = "link") {
+  return R"({"processes": 2, "network": {"latency": "2ms"}, "until": "1s",
+    "workload": [{"at": "10ms", "by": 0}, {"at": "20ms", "by": 1}],
+    "protocol": {"algorithm": "ClumsyBroadcast", "parameters": {"ClumsyBroadcast.mistake": ")" +
+         mistake + R"(", "ClumsyBroadcast.place": ")" + place + R"("}}})";
+}
+
+}  // namespace
+
+TEST_CASE("a crash in a handler names the process, the time and the event") {
+  const auto [place, text] = GENERATE(table<std::string, std::string>(
+      {{"start", "at 0s: the handler of ClumsyBroadcast for its start"},
+       {"request", "at 20ms: the handler of ClumsyBroadcast for Broadcast{"},
+       {"link", "at 12ms: the handler of ClumsyBroadcast for Deliver{"},
+       {"direct", "at 12ms: the handler of ClumsyBroadcast for the message Direct{\"number\":7} from"},
+       {"timer", "at 50ms: the handler of ClumsyBroadcast for the timer Tick{}"}}));
+  const Folder folder;
+  const Ran ran = call_clumsy({"run", folder.write("s.json", clumsy_scenario("segfault", place)), "--quiet"});
+  CHECK(ran.code == 1);
+  CHECK(ran.out == "violated: FAILURE\n");
+  CHECK_THAT(ran.err, Contains("process 1 " + text) && Contains("crashed: ended by the signal Segmentation fault"));
+}
+
+TEST_CASE("the files after a crash still run, and JUnit and the page have each of them") {
+  const Folder folder, results;
+  for (const std::string mistake : {"assert", "exit", "none", "segfault"})
+    folder.write(mistake + ".json", clumsy_scenario(mistake));
+  const Ran ran = call_clumsy({"run", folder / "", "--junit", results / "j.xml"});
+  CHECK(ran.code == 1);
+  CHECK_THAT(ran.out, Contains("4 scenarios: 1 as expected, 3 not as expected"));
+  CHECK_THAT(read(results / "j.xml"), Contains(R"(tests="4" failures="3" errors="0")") && Contains("is_sane") &&
+                                          Contains("exited with code 0") && Contains("Segmentation fault"));
+  CHECK(call_clumsy({"report", folder / "", "--out", results / "all.html"}).code == 1);
+  CHECK_THAT(read(results / "all.html"), Contains("</html>"));
+}
+
+TEST_CASE("a run that crashes has its events up to the crash, and has each of them once") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", clumsy_scenario("assert", "timer"));
+  const Ran ran = call_clumsy({"run", file, "--trace", folder / "t", "--log", "info", "--verify"});
+  CHECK(ran.code == 1);
+  CHECK_THAT(ran.out, Contains("2 requests, 4 indications") && Contains("because a handler failed"));
+  CHECK(ran.out.find("2 processes of ClumsyBroadcast") == ran.out.rfind("2 processes of ClumsyBroadcast"));
+  CHECK_THAT(call_clumsy({"export", folder / "t", "--format", "jsonl"}).out, Contains("is_sane"));
+  CHECK(call_clumsy({"report", folder / "t", "--out", folder / "t.html"}).code == 1);
+
+  const Ran seeds = call_clumsy({"run", file, "--seeds", "1..3", "--jobs", "2"});
+  CHECK(seeds.code == 1);
+  CHECK_THAT(seeds.out, Contains("FAILURE") && Contains("--seed 1"));
+}
+
+TEST_CASE("a crash that fuzz finds has its story, and fails as a regression until the bug is gone") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", clumsy_scenario("segfault")), saved = folder / "s-CRASH.json";
+  const Ran found = call_clumsy({"fuzz", file, "--runs", "20", "--jobs", "1", "--out", folder / ""});
+  CHECK(found.code == 1);
+  CHECK_THAT(found.out, !Contains(" 0 of 0 events"));
+  CHECK_THAT(read(saved), Contains("is asked: Broadcast") && Contains("process 1 fails: the handler of Clumsy"));
+  CHECK(call_clumsy({"run", saved}).code == 0);
+
+  const Ran red = call_clumsy({"run", saved, "--regression", "--quiet"});
+  CHECK(red.code == 1);
+  CHECK(red.out == "not fixed: FAILURE is violated\n");
+  const Ran green = call_clumsy(
+      {"run", saved, "--regression", "--quiet", "--set", "protocol.parameters.ClumsyBroadcast.mistake=none"});
+  CHECK(green.code == 0);
+  CHECK(green.out == "fixed: nothing is violated\n");
+}
+
+TEST_CASE("a rehearsal finds the handler that does not end") {
+  const Ran ran = in_own_process([] {
+    know_protocols();
+    const auto read = tools::load_text(clumsy_scenario("hang", "start"), "s.json");
+    const Scenario& scenario = std::get<tools::Loaded>(read).scenario;
+    const Rehearsal rehearsal([&] { try_scenario(scenario); }, {.limits = {.time = std::chrono::milliseconds(200)}});
+    for (const Failure& failure : try_scenario(scenario).failures) std::cout << failure.text << '\n';
+    return 0;
+  });
+  CHECK_THAT(ran.out, Contains("process 1 at 0s: the handler of ClumsyBroadcast for its start") &&
+                          Contains("it did not end within 200ms"));
+}
+
+TEST_CASE("a type that is missing from Messages or Timers ends the run, and the report has the line to write") {
+  const auto [mistake, line] = GENERATE(
+      table<std::string, std::string>({{"unlisted over a link", "using Messages = types<Data, Direct, Unlisted>;"},
+                                       {"unlisted message", "using Messages = types<Data, Direct, Unlisted>;"},
+                                       {"unlisted timer", "using Timers = types<Tick, Unlisted>;"}}));
+  const Folder folder;
+  const Ran ran = call_clumsy({"run", folder.write("s.json", clumsy_scenario(mistake)), "--quiet"});
+  CHECK(ran.code == 1);
+  CHECK_THAT(ran.err, Contains("ClumsyBroadcast::Unlisted is missing from the") && Contains(line));
+}
+
+}  // namespace faultline::command

@@ -1,0 +1,82 @@
+#include "tools/run/fuzz_target.hpp"
+
+#include <filesystem>
+
+#include "sim/core/json.hpp"
+#include "sim/scenario/json_text.hpp"
+#include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/version.hpp"
+#include "tools/command_line/problems.hpp"
+#include "tools/report/descriptions.hpp"
+#include "tools/report/failure.hpp"
+#include "tools/run/load.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// The latest version of model files that this build reads.
+constexpr std::uint64_t model_file_version = 1;
+
+/// Reads a file such as {"crashes": 2, "late": true}. Reports an error and returns nothing if it is wrong.
+std::optional<CustomModel> read_model(const std::string& file, Console& console) {
+  auto read = read_file(file);
+  if (auto* problem = std::get_if<Problem>(&read)) {
+    print_problems({*problem}, console);
+    return std::nullopt;
+  }
+  const std::string& text = std::get<std::string>(read);
+  if (const auto problem = check_version(text, file, model_file_version)) {
+    print_problems({*problem}, console);
+    return std::nullopt;
+  }
+  const auto value = json::parse(without_default_version(text));
+  CustomModel model;
+  std::string allowed = "a JSON object";
+  if (value && json::get(*value, model, allowed)) return model;
+  complain(file + " is no model: allowed is " + allowed, console);
+  return {};
+}
+
+/// A scenario for a program that was written for Maelstrom.
+std::string scenario_of_program(const FuzzArguments& arguments) {
+  // Requests that must spread end with the faults, because a later request often repairs what a fault has lost.
+  const MaelstromWorkload* const known = find_workload(arguments.workload);
+  const bool spreads = known && catalog().algorithm(known->algorithm)->port->usage == Usage::Free;
+  return R"({"processes": 5, "network": {"latency": ["1ms", "10ms"]}, "until": "5s", "protocol": {"maelstrom": )" +
+         json_text::quote(arguments.target) + R"(, "workload": )" + json_text::quote(arguments.workload) +
+         (spreads ? R"(}, "workload": [{"rate": "5/s", "count": 4}]})" : "}}");
+}
+
+}  // namespace
+
+std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& console) {
+  FuzzTarget target;
+  target.outside = arguments.model == "outside";
+  if (arguments.model != "inside" && !target.outside) {
+    target.custom = read_model(arguments.model, console);
+    if (!target.custom) return {};
+  }
+  target.algorithm = catalog().algorithm(arguments.target);
+  if (target.algorithm) return target;
+  const bool is_file = arguments.target == "-" || std::filesystem::exists(arguments.target);
+  if (!is_file && arguments.target.find_first_of("/.") == std::string::npos) {
+    complain("there is no algorithm and no file \"" + arguments.target + "\"" + algorithm_like(arguments.target) +
+                 "; `faultline list protocols` lists the algorithms",
+             console);
+    return {};
+  }
+  auto read =
+      arguments.workload.empty() ? load(arguments.target) : load_text(scenario_of_program(arguments), arguments.target);
+  if (auto* wrong = std::get_if<std::vector<Problem>>(&read)) {
+    print_problems(*wrong, console);
+    return std::nullopt;
+  }
+  target.scenario = std::get<Loaded>(read).scenario;
+  std::string& name = target.scenario->name;
+  if (name.empty())
+    name = arguments.target == "-" ? "scenario" : std::filesystem::path(arguments.target).stem().string();
+  if (has_schedule(*target.scenario, console)) return std::nullopt;
+  return target;
+}
+
+}  // namespace faultline::tools

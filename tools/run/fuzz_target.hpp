@@ -1,0 +1,10 @@
+// fuzz_target.hpp: finds what the command `fuzz` searches.
+#pragma once
+#include "tools/command/fuzz.hpp"
+
+namespace faultline::tools {
+
+/// The algorithm or the scenario file of that name. Reports an error and returns nothing if there is none.
+std::optional<FuzzTarget> find_target(const FuzzArguments&, Console&);
+
+}  // namespace faultline::tools

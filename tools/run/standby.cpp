@@ -1,0 +1,109 @@
+#include "tools/run/standby.hpp"
+
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <cerrno>
+#include <cstdlib>
+
+#include "tools/command_line/interrupt.hpp"
+
+namespace faultline::tools {
+namespace {
+
+constexpr int wake_signal = SIGUSR1;
+std::atomic<pid_t> standby_process = 0;  // 0: there is none
+std::atomic<pid_t> guarded_process = 0;  // its other forks inherit these variables, and must not use them
+
+// The memory of a process that has crashed may be damaged. So the next three functions only make system calls.
+
+void pass_on(int signal, siginfo_t* info, void* /*context*/) {
+  if (info->si_code == SI_USER) kill(standby_process, signal);  // a terminal sends its signals to the copy too
+}
+
+/// Wakes the copy, waits for it, and ends this process. Returns only if there is no copy.
+void hand_over() {
+  static std::atomic_flag has_begun;
+  if (standby_process == 0 || guarded_process != getpid()) return;
+  if (has_begun.test_and_set())
+    for (;;) pause();
+  close(STDOUT_FILENO);  // other threads must print nothing, and stop their work
+  close(STDERR_FILENO);
+  Interrupt::ask();
+  struct sigaction action{};
+  action.sa_sigaction = pass_on;
+  action.sa_flags = SA_SIGINFO;
+  for (int polite : {SIGINT, SIGTERM, SIGHUP}) sigaction(polite, &action, nullptr);
+  kill(standby_process, wake_signal);
+  int status = SIGABRT;  // stays if there is no such process any more
+  while (waitpid(standby_process, &status, 0) < 0 && errno == EINTR) {}
+  _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status));
+}
+
+void on_crash(int signal) {
+  hand_over();
+  std::signal(signal, SIG_DFL);
+  std::raise(signal);
+}
+
+}  // namespace
+
+void catch_crashes() {
+  for (int fatal : {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP}) {
+    struct sigaction action{};
+    sigaction(fatal, nullptr, &action);
+    if (action.sa_handler != SIG_DFL) continue;
+    action.sa_handler = on_crash;
+    action.sa_flags = SA_ONSTACK;
+    sigaction(fatal, &action, nullptr);
+  }
+}
+
+WatchedThread::WatchedThread() {
+  std::atexit(hand_over);  // once for each thread, because each registration stops only one caller of exit()
+  stack_t stack{};
+  sigaltstack(nullptr, &stack);
+  if (!(stack.ss_flags & SS_DISABLE)) return;
+  stack_.resize(std::size_t{1} << 16);
+  stack = {.ss_sp = stack_.data(), .ss_flags = 0, .ss_size = stack_.size()};
+  sigaltstack(&stack, nullptr);
+}
+
+WatchedThread::~WatchedThread() {
+  stack_t stack{};
+  sigaltstack(nullptr, &stack);
+  if (stack_.empty() || stack.ss_sp != stack_.data()) return;  // the engine for WebAssembly may have set its own
+  stack.ss_flags = SS_DISABLE;
+  sigaltstack(&stack, nullptr);
+}
+
+Standby::Standby() {
+  catch_crashes();
+  [[maybe_unused]] static const int registered = std::at_quick_exit(hand_over);
+  sigset_t wake, before;
+  sigemptyset(&wake);
+  sigaddset(&wake, wake_signal);
+  pthread_sigmask(SIG_BLOCK, &wake, &before);
+  const pid_t parent = getpid(), copy = fork();
+  if (copy == 0) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    if (getppid() != parent) _exit(0);
+    for (siginfo_t info{}; sigwaitinfo(&wake, &info) < 0 || info.si_pid != parent;) {}
+    has_taken_over_ = true;
+  } else if (copy > 0) {
+    guarded_process = parent;
+    standby_process = copy;
+  }
+  pthread_sigmask(SIG_SETMASK, &before, nullptr);
+}
+
+Standby::~Standby() {
+  const pid_t copy = standby_process.exchange(0);
+  if (copy == 0) return;
+  kill(copy, SIGKILL);
+  while (waitpid(copy, nullptr, 0) < 0 && errno == EINTR) {}
+}
+
+}  // namespace faultline::tools
