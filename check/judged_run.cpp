@@ -97,11 +97,15 @@ class Extension {
     });
     return at == other.findings.end() ? nullptr : &*at;
   }
-  /// Are fewer things missing in the longer run than in the shorter one, but still some?
+  /// Are fewer things missing in the longer run than in the shorter one, but still some? Or does a checker need more
+  /// time to judge at all?
   bool is_catching_up(const JudgedRun& shorter, const JudgedRun& longer) const {
     return std::ranges::any_of(undecided_, [&](const Finding* f) {
       const Finding *earlier = find_same(*f, shorter), *later = find_same(*f, longer);
-      return earlier && later && later->verdict == Verdict::Violated && later->missing < earlier->missing;
+      if (!earlier || !later) return false;
+      if (later->verdict == Verdict::Violated) return later->missing < earlier->missing;
+      return longer.ended == EndReason::Until && later->module.empty() && later->reason == Reason::TooShort &&
+             later->missing == 0 && later->judged == 0;
     });
   }
   void decide(Finding& f, const JudgedRun& longer) const {
