@@ -36,7 +36,7 @@ Progress::Progress(const PortInfo& port, std::uint32_t processes, std::uint32_t 
       is_alone_(members == 1),
       clients_(processes) {
   const auto& known = known_client_events();
-  for (const auto types : {port.requests, port.indications})
+  for (const auto types : {port.requests, port.answers.empty() ? port.indications : port.answers})
     for (const Type* type : types) events_.emplace_back(type, known.contains(type) ? known.at(type) : nullptr);
   can_refuse_ = std::ranges::any_of(port.indications, [&](const Type* type) { return known.contains(type); });
 }

@@ -260,7 +260,7 @@ void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
       return;
     }
     case Effect::Kind::Indication:
-      s.is_waiting = false;
+      if (e.module->algorithm().port->is_answer(e.type->id)) s.is_waiting = false;
       return see(outcome, {SeenEvent::Kind::Indication, s.id, e.type, bytes_of_event(e)});
     case Effect::Kind::LayerRequest:
     case Effect::Kind::LayerIndication: {

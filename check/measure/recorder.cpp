@@ -86,6 +86,8 @@ void OperationRecorder::request(const Record& r, OperationResult result) {
 }
 
 void OperationRecorder::indication(const Record& r) {
+  const PortInfo& port = *deployment_.of(r.process)->root().algorithm->port;
+  if (!port.is_answer(r.type)) return;
   Client& client = clients_[r.process];
   has_indication_ = true;
   has_unasked_indication_ = has_unasked_indication_ || --client.balance < 0;
@@ -96,7 +98,7 @@ void OperationRecorder::indication(const Record& r) {
     return;
   }
   if (client.by_payload.empty() && on_their_way_.empty()) {
-    client.was_told = deployment_.of(r.process)->root().algorithm->port->usage == Usage::Once;
+    client.was_told = port.usage == Usage::Once;
     return;
   }
   const auto payload = payload_at_end(r.body);
@@ -176,9 +178,11 @@ std::string OperationRecorder::missing_usage() const {
       names.emplace_back(name.substr(name.rfind(':') + 1));
   }
   if (names.empty()) return "";
+  const bool may_tell_more = port.answers.empty() && port.indications.size() > port.requests.size();
   return "the port " + std::string(port.name) + " does not say which indication answers " + enumerate(names) +
          ". If a client waits for each answer, add this line to the port: " +
-         "`static constexpr Usage usage = Usage::Sequential;`";
+         "`static constexpr Usage usage = Usage::Sequential;`" +
+         (may_tell_more ? ". If only some indications are answers, list them too: `using Answers = types<...>;`" : "");
 }
 
 void OperationRecorder::add_undelivered(Measurements& m, Time end) const {

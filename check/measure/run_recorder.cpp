@@ -108,7 +108,7 @@ void RunRecorder::add(const Record& r) {
 
 /// A client that gives up has not been reached by anything.
 void RunRecorder::add_indication(const Record& r) {
-  if (deployment_.is_liar(r.process)) return;
+  if (deployment_.is_liar(r.process) || !deployment_.of(r.process)->root().algorithm->port->is_answer(r.type)) return;
   all_.last_indication = r.at;
   if (!all_.first_indications.contains(r.process) && OperationRecorder::result_of(r) != OperationResult::Unknown)
     all_.first_indications.emplace(r.process, r.at);

@@ -2,7 +2,7 @@
 // a program with every command of `faultline`. docs/tutorial.md explains it.
 #include <iostream>
 
-#include "check/goals.hpp"
+#include "check/tally_of.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/detectors/ports.hpp"
 #include "protocols/links/ports.hpp"
@@ -12,6 +12,8 @@
 
 using namespace faultline;
 using namespace std::chrono_literals;
+
+namespace {  // in here, a name of yours hides the same name of Faultline, such as Item
 
 // ---- The port: what clients of a lock may ask, and what they are promised
 
@@ -23,6 +25,8 @@ struct LockService {
   struct Released {};  // an indication: "you no longer have it"
   using Requests = types<Acquire>;
   using Indications = types<Acquired, Released>;
+  static constexpr Usage usage = Usage::Sequential;  // a client waits for the answer before it asks again
+  using Answers = types<Acquired>;
   static constexpr std::string_view source = "mine", summary = "One process at a time has the lock.";
   static constexpr Property properties[] = {
       {"L1", "MUTEX", PropertyKind::Safety, "No process acquires the lock while another one has it."},
@@ -41,7 +45,7 @@ struct LockChecker : Checker {
   };
   std::vector<Wish> wishes;
   std::optional<ProcessId> holder;
-  Tally tally;
+  TallyOf<LockService> tally;
 
   explicit LockChecker(std::uint32_t /*processes*/) {}
 
@@ -232,6 +236,8 @@ int test_crash() {
   std::cout << "process 2 acquired the lock " << acquired << " times\n";
   return acquired == 1 ? 0 : 1;
 }
+
+}  // namespace
 
 int main(int argc, char** argv) {
   know<LeaseLock, WatchedLock>();

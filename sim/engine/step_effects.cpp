@@ -59,7 +59,7 @@ void ProcessRunner::indicate(SimulatedProcess& p, const Effect& e, RecordId caus
       {.at = now, .cause = cause, .kind = Kind::Indication, .process = p.id, .type = e.type->id, .body = indication_});
   if (engine_.options.observer)
     engine_.options.observer->observe({now, number, p.id, e.module, false, e.type, e.value});
-  engine_.clients.note_answer(p.id);
+  if (e.module->algorithm().port->is_answer(e.type->id)) engine_.clients.note_answer(p.id);
 }
 
 void ProcessRunner::set_timer(SimulatedProcess& p, const Step& step, const Effect& e, RecordId cause) {

@@ -83,6 +83,9 @@ struct About {
   Needs needs{};               ///< for its liveness properties
   BrokenModels outside{};      ///< what happens outside its system model
   std::string_view summary{};  ///< what it does and guarantees, in a sentence or two
+  /// It sends a window of messages at once, and takes another order of their arrival for losses. The network then keeps
+  /// the order of the messages of a link that arrive at the same time.
+  bool sends_windows = false;
 };
 
 enum class PropertyKind : std::uint8_t { Safety, Liveness };
@@ -150,6 +153,15 @@ struct PortInfo {
   Usage usage = Usage::Free;
   /// Its checker compares what each process has seen, but not the order of events at different processes.
   bool is_judged_by_process = false;
+  /// The indications that end the wait of a client, if the port lists its `Answers`. Empty: each indication does.
+  std::span<const Type* const> answers{};
+
+  /// Does an indication of the type with this id answer a request?
+  bool is_answer(std::uint32_t indication) const {
+    for (const Type* answer : answers)
+      if (answer->id == indication) return true;
+    return answers.empty();
+  }
 };
 
 namespace detail {
@@ -233,6 +245,8 @@ class Catalog {
   std::vector<const Algorithm*> remote_clients() const;
   /// The algorithm of the remote clients of `server`. Returns null if it serves none.
   const Algorithm* client_of(const Algorithm& server) const;
+  /// In order of name, with remote clients and with the algorithms that run a program.
+  std::vector<const Algorithm*> all_algorithms() const;
 
  private:
   std::map<std::string_view, const Algorithm*> algorithms_;

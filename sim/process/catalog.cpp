@@ -80,6 +80,12 @@ std::vector<const Algorithm*> Catalog::algorithms() const {
     if (may_be_chosen(*a)) all.push_back(a);
   return all;
 }
+std::vector<const Algorithm*> Catalog::all_algorithms() const {
+  std::vector<const Algorithm*> all;
+  all.reserve(algorithms_.size());
+  for (const auto& [_, a] : algorithms_) all.push_back(a);
+  return all;
+}
 std::vector<const PortInfo*> Catalog::ports() const {
   std::vector<const PortInfo*> all;
   for (const auto& [_, p] : ports_) all.push_back(p);

@@ -40,12 +40,8 @@ inline thread_local constinit HandlerWatch* handler_watch = nullptr;
 class HandlerCall {
  public:
   template <class Describe> HandlerCall(const Step& step, const Describe& describe) {
-    if (!handler_watch) [[likely]]
-      return;
-    HandlerWatch::Counts& counts = *handler_watch->counts;
-    const std::uint64_t number = ++counts.calls;
-    if (number == handler_watch->next_crash) handler_watch->crash(step.self, describe());
-    outer_ = counts.running.exchange(number);
+    if (handler_watch) [[unlikely]]
+      outer_ = begin(step, describe);
   }
   ~HandlerCall() {
     if (handler_watch) [[unlikely]]
@@ -54,6 +50,16 @@ class HandlerCall {
   HandlerCall(const HandlerCall&) = delete;
 
  private:
+  /// Returns the number of the call that ran before. It is not inline, so a run without a watch pays only for two
+  /// tests.
+  template <class Describe>
+  [[gnu::cold, gnu::noinline]] static std::uint64_t begin(const Step& step, const Describe& describe) {
+    HandlerWatch::Counts& counts = *handler_watch->counts;
+    const std::uint64_t number = ++counts.calls;
+    if (number == handler_watch->next_crash) handler_watch->crash(step.self, describe());
+    return counts.running.exchange(number);
+  }
+
   std::uint64_t outer_ = 0;
 };
 

@@ -83,7 +83,10 @@ void Step::indicate(Module& from, const Type& type, const void* value) {
     push(*from.parent_, LocalEvent::Indication, &from, &type, value);
   } else if (from.is_service()) {
     if (layers && !joining_) add_event(Effect::Kind::LayerIndication, from, type, value);
-    if (&from.layer() == process_->stack().transport()) process_->receive_carried(*this, value);
+    const bool is_carrier = &from.layer() == process_->stack().transport();
+    if (is_carrier && &type != &type_of<Transport::Deliver>)
+      return;  // modules that send over the network expect losses
+    if (is_carrier) process_->receive_carried(*this, value);
     else if (joining_) push(*joining_, LocalEvent::Indication, &from, &type, value);
     else if (from.users_)
       for (Module* user : *from.users_) push(*user, LocalEvent::Indication, &from, &type, value);

@@ -182,7 +182,7 @@ std::vector<std::string> property_names() {
   std::set<std::string> names;
   for (const PortInfo* port : catalog().ports())
     for (const Property& p : port->properties) names.emplace(p.check);
-  for (const Algorithm* a : catalog().algorithms())
+  for (const Algorithm* a : catalog().all_algorithms())
     for (const Property& p : a->properties) names.emplace(p.check);
   return {names.begin(), names.end()};
 }
@@ -202,7 +202,7 @@ std::optional<std::string> describe_property(const std::string& name) {
     }
   };
   for (const PortInfo* port : catalog().ports()) add(port->name, port->source, port->properties);
-  for (const Algorithm* a : catalog().algorithms()) add(a->name, a->about.source, a->properties);
+  for (const Algorithm* a : catalog().all_algorithms()) add(a->name, a->about.source, a->properties);
   if (ports.empty()) return std::nullopt;
   return dumped({{"kind", "property"}, {"name", check}, {"ports", ports}});
 }
