@@ -48,8 +48,8 @@ struct Names {
   One (*pointer)(int, char);
   int operator_;
 };
-struct Sixteen {
-  int a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p;
+struct Twenty {
+  int a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t;
 };
 struct Initialised {
   int a = 1;
@@ -78,7 +78,7 @@ TEST_CASE("Field names are the ones in the source", "[reflect]") {
   CHECK(names<Empty>() == "");
   CHECK(names<One>() == "only ");
   CHECK(names<Names>() == "a long_name_with_1_digit value Address T pointer operator_ ");
-  CHECK(names<Sixteen>() == "a b c d e f g h i j k l m n o p ");
+  CHECK(names<Twenty>() == "a b c d e f g h i j k l m n o p q r s t ");
   CHECK(names<const Initialised>() == "a b c ");
   CHECK(names<Holds>() == "first second ");
   CHECK(names<elsewhere::Message>() == "value ");
@@ -102,15 +102,15 @@ TEST_CASE("Type names leave out our own namespace and unnamed ones", "[reflect]"
 }
 
 TEST_CASE("Fields are visited in order and by reference", "[reflect]") {
-  Sixteen s{};
+  Twenty s{};
   int next = 0;
   reflect::for_each(s, [&](int& field) { field = next++; });
   CHECK(s.a == 0);
-  CHECK(s.p == 15);
+  CHECK(s.t == 19);
   std::string seen;
   reflect::for_each_named(s,
                           [&](std::string_view name, const int& field) { seen.append(name) += std::to_string(field); });
-  CHECK(seen == "a0b1c2d3e4f5g6h7i8j9k10l11m12n13o14p15");
+  CHECK(seen == "a0b1c2d3e4f5g6h7i8j9k10l11m12n13o14p15q16r17s18t19");
 }
 
 }  // namespace faultline
