@@ -129,6 +129,8 @@ RunFacts Judge::facts_for(const Place& place, const RunFacts& run) const {
   RunFacts own = run;
   if (place.stack->root().algorithm->port == deployment_.main()->root().algorithm->port) {
     own.processes = deployment_.members(processes_);
+    for (std::uint32_t p = own.processes; p < processes_; ++p)
+      if (deployment_.only_serves(ProcessId{p}) && !run.correct[p]) own.services_correct = false;
     if (place.level == Level::Outermost) return own;  // the remote clients use the same port
     const bool is_of_client = !place.stack->root().algorithm->client_of.empty();
     for (std::uint32_t p = 0; p < processes_; ++p)

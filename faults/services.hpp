@@ -9,10 +9,7 @@ namespace faultline {
 inline std::uint32_t count_services(const Deployment& deployment, std::uint32_t processes) {
   if (deployment.is_uniform()) return 0;
   std::uint32_t count = 0;
-  for (; count < processes; ++count) {
-    const ProcessId last{processes - 1 - count};
-    if (deployment.takes_part(last) || deployment.is_remote_client(last)) break;
-  }
+  while (count < processes && deployment.only_serves(ProcessId{processes - 1 - count})) ++count;
   return count;
 }
 

@@ -16,11 +16,6 @@ bool is_after_faults(const RunFacts& run, Time asked) {
   return run.lossless_since_disturbance && asked >= run.last_disturbance;
 }
 
-/// The services run at the processes behind those of the programs.
-bool are_services_down(const RunFacts& run) {
-  return std::find(run.correct.begin() + run.processes, run.correct.end(), false) != run.correct.end();
-}
-
 }  // namespace
 
 bool has_any_crash(const RunFacts& run) { return std::ranges::count(run.correct, false) > 0 || !run.crashes_final; }
@@ -117,7 +112,7 @@ void ProgramAnswers::judge_process(Tally& tally, const RunFacts& run, ProcessId 
   if (ignored.empty()) return;
   const Request& first = *ignored.front();
   Violation hangs{"hangs", "{} got no answer to its {} of {}, nor to a later one", {p, first.type, first.asked}};
-  if (are_services_down(run))
+  if (!run.services_correct)
     return tally.open("ANSWERS", Reason::Blocked, [&] { return hangs.sentence() + ", but the services are down"; });
   tally.judged("ANSWERS");
   tally.missing("ANSWERS", first.asked);

@@ -95,7 +95,7 @@ class Broadcasts {
     tally_.judged("NODUP", deliveries_);
     if (fifo_) tally_.judged("FIFO", deliveries_);
     if (causal_) tally_.judged("CAUSAL", deliveries_);
-    for (std::uint32_t p = 0; p < std::min(processes_, run.processes); ++p)  // without those that only serve the others
+    for (std::uint32_t p = 0; p < run.processes; ++p)
       if (is_correct(run, ProcessId{p})) correct_.push_back(ProcessId{p});
     if (all_) judge_validity(run);
     if (self_) judge_own(run);

@@ -57,6 +57,8 @@ struct RunFacts {
   Duration worst_delay_after_calm{};           ///< `worst_delay_since_disturbance`
   bool lossless_after_calm = true;             ///< `lossless_since_disturbance`
   Duration slowest_timer{}, quickest_timer{};  ///< `longest_timer`, `shortest_timer`
+
+  bool services_correct = true;  ///< all processes that only serve the others are correct; the judge fills it in
 };
 
 /// How often things happened.

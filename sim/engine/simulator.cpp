@@ -4,7 +4,7 @@
 
 #include "sim/core/json.hpp"
 #include "sim/engine/engine.hpp"
-#include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/deploy.hpp"
 
 namespace faultline {
 
@@ -31,8 +31,8 @@ Engine::Engine(const Scenario& s, Deployment d, RunOptions o)
       clients(*this),
       faults(*this),
       order(s.schedule.events.empty() ? nullptr : std::make_unique<EventOrder>(*this)) {
-  if (!ids.empty() && deployment.of(ids.back())->root().algorithm->name == maelstrom_services)
-    network.set_services(ids.back());
+  network.adapt_to_transports(deployment);
+  network.set_services(process_of_services(s));
 }
 
 void Engine::end(EndReason reason) {

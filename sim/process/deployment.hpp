@@ -47,6 +47,8 @@ class Deployment {
   /// Does the process take part in the main protocol? It does if its outermost port is the same, and if it is neither a
   /// remote client nor a twin. Two versions of an algorithm take part in one protocol.
   bool takes_part(ProcessId p) const;
+  /// Does it neither take part nor ask as a remote client? Such a process runs the services of Maelstrom, for example.
+  bool only_serves(ProcessId p) const { return !takes_part(p) && !is_remote_client(p); }
   /// How many of `processes` processes take part in the main protocol. They come first: `deploy` sees to that.
   std::uint32_t members(std::uint32_t processes) const;
   /// Each stack once, the main one first.

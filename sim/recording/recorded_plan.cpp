@@ -4,7 +4,6 @@
 #include <map>
 
 #include "sim/scenario/deploy.hpp"
-#include "sim/scenario/maelstrom.hpp"
 #include "sim/scenario/read.hpp"
 
 namespace faultline {
@@ -17,13 +16,6 @@ std::optional<Scenario> scenario_with_plan(const RecordingHead& head) {
       std::ranges::any_of(read.problems, is_in_plan))
     return {};
   return std::move(read.scenario);
-}
-
-ProcessId process_of_services(const Scenario& scenario) {
-  const ProcessId last{scenario.processes.count - 1};
-  for (const ProtocolException& other : scenario.protocol.except)
-    if (other.algorithm == maelstrom_services && std::ranges::count(other.processes, last) > 0) return last;
-  return nobody;
 }
 
 struct FirstResolution {

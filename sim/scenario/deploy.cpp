@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "sim/process/meant_stack.hpp"
+#include "sim/scenario/maelstrom.hpp"
 #include "sim/scenario/near_servers.hpp"
 
 namespace faultline {
@@ -158,6 +159,13 @@ std::optional<std::vector<ProcessId>> named_processes(const Scenario& s, const T
   for (const auto* groups : {&s.processes.groups, &s.network.regions})
     if (const auto at = groups->find(group->group); at != groups->end()) return at->second;
   return std::vector<ProcessId>();
+}
+
+ProcessId process_of_services(const Scenario& scenario) {
+  const ProcessId last{scenario.processes.count - 1};
+  for (const ProtocolException& other : scenario.protocol.except)
+    if (other.algorithm == maelstrom_services && std::ranges::count(other.processes, last) > 0) return last;
+  return nobody;
 }
 
 /// Remote clients need a protocol that serves them.

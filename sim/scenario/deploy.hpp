@@ -13,5 +13,7 @@ Deployment deploy(const Scenario&);
 
 /// The processes that a target names, itself or by a group. Nothing if only the run can tell who they are.
 std::optional<std::vector<ProcessId>> named_processes(const Scenario&, const Target&);
+/// The process that runs the services of Maelstrom, or `nobody`. Needs no algorithm to be known.
+ProcessId process_of_services(const Scenario&);
 
 }  // namespace faultline
