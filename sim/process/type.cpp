@@ -25,9 +25,15 @@ bool Type::json(std::string_view bytes, json::Writer& out) const {
 bool know_type(const Type& type) {
   auto [at, is_new] = table().emplace(type.id, &type);
   if (!is_new && at->second != &type) {  // no exception, because nothing could catch it before `main` begins
-    std::fprintf(stderr, "faultline: two types, %.*s and %.*s, have one id; rename one of them\n",
-                 static_cast<int>(type.name.size()), type.name.data(), static_cast<int>(at->second->name.size()),
-                 at->second->name.data());
+    const std::string name(type.name), other(at->second->name);
+    if (name == other)
+      std::fprintf(stderr,
+                   "faultline: two types have the name %s, and one may be of Faultline; rename yours, or declare it "
+                   "inside your port or algorithm\n",
+                   name.c_str());
+    else
+      std::fprintf(stderr, "faultline: two types, %s and %s, have one id; rename one of them\n", name.c_str(),
+                   other.c_str());
     std::abort();
   }
   return true;

@@ -1,4 +1,6 @@
 // expect: this type has no canonical form: it cannot be part of a message or of state
+// expect: Mine
+// one error
 #include "snippet.hpp"
 
 namespace faultline {
