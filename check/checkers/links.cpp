@@ -6,6 +6,9 @@
 //
 // A stubborn broadcast counts as one sending to each process. A process that restarts has forgotten what it repeats. So
 // STUBBORN is judged for the messages that a process has sent since its last crash.
+//
+// A transport may tell a sender that it has given up a connection. If an earlier message to that process never arrives,
+// LINKVAL is inconclusive. If the sender was not told, it is violated.
 #include <deque>
 #include <set>
 
@@ -72,6 +75,10 @@ class Links {
     release_slot(e);
   }
 
+  void disconnect(const Observation& o, ProcessId to) {
+    const auto pair = number_of_pair({o.process, to});
+    disconnections_[pair].emplace(pair_states_[pair].sent, o.at);
+  }
   void crash(ProcessId p, Time at) { crashed_[p] = at; }
 
   Tally finish(const RunFacts& run) {
@@ -151,6 +158,23 @@ class Links {
     throw std::logic_error("every message of this link was delivered");
   }
 
+  /// Makes `check` inconclusive if the sender was told that this message may be lost. Returns whether it was told.
+  bool excuse_if_given_up(const RunFacts& run, std::string_view check, std::uint32_t pair, const Sent& s) {
+    const std::map<std::uint64_t, Time>& ends = disconnections_[pair];
+    const auto end = ends.lower_bound(s.number);
+    if (end == ends.end()) return false;
+    const bool has_cause = !run.all_arrived || run.last_disturbance > Time{};
+    tally_.open(check, has_cause ? Reason::BrokenAssumption : Reason::NoProgress, [&] {
+      const PairKey& key = pairs_.key(pair);
+      return Violation{"given-up",
+                       "{} never delivered {}, which {} had sent to it at {}; the transport gave the connection up at "
+                       "{}, and told the sender",
+                       {key.to, show(s.message), key.from, s.at, end->second}}
+          .sentence();
+    });
+    return true;
+  }
+
   /// Every message between correct processes must be delivered `repetitions` times.
   void judge_validity(const RunFacts& run, std::string_view check, std::uint32_t repetitions) {
     Goals goals(tally_, run, check);
@@ -170,6 +194,7 @@ class Links {
         const Sent& s = sent_[slot];
         const auto crash = crashed_.find(key.from);
         if (crash != crashed_.end() && s.at <= crash->second) continue;
+        if (excuse_if_given_up(run, check, entries_[i].pair, s)) continue;
         wanted += repetitions;
         goals.add(s.at, entries_[i].deliveries >= wanted, s.record, [&] {
           const std::string message = show(s.message);
@@ -195,6 +220,8 @@ class Links {
   std::uint32_t free_ = none;  // a linked list of the free elements of sent_
   std::uint64_t deliveries_ = 0;
   std::map<ProcessId, Time> crashed_;  // the last crash of each process
+  /// By number in pairs_: when the sender was told of the end of a connection, by the number of its last message.
+  std::map<std::uint32_t, std::map<std::uint64_t, Time>> disconnections_;
   Tally tally_;
 };
 
@@ -281,6 +308,8 @@ class TransportChecker final : public Checker {
     } else if (auto* e = o.as<Transport::Deliver>(); e && !is_liar(e->from)) {
       links_.deliver(o, e->from, e->message);
       order_.deliver(o, *e);
+    } else if (auto* e = o.as<Transport::Disconnected>()) {
+      links_.disconnect(o, e->peer);
     }
   }
   Tally finish(const RunFacts& run) override {

@@ -132,7 +132,7 @@ struct QuorumStore {
                            "hybrid, with which the last write wins."};
   Param<Duration> tombstone_life{0s,
                                  "The time after a delete at which its tombstone is dropped; 0: never. If a replica is "
-                                 "away for longer, the deleted text returns."};
+                                 "away for longer, less the error of the clocks, the deleted text returns."};
 
   // The client at this process
   Stable<std::uint64_t> sessions;                // number of starts
@@ -356,6 +356,8 @@ struct QuorumStore {
       return "a quorum of QuorumStore has more than QuorumStore.replicas, which is " + std::to_string(*replicas) +
              "; allowed is at most that many";
     if (*period <= Duration::zero()) return "QuorumStore.period is 0; allowed is more than that";
+    if (*tombstone_life < 0s)
+      return "QuorumStore.tombstone_life is " + json::to_text(*tombstone_life) + "; allowed is 0 or more";
     if (*clock != "vector" && *clock != "physical" && *clock != "hybrid")
       return "QuorumStore.clock is \"" + *clock + "\"; allowed are vector, physical and hybrid";
     if (*clock != "vector" && processes > 1U << writer_bits) return "this QuorumStore.clock allows 4,096 processes";

@@ -14,15 +14,14 @@
 // - A packet is lost if a packet was acknowledged that was sent three packets later, or 9/8 of a round trip later.
 // - If no acknowledgement comes, the sender probes with its oldest message. The probe time-out doubles each time.
 // - With an `idle_timeout`, a process that hears nothing for so long forgets the connection, and sends no word of it
-//   (RFC 9000, section 10.1). Messages that were not acknowledged may then be lost, so TP1 does not hold. With
+//   (RFC 9000, section 10.1). If messages were not acknowledged, it indicates Disconnected, and TP1 may not hold. With
 //   `known_peers`, a process that has forgotten a connection may deliver a late copy of its first messages again.
+// - Shortly before an idle connection ends, a sender tests it before it sends a message (section 10.1.1).
 //
 // Differences from the RFCs:
 // - A packet has one message. So a long message is lost as a whole.
 // - Each packet is acknowledged at once, in a message of its own.
 // - There is no limit on the number of streams, no flow control, and no persistent congestion.
-// - The port has no indication for the end of a connection. A note in the trace says how many messages were given up.
-// - Shortly before an idle connection ends, a sender opens a new one. In the RFC it may test the old one with a ping.
 #include "protocols/transports/congestion_window.hpp"
 #include "protocols/transports/connection.hpp"
 #include "protocols/transports/number_ranges.hpp"
@@ -44,8 +43,10 @@ struct Quic {
       .steps = "3",
       .needs = Needs::Fair | Needs::Stop,
       .outside = {{.without = {Assumption::Stop}, .why = "a process that restarts resets its old connections"}},
-      .summary = "Many streams for each pair of processes. A lost packet delays only the messages of its stream."};
+      .summary = "Many streams for each pair of processes. A lost packet delays only the messages of its stream.",
+      .sends_windows = true};
 
+  /// Opens a connection, or tests an idle one.
   struct Hello {
     ConnectionIds ids;
     std::uint64_t packet;
@@ -96,6 +97,7 @@ struct Quic {
   struct Silence {
     std::optional<Time> since;  // the last packet from the other process, or the first packet to it since then
     bool has_sent = false;      // since the last packet from the other process
+    bool is_testing = false;    // messages wait for the next packet from the other process
   };
   struct Connection {
     ConnectionIds ids;
@@ -120,15 +122,17 @@ struct Quic {
                           "handshake, but a process that restarts may deliver them again."};
   Param<Duration> idle_timeout{0s,
                                "A connection ends if nothing arrives for this time, but at least for three probe "
-                               "time-outs. Its messages that were not acknowledged are given up. 0: it never ends."};
+                               "time-outs. The sender is told if messages were not acknowledged. 0: it never ends."};
   std::map<ProcessId, Connection> connections;
 
   void on(Context& tp, const Transport::Send& e) {
     if (e.to == tp.self()) return tp.trigger(Transport::Deliver{e.to, e.stream, e.message});
-    if (const auto old = connections.find(e.to); old != connections.end() && may_end_soon(tp, old->second))
-      connections.erase(old);
     const auto [at, is_new] = connections.try_emplace(e.to);
     Connection& c = at->second;
+    if (may_end_soon(tp, c)) {
+      c.silence.is_testing = true;
+      send_packet(tp, e.to, c, 0);
+    }
     c.frames.emplace(++c.last_frame, Frame{e.stream, ++c.written[e.stream], e.message});
     c.to_send.insert(c.last_frame);
     if (is_new) {
@@ -142,7 +146,9 @@ struct Quic {
   /// Returns the connection of a packet that has arrived, or null.
   Connection* find(Context& tp, ProcessId from, const ConnectionIds& ids) {
     Connection* const c = find_connection(tp, connections, from, ids);
-    if (c) restart_idle_time(tp, from, *c, false);
+    if (!c) return nullptr;
+    restart_idle_time(tp, from, *c, false);
+    c->silence.is_testing = false;
     return c;
   }
   void restart_idle_time(Context& tp, ProcessId peer, Connection& c, bool has_sent) {
@@ -168,7 +174,12 @@ struct Quic {
     if (left > Duration{}) return tp.set_timer(left, t);
     tp.note("the connection to process " + std::to_string(index(t.peer)) +
             " has timed out; messages given up: " + std::to_string(c.frames.size()));
+    tell_of_losses(tp, t.peer, c.frames.size());
     connections.erase(known);
+  }
+  /// Without an idle time-out, only a restart ends a connection, and that is outside the model.
+  void tell_of_losses(Context& tp, ProcessId peer, std::uint64_t given_up) const {
+    if (*idle_timeout > Duration{} && given_up > 0) tp.trigger(Transport::Disconnected{peer, given_up});
   }
 
   // ---- resets
@@ -183,13 +194,17 @@ struct Quic {
     if (known == connections.end() || known->second.ids.own != m.connection) return;
     const Connection old = std::move(known->second);
     connections.erase(known);
-    for (const auto& [_, frame] : old.frames)
-      if (!frame.was_sent) on(tp, Transport::Send{from, frame.stream, frame.message});
+    std::uint64_t given_up = 0;
+    for (const auto& [_, frame] : old.frames) {
+      if (frame.was_sent) ++given_up;
+      else on(tp, Transport::Send{from, frame.stream, frame.message});
+    }
+    tell_of_losses(tp, from, given_up);
   }
 
   // ---- sending
   void send_frames(Context& tp, ProcessId to, Connection& c) {
-    if (!c.ids.peer && !*known_peers) return;
+    if ((!c.ids.peer && !*known_peers) || c.silence.is_testing) return;
     while (!c.to_send.empty() && c.in_flight.size() < c.window.size) send_packet(tp, to, c, *c.to_send.begin());
   }
   /// Sends a packet with that frame, or a Hello if it is 0.
@@ -315,6 +330,8 @@ struct Quic {
 
   std::optional<std::string> problem(std::uint32_t) const {
     if (*initial_round_trip <= Duration{}) return "Quic.initial_round_trip is 0; allowed is more than that";
+    if (*idle_timeout < Duration{})
+      return "Quic.idle_timeout is " + json::to_text(*idle_timeout) + "; allowed is 0 or more";
     return {};
   }
 };

@@ -43,7 +43,8 @@ struct Tcp {
       .steps = "3",
       .needs = Needs::Fair | Needs::Stop,
       .outside = {{.without = {Assumption::Stop}, .why = "a process that restarts resets its old connections"}},
-      .summary = "One ordered stream for each pair of processes. A lost segment delays all messages after it."};
+      .summary = "One ordered stream for each pair of processes. A lost segment delays all messages after it.",
+      .sends_windows = true};
 
   /// Opens a connection (SYN), or answers that (SYN and ACK).
   struct Open {

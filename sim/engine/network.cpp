@@ -21,16 +21,17 @@ Fate SimulatedNetwork::send_disturbed(const Link& link, const Message& m, Key ke
 void SimulatedNetwork::adapt_to_transports(const Deployment& deployment) {
   for (const auto& stack : deployment.stacks())
     for (const auto& [_, layer] : stack->layers())
-      if (layer.algorithm->port->name == "Transport") keeps_ties_in_order_ = true;
+      if (layer.algorithm->about.sends_windows) keeps_ties_in_order_ = true;
 }
 
-/// The first message of a link that arrives at some time keeps its random order. The others follow it.
+/// A message keeps its random order, unless it would overtake an earlier one of its link that arrives at the same time.
 void SimulatedNetwork::order_after_ties(const Message& m, Fate::Copy& copy) {
   constexpr std::uint64_t last_order = (std::uint64_t{1} << EventQueue::order_bits) - 1;
+  copy.order = std::min(copy.order, last_order - order::number_mask);  // leaves room for those that follow
   while (!last_orders_.empty() && std::get<Time>(last_orders_.begin()->first) < m.sent)
     last_orders_.erase(last_orders_.begin());
   const auto [at, is_first] = last_orders_.try_emplace({m.sent + copy.after, m.from, m.to}, copy.order);
-  if (!is_first) at->second = std::min(at->second + 1, last_order);
+  if (!is_first) at->second = std::min(std::max(copy.order, at->second + 1), last_order);
   copy.order = at->second;
 }
 

@@ -40,8 +40,8 @@ class SimulatedNetwork {
 
   /// This process runs the services of Maelstrom. As there, a partition is between nodes, and spares it.
   void set_services(ProcessId p) { services_ = p; }
-  /// If a process has a transport, the messages of a link that arrive at the same time keep the order of their sending.
-  /// A transport sends a whole window at once, and would take another order for losses.
+  /// If an algorithm sends windows (About::sends_windows), the messages of a link that arrive at the same time keep the
+  /// order of their sending.
   void adapt_to_transports(const Deployment&);
 
   // ---- faults, with resolved targets

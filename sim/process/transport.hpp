@@ -28,8 +28,16 @@ struct Transport {
     std::optional<std::uint64_t> stream;
     Payload message;
   };
+  /// The transport has given up its connection to `peer`. Messages that were sent to it before may never arrive. The
+  /// next message opens a new connection.
+  struct Disconnected {
+    ProcessId peer;
+    std::uint64_t unacknowledged;  ///< the number of messages that were given up
+    static constexpr bool is_optional = true;
+  };
   using Requests = types<Send>;
-  using Indications = types<Deliver>;
+  using Indications = types<Deliver, Disconnected>;
+  using Answers = types<Deliver>;
   static constexpr std::string_view source = "RFC 9293 and RFC 9000";
   static constexpr std::string_view summary =
       "Connections with streams of messages. Any protocol can use one instead of the bare network.";

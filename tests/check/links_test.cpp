@@ -157,3 +157,29 @@ TEST_CASE("a long message is cut in the sentence, between characters") {
   CHECK(f.text.size() < 300);
   CHECK(f.text.find("\xe2\x82\xac... from process 0") != f.text.npos);
 }
+
+TEST_CASE("a transport that gives a message up is never ok, and violates LINKVAL only if it does not tell the sender") {
+  Script<Transport> h;
+  h.at(1, p0, Transport::Send{p1, 1, a}).at(2, p0, Transport::Send{p1, 1, b}).at(3, p1, Transport::Deliver{p0, 1, a});
+  SECTION("it tells the sender after losses") {
+    h.run.all_arrived = false;
+    const Finding f = h.at(50, p0, Transport::Disconnected{p1, 1}).finding("LINKVAL");
+    CHECK(f.reason == Reason::BrokenAssumption);
+    CHECK(f.text.ends_with("sent to it at 2ms; the transport gave the connection up at 50ms, and told the sender"));
+  }
+  SECTION("it has no cause") {
+    CHECK(h.at(50, p0, Transport::Disconnected{p1, 1}).finding("LINKVAL").reason == Reason::NoProgress);
+  }
+  SECTION("the message arrives all the same") {
+    h.at(4, p1, Transport::Deliver{p0, 1, b}).at(50, p0, Transport::Disconnected{p1, 1});
+    CHECK(h.finding("LINKVAL").verdict == Verdict::Ok);
+  }
+  SECTION("it tells of other connections") {
+    h.at(50, p0, Transport::Disconnected{p2, 1}).at(50, p1, Transport::Disconnected{p0, 1});
+    CHECK(h.finding("LINKVAL").verdict == Verdict::Violated);
+  }
+  SECTION("it loses a later message too") {
+    h.at(50, p0, Transport::Disconnected{p1, 1}).at(50, p0, Transport::Send{p1, 1, c});
+    CHECK(h.finding("LINKVAL").verdict == Verdict::Violated);
+  }
+}

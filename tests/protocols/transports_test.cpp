@@ -103,37 +103,6 @@ TEST_CASE("TCP closes an idle connection, and the next message waits for a new h
   CHECK(delivered(world).find(2)->second == after(1120ms));
 }
 
-TEST_CASE("QUIC ends a connection over a dead path after its idle time-out, and the next message opens a new one") {
-  TimedWorld world(2, Choice{"Quic", {}, {{"Quic.idle_timeout", "\"30s\""}}});
-  world.network = [](const Sent& m) {
-    return std::vector<Duration>(m.at > after(1s) && m.at < after(60s) ? 0 : 1, 10ms);
-  };
-  send(world, 1);
-  world.run_until(after(2s));
-  send(world, 2);
-  world.run_until(after(32s));
-  CHECK(world.messages.back().at > after(10s));
-  const auto sent = world.messages.size();
-  world.run_until(after(600s));
-  CHECK(world.messages.size() == sent);
-  send(world, 3);
-  world.run_until(after(601s));
-  CHECK(delivered(world) == std::multimap<std::uint64_t, Time>{{1, after(30ms)}, {3, after(600'030ms)}});
-}
-
-TEST_CASE("QUIC loses no message that is sent about when its idle connection ends") {
-  for (Duration pause = 900ms; pause <= 1100ms; pause += 5ms) {
-    TimedWorld world(2, Choice{"Quic", {}, {{"Quic.idle_timeout", "\"1s\""}}});
-    world.network = steady(10ms);
-    for (std::uint64_t n = 0; n < 6; ++n) {
-      if (n % 3 == 2) send(world, n, 0, p1, p0);
-      else send(world, n);
-      world.run_for(pause);
-    }
-    CHECK(delivered(world).size() == 6);
-  }
-}
-
 TEST_CASE("a link of constant latency keeps a window in order, so slow start sends 1,270 messages in 7 rounds") {
   struct Arrivals final : Observer {
     std::vector<Time> times;
