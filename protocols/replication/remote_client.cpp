@@ -6,8 +6,8 @@
 //
 // The clients spread over the servers, or each has a list of `servers`, such as the nearest first. A client that gets
 // no answer sends the same command to the next server. The servers store the number of the last command of each client,
-// so each command takes effect once. A client that has left the first server of its list sends each new command to an
-// earlier server too, and goes back when that server answers.
+// so each command takes effect once. A client that has left the `preferred` servers of its list sends each new command
+// to an earlier server too, and goes back when that server answers.
 //
 // Retries can keep servers overloaded after the cause is gone. `backoff`, `jitter`, `budget` and `breaker` limit them
 // (docs/clients.md).
@@ -17,6 +17,7 @@
 //
 // Difference from the source: servers do not name the leader, because a server passes commands to the leader itself.
 #include <algorithm>
+#include <set>
 
 #include "protocols/replication/ports.hpp"
 #include "protocols/replication/session.hpp"
@@ -60,6 +61,9 @@ struct RemoteClient {
                       "If not, client c begins with server c modulo the number of servers."};
   Param<std::vector<ProcessId>> servers{
       {}, "The servers that a client asks, in the order in which it tries them. Empty: all, as nearest says."};
+  Param<std::uint64_t> preferred{1,
+                                 "How many servers at the head of the list are equally good, at least 1. A client "
+                                 "that has left them tries to go back. With nearest, these are the nearest ones."};
 
   Param<Duration> backoff{0s,
                           "If above 0, the time to wait for an answer doubles with each try, up to this time. It must "
@@ -111,11 +115,16 @@ struct RemoteClient {
     if (restraint.is_open) return client.set_timer(1ms, Retry{number});
     restraint.savings += std::min(*budget, most_savings - restraint.savings);
     submit(client);
-    if (wants_first_server() && server > 0)
-      client.send((*servers)[number % server], ClientRequest{number, pending->command});
+    if (wants_to_go_back()) try_earlier_server(client);
   }
   /// Not if servers may lie, because a server could answer and never pass a command on.
-  bool wants_first_server() const { return !servers->empty() && answers <= 1; }
+  bool wants_to_go_back() const { return !servers->empty() && answers <= 1 && server >= preferred; }
+  /// This copy costs as much as a retry. It takes only from full savings, so that retries are left.
+  void try_earlier_server(Context& client) {
+    if (budget > 0 && restraint.savings < most_savings) return;
+    if (budget > 0) restraint.savings -= retry_cost;
+    client.send((*servers)[number % server], ClientRequest{number, pending->command});
+  }
   void submit(Context& client) {
     ++pending->tries;
     const ProcessId chosen = choices(client)[server];
@@ -158,7 +167,7 @@ struct RemoteClient {
   }
 
   void on(Context& client, ProcessId from, const ClientResponse& m) {
-    if (wants_first_server())
+    if (wants_to_go_back())
       server = std::min(server, static_cast<std::size_t>(std::ranges::find(*servers, from) - servers->begin()));
     if (!pending || m.number != number) return;  // the answer to an earlier command, or to one that was sent twice
     pending->given.try_emplace(from, m.response);
@@ -174,7 +183,12 @@ struct RemoteClient {
     if (*backoff != Duration{} && *backoff < *retry)
       return "RemoteClient.backoff is " + json::to_text(*backoff) +
              "; allowed is 0, or at least RemoteClient.retry, which is " + json::to_text(*retry);
-    if (*breaker_pause <= Duration{}) return "RemoteClient.breaker_pause is 0; allowed is more than that";
+    if (*backoff != Duration{} && *retry <= Duration{}) return "RemoteClient.backoff needs a retry above 0";
+    if (preferred == 0) return "RemoteClient.preferred is 0; allowed is at least 1";
+    if (std::set(servers->begin(), servers->end()).size() < servers->size())
+      return "RemoteClient.servers names a server twice; allowed is once";
+    if (*breaker_pause <= Duration{})
+      return "RemoteClient.breaker_pause is " + json::to_text(*breaker_pause) + "; allowed is more than 0";
     return {};
   }
 };

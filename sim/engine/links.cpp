@@ -17,9 +17,6 @@ std::vector<bool> flags(const Target& target, std::uint32_t n) {
 }
 }  // namespace
 
-bool covers(const std::vector<ProcessId>& list, ProcessId p) {
-  return list.empty() || std::ranges::find(list, p) != list.end();
-}
 std::uint64_t threshold(Probability p) {
   if (p >= 1) return Draws::always;
   return p <= 0 ? 0 : static_cast<std::uint64_t>(p * 18446744073709551616.0);
@@ -46,17 +43,15 @@ void Link::apply(const LinkModel& m) {
   has_only_latency = !loss && !duplication && !corruption && !reordering && !burst && !bandwidth && !uplink && !fifo;
 }
 
-Links::Links(const Scenario& s) : model_(&s.network), processes_(s.processes.count), bursts_(s.seed, stream("burst")) {
+Links::Links(const Scenario& s)
+    : model_(&s.network),
+      rules_(s),
+      processes_(s.processes.count),
+      bursts_(s.seed, stream("burst")) {
   base_.uplink = s.network.uplink;
   base_.apply(s.network.base);
   loopback_.latency = s.network.loopback;
   special_ = !s.network.links.empty() || !s.network.between.empty();
-  if (s.network.between.empty()) return;
-  region_.assign(processes_, -1);
-  for (std::int32_t i = 0; const auto& [_, members] : s.network.regions) {
-    for (ProcessId p : members) region_[index(p)] = i;
-    ++i;
-  }
 }
 
 void Links::begin(std::size_t line, const LinkFault& f) {
@@ -90,17 +85,7 @@ const Link& Links::special_link(ProcessId from, ProcessId to) {
 
 Link Links::resolve(ProcessId from, ProcessId to) const {
   Link link = base_;
-  auto region = [&](ProcessId p) { return region_.empty() ? -1 : region_[index(p)]; };
-  for (const RegionLink& r : model_->between) {
-    auto number = [&](const std::string& name) {
-      return static_cast<std::int32_t>(std::distance(model_->regions.begin(), model_->regions.find(name)));
-    };
-    auto a = number(r.from), b = number(r.to);
-    if ((region(from) == a && region(to) == b) || (region(from) == b && region(to) == a)) link.apply(r.model);
-  }
-  for (const LinkOverride& o : model_->links)
-    if ((covers(o.from, from) && covers(o.to, to)) || (o.both && covers(o.from, to) && covers(o.to, from)))
-      link.apply(o.model);
+  for (const LinkModel* rule : rules_.of(from, to)) link.apply(*rule);
   for (const Degraded& d : degraded_)
     if ((d.from[index(from)] && d.to[index(to)]) || (d.both && d.from[index(to)] && d.to[index(from)])) {
       link.apply(d.model);

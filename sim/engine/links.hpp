@@ -7,18 +7,17 @@
 #include "sim/core/random.hpp"
 #include "sim/engine/record.hpp"
 #include "sim/engine/scheduler.hpp"
+#include "sim/scenario/link_rules.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 
-/// Is the process in the list? An empty list has all processes.
-bool covers(const std::vector<ProcessId>& list, ProcessId);
 /// The threshold of a probability for Draws::chance.
 std::uint64_t threshold(Probability);
 
 /// The behaviour of one link.
 struct Link {
-  Distribution latency{Constant{std::chrono::milliseconds(1)}, {}, {}};
+  Distribution latency{Constant{default_link_latency}, {}, {}};
   std::uint64_t loss = 0, duplication = 0, corruption = 0, reordering = 0;  ///< thresholds
   Distribution reordering_by;
   std::optional<Burst> burst;
@@ -116,11 +115,11 @@ class Links {
   std::optional<Duration> time_in_queues(const Link&, const Message&);
 
   const Network* model_;
+  LinkRules rules_;
   std::uint32_t processes_;
   Key bursts_;
   Link base_, loopback_;
-  bool special_ = false;              // does any link differ from base_?
-  std::vector<std::int32_t> region_;  // by process; -1: none
+  bool special_ = false;  // does any link differ from base_?
   std::vector<Degraded> degraded_;
   std::map<std::uint64_t, Link> links_;  // the links that were used so far, by pair; only if special_
   std::map<std::uint64_t, Memory> memory_;

@@ -77,14 +77,15 @@ std::optional<ChoiceProblem> choose_answers(Choice& client, const Stack* servers
   return ChoiceProblem{"parameters/" + key, message};
 }
 
-/// Does the remote client get a list of `servers` with the nearest first?
+/// Does the remote client get a list of `servers` with the nearest first? Only if the scenario leaves that choice open.
 bool wants_near_servers(const Scenario& s, const Algorithm& algorithm, const Choice& client) {
-  const auto is = [&](const std::string& parameter, std::string_view by_default) {
-    const auto given = client.parameters.find(client.algorithm + "." + parameter);
-    return given == client.parameters.end() || given->second == by_default;
+  const auto has_default = [&](std::string_view field) {
+    const auto parameter = std::ranges::find(algorithm.parameters, field, &ParameterInfo::field);
+    if (parameter == algorithm.parameters.end()) return false;
+    const auto given = client.parameters.find(client.algorithm + "." + std::string(field));
+    return given == client.parameters.end() || given->second == parameter->by_default();
   };
-  const bool can_choose = std::ranges::count(algorithm.parameters, "nearest", &ParameterInfo::field) > 0;
-  return can_choose && !s.network.regions.empty() && is("nearest", "true") && is("servers", "[]");
+  return !s.network.regions.empty() && has_default("nearest") && has_default("servers");
 }
 
 /// Calls `make` with the choice of all processes, of the remote clients, and of each exception.
@@ -106,12 +107,13 @@ Deployment deploy_with(const Scenario& s, std::vector<ChoiceProblem>& problems, 
     for (ProcessId process : clients) deployment.set(process, stack);
     if (problems.size() > before || !wants_near_servers(s, *client, choice)) return;
     NearServers near(s);
-    std::map<std::vector<ProcessId>, std::shared_ptr<const Stack>> stacks;  // by the list of servers
+    std::map<NearServers::Order, std::shared_ptr<const Stack>> stacks;
     stacks[{}] = stack;
     for (ProcessId process : clients) {
       const auto [at, is_new] = stacks.try_emplace(near.of(process));
       if (is_new) {
-        choice.parameters[choice.algorithm + ".servers"] = json::encode(at->first);
+        choice.parameters[choice.algorithm + ".servers"] = json::encode(at->first.servers);
+        choice.parameters[choice.algorithm + ".preferred"] = std::to_string(at->first.nearest);
         at->second = make(choice, place);
       }
       deployment.set(process, at->second);

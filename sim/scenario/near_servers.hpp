@@ -1,28 +1,34 @@
 // near_servers.hpp: which servers are near to a remote client.
 #pragma once
 #include <map>
-#include <string_view>
 #include <vector>
 
-#include "sim/scenario/scenario.hpp"
+#include "sim/scenario/link_rules.hpp"
 
 namespace faultline {
 
 class NearServers {
  public:
+  struct Order {
+    std::vector<ProcessId> servers;
+    std::size_t nearest = 0;  ///< so many of the first servers are equally near
+    auto operator<=>(const Order&) const = default;
+  };
+
   /// The scenario must live longer than this. Its members are the servers.
   explicit NearServers(const Scenario&);
 
-  /// Returns all servers in the order of their usual round trip from the client, without faults. Different clients
-  /// begin with different ones of the servers that are equally near. Returns an empty list if all are equally near.
-  std::vector<ProcessId> of(ProcessId client);
+  /// Returns all servers in the order of their usual round trip from the client, without faults. Returns no server if
+  /// all are equally near. Clients spread over equally near servers. If one of these is the first server of the client
+  /// in a network without regions, it stays the first one.
+  Order of(ProcessId client);
 
  private:
-  Duration usual_latency(ProcessId from, ProcessId to);
+  Duration latency(ProcessId from, ProcessId to);
 
-  const Network* network_;
+  const LinkModel* base_;
+  LinkRules rules_;
   std::uint32_t servers_;
-  std::map<ProcessId, std::string_view> regions_;
   std::map<const Distribution*, Duration> medians_;
 };
 

@@ -7,6 +7,7 @@
 #include "protocols/catalog.hpp"
 #include "protocols/replication/ports.hpp"
 #include "protocols/replication/session.hpp"
+#include "sim/engine/workload.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 
@@ -221,6 +222,43 @@ TEST_CASE("a remote client asks the second nearest server while the nearest one 
   const std::vector<ProcessId>& asked = judged.seen.asked;
   CHECK(std::set(asked.begin(), asked.end()) == std::set{ProcessId{1}, ProcessId{2}});
   CHECK(std::count(asked.end() - 50, asked.end(), ProcessId{2}) == 50);
+}
+
+TEST_CASE("clients that ask one of their nearest servers anyway have the same run as without the rule") {
+  // Client 3 begins with server 0 and client 4 with server 1. Both are near. The crash makes client 3 go on to
+  // server 1.
+  const std::string rest =
+      "'network': {'regions': {'here': [0, 1, '3..7'], 'far': [2]}, 'between': [{'regions': ['far', 'here'], "
+      "'latency': '20ms'}]}, 'workload': [{'by': [3, 4], 'start': '1s', 'think': '20ms', 'count': 100}], 'until': "
+      "'20s', 'faults': [{'at': '2s', 'fault': 'crash', 'target': 0, 'for': '2s'}]";
+  const Judged near = judge(service("KeyValueStore", rest, "'RemoteClient.retry': '2s'"));
+  const Judged any = judge(service("KeyValueStore", rest, "'RemoteClient.retry': '2s', 'RemoteClient.nearest': false"));
+  CHECK(std::set(near.seen.asked.begin(), near.seen.asked.end()) == std::set{ProcessId{0}, ProcessId{1}});
+  CHECK(near.seen.times == any.seen.times);
+  CHECK(near.seen.asked == any.seen.asked);
+}
+
+TEST_CASE("the copies with which a client tries to go back count for its budget") {
+  const Judged judged = judge(service("KeyValueStore",
+                                      "'workload': [{'by': 5, 'start': '1s', 'think': '20ms', 'count': 100}], 'until': "
+                                      "'20s', 'faults': [{'at': 0, 'fault': 'crash', 'target': 2}]",
+                                      "'RemoteClient.servers': [2, 1], 'RemoteClient.budget': 10"));
+  CHECK(judged.seen.answers.at(ProcessId{5}) == 100);
+  CHECK(judged.seen.asked.size() > 100 + 5);
+  CHECK(judged.seen.asked.size() <= 100 + 3 + 10);
+}
+
+TEST_CASE("parameters of a remote client that make no sense are refused by name") {
+  const auto [parameters, message] = GENERATE(table<std::string, std::string>({
+      {"'RemoteClient.backoff': '50ms'", "RemoteClient.backoff is 50ms; allowed is 0, or at least RemoteClient.retry"},
+      {"'RemoteClient.backoff': '1s', 'RemoteClient.retry': '0s'", "RemoteClient.backoff needs a retry above 0"},
+      {"'RemoteClient.breaker_pause': '-1s'", "RemoteClient.breaker_pause is -1s"},
+      {"'RemoteClient.preferred': 0", "RemoteClient.preferred is 0"},
+      {"'RemoteClient.servers': [1, 1]", "RemoteClient.servers names a server twice"},
+      {"'RemoteClient.servers': [4]", "found process 4; allowed is 0 to 2"},
+  }));
+  const Scenario s = service("KeyValueStore", think, parameters);
+  CHECK_THROWS_WITH(check_parameters_together(s, deploy(s)), Catch::Contains(message));
 }
 
 TEST_CASE("a follower is a member and not the leader") {
