@@ -21,11 +21,6 @@ class CommandWriter {
 
   /// Returns false if only the ranks can simulate this fault.
   bool write() {
-    bool has_follower = false;  // tools/cluster knows only the leader
-    for_each_target(fault_, [&](const Target& target, std::string_view) {
-      if (target == Target{RoleTarget{"follower"}}) has_follower = true;
-    });
-    if (has_follower) return false;
     return std::visit(
         [&]<class F>(const F& fault) {
           if constexpr (requires { fault.cut(1); }) {
@@ -120,6 +115,12 @@ bool restarts_process(const Fault& fault) {
       fault.what);
 }
 
+bool hits_follower(const Fault& fault) {
+  bool found = false;
+  for_each_target(fault, [&](const Target& target, std::string_view) { found = found || is_follower(target); });
+  return found;
+}
+
 }  // namespace
 
 HostFaults host_faults(const Scenario& scenario, const Deployment& deployment) {
@@ -134,7 +135,12 @@ HostFaults host_faults(const Scenario& scenario, const Deployment& deployment) {
                        " of the plan restarts a process, but a rank that was really killed stays dead; leave out "
                        "\"for\" and \"restart\"";
     CommandWriter writer(line, fault, simulator.resolve(line, all_up).targets, scenario.processes.count);
-    if (writer.write()) commands.merge(writer.commands);
+    const bool is_real = writer.write();
+    if (is_real && hits_follower(fault))
+      result.problem = "line " + std::to_string(line) +
+                       " of the plan has the target \"follower\", but the only role that tools/cluster knows is "
+                       "\"leader\"; name a process, or leave out --real-faults";
+    if (is_real && !hits_follower(fault)) commands.merge(writer.commands);
     else result.simulated.push_back(fault);
   }
   for (auto& [_, command] : commands) result.commands.push_back(std::move(command));

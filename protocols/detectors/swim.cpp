@@ -25,6 +25,11 @@
 //   it has left the group, but an eventually perfect detector must correct its mistakes.
 // - For the same reason, the time to object grows by one period after a wrong report.
 // - A message carries all recent news, and not only as much as fits into a packet.
+// - Lifeguard has the rules and the constants of its paper. Those of the library memberlist differ: its multiplier ends
+//   at 7, does not lengthen the time-out of a ping, and grows only by the helpers that stay silent; its K is 2 in a
+//   LAN.
+// - With Lifeguard, a failed ping to a process that counts as faulty is no sign of bad health. In a group of 3 or 4
+//   processes, K is N - 2. A helper says that it has no answer early enough for the end of the period.
 // - With Lifeguard, the names of the processes that have a suspicion travel in a message of their own.
 #include <algorithm>
 #include <array>

@@ -56,7 +56,11 @@ std::uint32_t SimulatedDisk::flip_bits(std::uint32_t count, Draws& draws) {
 void SimulatedDisk::keep_in_cache(std::string_view path, Time now, Duration unsafe, FaultLine fault) {
   while (!cache_.empty() && cache_.front().safe_at <= now) cache_.pop_front();
   const auto at = contents_.find(path);
-  cache_.push_back({now + unsafe, std::string(path), at == contents_.end() ? std::string() : at->second, fault});
+  cache_.push_back({.safe_at = now + unsafe,
+                    .path = std::string(path),
+                    .bytes_before = at == contents_.end() ? std::string() : at->second,
+                    .was_damaged = damaged_.contains(std::string(path)),
+                    .fault = fault});
 }
 
 /// The disk writes its stores in their order. So if one is safe, all earlier ones are.
@@ -64,6 +68,7 @@ std::vector<FaultLine> SimulatedDisk::lose_cache(Time now) {
   std::vector<FaultLine> lost;
   for (auto last = cache_.rbegin(); last != cache_.rend() && last->safe_at > now; ++last) {
     store(last->path, last->bytes_before);
+    if (last->was_damaged) damaged_.insert(last->path);
     lost.push_back(last->fault);
   }
   cache_.clear();

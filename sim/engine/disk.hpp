@@ -43,6 +43,7 @@ class SimulatedDisk {
   struct CachedStore {
     Time safe_at;
     std::string path, bytes_before;
+    bool was_damaged;
     FaultLine fault;
   };
   DiskSnapshot::iterator find_place(std::string_view path);  ///< like std::map::lower_bound

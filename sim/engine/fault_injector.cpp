@@ -25,11 +25,6 @@ bool depends_on_status(Fault& fault) {
   });
 }
 
-bool is_follower(const Target& target) {
-  const auto* role = std::get_if<RoleTarget>(&target);
-  return role && role->role == "follower";
-}
-
 /// The process that most processes hold for the leader.
 std::optional<ProcessId> find_leader(std::span<const ProcessStatus> statuses) {
   std::map<ProcessId, std::size_t> votes;
@@ -61,7 +56,6 @@ template <class F> constexpr bool hits_network = requires(F f) { f.from; } || re
 }  // namespace
 
 FaultInjector::FaultInjector(Engine& engine) : engine_(engine), lines_(engine.scenario.faults.size()) {
-  engine.network.adapt_to_transports(engine.deployment);
   for (std::uint32_t i = 0; i < lines_.size(); ++i) {
     const Time at = engine.scenario.faults[i].at;
     engine.scheduler.schedule(at, order::of(order::fault_begins, i), EventKind::FaultBegins).line = i;

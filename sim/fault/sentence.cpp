@@ -4,7 +4,7 @@ namespace faultline {
 
 std::string in_words(const Target& target) {
   if (auto* random = std::get_if<RandomTarget>(&target)) return std::to_string(random->count) + " of the processes";
-  if (auto* role = std::get_if<RoleTarget>(&target)) return (role->role == "follower" ? "a " : "the ") + role->role;
+  if (auto* role = std::get_if<RoleTarget>(&target)) return (is_follower(target) ? "a " : "the ") + role->role;
   if (auto* group = std::get_if<GroupTarget>(&target)) return "the processes of " + group->group;
   const auto& list = std::get<std::vector<ProcessId>>(target);
   if (list.empty()) return "all processes";

@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -16,8 +17,9 @@ struct RandomTarget {
   bool operator==(const RandomTarget&) const = default;
 };
 /// The process that has a role when the fault begins. The "leader" is the one that most processes hold for the leader.
-/// A "follower" is drawn among the other members that are up.
+/// A "follower" is drawn among the other members that are up. If there is no leader, each of them is a follower.
 struct RoleTarget {
+  static constexpr std::string_view follower = "follower";
   std::string role;
   bool operator==(const RoleTarget&) const = default;
 };
@@ -29,6 +31,11 @@ struct GroupTarget {
 /// A list names its processes; an empty list means every process. All other targets are resolved to a list when the
 /// fault begins.
 using Target = CompiledOnce<std::variant<std::vector<ProcessId>, RandomTarget, RoleTarget, GroupTarget>>;
+
+inline bool is_follower(const Target& target) {
+  const auto* named = std::get_if<RoleTarget>(&target);
+  return named != nullptr && named->role == RoleTarget::follower;
+}
 
 /// The processes of a target that has been resolved; an empty list means every process.
 inline const std::vector<ProcessId>& resolved(const Target& target) { return std::get<std::vector<ProcessId>>(target); }

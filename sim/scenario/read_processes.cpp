@@ -165,7 +165,7 @@ void ScenarioReader::append(Value v, std::vector<ProcessId>& out) {
     named_ids_ += group->size();
     if (named_ids_ > most_named) return wrong(v, "; the lists of this file name more than 16,000,000 processes in all");
     out.insert(out.end(), group->begin(), group->end());
-  } else if (!full() && (is_name(s) && s != "random" && s != "leader" && s != "follower" && s != "all")) {
+  } else if (!full() && (is_name(s) && s != "random" && s != "leader" && s != RoleTarget::follower && s != "all")) {
     auto all = names();
     for (const char* word : {"all", "leader", "random"}) all.emplace_back(word);
     wrong(v,
@@ -215,7 +215,7 @@ ScenarioReader::Read ScenarioReader::target(Target& out) {
       if (s == "leader") return void(out = RoleTarget{s});
       const auto* group = named(s);
       if (group && group != &remote_clients_) return void(out = GroupTarget{s});
-      if (s == "follower") return void(out = RoleTarget{s});  // a file may have a group of this name
+      if (s == RoleTarget::follower) return void(out = RoleTarget{s});  // a file may have a group of this name
     } else if (!v.is(JsonType::Number) && !v.is(JsonType::Array)) {
       return wrong(v, whom);
     }

@@ -1,5 +1,6 @@
 // The clock and the disk of a process, and what faults do to them.
 #include "sim/engine/clock.hpp"
+#include "sim/engine/disk.hpp"
 #include "tests/engine/world.hpp"
 
 namespace faultline::test {
@@ -237,6 +238,18 @@ TEST_CASE("a disk that forgets loses the stores that it has acknowledged shortly
   CHECK(found(world) == left);
   CHECK((world.sim.faults()[0].effects > 0) == (lost > 0));
   CHECK(world.sim.facts().disks_honest == (lost == 0));
+}
+
+TEST_CASE("a store that is taken back brings the flipped bits below it back, as damage", "[engine]") {
+  SimulatedDisk disk;
+  disk.store("a", "old");
+  Draws draws(Key(1, stream("a test")));
+  disk.flip_bits(1, draws);
+  disk.keep_in_cache("a", at(1s), 1s, 0);
+  disk.store("a", "new");
+  CHECK_FALSE(disk.is_damaged());
+  CHECK(disk.lose_cache(at(1500ms)).size() == 1);
+  CHECK(disk.is_damaged());
 }
 
 TEST_CASE("the sentence of a disk fault says what the disk does", "[engine]") {

@@ -156,8 +156,9 @@ void print_fault(const ordered_json& about, const Console& console) {
   if (std::ranges::any_of(about["members"], [](const auto& member) { return word(member, "name") == "target"; })) {
     console.out << '\n';
     paragraph(
-        "A target is a process such as 3, a list such as [0, 1], a group or region of the file, \"all\", \"leader\" or "
-        "\"random\".",
+        "A target is a process such as 3, a list such as [0, 1], a group or region of the file, \"all\", \"random\", "
+        "\"leader\" or \"follower\". A follower is drawn among the members that are up and do not lead, also if there "
+        "is no leader.",
         console);
   }
   if (!about.contains("examples")) return;

@@ -75,7 +75,7 @@ class NameCheck {
   }
   void role(std::size_t fault, std::string_view member, const Target& target) {
     const auto* named = std::get_if<RoleTarget>(&target);
-    if (!named || named->role == "leader" || named->role == "follower") return;
+    if (!named || named->role == "leader" || is_follower(target)) return;
     problem("/faults/" + std::to_string(fault) + "/" + std::string(member),
             "found the role \"" + named->role + "\"; the roles of processes are \"leader\" and \"follower\"");
   }
