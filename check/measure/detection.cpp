@@ -145,4 +145,14 @@ std::optional<Duration> longest_detection(const Measurements& m) {
   return longest && *longest >= undetected ? longest : std::nullopt;
 }
 
+std::optional<Duration> longest_missed_crash(const Measurements& m) {
+  std::optional<Duration> longest;
+  for (const CrashDetection& d : crash_detections(m)) {
+    if (d.missed == 0) continue;
+    if (d.crash.to == Time::max()) return {};
+    longest = std::max(longest.value_or(Duration{}), d.crash.to - d.crash.from);
+  }
+  return longest;
+}
+
 }  // namespace faultline

@@ -56,5 +56,8 @@ std::vector<CrashDetection> crash_detections(const Measurements&);
 /// The longest time from a crash until all processes had noticed it. Nothing if no crash was detected, or if one was
 /// not detected although it lasted longer than this time, or to the end.
 std::optional<Duration> longest_detection(const Measurements&);
+/// The longest crash that a process had not noticed at its restart. The detection would have taken longer than this.
+/// Nothing if there is none, or if a process missed a crash that lasted to the end.
+std::optional<Duration> longest_missed_crash(const Measurements&);
 
 }  // namespace faultline

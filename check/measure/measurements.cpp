@@ -54,6 +54,16 @@ std::optional<std::size_t> fault_before(const Measurements& m, const std::vector
   return closest;
 }
 
+/// Clients that give up or are refused may run out of requests. The outage that no answer has ended then lasts as long
+/// as its fault, or else clients that give up sooner would make it shorter.
+void extend_to_end_of_fault(const Measurements& m, const std::vector<const ClientOperation*>& operations,
+                            Outage& last) {
+  const auto is_awaited = [&](const ClientOperation* o) { return o->ended >= last.to && !o->is_abandoned; };
+  const auto fault = fault_before(m, operations, last, {});
+  if (!fault || std::ranges::none_of(operations, is_awaited)) return;
+  last.to = std::max(last.to, m.healed.contains(*fault) ? m.healed.at(*fault) : m.end);
+}
+
 /// All outages of those operations, which are sorted by the time at which they were due, without their faults. The
 /// longest comes first.
 ///
@@ -96,7 +106,9 @@ std::vector<Outage> all_outages(const Measurements& m, const std::vector<const C
     previous = answer->ended;
     latest_due = std::max(latest_due, answer->due);
   }
+  const std::size_t answered = all.size();
   add(m.end, false);
+  if (all.size() > answered) extend_to_end_of_fault(m, operations, all.back());
   std::ranges::stable_sort(all, std::greater(), &Outage::length);
   return all;
 }
@@ -227,11 +239,21 @@ std::vector<Outage> longest_outage_of_each_client(const Measurements& m) {
 
 std::optional<Duration> longest_time_without_leader(const Measurements& m) {
   if (m.leaderships.empty()) return {};
-  Duration longest{};
-  Time led = m.leaderships.front().to;  // until then there was always a leader, or a time without one that was counted
+  std::vector<std::pair<Time, Time>> spans;  // in which a process led
   for (const Leadership& l : m.leaderships) {
-    longest = std::max(longest, l.from - led);
-    led = std::max(led, l.to);
+    Time from = l.from;
+    for (const auto& [begin, end] : l.hindered) {
+      if (from < begin) spans.emplace_back(from, begin);
+      from = end;
+    }
+    if (from <= l.to) spans.emplace_back(from, l.to);
+  }
+  std::ranges::sort(spans);
+  Duration longest{};
+  Time led = m.leaderships.front().from;  // until then there was always a leader, or a gap that was counted
+  for (const auto& [from, to] : spans) {
+    longest = std::max(longest, from - led);
+    led = std::max(led, to);
   }
   return std::max(longest, m.end - led);
 }

@@ -35,7 +35,7 @@ struct ClientOperation {
   std::uint64_t request = 0;  ///< the number of its record in the trace
   std::uint64_t answer = 0;   ///< the number of the record of the answer; only if is_answered()
   std::string text{};         ///< the payload of a request without an answer, such as `Put {"key": "k1"}`
-  bool is_abandoned = false;  ///< it is Unknown because the process of its client crashed
+  bool is_abandoned = false;  ///< nobody waits for its answer, because its process has crashed or lies
 
   bool is_answered() const { return result == OperationResult::Succeeded || result == OperationResult::Failed; }
   Duration latency() const { return ended - due; }
@@ -47,10 +47,12 @@ struct Leadership {
   ProcessId leader{};
   std::optional<std::uint64_t> term{};  ///< or ballot, if the protocol counts them
   Time from{}, to{};
+  /// From when to when it could not lead, because it was paused, or cut off from half of the members or more.
+  std::vector<std::pair<Time, Time>> hindered{};
 };
 
 /// How far the payload of a request has spread that is meant for all processes, such as a broadcast.
-struct Spread {
+struct PayloadSpread {
   std::uint32_t reached = 0;  ///< the number of processes that have indicated it
   Time last{};                ///< when the last of them did so
 };
@@ -67,8 +69,8 @@ struct DownSpan {
   Time from{}, to = Time::max();  ///< Time::max() if it lasts to the end
 };
 
-/// Outages count as downtime if they are longer than this, unless the user sets another time. It does not depend on the
-/// run, because a slow run would then excuse its own outages.
+/// Outages count as downtime if they are longer than a multiple of this, which depends on the network, unless the user
+/// sets another time. It does not depend on the run, because a slow run would then excuse its own outages.
 inline constexpr Duration default_downtime_above = std::chrono::milliseconds(100);
 
 struct Measurements {
@@ -96,10 +98,10 @@ struct Measurements {
   std::uint64_t shared_between_regions = 0;  ///< those of shared modules, such as heartbeats
   /// For each message of a request such as `Send` that has not arrived: how long ago it was due at the end.
   std::vector<Duration> undelivered;
-  std::vector<Spread> spreads;   ///< one for each request that is meant for all processes
-  std::uint64_t never_made = 0;  ///< requests that were due, and still waited behind an earlier one at the end
-  /// For replicas: whether all of them had seen all updates at the end. Nothing for other protocols.
-  std::optional<bool> has_converged;
+  std::vector<PayloadSpread> spreads;  ///< one for each request that is meant for all processes
+  std::uint64_t never_made = 0;        ///< requests that were due, and still waited behind an earlier one at the end
+  /// For replicas: the mean part of all updates that one of them lacked at the end. Nothing for other protocols.
+  std::optional<double> lacking_updates;
   std::vector<ProcessId> detectors;       ///< the processes that have a failure detector
   std::vector<SuspectedSpan> suspicions;  ///< in the order in which they began
   std::vector<DownSpan> down_spans;       ///< in the order in which they began
@@ -133,7 +135,8 @@ Duration time_of_load(const Measurements&);
 /// A time in which clients waited and none was answered; or one client, if `client` is set. It lasts from the last
 /// answer, or from the first request that was due after it, to the next answer. If there is none, it lasts until the
 /// clients no longer wait. A request is no sign of an outage if a later one has been answered before it, because then
-/// only its own client is cut off. An outage goes on while requests are refused or given up one after the other.
+/// only its own client is cut off. An outage goes on while requests are refused or given up one after the other. If the
+/// clients have given up their last request, it lasts as long as the fault that caused it.
 struct Outage {
   std::optional<ProcessId> client;
   Time from{}, to{};
@@ -155,7 +158,8 @@ Downtime downtime(const Measurements&);
 /// The longest outage of each client, the longest first.
 std::vector<Outage> longest_outage_of_each_client(const Measurements&);
 
-/// The longest time without a leader after the first leadership. Nothing if there was no leader.
+/// The longest time without a leader after the first leadership. A leader does not count while it is hindered.
+/// Nothing if there was no leader.
 std::optional<Duration> longest_time_without_leader(const Measurements&);
 
 /// One row of the time series.

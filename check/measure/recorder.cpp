@@ -1,6 +1,7 @@
 #include "check/measure/recorder.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "check/goals.hpp"
 #include "protocols/commit/bank.hpp"
@@ -206,6 +207,9 @@ void OperationRecorder::finish(Measurements& m) {
 // ---- leaders ------------------------------------------------------------------------------------
 
 void LeaderRecorder::add(const Record& r) {
+  if (const auto at = std::exchange(faults_changed_, {}))
+    for (const auto& [p, seen] : seen_) check_hindrance(p, seen, *at);
+  if (r.kind == Kind::Fault || r.kind == Kind::Heal) faults_changed_ = r.at;
   if (r.kind == Kind::End) {
     for (auto& [p, seen] : seen_) {
       if (seen.is_up) check_leader(p, seen);
@@ -218,8 +222,14 @@ void LeaderRecorder::add(const Record& r) {
     Seen& seen = seen_[r.process];
     if (seen.is_up) check_leader(r.process, seen);  // its last step may have made it the leader
     end(seen, r.at);
-    seen.is_up = false;
+    seen.is_up = seen.is_paused = false;
     return;
+  }
+  if (r.kind == Kind::Pause || r.kind == Kind::Resume) {
+    Seen& seen = seen_[r.process];
+    if (seen.is_up) check_leader(r.process, seen);
+    seen.is_paused = r.kind == Kind::Pause;
+    return check_hindrance(r.process, seen, r.at);
   }
   const bool is_event = r.kind == Kind::Start || r.kind == Kind::Request || r.kind == Kind::Deliver ||
                         r.kind == Kind::Fire || r.kind == Kind::Restart;
@@ -230,20 +240,35 @@ void LeaderRecorder::add(const Record& r) {
   seen.is_up = true;
 }
 
-const Process& LeaderRecorder::process(ProcessId p) const {
-  return runs_[runs_.size() == 1 ? 0 : index(p)]->process(p);
+bool LeaderRecorder::reaches_majority(ProcessId p) const {
+  const Simulator& run = run_of(p);
+  const std::uint32_t members = deployment_.members(run.processes());
+  std::uint32_t reached = 0;
+  for (std::uint32_t q = 0; q < members; ++q) reached += !run.is_cut(p, ProcessId{q});
+  return 2 * reached > members;
+}
+
+/// Notes when a leader begins or ceases to be hindered.
+void LeaderRecorder::check_hindrance(ProcessId p, const Seen& seen, Time at) {
+  if (!seen.leads) return;
+  auto& hindered = leaderships_[*seen.leads].hindered;
+  const bool was = !hindered.empty() && hindered.back().second == Time::max();
+  const bool is = seen.is_paused || !reaches_majority(p);
+  if (is && !was) hindered.emplace_back(at, Time::max());
+  if (was && !is) hindered.back().second = at;
 }
 
 /// Checks whether the process leads. It has the state after its previous event, because the record of an event comes
 /// before its step.
 void LeaderRecorder::check_leader(ProcessId p, Seen& seen) {
-  const Process& now = process(p);
+  const Process& now = run_of(p).process(p);
   const auto leader = now.leader();
   knows_leaders_ = knows_leaders_ || leader;
   if (leader != deployment_.identity(p)) return end(seen, seen.at);
   if (seen.leads) return;
   seen.leads = leaderships_.size();
   leaderships_.push_back({.leader = p, .term = term_of(now), .from = seen.at, .to = Time::max()});
+  check_hindrance(p, seen, seen.at);
 }
 
 /// Returns the term or the ballot of the protocol that elects leaders.

@@ -23,6 +23,8 @@ class OperationRecorder {
  public:
   explicit OperationRecorder(Deployment);
   void add(const Record&);
+  /// Adds a request that has no record (Simulator::each_held_request).
+  void add_held(const Record& r) { request(r, OperationResult::Open); }
   /// Moves the operations to the result.
   void finish(Measurements&);
   /// Adds the messages that have not arrived, with the time for which they are missing at `end`. Call this first.
@@ -77,10 +79,12 @@ class LeaderRecorder {
   struct Seen {
     Time at{};                         // of its last event
     std::optional<std::size_t> leads;  // in leaderships_
-    bool is_up = true;
+    bool is_up = true, is_paused = false;
   };
-  const Process& process(ProcessId) const;
+  const Simulator& run_of(ProcessId p) const { return *runs_[runs_.size() == 1 ? 0 : index(p)]; }
   void check_leader(ProcessId, Seen&);
+  bool reaches_majority(ProcessId) const;
+  void check_hindrance(ProcessId, const Seen&, Time);
   static std::optional<std::uint64_t> term_of(const Process&);
   void end(Seen&, Time);
 
@@ -89,6 +93,7 @@ class LeaderRecorder {
   std::map<ProcessId, Seen> seen_;
   std::vector<Leadership> leaderships_;
   bool knows_leaders_ = false;
+  std::optional<Time> faults_changed_;  // by the last record; the links may change after it
 };
 
 /// Outages are downtime if they are longer than this: what the scenario sets, or else ten usual delays of its slowest
@@ -100,7 +105,7 @@ class RunRecorder final : public Sink {
  public:
   RunRecorder(const Scenario&, Deployment);
   /// Must be called before the run, for each of its simulators.
-  void watch(const Simulator& run) { leaders_.watch(run); }
+  void watch(const Simulator&);
   void add(const Record&) override;
   /// Must get the indications of all modules, or else failure detectors are not measured.
   void observe(const Observation& o) { suspicions_.observe(o); }
@@ -117,10 +122,12 @@ class RunRecorder final : public Sink {
 
   void plan_closed_loads(const Scenario&);
   void add_indication(const Record&);
+  void add_held_request(const Record&);
   void add_requests_that_wait_for_restart(Time until);
   void wait_until(Time);
 
   const Deployment deployment_;
+  std::vector<const Simulator*> runs_;
   std::map<ProcessId, ClosedLoad> closed_loads_;
   const Time until_;
   bool is_quiescent_ = false;

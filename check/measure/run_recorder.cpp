@@ -3,6 +3,7 @@
 
 #include "check/measure/recorder.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/scenario/link_rules.hpp"
 
 namespace faultline {
 
@@ -14,14 +15,7 @@ static Duration interval_for(Duration run) {
   return std::max<Duration>(100ms, (run / 10'000 / 1s + (run > 1000s)) * 1s);
 }
 
-/// The median of some samples, which are always the same.
-static Duration usual_delay(const LinkModel& link) {
-  if (!link.latency) return {};
-  Draws draws(Key(0, stream("usual delay")).of(0));
-  std::vector<Duration> samples(101);
-  for (Duration& sample : samples) sample = link.latency->sample(draws);
-  return latencies_of(std::move(samples)).p50;
-}
+static Duration usual_delay(const LinkModel& link) { return link.latency ? usual_latency(*link.latency) : Duration{}; }
 
 Duration downtime_threshold(const Scenario& s) {
   if (s.expect.limits.downtime_above) return *s.expect.limits.downtime_above;
@@ -68,7 +62,14 @@ void RunRecorder::plan_closed_loads(const Scenario& s) {
   }
 }
 
+void RunRecorder::watch(const Simulator& run) {
+  runs_.push_back(&run);
+  leaders_.watch(run);
+}
+
 void RunRecorder::add(const Record& r) {
+  if (r.kind == Kind::End)
+    for (const Simulator* run : runs_) run->each_held_request([this](const Record& held) { add_held_request(held); });
   operations_.add(r);
   leaders_.add(r);
   staleness_.add(r);
@@ -104,6 +105,12 @@ void RunRecorder::add(const Record& r) {
     all_.end = r.at;
     is_quiescent_ = r.number == static_cast<std::uint64_t>(EndReason::Quiescent);
   }
+}
+
+/// The client of a paused process waits like any other, although the process has not seen its request.
+void RunRecorder::add_held_request(const Record& r) {
+  operations_.add_held(r);
+  spread_.add(r);
 }
 
 /// A client that gives up has not been reached by anything.
@@ -148,7 +155,12 @@ void RunRecorder::wait_until(Time until) {
   const auto is_lacking = [](const ClientOperation& o) {
     return !o.is_answered() && !o.is_abandoned && o.result != OperationResult::Refused;
   };
-  if (std::ranges::any_of(all_.operations, is_lacking) || (all_.knows_leaders && !all_.down.empty())) all_.end = until;
+  const bool has_hindered_leader = std::ranges::any_of(all_.leaderships, [](const Leadership& l) {
+    return !l.hindered.empty() && l.hindered.back().second == Time::max();
+  });
+  if (std::ranges::any_of(all_.operations, is_lacking) ||
+      (all_.knows_leaders && (!all_.down.empty() || has_hindered_leader)))
+    all_.end = until;
   for (Leadership& l : all_.leaderships) l.to = std::min(l.to, all_.end);
 }
 

@@ -51,31 +51,34 @@ void SpreadRecorder::add_delivery(const Record& r) {
   copies.indicated.resize(processes_);
   std::uint32_t& indicated = copies.indicated[index(r.process)];
   if (indicated == copies.spreads.size()) return;
-  Spread& spread = spreads_[copies.spreads[indicated++]];
+  PayloadSpread& spread = spreads_[copies.spreads[indicated++]];
   ++spread.reached;
   spread.last = r.at;
 }
 
-bool SpreadRecorder::have_seen_the_same() const {
-  std::optional<VersionVector> first;
+double SpreadRecorder::lacking_updates() const {
+  VersionVector all;
+  std::size_t replicas = 0, seen = 0, updates = 0;
   for (std::uint32_t i = 0; i < processes_; ++i) {
     const ProcessId p{i};
     if (!deployment_.takes_part(p) || deployment_.is_liar(p)) continue;
     const auto last = last_change_.find(p);
     const auto change =
         last == last_change_.end() ? std::nullopt : codec::decode<ConvergentObject::Changed>(last->second);
-    const VersionVector seen = change ? change->seen : VersionVector{};
-    if (!first) first = seen;
-    if (!includes(seen, *first) || !includes(*first, seen)) return false;
+    ++replicas;
+    if (!change) continue;
+    raise_to(all, change->seen);
+    for (const auto& [_, number] : change->seen) seen += number;
   }
-  return true;
+  for (const auto& [_, number] : all) updates += number;
+  return updates == 0 ? 0 : part_of(replicas * updates - seen, replicas * updates);
 }
 
 void SpreadRecorder::finish(Measurements& m) {
-  if (has_replicas(port_)) m.has_converged = have_seen_the_same();
+  if (has_replicas(port_)) m.lacking_updates = lacking_updates();
   if (m.unmeasured.empty()) m.spreads = std::move(spreads_);
   if (port_.usage != Usage::Once && (!port_.requests.empty() || is_failure_detector(port_))) return;
-  Spread& result = m.spreads.emplace_back();
+  PayloadSpread& result = m.spreads.emplace_back();
   for (const auto& [_, at] : m.first_indications) {
     ++result.reached;
     result.last = std::max(result.last, at);
@@ -85,16 +88,17 @@ void SpreadRecorder::finish(Measurements& m) {
 std::optional<double> residue(const Measurements& m, std::uint32_t processes) {
   const std::size_t messages = m.deliveries.size() + m.undelivered.size();
   if (processes == 0) return {};
+  if (m.lacking_updates && !m.first_indications.empty()) return m.lacking_updates;
   if (m.spreads.empty() && messages > 0) return part_of(m.undelivered.size(), messages);
   if (m.spreads.empty() && !m.last_request && m.operations.empty()) return {};
   std::size_t reached = m.spreads.empty() ? m.first_indications.size() : 0;
-  for (const Spread& spread : m.spreads) reached += spread.reached;
+  for (const PayloadSpread& spread : m.spreads) reached += spread.reached;
   return 1 - part_of(reached, std::max<std::size_t>(m.spreads.size(), 1) * processes);
 }
 
 std::optional<Time> last_reached(const Measurements& m, std::uint32_t processes) {
   const auto& reached = m.first_indications;
-  const bool is_for_everybody = !m.spreads.empty() || m.has_converged.has_value();
+  const bool is_for_everybody = !m.spreads.empty() || m.lacking_updates.has_value();
   const auto is_left_out = [&](const ClientOperation& o) { return !o.is_abandoned && !reached.contains(o.client); };
   if (reached.empty() || !residue(m, processes) || !m.undelivered.empty()) return {};
   if (is_for_everybody ? reached.size() < processes : std::ranges::any_of(m.operations, is_left_out)) return {};
@@ -103,10 +107,10 @@ std::optional<Time> last_reached(const Measurements& m, std::uint32_t processes)
 
 std::optional<Duration> time_to_settle(const Measurements& m, std::uint32_t processes) {
   if (!m.last_request || m.last_indication < m.last_request || !m.undelivered.empty() || final_outage(m)) return {};
-  const auto has_reached_all = [&](const Spread& spread) { return spread.reached >= processes; };
+  const auto has_reached_all = [&](const PayloadSpread& spread) { return spread.reached >= processes; };
   const bool is_complete = m.spreads.empty() ? std::ranges::all_of(m.operations, &ClientOperation::is_answered)
                                              : std::ranges::all_of(m.spreads, has_reached_all);
-  if (!m.has_converged.value_or(is_complete)) return {};
+  if (m.lacking_updates ? *m.lacking_updates > 0 : !is_complete) return {};
   return *m.last_indication - *m.last_request;
 }
 

@@ -14,18 +14,18 @@ class SpreadRecorder {
  public:
   SpreadRecorder(Deployment, std::uint32_t processes);
   void add(const Record&);
-  /// Fills in `spreads` and `has_converged`. The result must have its first indications.
+  /// Fills in `spreads` and `lacking_updates`. The result must have its first indications.
   void finish(Measurements&);
 
  private:
   void add_broadcast(const Record&);
   void add_delivery(const Record&);
-  bool have_seen_the_same() const;
+  double lacking_updates() const;
 
   const Deployment deployment_;
   const std::uint32_t processes_;
   const PortInfo& port_;
-  std::vector<Spread> spreads_;
+  std::vector<PayloadSpread> spreads_;
   /// The requests with one payload. A process that indicates it n times has got the first n of them.
   struct Copies {
     std::vector<std::size_t> spreads;
@@ -35,8 +35,8 @@ class SpreadRecorder {
   std::map<ProcessId, std::string> last_change_;  // of each replica
 };
 
-/// The part of the processes or messages that were left out; 0 if all were reached. `processes` is the number of those
-/// that do not lie. Nothing if the run spread nothing.
+/// The part of the processes, messages or updates that were left out; 0 if all arrived. `processes` is the number of
+/// those that do not lie. Nothing if the run spread nothing.
 std::optional<double> residue(const Measurements&, std::uint32_t processes);
 /// When the last process had its first indication. Nothing if a process that should have one has none.
 std::optional<Time> last_reached(const Measurements&, std::uint32_t processes);

@@ -143,6 +143,24 @@ std::uint64_t Clients::count_overdue() const {
   return overdue;
 }
 
+void Clients::each_held_request(const std::function<void(const Record&)>& visit) {
+  const Time now = engine_.scheduler.now();
+  for (ProcessId p : engine_.ids) {
+    if (!engine_.is_here(p) || !engine_.processes.has_client(p)) continue;
+    engine_.processes.each_in_inbox(p, [&](const Event& e) {
+      if (e.kind != EventKind::Request && e.kind != EventKind::WaitingRequest) return;
+      const Request r{e.line, e.number, e.at_time()};
+      const std::string bytes = request_bytes(p, r);
+      visit({.at = now,
+             .kind = Kind::Request,
+             .process = p,
+             .number = static_cast<std::uint64_t>((now - r.due).count()),
+             .type = plans_[r.line].request->type->id,
+             .body = bytes});
+    });
+  }
+}
+
 // ---- the content of requests ---------------------------------------------------------------------
 
 std::string Clients::request_bytes(ProcessId p, const Request& r) {

@@ -7,6 +7,7 @@
 // (`rate`, `every`). If a port takes one request at a time, a request that is due waits until the client has the answer
 // to the one before.
 #pragma once
+#include <functional>
 #include <list>
 
 #include "sim/core/random.hpp"
@@ -27,13 +28,15 @@ class Clients {
   void plan_next(const Event& due);
   /// Makes a request that is due, lets it wait, or records that it is skipped.
   void make_request(const Event& due);
-  /// Call this after each indication of the outermost module. It answers the open request of the client.
+  /// Call this after each answer of the outermost module. It ends the open request of the client.
   void note_answer(ProcessId);
   void note_crash(ProcessId);
   /// Call this when the client can make requests again, because its process has restarted or a fault has ended.
   void go_on(ProcessId);
   /// Requests that are due, but wait for the answer to another one.
   std::uint64_t count_overdue() const;
+  /// See Simulator::each_held_request().
+  void each_held_request(const std::function<void(const Record&)>& visit);
 
  private:
   struct Request {

@@ -88,8 +88,9 @@ Link Links::resolve(ProcessId from, ProcessId to) const {
   for (const LinkModel* rule : rules_.of(from, to)) link.apply(*rule);
   for (const Degraded& d : degraded_)
     if ((d.from[index(from)] && d.to[index(to)]) || (d.both && d.from[index(to)] && d.to[index(from)])) {
+      const Link before = link;
       link.apply(d.model);
-      link.fault = d.line;
+      if (link != before) link.fault = d.line;
     }
   return link;
 }

@@ -29,6 +29,7 @@ struct Link {
 
   /// Replaces the values that the model has.
   void apply(const LinkModel&);
+  bool operator==(const Link&) const = default;
   bool loses_everything() const {
     return loss == Draws::always || (burst && burst->loss_good >= 1 && burst->loss_bad >= 1);
   }

@@ -293,6 +293,11 @@ void ProcessRunner::each_waiting(ProcessId id, const std::function<void(Time sin
   for (const Waiting& w : p.extras->inbox) visit(w.since);
 }
 
+void ProcessRunner::each_in_inbox(ProcessId id, const std::function<void(const Event&)>& visit) const {
+  if (!at(id).extras) return;
+  for (const Waiting& w : at(id).extras->inbox) visit(engine_.scheduler.event(w.slot));
+}
+
 std::optional<Duration> ProcessRunner::synchrony_bound() const {
   std::optional<Duration> shortest;
   const Stack* without_detector = nullptr;  // saves time, because usually all processes have the same stack

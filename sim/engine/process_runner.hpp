@@ -69,6 +69,8 @@ class ProcessRunner {
   /// Calls `visit` for each event that waits because the process is busy. `since` is the time at which it began to
   /// wait.
   void each_waiting(ProcessId, const std::function<void(Time since)>& visit) const;
+  /// Calls `visit` for each event that waits because the process is busy or paused.
+  void each_in_inbox(ProcessId, const std::function<void(const Event&)>& visit) const;
   /// The shortest delay bound that a failure detector relies on, at any process that is up. Nothing without a detector.
   std::optional<Duration> synchrony_bound() const;
   /// Compares the last states if RunOptions::check_determinism is set. Returns false if they differ; the run has then

@@ -156,6 +156,12 @@ std::uint64_t Simulator::digest() const { return engine_->scheduler.chains().dig
 std::uint32_t Simulator::processes() const { return static_cast<std::uint32_t>(engine_->ids.size()); }
 const Process& Simulator::process(ProcessId p) const { return engine_->processes.process(p); }
 bool Simulator::is_up(ProcessId p) const { return engine_->processes.is_up(p); }
+bool Simulator::is_cut(ProcessId from, ProcessId to) const {
+  return static_cast<bool>(engine_->network.cut_between(from, to));
+}
+void Simulator::each_held_request(const std::function<void(const Record&)>& visit) const {
+  engine_->clients.each_held_request(visit);
+}
 const std::string& Simulator::failure() const { return engine_->failure; }
 const FailureCode& Simulator::failure_code() const { return engine_->failure_code; }
 std::vector<FaultReport> Simulator::faults() const { return engine_->faults.reports(); }

@@ -64,6 +64,11 @@ class Simulator {
   std::uint32_t processes() const;
   const Process& process(ProcessId) const;
   bool is_up(ProcessId) const;
+  /// Does a fault cut this link now?
+  bool is_cut(ProcessId from, ProcessId to) const;
+  /// Calls `visit` for each request that was due at the end, but is not in the trace because its process was paused or
+  /// busy. `visit` gets the record that the request would have had. Call this once, when the run has ended.
+  void each_held_request(const std::function<void(const Record&)>& visit) const;
   /// The error message if the run has failed, and otherwise "".
   const std::string& failure() const;
   const FailureCode& failure_code() const;

@@ -249,10 +249,12 @@ class Storyteller {
 
   void tell_unanswered() {
     std::map<ProcessId, std::vector<const ClientOperation*>> open;
-    std::uint64_t count = 0;
+    std::uint64_t count = 0, given_up = 0;
     const Duration usual = summarize_all(m_).latency.p99;
     for (const ClientOperation& o : m_.operations) {
-      if (o.result != OperationResult::Open || m_.end - o.due <= usual) continue;
+      const bool is_given_up = o.result == OperationResult::Unknown && !o.is_abandoned;
+      if (!is_given_up && (o.result != OperationResult::Open || m_.end - o.due <= usual)) continue;
+      given_up += is_given_up;
       open[o.client].push_back(&o);
       ++count;
     }
@@ -262,6 +264,7 @@ class Storyteller {
     std::string text = grouped(count) + " of " + counted(m_.operations.size(), "request") + " had no answer at the end";
     text += open.size() == 1 ? ", all at " + process_name(client) + "."
                              : ", " + grouped(worst.size()) + " of them at " + process_name(client) + ".";
+    if (given_up > 0) text += " The clients had given up " + grouped(given_up) + ".";
     StoryLine& line = say(worst.front()->due, Tone::Clients, {{text}}, 20ms, 150ms);
     line.event = worst.front()->request;
     line.process = client;

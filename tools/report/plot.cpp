@@ -145,6 +145,7 @@ Quartiles quartiles_of(std::vector<double> values) {
     const auto below = static_cast<std::size_t>(place);
     if (place == static_cast<double>(below)) return values[below];  // the next one may be infinite
     const std::size_t above = std::min(below + 1, values.size() - 1);
+    if (std::isinf(values[below])) return values[below];
     return values[below] + (place - static_cast<double>(below)) * (values[above] - values[below]);
   };
   return {at(0.25), at(0.5), at(0.75)};

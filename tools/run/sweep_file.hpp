@@ -1,12 +1,12 @@
 // sweep_file.hpp: the results of a sweep as CSV, one line for each run.
 //
-// The columns are the varied settings, then seed, verdict, expected ("yes" or "no"), digest, the values of values_of(),
-// at_least (the names of the values that are only lower bounds), and scenario (Combination::id). Lines are only ever
-// appended, so that an interrupted sweep can go on.
+// The *first columns* are the varied settings, then seed, verdict, expected ("yes" or "no"), digest, the values of
+// values_of() up to skipped_faults, the counted messages, and scenario (Combination::id). The other values follow, and
+// at_least, which names the values that are only lower bounds. Lines are only ever appended, so that an interrupted
+// sweep can go on.
 //
-// A file of the release a9898f9 has the *first columns*: it lacks at_least and the values after skipped_faults. Its
-// percentiles leave out what never arrived, and other values differ too. So its lines are kept, but not read as
-// results.
+// A file of the release a9898f9 has only the first columns. Its percentiles leave out what never arrived, and other
+// values differ too. So its lines are kept, but not read as results.
 #pragma once
 #include <optional>
 #include <string>

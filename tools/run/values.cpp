@@ -1,6 +1,7 @@
 #include "tools/run/values.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 #include "check/measure/detection.hpp"
@@ -53,6 +54,15 @@ RunValue stale_value(const std::string& name, const Measurements& m, std::uint64
   return {name, "", static_cast<double>(stale) / as_value(m.missed_puts.size()), text, Better::Lower};
 }
 
+RunValue detection_value(const Measurements& m) {
+  const std::optional<Duration> detected = longest_detection(m);
+  RunValue value = time_value("detection", detected ? detected : longest_missed_crash(m),
+                              "The longest time from a crash until the failure detectors of all processes suspected "
+                              "it. A lower bound if the process was back before that, and no value if it never was.");
+  value.is_lower_bound = !detected && !std::isnan(value.value);
+  return value;
+}
+
 std::uint32_t count_honest(const RunFacts& run) {
   std::uint32_t honest = 0;
   for (std::size_t p = 0; p < run.correct.size(); ++p) honest += run.correct[p] || run.crashed[p];
@@ -88,7 +98,8 @@ std::vector<RunValue> values_of(const RunResult& run, const std::vector<std::str
       {"leaderships", "", m.knows_leaders ? as_value(m.leaderships.size()) : no_value,
        "How often a process became leader."},
       time_value("without_leader", longest_time_without_leader(m),
-                 "The longest time without a leader, after the first one."),
+                 "The longest time without a leader, after the first one. A leader does not count while it is paused, "
+                 "or cut off from half of the members or more."),
       time_value(
           "downtime", if_used(downtime(m).total),
           "The sum of all outages that lasted longer than expect.downtime_above, which is the same for all rows."),
@@ -100,7 +111,8 @@ std::vector<RunValue> values_of(const RunResult& run, const std::vector<std::str
       {"indications", "", as_value(run.counts.indications), "Indications of the protocol, such as deliveries."},
       {"residue", "", residue(m, honest).value_or(no_value),
        "The part of the deliveries that are missing: for one broadcast, the part of the processes that it did not "
-       "reach. Without broadcasts and messages, the part of the processes that had no indication.",
+       "reach; for replicas, the part of the updates that they lack. For other protocols, the part of the processes "
+       "that had no indication.",
        Better::Lower},
       time_value("last_reached", reached ? std::optional(reached->time_since_epoch()) : std::nullopt,
                  "The time at which the last process had its first indication. No value if one was never reached."),
@@ -123,9 +135,7 @@ std::vector<RunValue> values_of(const RunResult& run, const std::vector<std::str
        "Faults that never began, because no process fitted their target or the run was over."},
       {"wrong_suspicions", "", m.detectors.empty() ? no_value : as_value(count_wrong_suspicions(m)),
        "How often a failure detector began to suspect a process that was up."},
-      time_value("detection", longest_detection(m),
-                 "The longest time from a crash until the failure detectors of all processes suspected it. No value if "
-                 "a crash was not detected."),
+      detection_value(m),
       {"idle_faults", "", as_value(m.idle_faults.size()), "Faults that began, but changed nothing."},
   };
   for (const std::string& type : messages) values.push_back({type, "", count_messages(run, type), ""});
