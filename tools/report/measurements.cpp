@@ -144,17 +144,21 @@ ordered_json json_of(const RunResult& result, const Outage& o) {
 void print_measurements(const RunResult& result, const Console& console) {
   if (!result.measured) return;
   const Measurements& m = *result.measured;
+  const auto print_costly_defaults = [&] {
+    for (const std::string& sentence : result.costly_defaults) print_wrapped(sentence, Style::Doubt, console);
+  };
   if (!m.operations.empty() || !m.unmeasured.empty()) console.heading("Clients");
   if (!m.unmeasured.empty()) print_wrapped("no latencies, because " + m.unmeasured, Style::Doubt, console);
   if (!m.operations.empty()) {
     print_operations(m, console);
     if (const double rate = answers_per_second(m); rate >= 1)
       console.out << "  " << grouped(static_cast<std::uint64_t>(rate + 0.5)) << " answers a second\n";
-    for (const std::string& sentence : result.costly_defaults) print_wrapped(sentence, Style::Doubt, console);
+    print_costly_defaults();
     for (const std::string& sentence : explain_outage(result)) print_wrapped(sentence, Style::Doubt, console);
     print_outages(result, console);
   }
   print_deliveries(m, console);
+  if (m.operations.empty()) print_costly_defaults();
   print_leaders(m, console);
   print_detection(result, console);
 }

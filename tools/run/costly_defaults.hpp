@@ -1,8 +1,8 @@
-// costly_defaults.hpp: finds parameters whose defaults dominate a latency, because they make a slow disk work.
+// costly_defaults.hpp: finds parameters whose defaults dominate a latency, by runs with other values.
 //
-// Some defaults are small so that short runs reach rare code, such as the number of entries between two snapshots. That
-// costs nothing while stores take no time. If they do, the run is repeated with another value for each number that the
-// scenario leaves at its default.
+// Some numbers are small so that short runs reach rare code, such as the entries between two snapshots. They are tried
+// only if stores take time. A time-out or a period is tried only if a latency of the run is half as long or longer. So
+// most runs need no further run, and all further runs together have a limit of events.
 #pragma once
 #include <string>
 #include <vector>
@@ -11,8 +11,8 @@
 
 namespace faultline::tools {
 
-/// Returns a sentence for each default without which there are fewer stores, and p50, p90 or p99 of the latency is at
-/// most two thirds. The result must be that of the scenario, and measured. Stops early if `stop` becomes true.
+/// Returns a sentence for each default without which p50, p90 or p99 of the latency is much shorter. The result must be
+/// that of the scenario, and measured. Stops early if `stop` becomes true.
 std::vector<std::string> find_costly_defaults(const Scenario&, const Deployment&, const RunResult&,
                                               const std::atomic<bool>* stop);
 
