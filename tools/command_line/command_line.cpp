@@ -20,6 +20,16 @@ const char* const usual_exit_codes =
 
 namespace {
 
+/// An option that may come many times takes all words that follow it. If the argument of the command has got none, as
+/// in `run --set A=B FILE`, this lets each option take only one word. Returns whether to parse the command line again.
+bool leave_words_to_argument(CLI::App& command) {
+  const auto arguments = command.get_options([](CLI::Option* option) { return option->get_positional(); });
+  if (arguments.empty() || arguments.front()->count() > 0) return false;
+  for (CLI::Option* option : command.get_options())
+    if (!option->get_positional()) option->allow_extra_args(false);
+  return true;
+}
+
 const char* heading(Topic topic) {
   switch (topic) {
     case Topic::Run:
@@ -168,6 +178,7 @@ const CommandLine::Entry* CommandLine::parsed() const {
 int CommandLine::parse_and_run(int argc, char** argv, Console& console) {
   try {
     app_->parse(argc, argv);
+    if (parsed() && leave_words_to_argument(*parsed()->app)) app_->parse(argc, argv);
   } catch (const CLI::Success& e) {
     return app_->exit(e, console.out, console.err);  // --help and --version
   } catch (const CLI::ArgumentMismatch&) {
