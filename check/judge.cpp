@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/assumptions.hpp"
+#include "check/checker_error.hpp"
 #include "check/progress.hpp"
 
 namespace faultline {
@@ -235,10 +236,14 @@ void Judge::observe(const Observation& o) {
   if (!place) return note_bound(o);
   if (!place->has_bound) place->has_bound = o.module->synchrony_bound().has_value();
   if (*place->has_bound) note_bound(o);
-  if (place->own) place->own->see(o);
-  if (place->above) place->above->see_below(o);
-  if (place->family) place = place->family;
-  if (place->checker) place->checker->see(o);
+  try {
+    if (place->own) place->own->see(o);
+    if (place->above) place->above->see_below(o);
+    if (place->family) place = place->family;
+    if (place->checker) place->checker->see(o);
+  } catch (const std::exception&) {
+    blame_checker(place->algorithm->port->name, &o);
+  }
 }
 
 void Judge::report(Place& place, const StatusChange& change) {
@@ -268,6 +273,14 @@ std::vector<Finding> findings_without_checker(std::string_view who, std::span<co
       return "no checker is known for " + name + "; know_checker<" + name + ", ...>() makes one known";
     });
   return nothing.findings(who, properties, Needs::None, {});
+}
+
+Tally final_tally(Checker& checker, std::string_view name, const RunFacts& run) {
+  try {
+    return checker.finish(run);
+  } catch (const std::exception&) {
+    blame_checker(name, nullptr);
+  }
 }
 
 RunFacts with_former_names(RunFacts run) {
@@ -310,7 +323,7 @@ Finding readable(const RunFacts& run) {
 std::vector<Finding> Judge::findings(Place& place, const RunFacts& run) {
   std::vector<Finding> all;
   const auto add = [&](Checker* checker, std::string_view name, std::span<const Property> properties) {
-    auto some = checker ? checker->finish(run).findings(name, properties, place.needs, run)
+    auto some = checker ? final_tally(*checker, name, run).findings(name, properties, place.needs, run)
                         : findings_without_checker(name, properties);
     std::move(some.begin(), some.end(), std::back_inserter(all));
   };

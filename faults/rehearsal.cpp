@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <cstdio>
 #include <fstream>
 #include <thread>
 
@@ -98,6 +99,7 @@ void Rehearsal::crash(ProcessId p, const std::string& handler) {
 std::optional<Rehearsal::Crash> Rehearsal::try_in_fork(const std::function<void()>& work) {
   const SharedWithForks<RehearsalProgress> progress;
   const int output = memfd_create("faultline rehearsal", MFD_CLOEXEC);
+  std::fflush(nullptr);  // or else a handler that calls exit() in the fork writes the buffers of open files again
   const pid_t child = output < 0 ? -1 : fork();
   if (child < 0) throw std::system_error(errno, std::generic_category(), "cannot start a process for a rehearsal");
   if (child == 0) {

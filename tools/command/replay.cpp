@@ -7,6 +7,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
@@ -55,6 +56,42 @@ int report(const ReplayArguments& arguments, const Loaded& loaded, const Replaye
   if (text) console.out << "replayed exactly: every rank did again what it had done\n";
   if (!arguments.json) print_verdict(loaded, replayed.result, console);
   return exit_code(replayed.result);
+}
+
+/// With `is_again`, a first try has printed the header, and has crashed.
+int replay_loaded(const ReplayArguments& arguments, Recorded& recorded, bool is_again, Console& console) {
+  const Loaded& loaded = recorded.loaded;
+  const std::uint64_t seed = recorded.seed;
+  LiveNames names;
+  ScenarioRunOptions options;
+  options.seed = seed;
+  options.measure = !arguments.quiet;
+  options.before = [&](const Simulator& part) { names.watch(&part); };
+  options.between = arguments.between;
+  std::optional<TraceSink> trace;
+  if (!arguments.trace.empty()) {
+    trace.emplace(arguments.trace, TraceHeader{loaded.text, seed, version()}, names);
+    if (trace->problem()) {
+      complain(*trace->problem(), console);
+      return bad_input;
+    }
+    options.sinks.push_back(&*trace);
+  }
+  if (!arguments.json && !arguments.quiet && !is_again) print_header(loaded, seed, console), console.out.flush();
+  for (const Recording& r : recorded.recordings)
+    if (r.cut_short && !is_again) complain(*r.cut_short, console);
+  ScenarioRunOptions silent;
+  silent.seed = seed;
+  Replayed replayed;
+  const auto crash = rehearsed([&] { replayed = replay_run(loaded, std::move(recorded.recordings), options); },
+                               [&] { replay_run(loaded, recorded.recordings, silent); });
+  if (crash) complain(*crash, console);
+  if (trace)
+    if (auto problem = trace->finish(replayed.result)) {
+      complain(*problem, console);
+      return bad_input;
+    }
+  return report(arguments, loaded, replayed, console);
 }
 
 class Replay final : public Command {
@@ -118,33 +155,12 @@ int replay(const ReplayArguments& arguments, Console& console) {
     name_other_commands(arguments.folder, console);
     return bad_input;
   }
-  auto& [loaded, seed, recordings] = std::get<Recorded>(read);
-
-  LiveNames names;
-  ScenarioRunOptions options;
-  options.seed = seed;
-  options.measure = !arguments.quiet;
-  options.before = [&](const Simulator& part) { names.watch(&part); };
-  options.between = arguments.between;
-  std::optional<TraceSink> trace;
-  if (!arguments.trace.empty()) {
-    trace.emplace(arguments.trace, TraceHeader{loaded.text, seed, version()}, names);
-    if (trace->problem()) {
-      complain(*trace->problem(), console);
-      return bad_input;
-    }
-    options.sinks.push_back(&*trace);
-  }
-  if (!arguments.json && !arguments.quiet) print_header(loaded, seed, console), console.out.flush();
-  for (const Recording& r : recordings)
-    if (r.cut_short) complain(*r.cut_short, console);
-  const Replayed replayed = replay_run(loaded, std::move(recordings), options);
-  if (trace)
-    if (auto problem = trace->finish(replayed.result)) {
-      complain(*problem, console);
-      return bad_input;
-    }
-  return report(arguments, loaded, replayed, console);
+  const auto work = [&](bool is_again) {
+    return replay_loaded(arguments, std::get<Recorded>(read), is_again, console);
+  };
+  if (arguments.between) return work(false);  // in a rank, which must not fork
+  std::string trouble;
+  return guarded(console, false, work, trouble);
 }
 
 }  // namespace faultline::tools

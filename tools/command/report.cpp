@@ -236,12 +236,7 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
   options.sinks.push_back(&comparison);
   options.stop = &comparison.stop();
   RunResult result;
-  std::string trouble;
-  const auto work = [&](bool) {
-    result = run_guarded(loaded, options);
-    return as_expected;
-  };
-  if (guarded(console, false, work, trouble) != as_expected) return "the new execution of the run crashed";
+  if (const auto trouble = guarded([&] { result = run_guarded(loaded, options); })) return *trouble;
   if (comparison.is_too_long())
     return "the trace was cut, and its run goes on for more than " + std::to_string(most_records_after_cut) +
            " records";

@@ -260,6 +260,7 @@ class Run final : public Command {
 
   int run(Console& console) override {
     require(!paths_.empty(), "run needs a scenario FILE");
+    catch_crashes();
     if (!seeds_.empty()) {
       run_.seeds = seeds_from(seeds_);
       require(!run_.seed, "--seed and --seeds do not go together");
@@ -326,7 +327,6 @@ int run_files(const RunArguments& arguments, const std::vector<std::string>& fil
                                                    {not_expected, "not as expected"},
                                                    {bad_input, "not valid"},
                                                    {own_failure, "crashed"}};
-  catch_crashes();
   std::map<int, std::size_t> counts;
   RunArguments each = arguments;
   each.quiet = !arguments.json;

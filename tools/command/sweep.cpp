@@ -3,17 +3,20 @@
 
 #include <algorithm>
 #include <chrono>
+#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <ostream>
 #include <set>
 #include <thread>
 
+#include "sim/core/words.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/sweep_report.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/sweep_file.hpp"
 #include "tools/run/values.hpp"
 
@@ -24,6 +27,27 @@ std::vector<std::string> value_names() {
   std::vector<std::string> names;
   for (const RunValue& v : values_of({})) names.push_back(v.name);
   return names;
+}
+
+/// Makes the first run again that has crashed its worker, to name the process, the time and the event.
+void explain_crash(const Sweep& sweep, const std::vector<SweepRow>& rows, const Console& console) {
+  const std::string killed = "signal-" + std::to_string(SIGKILL);
+  const auto row = std::ranges::find_if(rows, [&](const SweepRow& r) {
+    return (r.verdict.starts_with("signal-") && r.verdict != killed) || r.verdict.starts_with("exit-");
+  });
+  if (row == rows.end()) return;
+  const Combination& combination = sweep.combinations[row->combination];
+  const auto work = [&](bool) {
+    ScenarioRunOptions options;
+    options.seed = row->seed;
+    options.stop = &Interrupt::asked();
+    const std::string failure = handler_failure(run_guarded(combination.loaded, options));
+    const std::string values = combination.values.empty() ? "" : enumerate(combination.values) + " and ";
+    if (!failure.empty()) complain("with " + values + "seed " + std::to_string(row->seed) + ", " + failure, console);
+    return as_expected;
+  };
+  std::string trouble;
+  guarded(console, true, work, trouble);
 }
 
 class SweepCommand final : public Command {
@@ -179,7 +203,9 @@ int SweepCommand::run(Console& console) {
         << std::endl;
   Interrupt interrupt;
   make_runs(sweep, rows, console);
-  return report(sweep, rows, console);
+  const int code = report(sweep, rows, console);
+  explain_crash(sweep, rows, console);
+  return code;
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include <iostream>
 
 #include "check/check.hpp"
+#include "check/checker_error.hpp"
 #include "check/unknown_property.hpp"
 #include "mpi_backend/watchdog.hpp"
 #include "nodes/catalog.hpp"
@@ -110,9 +111,9 @@ int run_and_report_exceptions(int argc, char** argv, Console& console, bool& can
     return run_command_line(argc, argv, console, can_finalize);
   } catch (const std::exception& e) {
     can_finalize = false;
-    if (tells_of_unknown_property(e.what())) {
+    if (tells_of_unknown_property(e.what()) || tells_of_checker_error(e.what())) {
       complain(e.what(), console);
-      return bad_input;
+      return tells_of_unknown_property(e.what()) ? bad_input : own_failure;
     }
     complain(std::string("a mistake in Faultline itself: ") + e.what() + ". Please report it.", console);
     return own_failure;

@@ -16,8 +16,10 @@ bool is_history_file(const std::string& path) { return is_picture(path) || histo
 std::optional<std::string> write_history_file(const std::optional<ClientHistory>& clients, const std::string& path) {
   if (!clients)
     return "there is no history to write to " + path +
-           ": the outermost protocol is no register or service, or nobody asked it for anything. A port of your own "
-           "has a history if its checker overrides Checker::history()";
+           ": the outermost protocol is no register or service whose checker keeps one, or nobody asked it for "
+           "anything. For a port of your own, "
+           "add `std::optional<ClientHistory> history() const override` to its checker (check/check.hpp). Or let your "
+           "algorithm provide a port of Faultline that has a history, such as ReplicatedStateMachine";
   const auto& [history, model] = *clients;
   std::string text;
   try {

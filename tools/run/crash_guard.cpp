@@ -1,8 +1,10 @@
 #include "tools/run/crash_guard.hpp"
 
 #include <cstdio>
+#include <iostream>
 #include <sstream>
 
+#include "check/checker_error.hpp"
 #include "faults/rehearsal.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -14,8 +16,8 @@ namespace faultline::tools {
 namespace {
 
 bool program_has_crashed = false;  // this process is the copy of one that has
-bool wants_rehearsals = false;
-bool has_seen_crash = false;  // in a rehearsal of the current work
+bool wants_rehearsals = false;     // for the current work
+bool has_seen_crash = false;       // in a rehearsal of the current work
 
 const char* const irregular_crash =
     "the program crashed, but not when it made the same run again; a handler may use memory that is not its own, which "
@@ -24,6 +26,7 @@ const char* const irregular_crash =
 void flush_all(const Console& console) {
   console.out.flush();
   console.err.flush();
+  std::cout.flush();
   std::fflush(nullptr);
 }
 
@@ -31,6 +34,10 @@ int give_up(ExitCode code, const std::string& why, const Console& console, std::
   trouble = why;
   complain(why, console);
   return code;
+}
+
+std::string crash_text(ProcessId p, const std::string& handler) {
+  return "process " + std::to_string(index(p)) + ": " + readable(handler);
 }
 
 /// A crash in the extension of a run has only ended the extension.
@@ -61,20 +68,34 @@ int guarded(const Console& console, bool at_once, const std::function<int(bool)>
   program_has_crashed = program_has_crashed || is_again;
   try {
     const int code = work(is_again);
-    wants_rehearsals = false;
     if (!is_again || has_seen_crash || Interrupt::asked()) return code;
     return give_up(not_expected, irregular_crash, console, trouble);
   } catch (const UnexplainedCrash& crash) {
-    wants_rehearsals = false;
     return give_up(own_failure, crash.what(), console, trouble);
+  } catch (const CheckerError& error) {
+    return give_up(own_failure, error.what(), console, trouble);
   }
 }
 
-void rehearsed(const std::function<void()>& work) {
+std::optional<std::string> guarded(const std::function<void()>& work) {
+  std::ostringstream discarded;
+  std::string trouble;
+  const auto with_code = [&](bool) {
+    work();
+    return as_expected;
+  };
+  if (guarded({discarded, discarded}, false, with_code, trouble) == as_expected) return {};
+  return trouble;
+}
+
+std::optional<std::string> rehearsed(const std::function<void()>& work, const std::function<void()>& silent_work) {
   std::optional<Rehearsal> rehearsal;
-  if (is_rehearsing() && rehearsal.emplace(work, RehearsalOptions{.stop = &Interrupt::asked()}).has_found_crash())
-    has_seen_crash = true;
+  if (is_rehearsing())
+    rehearsal.emplace(silent_work ? silent_work : work, RehearsalOptions{.stop = &Interrupt::asked()});
+  has_seen_crash = has_seen_crash || (rehearsal && rehearsal->has_found_crash());
   work();
+  if (!rehearsal || !rehearsal->thrown()) return {};
+  return crash_text(rehearsal->thrown()->first, rehearsal->thrown()->second);
 }
 
 RunResult run_guarded(const Loaded& loaded, const ScenarioRunOptions& options) {
@@ -108,9 +129,7 @@ int name_crash(Console& console, const std::function<int(Console&)>& work) {
     std::string text;
   };
   RehearsalOptions options;
-  options.at_first_crash = [](ProcessId p, const std::string& text) {
-    throw Named{"process " + std::to_string(index(p)) + ": " + readable(text)};
-  };
+  options.at_first_crash = [](ProcessId p, const std::string& text) { throw Named{crash_text(p, text)}; };
   std::ostringstream discarded;
   Console silent{discarded, discarded};
   try {

@@ -12,12 +12,16 @@ namespace faultline::tools {
 
 /// Does the work, and returns its ExitCode. After a crash it does the work again, with `is_again` set. The work makes
 /// its runs with run_guarded() or rehearsed(), in one thread if is_rehearsing(). `at_once` rehearses from the
-/// beginning, which also finds a handler that does not end. A crash that no run shows is printed, and put in `trouble`.
+/// beginning, which also finds a handler that does not end. A crash that no run shows, or a CheckerError, is printed
+/// and put in `trouble`.
 int guarded(const Console&, bool at_once, const std::function<int(bool is_again)>& work, std::string& trouble);
+/// The same for work that reports its results itself. Prints nothing, and returns the trouble if there was some.
+std::optional<std::string> guarded(const std::function<void()>& work);
 bool is_rehearsing();
 
-/// Does the work. If is_rehearsing(), a fork does it first, and a handler that crashes there throws here.
-void rehearsed(const std::function<void()>& work);
+/// Does the work. If is_rehearsing(), a fork does it first, and a handler that crashes there throws here. Returns the
+/// process and the handler then. If the work writes files, the fork needs `silent_work` that calls the same handlers.
+std::optional<std::string> rehearsed(const std::function<void()>& work, const std::function<void()>& silent_work = {});
 /// run_scenario(), in which a handler that crashes violates FAILURE.
 RunResult run_guarded(const Loaded&, const ScenarioRunOptions&);
 

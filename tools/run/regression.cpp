@@ -35,14 +35,19 @@ std::string judge_as_regression(const Expect& saved, RunResult& result) {
     else if (!has_left_schedule && leaves_open(saved, f))
       add(name + " is inconclusive (" + std::string(name_of(f.reason)) + ")");
   }
+  if (has_left_schedule && result.surprises.empty()) {  // the bug may be one event away from the schedule
+    result.verdict = Verdict::Inconclusive;
+    result.surprises.emplace_back("the events of the schedule are no longer possible");
+    result.expected = false;
+    return "inconclusive: " + result.surprises.front() + "; explore the scenario again";
+  }
   if (result.ended == EndReason::Interrupted) add("the run was interrupted");
   if (result.verdict == Verdict::Ok && !result.surprises.empty()) result.verdict = Verdict::Inconclusive;
   for (const LimitFinding& limit : result.limits)
     if (!limit.holds) add(limit.sentence());
   result.expected = result.surprises.empty();
   if (!result.expected) return "not fixed: " + enumerate(result.surprises);
-  return has_left_schedule ? "fixed: nothing is violated, and the events of the schedule are no longer possible"
-                           : "fixed: nothing is violated";
+  return "fixed: nothing is violated";
 }
 
 }  // namespace faultline::tools

@@ -7,6 +7,8 @@
 #include <atomic>
 #include <cerrno>
 #include <cstdlib>
+#include <string_view>
+#include <tuple>
 
 #include "tools/command_line/interrupt.hpp"
 
@@ -16,6 +18,7 @@ namespace {
 constexpr int wake_signal = SIGUSR1;
 std::atomic<pid_t> standby_process = 0;  // 0: there is none
 std::atomic<pid_t> guarded_process = 0;  // its other forks inherit these variables, and must not use them
+std::atomic<pid_t> command_process = 0;  // the one that has called catch_crashes(), and no worker or rehearsal
 
 // The memory of a process that has crashed may be damaged. So the next three functions only make system calls.
 
@@ -44,6 +47,10 @@ void hand_over() {
 
 void on_crash(int signal) {
   hand_over();
+  constexpr std::string_view last_words =
+      "faultline: the program crashed outside of the handlers, in a checker or in Faultline itself; a debugger shows "
+      "where\n";
+  if (command_process == getpid()) std::ignore = write(STDERR_FILENO, last_words.data(), last_words.size());
   std::signal(signal, SIG_DFL);
   std::raise(signal);
 }
@@ -51,6 +58,7 @@ void on_crash(int signal) {
 }  // namespace
 
 void catch_crashes() {
+  command_process = getpid();
   for (int fatal : {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP}) {
     struct sigaction action{};
     sigaction(fatal, nullptr, &action);
@@ -92,6 +100,7 @@ Standby::Standby() {
     if (getppid() != parent) _exit(0);
     for (siginfo_t info{}; sigwaitinfo(&wake, &info) < 0 || info.si_pid != parent;) {}
     has_taken_over_ = true;
+    command_process = getpid();
   } else if (copy > 0) {
     guarded_process = parent;
     standby_process = copy;

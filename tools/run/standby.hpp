@@ -10,8 +10,9 @@
 
 namespace faultline::tools {
 
-/// Sets the handlers of signals, as each Standby does. A command that loads several scenarios calls it first, because
-/// the engine for WebAssembly passes a crash on to the handlers that were there before its own.
+/// Sets the handlers of signals, as each Standby does. They print a sentence for a crash that no copy takes over. A
+/// command calls it before it loads a scenario, because that calls the checkers, and because the engine for WebAssembly
+/// passes a crash on to the handlers that were there before its own.
 void catch_crashes();
 
 /// Lets a Standby notice a stack overflow or a call of exit() in this thread, as long as it lives.

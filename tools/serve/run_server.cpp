@@ -3,11 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
-#include <sstream>
 
 #include "sim/core/json.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "tools/cli.hpp"
 #include "tools/command_line/options.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -70,13 +68,9 @@ std::string run_for_page(std::string_view task) {
     RunLog log;
     const std::uint64_t seed = number_from(order["seed"].get<std::string>()).value_or(loaded.scenario.seed);
     PageRun run;
-    const auto work = [&](bool) {
-      run = page_run(loaded, run_guarded(loaded, options_for_page(log, seed)), log);
-      return as_expected;
-    };
-    std::ostringstream discarded;
-    if (std::string trouble; guarded({discarded, discarded}, false, work, trouble) != as_expected)
-      return text_of({{"error", "There is no run, because " + trouble + "."}});
+    const auto trouble =
+        guarded([&] { run = page_run(loaded, run_guarded(loaded, options_for_page(log, seed)), log); });
+    if (trouble) return text_of({{"error", "There is no run, because " + *trouble + "."}});
     return text_of({{"name", run.name},
                     {"headline", run.headline},
                     {"verdict", run.verdict},

@@ -2,6 +2,7 @@
 #include <iostream>
 
 #include "check/check.hpp"
+#include "check/checker_error.hpp"
 #include "check/unknown_property.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
@@ -20,9 +21,9 @@ int run_and_report(int argc, char** argv, Console& console) {
   } catch (const std::bad_alloc&) {
     complain("there is not enough memory for this", console);
   } catch (const std::exception& e) {
-    if (tells_of_unknown_property(e.what())) {
+    if (tells_of_unknown_property(e.what()) || tells_of_checker_error(e.what())) {
       complain(e.what(), console);
-      return bad_input;
+      return tells_of_unknown_property(e.what()) ? bad_input : own_failure;
     }
     complain(std::string("a mistake in Faultline itself: ") + e.what() +
                  ". Please report it with this command line, the scenario and `faultline --version`.",

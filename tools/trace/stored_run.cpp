@@ -5,6 +5,7 @@
 #include "nodes/native_program.hpp"
 #include "sim/recording/recorded_trace.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
@@ -51,6 +52,16 @@ bool file_begins_with(const std::string& file, std::string_view letters) {
   return in.read(begin.data(), std::ssize(begin)) && begin == letters;
 }
 
+/// Returns the reason if the replay crashes or finds a divergence.
+std::optional<std::string> replay_guarded(const std::string& folder,
+                                          const std::function<std::optional<ReplayDivergence>()>& replay) {
+  std::optional<ReplayDivergence> divergence;
+  std::optional<std::string> crash;
+  if (auto trouble = guarded([&] { crash = rehearsed([&] { divergence = replay(); }); })) return trouble;
+  if (!divergence) return {};
+  return crash ? "a replay by this program crashes (" + *crash + ")" : reason_of(*divergence, folder);
+}
+
 }  // namespace
 
 bool is_stored_run(const std::string& path) {
@@ -64,7 +75,7 @@ std::optional<std::string> try_replay(const std::string& folder,
     auto read = load_recordings(folder);
     if (const auto* problem = std::get_if<std::string>(&read)) why = *problem;
     else if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) why = reason_of(*problems);
-    else if (const auto divergence = replay(std::get<Recorded>(read))) why = reason_of(*divergence, folder);
+    else why = replay_guarded(folder, [&] { return replay(std::get<Recorded>(read)); });
   } catch (const std::runtime_error& error) {
     why = reason_of(error);
   }

@@ -1,0 +1,20 @@
+// checker_error.hpp: an exception that a checker has thrown. Users write checkers too, so it may not be our mistake.
+#pragma once
+#include <stdexcept>
+#include <string_view>
+
+#include "check/check.hpp"
+
+namespace faultline {
+
+struct CheckerError : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+/// Throws the exception that is being handled again, as a CheckerError that names the port and the event. `event` is
+/// null at the end of the run. A lack of memory stays what it is.
+[[noreturn]] void blame_checker(std::string_view port, const Observation* event);
+/// Is it the message of a CheckerError? Only the message of an exception leaves a worker process.
+bool tells_of_checker_error(std::string_view message);
+
+}  // namespace faultline
