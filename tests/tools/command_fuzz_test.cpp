@@ -165,3 +165,8 @@ TEST_CASE("fuzz and shrink say what is wrong with what they are told") {
   CHECK(fine.code == 3);
   CHECK_THAT(fine.err, Contains("violates no property: there is nothing to shrink"));
 }
+
+TEST_CASE("the properties of programs are known by name, and refused for an algorithm that runs none") {
+  CHECK_THAT(call("describe RUNS").out, Contains("The program never ends"));
+  CHECK_THAT(call("fuzz BasicBroadcast --property RUNS").err, Contains("RUNS is no property of BasicBroadcast"));
+}

@@ -27,3 +27,14 @@ TEST_CASE("a regression is one run") {
   CHECK(ran.code == 2);
   CHECK_THAT(ran.err, Contains("--regression and --seeds do not go together"));
 }
+
+TEST_CASE("a regression whose schedule is no longer possible is not called fixed") {
+  const Folder folder;
+  const std::string file = folder.write("saved.json", R"({"processes": 2, "protocol": "DirectLink", "until": "1s",
+    "workload": [{"request": "Send", "by": 0, "to": 1, "at": "100ms"}],
+    "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}},
+    "schedule": {"events": [{"request": 0}, {"message": 7, "from": 0, "to": 1}]}})");
+  const Ran ran = call("run " + file + " --regression --quiet");
+  CHECK(ran.code == 3);
+  CHECK_THAT(ran.out, Contains("explore the scenario again"));
+}

@@ -156,3 +156,55 @@ TEST_CASE("a wrong --vary is refused with its place") {
     CHECK_THAT(ran.err, Contains(complaint));
   }
 }
+
+TEST_CASE("a leader that is paused or cut off does not count as a leader") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", R"({"processes": 3, "protocol": "LogStateMachine", "until": "3s",
+    "faults": [{"at": "1s", "fault": "pause", "target": "all"}]})");
+  const std::string apart = R"( --set 'faults=[{"at": "1s", "fault": "partition", "groups": [[0], [1], [2]]}]')";
+  call("sweep " + file + " --seeds 1..1 --out " + (folder / "paused.csv"));
+  call("sweep " + file + " --seeds 1..1 --out " + (folder / "apart.csv") + apart);
+  CHECK(column(read(folder / "paused.csv"), "without_leader_ms") == std::vector<std::string>{"2000"});
+  CHECK(column(read(folder / "apart.csv"), "without_leader_ms") == std::vector<std::string>{"2000"});
+}
+
+TEST_CASE("the residue of replicas is the part of the updates that they lack") {
+  const Folder folder;
+  const std::string out = folder / "runs.csv", file = folder.write("s.json", R"({"processes": 2, "until": "2s",
+    "protocol": {"algorithm": "StateReplication", "uses": {"ConvergentDataType": "GCounter"}},
+    "workload": [{"start": "100ms", "every": "10ms", "count": 5}],
+    "faults": [{"at": "0s", "fault": "partition", "groups": [[0], [1]]}]})");
+  call("sweep " + file + " --seeds 1..1 --vary faults.0.for=1s,1h --out " + out);
+  CHECK(column(read(out), "residue") == std::vector<std::string>{"0", "0.5"});
+}
+
+TEST_CASE("clients that give up at once do not make an outage shorter") {
+  const Folder folder;
+  const std::string out = folder / "runs.csv", file = folder.write("s.json", R"({"processes": 3, "clients": 1,
+    "protocol": "LogStateMachine", "workload": [{"start": "1s", "think": "100ms", "count": 10}], "until": "20s",
+    "faults": [{"at": "1500ms", "fault": "crash", "target": "0..2"}]})");
+  call("sweep " + file + " --seeds 1..1 --vary protocol.parameters.RemoteClient.breaker=0,1 --out " + out);
+  const std::vector<std::string> outages = column(read(out), "outage_ms");
+  REQUIRE(outages.size() == 2);
+  CHECK(std::stod(outages[0]) > 18'000);
+  CHECK(outages[1] == outages[0]);
+}
+
+TEST_CASE("a sweep goes on with its file if it counts a type of messages, and adds its later columns at the end") {
+  const Folder folder;
+  const std::string sweep = "sweep --show Data " + folder.write("pings.json", pings) + " --out ";
+  call(sweep + (folder / "parts.csv") + " --seeds 1..1");
+  const Ran resumed = call(sweep + (folder / "parts.csv") + " --seeds 1..2");
+  const Ran whole = call(sweep + (folder / "whole.csv") + " --seeds 1..2");
+  CHECK(read(folder / "parts.csv") == read(folder / "whole.csv"));
+  CHECK_THAT(resumed.out, Catch::Matchers::EndsWith(whole.out.substr(whole.out.find('\n'))));
+  CHECK_THAT(read(folder / "whole.csv"), Contains(",skipped_faults,Data,scenario,wrong_suspicions,"));
+}
+
+TEST_CASE("the file may follow an option that takes many values") {
+  const Folder folder;
+  const std::string file = folder.write("pings.json", pings);
+  for (const std::string& words : {"--set processes=4 " + file, "--set until=2s " + file + " --set processes=4",
+                                   file + " --set until=2s processes=4"})
+    CHECK_THAT(call("run " + words).out, Contains("pings: 4 processes"));
+}

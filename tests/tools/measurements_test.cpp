@@ -175,7 +175,8 @@ TEST_CASE("clients that think wait to the end for processes that stay down") {
 TEST_CASE("a default that dominates the latency is named, unless the scenario sets it") {
   const Folder folder;
   const std::string run = "run " + scenario(folder, slow_disk) + " --brief --set 'faults=[]' --set storage.flush=1ms";
-  CHECK_THAT(call(run).out, Contains("the default LogStateMachine.snapshot_every = 10 dominates the latency"));
+  CHECK_THAT(call(run).out,
+             Contains("the default LogStateMachine.snapshot_every = 10 dominates the latency") && Contains("With 0, "));
   const std::string set = R"( --set 'protocol={"algorithm": "LogStateMachine",
     "parameters": {"LogStateMachine.snapshot_every": 10}}')";
   CHECK_THAT(call(run + set).out, Contains("Clients") && !Contains("snapshot_every"));
@@ -223,4 +224,25 @@ TEST_CASE("the residue of several broadcasts is the part of their deliveries tha
     "workload": [{"by": 0, "start": "0s", "every": "100ms", "count": 4}],
     "faults": [{"at": "150ms", "fault": "partition", "groups": [[3]]}]})");
   CHECK_THAT(call("sweep " + file + " --seeds 1..1 --show residue").out, Contains(" 0.125  "));
+}
+
+TEST_CASE("the requests to a process that is paused to the end are open, and miss a limit of latency") {
+  const Folder folder;
+  const std::string file = scenario(folder, R"({"processes": 3, "protocol": "QuorumStore", "until": "3s",
+    "workload": [{"start": "1s", "every": "100ms", "count": 15, "commands": ["Put"]}],
+    "faults": [{"at": "1950ms", "fault": "pause", "target": 0}], "expect": {"latency": {"Put": {"max": "< 1s"}}}})");
+  const Ran ran = call("run --brief " + file);
+  CHECK(ran.code == 1);
+  CHECK_THAT(ran.out, Contains("client of process 0: no answer for 1.00 s from 2.00 s, to the end"));
+  const nlohmann::json puts = json_report(file)["operations"][0];
+  CHECK(puts["succeeded"] == 40);
+  CHECK(puts["open"] == 5);
+}
+
+TEST_CASE("a link fault that leaves the links as they are is called without effect") {
+  const Folder folder;
+  const std::string run = "run --brief " + scenario(folder, slow_disk);
+  CHECK_THAT(call(run + R"( --set 'faults=[{"at": "2s", "fault": "link", "loss": 0}]')").out, Contains("did nothing"));
+  CHECK_THAT(call(run + R"( --set 'faults=[{"at": "2s", "fault": "link", "loss": "1%"}]')").out,
+             Contains("Clients") && !Contains("did nothing"));
 }

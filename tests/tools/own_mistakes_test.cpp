@@ -4,13 +4,39 @@
 #include <catch2/catch.hpp>
 #include <iostream>
 
+#include "check/check.hpp"
 #include "faults/rehearsal.hpp"
 #include "faults/trial.hpp"
 #include "protocols/catalog.hpp"
+#include "sim/recording/recording.hpp"
 #include "tests/tools/clumsy_broadcast.hpp"
 #include "tests/tools/command.hpp"
 #include "tools/cli.hpp"
 #include "tools/run/load.hpp"
+
+namespace faultline {
+
+struct Gong {
+  struct Strike {};
+  using Requests = types<Strike>;
+  using Indications = types<>;
+  static constexpr std::string_view source = "these tests", summary = "Its checker throws.";
+  static constexpr std::span<const Property> properties{};
+};
+
+struct MuffledGong {
+  using Port = Gong;
+  static constexpr About about = ClumsyBroadcast::about;
+  void on(Context&, const Gong::Strike&) {}
+};
+
+struct ThrowingGongChecker : Checker {
+  explicit ThrowingGongChecker(std::uint32_t /*processes*/) {}
+  void see(const Observation& /*event*/) override { throw std::out_of_range("no such strike"); }
+  Tally finish(const RunFacts& /*run*/) override { return {}; }
+};
+
+}  // namespace faultline
 
 namespace faultline::command {
 namespace {
@@ -28,7 +54,8 @@ Ran in_own_process(const std::function<int()>& work) {
     for (int signal : {SIGABRT, SIGSEGV, SIGFPE, SIGILL}) std::signal(signal, SIG_DFL);
     dup2(creat((folder / "out").c_str(), 0600), STDOUT_FILENO);
     dup2(creat((folder / "err").c_str(), 0600), STDERR_FILENO);
-    know<ClumsyBroadcast>();
+    know<ClumsyBroadcast, MuffledGong>();
+    know_checker<Gong, ThrowingGongChecker>();
     const int code = work();
     std::cout.flush();
     _exit(code);
@@ -116,6 +143,50 @@ TEST_CASE("a crash that fuzz finds has its story, and fails as a regression unti
       {"run", saved, "--regression", "--quiet", "--set", "protocol.parameters.ClumsyBroadcast.mistake=none"});
   CHECK(green.code == 0);
   CHECK(green.out == "fixed: nothing is violated\n");
+}
+
+TEST_CASE("a sweep and a search name the handler that crashes") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", clumsy_scenario("segfault", "timer"));
+  const Ran sweep = call_clumsy({"sweep", file, "--seeds", "1..2", "--jobs", "1", "--vary", "network.latency=2ms,3ms"});
+  CHECK(sweep.code == 1);
+  CHECK_THAT(sweep.err,
+             Contains("with 2ms and seed 1, process 1 at 50ms: the handler of ClumsyBroadcast for the timer"));
+  const Ran search = call_clumsy({"explore", folder.write("start.json", clumsy_scenario("segfault", "start"))});
+  CHECK(search.code == 3);
+  CHECK_THAT(search.err, Contains("process 1: the handler of ClumsyBroadcast for its start crashed"));
+}
+
+TEST_CASE("each command that replays the recording of a rank that has crashed names the handler") {
+  const Folder folder;
+  const std::string recordings = folder / "r";
+  std::filesystem::create_directory(recordings);
+  for (std::uint32_t rank = 0; rank < 2; ++rank) {
+    const std::string name = "/rank-" + std::to_string(rank) + ".recording";
+    Recording kept = read_recording("tests/compatibility/a9898f9/recording" + name);
+    REQUIRE_FALSE(kept.problem);
+    kept.head.scenario = clumsy_scenario("segfault", "start");
+    RecordingWriter(recordings + name, kept.head).add(Batch{.digest = std::get<Batch>(kept.entries.front()).digest});
+  }
+  const auto names_handler = Contains("the handler of ClumsyBroadcast for its start crashed");
+  const Ran replay = call_clumsy({"replay", recordings});
+  CHECK(replay.code == 1);
+  CHECK_THAT(replay.err, names_handler);
+  CHECK(replay.out.find("2 processes of ClumsyBroadcast") == replay.out.rfind("2 processes of ClumsyBroadcast"));
+  CHECK_THAT(call_clumsy({"report", recordings, "--out", folder / "r.html"}).err, names_handler);
+  CHECK_THAT(call_clumsy({"export", recordings, "--format", "jsonl"}).out, names_handler);
+  CHECK(call_clumsy({"diff", recordings, recordings}).code == 0);
+}
+
+TEST_CASE("an exception of a checker names its port and the event, and the other files still run") {
+  const Folder folder;
+  const std::string file = folder.write(
+      "s.json", R"({"processes": 1, "protocol": "MuffledGong", "workload": [{"at": "10ms"}], "until": "1s"})");
+  const Ran ran = call_clumsy({"run", file, "scenarios/first.json", "--junit", folder / "j.xml"});
+  CHECK(ran.code == 4);
+  CHECK_THAT(ran.err, Contains("the checker of Gong has thrown an exception for Gong::Strike") &&
+                          Contains("of process 0 at 10ms: no such strike") && !Contains("Please report"));
+  CHECK_THAT(read(folder / "j.xml"), Contains(R"(tests="2")"));
 }
 
 TEST_CASE("a rehearsal finds the handler that does not end") {

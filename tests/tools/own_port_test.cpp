@@ -33,6 +33,34 @@ struct PromptDoorbell {
 
 template const Algorithm& algorithm<PromptDoorbell>();
 
+/// It tells a client two things for one request.
+struct Turnstile {
+  struct Push {};
+  struct Opened {};
+  struct Closed {};
+  using Requests = types<Push>;
+  using Indications = types<Opened, Closed>;
+  static constexpr Usage usage = Usage::Sequential;
+  using Answers = types<Opened>;
+  static constexpr std::string_view source = "these tests", summary = "For these tests.";
+  static constexpr auto& properties = Doorbell::properties;
+};
+
+struct SlowTurnstile {
+  using Port = Turnstile;
+  static constexpr About about = PromptDoorbell::about;
+  struct Turn {
+    bool opens;
+  };
+  using Timers = types<Turn>;
+  void on(Context& ctx, const Turnstile::Push&) { ctx.set_timer(std::chrono::milliseconds(10), Turn{true}); }
+  void on(Context& ctx, const Turn& turn) {
+    if (!turn.opens) return ctx.trigger(Turnstile::Closed{});
+    ctx.trigger(Turnstile::Opened{});
+    ctx.set_timer(std::chrono::milliseconds(1), Turn{false});
+  }
+};
+
 }  // namespace faultline
 
 TEST_CASE("a limit of latency names the line that a port lacks") {
@@ -48,4 +76,19 @@ TEST_CASE("a limit of latency names the line that a port lacks") {
   CHECK_THAT(run.limits[0].measured,
              Catch::Matchers::Contains("the port Doorbell does not say which indication answers Press") &&
                  Catch::Matchers::Contains("Usage usage = Usage::Sequential;"));
+}
+
+TEST_CASE("only the Answers of a port end the wait of a client") {
+  using namespace faultline;
+  know<SlowTurnstile>();
+  const auto loaded = tools::load_text(R"({"processes": 1, "protocol": "SlowTurnstile", "until": "1s",
+    "workload": [{"start": "0s", "every": "1ms", "count": 3}]})",
+                                       "a test");
+  REQUIRE(std::holds_alternative<tools::Loaded>(loaded));
+  tools::ScenarioRunOptions options;
+  options.measure = true;
+  const tools::RunResult run = tools::run_scenario(std::get<tools::Loaded>(loaded), options);
+  std::vector<std::string> ends;
+  for (const ClientOperation& o : run.measured->operations) ends.push_back(json::to_text(o.ended.time_since_epoch()));
+  CHECK(ends == std::vector<std::string>{"10ms", "20ms", "30ms"});
 }

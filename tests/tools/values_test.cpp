@@ -25,7 +25,8 @@ const std::map<std::string, Better> ranking_values{
     {"stale_by_2", Better::Lower},   {"stale_by_3", Better::Lower},     {"detection", Better::Lower},
     {"succeeded", Better::Higher}};
 
-/// The results other than `succeeded`. A longer fault turns one into another, such as `unknown` into `refused`.
+/// The results other than `succeeded`. A longer fault turns one into another, such as `unknown` into `refused`, so only
+/// their sum ranks systems.
 const std::set<std::string> other_results{"failed", "refused", "unknown", "open"};
 
 /// These count what happened, and less happens in a dead system.
@@ -37,7 +38,7 @@ const std::set<std::string> counts_of_events{"leaderships",    "messages",   "be
 struct WorseningScenario {
   std::string name, system, fault;
 };
-const std::string fault_lengths = "500ms,1500ms,2500ms,1h";
+const std::string fault_lengths = "20ms,500ms,1500ms,2500ms,1h";
 
 const std::string all_crash = R"("at": "1s", "fault": "crash", "target": "all")";
 const std::string all_are_cut_off = R"("at": "1s", "fault": "partition", "groups": [[0], [1], [2]])";
@@ -63,6 +64,11 @@ std::vector<WorseningScenario> worsening_scenarios() {
       {"clients that think, and a store without a majority", three_of(raft, thinking), all_are_cut_off},
       {"steady clients, and a store that is down", three_of(raft, steady), all_crash},
       {"steady clients, and a store without a majority", three_of(raft, steady), all_are_cut_off},
+      {"steady clients, and a paused store", three_of(raft, steady),
+       R"("at": "1s", "fault": "pause", "target": "all")"},
+      {"a client that thinks, and is paused", three_of(quorums, late), R"("at": "1s", "fault": "pause", "target": 2)"},
+      {"a crash that ends before it is detected", three_of(R"("IncreasingTimeout")", ""),
+       R"("at": "1s", "fault": "crash", "target": 2)"},
       {"a store that is down before its first request", three_of(raft, late), all_crash},
       {"a client that is down before its first request", three_of(quorums, late),
        R"("at": "1s", "fault": "crash", "target": 2)"},
@@ -103,6 +109,12 @@ std::vector<std::map<std::string, double>> sweep_lengths(const WorseningScenario
   return runs;
 }
 
+double count_unsuccessful(const std::map<std::string, double>& run) {
+  double sum = 0;
+  for (const std::string& name : other_results) sum += run.at(name);
+  return sum;
+}
+
 /// Greater is worse, and a missing value is the worst.
 double badness(double value, Better better) {
   if (std::isnan(value)) return std::numeric_limits<double>::infinity();
@@ -127,10 +139,12 @@ TEST_CASE("a longer fault or a dead service improves no value of a sweep") {
   std::set<std::string> worsened;
   for (const WorseningScenario& scenario : worsening_scenarios()) {
     const auto runs = sweep_lengths(scenario);
-    REQUIRE(runs.size() == 4);
+    REQUIRE(runs.size() == 5);
     for (std::size_t i = 1; i < runs.size(); ++i) {
+      INFO(scenario.name << ", with length number " << i << " of " << fault_lengths);
+      CHECK(count_unsuccessful(runs[i]) >= count_unsuccessful(runs[i - 1]));
       for (const auto& [name, better] : ranking_values) {
-        INFO(scenario.name << ": " << name << " with length number " << i << " of " << fault_lengths);
+        INFO(name);
         const double before = badness(runs[i - 1].at(name), better), after = badness(runs[i].at(name), better);
         CHECK(after >= before);
         if (after > before) worsened.insert(name);
