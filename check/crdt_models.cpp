@@ -99,8 +99,8 @@ bool KeyModel::has_had(const Payload& command) const {
   return key != keys_.end() && key->second.was_written;
 }
 
-std::vector<Specification> KeyModel::specifications_for(const Payload& value) {
-  using enum Specification;
+std::vector<CrdtSpecification> KeyModel::specifications_for(const Payload& value) {
+  using enum CrdtSpecification;
   if (value.is<Set::Elements>()) return {AddWins, LastWriteWins, RemoveWins, TwoPhase, RemoveIsFinal};
   if (value.is<ConvergentMap::Value>()) return {AddWins, LastWriteWins, RemoveWins};
   if (value.is<ConvergentRegister::Values>()) return {AddWins};
@@ -108,8 +108,8 @@ std::vector<Specification> KeyModel::specifications_for(const Payload& value) {
   return {};
 }
 
-std::set<KeyModel::Texts> KeyModel::allowed(const Key& key, Specification specification) {
-  using enum Specification;
+std::set<KeyModel::Texts> KeyModel::allowed(const Key& key, CrdtSpecification specification) {
+  using enum CrdtSpecification;
   std::set<Texts> choices;
   if (specification == LastWriteWins) {
     for (const Write& write : key.latest) choices.insert(write.text ? Texts{*write.text} : Texts{});
@@ -126,7 +126,7 @@ std::set<KeyModel::Texts> KeyModel::allowed(const Key& key, Specification specif
   return choices;
 }
 
-std::optional<std::string> KeyModel::problem(const Payload& value, Specification specification) const {
+std::optional<std::string> KeyModel::problem(const Payload& value, CrdtSpecification specification) const {
   Entries entries = entries_of(value);
   for (const auto& [name, key] : keys_) {
     const std::set<Texts> choices = allowed(key, specification);

@@ -46,8 +46,8 @@ class KeyModel {
   /// Has the key of this command ever had a text?
   bool has_had(const Payload& command) const;
   /// The specifications that a data type with such a value may have. None if it is no value of these data types.
-  static std::vector<Specification> specifications_for(const Payload& value);
-  std::optional<std::string> problem(const Payload& value, Specification) const;
+  static std::vector<CrdtSpecification> specifications_for(const Payload& value);
+  std::optional<std::string> problem(const Payload& value, CrdtSpecification) const;
 
  private:
   using Texts = std::set<std::string>;
@@ -60,7 +60,7 @@ class KeyModel {
     VersionVector removes;      // the last remove of each process
     bool was_written = false, was_removed_after_write = false;
   };
-  static std::set<Texts> allowed(const Key&, Specification);
+  static std::set<Texts> allowed(const Key&, CrdtSpecification);
 
   std::map<std::string, Key> keys_;
 };

@@ -6,7 +6,7 @@ namespace faultline::crdt {
 namespace {
 
 /// The specification that this algorithm declares, or one below it.
-std::optional<Specification> declared_by(const Layer& layer) {
+std::optional<CrdtSpecification> declared_by(const Layer& layer) {
   const auto declared = declared_specifications().find(layer.algorithm->name);
   if (declared != declared_specifications().end()) return declared->second;
   for (const Layer* part : layer.parts)
@@ -54,7 +54,7 @@ void ValueJudge::changed(const Observation& o, const ConvergentObject::Changed& 
 
 bool ValueJudge::choose_model(const Observation& o, const Payload& value) {
   const auto declared = o.module ? declared_by(o.module->layer()) : std::nullopt;
-  if (declared == Specification::Own) return give_up("the data type has a specification of its own");
+  if (declared == CrdtSpecification::Own) return give_up("the data type has a specification of its own");
   specifications_ = KeyModel::specifications_for(value);
   if (!specifications_.empty()) family_ = Family::Keys;
   else if (SumModel::is_value(value)) family_ = Family::Counter;
@@ -141,7 +141,7 @@ std::optional<std::string> ValueJudge::problem(View& view, const Payload& value,
   if (family_ == Family::Counter) return view.sum.problem(value);
   if (family_ == Family::Text) return view.text.problem(value.as<Document::Value>().value_or(Document::Value{}), own);
   std::optional<std::string> first;
-  std::erase_if(specifications_, [&](Specification specification) {
+  std::erase_if(specifications_, [&](CrdtSpecification specification) {
     const auto wrong = view.keys.problem(value, specification);
     if (!first) first = wrong;
     return wrong.has_value();

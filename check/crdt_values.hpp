@@ -50,8 +50,8 @@ class ValueJudge {
   std::vector<Client> clients_;  // by process
   std::vector<View> views_;      // likewise
   Family family_ = Family::Unknown;
-  std::vector<Specification> specifications_;  // those that all values so far have kept
-  bool is_over_ = false;                       // VALUE is violated, or cannot be judged
+  std::vector<CrdtSpecification> specifications_;  // those that all values so far have kept
+  bool is_over_ = false;                           // VALUE is violated, or cannot be judged
 };
 
 }  // namespace faultline::crdt

@@ -45,7 +45,7 @@ template <class State> auto clock_parameter() {
 }
 
 template <class State> bool declare_specification() {
-  if constexpr (requires { Specification{State::specification}; })
+  if constexpr (requires { CrdtSpecification{State::specification}; })
     declared_specifications()[reflect::type_name<State>()] = State::specification;
   return true;
 }

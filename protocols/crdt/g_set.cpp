@@ -8,7 +8,7 @@ namespace faultline {
 
 struct GSet {
   using Commands = types<Set::Add>;
-  static constexpr Specification specification = Specification::AddWins;
+  static constexpr CrdtSpecification specification = CrdtSpecification::AddWins;
   static constexpr std::string_view title = "G-Set", source = "Shapiro et al. 2011, Specification 11",
                                     summary = "A set that only grows. Commands: add.";
 

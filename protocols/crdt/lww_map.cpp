@@ -11,7 +11,7 @@ namespace faultline {
 struct LWWMap {
   using Commands = types<KeyValue::Put, ConvergentMap::Remove>;
   static constexpr bool names_updates = true;
-  static constexpr Specification specification = Specification::LastWriteWins;
+  static constexpr CrdtSpecification specification = CrdtSpecification::LastWriteWins;
   static constexpr bool has_write_times = true;
   static constexpr std::string_view title = "LWW-Map", source = "after Shapiro et al. 2011, Specification 8",
                                     summary = "A map in which the last write of each key wins. Commands: put, remove.";

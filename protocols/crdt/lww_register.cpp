@@ -13,7 +13,7 @@ namespace faultline {
 struct LWWRegister {
   using Commands = types<Register::Write>;
   static constexpr bool names_updates = true;
-  static constexpr Specification specification = Specification::LastWriteWins;
+  static constexpr CrdtSpecification specification = CrdtSpecification::LastWriteWins;
   static constexpr bool has_write_times = true;
   static constexpr std::string_view title = "LWW-Register", source = "Shapiro et al. 2011, Specification 8",
                                     summary = "A register in which the last write wins. Commands: write.";

@@ -13,7 +13,7 @@ namespace faultline {
 struct MVRegister {
   using Commands = types<Register::Write>;
   static constexpr bool names_updates = true;
-  static constexpr Specification specification = Specification::AddWins;
+  static constexpr CrdtSpecification specification = CrdtSpecification::AddWins;
   static constexpr std::string_view title = "MV-Register", source = "Shapiro et al. 2011, Specification 10",
                                     summary =
                                         "A register that keeps all values that were written at the same time. "

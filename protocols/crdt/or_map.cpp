@@ -12,7 +12,7 @@ namespace faultline {
 struct ORMap {
   using Commands = types<KeyValue::Put, ConvergentMap::Remove>;
   static constexpr bool names_updates = true;
-  static constexpr Specification specification = Specification::AddWins;
+  static constexpr CrdtSpecification specification = CrdtSpecification::AddWins;
   static constexpr std::string_view title = "OR-Map", source = "after Shapiro et al. 2011 and Bieniusa et al. 2012",
                                     summary =
                                         "A map in which a concurrent put wins over a remove, and which keeps all texts "

@@ -11,7 +11,7 @@ namespace faultline {
 struct ORSet {
   using Commands = types<Set::Add, Set::Remove>;
   static constexpr bool names_updates = true;
-  static constexpr Specification specification = Specification::AddWins;
+  static constexpr CrdtSpecification specification = CrdtSpecification::AddWins;
   static constexpr std::string_view title = "OR-Set", source = "Bieniusa et al. 2012",
                                     summary =
                                         "A set in which a concurrent add wins over a remove. It needs no tombstones. "

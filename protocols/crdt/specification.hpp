@@ -1,7 +1,7 @@
 // specification.hpp: what a set, a map or a register does with concurrent updates. The property VALUE judges by it.
 //
-// A data type declares it with `static constexpr Specification specification`. One that declares nothing must keep to
-// one of them for the whole run. After Burckhardt et al., "Replicated Data Types: Specification, Verification,
+// A data type declares it with `static constexpr CrdtSpecification specification`. One that declares nothing must keep
+// to one of them for the whole run. After Burckhardt et al., "Replicated Data Types: Specification, Verification,
 // Optimality", POPL 2014.
 #pragma once
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace faultline {
 
-enum class Specification : std::uint8_t {
+enum class CrdtSpecification : std::uint8_t {
   AddWins,        ///< every add, put or write stays until an update that has seen it replaces it
   LastWriteWins,  ///< of the updates of a key that no other update has seen, one counts
   RemoveWins,     ///< an add or a put counts only if it has seen all removes of its key
@@ -20,8 +20,8 @@ enum class Specification : std::uint8_t {
 };
 
 /// The declared specifications, by name of the algorithm. It is filled before `main` begins.
-inline std::map<std::string_view, Specification>& declared_specifications() {
-  static std::map<std::string_view, Specification> declared;
+inline std::map<std::string_view, CrdtSpecification>& declared_specifications() {
+  static std::map<std::string_view, CrdtSpecification> declared;
   return declared;
 }
 

@@ -8,7 +8,7 @@ namespace faultline {
 
 struct TwoPhaseSet {
   using Commands = types<Set::Add, Set::Remove>;
-  static constexpr Specification specification = Specification::TwoPhase;
+  static constexpr CrdtSpecification specification = CrdtSpecification::TwoPhase;
   static constexpr std::string_view title = "2P-Set", source = "Shapiro et al. 2011, Specification 12",
                                     summary =
                                         "A set in which a removed element never comes back. Commands: add, remove.";

@@ -22,7 +22,7 @@ struct MaximumCounter {
 /// Declares that adds win, but a removed element never comes back.
 struct MisdeclaredSet {
   using Commands = types<Set::Add, Set::Remove>;
-  static constexpr Specification specification = Specification::AddWins;
+  static constexpr CrdtSpecification specification = CrdtSpecification::AddWins;
   static constexpr std::string_view title = "Misdeclared", source = "a test", summary = "Removes for good.";
   std::set<std::uint64_t> added, removed;
   MisdeclaredSet update(ProcessId, const Set::Add& c) const { return {{c.element}, {}}; }
@@ -60,9 +60,10 @@ template <class State> std::map<std::string, Verdict> verdicts_on_data_type() {
 
 }  // namespace
 
-TEST_CASE("replicas that agree on a wrong value violate VALUE and not CONVERGE") {
+TEST_CASE("replicas that agree on a wrong value violate VALUE and nothing else") {
   for (const auto& verdicts : {verdicts_on_data_type<MaximumCounter>(), verdicts_on_data_type<MisdeclaredSet>()}) {
     CHECK(verdicts.at("CONVERGE") == Verdict::Ok);
     CHECK(verdicts.at("VALUE") == Verdict::Violated);
+    for (const auto& [check, verdict] : verdicts) CHECK((check == "VALUE" || verdict != Verdict::Violated));
   }
 }
