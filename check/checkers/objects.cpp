@@ -20,6 +20,7 @@ class ObjectStoreChecker final : public Checker {
     } else if (auto* e = o.as<ObjectStore::Fetched>()) {
       if (const auto request = end(o)) fetched(o, *request, e->object);
     } else if (o.as<ObjectStore::Lost>()) {
+      if (is_storing(o.process)) return;  // that is no answer to a Store
       if (const auto request = end(o); request && request->was_stored) lost(o, *request);
     } else if (o.as<ObjectStore::Unavailable>()) end(o);
   }
@@ -53,6 +54,7 @@ class ObjectStoreChecker final : public Checker {
     open_[index(o.process)] = requests_.size();
     requests_.push_back(std::move(request));
   }
+  bool is_storing(ProcessId p) const { return open_[index(p)] && !requests_[*open_[index(p)]].object.empty(); }
   /// Ends the request of that process. Returns nothing if it has none.
   std::optional<Request> end(const Observation& o) {
     const auto open = std::exchange(open_[index(o.process)], {});

@@ -151,6 +151,18 @@ class ServiceChecker final : public Checker {
       });
     const auto number = static_cast<std::size_t>(operation - operations_.begin());
     history_.returns(number, std::move(*result), history::at(o.at));
+    if (const auto add = r.command.as<Counter::Add>()) judge_sum(o, add->amount);
+  }
+  /// The model of a counter calculates modulo 2^64, so it would not notice a counter that wraps.
+  void judge_sum(const Observation& o, std::uint64_t amount) {
+    sum_ += amount;
+    if (sum_ >= amount) return;
+    tally_.judged("LIN");
+    tally_.broken("LIN", o.record, [&] {
+      return Violation{"sum-too-large",
+                       "{} was told at {} that it has added {}, but the sum does not fit into the counter",
+                       {o.process, o.at, amount}};
+    });
   }
   void end(ProcessId p, Fate fate) {
     auto& request = clients_[index(p)].request;
@@ -213,6 +225,7 @@ class ServiceChecker final : public Checker {
   std::vector<std::size_t> operations_;  // by operation of the history: its request
   std::uint64_t committed_ = 0;          // the last position that any process committed
   std::vector<Entry> log_;               // the commands of clients in the log, in order
+  std::uint64_t sum_ = 0;                // of the additions to a counter that were answered
   const history::Model* model_ = nullptr;
   Tally tally_;
 };

@@ -1,7 +1,10 @@
 // The checker of key-value stores that are eventually consistent: RESP, NOCREATE and VISIBLE, from what clients see.
 //
 // A get *misses* a put if all that it returns was answered before the put began. VISIBLE looks at the last get of each
-// client and key, and at the puts that had been answered long before it.
+// client and key, and at the puts that had been answered long before it. A delete must remove the texts that its client
+// had put or read before; it may leave others, because it may not have found them.
+#include <set>
+
 #include "check/goals.hpp"
 #include "protocols/storage/ports.hpp"
 
@@ -17,7 +20,10 @@ class StoreChecker final : public Checker {
     else if (auto* e = o.as<EventuallyConsistentStore::Output>()) output(o, e->response);
     else if (o.as<EventuallyConsistentStore::Unavailable>()) end(o.process);
   }
-  void crash(ProcessId p, Time) override { open_[index(p)].reset(); }
+  void crash(ProcessId p, Time) override {
+    open_[index(p)].reset();
+    for (auto& [_, key] : keys_) key.known.erase(p);
+  }
 
   Tally finish(const RunFacts& run) override {
     Goals goals(tally_, run, "RESP");
@@ -42,34 +48,41 @@ class StoreChecker final : public Checker {
   };
   /// The puts of one text, or the deletes of a key.
   struct Writes {
-    std::uint64_t unanswered = 0;
+    std::uint64_t count = 0, unanswered = 0;
     Time answered = Time::min();  // the last one
     Time end() const { return unanswered > 0 ? Time::max() : answered; }
   };
-  struct Put {
+  /// A put of the text, or a delete that must remove it.
+  struct Write {
     ProcessId process;
     std::string text;
     Time began, answered;
+    bool is_delete = false;
   };
   struct Get {
     Time began;
     std::uint64_t record;
-    Time newest;  // the latest end of a put whose text it returned, or of a delete
+    Time newest;                     // the latest end of a put whose text it returned, or of a delete
+    std::optional<Write> ignored{};  // the first delete of a text that it returned
   };
   struct Key {
     std::map<std::string, Writes> texts;
     Writes deletes;
-    std::vector<Put> puts;  // that were answered, without those that began before an earlier one in this list
+    std::vector<Write> puts;  // that were answered, without those that began before an earlier one in this list
     std::map<ProcessId, Get> last_gets;
+    std::map<ProcessId, std::set<std::string>> known;  // what each client has put or read since its last delete
+    std::map<std::string, Write> deleted;              // by text
 
     /// Of the puts that were answered before that time, the one that began last. Null if there is none.
-    const Put* put_before(Time t) const {
-      const auto after = std::ranges::lower_bound(puts, t, {}, &Put::answered);
+    const Write* put_before(Time t) const {
+      const auto after = std::ranges::lower_bound(puts, t, {}, &Write::answered);
       return after == puts.begin() ? nullptr : &*std::prev(after);
     }
-    /// The put that the get has missed, although it and the last fault were `age` old. Null if there is none.
-    const Put* missed_by(const Get& get, Duration age, const RunFacts& run) const {
-      const Put* put = run.last_disturbance < get.began - age ? put_before(get.began - age) : nullptr;
+    /// The write that the get has missed, although it and the last fault were `age` old. Null if there is none.
+    const Write* missed_by(const Get& get, Duration age, const RunFacts& run) const {
+      if (run.last_disturbance >= get.began - age) return nullptr;
+      if (get.ignored && get.ignored->answered < get.began - age) return &*get.ignored;
+      const Write* put = put_before(get.began - age);
       return put && get.newest < put->began ? put : nullptr;
     }
   };
@@ -81,15 +94,25 @@ class StoreChecker final : public Checker {
   }
 
   void execute(const Observation& o, const Payload& command) {
-    if (Writes* writes = writes_of(command)) ++writes->unanswered;
+    if (Writes* writes = writes_of(command)) {
+      ++writes->count;
+      ++writes->unanswered;
+    }
     open_[index(o.process)] = requests_.size();
     requests_.push_back({.process = o.process, .at = o.at, .record = o.record, .command = command});
   }
+  /// Is the response of the kind that the command has, or a refusal?
+  static bool is_answer(const Payload& response, const Payload& command) {
+    const auto done = response.as<Done>();
+    if (command.is<KeyValue::Get>()) return done ? !done->done : response.is<Siblings>();
+    return done || !(command.is<KeyValue::Put>() || command.is<EventuallyConsistentStore::Delete>());
+  }
   void output(const Observation& o, const Payload& response) {
     const auto request = open_[index(o.process)];
+    if (!request || !is_answer(response, requests_[*request].command)) return;
     end(o.process);
-    if (const auto done = response.as<Done>(); request && done && done->done) written(o, requests_[*request]);
-    const auto get = request ? requests_[*request].command.as<KeyValue::Get>() : std::nullopt;
+    if (const auto done = response.as<Done>(); done && done->done) written(o, requests_[*request]);
+    const auto get = requests_[*request].command.as<KeyValue::Get>();
     const auto siblings = response.as<Siblings>();
     if (!get || !siblings) return;
     got(o, requests_[*request], get->key, *siblings);
@@ -103,27 +126,40 @@ class StoreChecker final : public Checker {
         });
   }
   void written(const Observation& o, const Request& request) {
-    if (Writes* writes = writes_of(request.command)) *writes = {writes->unanswered - 1, o.at};
+    if (Writes* writes = writes_of(request.command)) *writes = {writes->count, writes->unanswered - 1, o.at};
+    if (const auto deletion = request.command.as<EventuallyConsistentStore::Delete>()) {
+      Key& key = keys_[deletion->key];
+      for (const std::string& text : std::exchange(key.known[o.process], {}))
+        key.deleted.try_emplace(text, Write{o.process, text, request.at, o.at, true});
+    }
     const auto put = request.command.as<KeyValue::Put>();
     if (!put) return;
-    std::vector<Put>& puts = keys_[put->key].puts;
+    keys_[put->key].known[o.process].insert(put->value);
+    std::vector<Write>& puts = keys_[put->key].puts;
     if (puts.empty() || puts.back().began <= request.at) puts.push_back({o.process, put->value, request.at, o.at});
   }
   void got(const Observation& o, const Request& request, const std::string& name, const Siblings& siblings) {
     Key& key = keys_[name];
     Get get{request.at, o.record, key.deletes.end()};
-    for (const std::string& text : siblings.texts)
-      if (key.texts.contains(text)) get.newest = std::max(get.newest, key.texts[text].end());
+    for (const std::string& text : siblings.texts) {
+      if (!key.texts.contains(text)) continue;
+      get.newest = std::max(get.newest, key.texts[text].end());
+      key.known[o.process].insert(text);
+      const auto deletion = key.deleted.find(text);
+      if (deletion == key.deleted.end() || key.texts[text].count > 1) continue;  // the delete may mean another put
+      if (!get.ignored || deletion->second.answered < get.ignored->answered) get.ignored = deletion->second;
+    }
     key.last_gets.insert_or_assign(o.process, get);
-    const Put* put = key.put_before(request.at);
+    const Write* put = key.put_before(request.at);
     if (put && get.newest < put->began) {
       if (!first_miss_) first_miss_ = missed(o.process, name, get, *put);
     } else if (!siblings.texts.empty()) tally_.judged("VISIBLE");
   }
-  static Violation missed(ProcessId p, const std::string& name, const Get& get, const Put& put) {
-    return {"never-visible",
-            "{} read {} at {}, and missed the text {} that {} had put there at {}",
-            {p, name, get.began, put.text, put.process, put.answered}};
+  static Violation missed(ProcessId p, const std::string& name, const Get& get, const Write& write) {
+    const std::vector<Detail> values{p, name, get.began, write.text, write.process, write.answered};
+    if (write.is_delete)
+      return {"never-deleted", "{} read {} at {}, and got the text {} that {} had deleted at {}", values};
+    return {"never-visible", "{} read {} at {}, and missed the text {} that {} had put there at {}", values};
   }
   /// One get proves that a put stays hidden only if nothing hinders it: a store may answer with what it can reach.
   static bool is_unhindered(const RunFacts& run) {
@@ -141,11 +177,12 @@ class StoreChecker final : public Checker {
     const Duration late = std::max(patience(run), (run.end.time_since_epoch() - run.extension) / 5);
     for (const auto& [name, key] : keys_) {
       for (const auto& [process, get] : key.last_gets) {
-        const Put* lost = key.missed_by(get, late, run);
-        const Put* put = lost ? lost : key.missed_by(get, soon, run);
+        const Write* lost = key.missed_by(get, late, run);
+        const Write* put = lost ? lost : key.missed_by(get, soon, run);
         if (!put) continue;
         const Violation violation = missed(process, name, get, *put);
         tally_.judged("VISIBLE");
+        // If a cut is left, the tally excuses the violation, and names the broken assumption.
         if (lost && (is_unhindered(run) || !run.fair)) tally_.broken("VISIBLE", get.record, [&] { return violation; });
         else
           tally_.open("VISIBLE", Reason::TooShort, [&] { return violation.sentence() + "; a later get may find it"; });

@@ -1,7 +1,7 @@
 // Counter Machine: a sum, as a replicated state machine (Schneider, 1990).
 //
 // Model: any. The state machine runs at one process and sends no messages. Guarantees SM1, because its state
-// depends only on the applied commands. The sum is modulo 2^64.
+// depends only on the applied commands. The sum is modulo 2^64, and one that wraps violates LIN.
 #include "protocols/replication/machine.hpp"
 
 namespace faultline {

@@ -36,7 +36,7 @@ struct EventuallyConsistentStore {
       {"ECS2", "NOCREATE", PropertyKind::Safety, "A get returns only texts that some client has put under its key."},
       {"ECS3", "VISIBLE", PropertyKind::Liveness,
        "After a put was answered, eventually every get of its key returns its text, or that of a concurrent or later "
-       "put, unless the key is deleted."}};
+       "put, unless the key is deleted. Eventually no get returns a text that a client knew when it deleted the key."}};
 };
 
 /// The answer to a get: all texts under the key that no other text has replaced. There are several if clients put them

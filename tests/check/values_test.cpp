@@ -3,6 +3,7 @@
 
 #include "protocols/crdt/commands.hpp"
 #include "protocols/crdt/ports.hpp"
+#include "protocols/storage/objects.hpp"
 #include "protocols/storage/ports.hpp"
 #include "tests/check/script.hpp"
 
@@ -54,6 +55,10 @@ struct DictatedStore {
   }
   DictatedStore& get(int ms, std::set<std::string> texts) {
     script.at(ms, p1, Port::Execute{KeyValue::Get{"k"}}).at(ms + 1, p1, Port::Output{Siblings{std::move(texts)}});
+    return *this;
+  }
+  DictatedStore& remove(int ms, ProcessId p) {
+    script.at(ms, p, Port::Execute{Port::Delete{"k"}}).at(ms + 1, p, Port::Output{Done{}});
     return *this;
   }
   Finding finding() { return script.finding("VISIBLE"); }
@@ -153,6 +158,23 @@ TEST_CASE("a store that acknowledges puts and discards them is never ok") {
   };
   CHECK(keeps_first(900).verdict == Verdict::Violated);
   CHECK(keeps_first(100).reason == Reason::TooShort);
+}
+
+TEST_CASE("a delete removes the texts that its client knew") {
+  CHECK(DictatedStore().put(10, "a").remove(20, p0).get(900, {"a"}).finding().text ==
+        "process 1 read k at 900ms, and got the text a that process 0 had deleted at 21ms");
+  CHECK(DictatedStore().put(10, "a").remove(20, p0).get(30, {"a"}).get(900, {}).finding().verdict == Verdict::Ok);
+  CHECK(DictatedStore().put(10, "a").remove(20, p2).get(900, {"a"}).finding().verdict == Verdict::Ok);
+  CHECK(DictatedStore().put(10, "a").remove(20, p0).put(30, "a").get(900, {"a"}).finding().verdict == Verdict::Ok);
+}
+
+TEST_CASE("a get that is only acknowledged has no answer, nor has a store whose object is called lost") {
+  Script<EventuallyConsistentStore> texts;
+  texts.at(10, p0, EventuallyConsistentStore::Execute{KeyValue::Get{"k"}});
+  CHECK(texts.at(20, p0, EventuallyConsistentStore::Output{Done{}}).finding("RESP").verdict == Verdict::Violated);
+  Script<ObjectStore> objects;
+  objects.at(10, p0, ObjectStore::Store{a}).at(20, p0, ObjectStore::Lost{});
+  CHECK(objects.finding("RESP").verdict == Verdict::Violated);
 }
 
 TEST_CASE("a get may miss a put for a while") {
