@@ -58,6 +58,11 @@ void Tally::open(std::string_view check, Reason reason, const Sentence& why, boo
   e.reason = reason;
 }
 
+void Tally::ask_for_time(std::string_view check, const Sentence& why) {
+  open(check, Reason::TooShort, why);
+  entry(check).needs_time = true;
+}
+
 void Tally::missing(std::string_view check, Time since) {
   Entry& e = entry(check);
   e.missing_since = e.missing == 0 ? since : std::min(e.missing_since, since);
@@ -113,6 +118,9 @@ std::vector<Finding> Tally::findings(std::string_view name, std::span<const Prop
         if (f.reason == Reason::BrokenAssumption) f.broken_assumptions = missing;
         f.text += "; that proves nothing, because " + why_not(run, missing);
       }
+    } else if (e.has_unclosed_goals) {
+      f.reason = Reason::NoChecker;
+      f.text = "the checker has added goals, and has not called Goals::close";
     } else if (e.judged == 0) {
       f.reason = e.open.empty() ? Reason::NotExercised : e.reason;
       f.text = e.open.empty() ? "no event of the run could have violated it" : e.open;
@@ -120,6 +128,7 @@ std::vector<Finding> Tally::findings(std::string_view name, std::span<const Prop
       f.reason = e.reason;
       f.text = e.open;
     } else f.verdict = Verdict::Ok;
+    f.needs_time = e.needs_time && f.reason == Reason::TooShort;
     all.push_back(std::move(f));
   }
   if (used == entries_.size()) return all;

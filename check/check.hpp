@@ -27,7 +27,7 @@ enum class Reason : std::uint8_t {
   NotExercised,      ///< no event of the run could have violated it
   BrokenAssumption,  ///< it did not hold, but an assumption of the system model did not hold either
   Blocked,           ///< processes wait for a process that is down or does not take part, and the port allows that
-  NoProgress,        ///< no request of a client took effect
+  NoProgress,        ///< the service does not serve its clients
   Undecided,         ///< the search for an order of operations reached its limit
   TooShort,          ///< something has not happened before the end, but it could still happen
   Retired,           ///< an instance of a module may have been retired before it had finished
@@ -55,6 +55,7 @@ struct Finding {
   std::optional<Violation> violation{};   ///< the first one; may be there even if the verdict is Inconclusive
   std::string text{};                     ///< for people: why the verdict is not Ok
   std::optional<std::uint64_t> record{};  ///< position in the trace of the violation, or of a request without an answer
+  bool needs_time = false;                ///< it is inconclusive, and only a longer run can decide it
 };
 
 /// The results of a checker: how often each property was judged, and its first violation.
@@ -73,6 +74,9 @@ class Tally {
   void open(std::string_view check, Reason, const Sentence& why, bool missed = false);
   /// The same without a reason: it is TooShort if something is `missed`, and else NotExercised.
   void open(std::string_view check, const Sentence& why, bool missed = false);
+  /// `check` is TooShort, because the checker waits for something that comes late. judged_run() then extends the run
+  /// again, although the last extension has brought nothing.
+  void ask_for_time(std::string_view check, const Sentence& why);
   /// `check` demands something since that time, and it had not happened when the run ended.
   void missing(std::string_view check, Time since);
   /// Everything that `check` demands since that time, or since an earlier one, has happened, or is missing().
@@ -90,6 +94,7 @@ class Tally {
   }
 
  private:
+  friend class Goals;
   struct Entry {
     std::uint64_t judged = 0, breaks = 0;
     std::optional<std::uint64_t> record;
@@ -99,6 +104,8 @@ class Tally {
     bool missed = false;
     std::uint64_t missing = 0;
     Time missing_since{}, last_reached{};
+    bool needs_time = false;
+    bool has_unclosed_goals = false;
   };
   const Entry* find(std::string_view check) const;
   Entry& entry(std::string_view check);

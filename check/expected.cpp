@@ -14,10 +14,18 @@ bool is_outermost(const Finding& f) { return f.module.empty(); }
 std::vector<const Finding*> find_named(std::string_view name, std::span<const Finding> findings) {
   std::vector<const Finding*> outermost, others;
   for (const Finding& f : findings) {
-    if (f.check == name) (is_outermost(f) ? outermost : others).push_back(&f);
+    const bool is_lack_of_progress = is_outermost(f) && f.reason == Reason::NoProgress;
+    if (f.check == name || (is_lack_of_progress && name == progress_property.check))
+      (is_outermost(f) ? outermost : others).push_back(&f);
     else if (!is_outermost(f) && f.module + "." + f.check == name) others.push_back(&f);
   }
   return outermost.empty() ? others : outermost;
+}
+
+/// Files of the first releases cannot name these properties, which a violation that they expect may break too.
+bool is_younger_than_files(const Finding& f) {
+  constexpr std::string_view labels[] = {"AE1", "CRDT5", "ECS3", "QS3", progress_property.label};
+  return std::ranges::count(labels, f.label) > 0;
 }
 
 Verdict worst(const std::vector<const Finding*>& findings) {
@@ -63,7 +71,7 @@ std::vector<std::string> surprises(const Expect& expect, std::span<const Finding
   std::vector<const Finding*> named;
   for (const auto& [name, should] : expect.properties) {
     const auto meant = find_named(name, findings);
-    if (meant.empty() && name == progress_check) {  // this finding exists only if there is no progress
+    if (meant.empty() && name == progress_property.check) {  // this finding exists only if there is no progress
       if (should != Verdict::Ok) all.push_back(differs(name, Verdict::Ok, should));
     } else if (meant.empty()) all.push_back("no module has a property " + name);
     else if (auto is = worst(meant); is != should) all.push_back(differs(name, is, should));
@@ -71,8 +79,10 @@ std::vector<std::string> surprises(const Expect& expect, std::span<const Finding
   }
   if (expect.verdict == Verdict::Violated) return all;
   const bool may_have_gaps = expect.verdict == Verdict::Ok && has(Verdict::Ok);
+  const bool expects_violation = worst(named) == Verdict::Violated;
   for (const Finding& f : findings) {
     if (may_have_gaps && f.reason == Reason::NotExercised) continue;
+    if (expects_violation && is_younger_than_files(f)) continue;
     if (std::find(named.begin(), named.end(), &f) != named.end()) continue;
     const std::string what = is_outermost(f) ? f.check : f.module + "." + f.check;
     if (is_promised(f) ? f.verdict != expect.verdict : f.verdict == Verdict::Violated)
@@ -102,7 +112,7 @@ std::set<std::string> property_names(const Deployment& deployment) {
   }
   for (const auto& [_, layer] : deployment.main()->layers())  // instances exist only during a run
     for (const Property& property : layer.algorithm->port->properties) names.emplace(property.check);
-  if (!promises_liveness(*deployment.main()->root().algorithm->port)) names.emplace(progress_check);
+  names.emplace(progress_property.check);
   return names;
 }
 

@@ -25,6 +25,7 @@ void Goals::miss(Time since, std::optional<std::uint64_t> record, const Tally::M
 }
 
 void Goals::close(std::string_view nothing) {
+  tally_.entry(check_).has_unclosed_goals = false;
   if (judged_ > 0 || young_ == 0) judged_ += reached_early_;
   tally_.judged(check_, judged_);
   tally_.last_reached(check_, last_reached_);

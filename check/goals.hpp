@@ -32,6 +32,7 @@ class Goals {
   template <class MakeViolation>
   void add(Time since, bool reached, std::optional<std::uint64_t> record, const MakeViolation& missed) {
     if (reached) return this->reached(since);
+    note_goal();
     tally_.missing(check_, since);
     if (!is_old(run_, since)) return void(++young_);
     ++judged_;
@@ -39,13 +40,19 @@ class Goals {
   }
   /// Adds goals that were reached.
   void reached(Time since, std::uint64_t times = 1) {
+    note_goal();
     last_reached_ = std::max(last_reached_, since);
     (is_old(run_, since) ? judged_ : reached_early_) += times;
   }
-  /// Must be called after the last goal. `nothing` is the text of the finding if there was no goal.
+  /// Must be called after the last goal, or the run is inconclusive. `nothing` is the text of the finding if there was
+  /// no goal.
   void close(std::string_view nothing);
 
  private:
+  void note_goal() {
+    if (!has_goals_) tally_.entry(check_).has_unclosed_goals = true;
+    has_goals_ = true;
+  }
   void miss(Time since, std::optional<std::uint64_t> record, const Tally::MakeViolation&);
   Tally& tally_;
   const RunFacts& run_;
@@ -54,6 +61,7 @@ class Goals {
   std::uint64_t judged_ = 0;
   std::uint64_t young_ = 0;          // goals of young events that were not reached
   std::uint64_t reached_early_ = 0;  // goals of young events that were reached
+  bool has_goals_ = false;
 };
 
 }  // namespace faultline

@@ -61,8 +61,8 @@ Judge::Judge(Deployment deployment, std::uint32_t processes, Depth depth)
       processes_(processes),
       depth_(depth),
       memberships_(processes),
-      progress_(std::make_shared<Progress>(*deployment_.main()->root().algorithm->port, processes,
-                                           deployment_.members(processes))),
+      progress_(std::make_shared<ServiceProgress>(*deployment_.main()->root().algorithm->port, processes,
+                                                  deployment_.members(processes))),
       bounds_(processes) {
   for (const auto& stack : deployment_.stacks()) add_stack(*stack);
 }

@@ -8,7 +8,7 @@
 
 namespace faultline {
 
-class Progress;
+class ServiceProgress;
 
 /// The needs of the algorithm and of all algorithms below it, including shared services.
 Needs needs_of(const Layer&);
@@ -93,7 +93,7 @@ class Judge final : public Observer {
   const Depth depth_;
   std::uint64_t most_search_ = RunFacts{}.most_search;
   Memberships memberships_;
-  std::shared_ptr<Progress> progress_;                       // of the outermost module
+  std::shared_ptr<ServiceProgress> progress_;                // of the outermost module
   bool was_asked_ = false;                                   // a client made a request
   bool reports_ = false;                                     // an algorithm of the stack reports to its checker
   using Places = std::map<std::string, Place, std::less<>>;  // by key_of; never removed

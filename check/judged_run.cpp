@@ -35,7 +35,7 @@ template <class Run> void interrupt_if(const std::atomic<bool>* stop, Run& run) 
 /// Can this finding change if the run goes on?
 bool is_undecided(const Finding& f, GoOn go_on) {
   if (f.verdict == Verdict::Violated) return f.missing > 0;
-  return go_on == GoOn::IfOpen && f.reason == Reason::TooShort;
+  return go_on == GoOn::IfOpen && (f.reason == Reason::TooShort || f.needs_time);
 }
 
 /// How long a run is extended: ten times the time since its last disturbance, but at least 10 times and at most 50
@@ -72,6 +72,8 @@ class Extension {
     }
     run_.went_on_until = longer.facts.end;
     for (Finding* f : undecided_) decide(*f, longer);
+    // PROGRESS is a finding only while there is no progress.
+    std::erase_if(run_.findings, [&](const Finding& f) { return is_late_progress(f) && !find_same(f, longer); });
   }
 
  private:
@@ -97,27 +99,31 @@ class Extension {
     });
     return at == other.findings.end() ? nullptr : &*at;
   }
-  /// Are fewer things missing in the longer run than in the shorter one, but still some? Or does a checker need more
-  /// time to judge at all?
+  /// Are fewer things missing in the longer run than in the shorter one, but still some? Or has a checker asked for
+  /// more time?
   bool is_catching_up(const JudgedRun& shorter, const JudgedRun& longer) const {
     return std::ranges::any_of(undecided_, [&](const Finding* f) {
       const Finding *earlier = find_same(*f, shorter), *later = find_same(*f, longer);
       if (!earlier || !later) return false;
       if (later->verdict == Verdict::Violated) return later->missing < earlier->missing;
-      return longer.ended == EndReason::Until && later->module.empty() && later->reason == Reason::TooShort &&
-             later->missing == 0 && later->judged == 0;
+      return longer.ended == EndReason::Until && later->needs_time;
     });
+  }
+  static bool is_late_progress(const Finding& f) { return f.reason == Reason::NoProgress && f.needs_time; }
+  /// The longer run has reached its limit of events, or was interrupted.
+  static void leave_undecided(Finding& f, const JudgedRun& longer) {
+    const bool is_mute = f.module.empty() && longer.ended == EndReason::Limit && longer.counts.indications == 0;
+    f.verdict = Verdict::Inconclusive;
+    f.reason = is_mute ? Reason::NoProgress : Reason::TooShort;
+    f.text += "; the run went on until " + json::to_text(longer.facts.end.time_since_epoch()) +
+              (is_mute ? ", and nothing was ever served" : ", and that was too short to tell");
   }
   void decide(Finding& f, const JudgedRun& longer) const {
     const Finding* later = find_same(f, longer);
     const bool is_complete = longer.ended == EndReason::Until || longer.ended == EndReason::Quiescent;
-    if (!is_complete || !later) {
-      f.verdict = Verdict::Inconclusive;
-      f.reason = Reason::TooShort;
-      f.text += "; the run went on until " + json::to_text(longer.facts.end.time_since_epoch()) +
-                ", and that was too short to tell";
-      return;
-    }
+    if (is_late_progress(f)) {
+      if (!later || later->reason == Reason::NoProgress) return;
+    } else if (!is_complete || !later) return leave_undecided(f, longer);
     if (f.verdict == Verdict::Violated && later->verdict == Verdict::Violated) return;
     const auto missing = f.missing;
     const auto missing_since = f.missing_since;

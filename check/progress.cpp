@@ -8,9 +8,9 @@
 namespace faultline {
 namespace {
 
-/// So many failures in a row mean something if nothing was served since the last fault.
+/// So many failures in a row mean something if a fault lasts, or if nothing was served since the last one.
 constexpr std::uint64_t few_failures = 3;
-/// So many mean something even if the service has worked since.
+/// So many always mean something.
 constexpr std::uint64_t many_failures = 10;
 
 std::map<const Type*, ReadClientEvent>& known_client_events() {
@@ -27,45 +27,53 @@ std::string text_of_kind(std::uint32_t kind) {
 
 void know_client_event(const Type& type, ReadClientEvent read) { known_client_events()[&type] = read; }
 
-bool promises_liveness(const PortInfo& port) {
-  return std::ranges::count(port.properties, PropertyKind::Liveness, &Property::kind) > 0;
+ClientEvent client_event_of(const Observation& o) {
+  const auto known = known_client_events().find(o.type);
+  return known == known_client_events().end() ? ClientEvent{} : known->second(o);
 }
 
-Progress::Progress(const PortInfo& port, std::uint32_t processes, std::uint32_t members)
+bool is_undisturbed(const RunFacts& run) {
+  return run.last_disturbance == Time{} && faulty(run) == 0 && run.fair && run.lossless && run.all_arrived &&
+         run.clocks_true && run.disks_honest;
+}
+
+ServiceProgress::ServiceProgress(const PortInfo& port, std::uint32_t processes, std::uint32_t members)
     : port_(port),
-      is_alone_(members == 1),
+      members_(members),
+      has_liveness_(std::ranges::count(port.properties, PropertyKind::Liveness, &Property::kind) > 0),
       clients_(processes) {
   const auto& known = known_client_events();
   for (const auto types : {port.requests, port.answers.empty() ? port.indications : port.answers})
-    for (const Type* type : types) events_.emplace_back(type, known.contains(type) ? known.at(type) : nullptr);
+    events_.insert(events_.end(), types.begin(), types.end());
   can_refuse_ = std::ranges::any_of(port.indications, [&](const Type* type) { return known.contains(type); });
 }
 
-void Progress::see(const Observation& o) {
-  const auto known = std::ranges::find_if(events_, [&](const auto& event) { return event.first == o.type; });
-  if (known == events_.end()) return;  // a report of the algorithm, or an event of another port
-  const ClientEvent event = known->second ? known->second(o) : ClientEvent{};
-  if (event.role == ClientEvent::Role::Local && !is_alone_) return;
-  if (o.request) ask(o, event.command);
+void ServiceProgress::see(const Observation& o) {
+  if (std::ranges::count(events_, o.type) == 0) return;  // a report of the algorithm, or an event of another port
+  const ClientEvent event = client_event_of(o);
+  if (event.role == ClientEvent::Role::Local && members_ > 1) return;
+  if (o.request) ask(o, event);
   else answer(o, event.role);
 }
 
-void Progress::crash(ProcessId p) { clients_[index(p)].waits = false; }
+void ServiceProgress::crash(ProcessId p) { clients_[index(p)].waits = false; }
 
-void Progress::ask(const Observation& o, std::uint32_t command) {
+void ServiceProgress::ask(const Observation& o, const ClientEvent& event) {
   Client& client = clients_[index(o.process)];
-  const Request request{command != 0 ? command : o.type->id, o.at, o.record};
+  const Request request{event.command != 0 ? event.command : o.type->id, o.at, o.record};
   if (!client.first) client.first = request;
   client.last = request;
   client.waits = true;
   if (client.served_after != served_) client.unserved.clear();
   client.served_after = served_;
-  if (client.unserved.size() < many_failures) client.unserved.push_back(request);
+  // A liveness property knows better which requests need no indication, such as those to a crashed process.
+  const bool needs_indication = !has_liveness_ || event.role == ClientEvent::Role::Demand;
+  if (needs_indication && client.unserved.size() < many_failures) client.unserved.push_back(request);
   ++requests_;
   last_request_ = o.at;
 }
 
-void Progress::answer(const Observation& o, ClientEvent::Role role) {
+void ServiceProgress::answer(const Observation& o, ClientEvent::Role role) {
   Client& client = clients_[index(o.process)];
   const bool has_waited = std::exchange(client.waits, false);
   if (role == ClientEvent::Role::Empty) return;
@@ -74,32 +82,34 @@ void Progress::answer(const Observation& o, ClientEvent::Role role) {
   else {
     ++served_;
     last_served_ = o.at;
+    last_record_ = o.record;
   }
   // Requests of other ports may overlap, so an answer may come although the last one has been answered.
   const bool ends_request = has_waited || (client.last && port_.usage != Usage::Sequential);
   if (can_refuse_ && ends_request) answers_.push_back({o.process, *client.last, o.at, is_refusal});
 }
 
-std::optional<Progress::Lack> Progress::nothing_served(const RunFacts& run) const {
+std::optional<ServiceProgress::Lack> ServiceProgress::nothing_served(const RunFacts& run) const {
   if (served_ > 0) return {};
   for (std::uint32_t p = 0; p < clients_.size(); ++p) {
     if (!clients_[p].first || !is_correct(run, ProcessId{p})) continue;
     std::string text = requests_ == 1 ? "the only request was not served"
                                       : "none of the " + std::to_string(requests_) + " requests was served";
     if (refusals_ > 0) text += "; the service refused or gave up " + std::to_string(refusals_);
-    return Lack{std::move(text), clients_[p].first->record};
+    return Lack{std::move(text), clients_[p].first->record, refusals_ == 0};
   }
   return {};
 }
 
-bool Progress::is_lasting(const Streak& streak, const RunFacts& run) {
-  if (!streak.served) return streak.length >= few_failures;
+bool ServiceProgress::is_lasting(const Streak& streak, const RunFacts& run) {
+  if (!streak.served) return streak.length >= (is_undisturbed(run) ? 1 : few_failures);
   const bool has_recovered = *streak.served >= run.last_disturbance;
-  return streak.after_faults > 0 && streak.length >= (has_recovered ? many_failures : few_failures);
+  const bool may_have_recovered = streak.after_faults == 0 && faulty(run) == 0 && run.fair;
+  return streak.length >= (has_recovered || may_have_recovered ? many_failures : few_failures);
 }
 
 /// An extension has no new requests, so an overloaded service recovers in it. What it serves then does not count.
-std::optional<Progress::Lack> Progress::refused_to_the_end(const RunFacts& run) const {
+std::optional<ServiceProgress::Lack> ServiceProgress::refused_to_the_end(const RunFacts& run) const {
   if (refusals_ == 0) return {};
   const Time end = std::max(run.end - run.extension, last_request_);
   Streak of_all;
@@ -114,9 +124,10 @@ std::optional<Progress::Lack> Progress::refused_to_the_end(const RunFacts& run) 
     }
   }
   const auto lack = [](const Streak& streak, const std::string& which) {
-    return Lack{"the service refused or gave up the last " + std::to_string(streak.length) + " requests" + which +
-                    ", from " + text_of(streak.first.at) + " on",
-                streak.first.record};
+    const std::string requests = streak.length == 1 ? "request" : std::to_string(streak.length) + " requests";
+    return Lack{
+        "the service refused or gave up the last " + requests + which + ", from " + text_of(streak.first.at) + " on",
+        streak.first.record};
   };
   if (is_lasting(of_all, run)) return lack(of_all, "");
   for (const auto& [kind, streak] : by_kind)
@@ -127,39 +138,59 @@ std::optional<Progress::Lack> Progress::refused_to_the_end(const RunFacts& run) 
   return {};
 }
 
-std::optional<Progress::Lack> Progress::silent_to_the_end(const RunFacts& run) const {
+std::optional<ServiceProgress::Lack> ServiceProgress::silent_to_the_end(const RunFacts& run) const {
   std::vector<Request> missing;
   for (std::uint32_t p = 0; p < clients_.size(); ++p) {
     if (clients_[p].served_after != served_ || !is_correct(run, ProcessId{p})) continue;
     for (const Request& request : clients_[p].unserved)
-      if (is_missing(run, request.at)) missing.push_back(request);
+      if (run.quiescent || run.end - request.at >= patience(run)) missing.push_back(request);
   }
-  if (missing.size() < many_failures || last_request_ < run.last_disturbance) return {};
+  if (missing.size() < many_failures) return {};
   return Lack{"nothing was served after " + text_of(last_served_) + ", although clients went on asking until " +
                   text_of(last_request_),
-              std::ranges::min(missing, {}, &Request::record).record};
+              std::ranges::min(missing, {}, &Request::record).record, true};
 }
 
-std::optional<Progress::Lack> Progress::left_waiting(const RunFacts& run) const {
+std::optional<ServiceProgress::Lack> ServiceProgress::left_waiting(const RunFacts& run) const {
   for (std::uint32_t p = 0; p < clients_.size(); ++p) {
     const Client& client = clients_[p];
     if (!client.waits || !is_correct(run, ProcessId{p}) || !is_missing(run, client.last->at)) continue;
-    return Lack{name(ProcessId{p}) + " has waited for an answer since " + text_of(client.last->at),
-                client.last->record};
+    return Lack{name(ProcessId{p}) + " has waited for an answer since " + text_of(client.last->at), client.last->record,
+                true};
   }
   return {};
 }
 
-std::optional<Progress::Lack> Progress::find_lack(const RunFacts& run) const {
+/// Properties demand nothing of processes that are down, and do not miss data that nobody reads. So a run in which
+/// nobody is left to notice an outage would be ok.
+std::optional<ServiceProgress::Lack> ServiceProgress::never_seen_again(const RunFacts& run) const {
+  if (served_ == 0 || last_served_ > run.last_disturbance) return {};
+  bool has_member = false, has_client = false, have_all_crashed = true;
+  for (std::uint32_t p = 0; p < clients_.size(); ++p) {
+    has_client = has_client || (clients_[p].first && is_correct(run, ProcessId{p}));
+    if (p >= members_) continue;
+    has_member = has_member || is_correct(run, ProcessId{p});
+    have_all_crashed = have_all_crashed && !was_always_up(run, ProcessId{p});
+  }
+  const auto lack = [&](const std::string& why) {
+    return Lack{why + ", and nothing was served after " + text_of(last_served_), last_record_};
+  };
+  if (!has_member) return lack("no process of the service is correct at the end");
+  if (requests_ == 0) return {};
+  if (port_.usage == Usage::Sequential && !has_client) return lack("no client is left at the end");
+  if (have_all_crashed && !run.disks_honest) return lack("all processes have crashed, disks may have lost their data");
+  return {};
+}
+
+std::optional<ServiceProgress::Lack> ServiceProgress::find_lack(const RunFacts& run) const {
   if (port_.indications.empty()) return {};
   if (auto lack = nothing_served(run)) return lack;
   if (auto lack = refused_to_the_end(run)) return lack;
-  if (port_.usage == Usage::Sequential) return left_waiting(run);
-  // A liveness property knows better which requests need no indication, such as those to a crashed process.
-  return promises_liveness(port_) ? std::nullopt : silent_to_the_end(run);
+  if (auto lack = port_.usage == Usage::Sequential ? left_waiting(run) : silent_to_the_end(run)) return lack;
+  return never_seen_again(run);
 }
 
-void Progress::judge(std::vector<Finding>& findings, const RunFacts& run) const {
+void ServiceProgress::judge(std::vector<Finding>& findings, const RunFacts& run) const {
   const auto inner = std::ranges::find_if(findings, [](const Finding& f) { return !f.module.empty(); });
   if (std::any_of(findings.begin(), inner, [](const Finding& f) { return f.reason == Reason::NoProgress; })) return;
   auto lack = find_lack(run);
@@ -168,8 +199,10 @@ void Progress::judge(std::vector<Finding>& findings, const RunFacts& run) const 
     return f.port == port_.name && f.kind == PropertyKind::Liveness;
   });
   if (finding == inner) {
-    finding = findings.insert(
-        inner, {.port = std::string(port_.name), .check = std::string(progress_check), .kind = PropertyKind::Liveness});
+    finding = findings.insert(inner, {.port = std::string(port_.name),
+                                      .label = std::string(progress_property.label),
+                                      .check = std::string(progress_property.check),
+                                      .kind = progress_property.kind});
   } else if (finding->verdict != Verdict::Ok && finding->reason != Reason::NotExercised) {
     return;
   }
@@ -177,6 +210,7 @@ void Progress::judge(std::vector<Finding>& findings, const RunFacts& run) const 
   finding->reason = Reason::NoProgress;
   finding->text = std::move(lack->text);
   finding->record = lack->record;
+  finding->needs_time = lack->may_end && run.extension == Duration{};
 }
 
 }  // namespace faultline

@@ -12,6 +12,7 @@ namespace faultline {
 struct ClientEvent {
   enum class Role : std::uint8_t {
     Usual,    ///< a request that asks for service, or an indication that gives it
+    Demand,   ///< a request that indications must follow, although no liveness property of its port says so
     Refusal,  ///< an answer with which the service refuses a request, or gives it up
     Empty,    ///< an answer that may be right but gives nothing, such as "there is no such object"
     Local,    ///< it concerns no other process, so it counts only in a system of one process
@@ -22,19 +23,26 @@ struct ClientEvent {
 using ReadClientEvent = ClientEvent (*)(const Observation&);
 /// Registers the meaning of a type of events. Events of all other types are Usual.
 void know_client_event(const Type&, ReadClientEvent);
+/// The meaning of a request or an indication.
+ClientEvent client_event_of(const Observation&);
 /// Registers an indication with which a port refuses a request or gives it up. Example: know_refusal<MyPort::Busy>().
 template <class Indication> void know_refusal() {
   know_client_event(type_of<Indication>, [](const Observation&) { return ClientEvent{ClientEvent::Role::Refusal}; });
 }
 
-/// The name of the finding that a port without a liveness property gets if it makes no progress.
-inline constexpr std::string_view progress_check = "PROGRESS";
-bool promises_liveness(const PortInfo&);
+/// A port without a liveness property gets a finding of this name if it makes no progress. In `expect`, the name means
+/// each finding of the outermost module that says "no progress".
+inline constexpr Property progress_property{
+    "ALL1", "PROGRESS", PropertyKind::Liveness,
+    "The outermost module serves its clients. It is not mute, does not refuse to the end, and recovers from faults."};
 
-class Progress {
+/// Did the run have no fault, and lose no message?
+bool is_undisturbed(const RunFacts&);
+
+class ServiceProgress {
  public:
   /// `members` of the processes take part in the protocol.
-  Progress(const PortInfo&, std::uint32_t processes, std::uint32_t members);
+  ServiceProgress(const PortInfo&, std::uint32_t processes, std::uint32_t members);
 
   void see(const Observation&);  ///< an event of the outermost module
   void crash(ProcessId);
@@ -70,25 +78,29 @@ class Progress {
   struct Lack {
     std::string text;
     std::uint64_t record;
+    bool may_end = false;  ///< answers are missing, which a longer run may bring
   };
 
-  void ask(const Observation&, std::uint32_t command);
+  void ask(const Observation&, const ClientEvent&);
   void answer(const Observation&, ClientEvent::Role);
   std::optional<Lack> find_lack(const RunFacts&) const;
   std::optional<Lack> nothing_served(const RunFacts&) const;
   std::optional<Lack> refused_to_the_end(const RunFacts&) const;
   std::optional<Lack> silent_to_the_end(const RunFacts&) const;
   std::optional<Lack> left_waiting(const RunFacts&) const;
+  std::optional<Lack> never_seen_again(const RunFacts&) const;
   static bool is_lasting(const Streak&, const RunFacts&);
 
   const PortInfo& port_;
-  const bool is_alone_;
-  std::vector<std::pair<const Type*, ReadClientEvent>> events_;  // of the port; null: it is Usual
-  bool can_refuse_ = false;                                      // does an indication have a registered meaning?
-  std::vector<Client> clients_;                                  // by process
+  const std::uint32_t members_;
+  const bool has_liveness_;
+  std::vector<const Type*> events_;  // the requests and answers of the port
+  bool can_refuse_ = false;          // does an indication have a registered meaning?
+  std::vector<Client> clients_;      // by process
   std::uint64_t requests_ = 0, refusals_ = 0, served_ = 0;
   Time last_request_{}, last_served_{};
-  std::vector<Answer> answers_;  // only if can_refuse_, and only those that end a request
+  std::uint64_t last_record_ = 0;  // of the last service
+  std::vector<Answer> answers_;    // only if can_refuse_, and only those that end a request
 };
 
 }  // namespace faultline

@@ -28,6 +28,7 @@ template <class Port> class TallyOf : public Tally {
   template <class... Rest> void open(Name name, Rest&&... rest) {
     Tally::open(name.check, std::forward<Rest>(rest)...);
   }
+  void ask_for_time(Name name, const Sentence& why) { Tally::ask_for_time(name.check, why); }
   void missing(Name name, Time since) { Tally::missing(name.check, since); }
   void last_reached(Name name, Time since) { Tally::last_reached(name.check, since); }
   bool is_broken(Name name) const { return Tally::is_broken(name.check); }

@@ -162,6 +162,8 @@ void Generator::add_crashes() {
                                     : tolerated_by(stack_->root(), std::min(count_targets(), s_.processes.members()));
   auto count = faulty.size() >= most ? 0 : below(most - faulty.size() + 1);
   if (!has(Habit::CrashForGood)) count = 0;
+  // A store of objects takes none while one of its holders is down, so such a run has little to judge.
+  if (stack_->root().algorithm->port->name == "ObjectStore" && !options_.swarm && below(4) > 0) count = 0;
   auto victims = shuffled_processes();
   std::erase_if(victims, [&](ProcessId p) { return faulty.contains(p); });
   std::vector<ProcessId> crashing, others;  // if a process may not crash, the next one may crash instead

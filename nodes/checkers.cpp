@@ -251,7 +251,7 @@ template <class Port> class CounterChecker final : public Checker {
     }
     const bool lacks_final_reads = run.end < settled + silence_before_final_read + std::chrono::seconds(1);
     if (!reads_rarely_ || !is_one_wrong || run.extension == Duration{} || !lacks_final_reads) return false;
-    tally_.open("SUM", Reason::TooShort, [] { return "the run ended before the final reads"; });
+    tally_.ask_for_time("SUM", [] { return "the run ended before the final reads"; });
     return true;
   }
   static std::string text_of_sum(std::int64_t low, std::int64_t high) {

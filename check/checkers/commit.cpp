@@ -4,8 +4,10 @@
 // was not heard in time. Only the algorithm knows what "in time" means. So an ABORT without a vote for it and without a
 // crash is judged only if every algorithm must have heard all processes: no message was lost, clocks were exact, and
 // the time from the first vote to the last plus ten message delays is shorter than the shortest timer of the stack. In
-// other runs such an ABORT does not count.
+// other runs such an ABORT violates nothing. But it is no progress if it came before any time-out, or if nothing failed
+// and no vote was late.
 #include "check/goals.hpp"
+#include "check/progress.hpp"
 #include "protocols/commit/ports.hpp"
 
 namespace faultline {
@@ -115,6 +117,9 @@ class Commits {
     }
     const auto& [who, decision] = *unexplained_abort_;
     const bool in_time = last - first + 10 * (run.worst_delay + run.worst_stall) < run.shortest_timer;
+    const auto is_before_time_out = [&](Time t) {
+      return run.shortest_timer == Duration{} || t - first < run.shortest_timer;
+    };
     if (in_time && run.all_arrived && run.lossless && run.clocks_true) {
       tally_.judged("AC-ABORT");
       tally_.broken("AC-ABORT", decision.record, [&, who = who, at = decision.at] {
@@ -122,6 +127,11 @@ class Commits {
             "aborted-without-reason",
             "{} decided ABORT at {}, but nobody had voted for it or crashed, and everybody could be heard in time",
             {who, at}};
+      });
+    } else if ((run.clocks_true && is_before_time_out(decision.at)) ||
+               (is_undisturbed(run) && is_before_time_out(last))) {
+      tally_.open("AC-ABORT", Reason::NoProgress, [&, who = who, at = decision.at] {
+        return aborted_without_reason(who, at).sentence() + "; no fault and no late vote explains that";
       });
     } else if (tally_.times_judged("AC-ABORT") == 0) {
       tally_.open("AC-ABORT", Reason::NotExercised, [&, who = who, at = decision.at] {

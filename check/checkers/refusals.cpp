@@ -34,6 +34,12 @@ void refusals_checkers() {
   know_client_event(type_of<TransactionalBank::Output>, [](const Observation& o) {
     return ClientEvent{o.as<TransactionalBank::Output>()->done ? ClientEvent::Role::Usual : ClientEvent::Role::Refusal};
   });
+  know_client_event(type_of<EventuallyConsistentStore::Output>, [](const Observation& o) {
+    const auto done = o.as<EventuallyConsistentStore::Output>()->response.as<Done>();
+    return ClientEvent{done && !done->done ? ClientEvent::Role::Refusal : ClientEvent::Role::Usual};
+  });
+  know_client_event(type_of<ReplicatedLog::Append>,
+                    [](const Observation&) { return ClientEvent{ClientEvent::Role::Demand}; });
   know_client_event(type_of<ObjectStore::Lost>,
                     [](const Observation&) { return ClientEvent{ClientEvent::Role::Empty}; });
   know_carrier_of_commands<ReplicatedStateMachine::Execute>();

@@ -63,8 +63,9 @@ TEST_CASE("where commit may block, an ABORT without visible reason is wrong only
   SECTION("everybody was") { h.at(2, p2, P::Propose{true}).at(300, p0, P::Decide{false}); }
   SECTION("one voted late") { h.at(60, p2, P::Propose{true}).at(300, p0, P::Decide{false}); }
   SECTION("one never did") { h.at(300, p0, P::Decide{false}); }
-  SECTION("messages were slow") {
+  SECTION("a fault made messages slow") {
     h.run.worst_delay = 5ms;
+    h.run.last_disturbance = Time(1ms);
     h.at(1, p2, P::Propose{true}).at(300, p0, P::Decide{false});
   }
   SECTION("messages were lost") {
@@ -76,6 +77,27 @@ TEST_CASE("where commit may block, an ABORT without visible reason is wrong only
   if (f.judged > 0) CHECK(f.text == baseless + ", and everybody could be heard in time");
   else CHECK(f.text == baseless + "; a process that was not heard in time allows that");
   CHECK(f.verdict == (f.judged > 0 ? Verdict::Violated : Verdict::Inconclusive));
+}
+
+TEST_CASE("a commit that gives up before any time-out, or although nothing has failed, makes no progress") {
+  using P = AtomicCommit;
+  Script<P> h;
+  vote(h, 1, {true, true, true});
+  SECTION("it has no timer") {
+    h.run.lossless = false;
+    h.at(300, p0, P::Decide{false});
+  }
+  SECTION("it does not wait for its timer") {
+    h.run.lossless = false;
+    h.run.shortest_timer = 50ms;
+    h.at(2, p0, P::Decide{false});
+  }
+  SECTION("its time-out is too short for the network") {
+    h.run.shortest_timer = 50ms;
+    h.run.worst_delay = 40ms;
+    h.at(51, p0, P::Decide{false});
+  }
+  CHECK(h.finding("AC-ABORT").reason == Reason::NoProgress);
 }
 
 TEST_CASE("no two decide differently, even if one crashes") {

@@ -110,6 +110,29 @@ TEST_CASE("what is not named is as the verdict says, and no inner module is viol
   }
 }
 
+TEST_CASE("PROGRESS names the finding that says no progress, whatever its port calls it") {
+  Finding stuck = finding("", "RESP", Verdict::Inconclusive);
+  stuck.reason = Reason::NoProgress;
+  const Finding safe = finding("", "LIN", Verdict::Ok);
+  const auto expect = [](Verdict v) { return Expect{.verdict = Verdict::Ok, .properties = {{"PROGRESS", v}}}; };
+  CHECK(surprises(expect(Verdict::Inconclusive), std::vector{stuck, safe}) == Names{});
+  CHECK(surprises(expect(Verdict::Ok), std::vector{stuck, safe}) == Names{"PROGRESS is inconclusive, expected was ok"});
+  CHECK(surprises(expect(Verdict::Ok), std::vector{safe}) == Names{});
+  CHECK(surprises(expect(Verdict::Inconclusive), std::vector{safe}) ==
+        Names{"PROGRESS is ok, expected was inconclusive"});
+}
+
+TEST_CASE("a file that expects a violation need not name the properties that are younger than its format") {
+  Finding value = finding("", "VALUE", Verdict::Violated);
+  value.label = "CRDT5";
+  const auto with_converge = [&](Verdict v) {
+    return surprises({.verdict = Verdict::Ok, .properties = {{"CONVERGE", v}}},
+                     std::vector{finding("", "CONVERGE", v), value});
+  };
+  CHECK(with_converge(Verdict::Violated) == Names{});
+  CHECK(with_converge(Verdict::Ok) == Names{"VALUE is violated, expected was ok (it is not named)"});
+}
+
 TEST_CASE("the names that a file may use are those of the stack") {
   know_protocols();
   know_checkers();

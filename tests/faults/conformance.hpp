@@ -18,6 +18,18 @@ inline const std::vector<const Algorithm*>& our_algorithms() {
   return all;
 }
 
+inline std::map<std::string_view, std::vector<const Algorithm*>> algorithms_by_port() {
+  std::map<std::string_view, std::vector<const Algorithm*>> by_port;
+  for (const Algorithm* algorithm : our_algorithms()) by_port[algorithm->port->name].push_back(algorithm);
+  return by_port;
+}
+
+/// Do the perfect links below the protocol repeat each message for ever? Such a run takes a hundred times as long.
+inline bool repeats_for_ever(const Scenario& s) {
+  const auto links = s.protocol.uses.find("PerfectLink");
+  return links != s.protocol.uses.end() && links->second == "EliminateDuplicates";
+}
+
 inline std::string text(const ConformanceReport& report) {
   std::string text;
   for (const auto& f : report.failures) text += "seed " + std::to_string(f.seed) + "\n" + f.text + f.scenario + "\n";

@@ -3,6 +3,7 @@
 #include "check/judged_run.hpp"
 #include "protocols/commit/bank.hpp"
 #include "protocols/commit/ports.hpp"
+#include "protocols/membership/ports.hpp"
 #include "protocols/replication/ports.hpp"
 #include "protocols/storage/objects.hpp"
 #include "protocols/storage/ports.hpp"
@@ -17,14 +18,18 @@ namespace {
 
 using Refuse = void (*)(Context&);
 template <class Indication> void refuse_with(Context& ctx) { ctx.trigger(Indication{}); }
+void answer_not_done(Context& ctx) { ctx.trigger(EventuallyConsistentStore::Output{Done{false}}); }
 
 /// By port. The other ports have no indication that refuses, so an algorithm can refuse only by doing nothing.
 const std::multimap<std::string_view, Refuse> ways_to_refuse{
     {"ReplicatedStateMachine", refuse_with<ReplicatedStateMachine::Unknown>},
     {"EventuallyConsistentStore", refuse_with<EventuallyConsistentStore::Unavailable>},
+    {"EventuallyConsistentStore", answer_not_done},
+    {"EventuallyConsistentStore", refuse_with<EventuallyConsistentStore::Output>},
     {"ObjectStore", refuse_with<ObjectStore::Unavailable>},
     {"ObjectStore", refuse_with<ObjectStore::Lost>},
     {"TransactionalBank", refuse_with<TransactionalBank::Output>},
+    {"TerminatingReliableBroadcast", refuse_with<TerminatingReliableBroadcast::Deliver>},
     {"AtomicCommit", refuse_with<AtomicCommit::Decide>},
     {"NonBlockingAtomicCommit", refuse_with<NonBlockingAtomicCommit::Decide>}};
 
@@ -93,56 +98,65 @@ std::vector<Finding> findings_of_scenario(const Scenario& s) {
   return run.findings;
 }
 
-/// A random workload without faults. A port without requests has to tell of crashes, so two processes crash there.
+/// A random workload without faults, in which all processes that vote say yes at the same time. A port without requests
+/// has to tell of crashes, so two processes crash there.
 Scenario scenario_with_work(const Algorithm& algorithm, std::uint64_t seed) {
+  const PortInfo& port = *algorithm.port;
   Scenario s = random_scenario(algorithm, seed, {.fewest = 5, .most = 5, .custom = CustomModel{}});
   s.faults.clear();
-  if (algorithm.port->requests.empty()) {
+  if (port.requests.empty()) {
     constexpr const char* crashes = R"({"processes": 5, "protocol": "IncreasingTimeout", "until": "1s",
         "faults": [{"at": "1ms", "fault": "crash", "target": [0, 4]}]})";
     s.faults = std::get<Scenario>(read_scenario(crashes, "a test")).faults;
+  } else if (port.usage == Usage::Once && !port.request_infos.front().flag.empty()) {
+    for (Work& work : s.workload) {
+      work.fields[std::string(port.request_infos.front().flag)] = "true";
+      work.at = s.workload.front().at;
+    }
   }
   return s;
 }
 
-/// Is there something to serve? Atomic commit may abort if a process votes for that.
-bool demands_service(const std::vector<Finding>& of_real_algorithm) {
-  const auto has_aborted = [](const Finding& f) { return f.module.empty() && f.check == "AC-ABORT" && f.judged > 0; };
-  return verdict(of_real_algorithm) == Verdict::Ok && std::ranges::none_of(of_real_algorithm, has_aborted);
-}
-
+/// The last line of a report names each violation. Without one, it gives the reasons of the outermost module.
 void check_is_not_ok(const Algorithm& algorithm, const Scenario& s, Refuse refuse) {
   INFO((refuse ? "it refuses" : "it does nothing"));
   const WithUseless useless(algorithm, refuse);
   const auto findings = findings_of_scenario(s);
   CHECK(verdict(findings) != Verdict::Ok);
-  if (algorithm.port->usage == Usage::Inner) return;  // the algorithm above it may give any reason
   CHECK(std::ranges::any_of(findings, [](const Finding& f) {
-    return f.module.empty() && (f.verdict == Verdict::Violated || f.reason == Reason::NoProgress);
+    return f.verdict == Verdict::Violated || (f.module.empty() && f.reason == Reason::NoProgress);
   }));
 }
 
 }  // namespace
 
 TEST_CASE("for each port, an algorithm that does nothing or only refuses is not ok") {
-  constexpr std::uint64_t wanted = 2, most_seeds = 50;
+  constexpr std::uint64_t wanted = 2, most_seeds = 100;
   know_checkers();
-  std::set<std::string_view> ports;
-  for (const Algorithm* algorithm : test::our_algorithms()) {
-    const std::string_view port = algorithm->port->name;
-    if (!ports.insert(port).second) continue;
-    INFO(port << " of " << algorithm->name);
+  const auto by_port = test::algorithms_by_port();
+  for (const auto& [port, algorithms] : by_port) {
     std::uint64_t tried = 0;
     for (std::uint64_t seed = 1; seed <= most_seeds && tried < wanted; ++seed) {
-      const Scenario s = scenario_with_work(*algorithm, seed);
-      INFO(to_json(s));
-      if (!demands_service(findings_of_scenario(s))) continue;
+      const Algorithm& algorithm = *algorithms[seed % algorithms.size()];
+      const Scenario s = scenario_with_work(algorithm, seed);
+      INFO(port << '\n' << to_json(s));
+      if (test::repeats_for_ever(s) || verdict(findings_of_scenario(s)) != Verdict::Ok) continue;
       ++tried;
-      check_is_not_ok(*algorithm, s, nullptr);
+      check_is_not_ok(algorithm, s, nullptr);
       for (const auto& [refusing_port, refuse] : ways_to_refuse)
-        if (refusing_port == port) check_is_not_ok(*algorithm, s, refuse);
+        if (refusing_port == port) check_is_not_ok(algorithm, s, refuse);
     }
+    INFO(port);
     CHECK(tried == wanted);
   }
-  for (const auto& way : ways_to_refuse) CHECK(ports.contains(way.first));
+  for (const auto& way : ways_to_refuse) CHECK(by_port.contains(way.first));
+}
+
+TEST_CASE("a mute algorithm makes no progress, also if its run has too many events to go on") {
+  test::our_algorithms();
+  know_checkers();
+  constexpr const char* text = R"({"processes": 5, "until": "1s", "workload": [{"by": 0, "at": "10ms"}], "protocol":
+      {"algorithm": "LazyReliableBroadcast", "uses": {"PerfectLink": "EliminateDuplicates"}}})";
+  check_is_not_ok(*catalog().algorithm("LazyReliableBroadcast"), std::get<Scenario>(read_scenario(text, "a test")),
+                  nullptr);
 }

@@ -1,11 +1,13 @@
-// Each property of each port is seen violated by a planted bug. The bugs here fit every port: they change what a real
-// algorithm indicates, on its way to the judge. tests/planted has bugs in the code of algorithms.
+// Each property of each port and of each algorithm is seen violated by a planted bug. The bugs here fit every port:
+// they change what a real algorithm indicates or reports, on its way to the judge. tests/planted has bugs in the code
+// of algorithms, and tests/tools/node_ports_test.cpp has the ports of nodes/.
 #include <cstddef>
 #include <list>
 
 #include "check/judge.hpp"
 #include "protocols/storage/ports.hpp"
 #include "sim/recording/scheduled.hpp"
+#include "sim/scenario/read.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;
@@ -76,7 +78,7 @@ class Mutant {
   void observe(const Observation& o) {
     const bool is_of_port = o.module->algorithm().port == &port_;
     if (is_of_port && o.request && mutation_ == Mutation::Unasked) return;
-    if (is_of_port && o.process == victim_ && std::ranges::count(port_.indications, o.type) > 0) mutate(o);
+    if (is_of_port && o.process == victim_ && !o.request) mutate(o);
     else judge.observe(o);
   }
 
@@ -133,8 +135,11 @@ class Mutant {
 
 /// Shows one run to a judge for each mutation.
 struct Mutants final : Observer {
+  const PortInfo* port = nullptr;
   std::list<Mutant> all;
+  /// The judges need only the events of the port, and those that tell the delay bound of a detector.
   void observe(const Observation& o) override {
+    if (o.module->algorithm().port != port && !o.module->synchrony_bound()) return;
     for (Mutant& mutant : all) mutant.observe(o);
   }
   void crash(ProcessId p, Time at) override {
@@ -145,29 +150,41 @@ struct Mutants final : Observer {
   }
 };
 
-/// The properties of the port that a mutation violates in a random run, and that the real algorithm does not.
-std::set<std::string> violated_by_mutations(const Algorithm& algorithm, std::uint64_t seed) {
-  const Scenario s = random_scenario(algorithm, seed, {.fewest = 3, .most = 4});
+/// "OWNER CHECK", where the owner is a port or an algorithm.
+using PropertyNames = std::set<std::string>;
+
+/// The properties that a mutation of the port violates in this run, and that the real algorithm does not.
+PropertyNames violated_by_mutations(const PortInfo& port, const Scenario& s, ProcessId victim) {
+  constexpr std::uint64_t most_events = 50'000;
   const Deployment deployment = deploy(s);
-  const std::uint32_t processes = s.processes.count;
-  const ProcessId victim{static_cast<std::uint32_t>(seed % processes)};
   Mutants mutants;
+  mutants.port = &port;
   for (int m = 0; m <= static_cast<int>(Mutation::Content); ++m)
-    mutants.all.emplace_back(deployment, processes, *algorithm.port, static_cast<Mutation>(m), victim);
-  const RunFacts facts = with_run(s, deployment, {.observer = &mutants, .layers = true}, [](auto& run) {
+    mutants.all.emplace_back(deployment, s.processes.count, port, static_cast<Mutation>(m), victim);
+  const RunOptions how{.observer = &mutants, .layers = true, .digest = false, .most_events = most_events};
+  const auto facts = with_run(s, deployment, how, [](auto& run) -> std::optional<RunFacts> {
     while (run.step()) {}
+    if (run.ended() == EndReason::Limit) return {};
     return run.facts();
   });
-  std::set<std::string> violated;
-  for (Mutant& mutant : mutants.all) {
-    for (const Finding& f : mutant.judge.finish(facts)) {
-      if (f.verdict != Verdict::Violated || f.port != algorithm.port->name) continue;
-      if (&mutant == &mutants.all.front()) return {};  // the run ended too early for the real algorithm
-      violated.insert(f.check);
-    }
-  }
-  return violated;
+  if (!facts) return {};
+  PropertyNames by_mutations, by_algorithm;
+  for (Mutant& mutant : mutants.all)
+    for (const Finding& f : mutant.judge.finish(*facts))
+      if (f.verdict == Verdict::Violated)
+        (&mutant == &mutants.all.front() ? by_algorithm : by_mutations).insert(f.port + " " + f.check);
+  std::erase_if(by_mutations, [&](const std::string& name) { return by_algorithm.contains(name); });
+  return by_mutations;
 }
+
+/// Runs that are tried before the random ones, by port. These properties are judged only on a calm network, and VISIBLE
+/// needs a get long after a put.
+const std::map<std::string_view, const char*> calm_runs{
+    {"AtomicCommit", R"({"processes": 3, "protocol": "TwoPhaseCommit", "network": {"latency": "100us"}, "until": "2s",
+        "workload": [{"at": "10ms", "fields": {"commit": true}}]})"},
+    {"EventuallyConsistentStore", R"({"processes": 3, "protocol": "QuorumStore", "until": "3s", "workload": [
+        {"by": 1, "at": "10ms", "fields": {"command": {"Put": {"key": "k", "value": "a"}}}},
+        {"by": 0, "at": "2s", "fields": {"command": {"Get": {"key": "k"}}}}]})"}};
 
 /// tests/planted/planted_test.cpp sees each name of a safety property violated. That is enough if no other port or
 /// algorithm has a property of this name.
@@ -180,21 +197,35 @@ bool has_bug_in_an_algorithm(const Property& property) {
   return property.kind == PropertyKind::Safety && namesakes.size() == 1;
 }
 
+/// The properties of these algorithms and of their port that tests/planted leaves to this test.
+PropertyNames properties_to_violate(const std::vector<const Algorithm*>& algorithms) {
+  PropertyNames names;
+  const auto add = [&](std::string_view owner, std::span<const Property> properties) {
+    for (const Property& property : properties)
+      if (!has_bug_in_an_algorithm(property)) names.insert(std::string(owner) + " " + std::string(property.check));
+  };
+  add(algorithms.front()->port->name, algorithms.front()->port->properties);
+  for (const Algorithm* algorithm : algorithms) add(algorithm->name, algorithm->properties);
+  return names;
+}
+
 }  // namespace
 
 TEST_CASE("each property of each port is seen violated by a planted bug") {
-  constexpr std::uint64_t most_seeds = 60;
+  constexpr std::uint64_t most_seeds = 200;
   know_checkers();
-  std::map<std::string_view, std::vector<const Algorithm*>> by_port;
-  for (const Algorithm* algorithm : test::our_algorithms()) by_port[algorithm->port->name].push_back(algorithm);
-  for (const auto& [port, algorithms] : by_port) {
-    std::set<std::string> unseen;
-    for (const Property& property : algorithms.front()->port->properties)
-      if (!has_bug_in_an_algorithm(property)) unseen.emplace(property.check);
-    for (std::uint64_t seed = 1; seed <= most_seeds && !unseen.empty(); ++seed)
-      for (const std::string& check : violated_by_mutations(*algorithms[seed % algorithms.size()], seed))
-        unseen.erase(check);
-    INFO(port);
-    CHECK(unseen == std::set<std::string>{});
+  for (const auto& [name, algorithms] : test::algorithms_by_port()) {
+    const PortInfo& port = *algorithms.front()->port;
+    PropertyNames unseen = properties_to_violate(algorithms);
+    const auto mutate = [&](const Scenario& s, std::uint64_t victim) {
+      for (const std::string& seen : violated_by_mutations(port, s, ProcessId{static_cast<std::uint32_t>(victim)}))
+        unseen.erase(seen);
+    };
+    if (calm_runs.contains(name)) mutate(std::get<Scenario>(read_scenario(calm_runs.at(name), "a test")), 0);
+    for (std::uint64_t seed = 1; seed <= most_seeds && !unseen.empty(); ++seed) {
+      const Scenario s = random_scenario(*algorithms[seed % algorithms.size()], seed, {.fewest = 3, .most = 4});
+      if (!test::repeats_for_ever(s)) mutate(s, seed % s.processes.count);
+    }
+    CHECK(unseen == PropertyNames{});
   }
 }

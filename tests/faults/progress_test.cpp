@@ -26,12 +26,13 @@ template <Usage port_usage> struct Shelf {
 
 /// Has the service made progress in this story? Each letter is one request, 10 ms after the one before: `s` is served,
 /// `r` is refused, and `m` gets no answer. Capitals are another kind of request. `1` changes to the second client, `0`
-/// back, `|` is the last fault, and `+` is an extension that serves the last request.
+/// back, `|` is the last fault, `x` is a crash of the client for good, and `+` is an extension that serves the last
+/// request.
 template <Usage usage = Usage::Sequential> bool makes_progress(const std::string& story) {
   using Port = Shelf<usage>;
   using namespace std::chrono_literals;
   know_refusal<typename Port::Busy>();
-  Progress progress(Port::info, 2, 2);
+  ServiceProgress progress(Port::info, 2, 2);
   RunFacts run;
   run.processes = 2;
   run.correct = {true, true};
@@ -47,7 +48,11 @@ template <Usage usage = Usage::Sequential> bool makes_progress(const std::string
     o.at += 10ms;
     if (c == '0' || c == '1') o.process = ProcessId{c == '1' ? 1u : 0u};
     else if (c == '|') run.last_disturbance = o.at;
-    else if (c == '+') {
+    else if (c == 'x') {
+      run.last_disturbance = o.at;
+      run.correct[index(o.process)] = false;
+      progress.crash(o.process);
+    } else if (c == '+') {
       run.extension = run.end - o.at;
       o.at += 10ms;
       see(false, Port::indications[0]);
@@ -80,7 +85,8 @@ std::string lack_of_progress(const std::string& text) {
 }  // namespace
 
 TEST_CASE("a service makes progress if it refuses only now and then, or only during faults") {
-  for (const char* story : {"", "s", "rrrs", "srrrrrrrrrrrr|s", "srrrrrrrrrrrr|", "s|rr", "s|srrrrrrrrr", "sRR"}) {
+  for (const char* story :
+       {"", "s", "rrrs", "srrrrrrrrrrrr|s", "srrrrrrrrr|", "s|rr", "s|srrrrrrrrr", "sRR|", "s1smx"}) {
     INFO(story);
     CHECK(makes_progress(story));
   }
@@ -89,8 +95,8 @@ TEST_CASE("a service makes progress if it refuses only now and then, or only dur
 }
 
 TEST_CASE("a service makes no progress if it never serves, or stops to serve a kind of request or a client") {
-  for (const char* story :
-       {"m", "r", "s|rrr", "srr|r", "s|srrrrrrrrrr", "RRR|s", "sS|RsRsRs", "sm", "s1rrrrr0s1rrrrr0s", "s|rrrm+"}) {
+  for (const char* story : {"m", "r", "s|rrr", "srr|r", "s|srrrrrrrrrr", "RRR|s", "sS|RsRsRs", "sm",
+                            "s1rrrrr0s1rrrrr0s", "s|rrrm+", "sR", "srrrrrrrrrr|", "srrr1x", "sx"}) {
     INFO(story);
     CHECK_FALSE(makes_progress(story));
   }
@@ -103,6 +109,47 @@ TEST_CASE("a store that lacks a holder makes no progress") {
       "workload": [{"request": "Store", "by": [0, 1, 2, 3], "start": "1s", "think": "100ms", "count": 10}],
       "faults": [{"at": "100ms", "fault": "crash", "target": 4}]})") ==
         "RESP: none of the 40 requests was served; the service refused or gave up 40");
+}
+
+TEST_CASE("a log that commits nothing after a fault makes no progress, whatever its liveness property says") {
+  const auto raft = [](const std::string& fault) {
+    return R"({"processes": 3, "protocol": "Raft", "until": "5s", "faults": [{"at": "2s", "fault": "crash", )" + fault +
+           R"(}], "workload": [{"request": "Append", "start": "1s", "every": "100ms", "count": 30}]})";
+  };
+  CHECK_THAT(lack_of_progress(raft(R"("target": [0, 1])")), Catch::StartsWith("LOG-CATCHUP: nothing was served after"));
+  CHECK(lack_of_progress(raft(R"("target": [0, 1], "for": "500ms")")) == "");
+}
+
+TEST_CASE("a service makes no progress if nobody is left to notice that it is gone") {
+  const auto counter = [](const std::string& faults) {
+    return R"({"processes": 3, "protocol": {"algorithm": "StateReplication", "uses": {"ConvergentDataType": "GCounter"}},
+        "workload": [{"start": "100ms", "think": "50ms", "count": 5}], "until": "4s", "faults": [)" +
+           faults + "]}";
+  };
+  const std::string restart = R"({"at": "2s", "fault": "crash", "target": "all", "for": "500ms"})";
+  CHECK(lack_of_progress(counter(restart)) == "");
+  CHECK_THAT(
+      lack_of_progress(counter(restart + R"(, {"at": "2200ms", "fault": "disk", "target": "all", "wiped": true})")),
+      Catch::StartsWith("SPREAD: all processes have crashed, disks may have lost their data"));
+  for (const std::string fault : {"crash", "pause"})
+    CHECK_THAT(lack_of_progress(counter(R"({"at": "2s", "target": "all", "fault": ")" + fault + "\"}")),
+               Catch::StartsWith("SPREAD: no process of the service is correct at the end"));
+}
+
+TEST_CASE("a service that is only late makes progress") {
+  CHECK(lack_of_progress(R"({"processes": 5, "protocol": "AntiEntropy", "network": {"latency": "5ms"}, "until": "11ms",
+      "workload": [{"by": 0, "at": "10ms"}]})") == "");
+}
+
+TEST_CASE("goals that a checker has not closed leave their property without a checker") {
+  Tally tally;
+  const RunFacts run;
+  Goals goals(tally, run, "PREFIX");
+  goals.reached(Time{});
+  const auto finding = [&] { return tally.findings(Shelf<Usage::Free>::info, Needs::None, run).at(0); };
+  CHECK(finding().reason == Reason::NoChecker);
+  goals.close("");
+  CHECK(finding().verdict == Verdict::Ok);
 }
 
 TEST_CASE("gossip that reaches no other process makes no progress") {

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "check/progress.hpp"
 #include "sim/process/default_algorithm.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/scenario_schema.hpp"
@@ -179,7 +180,7 @@ std::string algorithm_like(const std::string& name) {
 }
 
 std::vector<std::string> property_names() {
-  std::set<std::string> names;
+  std::set<std::string> names{std::string(progress_property.check)};
   for (const PortInfo* port : catalog().ports())
     for (const Property& p : port->properties) names.emplace(p.check);
   for (const Algorithm* a : catalog().all_algorithms())
@@ -203,6 +204,7 @@ std::optional<std::string> describe_property(const std::string& name) {
   };
   for (const PortInfo* port : catalog().ports()) add(port->name, port->source, port->properties);
   for (const Algorithm* a : catalog().all_algorithms()) add(a->name, a->about.source, a->properties);
+  add("every port", "docs/verdicts.md", {&progress_property, 1});
   if (ports.empty()) return std::nullopt;
   return dumped({{"kind", "property"}, {"name", check}, {"ports", ports}});
 }
