@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "check/goals.hpp"
-#include "protocols/commit/bank.hpp"
+#include "check/progress.hpp"
 #include "protocols/commit/ports.hpp"
 #include "protocols/replication/ports.hpp"
 #include "protocols/storage/objects.hpp"
@@ -117,12 +117,21 @@ void OperationRecorder::indication(const Record& r) {
   client.by_payload.erase(asked);
 }
 
+static bool is_refusal_of_service(const Record& indication) {
+  const Type* const type = find_type(indication.type);
+  EventArena arena;
+  const void* const value = type ? arena.decode(*type, indication.body) : nullptr;
+  if (!value) return false;
+  const Observation o{.at = indication.at, .process = indication.process, .type = type, .value = value};
+  return client_event_of(o).role == ClientEvent::Role::Refusal;
+}
+
 OperationResult OperationRecorder::result_of(const Record& r) {
   const auto result = [](bool done) { return done ? OperationResult::Succeeded : OperationResult::Failed; };
   if (r.type == type_of<ReplicatedStateMachine::Unknown>.id) return OperationResult::Unknown;
   if (r.type == type_of<EventuallyConsistentStore::Unavailable>.id) return OperationResult::Unknown;
   if (r.type == type_of<ObjectStore::Unavailable>.id) return OperationResult::Unknown;
-  if (r.type == type_of<ObjectStore::Lost>.id || r.type == type_of<RequestFailed>.id) return OperationResult::Failed;
+  if (r.type == type_of<ObjectStore::Lost>.id) return OperationResult::Failed;
   if (r.type == type_of<ReplicatedStateMachine::Output>.id) {
     const auto output = codec::decode<ReplicatedStateMachine::Output>(r.body);
     const auto done = output ? output->response.as<Done>() : std::nullopt;
@@ -136,11 +145,7 @@ OperationResult OperationRecorder::result_of(const Record& r) {
     const auto decision = codec::decode<NonBlockingAtomicCommit::Decide>(r.body);
     return result(decision && decision->commit);
   }
-  if (r.type == type_of<TransactionalBank::Output>.id) {
-    const auto output = codec::decode<TransactionalBank::Output>(r.body);
-    return result(output && output->done);
-  }
-  return OperationResult::Succeeded;
+  return result(!is_refusal_of_service(r));
 }
 
 /// The client crashes with its process, so it never gets the answers to its requests.

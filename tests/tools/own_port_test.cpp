@@ -1,6 +1,7 @@
 // A user's port that does not say which indication answers a request.
 #include <catch2/catch.hpp>
 
+#include "check/progress.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/process/algorithm.hpp"
 #include "tools/run/run_scenario.hpp"
@@ -38,10 +39,11 @@ struct Turnstile {
   struct Push {};
   struct Opened {};
   struct Closed {};
+  struct Jammed {};
   using Requests = types<Push>;
-  using Indications = types<Opened, Closed>;
+  using Indications = types<Opened, Closed, Jammed>;
   static constexpr Usage usage = Usage::Sequential;
-  using Answers = types<Opened>;
+  using Answers = types<Opened, Jammed>;
   static constexpr std::string_view source = "these tests", summary = "For these tests.";
   static constexpr auto& properties = Doorbell::properties;
 };
@@ -53,7 +55,11 @@ struct SlowTurnstile {
     bool opens;
   };
   using Timers = types<Turn>;
-  void on(Context& ctx, const Turnstile::Push&) { ctx.set_timer(std::chrono::milliseconds(10), Turn{true}); }
+  std::uint32_t pushes = 0;
+  void on(Context& ctx, const Turnstile::Push&) {
+    if (++pushes > 3) ctx.trigger(Turnstile::Jammed{});
+    else ctx.set_timer(std::chrono::milliseconds(10), Turn{true});
+  }
   void on(Context& ctx, const Turn& turn) {
     if (!turn.opens) return ctx.trigger(Turnstile::Closed{});
     ctx.trigger(Turnstile::Opened{});
@@ -78,11 +84,12 @@ TEST_CASE("a limit of latency names the line that a port lacks") {
                  Catch::Matchers::Contains("Usage usage = Usage::Sequential;"));
 }
 
-TEST_CASE("only the Answers of a port end the wait of a client") {
+TEST_CASE("only the Answers of a port end the wait of a client, and a refusal is no success") {
   using namespace faultline;
   know<SlowTurnstile>();
+  know_refusal<Turnstile::Jammed>();
   const auto loaded = tools::load_text(R"({"processes": 1, "protocol": "SlowTurnstile", "until": "1s",
-    "workload": [{"start": "0s", "every": "1ms", "count": 3}]})",
+    "workload": [{"start": "0s", "every": "1ms", "count": 4}]})",
                                        "a test");
   REQUIRE(std::holds_alternative<tools::Loaded>(loaded));
   tools::ScenarioRunOptions options;
@@ -90,5 +97,7 @@ TEST_CASE("only the Answers of a port end the wait of a client") {
   const tools::RunResult run = tools::run_scenario(std::get<tools::Loaded>(loaded), options);
   std::vector<std::string> ends;
   for (const ClientOperation& o : run.measured->operations) ends.push_back(json::to_text(o.ended.time_since_epoch()));
-  CHECK(ends == std::vector<std::string>{"10ms", "20ms", "30ms"});
+  CHECK(ends == std::vector<std::string>{"10ms", "20ms", "30ms", "30ms"});
+  CHECK(summarize_all(*run.measured).succeeded == 3);
+  CHECK(summarize_all(*run.measured).failed == 1);
 }
