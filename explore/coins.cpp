@@ -4,14 +4,19 @@
 // of n equal intervals the point lies. So processes with different domains may get different results, but not any.
 #include <algorithm>
 
-#include "explore/step_choices.hpp"
+#include "explore/steps.hpp"
 
 namespace faultline {
 
 std::uint32_t Steps::number_of_coin(const Coin& coin) {
-  const auto number = std::ranges::find(coins_, coin) - coins_.begin();
-  if (static_cast<std::size_t>(number) == coins_.size()) coins_.push_back(coin);
-  return static_cast<std::uint32_t>(number);
+  const auto is_same = [&](const Coin& known) {
+    return known.place == coin.place && known.result == coin.result &&
+           (known.domain == coin.domain || known.domain == 0);
+  };
+  const auto number = static_cast<std::uint32_t>(std::ranges::find_if(coins_, is_same) - coins_.begin());
+  if (number == coins_.size()) coins_.push_back(coin);
+  coins_[number].domain = coin.domain;
+  return number;
 }
 
 /// Intervals that meet in pairs have a point in common. So it is enough to compare two coins at a time.
@@ -43,13 +48,6 @@ double Steps::chance_of(const Outcome& outcome, std::vector<std::uint32_t> known
     chance *= static_cast<double>(coin.domain) * width_at(coin.place) / before;
   }
   return chance;
-}
-
-bool Steps::has_uneven_large_coin() const {
-  return std::ranges::any_of(coins_, [this](const Coin& large) {
-    const auto differs = [&](const Coin& other) { return other.place == large.place && other.domain != large.domain; };
-    return large.domain > Choices::most_options && std::ranges::any_of(coins_, differs);
-  });
 }
 
 }  // namespace faultline

@@ -55,8 +55,9 @@ bool Commuting::calculate(std::uint32_t state, const Input& message, Inbox& othe
 /// The state after a message. Nothing if the step is not invisible, or if it draws a random number.
 std::optional<std::uint32_t> Commuting::after_invisible(std::uint32_t state, const Input& message) {
   if (!steps_.state(state).is_up) return state;
-  const Outcome& outcome = steps_.outcomes(state, message).front();
-  if (!outcome.is_invisible() || !outcome.draws.empty()) return {};
+  const std::vector<Outcome>& all = steps_.outcomes(state, message);
+  const Outcome& outcome = all.front();
+  if (!outcome.is_invisible() || !outcome.draws.empty() || all.size() > 1) return {};
   return outcome.state;
 }
 

@@ -212,7 +212,7 @@ std::optional<Scenario> Counterexample::without_coincidence() const {
       const Outcome* const outcome = entry.event.outcome;
       for (std::size_t i = 0; outcome && i < outcome->draws.size(); ++i) {
         std::uint64_t& number = s.schedule.random[entry.event.process][drawn[entry.event.process]++];
-        if (i >= 64 || (outcome->huge >> i & 1) == 0) continue;
+        if (i >= 32 || (outcome->huge >> i & 1) == 0) continue;
         values.insert(number);
         number = number == 0 ? count : number - count;
         ++count;

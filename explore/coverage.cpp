@@ -129,8 +129,7 @@ bool is_network_hidden(const Scenario& s, const FaultBudget& faults, const Steps
 }
 
 /// Can a message of a run be later than a time-out?
-bool may_break_synchrony(const Scenario& s, const Disturbances& d) {
-  const RunFacts facts = judged_run(s, deploy(s), {.go_on = GoOn::Never, .most_events = 100'000}).facts;
+bool may_break_synchrony(const RunFacts& facts, const Disturbances& d) {
   const Duration bound = facts.bound.value_or(facts.shortest_timer);
   return d.loses || d.stalls || (bound > Duration{} && d.latency > bound);
 }
@@ -141,21 +140,32 @@ std::string tried_only(std::uint64_t in_file, std::uint32_t tried, const std::st
 }
 
 void add_network_gaps(const Scenario& s, const Disturbances& d, const FaultBudget& budget, const SystemStates& states,
-                      std::vector<Gap>& gaps) {
+                      std::vector<CoverageGap>& gaps) {
   if (d.corrupts) gaps.push_back({"The network of the file corrupts messages, and the search does not."});
   if (d.overtakes && states.link_order().has_fifo())
     gaps.push_back({"A fault of the file lets messages overtake others on a FIFO link, and the search does not."});
   if (is_network_hidden(s, budget, states.steps())) return;
   if (d.duplicates)
     gaps.push_back({"In the file any number of messages may come twice, and in the search " +
-                    std::to_string(budget.duplicates) + ". See --duplicates."});
+                    std::to_string(budget.duplicates) + ". No budget covers any number, but --duplicates tries more."});
   const bool is_safety_covered = !states.link_order().has_fifo();
   const bool is_liveness_promised =
       !states.histories().liveness_properties().empty() && !has(needs_of(deploy(s).main()->root()), Needs::Lossless);
-  if (d.loses && (!is_safety_covered || is_liveness_promised))
+  if (d.loses && budget.losses < FaultBudget::most && (!is_safety_covered || is_liveness_promised))
     gaps.push_back({"In the file any number of messages may be lost, and in the search " +
-                        std::to_string(budget.losses) + ". See --losses.",
+                        std::to_string(budget.losses) + ". See --losses; 255 counts as any number.",
                     is_safety_covered});
+}
+
+void add_gaps_of_numbers(const Steps& steps, std::vector<CoverageGap>& gaps) {
+  if (const std::uint64_t values = steps.sampled().uncovered(); values > 0)
+    gaps.push_back({"Of a random number with " + std::to_string(values) +
+                    " values, only the smallest and the largest were tried. Draw an id with ctx.random_id(), and a "
+                    "time-out with ctx.random(low, high)."});
+  if (steps.has_untried_timer_order())
+    gaps.push_back(
+        {"A random time-out can end between two other timers of its process. Only its shortest and its longest value "
+         "were tried."});
 }
 
 }  // namespace
@@ -172,10 +182,10 @@ FaultBudget faults_to_try(const Scenario& s) {
   return budget;
 }
 
-std::vector<Gap> gaps_of(const Scenario& s, const ExploreOptions& options, const SystemStates& states) {
+std::vector<CoverageGap> gaps_of(const Scenario& s, const ExploreOptions& options, const SystemStates& states) {
   const Disturbances d(s);
   const FaultBudget& budget = options.faults;
-  std::vector<Gap> gaps;
+  std::vector<CoverageGap> gaps;
   if (d.crashes > budget.crashes) gaps.push_back({tried_only(d.crashes, budget.crashes, "crashes")});
   if (d.restarts > budget.restarts) gaps.push_back({tried_only(d.restarts, budget.restarts, "restarts")});
   if (d.restarts > 0 && gets_simple_links(s, budget))
@@ -183,7 +193,11 @@ std::vector<Gap> gaps_of(const Scenario& s, const ExploreOptions& options, const
         {"The perfect links of the file may deliver a message again after a restart. The search used "
          "DirectLink, because the file names no algorithm for PerfectLink."});
   add_network_gaps(s, d, budget, states, gaps);
-  if ((states.is_synchronous() || states.steps().has_detector()) && may_break_synchrony(s, d))
+  const RunFacts facts = judged_run(s, deploy(s), {.go_on = GoOn::Never, .most_events = 100'000}).facts;
+  if (!facts.fair && !states.histories().liveness_properties().empty())
+    gaps.push_back(
+        {"In the file a cut, a pause or the loss of all messages never ends, and in the search it does.", true});
+  if ((states.is_synchronous() || states.steps().has_detector()) && may_break_synchrony(facts, d))
     gaps.push_back(
         {"In the file a message may be later than a time-out. In the search none is, because the algorithm "
          "relies on synchrony."});
@@ -193,10 +207,7 @@ std::vector<Gap> gaps_of(const Scenario& s, const ExploreOptions& options, const
     gaps.push_back({"In the file liars may change any number of messages, and in the search " +
                     std::to_string(budget.lies) + ". See --lies."});
   for (const std::string& text : d.unknown) gaps.push_back({text});
-  if (states.steps().has_uneven_large_coin())
-    gaps.push_back(
-        {"Processes ask a common coin with different domains, and one of them has more than 8 values. Not "
-         "all combinations of their results were tried."});
+  add_gaps_of_numbers(states.steps(), gaps);
   return gaps;
 }
 
@@ -217,20 +228,22 @@ bool has_seeded_requests(const Scenario& scenario) {
   return false;
 }
 
-std::optional<ViolatingRun> find_violating_run(Scenario s, std::uint32_t runs) {
+std::optional<FailingRun> find_failing_run(Scenario s, std::uint32_t runs) {
   constexpr std::uint64_t events_of_run = 2'000'000, events_of_all = 200'000;
   const Deployment deployment = deploy(s);
-  if (!s.schedule.empty()) runs = std::min(runs, 1u);  // it belongs to its seed
+  if (!s.schedule.empty()) runs = std::min(runs, 1U);  // it belongs to its seed
+  std::optional<FailingRun> without_progress;
   for (std::uint64_t events = 0; runs > 0 && events < events_of_all; --runs, ++s.seed) {
-    JudgedRun run = judged_run(s, deployment, {.go_on = GoOn::IfViolated, .most_events = events_of_run});
-    if (run.ended == EndReason::Limit || run.ended == EndReason::Failed) excuse_unfinished(run.findings);
+    const JudgedRun run = judged_run(s, deployment, {.most_events = events_of_run});
     const auto violated = std::ranges::find(run.findings, Verdict::Violated, &Finding::verdict);
-    if (violated != run.findings.end()) return ViolatingRun{s, *violated};
+    if (violated != run.findings.end()) return FailingRun{s, *violated};
     if (run.ended == EndReason::Failed)
       throw std::runtime_error("the run with seed " + std::to_string(s.seed) + " fails: " + run.failure);
+    const auto stalled = std::ranges::find(run.findings, Reason::NoProgress, &Finding::reason);
+    if (stalled != run.findings.end() && stalled->module.empty() && !without_progress) without_progress = {s, *stalled};
     events += run.counts.events;
   }
-  return {};
+  return without_progress;
 }
 
 }  // namespace faultline

@@ -54,14 +54,32 @@ void check_coincidence(const Counterexample& way, const Finding& violation, cons
 
 /// Notes what the runs of the scenario can do beyond a search that has found no violation.
 void compare_with_runs(Exploration& e, const Scenario& s, const SystemStates& states, const ExploreOptions& options) {
-  e.gaps = gaps_of(s, options, states);
+  std::ranges::move(gaps_of(s, options, states), std::back_inserter(e.gaps));
   e.has_seeded_requests = has_seeded_requests(s);
-  const std::optional<ViolatingRun> run = find_violating_run(s, options.runs);
+  if (e.is_complete() && !states.has_reached_limit() && states.histories().is_never_served())
+    e.no_progress = "no schedule serves a request";
+  const std::optional<FailingRun> run = find_failing_run(s, options.runs);
   if (!run) return;
-  e.violation = run->violation;
+  if (!run->is_violation()) {
+    if (e.no_progress.empty())
+      e.no_progress = "in the run with seed " + std::to_string(run->scenario.seed) + ", " + run->finding.text;
+    return;
+  }
+  e.violation = run->finding;
   e.scenario = run->scenario;
-  e.scenario->expect = expect_violation(deploy(s), run->violation.module, run->violation.check);
+  e.scenario->expect = expect_violation(deploy(s), run->finding.module, run->finding.check);
   e.is_found_by_run = e.is_confirmed = true;
+}
+
+/// A schedule cannot say that time passes before a step. So no run confirms a violation that needs this, and the
+/// clocks of all processes may not be able to show these times together. Makes a gap of such a violation.
+bool excuse_if_late(Exploration& e, SystemStates& states) {
+  if (!states.has_late_step(e.path)) return false;
+  e.gaps.push_back({"The algorithm reads its clock. If much time passes between two events of a process, " +
+                    e.violation->check + " can be violated. The search cannot tell whether a run can take so long."});
+  e.violation.reset();
+  e.path.clear();
+  return true;
 }
 
 /// The scenario, which expects the verdict that its run has.
@@ -89,6 +107,7 @@ void judge_endless_runs(Exploration& e, const Scenario& s, SystemStates& states,
   e.violation = run->violation;
   e.path = run->way;
   e.path.insert(e.path.end(), run->cycle.begin() + 1, run->cycle.end());
+  if (excuse_if_late(e, states)) return;
   std::vector<std::string> repeated = e.path;
   for (std::size_t n = 1; n < times && repeated.size() < most_events; ++n)
     repeated.insert(repeated.end(), run->cycle.begin() + 1, run->cycle.end());
@@ -124,22 +143,31 @@ Exploration explore_once(const Scenario& scenario, ExploreOptions options) {
   if (!result.path.empty()) {
     result.path = states.real_run(result.path);
     result.violation = states.violation_in(result.path.back());
-    const Counterexample way(s, states, result.path, result.violation->kind == PropertyKind::Liveness);
-    check_coincidence(way, *result.violation, options);
-    result.events = way.events();
-    result.scenario = way.scenario();
+    if (!excuse_if_late(result, states)) {
+      const Counterexample way(s, states, result.path, result.violation->kind == PropertyKind::Liveness);
+      check_coincidence(way, *result.violation, options);
+      result.events = way.events();
+      result.scenario = way.scenario();
+    }
   } else if (result.is_complete()) {
     judge_endless_runs(result, s, states, options);
   }
-  if (result.violation) confirm(result);
-  else if (result.is_complete()) compare_with_runs(result, scenario, states, options);
+  if (result.violation) {
+    confirm(result);
+  } else if (result.is_complete() || result.end == SearchEnd::Wrong) {
+    if (states.can_try_more()) throw NeedsMoreTries{};
+    compare_with_runs(result, scenario, states, options);
+  }
   result.judged = states.histories().judged();
   result.liveness = states.histories().liveness_properties();
   result.excused = states.histories().excused();
   result.has_skipped_numbers = states.steps().has_skipped_numbers();
   result.has_reached_limit = states.has_reached_limit();
-  result.has_new_numbers = options.has_new_numbers;
-  result.has_begun_anew = options.begins_anew;
+  result.has_new_numbers = options.has_new_numbers || states.steps().sampled().has_ids;
+  result.has_random_time_outs = !states.steps().sampled().time_outs.empty();
+  result.has_read_clock = states.steps().has_read_clock();
+  result.has_tried_more = options.tries_more;
+  result.why_anew = options.why_anew;
   return result;
 }
 
@@ -157,8 +185,11 @@ template <class Attempt> auto with_fitting_options(ExploreOptions options, const
     } catch (NeedsNewNumbers) {
       options.has_new_numbers = true;
       options.use_local_graph = options.use_symmetry = false;  // a process that counts its numbers has no end of states
-    } catch (SavedIncomplete) {
+    } catch (NeedsMoreTries) {
+      options.tries_more = true;
+    } catch (const SavedIsWrong& saved) {
       options.begins_anew = true;
+      options.why_anew = saved.why;
     }
   }
 }

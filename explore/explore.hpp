@@ -3,8 +3,7 @@
 // A run of a scenario shows one schedule. A search shows all of them: each message may arrive at any time, each timer
 // may fire as soon as it is the next one of its process, and processes may crash at any time. Any message of a process
 // that has crashed may be lost. A liar may keep back each message, or send it with other values. Random numbers take
-// every value (of more than eight values, only the smallest and the largest). coverage.hpp says which runs of the
-// scenario this covers.
+// every value; samples.hpp has the exceptions. coverage.hpp says which runs of the scenario this covers.
 //
 // Time. There is no common time. If a timer fires, the clock of its process has reached that time, and the other clocks
 // have not moved. If an algorithm relies on synchrony, its timers fire only when no message is on its way, because it
@@ -39,7 +38,7 @@ struct ExploreOptions : SearchOptions {
   /// Leave out states that make no difference: see local_graph.hpp, symmetry.hpp and partial_order.cpp.
   bool use_local_graph = true, use_symmetry = true, use_partial_order = true;
   /// The most bytes for the LocalGraph. explore() raises this if the system has many states.
-  std::uint64_t graph_memory = 3'000'000;
+  std::uint64_t graph_memory = 3'200'000;
   /// The clock of each process is a part of its state. explore() sets this if messages have times in them.
   bool keeps_clocks = false;
   /// A random number with a million values or more never comes twice. explore() sets this if a violation depends on
@@ -48,10 +47,14 @@ struct ExploreOptions : SearchOptions {
   /// If a complete search finds no violation, the scenario is also run with at most so many seeds, because its runs may
   /// do what the search does not.
   std::uint32_t runs = 0;
+  /// Tries all values of a random number that has up to 1,000, and lets time pass before a step that reads the clock.
+  /// explore() sets this if a search without it finds no violation, and has left out such steps.
+  bool tries_more = false;
+  std::string why_anew{};  ///< explore() sets this and `begins_anew` if it cannot go on from the saved search
 };
 
 /// Something that runs of the scenario can do, and that the search has not covered.
-struct Gap {
+struct CoverageGap {
   std::string text;
   bool is_only_of_liveness = false;  ///< the verdicts on safety hold all the same
 };
@@ -102,14 +105,24 @@ struct Exploration : SearchResult {
   bool has_skipped_numbers = false;  ///< of a random number, only the smallest and the largest value were tried
   bool is_confirmed = false;         ///< the run of `scenario` has the verdict "violated" for the same property
   /// Only of a complete search without a violation. If there is a gap, a run of the scenario may still fail.
-  std::vector<Gap> gaps{};
-  bool has_seeded_requests = false;  ///< with another seed, the clients make other requests
-  bool has_reached_limit = false;    ///< of timers or of draws
-  bool has_new_numbers = false;      ///< see ExploreOptions
-  bool has_begun_anew = false;       ///< the saved search had left out states
+  std::vector<CoverageGap> gaps{};
+  /// Why the service makes no progress, in all schedules or in one of ExploreOptions::runs. Empty if it does.
+  std::string no_progress{};
+  bool has_seeded_requests = false;   ///< with another seed, the clients make other requests
+  bool has_reached_limit = false;     ///< of timers or of draws
+  bool has_new_numbers = false;       ///< no random id came twice, or no huge number; see ExploreOptions
+  bool has_random_time_outs = false;  ///< only their shortest and their longest value were tried
+  bool has_read_clock = false;        ///< a step has
+  bool has_tried_more = false;        ///< see ExploreOptions
+  std::string why_anew{};             ///< the search has not gone on from the saved one. Empty if it has.
   /// Not the search but one of ExploreOptions::runs has found the violation. `scenario` has its seed, and there are no
   /// `events`.
   bool is_found_by_run = false;
+
+  /// "ok", "violated", "inconclusive", "not promised" or "not exercised", for a property in `judged`.
+  std::string_view verdict_on(const std::string& check) const;
+  /// No property is violated, at least one is ok, the service makes progress, and there is no gap.
+  bool is_ok() const;
 };
 
 /// The faults that the algorithm of a scenario tolerates: one crash if it tolerates one more faulty process than its

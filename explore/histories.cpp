@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/judge.hpp"
+#include "check/progress.hpp"
 
 namespace faultline {
 
@@ -191,6 +192,37 @@ std::unique_ptr<Finding> Histories::judge(const History& history, std::optional<
 }
 
 namespace {
+/// Shows the events of a history to the rule of progress.
+struct ProgressWatcher final : Checker {
+  explicit ProgressWatcher(ServiceProgress rule) : progress(std::move(rule)) {}
+  void see(const Observation& o) override {
+    has_request = has_request || o.request;
+    progress.see(o);
+  }
+  void crash(ProcessId, Time) override { has_crash = true; }
+  Tally finish(const RunFacts&) override { return {}; }
+
+  ServiceProgress progress;
+  bool has_request = false, has_crash = false;
+};
+}  // namespace
+
+bool Histories::is_never_served() const {
+  const auto processes = static_cast<std::uint32_t>(first_facts_.correct.size());
+  bool is_asked = false;
+  for (const History& history : histories_) {
+    ProgressWatcher watcher(ServiceProgress(*stack_->root().algorithm->port, processes, first_facts_.processes));
+    show(history, 0, watcher);
+    if (!watcher.has_request || watcher.has_crash) continue;  // a client that crashes needs no service
+    std::vector<Finding> lack;
+    watcher.progress.judge(lack, facts_of(history, End{true, false}));
+    if (lack.empty()) return false;
+    is_asked = true;
+  }
+  return is_asked;
+}
+
+namespace {
 /// The events of a history, and how it was judged. It was not broken, because the search would have ended.
 using SavedHistory = std::tuple<std::vector<std::uint32_t>, bool, std::vector<std::pair<bool, bool>>>;
 }  // namespace
@@ -213,13 +245,15 @@ void Histories::save(SavedFile& file) const {
 void Histories::load(SavedFile& file) {
   std::uint64_t count = 0;
   file.read(count);
-  for (; count > 0; --count) {
+  for (std::uint64_t i = 0; i < count; ++i) {
     const auto e =
         codec::decode<std::tuple<std::uint8_t, ProcessId, std::uint32_t, std::string, std::uint32_t>>(file.read_text());
     if (!e) throw std::runtime_error("the file of the search is damaged");
     const auto& [kind, process, type, bytes, module] = *e;
-    number_of(SeenEvent{static_cast<SeenEvent::Kind>(kind), process, type ? type_with(type, module) : nullptr, bytes,
-                        module});
+    const Type* const known = type ? type_with(type, module) : nullptr;
+    if (number_of(SeenEvent{static_cast<SeenEvent::Kind>(kind), process, known, bytes, module}) != i)
+      throw SavedIsWrong{};
+    if (known && !events_[i].value) throw SavedIsWrong{};
   }
   for (file.read(count); count > 0; --count) {
     const auto saved = codec::decode<SavedHistory>(file.read_text());
@@ -230,7 +264,10 @@ void Histories::load(SavedFile& file) {
     for (const auto& [is_lossless, is_synchronous] : ends)
       history.broken_at_end.emplace(End{is_lossless, is_synchronous}, nullptr);
   }
-  judged_ = codec::decode<decltype(judged_)>(file.read_text()).value_or(judged_);
+  auto judged = codec::decode<decltype(judged_)>(file.read_text()).value_or(judged_);
+  for (const auto& [check, _] : judged_)
+    if (!judged.contains(check)) throw SavedIsWrong{"it has not judged the property " + check};
+  judged_ = std::move(judged);
   excused_ = codec::decode<decltype(excused_)>(file.read_text()).value_or(excused_);
 }
 

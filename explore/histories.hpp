@@ -36,6 +36,11 @@ struct SeenEvent {
   std::uint32_t module = 0;  ///< see Histories::find_module; 0 is the outermost module
 };
 
+/// A search cannot go on from its file, and must begin anew.
+struct SavedIsWrong {
+  std::string why = "the algorithm has changed since then";
+};
+
 class Histories {
  public:
   Histories(const Deployment&, std::uint32_t processes);
@@ -46,6 +51,7 @@ class Histories {
   /// The number of an event. Equal events have equal numbers.
   std::uint32_t number_of(const SeenEvent&);
   const SeenEvent& event(std::uint32_t number) const { return events_[number].event; }
+  std::size_t count_events() const { return events_.size(); }
 
   /// The events of a history, in an order in which they did happen.
   const std::vector<std::uint32_t>& events(std::uint32_t history) const { return histories_[history].events; }
@@ -67,6 +73,9 @@ class Histories {
   };
   /// The property that the history breaks if nothing more will ever happen, or null.
   const Finding* broken_at_end(std::uint32_t history, End);
+
+  /// Do clients make requests, and does the service make no progress (check/progress.hpp) in any history?
+  bool is_never_served() const;
 
   /// How often each property was judged. Properties that no history could have broken have 0.
   const std::map<std::string, std::uint64_t>& judged() const { return judged_; }

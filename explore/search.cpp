@@ -188,7 +188,7 @@ class Search {
   }
 
   // ---- a search that was interrupted
-  static constexpr std::string_view format = "Faultline search 2";
+  static constexpr std::string_view format = "Faultline search 3", version_2 = "Faultline search 2";
   std::string unfinished() const { return options_.file + ".new"; }
   /// Throws now, and not after hours, if the file cannot be written.
   void check_file() const {
@@ -216,7 +216,8 @@ class Search {
     if (found.starts_with(name) && (found.size() > format.size() || found > format))
       throw std::runtime_error(options_.file +
                                " has a search of a later version: you need a later release of Faultline");
-    if (found != format) throw std::runtime_error(options_.file + " has no search of this version");
+    if (found != format && found != version_2)
+      throw std::runtime_error(options_.file + " has no search of this version");
     if (file.read_text() != options_.identity)
       throw std::runtime_error(options_.file + " has a search of another scenario, or with other options");
     for (std::uint64_t* n : {&result_.states, &result_.transitions, &result_.depth, &result_.ends, &left_in_level_})
@@ -225,7 +226,8 @@ class Search {
     seen_.load(file);
     for (std::uint64_t i = 0; i < result_.states; ++i) file.read(origins_.emplace_back());
     waiting_.load(file);
-    space_.load(file);
+    if (found == format) space_.load(file);
+    else space_.load_version_2(file);
   }
 
   StateSpace& space_;

@@ -67,6 +67,8 @@ class StateSpace {
   // ---- for a search that is interrupted: what `next` has learned
   virtual void save(SavedFile&) const {}
   virtual void load(SavedFile&) {}
+  /// The same for a file of the format before.
+  virtual void load_version_2(SavedFile& file) { load(file); }
 };
 
 /// Why a search ended.

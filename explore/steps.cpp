@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/judge.hpp"
 #include "explore/step_choices.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/engine/lies.hpp"
@@ -55,7 +56,10 @@ Steps::Steps(const Scenario& s, const Deployment& deployment, const ExploreOptio
       has_luck_(options.has_luck),
       keeps_clocks_(options.keeps_clocks),
       has_new_numbers_(options.has_new_numbers),
+      tries_more_(options.tries_more),
       is_sequential_(deployment.main()->root().algorithm->port->usage == Usage::Sequential),
+      is_synchronous_(has(needs_of(deployment.main()->root()), Needs::Synchrony)),
+      run_time_(s.until - Time{}),
       histories_(histories) {
   for (std::uint32_t p = 0; p < deployment.members(s.processes.count); ++p) ids_.push_back(ProcessId{p});
   const Stack& stack = *deployment.main();
@@ -104,22 +108,34 @@ std::uint32_t Steps::number_of(const SentMessage& m) {
 
 const std::vector<Outcome>& Steps::compute(std::uint32_t state, const Input& input) {
   if (is_frozen) throw StateSpace::NeedsOwner{};
+  std::vector<Outcome> all = take_all(state, input, {});
+  if (tries_more_) std::ranges::move(late_outcomes(state, input, all), std::back_inserter(all));
+  for (const Outcome& outcome : all) {
+    memory_ += memory_of(outcome);
+    has_skipped_numbers_ = has_skipped_numbers_ || outcome.chance == 0;
+    has_read_clock_ = has_read_clock_ || outcome.has_read_clock;
+  }
+  return keep(key_of(state, input), std::move(all));
+}
+
+/// Takes the step with all combinations of its random numbers, after the time `wait` has passed.
+std::vector<Outcome> Steps::take_all(std::uint32_t state, const Input& input, Duration wait) {
   constexpr std::size_t most_outcomes = 100'000;
   std::vector<Outcome> all;
   Choices choices(*this, states_[state]);
   do {
-    const Outcome& outcome = all.emplace_back(take(state, input, choices));
-    memory_ += memory_of(outcome);
-    has_skipped_numbers_ = has_skipped_numbers_ || outcome.chance == 0;
+    all.push_back(take(state, input, wait, choices));
+    note_time_outs(choices, all);
     if (all.size() > most_outcomes)
       throw std::invalid_argument("the random numbers of one step have more than 100,000 combinations; try --no-luck");
   } while (choices.next());
-  return keep(key_of(state, input), std::move(all));
+  return all;
 }
 
 const std::vector<Outcome>& Steps::keep(std::uint64_t key, std::vector<Outcome> all) {
   const Outcome& first = all.front();
-  is_ignored_.push_back(first.state == step_of(key).first && first.is_invisible() && first.draws.empty());
+  is_ignored_.push_back(first.state == step_of(key).first && first.is_invisible() && first.draws.empty() &&
+                        all.size() == 1);
   steps_.add(key, static_cast<std::uint32_t>(outcomes_.size()));
   return outcomes_.emplace_back(std::move(all));
 }
@@ -127,6 +143,8 @@ const std::vector<Outcome>& Steps::keep(std::uint64_t key, std::vector<Outcome> 
 void Steps::replace_states(const std::vector<std::uint32_t>& representative) {
   auto old = std::exchange(outcomes_, {});
   is_ignored_.clear();
+  for (const auto& [state, earliest, latest] : std::exchange(sampled_.time_outs, {}))
+    sampled_.time_outs.insert({representative[state], earliest, latest});
   std::exchange(steps_, {}).each([&](std::uint64_t key, std::uint32_t number) {
     const std::uint32_t state = step_of(key).first;
     if (representative[state] != state) {
@@ -140,13 +158,15 @@ void Steps::replace_states(const std::vector<std::uint32_t>& representative) {
 
 /// In an explored state, it is time 0 on each clock, and all that happened before has a negative time. So a process
 /// that is in the same situation again is in the same state.
-Outcome Steps::take(std::uint32_t state, const Input& input, Choices& choices) {
+Outcome Steps::take(std::uint32_t state, const Input& input, Duration wait, Choices& choices) {
   const LocalState& before = states_[state];
   if (!last_process_ || last_process_->first != state) last_process_.emplace(state, process_of(before));
   Process process = last_process_->second;
   LocalState s = before;
   Outcome outcome{};
   note_input(s, input, outcome);
+  for (LocalState::Timer& t : s.timers) t.left -= wait;
+  s.now += wait;
   try {
     run(process, before, input, s.now, choices);
     for (const Effect& e : step_.effects) carry_out(s, e, outcome);
@@ -160,6 +180,8 @@ Outcome Steps::take(std::uint32_t state, const Input& input, Choices& choices) {
   outcome.draws = choices.draws;
   outcome.chance = choices.chance;
   outcome.huge = choices.huge;
+  outcome.has_read_clock = step_.has_read_clock;
+  outcome.is_late = wait > Duration{};
   s.new_numbers += choices.new_numbers;
   outcome.state = number_of(std::move(s));
   return outcome;
@@ -172,6 +194,8 @@ void Steps::note_input(LocalState& s, const Input& input, Outcome& outcome) {
   } else if (input.kind == Input::Kind::Request) {
     const WorkloadRequest& r = requests_[index(s.id)][s.requests++];
     s.is_waiting = is_sequential_;
+    EventArena values;
+    sampled_.see(*r.request->type, values.decode(*r.request->type, r.bytes));
     see(outcome, {SeenEvent::Kind::Request, s.id, r.request->type, r.bytes});
   } else if (input.kind == Input::Kind::Timer) {
     const Duration passed = s.timers[input.number].left;
@@ -195,6 +219,7 @@ void Steps::run(Process& process, const LocalState& before, const Input& input, 
   step_.self = deployment_.identity(before.id);
   step_.processes = ids_;
   step_.now = now;
+  step_.has_read_clock = false;
   step_.chooser = &choices;
   step_.signatures = &signatures_;
   step_.layers = true;
@@ -251,6 +276,7 @@ void Steps::check_times(const LocalState& before, const Input& input, Choices& c
 }
 
 void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
+  if (e.type != nullptr && e.value != nullptr) sampled_.see(*e.type, e.value);
   switch (e.kind) {
     case Effect::Kind::Send:
       return send(s.id, e, outcome);
@@ -292,38 +318,6 @@ void Steps::send(ProcessId from, const Effect& e, Outcome& outcome) {
 
 void Steps::see(Outcome& outcome, SeenEvent event) {
   if (!is_liar(event.process)) outcome.seen.push_back(histories_.number_of(event));
-}
-
-// ---- a search that was interrupted -------------------------------------------------------------------
-
-void Steps::save(SavedFile& file) const {
-  file.write(std::uint64_t{states_.size()});
-  for (const LocalState& s : states_) file.write_text(codec::encode(s));
-  file.write_text(codec::encode(messages_));
-  file.write_text(codec::encode(coins_));
-  file.write_text(codec::encode(has_skipped_numbers_));
-  file.write(std::uint64_t{outcomes_.size()});
-  steps_.each([&](std::uint64_t key, std::uint32_t) { file.write(key); });
-}
-
-void Steps::load(SavedFile& file, bool is_old) {
-  const auto read = [&]<class T>(T value, const std::string& missing = {}) {
-    if (!codec::read(file.read_text() + missing, value)) throw std::runtime_error("the file of the search is damaged");
-    return value;
-  };
-  const std::string no_new_numbers = is_old ? codec::encode(std::uint32_t{0}) : std::string();
-  std::uint64_t count = 0;
-  for (file.read(count); count > 0; --count) number_of(read(LocalState{}, no_new_numbers));
-  for (const SentMessage& m : read(std::vector<SentMessage>{})) number_of(m);
-  if (!is_old) coins_ = read(decltype(coins_){});
-  else if (!read(std::vector<std::pair<std::string, std::uint64_t>>{}).empty()) throw SavedIncomplete{};  // no domains
-  has_skipped_numbers_ = read(false);
-  for (file.read(count); count > 0; --count) {  // may_repeat() needs all steps
-    std::uint64_t key = 0;
-    file.read(key);
-    const auto [state, input] = step_of(key);
-    outcomes(state, input);
-  }
 }
 
 }  // namespace faultline

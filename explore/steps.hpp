@@ -8,6 +8,7 @@
 
 #include "explore/explore.hpp"
 #include "explore/histories.hpp"
+#include "explore/samples.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/process/process.hpp"
 #include "sim/process/signature_scheme.hpp"
@@ -38,7 +39,9 @@ struct Outcome {
   std::vector<std::uint32_t> coins;  ///< common coins that it has looked at
   std::vector<std::uint64_t> draws;  ///< its random numbers
   double chance = 1;                 ///< the probability of these numbers; 0: not all numbers were tried
-  std::uint64_t huge = 0;            ///< bit i: draw i is of the process alone, and has a million values or more
+  std::uint32_t huge = 0;            ///< bit i: draw i has a million values or more, and is no coin, id or time-out
+  bool has_read_clock = false;
+  bool is_late = false;  ///< as much time as possible has passed before the step; see ExploreOptions::tries_more
   /// Nothing outside the process can tell that the step has happened.
   bool is_invisible() const { return sent.empty() && seen.empty() && coins.empty(); }
 };
@@ -57,7 +60,7 @@ struct LocalState {
   std::uint32_t requests = 0;     ///< that its client has made
   bool is_waiting = false;        ///< the client waits for an answer, and makes no other request
   Time now{};                     ///< on its clock; always 0 unless ExploreOptions::keeps_clocks
-  std::uint32_t new_numbers = 0;  ///< that it has drawn; always 0 unless ExploreOptions::has_new_numbers
+  std::uint32_t new_numbers = 0;  ///< ids that it has drawn, and huge numbers if ExploreOptions::has_new_numbers
 
   /// How many timers fire next: more than one if they are due at the same time.
   std::size_t due_timers() const;
@@ -67,8 +70,8 @@ struct LocalState {
 struct NeedsClocks {};
 /// A violation depends on two huge random numbers that are equal. See ExploreOptions::has_new_numbers.
 struct NeedsNewNumbers {};
-/// The release a9898f9 has saved the search, and may have left out states that a run can reach.
-struct SavedIncomplete {};
+/// The search has left out values or times that ExploreOptions::tries_more covers.
+struct NeedsMoreTries {};
 
 /// The requests that the clients make in a run without faults, by process.
 std::vector<std::vector<WorkloadRequest>> requests_of(Scenario, const Deployment&);
@@ -88,8 +91,11 @@ class Steps {
   bool contradict(std::uint32_t coin, std::uint32_t other) const;
   /// The probability of the outcome if the processes have seen these coins before. 0: not all numbers were tried.
   double chance_of(const Outcome&, std::vector<std::uint32_t> known) const;
-  /// Was a coin asked with several domains, and were not all values of one of them tried?
-  bool has_uneven_large_coin() const;
+  const SampledNumbers& sampled() const { return sampled_; }
+  /// Could a random time-out between its two values fire in an order with other timers that no step has?
+  bool has_untried_timer_order() const;
+  /// Would a known step have more outcomes with ExploreOptions::tries_more?
+  bool can_try_more();
 
   static std::uint64_t key_of(std::uint32_t state, const Input& input) {
     return std::uint64_t{state} << 32 | std::uint64_t{input.number} << 3 | static_cast<std::uint64_t>(input.kind);
@@ -121,6 +127,8 @@ class Steps {
   }
   bool keeps_clocks() const { return keeps_clocks_; }
   bool has_new_numbers() const { return has_new_numbers_; }
+  bool tries_more() const { return tries_more_; }
+  bool has_read_clock() const { return has_read_clock_; }
   bool is_liar(ProcessId p) const { return deployment_.is_liar(p); }
   bool has_fired_timer() const { return has_fired_timer_; }
   /// Has a step drawn a number of which not all values were tried?
@@ -132,15 +140,16 @@ class Steps {
   /// While this is true, outcomes() throws StateSpace::NeedsOwner for a step that it does not know.
   bool is_frozen = false;
   void save(SavedFile&) const;
-  /// `is_old`: the release a9898f9 has saved the file. May throw SavedIncomplete then.
-  void load(SavedFile&, bool is_old = false);
+  /// Throws SavedIsWrong if the algorithm takes other steps than those in the file.
+  void load(SavedFile&);
+  void load_version_2(SavedFile&);
 
  private:
   class Choices;
   struct Coin {
     std::string place;
-    std::uint64_t result, domain;
-    bool operator==(const Coin&) const = default;
+    std::uint64_t result;
+    std::uint64_t domain;  // 0: it is from a file of version 2, and no step has looked at it since
   };
   static std::pair<std::uint32_t, Input> step_of(std::uint64_t key) {
     return {static_cast<std::uint32_t>(key >> 32),
@@ -148,7 +157,14 @@ class Steps {
   }
   const std::vector<Outcome>& compute(std::uint32_t state, const Input&);
   const std::vector<Outcome>& keep(std::uint64_t key, std::vector<Outcome>);
-  Outcome take(std::uint32_t state, const Input&, Choices&);
+  std::vector<Outcome> take_all(std::uint32_t state, const Input&, Duration wait);
+  Outcome take(std::uint32_t state, const Input&, Duration wait, Choices&);
+  void note_time_outs(const Choices&, const std::vector<Outcome>& so_far);
+  Duration longest_wait(const LocalState&, const Input&) const;
+  /// The outcomes of a step after the longest wait, if other messages or indications leave the process then.
+  std::vector<Outcome> late_outcomes(std::uint32_t state, const Input&, const std::vector<Outcome>& early);
+  void load_states(SavedFile&, const std::string& missing_fields);
+  void load_steps(SavedFile&);
   void run(Process&, const LocalState& before, const Input&, Time now, Choices&);
   void note_input(LocalState&, const Input&, Outcome&);
   std::string outputs() const;
@@ -163,8 +179,9 @@ class Steps {
   const Deployment deployment_;
   const SignatureScheme signatures_;
   const std::vector<std::vector<WorkloadRequest>> requests_;
-  const bool may_restart_, has_luck_, keeps_clocks_, has_new_numbers_;
-  const bool is_sequential_;
+  const bool may_restart_, has_luck_, keeps_clocks_, has_new_numbers_, tries_more_;
+  const bool is_sequential_, is_synchronous_;
+  const Duration run_time_;
   std::string detector_;  // the path of the perfect failure detector
   Histories& histories_;
   std::vector<ProcessId> ids_;
@@ -173,7 +190,8 @@ class Steps {
   // The last process with its state, because a copy is faster than decoding.
   std::optional<std::pair<std::uint32_t, Process>> last_process_;
   std::set<std::uint64_t> checked_outputs_;  // hashes of those that have no times in them
-  bool has_skipped_numbers_ = false, has_fired_timer_ = false;
+  bool has_skipped_numbers_ = false, has_fired_timer_ = false, has_read_clock_ = false;
+  SampledNumbers sampled_;
   std::uint64_t memory_ = 0;
   std::deque<LocalState> states_;
   std::unordered_map<std::string, std::uint32_t> state_numbers_;

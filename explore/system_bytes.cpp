@@ -33,8 +33,15 @@ bool succeeds_in_child_process(const std::function<void()>& action) {
   return child > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
-/// The bits of the first byte that SystemStates saves. The release a9898f9 knows only the first one.
-constexpr std::uint8_t saved_with_clocks = 1, saved_with_domains = 2, saved_with_new_numbers = 4;
+/// Can a process have two different messages on their way to itself?
+bool has_own_messages(const Steps& steps) {
+  std::set<ProcessId> senders;
+  for (std::uint32_t number = 0; number < steps.count_messages(); ++number)
+    if (const SentMessage& m = steps.message(number);
+        m.from == m.to && !m.is_heartbeat && !senders.insert(m.from).second)
+      return true;
+  return false;
+}
 
 }  // namespace
 
@@ -58,8 +65,9 @@ void SystemStates::freeze(bool is_frozen) {
 }
 
 void SystemStates::save(SavedFile& file) const {
-  file.write(static_cast<std::uint8_t>((steps().keeps_clocks() ? saved_with_clocks : 0) | saved_with_domains |
-                                       (steps().has_new_numbers() ? saved_with_new_numbers : 0)));
+  file.write(std::uint8_t{steps().has_new_numbers()});
+  file.write(std::uint8_t{steps().tries_more()});
+  file.write(std::uint8_t{steps().keeps_clocks()});
   file.write(std::uint8_t{has_local_graph()});
   file.write(std::uint8_t{symmetries() > 0});
   tables_->histories.save(file);
@@ -67,23 +75,35 @@ void SystemStates::save(SavedFile& file) const {
   file.write(std::uint8_t{has_reached_limit()});
 }
 void SystemStates::load(SavedFile& file) {
-  std::uint8_t bits = 0, had_graph = 0, was_symmetric = 0;
-  file.read(bits);
+  std::uint8_t had_new_numbers = 0, tried_more = 0;
+  file.read(had_new_numbers);
+  file.read(tried_more);
+  if (had_new_numbers && !steps().has_new_numbers()) throw NeedsNewNumbers{};
+  if (tried_more && !steps().tries_more()) throw NeedsMoreTries{};
+  load_tables(file, &Steps::load);
+}
+/// In version 2, all links have the order of `network.fifo`, even that of a process to itself.
+void SystemStates::load_version_2(SavedFile& file) {
+  if (!link_order_.is_uniform()) throw SavedIsWrong{"it has given all links the same order"};
+  load_tables(file, &Steps::load_version_2);
+  if (is_fifo_ && has_own_messages(steps()))
+    throw SavedIsWrong{"it has left out orders of the messages that a process sends to itself"};
+}
+void SystemStates::load_tables(SavedFile& file, void (Steps::*load_steps)(SavedFile&)) {
+  constexpr const char* unfit =
+      "the saved search relied on a reduction that does not fit this algorithm; run it without --save";
+  std::uint8_t kept_clocks = 0, had_graph = 0, was_symmetric = 0;
+  file.read(kept_clocks);
   file.read(had_graph);
   file.read(was_symmetric);
-  const bool kept_clocks = (bits & saved_with_clocks) != 0, is_old = (bits & saved_with_domains) == 0;
-  const bool had_new_numbers = (bits & saved_with_new_numbers) != 0;
-  if (is_old && is_fifo_) throw SavedIncomplete{};  // it took every link for FIFO, or none
-  if (had_new_numbers && !steps().has_new_numbers()) throw NeedsNewNumbers{};
   if (kept_clocks && !steps().keeps_clocks()) throw NeedsClocks{};
   if (!had_graph && has_local_graph()) throw SavedWithoutGraph{};
-  if (had_graph && !has_local_graph()) throw std::runtime_error("the saved search needs more --memory");
   if (!was_symmetric && symmetries() > 0) throw NotSymmetric{};
-  if (kept_clocks != steps().keeps_clocks() || was_symmetric != (symmetries() > 0))
-    throw std::runtime_error(
-        "the saved search relied on a reduction that does not fit this algorithm; run it without --save");
+  if (kept_clocks != steps().keeps_clocks()) throw std::runtime_error(unfit);
   tables_->histories.load(file);
-  tables_->steps.load(file, is_old);
+  (tables_->steps.*load_steps)(file);  // before the next checks, because a changed algorithm may fail them too
+  if (had_graph && !has_local_graph()) throw std::runtime_error("the saved search needs more --memory");
+  if (was_symmetric != (symmetries() > 0)) throw std::runtime_error(unfit);
   std::uint8_t has_reached = 0;
   file.read(has_reached);
   tables_->has_reached_limit = has_reached != 0;

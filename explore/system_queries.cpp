@@ -14,6 +14,12 @@ SystemEvent SystemStates::event_between(const std::string& before, const std::st
   return found.value();
 }
 
+bool SystemStates::has_late_step(const std::vector<std::string>& path) {
+  for (std::size_t i = 1; steps().tries_more() && i < path.size(); ++i)
+    if (const Outcome* outcome = event_between(path[i - 1], path[i]).outcome; outcome && outcome->is_late) return true;
+  return false;
+}
+
 std::vector<std::string> SystemStates::real_run(const std::vector<std::string>& path) {
   if (tables_->symmetries.empty()) return path;
   std::vector<std::string> run;

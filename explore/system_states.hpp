@@ -42,6 +42,7 @@ class SystemStates final : public StateSpace {
   std::uint64_t memory() const override { return steps().memory() + histories().memory(); }
   void save(SavedFile&) const override;
   void load(SavedFile&) override;
+  void load_version_2(SavedFile&) override;
 
   const Steps& steps() const { return tables_->steps; }
   const Histories& histories() const { return tables_->histories; }
@@ -56,6 +57,10 @@ class SystemStates final : public StateSpace {
   const SystemEvent& last_event() const { return last_; }
   /// The probability of its random numbers. 0: not all numbers were tried.
   double chance_of_last_event() const { return last_.outcome ? steps().chance_of(*last_.outcome, now_.coins) : 1; }
+  /// Does the way through these states have a step before which time passes?
+  bool has_late_step(const std::vector<std::string>& path);
+  /// Would a search with ExploreOptions::tries_more visit other states?
+  bool can_try_more() { return tables_->steps.can_try_more(); }
   /// The event that leads from one state to the next one.
   SystemEvent event_between(const std::string& before, const std::string& after);
   /// Symmetric states are one. Returns a real run that goes through the states of `path`, or through states that are
@@ -119,6 +124,7 @@ class SystemStates final : public StateSpace {
   std::uint32_t receiver(std::uint32_t message) const { return index(steps().message(message).to); }
   std::uint32_t sender(std::uint32_t message) const { return index(steps().message(message).from); }
   void fail(const Finding& broken, StateVisitor&);
+  void load_tables(SavedFile&, void (Steps::*load_steps)(SavedFile&));
 
   // ---- the bytes of a state
   std::string_view smallest_bytes(const State&);

@@ -39,7 +39,7 @@ Connection* find_connection(Context& ctx, std::map<ProcessId, Connection>& conne
   const auto known = connections.find(from);
   if (known == connections.end() && opens) {
     Connection& made = connections[from];
-    made.ids = {ctx.random(std::uint64_t{1} << 32), sender.own};
+    made.ids = {ctx.random_id(), sender.own};
     return &made;
   }
   if (known != connections.end() && known->second.ids.match(sender)) {

@@ -136,7 +136,7 @@ struct Quic {
     c.frames.emplace(++c.last_frame, Frame{e.stream, ++c.written[e.stream], e.message});
     c.to_send.insert(c.last_frame);
     if (is_new) {
-      c.ids.own = tp.random(std::uint64_t{1} << 32);
+      c.ids.own = tp.random_id();
       if (!*known_peers) send_packet(tp, e.to, c, 0);
     }
     send_frames(tp, e.to, c);

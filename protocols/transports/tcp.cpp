@@ -134,7 +134,7 @@ struct Tcp {
     return c;
   }
   void open(Context& tp, ProcessId to, Connection& c) {
-    c.ids = {tp.random(std::uint64_t{1} << 32), {}};
+    c.ids = {tp.random_id(), {}};
     c.handshake.begun = tp.now();
     tp.send(to, Open{c.ids});
     start_timer(tp, to, c);

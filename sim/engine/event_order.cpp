@@ -33,9 +33,11 @@ std::uint64_t ScheduledNumbers::choose(std::uint64_t n) {
 std::uint64_t ScheduledNumbers::choose_common(std::string_view place, std::uint64_t n) {
   const auto [known, is_new] = common_.try_emplace(std::string(place) + '/' + std::to_string(n));
   if (!is_new) return known->second;
-  if (next_ < numbers_.size()) coins_.note(place, n, std::min(numbers_[next_], n - 1));
-  ++next_;
-  known->second = coins_.toss(place, n);
+  const bool is_scheduled = next_ < numbers_.size();
+  known->second = choose(n);
+  if (!coins_) return known->second;
+  if (is_scheduled) coins_->note(place, n, known->second);
+  known->second = coins_->toss(place, n);
   return known->second;
 }
 

@@ -40,10 +40,12 @@ class ScheduledCoins {
 /// seed, and its common coins agree with those that the other processes have seen.
 class ScheduledNumbers final : public Chooser {
  public:
+  /// Its common coins are those of no other process.
+  ScheduledNumbers(const std::vector<std::uint64_t>& numbers, Key key) : numbers_(numbers), key_(key) {}
   ScheduledNumbers(const std::vector<std::uint64_t>& numbers, Key key, ScheduledCoins& coins)
       : numbers_(numbers),
         key_(key),
-        coins_(coins) {}
+        coins_(&coins) {}
   std::uint64_t choose(std::uint64_t n) override;
   std::uint64_t choose_common(std::string_view place, std::uint64_t n) override;
 
@@ -54,7 +56,7 @@ class ScheduledNumbers final : public Chooser {
  private:
   const std::vector<std::uint64_t>& numbers_;
   const Key key_;
-  ScheduledCoins& coins_;
+  ScheduledCoins* coins_ = nullptr;
   std::size_t used_ = 0, next_ = 0;  // how many numbers the steps before have used, and how many with this step
   std::map<std::string, std::uint64_t, std::less<>> common_;  // in this step, by place and domain
 };

@@ -166,6 +166,10 @@ class Chooser {
   virtual std::uint64_t choose(std::uint64_t n) = 0;  ///< a number below n
   /// A number below n that all processes have in common at this place of their stacks.
   virtual std::uint64_t choose_common(std::string_view place, std::uint64_t n) = 0;
+  /// A number below n that is only a name.
+  virtual std::uint64_t choose_id(std::uint64_t n) { return choose(n); }
+  /// A number below n: by so many nanoseconds a time-out is longer than `shortest`.
+  virtual std::uint64_t choose_time_out(Duration /*shortest*/, std::uint64_t n) { return choose(n); }
 
  protected:
   ~Chooser() = default;
@@ -190,9 +194,10 @@ class Step {
 
   // ---- result
   Buffer<Effect> effects;
-  Buffer<char> bytes;         ///< of the effects; see Effect::offset
-  bool stores = false;        ///< is an effect a Store?
-  std::uint64_t refused = 0;  ///< the number of false signatures that it has found
+  Buffer<char> bytes;           ///< of the effects; see Effect::offset
+  bool stores = false;          ///< is an effect a Store?
+  std::uint64_t refused = 0;    ///< the number of false signatures that it has found
+  bool has_read_clock = false;  ///< Context::now() sets it, and only the caller resets it
   std::string_view text(const Effect& e) const { return {bytes.data() + e.offset, e.size}; }
   std::size_t handled = 0;  ///< the number of local events that have run
 

@@ -36,13 +36,13 @@ TEST_CASE("the lock of HotStuff stops a leader that builds on an old certificate
   const planted::Bug& bug = *planted::find("UnlockedHotStuff");
   const planted::WithBug planted(bug);
   know<BlinkeredLink>();
-  // Process 0 commits its command, and is cut off before the others learn that. They have locked its block.
+  // Process 0 commits its command, and its messages are held before the others learn that. They have locked its block.
   const auto agreement_of = [&](const std::string& algorithm) {
     const Scenario s = planted::to_scenario(R"({"processes": 4, "protocol": {"algorithm": ")" + algorithm + R"(",
       "uses": {"AuthenticatedLink": "BlinkeredLink"}}, "network": {"latency": "10ms"},
       "workload": [{"request": "Append", "by": 0, "at": "100ms"}, {"request": "Append", "by": 1, "at": "200ms"}],
       "faults": [{"at": 0, "fault": "lie", "target": 1, "late": "1us"},
-                 {"at": "155ms", "fault": "cut", "from": 0, "to": [1, 2, 3], "for": "5s"}],
+                 {"at": "155ms", "fault": "hold", "from": 0, "to": [1, 2, 3], "for": "5s"}],
       "until": "10s"})",
                                             bug);
     const JudgedRun run = judged_run(s, deploy(s), {.go_on = GoOn::Never});
@@ -51,7 +51,7 @@ TEST_CASE("the lock of HotStuff stops a leader that builds on an old certificate
     return finding->verdict;
   };
   CHECK(agreement_of("UnlockedHotStuff") == Verdict::Violated);
-  CHECK(agreement_of("HotStuff") != Verdict::Violated);  // the others refuse the block, so no second log may exist
+  CHECK(agreement_of("HotStuff") == Verdict::Ok);
 }
 
 }  // namespace faultline

@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "check/judge.hpp"
+#include "explore/coverage.hpp"
 #include "faults/near_run.hpp"
 #include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
@@ -51,7 +52,8 @@ class Explore final : public Command {
             "  0  no reachable state violates a property\n"
             "  1  a property is violated\n"
             "  2  wrong usage or a wrong file\n"
-            "  3  the search was not finished, did not cover the faults of the file, or could judge no property\n"
+            "  3  the search was not finished or did not cover the file, there was no progress, or no property was "
+            "judged\n"
             "  4  a mistake in Faultline itself\n"};
   }
 
@@ -163,7 +165,7 @@ int Explore::run(Console& console) {
 
 ExploreOptions Explore::search_options(const Scenario& scenario, const FaultBudget& by_default) const {
   ExploreOptions options;
-  options.runs = 100;
+  options.runs = runs_after_search;
   options.has_luck = !no_luck_;
   options.threads = is_rehearsing() ? 1 : threads_;
   options.use_local_graph = options.use_symmetry = options.use_partial_order = !no_reductions_;

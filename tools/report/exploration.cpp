@@ -119,7 +119,7 @@ std::string coverage(const Exploration& e) {
     case SearchEnd::Complete:
       return "all that can be reached";
     case SearchEnd::Wrong:
-      return "until the first violation";
+      return e.violation ? "until the first violation" : "until the first state that may be wrong";
     case SearchEnd::Depth:
       return "not all that can be reached: some runs are longer than --depth";
     case SearchEnd::Memory:
@@ -149,11 +149,18 @@ std::string budget_text(const ExploreOptions& options) {
 /// Sentences about the runs that the search has left out.
 std::vector<std::string> limits_of(const ExploreOptions& options, const Exploration& e) {
   std::vector<std::string> all;
-  if (e.has_begun_anew) all.push_back("The search began anew, because the saved one may have left out states.");
+  if (!e.why_anew.empty()) all.push_back("The search began anew. The saved one is wrong, because " + e.why_anew + ".");
   if (e.has_new_numbers)
+    all.push_back("No random id came twice, although two draws can be equal with a tiny probability.");
+  if (e.violation && e.has_read_clock && !e.is_found_by_run)
     all.push_back(
-        "No random number with a million values or more came twice. If one does, a property can be violated.");
+        "The algorithm reads its clock. In the story below, the clock of a process moves only when one of its timers "
+        "fires. So the violation may need clocks that are wrong, or messages that take no time.");
   if (e.violation) return all;
+  if (e.has_tried_more)
+    all.push_back(
+        "A first search found nothing. This second one tried all values of a random number with up to 1,000, and let "
+        "time pass before each step that reads the clock.");
   if (e.requests > 0)
     all.push_back("The clients made " + counted(e.requests, "request") +
                   ". Values that the file does not give came from its seed.");
@@ -166,7 +173,7 @@ std::vector<std::string> limits_of(const ExploreOptions& options, const Explorat
         "not tried.");
   if (!options.has_luck) all.push_back("All random numbers were 0.");
   if (e.has_skipped_numbers)
-    all.push_back("Of a random number with more than 8 values, only the smallest and the largest were tried.");
+    all.push_back("Of a large random number, only the smallest and the largest value were tried.");
   if (e.endless_runs == EndlessRuns::NeedTime)
     all.push_back(
         "Runs that never end were not judged, because the algorithm relies on a network that is fast in the end. See "
@@ -182,28 +189,21 @@ std::vector<std::string> limits_of(const ExploreOptions& options, const Explorat
   return all;
 }
 
-std::string verdict_on(const std::string& check, const Exploration& e) {
-  if (e.violation && e.violation->check == check) return "violated";
-  const bool is_open = e.liveness.contains(check) && (e.endless_runs != EndlessRuns::Judged || e.violation);
-  const auto matters = [&](const Gap& gap) { return !gap.is_only_of_liveness || e.liveness.contains(check); };
-  if (!e.is_complete() || is_open || e.is_found_by_run || std::ranges::any_of(e.gaps, matters)) return "inconclusive";
-  if (e.excused.contains(check)) return "not promised";
-  return e.judged.at(check) > 0 ? "ok" : "not exercised";
-}
-
 /// What a verdict "ok" does not go beyond, besides the faults of the budget.
 std::vector<std::string> conditions_of(const ExploreOptions& options, const Exploration& e) {
   std::vector<std::string> all;
   if (e.has_seeded_requests) all.push_back("the requests of this seed");
   if (e.has_reached_limit) all.push_back("the time-outs and draws of the budget");
   if (!options.has_luck) all.push_back("random numbers that are 0");
-  if (e.has_skipped_numbers) all.push_back("two values of each large random number");
+  if (e.has_random_time_outs) all.push_back("the shortest and the longest random time-outs");
+  if (e.has_read_clock) all.push_back("the shortest and the longest waits before the clock is read");
   return all;
 }
 
 std::string conclusion(const ExploreOptions& options, const Exploration& e, bool is_open) {
-  if (!e.is_complete()) return "the search was not finished, and found no violation";
+  if (!e.no_progress.empty()) return "no progress: " + readable(e.no_progress);
   if (!e.gaps.empty()) return "no violation was found, but runs of the file can do what the search has not covered";
+  if (!e.is_complete()) return "the search was not finished, and found no violation";
   if (!is_ok(e)) return "no property could be judged in all of these schedules";
   const std::vector<std::string> conditions = conditions_of(options, e);
   return (is_open ? "no schedule violates safety; liveness is inconclusive"
@@ -223,10 +223,7 @@ void print_violation(const Finding& violation, const std::string& file, const Co
 
 }  // namespace
 
-bool is_ok(const Exploration& e) {
-  return !e.violation && e.gaps.empty() &&
-         std::ranges::any_of(e.judged, [&](const auto& entry) { return verdict_on(entry.first, e) == "ok"; });
-}
+bool is_ok(const Exploration& e) { return e.is_ok(); }
 
 void print_exploration(const Loaded& loaded, const ExploreOptions& options, const Exploration& e,
                        const std::string& file, const Console& console) {
@@ -243,7 +240,7 @@ void print_exploration(const Loaded& loaded, const ExploreOptions& options, cons
                 << std::ceil(std::log10(e.chance_of_a_miss())) << ".\n";
   for (const std::string& sentence : limits_of(options, e)) print_paragraph(sentence, console);
   if (!e.gaps.empty()) console.heading("Not covered");
-  for (const Gap& gap : e.gaps) print_paragraph(gap.text, console);
+  for (const CoverageGap& gap : e.gaps) print_paragraph(gap.text, console);
   if (e.is_found_by_run) {
     console.heading("The run of the file with seed " + std::to_string(e.scenario->seed));
     print_paragraph("It has a violation that the search has not found.", console);
@@ -259,7 +256,7 @@ void print_exploration(const Loaded& loaded, const ExploreOptions& options, cons
   Table table;
   bool is_open = false;
   for (const auto& [check, _] : e.judged) {
-    const std::string verdict = verdict_on(check, e);
+    const std::string verdict(e.verdict_on(check));
     is_open = is_open || verdict == "inconclusive";
     table.row({{verdict, verdict == "ok" ? Style::Good : Style::Doubt}, {check}});
   }
@@ -303,10 +300,11 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
                       {"complete", e.is_complete()},
                       {"missed", e.chance_of_a_miss()},
                       {"judged", e.judged}};
-  for (const auto& [check, _] : e.judged) out["properties"][check] = verdict_on(check, e);
+  for (const auto& [check, _] : e.judged) out["properties"][check] = e.verdict_on(check);
   out["only_for"] = conditions_of(options, e);
   out["not_covered"] = ordered_json::array();
-  for (const Gap& gap : e.gaps) out["not_covered"].push_back(gap.text);
+  for (const CoverageGap& gap : e.gaps) out["not_covered"].push_back(gap.text);
+  if (!e.no_progress.empty()) out["no_progress"] = e.no_progress;
   if (e.is_found_by_run) out["seed"] = e.scenario->seed;
   if (e.violation) {
     out["violated"] = e.violation->check;
