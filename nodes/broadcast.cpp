@@ -8,6 +8,7 @@ namespace faultline {
 struct BroadcastWords {
   static constexpr std::string_view name = "MaelstromBroadcast", add = "broadcast", element = "message",
                                     elements = "messages";
+  static constexpr bool has_schemas = true;
   static constexpr About about =
       about_node("Maelstrom Broadcast", "Runs a program for Maelstrom's workload broadcast at each process.");
 

@@ -7,6 +7,7 @@ namespace faultline {
 
 struct GSetWords {
   static constexpr std::string_view name = "MaelstromGSet", add = "add", element = "element", elements = "value";
+  static constexpr bool has_schemas = true;
   static constexpr About about =
       about_node("Maelstrom G-Set", "Runs a program for Maelstrom's workload g-set at each process.");
 };

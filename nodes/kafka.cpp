@@ -35,7 +35,7 @@ struct KafkaWorkload {
   std::string body_of(const Port::Poll&) const { return with_offsets("poll", next); }
   std::string body_of(const Port::Commit&) const { return with_offsets("commit_offsets", consumed); }
   static std::string body_of(const Port::Resume&) { return R"("type":"list_committed_offsets","keys":["0","1","2"])"; }
-  std::string body_of(const Probe&) const { return with_offsets("poll", checked); }
+  std::string body_of(const NodeProbe&) const { return with_offsets("poll", checked); }
 
   bool answer(Context& ctx, const Port::Send& e, const JsonBody& body) {
     const auto offset = body.get<std::int64_t>("offset");

@@ -9,14 +9,15 @@
 //     bool answer(Context&, const EchoService::Echo&, const JsonBody&);  // returns false if it is no such answer
 //     void no_answer(Context&, const EchoService::Echo&, std::optional<std::int64_t> error);
 //
-// If it has the member `has_schemas`, it is one of Maelstrom's own, and each answer must have Maelstrom's shape.
+// If its constant `has_schemas` is true, it is one of Maelstrom's own. Each answer must then have Maelstrom's shape,
+// and a client waits as long as in Maelstrom.
 //
 // If it has body_of(const ReadAgain&), the client reads what the process has again and again, so that a checker knows
 // it also at the end of the run.
 //
-// If it has body_of(const Probe&), the client makes a harmless request of its own in each second in which it has no new
-// one to make: while it waits, after a failure, and while `bool wants_probe()` says so. So a checker can tell a program
-// that is slow from one that is dead or has lost data, also when the workload has ended.
+// If it has body_of(const NodeProbe&), the client makes a harmless request of its own in each second in which it has no
+// new one to make: while it waits, after a failure, and while `bool wants_probe()` says so. So a checker can tell a
+// program that is slow from one that is dead or has lost data, also when the workload has ended.
 #pragma once
 #include "nodes/node_clients.hpp"
 #include "nodes/node_program.hpp"
@@ -27,7 +28,7 @@ namespace faultline {
 
 /// A request that a client makes for itself.
 struct ReadAgain {};
-struct Probe {};
+struct NodeProbe {};
 
 /// What all workloads have in common in the catalogue. Maelstrom crashes no node, so no random scenario does that. A
 /// scenario may still do it.
@@ -56,32 +57,33 @@ inline void indicate_error(Context& ctx, std::optional<std::int64_t> error) {
   else ctx.trigger(ReplicatedStateMachine::Unknown{});
 }
 
-/// Only workloads with transactions have the parameter `isolation`.
+template <class Workload>
+concept HasSchemas = requires { requires Workload::has_schemas; };
+
+// Only transactions have the parameter `isolation`, only broadcast has `topology`, and only counters have `clients`.
 template <class Workload>
 concept HasIsolation = requires { Workload::isolation(); };
-struct NoIsolation {};
-template <class Workload> auto isolation_of() {
-  if constexpr (HasIsolation<Workload>) return Workload::isolation();
-  else return NoIsolation{};
-}
-/// Only broadcast has the parameter `topology`.
 template <class Workload>
 concept HasTopology = requires { Workload::topology(); };
-struct NoTopology {};
-template <class Workload> auto topology_of() {
-  if constexpr (HasTopology<Workload>) return Workload::topology();
-  else return NoTopology{};
-}
-/// Only counters have the parameter `clients`.
 template <class Workload>
 concept HasClients = requires { Workload::clients(); };
-struct NoClients {};
+struct NoParameter {};
+using NoIsolation = NoParameter;
+template <class Workload> auto isolation_of() {
+  if constexpr (HasIsolation<Workload>) return Workload::isolation();
+  else return NoParameter{};
+}
+template <class Workload> auto topology_of() {
+  if constexpr (HasTopology<Workload>) return Workload::topology();
+  else return NoParameter{};
+}
 template <class Workload> auto clients_of() {
   if constexpr (HasClients<Workload>) return Workload::clients();
-  else return NoClients{};
+  else return NoParameter{};
 }
 template <class Workload> constexpr Duration timeout_of() {
-  if constexpr (requires { Workload::timeout; }) return Workload::timeout;
+  if constexpr (!HasSchemas<Workload>) return std::chrono::seconds(1);
+  else if constexpr (requires { Workload::timeout; }) return Workload::timeout;
   else return std::chrono::seconds(5);
 }
 
@@ -111,6 +113,15 @@ template <class Workload> struct MaelstromNode {
                              "The time between two reads of a client that reads again and again. A shorter time shows "
                              "earlier what a process has, and costs more messages to its program."};
   decltype(isolation_of<Workload>()) isolation = isolation_of<Workload>();
+  NodeProgram node;
+  std::uint64_t requests = 0;                   // made so far; a request has its number as msg_id
+  std::map<std::uint64_t, Payload> open;        // those without an answer
+  std::uint64_t greeted = 0;                    // the number of greetings that the program has answered
+  std::map<std::uint64_t, std::string> unsent;  // bodies of requests that wait for these answers, or for a client
+  std::vector<std::string> early;               // lines of other nodes that wait for them too
+  std::optional<Time> reading_since;            // a read has no answer yet
+  std::vector<Payload> refused;                 // the client asks again, because an element may be added twice
+  Workload workload;
   decltype(topology_of<Workload>()) topology = topology_of<Workload>();
   decltype(clients_of<Workload>()) clients = clients_of<Workload>();
   Param<std::string> arguments{"", "The arguments of the program, with spaces between them."};
@@ -118,20 +129,14 @@ template <class Workload> struct MaelstromNode {
                                      "How many messages a program may send in one second, beside 100 for each request "
                                      "of its clients and one for each message that it gets. A program that sends more "
                                      "floods the network, and is ended."};
-  NodeProgram node;
   NodeClients lines;
-  std::map<std::uint64_t, Payload> open;  // the requests without an answer
-  std::vector<std::string> early;         // lines of other nodes that wait for the answers to the greetings
-  std::vector<Payload> refused;           // the client asks again, because an element may be added twice
   LastRead last_read;
   LastRequest last_request;
-  Workload workload;
 
   static constexpr bool has_topology = HasTopology<Workload> || requires(Context& ctx) { Workload::after_init(ctx); };
   static constexpr std::uint64_t greetings = has_topology ? 2 : 1;  // the first requests set the program up
-  static constexpr bool has_schemas = requires { Workload::has_schemas; };
   static constexpr bool reads_again = requires(Workload& w) { w.body_of(ReadAgain{}); };
-  static constexpr bool has_probes = requires(Workload& w) { w.body_of(Probe{}); };
+  static constexpr bool has_probes = requires(Workload& w) { w.body_of(NodeProbe{}); };
   static constexpr bool is_sequential = detail::usage_of<Port>() == Usage::Sequential;
   /// No timer of a client is longer, because the longest timer of a run tells the judge how slow the program may be.
   static constexpr Duration tick = std::chrono::seconds(1);
@@ -139,9 +144,11 @@ template <class Workload> struct MaelstromNode {
   std::optional<std::string> problem(std::uint32_t) const {
     if constexpr (HasIsolation<Workload>) {
       if (auto wrong = Workload::problem_of(*isolation)) return wrong;
-    } else if constexpr (HasTopology<Workload>) {
+    }
+    if constexpr (HasTopology<Workload>) {
       if (auto wrong = Workload::problem_of(*topology)) return wrong;
-    } else if constexpr (HasClients<Workload>) {
+    }
+    if constexpr (HasClients<Workload>) {
       if (*clients == 0) return "`clients` must be at least 1";
     }
     return problem_of_program(*program);
@@ -151,13 +158,13 @@ template <class Workload> struct MaelstromNode {
     if constexpr (HasIsolation<Workload>) ctx.report(Workload::promise(*isolation));
     node.most_messages = *most_messages;
     hear(ctx, node.route(ctx, node.start(ctx, *program, *arguments)));
-    lines.add(ctx, body_of_init(ctx), Purpose::Greeting);
-    if constexpr (HasTopology<Workload>) lines.add(ctx, Workload::after_init(*topology, ctx.N()), Purpose::Greeting);
-    else if constexpr (has_topology) lines.add(ctx, Workload::after_init(ctx), Purpose::Greeting);
+    begin(ctx, body_of_init(ctx), Purpose::Greeting);
+    if constexpr (HasTopology<Workload>) begin(ctx, Workload::after_init(*topology, ctx.N()), Purpose::Greeting);
+    else if constexpr (has_topology) begin(ctx, Workload::after_init(ctx), Purpose::Greeting);
     if constexpr (reads_again) ctx.set_timer(*read_every, NodeTimer::Read{});
   }
   void on(Context& ctx, ProcessId from, const NodeMessage& m) {
-    if (has_topology && lines.greeted < greetings && index(from) < ctx.N() && !m.for_client)
+    if (has_topology && greeted < greetings && index(from) < ctx.N() && !m.for_client)
       return early.push_back(m.line.text());
     if (!m.for_client) return hear(ctx, node.hear_message(ctx, m.line.text()));
     const auto message = parse_message(m.line.text());
@@ -170,7 +177,7 @@ template <class Workload> struct MaelstromNode {
     requires listed<Request, typename Port::Requests>
   void on(Context& ctx, const Request& e) {
     if constexpr (is_sequential) {
-      last_request = {.number = lines.requests + 1, .time_left = *timeout};
+      last_request = {.number = requests + 1, .time_left = *timeout};
       wait(ctx);
     }
     if constexpr (reads_again) {
@@ -190,14 +197,16 @@ template <class Workload> struct MaelstromNode {
     else end(ctx, t.request, nullptr);
     if constexpr (has_probes) {
       if (node.has_ended || (!waits && !last_request.has_failed && !workload.wants_probe())) return;
-      ask(ctx, Probe{});
+      ask(ctx, NodeProbe{});
       if (!waits) ctx.set_timer(tick, t);
     }
   }
 
   /// Each read of seq-kv takes its client nearer to the newest state. So frequent reads would hide that a counter
   /// answers with stale values. Its client reads as in Maelstrom: between the additions, and after a long silence.
-  bool reads_rarely() const { return !is_set && !node.is_native && node.used_services.contains("seq-kv"); }
+  bool reads_rarely() const {
+    return HasSchemas<Workload> && !is_set && !node.is_native && node.used_services.contains("seq-kv");
+  }
   void on(Context& ctx, const NodeTimer::Read&) {
     if constexpr (reads_again) {
       for (const Payload& request : std::exchange(refused, {})) ask_again(ctx, request, typename Port::Requests{});
@@ -211,9 +220,10 @@ template <class Workload> struct MaelstromNode {
   void read(Context& ctx) {
     if constexpr (reads_again) {
       const Time now = node.monotonic_time(ctx);
-      const bool waits = open.contains(last_read.number) && now - last_read.at < std::min(*timeout, tick);
-      if (waits || lines.unsent.contains(last_read.number)) return;  // a late answer still counts
-      last_read = {.number = lines.requests + 1, .at = now};
+      const bool waits = reading_since && now - *reading_since < std::min(*timeout, tick);
+      if (waits || unsent.contains(last_read.number)) return;  // a late answer still counts
+      last_read = {.number = requests + 1, .at = now};
+      reading_since = now;
       ask(ctx, ReadAgain{});
     }
   }
@@ -222,17 +232,23 @@ template <class Workload> struct MaelstromNode {
     ask(ctx, request.as<Request>().value());
   }
   template <class Request> void ask(Context& ctx, const Request& e) {
-    open.emplace(lines.add(ctx, workload.body_of(e), std::is_same_v<Request, Probe> ? Purpose::Probe : Purpose::Work),
-                 e);
+    begin(ctx, workload.body_of(e), std::is_same_v<Request, NodeProbe> ? Purpose::Probe : Purpose::Work);
+    open.emplace(requests, e);
   }
+  /// Makes a request whose answer ANSWERS judges.
+  void begin(Context& ctx, const std::string& body, Purpose purpose) {
+    tell(ctx, body);
+    lines.begin(ctx, requests, body, purpose);
+  }
+  /// Writes a message of the client to the program. `body` has the members of its body.
+  void tell(Context&, const std::string& body) { unsent[++requests] = body; }
   bool upon(Context& ctx) {
-    if (lines.greeted == greetings)
+    if (greeted == greetings)
       for (const std::string& line : std::exchange(early, {})) hear(ctx, node.hear_message(ctx, line));
-    if (lines.unsent.empty() || (lines.greeted < greetings && lines.unsent.begin()->first > lines.greeted + 1))
-      return false;
+    if (unsent.empty() || (greeted < greetings && unsent.begin()->first > greeted + 1)) return false;
     std::uint32_t most_clients = ~std::uint32_t{0};
     if constexpr (HasClients<Workload>) most_clients = *clients;
-    const auto line = lines.take_line(ctx, node.monotonic_time(ctx), *timeout, most_clients);
+    const auto line = lines.take_line(ctx, unsent, node.monotonic_time(ctx), *timeout, most_clients);
     if (line) hear(ctx, node.hear_request(ctx, *line));
     return line.has_value();
   }
@@ -245,24 +261,25 @@ template <class Workload> struct MaelstromNode {
   }
   /// Ends a request. `body` is the answer, or null if there was none in time.
   void end(Context& ctx, std::uint64_t number, const JsonBody* body) {
+    if (number <= greetings) greeted = std::max(greeted, number);
     const auto type = lines.end(number);
     if (!type) return;
     const bool is_error = body && body->type() == "error";
-    if (body && !is_error && !has_schemas && number > greetings && !body->type().ends_with("_ok"))
+    if (body && !is_error && !HasSchemas<Workload> && number > greetings && !body->type().ends_with("_ok"))
       return node.end(ctx, "its answer has the type \"" + body->type() + "\", which does not end in _ok", true);
-    if (body && has_schemas && (!is_error || number <= greetings)) {
+    if (body && HasSchemas<Workload> && (!is_error || number <= greetings)) {
       const std::string wrong = problem_of_answer(*type, *body, field_of_read());
       if (!wrong.empty()) return node.end(ctx, wrong, true);
     }
     const bool is_served = body && (!is_error || is_result(*type, *body));
     ctx.report(NodeReport::Answered{number, is_served ? Outcome::Served : body ? Outcome::Refused : Outcome::TimedOut});
-    if (number <= greetings) lines.greeted = std::max(lines.greeted, number);
     const auto at = open.find(number);
     if (at == open.end()) return;
     const Payload request = std::move(at->second);
     open.erase(at);
     last_request.has_failed = !is_served;
     if (request.is<ReadAgain>()) {
+      reading_since.reset();
       if (number == last_read.number) last_read.is_served = is_served;
       else last_read.number = 0;  // the next read need not wait for the last one
       std::erase_if(open, [&](const auto& older) { return older.first < number && older.second == request; });
@@ -270,8 +287,8 @@ template <class Workload> struct MaelstromNode {
     end(ctx, request, body, typename Port::Requests{});
     if constexpr (reads_again) end(ctx, request, body, types<ReadAgain>{});
     if constexpr (has_probes) {
-      if (!request.is<Probe>() || !is_served) return;
-      if (workload.answer_probe(ctx, *body) && workload.wants_probe()) ask(ctx, Probe{});
+      if (!request.is<NodeProbe>() || !is_served) return;
+      if (workload.answer_probe(ctx, *body) && workload.wants_probe()) ask(ctx, NodeProbe{});
     }
   }
   template <class... Request> void end(Context& ctx, const Payload& request, const JsonBody* body, types<Request...>) {
@@ -286,7 +303,7 @@ template <class Workload> struct MaelstromNode {
       node.end(ctx, "its answer \"" + body->type() + "\" lacks a field, or has a field of the wrong type", true);
   }
   static std::string_view field_of_read() {
-    if constexpr (requires { Workload::elements; }) return Workload::elements;
+    if constexpr (HasSchemas<Workload> && is_set) return Workload::elements;
     else return "value";
   }
   /// Is this error a result of the request, such as that a key does not exist?

@@ -5,16 +5,21 @@
 
 namespace faultline {
 
-std::uint64_t NodeClients::add(Context& ctx, const std::string& body, NodeReport::Asked::Purpose purpose) {
-  constexpr std::size_t type_at = std::string_view(R"("type":")").size();
-  unsent[++requests] = body;
-  types[requests] = body.substr(type_at, body.find('"', type_at) - type_at);
-  ctx.report(NodeReport::Asked{requests, types[requests], purpose});
-  return requests;
+static std::string type_in_body(const std::string& body) {
+  constexpr std::string_view usual = R"("type":")";  // saves the time to parse each request
+  if (body.starts_with(usual)) return body.substr(usual.size(), body.find('"', usual.size()) - usual.size());
+  const auto members = parse_message("{" + body + "}");
+  return members ? JsonBody(*members).type() : "";
 }
 
-std::optional<std::string> NodeClients::take_line(const Context& ctx, Time now, Duration timeout,
-                                                  std::uint32_t most_clients) {
+void NodeClients::begin(Context& ctx, std::uint64_t request, const std::string& body,
+                        NodeReport::Asked::Purpose purpose) {
+  types[request] = type_in_body(body);
+  ctx.report(NodeReport::Asked{request, types[request], purpose});
+}
+
+std::optional<std::string> NodeClients::take_line(const Context& ctx, std::map<std::uint64_t, std::string>& unsent,
+                                                  Time now, Duration timeout, std::uint32_t most_clients) {
   const auto is_free = [&](const Client& c) { return c.request == 0 || now - c.since >= timeout; };
   const auto free = static_cast<std::size_t>(std::ranges::find_if(clients, is_free) - clients.begin());
   if (free >= most_clients) return {};

@@ -11,16 +11,14 @@ struct NodeClients {
     std::uint64_t request = 0;  ///< for which it waits; 0: none
     Time since{};
   };
-  std::uint64_t requests = 0;                   ///< made so far; a request has its number as msg_id
-  std::uint64_t greeted = 0;                    ///< the number of greetings that the program has answered
-  std::map<std::uint64_t, std::string> unsent;  ///< the bodies of requests that wait for a greeting or a client
-  std::map<std::uint64_t, std::string> types;   ///< of the requests that have not ended
+  std::map<std::uint64_t, std::string> types;  ///< of the requests that have not ended
   std::vector<Client> clients;
 
-  /// Returns the number of the new request. `body` has the members of its body, and "type" is the first one.
-  std::uint64_t add(Context&, const std::string& body, NodeReport::Asked::Purpose);
-  /// Returns the line of the first unsent request, or nothing if `most_clients` clients wait for answers.
-  std::optional<std::string> take_line(const Context&, Time now, Duration timeout, std::uint32_t most_clients);
+  /// Reports a new request. `body` has the members of its body.
+  void begin(Context&, std::uint64_t request, const std::string& body, NodeReport::Asked::Purpose);
+  /// Takes the first of the `unsent` bodies, and returns its line. Nothing if `most_clients` clients wait for answers.
+  std::optional<std::string> take_line(const Context&, std::map<std::uint64_t, std::string>& unsent, Time now,
+                                       Duration timeout, std::uint32_t most_clients);
   /// Returns the type of the request, or nothing if it has ended before.
   std::optional<std::string> end(std::uint64_t request);
 };

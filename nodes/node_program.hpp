@@ -84,7 +84,8 @@ struct NodeProgram {
   bool has_ended = false, is_native = false;
   std::set<std::string> used_services;
   std::uint64_t messages_heard = 0;
-  std::uint64_t most_messages = 0;  ///< that it may send in one second, without those for the requests of this second
+  /// That it may send in one second, without those for the requests of this second.
+  std::uint64_t most_messages = ~std::uint32_t{0};
   std::uint64_t sent = 0, requests = 0, heard = 0;  ///< in the second that began at `counted_since`
   Time counted_since{};
 

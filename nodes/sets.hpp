@@ -13,7 +13,7 @@ namespace faultline {
 template <class Words> struct SetWorkload {
   static constexpr std::string_view name = Words::name, elements = Words::elements;
   using Port = ReliableBroadcast;
-  static constexpr bool has_schemas = true;
+  static constexpr bool has_schemas = HasSchemas<Words>;
   using Commands = types<>;
   static constexpr About about = Words::about;
 

@@ -90,7 +90,7 @@ template <bool has_lists> struct TransactionWorkload {
 
   /// The client looks for what it has written, because a store that keeps nothing has no anomaly at the weak levels.
   bool wants_probe() const { return written_key && !has_read_from_others; }
-  std::string body_of(const Probe&) const {
+  std::string body_of(const NodeProbe&) const {
     return "\"type\":\"txn\",\"txn\":[[\"r\"," + std::to_string(written_key.value_or(0)) + ",null]]";
   }
   /// Returns whether the next probe should follow at once.

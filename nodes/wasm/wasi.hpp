@@ -42,23 +42,23 @@ class Memory {
 
 /// The operating system of one program.
 struct System {
-  Time now{};  ///< the monotonic clock. Each look at a clock takes 50 ns, so that a loop that waits for a time ends
-  Duration wall_ahead{};                 ///< the wall clock shows `now` plus this, which may be negative
-  Draws random;                          ///< all random numbers that the program gets
+  Time now{};    ///< the monotonic clock. Each look at a clock takes 50 ns, so that a loop that waits for a time ends
+  Draws random;  ///< all random numbers that the program gets
   std::vector<std::string> arguments{};  ///< of its main function
   std::string input{};                   ///< the standard input that the program has not read yet; it never ends
   std::string output{}, log{};           ///< what the program has written to its standard output and standard error
   bool is_waiting = false;               ///< the program waits for input, or until `wakes`
   std::optional<Time> wakes{};
-  Time waits_since{};       ///< in poll_oneoff; its relative timers count from here
   bool has_poller = false;  ///< a read of the empty standard input returns an error
-  bool has_root = false;    ///< the program sees an empty root folder
+  std::optional<std::uint32_t> exit_code{};
+  std::string problem{};  ///< why the program must end, such as too much output; empty: it need not
+  Duration wall_ahead{};  ///< the wall clock shows `now` plus this, which may be negative
+  Time waits_since{};     ///< in poll_oneoff; its relative timers count from here
+  bool has_root = false;  ///< the program sees an empty root folder
   // A program that polls never says that it waits. So it must rest after many calls that have found nothing.
   std::uint32_t idle_calls = 0;  ///< since its last work or rest
   Duration rest{};               ///< the length of its last rest; 0: it does not poll
   Time rests_until{};
-  std::optional<std::uint32_t> exit_code{};
-  std::string problem{};  ///< why the program must end, such as too much output; empty: it need not
 
   static constexpr std::size_t most_output = std::size_t{64} << 20;  ///< between two waits
 };

@@ -1,3 +1,5 @@
+faultline_test(nodes nodes)
+
 # Programs of other languages. A language without its tool chain is skipped.
 foreach(language go rust cpp c python)
   add_test(NAME nodes_${language} COMMAND ${CMAKE_CURRENT_LIST_DIR}/check ${language} $<TARGET_FILE:faultline>)
