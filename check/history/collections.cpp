@@ -17,6 +17,14 @@ void CollectionVerdict::blame(const History& history, std::size_t operation, std
               .finding = std::move(finding)};
 }
 
+bool CollectionVerdict::must_end(const SearchLimits& limits, std::uint64_t bytes) {
+  if (limits.stop && !stopped && steps >= next_stop) {
+    next_stop = steps + 10'000;
+    stopped = limits.stop();
+  }
+  return stopped || steps > limits.steps || bytes > limits.bytes;
+}
+
 std::string call_text(const Operation& o) {
   return "client " + std::to_string(o.client) + "'s " + o.function + "(" +
          (o.argument.nil() ? "" : to_text(o.argument)) + ") (" + to_text(o.invoked) +

@@ -17,7 +17,10 @@ struct CollectionVerdict {
   std::optional<Obstacle> obstacle{};
   std::uint64_t steps = 0;
   bool stopped = false;
+  std::uint64_t next_stop = 0;  ///< the steps at which must_end() asks SearchLimits::stop again
 
+  /// Whether a search that holds so many bytes has reached its limits, or is stopped.
+  bool must_end(const SearchLimits&, std::uint64_t bytes);
   /// The answer to `operation` is wrong. Of several findings, keeps the one whose operation returned first.
   void blame(const History&, std::size_t operation, std::string finding);
 };

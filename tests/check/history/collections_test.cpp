@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 #include <set>
 
+#include "check/history/counter_guess.hpp"
 #include "check/history/explain.hpp"
 #include "check/history/models.hpp"
 #include "check/history/search.hpp"
@@ -82,7 +83,7 @@ template <class M> void compare_with_search(Workload w, bool is_exact, const Val
   constexpr std::uint64_t histories = 1000;
   std::uint64_t good = 0, bad = 0;
   for (std::uint64_t seed = 0; seed < histories; ++seed) {
-    w.operations = 4 + seed % 9, w.clients = 1 + seed % 5, w.unknown = seed % 4 * 12, w.faulty = seed % 7 * 8;
+    w.operations = 4 + seed % 9, w.clients = 1 + seed % 5, w.unknown = seed % 4 * 12, w.faulty = seed % 7 * 12;
     w.initial = seed % 11 < 2 ? std::optional(initial) : std::nullopt;
     const History h = history_of<M>(seed, w);
     std::vector<std::size_t> all;
@@ -136,6 +137,61 @@ TEST_CASE("long histories of sets, queues and counters take linear work, also if
   check(Counter(), {{"add", "add", "read"}, 0, 5}, nullptr);
 }
 
+TEST_CASE("a counter with many different amounts and many adds without answer has its order found in linear work") {
+  for (const std::int64_t amounts : {10, 100, 1'000'000}) {
+    const Workload w{{"add", "add", "add", "read", "read"}, 1, amounts, amounts == 100 ? 100'000U : 20'000U, 10};
+    const History h = history_of<Counter>(1, w);
+    const Linearizability l =
+        linearizable(h, model_of<Counter>(), {.steps = 2000 * w.operations, .bytes = 700 * w.operations});
+    INFO("amounts up to " << amounts);
+    REQUIRE(l.verdict == Verdict::Ok);
+    check_times(h, l.order);
+  }
+}
+
+TEST_CASE("a fault late in a history of 100,000 operations is named after linear work") {
+  const auto told = []<class M>(M, Workload w, const char* put, const char* take, const Value& answer) {
+    w.operations = 100'000, w.clients = 10;
+    History h = history_of<M>(1, w);
+    h.returns(h.invoke(0, put, -1));
+    h.returns(h.invoke(0, take), answer);
+    return explain(h, linearizable(h, model_of<M>(), {.steps = 20 * w.operations, .bytes = 100 * w.operations}));
+  };
+  CHECK_THAT(told(Set(), {{"add"}}, "add", "read", Value::List()), Contains("elements are lost: -1 "));
+  CHECK_THAT(told(Queue(), {{"enqueue", "dequeue"}}, "enqueue", "dequeue", -2), Contains("\n-2 is invented"));
+  CHECK_THAT(told(Counter(), {{"add", "read"}, 1, 100}, "add", "read", 7), Contains(" is lost: client 0's read()"));
+}
+
+TEST_CASE("a guess of the order of a counter is an order, and is found for nearly each short history that has one") {
+  std::uint64_t good = 0, found = 0;
+  for (std::uint64_t seed = 0; seed < 500; ++seed) {
+    const History h = history_of<Counter>(seed, {.functions = {"add", "read"},
+                                                 .least = seed % 2 == 0 ? 1 : -9,
+                                                 .values = 20,
+                                                 .operations = 12,
+                                                 .unknown = 40,
+                                                 .faulty = seed % 3 * 20});
+    std::vector<std::size_t> operations;
+    for (std::size_t i = 0; i < h.operations.size(); ++i)
+      if (h.operations[i].function == "add" || h.operations[i].outcome == Outcome::Returned) operations.push_back(i);
+    INFO("seed " << seed);
+    CollectionVerdict guess;
+    CounterPosition position(h, operations, 0, guess.steps);
+    guess_counter_order(position, {}, guess);
+    good += *Search(h, model_of<Counter>(), operations).run({}) ? 1 : 0;
+    if (!guess.order) continue;
+    ++found;
+    check_times(h, *guess.order);
+    Counter counter;
+    for (const Placed& p : *guess.order) {
+      const Operation& o = h.operations[p.operation];
+      if (const auto answer = counter.apply(o); o.function == "read") CHECK(answer == o.result);
+    }
+  }
+  CHECK(good > 250);
+  CHECK(found > good * 98 / 100);
+}
+
 TEST_CASE("a violation names the element that was lost, duplicated or invented") {
   const auto told = [](const Model& model, const char* put, const char* take, const std::vector<Value>& answers) {
     History h;
@@ -147,18 +203,26 @@ TEST_CASE("a violation names the element that was lost, duplicated or invented")
     return explain(h, linearizable(h, model));
   };
   using List = Value::List;
-  CHECK(told(model_of<Set>(), "add", "read", {List{3, 16, 32}}).empty());
-  CHECK_THAT(told(model_of<Set>(), "add", "read", {List{3, 16}}), Contains("\n32 is lost: client 32's add(32)"));
+  CHECK(told(model_of<Set>(), "add", "read", {Value(List{3, 16, 32})}).empty());
+  CHECK_THAT(told(model_of<Set>(), "add", "read", {Value(List{3, 16})}), Contains("\n32 is lost: client 32's add(32)"));
   CHECK_THAT(told(model_of<Set>(), "add", "read", {List{3, 16, 32}, List{16, 32}}), Contains("\n3 is lost"));
-  CHECK_THAT(told(model_of<Set>(), "add", "read", {List{3, 4}}), Contains("\n2 elements are lost: 16 32."));
-  CHECK_THAT(told(model_of<Set>(), "add", "read", {List{16, 32, 16}}), Contains("\n16 is duplicated"));
-  CHECK_THAT(told(model_of<Set>(), "add", "read", {List{16, 32, 41}}), Contains("\n41 is invented"));
+  CHECK_THAT(told(model_of<Set>(), "add", "read", {Value(List{3, 4})}), Contains("\n2 elements are lost: 16 32."));
+  CHECK_THAT(told(model_of<Set>(), "add", "read", {Value(List{16, 32, 16})}), Contains("\n16 is duplicated"));
+  CHECK_THAT(told(model_of<Set>(), "add", "read", {Value(List{16, 32, 41})}), Contains("\n41 is invented"));
   CHECK_THAT(told(model_of<Queue>(), "enqueue", "dequeue", {16, 33}), Contains("\n32 is lost"));
   CHECK_THAT(told(model_of<Queue>(), "enqueue", "dequeue", {32, 16}), Contains("\n16 is passed over"));
   CHECK_THAT(told(model_of<Queue>(), "enqueue", "dequeue", {16, 16}), Contains("\n16 is duplicated"));
   CHECK_THAT(told(model_of<Queue>(), "enqueue", "dequeue", {41}), Contains("\n41 is invented"));
   CHECK_THAT(told(model_of<Counter>(), "add", "read", {32}), Contains("\n16 is lost") && Contains("at least 48"));
   CHECK_THAT(told(model_of<Counter>(), "add", "read", {821}), Contains("\n1 is invented") && Contains("at most 820"));
+}
+
+TEST_CASE("adds without answer do not explain an odd value if each add is even") {
+  History h;
+  for (std::uint64_t i = 1; i <= 3000; ++i) h.invoke(i, "add", 2 + (i % 2 * 2));
+  h.returns(h.invoke(0, "read"), 4001);
+  CHECK_THAT(explain(h, linearizable(h, model_of<Counter>(), {.steps = 1000})),
+             Contains("returned 4001, but each add is a multiple of 2."));
 }
 
 TEST_CASE("adds without answer do not hide an add that is lost between two reads") {

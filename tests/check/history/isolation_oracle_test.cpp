@@ -201,7 +201,7 @@ template <class M> void compare_with_oracle(std::uint64_t histories) {
                                                 .lag = seed % 3,
                                                 .unchecked = 70,
                                                 .careless = seed % 5 * 10,
-                                                .wild = seed % 7 < 3 ? 40u : 0u})
+                                                .wild = seed % 7 < 4 ? 50u : 0u})
                           .make();
     if (most_writes_of_a_key(h) > 4 || isolated(h, model_of<M>(), Isolation::ReadCommitted).judged == 0) continue;
     ++compared;
