@@ -137,6 +137,8 @@ TEST_CASE("recordings give the arrivals, faults, crashes and restarts that their
          {"at": "1500ms", "fault": "crash", "target": 2}, {"at": "1900ms", "fault": "restart", "target": 2})",
                                       R"({"at": "802ms", "fault": "cut", "from": 0, "to": 1, "for": "300ms"},
          {"at": "1503ms", "fault": "cut", "from": "leader", "to": "all"}, {"at": "1900ms", "fault": "heal"})",
+                                      R"({"at": "802ms", "fault": "partition", "groups": [[0], [1, 2]], "for": "300ms"},
+         {"at": "1503ms", "fault": "partition", "groups": [[0, 1], [2]]}, {"at": "1900ms", "fault": "heal"})",
                                       R"({"at": "800ms", "fault": "pause", "target": "leader", "for": "300ms"},
          {"at": "1300ms", "fault": "pause", "target": 2}, {"at": "1600ms", "fault": "resume", "target": 2},
          {"at": "1800ms", "fault": "pause", "target": 1}, {"at": "2s", "fault": "crash", "target": 1, "for": "99ms"},
@@ -161,6 +163,30 @@ TEST_CASE("recordings give the arrivals, faults, crashes and restarts that their
   std::vector<std::string> differences;
   std::ranges::set_symmetric_difference(stored.events, replayed.events, std::back_inserter(differences));
   CHECK(differences == std::vector<std::string>{});
+}
+
+TEST_CASE("in recordings too, a partition spares the services of Maelstrom, and a cut that names them does not") {
+  const auto fates = [](const std::string& fault) {  // of a message from process 1, and of one from the services
+    const std::string scenario = R"({"processes": 2, "protocol": {"maelstrom": "gone.wasm", "workload": "lin-kv"},
+        "until": "1s", "faults": [{"at": "10ms", )" +
+                                 fault + "}]}";
+    std::vector<Envelope> arrivals(2, message(1, 9, 20, "a"));
+    std::vector<Recording> recordings;
+    for (std::uint32_t rank = 0; rank < 3; ++rank) {
+      recordings.push_back({{scenario, 1, rank, 3, "old", 0}, {Batch{ms(1), 0, {}, {}}}, {}, {}});
+      if (rank == 0) continue;
+      arrivals[rank - 1].from = ProcessId{rank};
+      arrivals[rank - 1].to = ProcessId{0};
+    }
+    recordings[0].entries.emplace_back(Batch{ms(20), 0, arrivals, {}});
+    std::string all;
+    const Trace trace = trace_of_recordings(recordings);
+    for (const Record& r : trace.records)
+      if (r.kind == Kind::Deliver || r.kind == Kind::Drop) all += kind_name(r.kind) + " ";
+    return all;
+  };
+  CHECK(fates(R"("fault": "partition", "groups": [[0], [1, 2]])") == "Drop Deliver ");
+  CHECK(fates(R"("fault": "cut", "from": 2, "to": 0)") == "Deliver Drop ");
 }
 
 TEST_CASE("the recordings of release e648f02 open whole") {
