@@ -92,7 +92,8 @@ struct KafkaWorkload {
   }
   bool answer(Context& ctx, const Port::Resume&, const JsonBody& body) {
     const auto offsets = body.get<json::Object>("offsets");
-    if (!offsets) return false;
+    const auto is_number = [](const auto& member) { return JsonBody::as<std::int64_t>(member.second).has_value(); };
+    if (!offsets || !std::ranges::all_of(*offsets, is_number)) return false;
     for (auto& [key, offset] : next) offset = JsonBody(*offsets).get<std::int64_t>(key).value_or(0);
     ctx.trigger(Port::Committed{next});
     return true;
