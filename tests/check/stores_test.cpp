@@ -44,20 +44,20 @@ class StoreEvents {
 };
 
 const std::vector<ProcessId> everywhere{p0, p1, p2};
-using Execute = EventuallyConsistentStore::Execute;
+using StoreExecute = EventuallyConsistentStore::Execute;
 
 }  // namespace
 
 TEST_CASE("a get must include the puts that ended before it began, and no later ones") {
   const StoreReport::Put put{"k", {{p0, 1}}, 2, everywhere};
   StoreEvents early;
-  early.at(10, p1, Execute{KeyValue::Get{"k"}}).at(20, p0, put).at(30, p1, StoreReport::Got{"k", {}, true});
+  early.at(10, p1, StoreExecute{KeyValue::Get{"k"}}).at(20, p0, put).at(30, p1, StoreReport::Got{"k", {}, true});
   CHECK(early.finding("FRESH").judged == 0);
   StoreEvents right;
-  right.at(20, p0, put).at(30, p1, Execute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p0, 2}}, true});
+  right.at(20, p0, put).at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p0, 2}}, true});
   CHECK(right.finding("FRESH").verdict == Verdict::Ok);
   StoreEvents wrong;
-  wrong.at(20, p0, put).at(30, p1, Execute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p1, 1}}, true});
+  wrong.at(20, p0, put).at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p1, 1}}, true});
   const Finding f = wrong.finding("FRESH");
   CHECK(f.verdict == Verdict::Violated);
   CHECK(f.text == "process 1 read k at 40ms, and missed a text that process 0 had put there before");
@@ -65,7 +65,7 @@ TEST_CASE("a get must include the puts that ended before it began, and no later 
 
 TEST_CASE("a get may return old texts if quorums do not overlap") {
   StoreEvents h;
-  h.at(20, p0, StoreReport::Put{"k", {{p0, 1}}, 2, everywhere}).at(30, p1, Execute{KeyValue::Get{"k"}});
+  h.at(20, p0, StoreReport::Put{"k", {{p0, 1}}, 2, everywhere}).at(30, p1, StoreExecute{KeyValue::Get{"k"}});
   CHECK(h.at(40, p1, StoreReport::Got{"k", {}, false}).finding("FRESH").judged == 0);
 }
 

@@ -94,7 +94,7 @@ Linearizability judge(const History& history, const Model& model, const HistoryA
       within_limits(arguments, [&](const SearchLimits& limits) { return linearizable(history, model, limits); });
   // A refused cas is an answer that can be wrong. But an object that only refuses has shown nothing.
   const auto succeeded = [&](const Operation& o) {
-    return o.outcome == Outcome::Returned &&
+    return o.outcome == history::Outcome::Returned &&
            !(model.find(o.function)->returns == Returns::Success && o.result == Value(false));
   };
   if (l.verdict == Verdict::Ok && std::ranges::none_of(history.operations, succeeded))
@@ -153,7 +153,7 @@ ordered_json operation_json(const History& h, std::size_t i) {
   const Operation& o = h.operations[i];
   ordered_json json{{"operation", i}, {"client", o.client}, {"text", to_text(o)}};
   json["invoked_line"] = o.invoked.line;
-  json["returned_line"] = o.outcome == Outcome::Unknown ? ordered_json() : ordered_json(o.returned.line);
+  json["returned_line"] = o.outcome == history::Outcome::Unknown ? ordered_json() : ordered_json(o.returned.line);
   return json;
 }
 
