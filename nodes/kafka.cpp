@@ -37,6 +37,10 @@ struct KafkaWorkload {
   static std::string body_of(const Port::Resume&) { return R"("type":"list_committed_offsets","keys":["0","1","2"])"; }
   std::string body_of(const NodeProbe&) const { return with_offsets("poll", checked); }
 
+  /// Maelstrom's schemas take null for an empty list, but not for an empty map.
+  static std::optional<json::Object> map_in(const JsonBody& body, const std::string& name) {
+    return body.get<std::nullptr_t>(name) ? std::nullopt : body.get<json::Object>(name);
+  }
   bool answer(Context& ctx, const Port::Send& e, const JsonBody& body) {
     const auto offset = body.get<std::int64_t>("offset");
     if (!offset) return false;
@@ -46,7 +50,7 @@ struct KafkaWorkload {
   }
   /// Returns nothing if the body is no answer to a poll.
   std::optional<Port::Polled> read_poll(const Port::Offsets& from, const JsonBody& body) {
-    const auto logs = body.get<json::Object>("msgs");
+    const auto logs = map_in(body, "msgs");
     if (!logs) return {};
     Port::Polled result{from, {}};
     for (const auto& [key, log] : *logs) {
@@ -91,7 +95,7 @@ struct KafkaWorkload {
     return true;
   }
   bool answer(Context& ctx, const Port::Resume&, const JsonBody& body) {
-    const auto offsets = body.get<json::Object>("offsets");
+    const auto offsets = map_in(body, "offsets");
     const auto is_number = [](const auto& member) { return JsonBody::as<std::int64_t>(member.second).has_value(); };
     if (!offsets || !std::ranges::all_of(*offsets, is_number)) return false;
     for (auto& [key, offset] : next) offset = JsonBody(*offsets).get<std::int64_t>(key).value_or(0);

@@ -74,5 +74,8 @@ func kafka(request, lists Body) Body {
 		lists["committed"] = request["offsets"]
 		return Body{}
 	}
+	if lists["committed"] == nil {
+		return Body{"offsets": Body{}}
+	}
 	return Body{"offsets": lists["committed"]}
 }

@@ -66,6 +66,7 @@ std::string serve(const std::string& mode, const std::string& request) {
   if (mode == "void") return discard(request);
   if (mode == "null") return R"(,"value":null)";
   if (mode == "text") return R"(,"offsets":{"0":"1"})";
+  if (mode == "nil") return R"(,"msgs":null)";
   if (mode == "sloppy") return R"(,"echo":"","extra":1)";
   if (mode == "wall") return id_of_clock(CLOCK_REALTIME);
   if (mode == "monotonic") return id_of_clock(CLOCK_MONOTONIC);
