@@ -122,8 +122,8 @@ TEST_CASE("a log that commits nothing after a fault makes no progress, whatever 
 
 TEST_CASE("a service makes no progress if nobody is left to notice that it is gone") {
   const auto counter = [](const std::string& faults) {
-    return R"({"processes": 3, "protocol": {"algorithm": "StateReplication", "uses": {"ConvergentDataType": "GCounter"}},
-        "workload": [{"start": "100ms", "think": "50ms", "count": 5}], "until": "4s", "faults": [)" +
+    return R"({"protocol": {"algorithm": "StateReplication", "uses": {"ConvergentDataType": "GCounter"}},
+        "processes": 3, "workload": [{"start": "100ms", "think": "50ms", "count": 5}], "until": "4s", "faults": [)" +
            faults + "]}";
   };
   const std::string restart = R"({"at": "2s", "fault": "crash", "target": "all", "for": "500ms"})";
