@@ -258,7 +258,11 @@ TEST_CASE("parameters of a remote client that make no sense are refused by name"
       {"'RemoteClient.servers': [4]", "found process 4; allowed is 0 to 2"},
   }));
   const Scenario s = service("KeyValueStore", think, parameters);
-  CHECK_THROWS_WITH(check_parameters_together(s, deploy(s)), Catch::Contains(message));
+  const auto check_all = [&](const Deployment& deployment) {
+    plan_workload(s, deployment);
+    check_parameters_together(s, deployment);
+  };
+  CHECK_THROWS_WITH(check_all(deploy(s)), Catch::Contains(message));
 }
 
 TEST_CASE("a follower is a member and not the leader") {

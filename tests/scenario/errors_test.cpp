@@ -321,7 +321,7 @@ TEST_CASE("What cannot happen, happens too late or says nothing is refused") {
        "f.json:2:12: /faults/0: found a clock fault that changes nothing; give one at least of step, drift and freeze"},
       {fault(R"("at": 0, "fault": "disk", "target": 1, "slow": 1)"),
        "f.json:2:12: /faults/0: found a disk fault that changes nothing; give one at least of slow, full, errors, "
-       "rot and wiped"},
+       "rot, wiped and forgets"},
       {fault(R"("at": 0, "fault": "heal")"), ""},
       {fault(R"("at": "10s", "fault": "restart", "target": "random")"), ""},
       {fault(R"("at": "9s", "fault": "pause", "target": "rack-a", "for": "5s")"), ""},
