@@ -79,7 +79,7 @@ struct Caller {
 
 TEST_CASE("a workload of one's own has the former members of its node, and need not have Maelstrom's shapes") {
   know<Caller>();
-  World world(1, "Caller");
+  World world(1, "former_calls::Caller");
   world.request(ProcessId{0}, EchoService::Echo{"hello"});
   const auto answers = world.indications<EchoService::Echoed>(ProcessId{0});
   REQUIRE(answers.size() == 1);
