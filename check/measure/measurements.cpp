@@ -108,7 +108,8 @@ std::vector<Outage> all_outages(const Measurements& m, const std::vector<const C
   }
   const std::size_t answered = all.size();
   add(m.end, false);
-  if (all.size() > answered) extend_to_end_of_fault(m, operations, all.back());
+  const bool is_of_all_clients = operations.size() == m.operations.size();
+  if (is_of_all_clients && all.size() > answered) extend_to_end_of_fault(m, operations, all.back());
   std::ranges::stable_sort(all, std::greater(), &Outage::length);
   return all;
 }

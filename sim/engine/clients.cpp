@@ -144,19 +144,14 @@ std::uint64_t Clients::count_overdue() const {
 }
 
 void Clients::each_held_request(const std::function<void(const Record&)>& visit) {
-  const Time now = engine_.scheduler.now();
   for (ProcessId p : engine_.ids) {
     if (!engine_.is_here(p) || !engine_.processes.has_client(p)) continue;
     engine_.processes.each_in_inbox(p, [&](const Event& e) {
       if (e.kind != EventKind::Request && e.kind != EventKind::WaitingRequest) return;
       const Request r{e.line, e.number, e.at_time()};
       const std::string bytes = request_bytes(p, r);
-      visit({.at = now,
-             .kind = Kind::Request,
-             .process = p,
-             .number = static_cast<std::uint64_t>((now - r.due).count()),
-             .type = plans_[r.line].request->type->id,
-             .body = bytes});
+      visit(
+          {.at = r.due, .kind = Kind::Request, .process = p, .type = plans_[r.line].request->type->id, .body = bytes});
     });
   }
 }

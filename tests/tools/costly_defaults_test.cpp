@@ -24,7 +24,7 @@ constexpr const char* lossy_register = R"({"processes": 3, "protocol": "ReadImpo
 
 TEST_CASE("a period of retransmissions that dominates the latency is named, unless the scenario sets it") {
   CHECK_THAT(report_on_defaults(lossy_register),
-             Contains("the default RetransmitUntilAcknowledged.period = 50ms dominates the latency. With 12500us"));
+             Contains("the default RetransmitUntilAcknowledged.period = 50ms dominates the latency. With 12.5ms"));
   CHECK_THAT(report_on_defaults(lossy_register, "--set protocol.parameters.RetransmitUntilAcknowledged.period=50ms"),
              Contains("Clients") && !Contains("the default"));
 }

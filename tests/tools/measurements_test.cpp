@@ -237,6 +237,7 @@ TEST_CASE("the requests to a process that is paused to the end are open, and mis
   const nlohmann::json puts = json_report(file)["operations"][0];
   CHECK(puts["succeeded"] == 40);
   CHECK(puts["open"] == 5);
+  CHECK_THAT(ran.out, Contains("of process 0, asked at 2.00 s"));
 }
 
 TEST_CASE("a link fault that leaves the links as they are is called without effect") {

@@ -166,7 +166,9 @@ TEST_CASE("each command that replays the recording of a rank that has crashed na
     Recording kept = read_recording("tests/compatibility/a9898f9/recording" + name);
     REQUIRE_FALSE(kept.problem);
     kept.head.scenario = clumsy_scenario("segfault", "start");
-    RecordingWriter(recordings + name, kept.head).add(Batch{.digest = std::get<Batch>(kept.entries.front()).digest});
+    Batch start;
+    start.digest = std::get<Batch>(kept.entries.front()).digest;
+    RecordingWriter(recordings + name, kept.head).add(start);
   }
   const auto names_handler = Contains("the handler of ClumsyBroadcast for its start crashed");
   const Ran replay = call_clumsy({"replay", recordings});

@@ -26,7 +26,7 @@ const std::map<std::string, Better> ranking_values{
     {"succeeded", Better::Higher}};
 
 /// The results other than `succeeded`. A longer fault turns one into another, such as `unknown` into `refused`, so only
-/// their sum ranks systems.
+/// their sum ranks systems, and only if the clients make the same requests in each run.
 const std::set<std::string> other_results{"failed", "refused", "unknown", "open"};
 
 /// These count what happened, and less happens in a dead system.
@@ -64,7 +64,7 @@ std::vector<WorseningScenario> worsening_scenarios() {
       {"clients that think, and a store without a majority", three_of(raft, thinking), all_are_cut_off},
       {"steady clients, and a store that is down", three_of(raft, steady), all_crash},
       {"steady clients, and a store without a majority", three_of(raft, steady), all_are_cut_off},
-      {"steady clients, and a paused store", three_of(raft, steady),
+      {"steady clients, and a paused store", three_of(quorums, steady),
        R"("at": "1s", "fault": "pause", "target": "all")"},
       {"a client that thinks, and is paused", three_of(quorums, late), R"("at": "1s", "fault": "pause", "target": 2)"},
       {"a crash that ends before it is detected", three_of(R"("IncreasingTimeout")", ""),
@@ -140,9 +140,10 @@ TEST_CASE("a longer fault or a dead service improves no value of a sweep") {
   for (const WorseningScenario& scenario : worsening_scenarios()) {
     const auto runs = sweep_lengths(scenario);
     REQUIRE(runs.size() == 5);
+    const bool has_same_requests = scenario.system.find("think") == std::string::npos;
     for (std::size_t i = 1; i < runs.size(); ++i) {
       INFO(scenario.name << ", with length number " << i << " of " << fault_lengths);
-      CHECK(count_unsuccessful(runs[i]) >= count_unsuccessful(runs[i - 1]));
+      if (has_same_requests) CHECK(count_unsuccessful(runs[i]) >= count_unsuccessful(runs[i - 1]));
       for (const auto& [name, better] : ranking_values) {
         INFO(name);
         const double before = badness(runs[i - 1].at(name), better), after = badness(runs[i].at(name), better);
