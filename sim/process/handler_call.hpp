@@ -33,8 +33,8 @@ class HandlerWatch {
   ~HandlerWatch() = default;
 };
 
-/// The watch of this thread, or null.
-inline thread_local constinit HandlerWatch* handler_watch = nullptr;
+/// The watch, or null. While there is one, the program must make only one run at a time.
+inline constinit HandlerWatch* handler_watch = nullptr;
 
 /// Lives as long as a handler runs. `describe` returns the words for HandlerWatch::crash().
 class HandlerCall {
