@@ -23,6 +23,14 @@ std::string text_of_kind(std::uint32_t kind) {
   return type ? std::string(type->name) : "one kind";
 }
 
+/// Is something overdue, and excused only because the algorithm has stated no delay bound, or because it might have
+/// been lucky in a run that is even longer than this extended one?
+bool has_no_excuse_in_run(const Finding& f, const RunFacts& run) {
+  if (f.verdict != Verdict::Inconclusive || !f.violation) return false;
+  if (f.reason == Reason::TooShort) return run.extension > Duration{};
+  return f.broken_assumptions == Needs::Synchrony && !run.bound;
+}
+
 }  // namespace
 
 void know_client_event(const Type& type, ReadClientEvent read) { known_client_events()[&type] = read; }
@@ -193,6 +201,14 @@ std::optional<ServiceProgress::Lack> ServiceProgress::find_lack(const RunFacts& 
 void ServiceProgress::judge(std::vector<Finding>& findings, const RunFacts& run) const {
   const auto inner = std::ranges::find_if(findings, [](const Finding& f) { return !f.module.empty(); });
   if (std::any_of(findings.begin(), inner, [](const Finding& f) { return f.reason == Reason::NoProgress; })) return;
+  const auto overdue =
+      std::find_if(findings.begin(), inner, [&](const Finding& f) { return has_no_excuse_in_run(f, run); });
+  if (served_ == 0 && overdue != inner) {
+    overdue->reason = Reason::NoProgress;
+    overdue->broken_assumptions = Needs::None;
+    overdue->text = overdue->violation->sentence() + ", and nothing was ever served";
+    return;
+  }
   auto lack = find_lack(run);
   if (!lack) return;
   auto finding = std::find_if(findings.begin(), inner, [&](const Finding& f) {

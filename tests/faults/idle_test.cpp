@@ -98,17 +98,22 @@ std::vector<Finding> findings_of_scenario(const Scenario& s) {
   return run.findings;
 }
 
-/// A random workload without faults, in which all processes that vote say yes at the same time. A port without requests
-/// has to tell of crashes, so two processes crash there.
+std::vector<Fault> early_crash_of(const std::string& target) {
+  const std::string text = R"({"processes": 5, "protocol": "IncreasingTimeout", "until": "1s",
+      "faults": [{"at": "1ms", "fault": "crash", "target": )" +
+                           target + "}]}";
+  return std::get<Scenario>(read_scenario(text, "a test")).faults;
+}
+
+/// A random workload, in which all processes that vote say yes at the same time. Only detectors and memberships get
+/// faults, because they have no work unless a process or the first leader crashes.
 Scenario scenario_with_work(const Algorithm& algorithm, std::uint64_t seed) {
   const PortInfo& port = *algorithm.port;
   Scenario s = random_scenario(algorithm, seed, {.fewest = 5, .most = 5, .custom = CustomModel{}});
   s.faults.clear();
-  if (port.requests.empty()) {
-    constexpr const char* crashes = R"({"processes": 5, "protocol": "IncreasingTimeout", "until": "1s",
-        "faults": [{"at": "1ms", "fault": "crash", "target": [0, 4]}]})";
-    s.faults = std::get<Scenario>(read_scenario(crashes, "a test")).faults;
-  } else if (port.usage == Usage::Once && !port.request_infos.front().flag.empty()) {
+  if (port.requests.empty()) s.faults = early_crash_of("[0, 4]");
+  if (port.name == "ByzantineLeaderDetector") s.faults = early_crash_of("0");
+  if (port.usage == Usage::Once && !port.requests.empty() && !port.request_infos.front().flag.empty()) {
     for (Work& work : s.workload) {
       work.fields[std::string(port.request_infos.front().flag)] = "true";
       work.at = s.workload.front().at;

@@ -177,11 +177,13 @@ PropertyNames violated_by_mutations(const PortInfo& port, const Scenario& s, Pro
   return by_mutations;
 }
 
-/// Runs that are tried before the random ones, by port. These properties are judged only on a calm network, and VISIBLE
-/// needs a get long after a put.
+/// Runs that are tried before the random ones, by port. AC-ABORT is judged only on a calm network, and VISIBLE needs a
+/// get long after a put. Random runs have the register only as an instance, which violates no liveness property.
 const std::map<std::string_view, const char*> calm_runs{
     {"AtomicCommit", R"({"processes": 3, "protocol": "TwoPhaseCommit", "network": {"latency": "100us"}, "until": "2s",
         "workload": [{"at": "10ms", "fields": {"commit": true}}]})"},
+    {"OneReaderAtomicRegister", R"({"processes": 3, "protocol": "FromRegularToAtomic", "until": "2s",
+        "workload": [{"request": "Write", "by": 0, "at": "10ms"}]})"},
     {"EventuallyConsistentStore", R"({"processes": 3, "protocol": "QuorumStore", "until": "3s", "workload": [
         {"by": 1, "at": "10ms", "fields": {"command": {"Put": {"key": "k", "value": "a"}}}},
         {"by": 0, "at": "2s", "fields": {"command": {"Get": {"key": "k"}}}}]})"}};
