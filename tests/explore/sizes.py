@@ -3,14 +3,18 @@
 SYSTEMS = {}
 
 
-def system(algorithms, processes, workload=(), below=None, uses=None, parameters=None, liar=None, **budget):
+def system(algorithms, processes, workload=(), below=None, uses=None, parameters=None, liar=None, faults=(),
+           **budget):
     """Adds a system for each of the algorithms. `below` is the outermost algorithm, and `budget` has the options of
     `faultline explore`."""
     for name in algorithms.split():
         protocol = {"algorithm": below or name, "uses": dict(uses or {}), "parameters": parameters or {}}
         scenario = {"processes": processes, "protocol": protocol, "workload": list(workload), "until": "20s"}
-        if liar is not None:
-            scenario["faults"] = [{"at": 0, "fault": "lie", "target": liar, "says": "other"}]
+        if faults:
+            scenario["faults"] = list(faults)
+        if liar is not None:  # a budget of lies does not cover a file whose liar changes every message
+            says = "nothing" if "lies" in budget else "other"
+            scenario["faults"] = [*faults, {"at": 0, "fault": "lie", "target": liar, "says": says}]
         SYSTEMS.setdefault(name, []).append((scenario, budget))
 
 
@@ -35,6 +39,8 @@ yes_and_no = [ask("Propose", 0, fields={"value": True}), ask("Propose", 1, field
 all_commit = [ask("Propose", fields={"commit": True})]
 one_aborts = [ask("Propose", [0, 1], fields={"commit": True}), ask("Propose", 2, fields={"commit": False})]
 plain_raft = {"Raft.pre_vote": False, "Raft.check_quorum": False, "Raft.election_high": "150ms"}
+# With equal time-outs, the runs of the file would split the vote for ever. The search covers the pause.
+late_voter = [{"at": "140ms", "fault": "pause", "target": 2, "for": "60ms"}]
 hierarchy = {"UniformConsensus": "HierarchicalUniformConsensus"}
 total_order = {**hierarchy, "UniformReliableBroadcast": "AllAckUniformReliableBroadcast"}
 
@@ -105,7 +111,8 @@ for votes in (all_commit, one_aborts):
 system("BankOverAtomicCommit", 2, [ask("Execute", keys=2)], timers=1)
 
 # ---- replication
-system("Raft LogStateMachine", 3, put_and_get, below="LogStateMachine", parameters=plain_raft, crashes=0, timers=1)
+system("Raft LogStateMachine", 3, put_and_get, below="LogStateMachine", parameters=plain_raft, faults=late_voter,
+       crashes=0, timers=1)
 system("Raft", 3, below="LogStateMachine", parameters=plain_raft, timers=2)
 system("MultiPaxos", 3, [execute("Put", 0)], below="LogStateMachine", crashes=0, timers=1, no_luck=True)
 system("MultiPaxos", 2, put_and_get, below="LogStateMachine", crashes=0, timers=2, no_luck=True)

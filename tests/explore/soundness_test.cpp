@@ -119,14 +119,15 @@ TEST_CASE_METHOD(WithFragileAlgorithms, "a service that refuses in every schedul
 TEST_CASE_METHOD(WithFragileAlgorithms, "a store that refuses after the crash in its file is not ok") {
   const std::string store =
       "'processes': 2, 'protocol': {'algorithm': 'CodedStore', 'parameters': {'CodedStore.data': 1, "
-      "'CodedStore.parity': 1}}, 'workload': [{'request': 'Store', 'by': 0, 'at': '200ms'}]";
+      "'CodedStore.parity': 1}}, 'workload': [{'request': 'Store', 'by': 0, 'at': '200ms'}, "
+      "{'request': 'Fetch', 'by': 0, 'at': '900ms', 'fields': {'number': 0}}]";
   ExploreOptions options;
   options.faults.crashes = 1;
   options.most_timers = 1;
   options.runs = 3;
   CHECK(explore(read(store), options).is_ok());
   const Exploration e = explore(read(store + ", 'faults': [{'at': '100ms', 'fault': 'crash', 'target': 1}]"), options);
-  CHECK_THAT(e.no_progress, Catch::Contains("the only request was not served"));
+  CHECK_THAT(e.no_progress, Catch::Contains("none of the 2 requests was served"));
   CHECK_FALSE(e.is_ok());
 }
 
