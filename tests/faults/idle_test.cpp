@@ -145,6 +145,7 @@ TEST_CASE("for each port, an algorithm that does nothing or only refuses is not 
       const Algorithm& algorithm = *algorithms[seed % algorithms.size()];
       const Scenario s = scenario_with_work(algorithm, seed);
       INFO(port << '\n' << to_json(s));
+      if (!s.faults.empty() && test::has_liars(s)) continue;  // a crash and a liar are more than the model allows
       if (test::repeats_for_ever(s) || verdict(findings_of_scenario(s)) != Verdict::Ok) continue;
       ++tried;
       check_is_not_ok(algorithm, s, nullptr);
