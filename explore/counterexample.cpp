@@ -211,10 +211,12 @@ std::optional<Scenario> Counterexample::without_coincidence() const {
     for (const Entry& entry : entries) {
       const Outcome* const outcome = entry.event.outcome;
       for (std::size_t i = 0; outcome && i < outcome->draws.size(); ++i) {
-        std::uint64_t& number = s.schedule.random[entry.event.process][drawn[entry.event.process]++];
+        const std::size_t place = drawn[entry.event.process]++;
         if (i >= 32 || (outcome->huge >> i & 1) == 0) continue;
+        const std::uint64_t number = outcome->draws[i];
         values.insert(number);
-        number = number == 0 ? count : number - count;
+        if (!s.schedule.random.empty())  // a way of nothing but starts has no schedule
+          s.schedule.random[entry.event.process][place] = number == 0 ? count : number - count;
         ++count;
       }
     }

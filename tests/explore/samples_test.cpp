@@ -3,6 +3,21 @@
 
 namespace faultline {
 
+/// Wrong: it shows its value before anybody has released it.
+struct TossesAtStart {
+  using Port = CommonCoin;
+  static constexpr About about{.model = Model::FailSilent, .tolerates = "N"};
+  void on(Context& coin, const Start&) { coin.trigger(Port::Output{coin.random(std::uint64_t{1} << 32)}); }
+  void on(Context&, const Port::Release&) {}
+};
+
+TEST_CASE_METHOD(WithFragileAlgorithms, "a start that draws a number and violates a property needs no schedule") {
+  know<TossesAtStart>();
+  const Exploration e = search_of(read(two_of("TossesAtStart", "", "'workload': [{'at': '1ms'}]")));
+  CHECK(e.violation.value().check == "COIN-HIDE");
+  CHECK(e.is_confirmed);
+}
+
 TEST_CASE_METHOD(WithFragileAlgorithms, "all values of a random number with up to a thousand are tried") {
   const Exploration unlucky = search_of(read(unlucky_link(1'000, 737)));
   CHECK(unlucky.violation.value().check == "NODUP");
