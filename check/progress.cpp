@@ -31,6 +31,13 @@ bool has_no_excuse_in_run(const Finding& f, const RunFacts& run) {
   return f.broken_assumptions == Needs::Synchrony && !run.bound;
 }
 
+/// How many of the first `members` processes are not correct?
+std::uint32_t count_faulty_members(const RunFacts& run, std::uint32_t members) {
+  std::uint32_t count = 0;
+  for (std::uint32_t p = 0; p < members; ++p) count += !is_correct(run, ProcessId{p});
+  return count;
+}
+
 }  // namespace
 
 void know_client_event(const Type& type, ReadClientEvent read) { known_client_events()[&type] = read; }
@@ -153,7 +160,8 @@ std::optional<ServiceProgress::Lack> ServiceProgress::silent_to_the_end(const Ru
     for (const Request& request : clients_[p].unserved)
       if (run.quiescent || run.end - request.at >= patience(run)) missing.push_back(request);
   }
-  if (missing.size() < many_failures) return {};
+  const bool is_fault_lasting = !run.fair || count_faulty_members(run, members_) > run.tolerated;
+  if (missing.size() < (is_fault_lasting ? few_failures : many_failures)) return {};
   return Lack{"nothing was served after " + text_of(last_served_) + ", although clients went on asking until " +
                   text_of(last_request_),
               std::ranges::min(missing, {}, &Request::record).record, true};
@@ -173,19 +181,22 @@ std::optional<ServiceProgress::Lack> ServiceProgress::left_waiting(const RunFact
 /// nobody is left to notice an outage would be ok.
 std::optional<ServiceProgress::Lack> ServiceProgress::never_seen_again(const RunFacts& run) const {
   if (served_ == 0 || last_served_ > run.last_disturbance) return {};
-  bool has_member = false, has_client = false, have_all_crashed = true;
+  bool has_client = false, has_lost_client = false, have_all_crashed = true;
   for (std::uint32_t p = 0; p < clients_.size(); ++p) {
-    has_client = has_client || (clients_[p].first && is_correct(run, ProcessId{p}));
-    if (p >= members_) continue;
-    has_member = has_member || is_correct(run, ProcessId{p});
-    have_all_crashed = have_all_crashed && !was_always_up(run, ProcessId{p});
+    if (clients_[p].first) (is_correct(run, ProcessId{p}) ? has_client : has_lost_client) = true;
+    if (p < members_) have_all_crashed = have_all_crashed && !was_always_up(run, ProcessId{p});
   }
   const auto lack = [&](const std::string& why) {
     return Lack{why + ", and nothing was served after " + text_of(last_served_), last_record_};
   };
-  if (!has_member) return lack("no process of the service is correct at the end");
+  const std::uint32_t faulty_members = count_faulty_members(run, members_);
+  if (faulty_members == members_) return lack("no process of the service is correct at the end");
   if (requests_ == 0) return {};
-  if (port_.usage == Usage::Sequential && !has_client) return lack("no client is left at the end");
+  if (port_.usage == Usage::Sequential && has_lost_client) {
+    if (faulty_members > run.tolerated) return lack("more processes are faulty than the service tolerates");
+    const bool was_busy = run.last_disturbance - std::max(last_request_, last_served_) < patience(run);
+    if (!has_client && was_busy) return lack("no client is left at the end");
+  }
   if (have_all_crashed && !run.disks_honest) return lack("all processes have crashed, disks may have lost their data");
   return {};
 }

@@ -37,6 +37,7 @@ template <Usage usage = Usage::Sequential> bool makes_progress(const std::string
   run.processes = 2;
   run.correct = {true, true};
   run.crashed = {false, false};
+  run.tolerated = 1;
   run.end = Time(10s);
   Observation o;
   const auto see = [&](bool request, const Type* type) {
@@ -118,6 +119,28 @@ TEST_CASE("a log that commits nothing after a fault makes no progress, whatever 
   };
   CHECK_THAT(lack_of_progress(raft(R"("target": [0, 1])")), Catch::StartsWith("LOG-CATCHUP: nothing was served after"));
   CHECK(lack_of_progress(raft(R"("target": [0, 1], "for": "500ms")")) == "");
+}
+
+TEST_CASE("a few requests show that a service without a majority makes no progress") {
+  CHECK_THAT(lack_of_progress(R"({"processes": 3, "protocol": "Raft", "until": "20s",
+      "workload": [{"request": "Append", "by": 2, "start": "1s", "every": "1s", "count": 5}],
+      "faults": [{"at": "1500ms", "fault": "crash", "target": [0, 1]}]})"),
+             Catch::StartsWith("LOG-CATCHUP: nothing was served after"));
+  CHECK_THAT(lack_of_progress(R"({"processes": 3, "protocol": "LogStateMachine", "until": "10s",
+      "workload": [{"by": 0, "start": "1s", "think": "100ms", "count": 100}, {"by": 2, "at": "1s"}],
+      "faults": [{"at": "3s", "fault": "crash", "target": [0, 1]}]})"),
+             Catch::StartsWith("RESP: more processes are faulty than the service tolerates"));
+}
+
+TEST_CASE("a client that crashes long after its last request takes no progress away") {
+  const auto crash_at = [](const std::string& time) {
+    return lack_of_progress(R"({"processes": 3, "protocol": "LogStateMachine", "until": "10s",
+        "workload": [{"by": 0, "start": "1s", "think": "100ms", "count": 5}],
+        "faults": [{"fault": "crash", "target": 0, "at": ")" +
+                            time + "\"}]}");
+  };
+  CHECK(crash_at("9s") == "");
+  CHECK_THAT(crash_at("1250ms"), Catch::StartsWith("RESP: no client is left at the end"));
 }
 
 TEST_CASE("a service makes no progress if nobody is left to notice that it is gone") {
