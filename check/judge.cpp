@@ -315,7 +315,7 @@ Finding readable(const RunFacts& run) {
   f.violation = Violation{"unreadable", "no module could read {} messages", {run.unreadable}};
   f.text = f.violation->sentence();
   if (excused) f.text += "; that proves nothing, because the network changed " + std::to_string(run.corrupted);
-  else f.text += ", and the network had changed none: sender and receiver do not know the same types";
+  else f.text += ", and the network had changed none: the receiver does not exist, or does not know their types";
   return f;
 }
 }  // namespace

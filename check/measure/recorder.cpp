@@ -11,6 +11,7 @@
 #include "protocols/storage/ports.hpp"
 #include "sim/core/words.hpp"
 #include "sim/process/item.hpp"
+#include "sim/process/runs_program.hpp"
 
 namespace faultline {
 
@@ -174,7 +175,8 @@ bool OperationRecorder::has_other_answers() const {
 
 /// See Measurements::unmeasured. A port whose requests name processes is mostly one of messages, which have no answers.
 std::string OperationRecorder::missing_usage() const {
-  const PortInfo& port = *deployment_.main()->root().algorithm->port;
+  const Algorithm& algorithm = *deployment_.main()->root().algorithm;
+  const PortInfo& port = *algorithm.port;
   const auto names_process = [](const RequestInfo& request) { return !request.process_fields.empty(); };
   if (!has_other_answers() && std::ranges::any_of(port.request_infos, names_process)) return "";
   std::vector<std::string> names;
@@ -184,9 +186,11 @@ std::string OperationRecorder::missing_usage() const {
       names.emplace_back(name.substr(name.rfind(':') + 1));
   }
   if (names.empty()) return "";
+  const std::string cause =
+      "the port " + std::string(port.name) + " does not say which indication answers " + enumerate(names);
+  if (runs_program(algorithm)) return cause;  // the author of a program has not written its port
   const bool may_tell_more = port.answers.empty() && port.indications.size() > port.requests.size();
-  return "the port " + std::string(port.name) + " does not say which indication answers " + enumerate(names) +
-         ". If a client waits for each answer, add this line to the port: " +
+  return cause + ". If a client waits for each answer, add this line to the port: " +
          "`static constexpr Usage usage = Usage::Sequential;`" +
          (may_tell_more ? ". If only some indications are answers, list them too: `using Answers = types<...>;`" : "");
 }

@@ -3,6 +3,7 @@
 
 #include "sim/core/words.hpp"
 #include "sim/process/algorithm_info.hpp"
+#include "sim/process/runs_program.hpp"
 
 namespace faultline {
 
@@ -71,8 +72,7 @@ const PortInfo* Catalog::port(std::string_view name) const {
 /// runs a `program` needs a file that only a scenario can name. A port without requests and indications is only for
 /// such programs.
 static bool may_be_chosen(const Algorithm& a) {
-  return a.client_of.empty() && std::ranges::count(a.parameters, "program", &ParameterInfo::field) == 0 &&
-         !(a.port->requests.empty() && a.port->indications.empty());
+  return a.client_of.empty() && !runs_program(a) && !(a.port->requests.empty() && a.port->indications.empty());
 }
 std::vector<const Algorithm*> Catalog::algorithms() const {
   std::vector<const Algorithm*> all;

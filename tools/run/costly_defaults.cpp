@@ -8,6 +8,7 @@
 #include "check/measure/waits.hpp"
 #include "sim/core/words.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/process/runs_program.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "tools/report/measured_text.hpp"
 
@@ -188,11 +189,6 @@ class CostlyDefaults {
   std::string when_;
 };
 
-/// A program of another language is too slow for further runs, and a native one may have effects outside of them.
-bool runs_program(const Layer& layer) {
-  return std::ranges::count(layer.algorithm->parameters, "program", &ParameterInfo::field) > 0;
-}
-
 }  // namespace
 
 std::vector<std::string> find_costly_defaults(const Scenario& scenario, const Deployment& deployment,
@@ -202,7 +198,8 @@ std::vector<std::string> find_costly_defaults(const Scenario& scenario, const De
   std::map<std::string_view, UnsetParameters> by_algorithm;
   for (const auto& stack : deployment.stacks()) {
     for (const auto& [name, layer] : stack->layers()) {
-      if (runs_program(layer)) return {};
+      // A program is too slow for further runs, and a native one may have effects outside of them.
+      if (runs_program(*layer.algorithm)) return {};
       by_algorithm.emplace(name, unset_parameters(layer));
     }
   }
