@@ -14,10 +14,11 @@ std::string draw_scenario(Draws& draws) {
   const auto one_of = [&](const std::vector<std::string>& all) { return all[draws.below(all.size())]; };
   const auto maybe = [&](const std::vector<std::string>& all) { return draws.below(2) == 0 ? "" : one_of(all); };
   const std::string broadcast = "'workload': [{'by': 0, 'at': 0}]";
+  const std::string sends_to_itself =
+      "'workload': [{'by': 0, 'to': 0, 'at': 0}, {'by': 0, 'to': 0, 'at': 0, 'text': 'b'}]";
   std::string text = one_of(
       {"'processes': 2, 'protocol': 'DirectLink', " + sends, "'processes': 2, 'protocol': 'TrustsOrder', " + sends,
-       "'processes': 2, 'protocol': 'TrustsOrder', 'workload': [{'by': 0, 'to': 0, 'at': 0}, {'by': 0, 'to': 0, "
-       "'at': 0, 'text': 'b'}]",
+       "'processes': 2, 'protocol': 'TrustsOrder', " + sends_to_itself,
        "'processes': 2, 'protocol': 'BasicBroadcast', " + broadcast,
        "'processes': 3, 'protocol': 'EagerReliableBroadcast', " + broadcast,
        "'processes': 3, 'protocol': 'NobodyRelays', " + broadcast,

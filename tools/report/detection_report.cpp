@@ -73,7 +73,7 @@ void add_detection_json(const Measurements& m, nlohmann::ordered_json& report) {
   report["wrong_suspicions"] = count_wrong_suspicions(m);
   report["wrongly_suspected"] = ordered_json::array();
   for (const WronglySuspected& s : wrongly_suspected(m)) {
-    std::vector<std::uint32_t> by;
+    ordered_json by = ordered_json::array();
     for (const ProcessId p : s.by) by.push_back(index(p));
     report["wrongly_suspected"].push_back({{"process", index(s.process)},
                                            {"times", s.times},

@@ -115,7 +115,7 @@ TEST_CASE("sets, queues and counters are judged as the general search judges the
 }
 
 TEST_CASE("long histories of sets, queues and counters take linear work, also if many operations have no answer") {
-  const auto check = []<class M>(M, Workload w, const char* last) {
+  const auto check = []<class M>(const M&, Workload w, const char* last) {
     w.operations = 10'000, w.clients = 10;
     History h = history_of<M>(1, w);
     INFO(M::name << " with " << w.functions.size() << " functions");
@@ -150,7 +150,7 @@ TEST_CASE("a counter with many different amounts and many adds without answer ha
 }
 
 TEST_CASE("a fault late in a history of 100,000 operations is named after linear work") {
-  const auto told = []<class M>(M, Workload w, const char* put, const char* take, const Value& answer) {
+  const auto told = []<class M>(const M&, Workload w, const char* put, const char* take, const Value& answer) {
     w.operations = 100'000, w.clients = 10;
     History h = history_of<M>(1, w);
     h.returns(h.invoke(0, put, -1));
