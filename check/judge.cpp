@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "check/assumptions.hpp"
+#include "check/checker_error.hpp"
+#include "check/progress.hpp"
 
 namespace faultline {
 
@@ -59,6 +61,8 @@ Judge::Judge(Deployment deployment, std::uint32_t processes, Depth depth)
       processes_(processes),
       depth_(depth),
       memberships_(processes),
+      progress_(std::make_shared<ServiceProgress>(*deployment_.main()->root().algorithm->port, processes,
+                                                  deployment_.members(processes))),
       bounds_(processes) {
   for (const auto& stack : deployment_.stacks()) add_stack(*stack);
 }
@@ -126,6 +130,8 @@ RunFacts Judge::facts_for(const Place& place, const RunFacts& run) const {
   RunFacts own = run;
   if (place.stack->root().algorithm->port == deployment_.main()->root().algorithm->port) {
     own.processes = deployment_.members(processes_);
+    for (std::uint32_t p = own.processes; p < processes_; ++p)
+      if (deployment_.only_serves(ProcessId{p}) && !run.correct[p]) own.services_correct = false;
     if (place.level == Level::Outermost) return own;  // the remote clients use the same port
     const bool is_of_client = !place.stack->root().algorithm->client_of.empty();
     for (std::uint32_t p = 0; p < processes_; ++p)
@@ -224,15 +230,20 @@ void Judge::observe(const Observation& o) {
   if (o.module->path().empty()) {
     was_asked_ = was_asked_ || o.request;
     memberships_.see(o);
+    progress_->see(o);
   }
   Place* place = find(*o.module);
   if (!place) return note_bound(o);
   if (!place->has_bound) place->has_bound = o.module->synchrony_bound().has_value();
   if (*place->has_bound) note_bound(o);
-  if (place->own) place->own->see(o);
-  if (place->above) place->above->see_below(o);
-  if (place->family) place = place->family;
-  if (place->checker) place->checker->see(o);
+  try {
+    if (place->own) place->own->see(o);
+    if (place->above) place->above->see_below(o);
+    if (place->family) place = place->family;
+    if (place->checker) place->checker->see(o);
+  } catch (const std::exception&) {
+    blame_checker(place->algorithm->port->name, &o);
+  }
 }
 
 void Judge::report(Place& place, const StatusChange& change) {
@@ -244,6 +255,7 @@ void Judge::report(Place& place, const StatusChange& change) {
 void Judge::crash(ProcessId p, Time at) {
   status_changes_.push_back({p, at, false});
   memberships_.crash(p);
+  progress_->crash(p);
   for (auto& [_, place] : places_) report(place, status_changes_.back());
 }
 void Judge::restart(ProcessId p, Time at) {
@@ -261,6 +273,14 @@ std::vector<Finding> findings_without_checker(std::string_view who, std::span<co
       return "no checker is known for " + name + "; know_checker<" + name + ", ...>() makes one known";
     });
   return nothing.findings(who, properties, Needs::None, {});
+}
+
+Tally final_tally(Checker& checker, std::string_view name, const RunFacts& run) {
+  try {
+    return checker.finish(run);
+  } catch (const std::exception&) {
+    blame_checker(name, nullptr);
+  }
 }
 
 RunFacts with_former_names(RunFacts run) {
@@ -295,7 +315,7 @@ Finding readable(const RunFacts& run) {
   f.violation = Violation{"unreadable", "no module could read {} messages", {run.unreadable}};
   f.text = f.violation->sentence();
   if (excused) f.text += "; that proves nothing, because the network changed " + std::to_string(run.corrupted);
-  else f.text += ", and the network had changed none: sender and receiver do not know the same types";
+  else f.text += ", and the network had changed none: the receiver does not exist, or does not know their types";
   return f;
 }
 }  // namespace
@@ -303,7 +323,7 @@ Finding readable(const RunFacts& run) {
 std::vector<Finding> Judge::findings(Place& place, const RunFacts& run) {
   std::vector<Finding> all;
   const auto add = [&](Checker* checker, std::string_view name, std::span<const Property> properties) {
-    auto some = checker ? checker->finish(run).findings(name, properties, place.needs, run)
+    auto some = checker ? final_tally(*checker, name, run).findings(name, properties, place.needs, run)
                         : findings_without_checker(name, properties);
     std::move(some.begin(), some.end(), std::back_inserter(all));
   };
@@ -345,6 +365,7 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
     }
   }
   if (!was_asked_ && !deployment_.main()->root().algorithm->port->request_infos.empty()) excuse_idle(all);
+  progress_->judge(all, run);
   all.push_back(readable(run));
   return all;
 }

@@ -1,6 +1,7 @@
 #include "check/judged_run.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "check/assumptions.hpp"
 #include "sim/recording/scheduled.hpp"
@@ -34,7 +35,7 @@ template <class Run> void interrupt_if(const std::atomic<bool>* stop, Run& run) 
 /// Can this finding change if the run goes on?
 bool is_undecided(const Finding& f, GoOn go_on) {
   if (f.verdict == Verdict::Violated) return f.missing > 0;
-  return go_on == GoOn::IfOpen && f.reason == Reason::TooShort;
+  return go_on == GoOn::IfOpen && (f.reason == Reason::TooShort || f.needs_time);
 }
 
 /// How long a run is extended: ten times the time since its last disturbance, but at least 10 times and at most 50
@@ -64,13 +65,15 @@ class Extension {
     constexpr int most_times = 3;
     if (undecided_.empty()) return;
     Duration beyond = extension(run_.facts);
-    JudgedRun longer = run_longer(beyond);
-    for (int times = 1; times < most_times && is_catching_up(longer); ++times) {
+    JudgedRun shorter = run_, longer = run_longer(beyond);
+    for (int times = 1; times < most_times && is_catching_up(shorter, longer); ++times) {
       beyond *= 4;
-      longer = run_longer(beyond);
+      shorter = std::exchange(longer, run_longer(beyond));
     }
     run_.went_on_until = longer.facts.end;
     for (Finding* f : undecided_) decide(*f, longer);
+    // PROGRESS is a finding only while there is no progress.
+    std::erase_if(run_.findings, [&](const Finding& f) { return is_late_progress(f) && !find_same(f, longer); });
   }
 
  private:
@@ -96,26 +99,31 @@ class Extension {
     });
     return at == other.findings.end() ? nullptr : &*at;
   }
-  /// Are fewer things missing than before, but still some? Or does a checker need more time to judge at all?
-  bool is_catching_up(const JudgedRun& longer) const {
+  /// Are fewer things missing in the longer run than in the shorter one, but still some? Or has a checker asked for
+  /// more time?
+  bool is_catching_up(const JudgedRun& shorter, const JudgedRun& longer) const {
     return std::ranges::any_of(undecided_, [&](const Finding* f) {
-      const Finding* later = find_same(*f, longer);
-      if (!later) return false;
-      if (later->verdict == Verdict::Violated) return later->missing < f->missing;
-      return longer.ended == EndReason::Until && later->module.empty() && later->reason == Reason::TooShort &&
-             later->missing == 0 && later->judged == 0;
+      const Finding *earlier = find_same(*f, shorter), *later = find_same(*f, longer);
+      if (!earlier || !later) return false;
+      if (later->verdict == Verdict::Violated) return later->missing < earlier->missing;
+      return longer.ended == EndReason::Until && later->needs_time;
     });
+  }
+  static bool is_late_progress(const Finding& f) { return f.reason == Reason::NoProgress && f.needs_time; }
+  /// The longer run has reached its limit of events, or was interrupted.
+  static void leave_undecided(Finding& f, const JudgedRun& longer) {
+    const bool is_mute = f.module.empty() && longer.ended == EndReason::Limit && longer.counts.indications == 0;
+    f.verdict = Verdict::Inconclusive;
+    f.reason = is_mute ? Reason::NoProgress : Reason::TooShort;
+    f.text += "; the run went on until " + json::to_text(longer.facts.end.time_since_epoch()) +
+              (is_mute ? ", and nothing was ever served" : ", and that was too short to tell");
   }
   void decide(Finding& f, const JudgedRun& longer) const {
     const Finding* later = find_same(f, longer);
     const bool is_complete = longer.ended == EndReason::Until || longer.ended == EndReason::Quiescent;
-    if (!is_complete || !later) {
-      f.verdict = Verdict::Inconclusive;
-      f.reason = Reason::TooShort;
-      f.text += "; the run went on until " + json::to_text(longer.facts.end.time_since_epoch()) +
-                ", and that was too short to tell";
-      return;
-    }
+    if (is_late_progress(f)) {
+      if (!later || later->reason == Reason::NoProgress) return;
+    } else if (!is_complete || !later) return leave_undecided(f, longer);
     if (f.verdict == Verdict::Violated && later->verdict == Verdict::Violated) return;
     const auto missing = f.missing;
     const auto missing_since = f.missing_since;
@@ -176,13 +184,38 @@ class ReplayJudge final : public Observer {
   Time last_indication_{};
 };
 
+/// Passes what a run observes to its judge, and also to its sink if that is an Observer.
+class JudgeAndSink final : public Observer {
+ public:
+  JudgeAndSink(Observer& judge, Sink* sink) : judge_(judge), sink_(dynamic_cast<Observer*>(sink)) {}
+  /// The observer to give to the run.
+  Observer* observer() { return sink_ ? this : &judge_; }
+  void observe(const Observation& o) override {
+    judge_.observe(o);
+    sink_->observe(o);
+  }
+  void crash(ProcessId p, Time at) override {
+    judge_.crash(p, at);
+    sink_->crash(p, at);
+  }
+  void restart(ProcessId p, Time at) override {
+    judge_.restart(p, at);
+    sink_->restart(p, at);
+  }
+
+ private:
+  Observer& judge_;
+  Observer* const sink_;
+};
+
 }  // namespace
 
 JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const JudgedRunOptions& options) {
   Judge judge(deployment, scenario.processes.count, options.depth);
   judge.limit_search(options.most_search);
+  JudgeAndSink both(judge, options.sink);
   const RunOptions how{.sink = options.sink,
-                       .observer = &judge,
+                       .observer = both.observer(),
                        .layers = judge.wants_layers(),
                        .check_determinism = options.check_determinism,
                        .most_events = options.most_events};
@@ -207,7 +240,8 @@ JudgedReplay judged_replay(const Scenario& scenario, Deployment deployment, std:
   constexpr std::uint64_t steps_between = 256;
   Judge judge(deployment, scenario.processes.count);
   ReplayJudge observer(judge);
-  const RunOptions how{.sink = options.sink, .observer = &observer, .layers = judge.wants_layers()};
+  JudgeAndSink both(observer, options.sink);
+  const RunOptions how{.sink = options.sink, .observer = both.observer(), .layers = judge.wants_layers()};
   Replay replay(scenario, std::move(deployment), std::move(recordings), how);
   if (options.before)
     for (const Simulator* part : replay.parts()) options.before(*part);

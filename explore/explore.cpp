@@ -5,6 +5,7 @@
 #include "check/judged_run.hpp"
 #include "explore/adversary.hpp"
 #include "explore/counterexample.hpp"
+#include "explore/coverage.hpp"
 #include "explore/decision_chance.hpp"
 #include "explore/fair_cycles.hpp"
 #include "explore/system_states.hpp"
@@ -42,6 +43,45 @@ void confirm(Exploration& e) {
                             : Expect{verdict(run.findings), {}};
 }
 
+/// The search tries two values of a huge random number, so it draws equal ones where no run does. Throws
+/// NeedsNewNumbers unless the violation also happens with different ones.
+void check_coincidence(const Counterexample& way, const Finding& violation, const ExploreOptions& options) {
+  if (options.has_new_numbers) return;
+  const std::optional<Scenario> s = way.without_coincidence();
+  const auto is_same = [&](const Finding& f) { return f.check == violation.check && f.verdict == Verdict::Violated; };
+  if (s && std::ranges::none_of(judged_run(*s, deploy(*s)).findings, is_same)) throw NeedsNewNumbers{};
+}
+
+/// Notes what the runs of the scenario can do beyond a search that has found no violation.
+void compare_with_runs(Exploration& e, const Scenario& s, const SystemStates& states, const ExploreOptions& options) {
+  std::ranges::move(gaps_of(s, options, states), std::back_inserter(e.gaps));
+  e.has_seeded_requests = has_seeded_requests(s);
+  if (e.is_complete() && !states.has_reached_limit() && states.histories().is_never_served())
+    e.no_progress = "no schedule serves a request";
+  const std::optional<FailingRun> run = find_failing_run(s, options.runs);
+  if (!run) return;
+  if (!run->is_violation()) {
+    if (e.no_progress.empty())
+      e.no_progress = "in the run with seed " + std::to_string(run->scenario.seed) + ", " + run->finding.text;
+    return;
+  }
+  e.violation = run->finding;
+  e.scenario = run->scenario;
+  e.scenario->expect = expect_violation(deploy(s), run->finding.module, run->finding.check);
+  e.is_found_by_run = e.is_confirmed = true;
+}
+
+/// A schedule cannot say that time passes before a step. So no run confirms a violation that needs this, and the
+/// clocks of all processes may not be able to show these times together. Makes a gap of such a violation.
+bool excuse_if_late(Exploration& e, SystemStates& states) {
+  if (!states.has_late_step(e.path)) return false;
+  e.gaps.push_back({"The algorithm reads its clock. If much time passes between two events of a process, " +
+                    e.violation->check + " can be violated. The search cannot tell whether a run can take so long."});
+  e.violation.reset();
+  e.path.clear();
+  return true;
+}
+
 /// The scenario, which expects the verdict that its run has.
 Scenario with_own_verdict(Scenario s) {
   s.expect = {.verdict = verdict(judged_run(s, deploy(s)).findings), .properties = {}};
@@ -67,10 +107,12 @@ void judge_endless_runs(Exploration& e, const Scenario& s, SystemStates& states,
   e.violation = run->violation;
   e.path = run->way;
   e.path.insert(e.path.end(), run->cycle.begin() + 1, run->cycle.end());
+  if (excuse_if_late(e, states)) return;
   std::vector<std::string> repeated = e.path;
   for (std::size_t n = 1; n < times && repeated.size() < most_events; ++n)
     repeated.insert(repeated.end(), run->cycle.begin() + 1, run->cycle.end());
   const Counterexample way(s, states, repeated, true);
+  check_coincidence(Counterexample(s, states, e.path, true), *e.violation, options);
   e.repeats_from = way.events(run->way.size() - 1).size();
   e.events = way.events(e.path.size() - 1);
   e.scenario = way.scenario();
@@ -101,17 +143,31 @@ Exploration explore_once(const Scenario& scenario, ExploreOptions options) {
   if (!result.path.empty()) {
     result.path = states.real_run(result.path);
     result.violation = states.violation_in(result.path.back());
-    const Counterexample way(s, states, result.path, result.violation->kind == PropertyKind::Liveness);
-    result.events = way.events();
-    result.scenario = way.scenario();
+    if (!excuse_if_late(result, states)) {
+      const Counterexample way(s, states, result.path, result.violation->kind == PropertyKind::Liveness);
+      check_coincidence(way, *result.violation, options);
+      result.events = way.events();
+      result.scenario = way.scenario();
+    }
   } else if (result.is_complete()) {
     judge_endless_runs(result, s, states, options);
   }
-  if (result.violation) confirm(result);
+  if (result.violation) {
+    confirm(result);
+  } else if (result.is_complete() || result.end == SearchEnd::Wrong) {
+    if (states.can_try_more()) throw NeedsMoreTries{};
+    compare_with_runs(result, scenario, states, options);
+  }
   result.judged = states.histories().judged();
   result.liveness = states.histories().liveness_properties();
   result.excused = states.histories().excused();
   result.has_skipped_numbers = states.steps().has_skipped_numbers();
+  result.has_reached_limit = states.has_reached_limit();
+  result.has_new_numbers = options.has_new_numbers || states.steps().sampled().has_ids;
+  result.has_random_time_outs = !states.steps().sampled().time_outs.empty();
+  result.has_read_clock = states.steps().has_read_clock();
+  result.has_tried_more = options.tries_more;
+  result.why_anew = options.why_anew;
   return result;
 }
 
@@ -126,6 +182,14 @@ template <class Attempt> auto with_fitting_options(ExploreOptions options, const
       options.use_local_graph = options.use_symmetry = false;
     } catch (NeedsClocks) {
       options.keeps_clocks = true;
+    } catch (NeedsNewNumbers) {
+      options.has_new_numbers = true;
+      options.use_local_graph = options.use_symmetry = false;  // a process that counts its numbers has no end of states
+    } catch (NeedsMoreTries) {
+      options.tries_more = true;
+    } catch (const SavedIsWrong& saved) {
+      options.begins_anew = true;
+      options.why_anew = saved.why;
     }
   }
 }

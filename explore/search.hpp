@@ -13,6 +13,7 @@
 #include <functional>
 #include <limits>
 #include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -66,6 +67,8 @@ class StateSpace {
   // ---- for a search that is interrupted: what `next` has learned
   virtual void save(SavedFile&) const {}
   virtual void load(SavedFile&) {}
+  /// The same for a file of the format before.
+  virtual void load_version_2(SavedFile& file) { load(file); }
 };
 
 /// Why a search ended.
@@ -105,7 +108,11 @@ struct SearchOptions {
   /// `identity`.
   std::string file{};
   std::string identity{};
+  bool begins_anew = false;  ///< does not go on from `file`, and replaces it
 };
+
+/// The `identity` of the search that is saved in the file. Nothing if there is no such file.
+std::optional<std::string> saved_identity(const std::string& file);
 
 SearchResult search(StateSpace&, const SearchOptions& = {});
 

@@ -2,13 +2,28 @@
 
 #include <algorithm>
 
+#include "check/judge.hpp"
+#include "explore/step_choices.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/engine/lies.hpp"
+#include "sim/process/handler_call.hpp"
+#include "sim/process/unlisted.hpp"
 
 namespace faultline {
 namespace {
 
-/// The requests that the clients make in a run without faults, by process.
+std::string bytes_of_event(const Effect& e) {
+  std::string bytes(e.type->encoded_size(e.value), '\0');
+  e.type->encode(e.value, bytes.data());
+  return bytes;
+}
+
+std::uint64_t memory_of(const Outcome& o) {
+  return sizeof(std::vector<Outcome>) + sizeof o + 8 * (o.sent.size() + o.seen.size() + o.draws.size());
+}
+
+}  // namespace
+
 std::vector<std::vector<WorkloadRequest>> requests_of(Scenario s, const Deployment& deployment) {
   s.faults.clear();
   s.schedule = {};
@@ -25,73 +40,6 @@ std::vector<std::vector<WorkloadRequest>> requests_of(Scenario s, const Deployme
   return by_process;
 }
 
-std::string bytes_of_event(const Effect& e) {
-  std::string bytes(e.type->encoded_size(e.value), '\0');
-  e.type->encode(e.value, bytes.data());
-  return bytes;
-}
-
-std::uint64_t memory_of(const Outcome& o) {
-  return sizeof(std::vector<Outcome>) + sizeof o + 8 * (o.sent.size() + o.seen.size() + o.draws.size());
-}
-
-}  // namespace
-
-// ---- random numbers -------------------------------------------------------------------------------
-
-/// Chooses the random numbers of a step. After each run of the step, next() changes the last number that has another
-/// value left, so that all combinations come up. Of many numbers, it takes the smallest and the largest.
-class Steps::Choices final : public Chooser {
- public:
-  explicit Choices(Steps& steps) : steps_(steps) {}
-
-  std::uint64_t choose(std::uint64_t n) override {
-    const std::uint64_t options = !steps_.has_luck_ ? 1 : n <= most_options ? n : 2;
-    if (at_ == taken_.size()) taken_.push_back({0, options});
-    const std::uint64_t chosen = taken_[at_++].chosen;
-    const std::uint64_t number = options == 2 ? chosen * (n - 1) : chosen;
-    draws.push_back(number);
-    chance = steps_.has_luck_ && options < n ? 0 : chance / static_cast<double>(options);
-    return number;
-  }
-  std::uint64_t choose_common(std::string_view place, std::uint64_t n) override {
-    const std::string key(place);
-    for (std::uint32_t coin : coins)  // the step has looked at it before
-      if (steps_.coins_[coin].first == key) return steps_.coins_[coin].second;
-    const std::uint64_t result = choose(n);
-    coins.push_back(steps_.number_of_coin(key, result));
-    return result;
-  }
-
-  /// Prepares the same combination again.
-  void rewind() {
-    at_ = 0;
-    draws.clear();
-    coins.clear();
-    chance = 1;
-  }
-  /// Prepares the next combination. Returns false if there is none.
-  bool next() {
-    while (!taken_.empty() && taken_.back().chosen + 1 == taken_.back().options) taken_.pop_back();
-    if (taken_.empty()) return false;
-    ++taken_.back().chosen;
-    return true;
-  }
-
-  std::vector<std::uint64_t> draws;
-  std::vector<std::uint32_t> coins;
-  double chance = 1;
-
- private:
-  static constexpr std::uint64_t most_options = 8;
-  struct Taken {
-    std::uint64_t chosen, options;
-  };
-  Steps& steps_;
-  std::vector<Taken> taken_;
-  std::size_t at_ = 0;
-};
-
 // ---- states -----------------------------------------------------------------------------------------
 
 std::size_t LocalState::due_timers() const {
@@ -107,7 +55,11 @@ Steps::Steps(const Scenario& s, const Deployment& deployment, const ExploreOptio
       may_restart_(options.faults.restarts > 0),
       has_luck_(options.has_luck),
       keeps_clocks_(options.keeps_clocks),
+      has_new_numbers_(options.has_new_numbers),
+      tries_more_(options.tries_more),
       is_sequential_(deployment.main()->root().algorithm->port->usage == Usage::Sequential),
+      is_synchronous_(has(needs_of(deployment.main()->root()), Needs::Synchrony)),
+      run_time_(s.until - Time{}),
       histories_(histories) {
   for (std::uint32_t p = 0; p < deployment.members(s.processes.count); ++p) ids_.push_back(ProcessId{p});
   const Stack& stack = *deployment.main();
@@ -152,32 +104,38 @@ std::uint32_t Steps::number_of(const SentMessage& m) {
   return at->second;
 }
 
-std::uint32_t Steps::number_of_coin(const std::string& place, std::uint64_t result) {
-  const auto number = std::ranges::find(coins_, std::pair(place, result)) - coins_.begin();
-  if (static_cast<std::size_t>(number) == coins_.size()) coins_.emplace_back(place, result);
-  return static_cast<std::uint32_t>(number);
-}
-
 // ---- steps ------------------------------------------------------------------------------------------
 
 const std::vector<Outcome>& Steps::compute(std::uint32_t state, const Input& input) {
   if (is_frozen) throw StateSpace::NeedsOwner{};
-  constexpr std::size_t most_outcomes = 100'000;
-  std::vector<Outcome> all;
-  Choices choices(*this);
-  do {
-    const Outcome& outcome = all.emplace_back(take(state, input, choices));
+  std::vector<Outcome> all = take_all(state, input, {});
+  if (tries_more_) std::ranges::move(late_outcomes(state, input, all), std::back_inserter(all));
+  for (const Outcome& outcome : all) {
     memory_ += memory_of(outcome);
     has_skipped_numbers_ = has_skipped_numbers_ || outcome.chance == 0;
+    has_read_clock_ = has_read_clock_ || outcome.has_read_clock;
+  }
+  return keep(key_of(state, input), std::move(all));
+}
+
+/// Takes the step with all combinations of its random numbers, after the time `wait` has passed.
+std::vector<Outcome> Steps::take_all(std::uint32_t state, const Input& input, Duration wait) {
+  constexpr std::size_t most_outcomes = 100'000;
+  std::vector<Outcome> all;
+  Choices choices(*this, states_[state]);
+  do {
+    all.push_back(take(state, input, wait, choices));
+    note_time_outs(choices, all);
     if (all.size() > most_outcomes)
       throw std::invalid_argument("the random numbers of one step have more than 100,000 combinations; try --no-luck");
   } while (choices.next());
-  return keep(key_of(state, input), std::move(all));
+  return all;
 }
 
 const std::vector<Outcome>& Steps::keep(std::uint64_t key, std::vector<Outcome> all) {
   const Outcome& first = all.front();
-  is_ignored_.push_back(first.state == step_of(key).first && first.is_invisible() && first.draws.empty());
+  is_ignored_.push_back(first.state == step_of(key).first && first.is_invisible() && first.draws.empty() &&
+                        all.size() == 1);
   steps_.add(key, static_cast<std::uint32_t>(outcomes_.size()));
   return outcomes_.emplace_back(std::move(all));
 }
@@ -185,6 +143,8 @@ const std::vector<Outcome>& Steps::keep(std::uint64_t key, std::vector<Outcome> 
 void Steps::replace_states(const std::vector<std::uint32_t>& representative) {
   auto old = std::exchange(outcomes_, {});
   is_ignored_.clear();
+  for (const auto& [state, earliest, latest] : std::exchange(sampled_.time_outs, {}))
+    sampled_.time_outs.insert({representative[state], earliest, latest});
   std::exchange(steps_, {}).each([&](std::uint64_t key, std::uint32_t number) {
     const std::uint32_t state = step_of(key).first;
     if (representative[state] != state) {
@@ -198,13 +158,15 @@ void Steps::replace_states(const std::vector<std::uint32_t>& representative) {
 
 /// In an explored state, it is time 0 on each clock, and all that happened before has a negative time. So a process
 /// that is in the same situation again is in the same state.
-Outcome Steps::take(std::uint32_t state, const Input& input, Choices& choices) {
+Outcome Steps::take(std::uint32_t state, const Input& input, Duration wait, Choices& choices) {
   const LocalState& before = states_[state];
   if (!last_process_ || last_process_->first != state) last_process_.emplace(state, process_of(before));
   Process process = last_process_->second;
   LocalState s = before;
   Outcome outcome{};
   note_input(s, input, outcome);
+  for (LocalState::Timer& t : s.timers) t.left -= wait;
+  s.now += wait;
   try {
     run(process, before, input, s.now, choices);
     for (const Effect& e : step_.effects) carry_out(s, e, outcome);
@@ -217,6 +179,10 @@ Outcome Steps::take(std::uint32_t state, const Input& input, Choices& choices) {
   outcome.coins = choices.coins;
   outcome.draws = choices.draws;
   outcome.chance = choices.chance;
+  outcome.huge = choices.huge;
+  outcome.has_read_clock = step_.has_read_clock;
+  outcome.is_late = wait > Duration{};
+  s.new_numbers += choices.new_numbers;
   outcome.state = number_of(std::move(s));
   return outcome;
 }
@@ -228,6 +194,8 @@ void Steps::note_input(LocalState& s, const Input& input, Outcome& outcome) {
   } else if (input.kind == Input::Kind::Request) {
     const WorkloadRequest& r = requests_[index(s.id)][s.requests++];
     s.is_waiting = is_sequential_;
+    EventArena values;
+    sampled_.see(*r.request->type, values.decode(*r.request->type, r.bytes));
     see(outcome, {SeenEvent::Kind::Request, s.id, r.request->type, r.bytes});
   } else if (input.kind == Input::Kind::Timer) {
     const Duration passed = s.timers[input.number].left;
@@ -251,6 +219,7 @@ void Steps::run(Process& process, const LocalState& before, const Input& input, 
   step_.self = deployment_.identity(before.id);
   step_.processes = ids_;
   step_.now = now;
+  step_.has_read_clock = false;
   step_.chooser = &choices;
   step_.signatures = &signatures_;
   step_.layers = true;
@@ -265,7 +234,7 @@ void Steps::run(Process& process, const LocalState& before, const Input& input, 
     case Input::Kind::Lie: {
       const SentMessage& m = messages_[input.number];
       received_ = input.kind == Input::Kind::Lie ? m.lie : m.wire;
-      return process.receive(step_, deployment_.identity(m.from), received_);
+      return receive_watched(process, step_, deployment_.identity(m.from), received_);
     }
     case Input::Kind::Timer:
       return process.wake(step_, before.timers[input.number].wire);
@@ -307,6 +276,7 @@ void Steps::check_times(const LocalState& before, const Input& input, Choices& c
 }
 
 void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
+  if (e.type != nullptr && e.value != nullptr) sampled_.see(*e.type, e.value);
   switch (e.kind) {
     case Effect::Kind::Send:
       return send(s.id, e, outcome);
@@ -316,7 +286,7 @@ void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
       return;
     }
     case Effect::Kind::Indication:
-      s.is_waiting = false;
+      if (e.module->algorithm().port->is_answer(e.type->id)) s.is_waiting = false;
       return see(outcome, {SeenEvent::Kind::Indication, s.id, e.type, bytes_of_event(e)});
     case Effect::Kind::LayerRequest:
     case Effect::Kind::LayerIndication: {
@@ -326,7 +296,9 @@ void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
       return;
     }
     case Effect::Kind::Unreadable:
-      if (!deployment_.has_liars()) see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr, std::string(step_.text(e))});
+      if (deployment_.has_liars()) return;
+      see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr,
+                    explain_unlisted(e, deployment_).value_or(std::string(step_.text(e)))});
       return;
     default:
       return;
@@ -346,36 +318,6 @@ void Steps::send(ProcessId from, const Effect& e, Outcome& outcome) {
 
 void Steps::see(Outcome& outcome, SeenEvent event) {
   if (!is_liar(event.process)) outcome.seen.push_back(histories_.number_of(event));
-}
-
-// ---- a search that was interrupted -------------------------------------------------------------------
-
-void Steps::save(SavedFile& file) const {
-  file.write(std::uint64_t{states_.size()});
-  for (const LocalState& s : states_) file.write_text(codec::encode(s));
-  file.write_text(codec::encode(messages_));
-  file.write_text(codec::encode(coins_));
-  file.write_text(codec::encode(has_skipped_numbers_));
-  file.write(std::uint64_t{outcomes_.size()});
-  steps_.each([&](std::uint64_t key, std::uint32_t) { file.write(key); });
-}
-
-void Steps::load(SavedFile& file) {
-  const auto read = [&]<class T>(T value) {
-    if (!codec::read(file.read_text(), value)) throw std::runtime_error("the file of the search is damaged");
-    return value;
-  };
-  std::uint64_t count = 0;
-  for (file.read(count); count > 0; --count) number_of(read(LocalState{}));
-  for (const SentMessage& m : read(std::vector<SentMessage>{})) number_of(m);
-  coins_ = read(decltype(coins_){});
-  has_skipped_numbers_ = read(false);
-  for (file.read(count); count > 0; --count) {  // may_repeat() needs all steps
-    std::uint64_t key = 0;
-    file.read(key);
-    const auto [state, input] = step_of(key);
-    outcomes(state, input);
-  }
 }
 
 }  // namespace faultline

@@ -39,7 +39,8 @@ template <bool has_lists> struct TransactionWorkload {
   static Param<std::string> isolation() {
     return {has_lists ? "strict-serializable" : "read-committed",
             "The isolation level that the program promises: read-uncommitted, read-committed, snapshot-isolation, "
-            "serializable, session-serializable or strict-serializable."};
+            "repeatable-read, serializable, session-serializable or strict-serializable. The first three may have the "
+            "prefix strong-session- (the order of each client counts) or strong- (real time counts)."};
   }
   static std::optional<std::string> problem_of(const std::string& level) {
     if (history::isolation_named(level)) return {};
@@ -89,7 +90,7 @@ template <bool has_lists> struct TransactionWorkload {
 
   /// The client looks for what it has written, because a store that keeps nothing has no anomaly at the weak levels.
   bool wants_probe() const { return written_key && !has_read_from_others; }
-  std::string body_of(const Probe&) const {
+  std::string body_of(const NodeProbe&) const {
     return "\"type\":\"txn\",\"txn\":[[\"r\"," + std::to_string(written_key.value_or(0)) + ",null]]";
   }
   /// Returns whether the next probe should follow at once.
@@ -143,9 +144,11 @@ class IsolationChecker final : public Checker {
     Tally tally;
     judge_visible(tally, run);
     if (history_.operations.empty()) return tally;
-    const auto result = history::isolated(history_, *history()->model, *history::isolation_named(promised_.isolation));
+    const auto result = history::isolated(history_, *history()->model, *history::isolation_named(promised_.isolation),
+                                          {.steps = run.most_search});
     tally.judged("ISOLATED", result.judged);
-    if (result.verdict == Verdict::Inconclusive) tally.open("ISOLATED", Reason::NoProgress, [&] { return result.why; });
+    const Reason reason = result.judged == 0 ? Reason::NoProgress : Reason::Undecided;
+    if (result.verdict == Verdict::Inconclusive) tally.open("ISOLATED", reason, [&] { return result.why; });
     if (result.verdict != Verdict::Violated) return tally;
     const history::Anomaly& anomaly = result.anomalies.front();
     std::uint64_t record = 0;

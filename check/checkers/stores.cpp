@@ -1,4 +1,10 @@
-// The checker of key-value stores that are eventually consistent: RESP and NOCREATE, from what clients see.
+// The checker of key-value stores that are eventually consistent: RESP, NOCREATE and VISIBLE, from what clients see.
+//
+// A get *misses* a put if all that it returns was answered before the put began. VISIBLE looks at the last get of each
+// client and key, and at the puts that had been answered long before it. A delete must remove the texts that its client
+// had put or read before; it may leave others, because it may not have found them.
+#include <set>
+
 #include "check/goals.hpp"
 #include "protocols/storage/ports.hpp"
 
@@ -14,7 +20,10 @@ class StoreChecker final : public Checker {
     else if (auto* e = o.as<EventuallyConsistentStore::Output>()) output(o, e->response);
     else if (o.as<EventuallyConsistentStore::Unavailable>()) end(o.process);
   }
-  void crash(ProcessId p, Time) override { open_[index(p)].reset(); }
+  void crash(ProcessId p, Time) override {
+    open_[index(p)].reset();
+    for (auto& [_, key] : keys_) key.known.erase(p);
+  }
 
   Tally finish(const RunFacts& run) override {
     Goals goals(tally_, run, "RESP");
@@ -25,6 +34,7 @@ class StoreChecker final : public Checker {
               "never-answered", "{} was never answered to {}, asked at {}", {r.process, show(r.command), r.at}};
         });
     goals.close("no correct process asked for anything");
+    judge_visible(run);
     return std::move(tally_);
   }
 
@@ -36,26 +46,148 @@ class StoreChecker final : public Checker {
     Payload command;
     bool is_answered = false;
   };
+  /// The puts of one text, or the deletes of a key.
+  struct Writes {
+    std::uint64_t count = 0, unanswered = 0;
+    Time answered = Time::min();  // the last one
+    Time end() const { return unanswered > 0 ? Time::max() : answered; }
+  };
+  /// A put of the text, or a delete that must remove it.
+  struct Write {
+    ProcessId process;
+    std::string text;
+    Time began, answered;
+    bool is_delete = false;
+  };
+  struct Get {
+    Time began;
+    std::uint64_t record;
+    Time newest;                     // the latest end of a put whose text it returned, or of a delete
+    std::optional<Write> ignored{};  // the first delete of a text that it returned
+  };
+  struct Key {
+    std::map<std::string, Writes> texts;
+    Writes deletes;
+    std::vector<Write> puts;  // that were answered, without those that began before an earlier one in this list
+    std::map<ProcessId, Get> last_gets;
+    std::map<ProcessId, std::set<std::string>> known;  // what each client has put or read since its last delete
+    std::map<std::string, Write> deleted;              // by text
+
+    /// Of the puts that were answered before that time, the one that began last. Null if there is none.
+    const Write* put_before(Time t) const {
+      const auto after = std::ranges::lower_bound(puts, t, {}, &Write::answered);
+      return after == puts.begin() ? nullptr : &*std::prev(after);
+    }
+    /// The write that the get has missed, although it and the last fault were `age` old. Null if there is none.
+    const Write* missed_by(const Get& get, Duration age, const RunFacts& run) const {
+      if (run.last_disturbance >= get.began - age) return nullptr;
+      if (get.ignored && get.ignored->answered < get.began - age) return &*get.ignored;
+      const Write* put = put_before(get.began - age);
+      return put && get.newest < put->began ? put : nullptr;
+    }
+  };
+
+  Writes* writes_of(const Payload& command) {
+    if (const auto put = command.as<KeyValue::Put>()) return &keys_[put->key].texts[put->value];
+    const auto deletion = command.as<EventuallyConsistentStore::Delete>();
+    return deletion ? &keys_[deletion->key].deletes : nullptr;
+  }
 
   void execute(const Observation& o, const Payload& command) {
-    if (const auto put = command.as<KeyValue::Put>()) put_[put->key].insert(put->value);
+    if (Writes* writes = writes_of(command)) {
+      ++writes->count;
+      ++writes->unanswered;
+    }
     open_[index(o.process)] = requests_.size();
     requests_.push_back({.process = o.process, .at = o.at, .record = o.record, .command = command});
   }
+  /// Is the response of the kind that the command has, or a refusal?
+  static bool is_answer(const Payload& response, const Payload& command) {
+    const auto done = response.as<Done>();
+    if (command.is<KeyValue::Get>()) return done ? !done->done : response.is<Siblings>();
+    return done || !(command.is<KeyValue::Put>() || command.is<EventuallyConsistentStore::Delete>());
+  }
   void output(const Observation& o, const Payload& response) {
     const auto request = open_[index(o.process)];
+    if (!request || !is_answer(response, requests_[*request].command)) return;
     end(o.process);
-    const auto get = request ? requests_[*request].command.as<KeyValue::Get>() : std::nullopt;
+    if (const auto done = response.as<Done>(); done && done->done) written(o, requests_[*request]);
+    const auto get = requests_[*request].command.as<KeyValue::Get>();
     const auto siblings = response.as<Siblings>();
     if (!get || !siblings) return;
+    got(o, requests_[*request], get->key, *siblings);
     tally_.judged("NOCREATE");
     for (const std::string& text : siblings->texts)
-      if (!put_[get->key].contains(text))
+      if (!keys_[get->key].texts.contains(text))
         tally_.broken("NOCREATE", o.record, [&] {
           return Violation{"got-but-not-put",
                            "{} got {} under {} at {}, which nobody had put there",
                            {o.process, show(KeyValue::Value{text}), get->key, o.at}};
         });
+  }
+  void written(const Observation& o, const Request& request) {
+    if (Writes* writes = writes_of(request.command)) *writes = {writes->count, writes->unanswered - 1, o.at};
+    if (const auto deletion = request.command.as<EventuallyConsistentStore::Delete>()) {
+      Key& key = keys_[deletion->key];
+      for (const std::string& text : std::exchange(key.known[o.process], {}))
+        key.deleted.try_emplace(text, Write{o.process, text, request.at, o.at, true});
+    }
+    const auto put = request.command.as<KeyValue::Put>();
+    if (!put) return;
+    keys_[put->key].known[o.process].insert(put->value);
+    std::vector<Write>& puts = keys_[put->key].puts;
+    if (puts.empty() || puts.back().began <= request.at) puts.push_back({o.process, put->value, request.at, o.at});
+  }
+  void got(const Observation& o, const Request& request, const std::string& name, const Siblings& siblings) {
+    Key& key = keys_[name];
+    Get get{request.at, o.record, key.deletes.end()};
+    for (const std::string& text : siblings.texts) {
+      if (!key.texts.contains(text)) continue;
+      get.newest = std::max(get.newest, key.texts[text].end());
+      key.known[o.process].insert(text);
+      const auto deletion = key.deleted.find(text);
+      if (deletion == key.deleted.end() || key.texts[text].count > 1) continue;  // the delete may mean another put
+      if (!get.ignored || deletion->second.answered < get.ignored->answered) get.ignored = deletion->second;
+    }
+    key.last_gets.insert_or_assign(o.process, get);
+    const Write* put = key.put_before(request.at);
+    if (put && get.newest < put->began) {
+      if (!first_miss_) first_miss_ = missed(o.process, name, get, *put);
+    } else if (!siblings.texts.empty()) tally_.judged("VISIBLE");
+  }
+  static Violation missed(ProcessId p, const std::string& name, const Get& get, const Write& write) {
+    const std::vector<Detail> values{p, name, get.began, write.text, write.process, write.answered};
+    if (write.is_delete)
+      return {"never-deleted", "{} read {} at {}, and got the text {} that {} had deleted at {}", values};
+    return {"never-visible", "{} read {} at {}, and missed the text {} that {} had put there at {}", values};
+  }
+  /// One get proves that a put stays hidden only if nothing hinders it: a store may answer with what it can reach.
+  static bool is_unhindered(const RunFacts& run) {
+    const Duration round_trip = 2 * (run.worst_delay_since_disturbance + run.worst_stall);
+    const bool is_fast = run.shortest_timer == Duration{} || round_trip < run.shortest_timer;
+    return faulty(run) == 0 && run.lossless_since_disturbance && is_fast;
+  }
+  void judge_visible(const RunFacts& run) {
+    if (first_miss_ && tally_.times_judged("VISIBLE") == 0)
+      tally_.open("VISIBLE", Reason::NoProgress,
+                  [&] { return "no get returned the last put before it: " + first_miss_->sentence(); });
+    // A put that is hidden for a few time-outs is suspect. Only one that is hidden for a part of the run is lost.
+    const auto times = static_cast<std::int64_t>(tries(run));
+    const Duration soon = std::max(times * std::min(run.longest_timer, patience(run) / times), 10 * run.worst_delay);
+    const Duration late = std::max(patience(run), (run.end.time_since_epoch() - run.extension) / 5);
+    for (const auto& [name, key] : keys_) {
+      for (const auto& [process, get] : key.last_gets) {
+        const Write* lost = key.missed_by(get, late, run);
+        const Write* put = lost ? lost : key.missed_by(get, soon, run);
+        if (!put) continue;
+        const Violation violation = missed(process, name, get, *put);
+        tally_.judged("VISIBLE");
+        // If a cut is left, the tally excuses the violation, and names the broken assumption.
+        if (lost && (is_unhindered(run) || !run.fair)) tally_.broken("VISIBLE", get.record, [&] { return violation; });
+        else
+          tally_.open("VISIBLE", Reason::TooShort, [&] { return violation.sentence() + "; a later get may find it"; });
+      }
+    }
   }
   void end(ProcessId p) {
     if (auto& request = open_[index(p)]) requests_[*request].is_answered = true;
@@ -64,7 +196,8 @@ class StoreChecker final : public Checker {
 
   std::vector<std::optional<std::size_t>> open_;  // by process: its request without an answer
   std::vector<Request> requests_;
-  std::map<std::string, std::set<std::string>> put_;  // the texts that clients have put, by key
+  std::map<std::string, Key> keys_;
+  std::optional<Violation> first_miss_;  // the first get that missed a put, however young the put was
   Tally tally_;
 };
 

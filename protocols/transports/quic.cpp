@@ -13,12 +13,15 @@
 //   which packet has arrived, and gives a right measurement of the round trip.
 // - A packet is lost if a packet was acknowledged that was sent three packets later, or 9/8 of a round trip later.
 // - If no acknowledgement comes, the sender probes with its oldest message. The probe time-out doubles each time.
+// - With an `idle_timeout`, a process that hears nothing for so long forgets the connection, and sends no word of it
+//   (RFC 9000, section 10.1). If messages were not acknowledged, it indicates Disconnected, and TP1 may not hold. With
+//   `known_peers`, a process that has forgotten a connection may deliver a late copy of its first messages again.
+// - Shortly before an idle connection ends, a sender tests it before it sends a message (section 10.1.1).
 //
 // Differences from the RFCs:
 // - A packet has one message. So a long message is lost as a whole.
 // - Each packet is acknowledged at once, in a message of its own.
 // - There is no limit on the number of streams, no flow control, and no persistent congestion.
-// - A connection that is idle is not closed.
 #include "protocols/transports/congestion_window.hpp"
 #include "protocols/transports/connection.hpp"
 #include "protocols/transports/number_ranges.hpp"
@@ -40,8 +43,10 @@ struct Quic {
       .steps = "3",
       .needs = Needs::Fair | Needs::Stop,
       .outside = {{.without = {Assumption::Stop}, .why = "a process that restarts resets its old connections"}},
-      .summary = "Many streams for each pair of processes. A lost packet delays only the messages of its stream."};
+      .summary = "Many streams for each pair of processes. A lost packet delays only the messages of its stream.",
+      .sends_windows = true};
 
+  /// Opens a connection, or tests an idle one.
   struct Hello {
     ConnectionIds ids;
     std::uint64_t packet;
@@ -61,8 +66,12 @@ struct Quic {
     ProcessId peer;
     std::uint64_t connection, number;
   };
+  struct Idle {
+    ProcessId peer;
+    std::uint64_t connection;
+  };
   using Messages = types<Hello, Data, Ack, Reset, Challenge>;
-  using Timers = types<Alarm>;
+  using Timers = types<Alarm, Idle>;
 
   struct Frame {
     std::optional<std::uint64_t> stream;
@@ -78,9 +87,20 @@ struct Quic {
     std::uint64_t delivered = 0;
     std::map<std::uint64_t, Payload> early;
   };
+  /// What has come from the other process.
+  struct Incoming {
+    NumberRanges packets;
+    std::map<std::uint64_t, Stream> streams;
+    NumberRanges without_stream;  // messages that were delivered
+  };
+  /// Only with an idle time-out.
+  struct Silence {
+    std::optional<Time> since;  // the last packet from the other process, or the first packet to it since then
+    bool has_sent = false;      // since the last packet from the other process
+    bool is_testing = false;    // messages wait for the next packet from the other process
+  };
   struct Connection {
     ConnectionIds ids;
-    // to the other process
     std::uint64_t last_frame = 0, last_packet = 0;
     std::map<std::optional<std::uint64_t>, std::uint64_t> written;  // the last number in each stream
     std::map<std::uint64_t, Frame> frames;                          // not yet acknowledged
@@ -92,34 +112,79 @@ struct Quic {
     RoundTrip round_trip;
     Duration probe_timeout{};  // PTO, doubled for each probe without an answer
     std::uint64_t alarm = 0;   // the number of the last timer; older ones have no effect
-    // from the other process
-    NumberRanges received;  // packets
-    std::map<std::uint64_t, Stream> streams;
-    NumberRanges without_stream;  // messages that were delivered
+    Incoming incoming;
+    Silence silence;
   };
 
   Param<Duration> initial_round_trip{333ms, "The round trip that is assumed before one was measured, above 0."};
   Param<bool> known_peers{false,
                           "Whether the processes know each other from before the run. Then the first messages need no "
                           "handshake, but a process that restarts may deliver them again."};
+  Param<Duration> idle_timeout{0s,
+                               "A connection ends if nothing arrives for this time, but at least for three probe "
+                               "time-outs. The sender is told if messages were not acknowledged. 0: it never ends."};
   std::map<ProcessId, Connection> connections;
 
   void on(Context& tp, const Transport::Send& e) {
     if (e.to == tp.self()) return tp.trigger(Transport::Deliver{e.to, e.stream, e.message});
     const auto [at, is_new] = connections.try_emplace(e.to);
     Connection& c = at->second;
+    if (may_end_soon(tp, c)) {
+      c.silence.is_testing = true;
+      send_packet(tp, e.to, c, 0);
+    }
     c.frames.emplace(++c.last_frame, Frame{e.stream, ++c.written[e.stream], e.message});
     c.to_send.insert(c.last_frame);
     if (is_new) {
-      c.ids.own = tp.random(std::uint64_t{1} << 32);
+      c.ids.own = tp.random_id();
       if (!*known_peers) send_packet(tp, e.to, c, 0);
     }
     send_frames(tp, e.to, c);
   }
 
+  // ---- idle connections
+  /// Returns the connection of a packet that has arrived, or null.
+  Connection* find(Context& tp, ProcessId from, const ConnectionIds& ids) {
+    Connection* const c = find_connection(tp, connections, from, ids);
+    if (!c) return nullptr;
+    restart_idle_time(tp, from, *c, false);
+    c->silence.is_testing = false;
+    return c;
+  }
+  void restart_idle_time(Context& tp, ProcessId peer, Connection& c, bool has_sent) {
+    if (*idle_timeout <= Duration{}) return;
+    if (!c.silence.since) tp.set_timer(idle_timeout, Idle{peer, c.ids.own});
+    c.silence.since = tp.now();
+    c.silence.has_sent = has_sent;
+  }
+  Duration first_probe_timeout(const Connection& c) const {
+    return c.round_trip.smoothed > Duration{} ? c.round_trip.timeout() : 3 * *initial_round_trip;
+  }
+  /// Could the other process forget this idle connection before a new message arrives? The message would be lost.
+  bool may_end_soon(Context& tp, const Connection& c) const {
+    if (!c.silence.since || !c.frames.empty()) return false;
+    return tp.now() - *c.silence.since >= *idle_timeout - std::min(first_probe_timeout(c), *idle_timeout / 2);
+  }
+  void on(Context& tp, const Idle& t) {
+    const auto known = connections.find(t.peer);
+    if (known == connections.end() || known->second.ids.own != t.connection) return;
+    const Connection& c = known->second;
+    const Duration idle = tp.now() - c.silence.since.value_or(tp.now());
+    const Duration left = std::max(*idle_timeout, 3 * first_probe_timeout(c)) - idle;
+    if (left > Duration{}) return tp.set_timer(left, t);
+    tp.note("the connection to process " + std::to_string(index(t.peer)) +
+            " has timed out; messages given up: " + std::to_string(c.frames.size()));
+    tell_of_losses(tp, t.peer, c.frames.size());
+    connections.erase(known);
+  }
+  /// Without an idle time-out, only a restart ends a connection, and that is outside the model.
+  void tell_of_losses(Context& tp, ProcessId peer, std::uint64_t given_up) const {
+    if (*idle_timeout > Duration{} && given_up > 0) tp.trigger(Transport::Disconnected{peer, given_up});
+  }
+
   // ---- resets
   void on(Context& tp, ProcessId from, const Challenge& m) {
-    if (find_connection(tp, connections, from, m.ids)) return;
+    if (find(tp, from, m.ids)) return;
     const auto known = connections.find(from);
     if (known != connections.end() && !known->second.ids.peer) send_packet(tp, from, known->second, 0);
   }
@@ -129,17 +194,22 @@ struct Quic {
     if (known == connections.end() || known->second.ids.own != m.connection) return;
     const Connection old = std::move(known->second);
     connections.erase(known);
-    for (const auto& [_, frame] : old.frames)
-      if (!frame.was_sent) on(tp, Transport::Send{from, frame.stream, frame.message});
+    std::uint64_t given_up = 0;
+    for (const auto& [_, frame] : old.frames) {
+      if (frame.was_sent) ++given_up;
+      else on(tp, Transport::Send{from, frame.stream, frame.message});
+    }
+    tell_of_losses(tp, from, given_up);
   }
 
   // ---- sending
   void send_frames(Context& tp, ProcessId to, Connection& c) {
-    if (!c.ids.peer && !*known_peers) return;
+    if ((!c.ids.peer && !*known_peers) || c.silence.is_testing) return;
     while (!c.to_send.empty() && c.in_flight.size() < c.window.size) send_packet(tp, to, c, *c.to_send.begin());
   }
   /// Sends a packet with that frame, or a Hello if it is 0.
   void send_packet(Context& tp, ProcessId to, Connection& c, std::uint64_t frame) {
+    if (!c.silence.has_sent) restart_idle_time(tp, to, c, true);
     c.in_flight.emplace(++c.last_packet, Packet{tp.now(), frame});
     if (frame == 0) {
       tp.send(to, Hello{c.ids, c.last_packet});
@@ -152,7 +222,7 @@ struct Quic {
     set_alarm(tp, to, c);
   }
   void on(Context& tp, ProcessId from, const Ack& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (!c) return;
     const std::uint64_t in_flight = c->in_flight.size();
     std::uint64_t arrived = 0;
@@ -230,14 +300,14 @@ struct Quic {
 
   // ---- receiving
   void on(Context& tp, ProcessId from, const Hello& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (c) acknowledge(tp, from, *c, m.packet);
   }
   void on(Context& tp, ProcessId from, const Data& m) {
-    Connection* const c = find_connection(tp, connections, from, m.ids);
+    Connection* const c = find(tp, from, m.ids);
     if (!c) return;
-    if (m.stream) receive(tp, from, c->streams[*m.stream], m);
-    else if (c->without_stream.insert(m.number)) tp.trigger(Transport::Deliver{from, {}, m.message});
+    if (m.stream) receive(tp, from, c->incoming.streams[*m.stream], m);
+    else if (c->incoming.without_stream.insert(m.number)) tp.trigger(Transport::Deliver{from, {}, m.message});
     acknowledge(tp, from, *c, m.packet);
   }
   static void receive(Context& tp, ProcessId from, Stream& stream, const Data& m) {
@@ -251,14 +321,17 @@ struct Quic {
   /// The numbers of lost packets are never used again, so only the last ranges are kept.
   void acknowledge(Context& tp, ProcessId from, Connection& c, std::uint64_t packet) {
     constexpr std::size_t most_ranges = 32;
-    c.received.insert(packet);
-    if (c.received.ranges.size() > most_ranges) c.received.ranges.erase(c.received.ranges.begin());
-    tp.send(from, Ack{c.ids, c.received});
+    c.incoming.packets.insert(packet);
+    if (c.incoming.packets.ranges.size() > most_ranges)
+      c.incoming.packets.ranges.erase(c.incoming.packets.ranges.begin());
+    tp.send(from, Ack{c.ids, c.incoming.packets});
     send_frames(tp, from, c);  // if the answer to the Hello was lost, this packet stands for it
   }
 
   std::optional<std::string> problem(std::uint32_t) const {
     if (*initial_round_trip <= Duration{}) return "Quic.initial_round_trip is 0; allowed is more than that";
+    if (*idle_timeout < Duration{})
+      return "Quic.idle_timeout is " + json::to_text(*idle_timeout) + "; allowed is 0 or more";
     return {};
   }
 };

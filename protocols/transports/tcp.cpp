@@ -43,7 +43,8 @@ struct Tcp {
       .steps = "3",
       .needs = Needs::Fair | Needs::Stop,
       .outside = {{.without = {Assumption::Stop}, .why = "a process that restarts resets its old connections"}},
-      .summary = "One ordered stream for each pair of processes. A lost segment delays all messages after it."};
+      .summary = "One ordered stream for each pair of processes. A lost segment delays all messages after it.",
+      .sends_windows = true};
 
   /// Opens a connection (SYN), or answers that (SYN and ACK).
   struct Open {
@@ -133,7 +134,7 @@ struct Tcp {
     return c;
   }
   void open(Context& tp, ProcessId to, Connection& c) {
-    c.ids = {tp.random(std::uint64_t{1} << 32), {}};
+    c.ids = {tp.random_id(), {}};
     c.handshake.begun = tp.now();
     tp.send(to, Open{c.ids});
     start_timer(tp, to, c);

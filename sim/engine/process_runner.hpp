@@ -53,7 +53,7 @@ class ProcessRunner {
   void set_condition(ProcessId, const ProcessCondition&, RecordId cause);
   void set_clock_forward(ProcessId, Duration by);
   std::uint32_t flip_disk_bits(ProcessId, std::uint32_t count, Draws);  ///< returns how many bits it flipped
-  void wipe_disk(ProcessId);
+  bool wipe_disk(ProcessId);                                            ///< returns false if it was empty
 
   // ---- the state of a process
   const Process& process(ProcessId p) const { return at(p).process; }
@@ -69,6 +69,8 @@ class ProcessRunner {
   /// Calls `visit` for each event that waits because the process is busy. `since` is the time at which it began to
   /// wait.
   void each_waiting(ProcessId, const std::function<void(Time since)>& visit) const;
+  /// Calls `visit` for each event that waits because the process is busy or paused.
+  void each_in_inbox(ProcessId, const std::function<void(const Event&)>& visit) const;
   /// The shortest delay bound that a failure detector relies on, at any process that is up. Nothing without a detector.
   std::optional<Duration> synchrony_bound() const;
   /// Compares the last states if RunOptions::check_determinism is set. Returns false if they differ; the run has then

@@ -4,7 +4,7 @@
 
 #include "sim/core/json.hpp"
 #include "sim/engine/engine.hpp"
-#include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/deploy.hpp"
 
 namespace faultline {
 
@@ -31,8 +31,8 @@ Engine::Engine(const Scenario& s, Deployment d, RunOptions o)
       clients(*this),
       faults(*this),
       order(s.schedule.events.empty() ? nullptr : std::make_unique<EventOrder>(*this)) {
-  if (!ids.empty() && deployment.of(ids.back())->root().algorithm->name == maelstrom_services)
-    network.set_services(ids.back());
+  network.adapt_to_transports(deployment);
+  network.set_services(process_of_services(s));
 }
 
 void Engine::end(EndReason reason) {
@@ -47,7 +47,9 @@ void Engine::end(EndReason reason) {
 
 void Engine::fail(ProcessId p, RecordId cause, FailureCode code, std::string_view what) {
   failure_code = std::move(code);
-  failure = p == nobody ? std::string(what) : "process " + std::to_string(index(p)) + ": " + std::string(what);
+  const bool is_crash = failure_code.kind == FailureKind::Crash;
+  const std::string when = is_crash ? " at " + json::to_text(scheduler.now().time_since_epoch()) : "";
+  failure = p == nobody ? std::string(what) : "process " + std::to_string(index(p)) + when + ": " + std::string(what);
   scheduler.record({.at = scheduler.now(), .cause = cause, .kind = Kind::Failure, .process = p, .body = what});
   end(EndReason::Failed);
 }
@@ -154,6 +156,12 @@ std::uint64_t Simulator::digest() const { return engine_->scheduler.chains().dig
 std::uint32_t Simulator::processes() const { return static_cast<std::uint32_t>(engine_->ids.size()); }
 const Process& Simulator::process(ProcessId p) const { return engine_->processes.process(p); }
 bool Simulator::is_up(ProcessId p) const { return engine_->processes.is_up(p); }
+bool Simulator::is_cut(ProcessId from, ProcessId to) const {
+  return static_cast<bool>(engine_->network.cut_between(from, to));
+}
+void Simulator::each_held_request(const std::function<void(const Record&)>& visit) const {
+  engine_->clients.each_held_request(visit);
+}
 const std::string& Simulator::failure() const { return engine_->failure; }
 const FailureCode& Simulator::failure_code() const { return engine_->failure_code; }
 std::vector<FaultReport> Simulator::faults() const { return engine_->faults.reports(); }

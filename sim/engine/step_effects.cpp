@@ -1,6 +1,7 @@
 // Carries out the effects of a step: stores, messages, timers and indications.
 #include "sim/engine/engine.hpp"
 #include "sim/engine/process_runner.hpp"
+#include "sim/process/unlisted.hpp"
 
 namespace faultline {
 
@@ -38,6 +39,9 @@ void ProcessRunner::release_effects(SimulatedProcess& p, const Step& step, const
                                   .process = p.id,
                                   .path = e.module->path(),
                                   .body = step.text(e)});
+        if (e.kind == Effect::Kind::Note || engine_.facts.known.corrupted > 0 || engine_.options.environment) break;
+        if (const auto mistake = explain_unlisted(e, engine_.deployment))
+          return engine_.fail(p.id, cause.id, std::logic_error(*mistake));
         break;
       case Effect::Kind::Store:
         break;  // store() has done it
@@ -55,7 +59,7 @@ void ProcessRunner::indicate(SimulatedProcess& p, const Effect& e, RecordId caus
       {.at = now, .cause = cause, .kind = Kind::Indication, .process = p.id, .type = e.type->id, .body = indication_});
   if (engine_.options.observer)
     engine_.options.observer->observe({now, number, p.id, e.module, false, e.type, e.value});
-  engine_.clients.note_answer(p.id);
+  if (e.module->algorithm().port->is_answer(e.type->id)) engine_.clients.note_answer(p.id);
 }
 
 void ProcessRunner::set_timer(SimulatedProcess& p, const Step& step, const Effect& e, RecordId cause) {

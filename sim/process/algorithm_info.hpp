@@ -16,17 +16,18 @@ namespace faultline {
 /// is a set of bits.
 enum class Needs : std::uint32_t {
   None = 0,
-  Fair = 1,         ///< no link between correct processes loses every message
-  Synchrony = 2,    ///< no delay and no stall is longer than the bound that the failure detector was set for
-  Gst = 4,          ///< `Synchrony` holds from some time before the end on
-  Majority = 8,     ///< fewer than half of the processes are faulty
-  OneCorrect = 16,  ///< at least one process is correct
-  Recovery = 32,    ///< a process that recovers stays up in the end, and disks lose nothing
-  Lossless = 64,    ///< no message between correct processes is lost (links that do not repeat messages)
-  Stop = 128,       ///< a crashed process never restarts; the judge needs it in every model but fail-recovery
-  Luck = 256,       ///< no event was left at the end, so a random choice had all the time that it may need
-  Tolerated = 512,  ///< no more processes are faulty than `tolerates` says, where this is not simply half of them
-  Honest = 1024,    ///< no more processes lie than `liars` says; the judge needs it in every model
+  Fair = 1,              ///< no link between correct processes loses every message
+  Synchrony = 2,         ///< no delay and no stall is longer than the bound that the failure detector was set for
+  Gst = 4,               ///< `Synchrony` holds from some time before the end on
+  Majority = 8,          ///< fewer than half of the processes are faulty
+  OneCorrect = 16,       ///< at least one process is correct
+  Recovery = 32,         ///< a process that recovers stays up in the end, and disks lose nothing
+  Lossless = 64,         ///< no message between correct processes is lost (links that do not repeat messages)
+  Stop = 128,            ///< a crashed process never restarts; the judge needs it in every model but fail-recovery
+  Luck = 256,            ///< no event was left at the end, so a random choice had all the time that it may need
+  Tolerated = 512,       ///< no more processes are faulty than `tolerates` says, where this is not simply half of them
+  Honest = 1024,         ///< no more processes lie than `liars` says; the judge needs it in every model
+  BlindSchedule = 2048,  ///< the order of the messages does not depend on what a common coin has shown
 };
 constexpr Needs operator|(Needs a, Needs b) { return Needs(std::uint32_t(a) | std::uint32_t(b)); }
 constexpr Needs operator&(Needs a, Needs b) { return Needs(std::uint32_t(a) & std::uint32_t(b)); }
@@ -82,6 +83,9 @@ struct About {
   Needs needs{};               ///< for its liveness properties
   BrokenModels outside{};      ///< what happens outside its system model
   std::string_view summary{};  ///< what it does and guarantees, in a sentence or two
+  /// It sends a window of messages at once, and takes another order of their arrival for losses. The network then keeps
+  /// the order of the messages of a link that arrive at the same time.
+  bool sends_windows = false;
 };
 
 enum class PropertyKind : std::uint8_t { Safety, Liveness };
@@ -149,6 +153,15 @@ struct PortInfo {
   Usage usage = Usage::Free;
   /// Its checker compares what each process has seen, but not the order of events at different processes.
   bool is_judged_by_process = false;
+  /// The indications that end the wait of a client, if the port lists its `Answers`. Empty: each indication does.
+  std::span<const Type* const> answers{};
+
+  /// Does an indication of the type with this id answer a request?
+  bool is_answer(std::uint32_t indication) const {
+    for (const Type* answer : answers)
+      if (answer->id == indication) return true;
+    return answers.empty();
+  }
 };
 
 namespace detail {
@@ -232,6 +245,8 @@ class Catalog {
   std::vector<const Algorithm*> remote_clients() const;
   /// The algorithm of the remote clients of `server`. Returns null if it serves none.
   const Algorithm* client_of(const Algorithm& server) const;
+  /// In order of name, with remote clients and with the algorithms that run a program.
+  std::vector<const Algorithm*> all_algorithms() const;
 
  private:
   std::map<std::string_view, const Algorithm*> algorithms_;

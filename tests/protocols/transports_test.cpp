@@ -7,6 +7,7 @@
 #include "protocols/transports/congestion_window.hpp"
 #include "protocols/transports/number_ranges.hpp"
 #include "protocols/transports/round_trip.hpp"
+#include "sim/engine/simulator.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/transport.hpp"
 #include "tests/protocols/timed_world.hpp"
@@ -100,6 +101,25 @@ TEST_CASE("TCP closes an idle connection, and the next message waits for a new h
   send(world, 2);
   world.run_until(after(2s));
   CHECK(delivered(world).find(2)->second == after(1120ms));
+}
+
+TEST_CASE("a link of constant latency keeps a window in order, so slow start sends 1,270 messages in 7 rounds") {
+  struct Arrivals final : Observer {
+    std::vector<Time> times;
+    void observe(const Observation& o) override {
+      if (o.as<Transport::Deliver>()) times.push_back(o.at);
+    }
+  } arrivals;
+  know_protocols();
+  Scenario s;
+  s.processes.count = 2;
+  s.network.base.latency = Distribution{Constant{50ms}, {}, {}};
+  s.until = Time(1s);
+  Work& work = s.workload.emplace_back();
+  work.by = {p0}, work.to = {p1}, work.count = 1270;
+  Simulator(s, Stack::make(choose(GENERATE("Tcp", "Quic"))), {.observer = &arrivals}).run();
+  REQUIRE(arrivals.times.size() == 1270);
+  CHECK(arrivals.times.back() == after(750ms));  // the handshake, 6 round trips, and one way
 }
 
 TEST_CASE("TCP repeats a segment after three later ones, even if its halved window is full") {

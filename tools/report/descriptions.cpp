@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "check/progress.hpp"
 #include "sim/process/default_algorithm.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/scenario_schema.hpp"
@@ -71,7 +72,8 @@ std::vector<std::string> in_words(Needs needs) {
       {Needs::Recovery, "a restarted process stays up in the end, and disks lose nothing"},
       {Needs::Lossless, "nothing between correct processes is lost"},
       {Needs::Stop, "who crashes stays down"},
-      {Needs::Luck, "the run goes on until it comes to rest, however long luck takes"}};
+      {Needs::Luck, "the run goes on until it comes to rest, however long luck takes"},
+      {Needs::BlindSchedule, "a blind schedule: the order of the messages does not depend on what a coin has shown"}};
   std::vector<std::string> words;
   for (const auto& [need, sentence] : all)
     if (has(needs, need)) words.emplace_back(sentence);
@@ -178,10 +180,10 @@ std::string algorithm_like(const std::string& name) {
 }
 
 std::vector<std::string> property_names() {
-  std::set<std::string> names;
+  std::set<std::string> names{std::string(progress_property.check)};
   for (const PortInfo* port : catalog().ports())
     for (const Property& p : port->properties) names.emplace(p.check);
-  for (const Algorithm* a : catalog().algorithms())
+  for (const Algorithm* a : catalog().all_algorithms())
     for (const Property& p : a->properties) names.emplace(p.check);
   return {names.begin(), names.end()};
 }
@@ -201,7 +203,8 @@ std::optional<std::string> describe_property(const std::string& name) {
     }
   };
   for (const PortInfo* port : catalog().ports()) add(port->name, port->source, port->properties);
-  for (const Algorithm* a : catalog().algorithms()) add(a->name, a->about.source, a->properties);
+  for (const Algorithm* a : catalog().all_algorithms()) add(a->name, a->about.source, a->properties);
+  add("every port", "docs/verdicts.md", {&progress_property, 1});
   if (ports.empty()) return std::nullopt;
   return dumped({{"kind", "property"}, {"name", check}, {"ports", ports}});
 }

@@ -119,7 +119,7 @@ std::string coverage(const Exploration& e) {
     case SearchEnd::Complete:
       return "all that can be reached";
     case SearchEnd::Wrong:
-      return "until the first violation";
+      return e.violation ? "until the first violation" : "until the first state that may be wrong";
     case SearchEnd::Depth:
       return "not all that can be reached: some runs are longer than --depth";
     case SearchEnd::Memory:
@@ -147,12 +147,20 @@ std::string budget_text(const ExploreOptions& options) {
 }
 
 /// Sentences about the runs that the search has left out.
-std::vector<std::string> limits_of(const Scenario& s, const ExploreOptions& options, const Exploration& e) {
+std::vector<std::string> limits_of(const ExploreOptions& options, const Exploration& e) {
   std::vector<std::string> all;
-  if (std::ranges::any_of(s.faults, [](const Fault& f) { return !std::holds_alternative<LieFault>(f.what); }))
+  if (!e.why_anew.empty()) all.push_back("The search began anew. The saved one is wrong, because " + e.why_anew + ".");
+  if (e.has_new_numbers)
+    all.push_back("No random id came twice, although two draws can be equal with a tiny probability.");
+  if (e.violation && e.has_read_clock && !e.is_found_by_run)
     all.push_back(
-        "The faults of the file were not used. See --crashes, --restarts, --losses, --duplicates and --changes.");
+        "The algorithm reads its clock. In the story below, the clock of a process moves only when one of its timers "
+        "fires. So the violation may need clocks that are wrong, or messages that take no time.");
   if (e.violation) return all;
+  if (e.has_tried_more)
+    all.push_back(
+        "A first search found nothing. This second one tried all values of a random number with up to 1,000, and let "
+        "time pass before each step that reads the clock.");
   if (e.requests > 0)
     all.push_back("The clients made " + counted(e.requests, "request") +
                   ". Values that the file does not give came from its seed.");
@@ -165,7 +173,7 @@ std::vector<std::string> limits_of(const Scenario& s, const ExploreOptions& opti
         "not tried.");
   if (!options.has_luck) all.push_back("All random numbers were 0.");
   if (e.has_skipped_numbers)
-    all.push_back("Of a random number with more than 8 values, only the smallest and the largest were tried.");
+    all.push_back("Of a large random number, only the smallest and the largest value were tried.");
   if (e.endless_runs == EndlessRuns::NeedTime)
     all.push_back(
         "Runs that never end were not judged, because the algorithm relies on a network that is fast in the end. See "
@@ -181,12 +189,26 @@ std::vector<std::string> limits_of(const Scenario& s, const ExploreOptions& opti
   return all;
 }
 
-std::string verdict_on(const std::string& check, const Exploration& e) {
-  if (e.violation && e.violation->check == check) return "violated";
-  const bool is_open = e.liveness.contains(check) && (e.endless_runs != EndlessRuns::Judged || e.violation);
-  if (!e.is_complete() || is_open) return "inconclusive";
-  if (e.excused.contains(check)) return "not promised";
-  return e.judged.at(check) > 0 ? "ok" : "not exercised";
+/// What a verdict "ok" does not go beyond, besides the faults of the budget.
+std::vector<std::string> conditions_of(const ExploreOptions& options, const Exploration& e) {
+  std::vector<std::string> all;
+  if (e.has_seeded_requests) all.push_back("the requests of this seed");
+  if (e.has_reached_limit) all.push_back("the time-outs and draws of the budget");
+  if (!options.has_luck) all.push_back("random numbers that are 0");
+  if (e.has_random_time_outs) all.push_back("the shortest and the longest random time-outs");
+  if (e.has_read_clock) all.push_back("the shortest and the longest waits before the clock is read");
+  return all;
+}
+
+std::string conclusion(const ExploreOptions& options, const Exploration& e, bool is_open) {
+  if (!e.no_progress.empty()) return "no progress: " + readable(e.no_progress);
+  if (!e.gaps.empty()) return "no violation was found, but runs of the file can do what the search has not covered";
+  if (!e.is_complete()) return "the search was not finished, and found no violation";
+  if (!is_ok(e)) return "no property could be judged in all of these schedules";
+  const std::vector<std::string> conditions = conditions_of(options, e);
+  return (is_open ? "no schedule violates safety; liveness is inconclusive"
+                  : "no schedule violates a property that is promised") +
+         (conditions.empty() ? "" : "; only for " + enumerate(conditions));
 }
 
 void print_paragraph(const std::string& text, const Console& console) {
@@ -201,10 +223,7 @@ void print_violation(const Finding& violation, const std::string& file, const Co
 
 }  // namespace
 
-bool is_ok(const Exploration& e) {
-  return !e.violation &&
-         std::ranges::any_of(e.judged, [&](const auto& entry) { return verdict_on(entry.first, e) == "ok"; });
-}
+bool is_ok(const Exploration& e) { return e.is_ok(); }
 
 void print_exploration(const Loaded& loaded, const ExploreOptions& options, const Exploration& e,
                        const std::string& file, const Console& console) {
@@ -219,7 +238,14 @@ void print_exploration(const Loaded& loaded, const ExploreOptions& options, cons
   if (e.is_complete())
     console.out << "  The probability that two states had the same fingerprint is below 1e"
                 << std::ceil(std::log10(e.chance_of_a_miss())) << ".\n";
-  for (const std::string& sentence : limits_of(loaded.scenario, options, e)) print_paragraph(sentence, console);
+  for (const std::string& sentence : limits_of(options, e)) print_paragraph(sentence, console);
+  if (!e.gaps.empty()) console.heading("Not covered");
+  for (const CoverageGap& gap : e.gaps) print_paragraph(gap.text, console);
+  if (e.is_found_by_run) {
+    console.heading("The run of the file with seed " + std::to_string(e.scenario->seed));
+    print_paragraph("It has a violation that the search has not found.", console);
+    return print_violation(*e.violation, file, console);
+  }
   if (e.violation) {
     print_way(e, console);
     if (!e.is_confirmed)
@@ -230,17 +256,13 @@ void print_exploration(const Loaded& loaded, const ExploreOptions& options, cons
   Table table;
   bool is_open = false;
   for (const auto& [check, _] : e.judged) {
-    const std::string verdict = verdict_on(check, e);
+    const std::string verdict(e.verdict_on(check));
     is_open = is_open || verdict == "inconclusive";
     table.row({{verdict, verdict == "ok" ? Style::Good : Style::Doubt}, {check}});
   }
   table.print(console);
   console.out << '\n' << (is_ok(e) ? console.paint(Style::Good, "ok") : console.paint(Style::Doubt, "inconclusive"));
-  if (!e.is_complete()) console.out << ": the search was not finished, and found no violation\n";
-  else if (!is_ok(e)) console.out << ": no property could be judged in all of these schedules\n";
-  else
-    console.out << (is_open ? ": no schedule violates safety; liveness is inconclusive\n"
-                            : ": no schedule violates a property that is promised\n");
+  console.out << ": " << conclusion(options, e, is_open) << '\n';
 }
 
 void print_near_runs(const Loaded& loaded, std::uint32_t changes, const NearRuns& near, const std::string& file,
@@ -278,7 +300,12 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
                       {"complete", e.is_complete()},
                       {"missed", e.chance_of_a_miss()},
                       {"judged", e.judged}};
-  for (const auto& [check, _] : e.judged) out["properties"][check] = verdict_on(check, e);
+  for (const auto& [check, _] : e.judged) out["properties"][check] = e.verdict_on(check);
+  out["only_for"] = conditions_of(options, e);
+  out["not_covered"] = ordered_json::array();
+  for (const CoverageGap& gap : e.gaps) out["not_covered"].push_back(gap.text);
+  if (!e.no_progress.empty()) out["no_progress"] = e.no_progress;
+  if (e.is_found_by_run) out["seed"] = e.scenario->seed;
   if (e.violation) {
     out["violated"] = e.violation->check;
     out["kind"] = e.violation->kind == PropertyKind::Safety ? "safety" : "liveness";
@@ -286,6 +313,7 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
     out["file"] = file;
     out["confirmed"] = e.is_confirmed;
     if (e.repeats_from) out["repeats_from"] = count_told(e.events, *e.repeats_from);
+    out["events"] = ordered_json::array();
     for (const ExploredEvent& event : e.events)
       if (is_worth_telling(event)) out["events"].push_back(sentence(event));
   }
@@ -325,7 +353,8 @@ Scenario with_way(const Exploration& e, const std::string& title) {
   s.name = title + " violates " + e.violation->check;
   s.about = "`faultline explore` has found this run.";
   if (e.repeats_from) s.about += " Its last events can repeat for ever.";
-  if (e.violation->kind == PropertyKind::Safety) s.about += " No shorter one leads to the violation.";
+  if (e.violation->kind == PropertyKind::Safety && !e.is_found_by_run)
+    s.about += " No shorter one leads to the violation.";
   s.about += numbered(e.events);
   if (e.repeats_from)
     s.about += "\nThe events from number " + std::to_string(count_told(e.events, *e.repeats_from) + 1) + " on repeat.";

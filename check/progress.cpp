@@ -1,0 +1,243 @@
+#include "check/progress.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "check/goals.hpp"
+
+namespace faultline {
+namespace {
+
+/// So many failures in a row mean something if a fault lasts, or if nothing was served since the last one.
+constexpr std::uint64_t few_failures = 3;
+/// So many always mean something.
+constexpr std::uint64_t many_failures = 10;
+
+std::map<const Type*, ReadClientEvent>& known_client_events() {
+  static std::map<const Type*, ReadClientEvent> known;
+  return known;
+}
+
+std::string text_of_kind(std::uint32_t kind) {
+  const Type* type = find_type(kind);
+  return type ? std::string(type->name) : "one kind";
+}
+
+/// Is something overdue, and excused only because the algorithm has stated no delay bound, or because it might have
+/// been lucky in a run that is even longer than this extended one?
+bool has_no_excuse_in_run(const Finding& f, const RunFacts& run) {
+  if (f.verdict != Verdict::Inconclusive || !f.violation) return false;
+  if (f.reason == Reason::TooShort) return run.extension > Duration{};
+  return f.broken_assumptions == Needs::Synchrony && !run.bound;
+}
+
+/// How many of the first `members` processes are not correct?
+std::uint32_t count_faulty_members(const RunFacts& run, std::uint32_t members) {
+  std::uint32_t count = 0;
+  for (std::uint32_t p = 0; p < members; ++p) count += !is_correct(run, ProcessId{p});
+  return count;
+}
+
+}  // namespace
+
+void know_client_event(const Type& type, ReadClientEvent read) { known_client_events()[&type] = read; }
+
+ClientEvent client_event_of(const Observation& o) {
+  const auto known = known_client_events().find(o.type);
+  return known == known_client_events().end() ? ClientEvent{} : known->second(o);
+}
+
+bool is_undisturbed(const RunFacts& run) {
+  return run.last_disturbance == Time{} && faulty(run) == 0 && run.fair && run.lossless && run.all_arrived &&
+         run.clocks_true && run.disks_honest;
+}
+
+ServiceProgress::ServiceProgress(const PortInfo& port, std::uint32_t processes, std::uint32_t members)
+    : port_(port),
+      members_(members),
+      has_liveness_(std::ranges::count(port.properties, PropertyKind::Liveness, &Property::kind) > 0),
+      clients_(processes) {
+  const auto& known = known_client_events();
+  for (const auto types : {port.requests, port.answers.empty() ? port.indications : port.answers})
+    events_.insert(events_.end(), types.begin(), types.end());
+  can_refuse_ = std::ranges::any_of(port.indications, [&](const Type* type) { return known.contains(type); });
+}
+
+void ServiceProgress::see(const Observation& o) {
+  if (std::ranges::count(events_, o.type) == 0) return;  // a report of the algorithm, or an event of another port
+  const ClientEvent event = client_event_of(o);
+  if (event.role == ClientEvent::Role::Local && members_ > 1) return;
+  if (o.request) ask(o, event);
+  else answer(o, event.role);
+}
+
+void ServiceProgress::crash(ProcessId p) { clients_[index(p)].waits = false; }
+
+void ServiceProgress::ask(const Observation& o, const ClientEvent& event) {
+  Client& client = clients_[index(o.process)];
+  const Request request{event.command != 0 ? event.command : o.type->id, o.at, o.record};
+  if (!client.first) client.first = request;
+  client.last = request;
+  client.waits = true;
+  if (client.served_after != served_) client.unserved.clear();
+  client.served_after = served_;
+  // A liveness property knows better which requests need no indication, such as those to a crashed process.
+  const bool needs_indication = !has_liveness_ || event.role == ClientEvent::Role::Demand;
+  if (needs_indication && client.unserved.size() < many_failures) client.unserved.push_back(request);
+  ++requests_;
+  last_request_ = o.at;
+}
+
+void ServiceProgress::answer(const Observation& o, ClientEvent::Role role) {
+  Client& client = clients_[index(o.process)];
+  const bool has_waited = std::exchange(client.waits, false);
+  if (role == ClientEvent::Role::Empty) return;
+  const bool is_refusal = role == ClientEvent::Role::Refusal;
+  if (is_refusal) ++refusals_;
+  else {
+    ++served_;
+    last_served_ = o.at;
+    last_record_ = o.record;
+  }
+  // Requests of other ports may overlap, so an answer may come although the last one has been answered.
+  const bool ends_request = has_waited || (client.last && port_.usage != Usage::Sequential);
+  if (can_refuse_ && ends_request) answers_.push_back({o.process, *client.last, o.at, is_refusal});
+}
+
+std::optional<ServiceProgress::Lack> ServiceProgress::nothing_served(const RunFacts& run) const {
+  if (served_ > 0) return {};
+  for (std::uint32_t p = 0; p < clients_.size(); ++p) {
+    if (!clients_[p].first || !is_correct(run, ProcessId{p})) continue;
+    std::string text = requests_ == 1 ? "the only request was not served"
+                                      : "none of the " + std::to_string(requests_) + " requests was served";
+    if (refusals_ > 0) text += "; the service refused or gave up " + std::to_string(refusals_);
+    return Lack{std::move(text), clients_[p].first->record, refusals_ == 0};
+  }
+  return {};
+}
+
+bool ServiceProgress::is_lasting(const Streak& streak, const RunFacts& run) {
+  if (!streak.served) return streak.length >= (is_undisturbed(run) ? 1 : few_failures);
+  const bool has_recovered = *streak.served >= run.last_disturbance;
+  const bool may_have_recovered = streak.after_faults == 0 && faulty(run) == 0 && run.fair;
+  return streak.length >= (has_recovered || may_have_recovered ? many_failures : few_failures);
+}
+
+/// An extension has no new requests, so an overloaded service recovers in it. What it serves then does not count.
+std::optional<ServiceProgress::Lack> ServiceProgress::refused_to_the_end(const RunFacts& run) const {
+  if (refusals_ == 0) return {};
+  const Time end = std::max(run.end - run.extension, last_request_);
+  Streak of_all;
+  std::map<std::uint32_t, Streak> by_kind;
+  std::map<ProcessId, Streak> by_client;
+  for (const Answer& a : answers_) {
+    for (Streak* streak : {&of_all, &by_kind[a.request.kind], &by_client[a.client]}) {
+      if (a.is_refusal) {
+        if (streak->length++ == 0) streak->first = a.request;
+        streak->after_faults += a.request.at >= run.last_disturbance;
+      } else if (a.at <= end || !streak->served) *streak = {.served = a.at};
+    }
+  }
+  const auto lack = [](const Streak& streak, const std::string& which) {
+    const std::string requests = streak.length == 1 ? "request" : std::to_string(streak.length) + " requests";
+    return Lack{
+        "the service refused or gave up the last " + requests + which + ", from " + text_of(streak.first.at) + " on",
+        streak.first.record};
+  };
+  if (is_lasting(of_all, run)) return lack(of_all, "");
+  for (const auto& [kind, streak] : by_kind)
+    if (is_lasting(streak, run)) return lack(streak, " for " + text_of_kind(kind));
+  for (const auto& [client, streak] : by_client)
+    if (run.fair && is_correct(run, client) && streak.after_faults >= many_failures)
+      return lack(streak, " of " + name(client));
+  return {};
+}
+
+std::optional<ServiceProgress::Lack> ServiceProgress::silent_to_the_end(const RunFacts& run) const {
+  std::vector<Request> missing;
+  for (std::uint32_t p = 0; p < clients_.size(); ++p) {
+    if (clients_[p].served_after != served_ || !is_correct(run, ProcessId{p})) continue;
+    for (const Request& request : clients_[p].unserved)
+      if (run.quiescent || run.end - request.at >= patience(run)) missing.push_back(request);
+  }
+  const bool is_fault_lasting = !run.fair || count_faulty_members(run, members_) > run.tolerated;
+  if (missing.size() < (is_fault_lasting ? few_failures : many_failures)) return {};
+  return Lack{"nothing was served after " + text_of(last_served_) + ", although clients went on asking until " +
+                  text_of(last_request_),
+              std::ranges::min(missing, {}, &Request::record).record, true};
+}
+
+std::optional<ServiceProgress::Lack> ServiceProgress::left_waiting(const RunFacts& run) const {
+  for (std::uint32_t p = 0; p < clients_.size(); ++p) {
+    const Client& client = clients_[p];
+    if (!client.waits || !is_correct(run, ProcessId{p}) || !is_missing(run, client.last->at)) continue;
+    return Lack{name(ProcessId{p}) + " has waited for an answer since " + text_of(client.last->at), client.last->record,
+                true};
+  }
+  return {};
+}
+
+/// Properties demand nothing of processes that are down, and do not miss data that nobody reads. So a run in which
+/// nobody is left to notice an outage would be ok.
+std::optional<ServiceProgress::Lack> ServiceProgress::never_seen_again(const RunFacts& run) const {
+  if (served_ == 0 || last_served_ > run.last_disturbance) return {};
+  bool has_client = false, has_lost_client = false, have_all_crashed = true;
+  for (std::uint32_t p = 0; p < clients_.size(); ++p) {
+    if (clients_[p].first) (is_correct(run, ProcessId{p}) ? has_client : has_lost_client) = true;
+    if (p < members_) have_all_crashed = have_all_crashed && !was_always_up(run, ProcessId{p});
+  }
+  const auto lack = [&](const std::string& why) {
+    return Lack{why + ", and nothing was served after " + text_of(last_served_), last_record_};
+  };
+  const std::uint32_t faulty_members = count_faulty_members(run, members_);
+  if (faulty_members == members_) return lack("no process of the service is correct at the end");
+  if (requests_ == 0) return {};
+  if (port_.usage == Usage::Sequential && has_lost_client) {
+    if (faulty_members > run.tolerated) return lack("more processes are faulty than the service tolerates");
+    const bool was_busy = run.last_disturbance - std::max(last_request_, last_served_) < patience(run);
+    if (!has_client && was_busy) return lack("no client is left at the end");
+  }
+  if (have_all_crashed && !run.disks_honest) return lack("all processes have crashed, disks may have lost their data");
+  return {};
+}
+
+std::optional<ServiceProgress::Lack> ServiceProgress::find_lack(const RunFacts& run) const {
+  if (port_.indications.empty()) return {};
+  if (auto lack = nothing_served(run)) return lack;
+  if (auto lack = refused_to_the_end(run)) return lack;
+  if (auto lack = port_.usage == Usage::Sequential ? left_waiting(run) : silent_to_the_end(run)) return lack;
+  return never_seen_again(run);
+}
+
+void ServiceProgress::judge(std::vector<Finding>& findings, const RunFacts& run) const {
+  const auto inner = std::ranges::find_if(findings, [](const Finding& f) { return !f.module.empty(); });
+  if (std::any_of(findings.begin(), inner, [](const Finding& f) { return f.reason == Reason::NoProgress; })) return;
+  const auto overdue =
+      std::find_if(findings.begin(), inner, [&](const Finding& f) { return has_no_excuse_in_run(f, run); });
+  if (served_ == 0 && overdue != inner) {
+    overdue->reason = Reason::NoProgress;
+    overdue->broken_assumptions = Needs::None;
+    overdue->text = overdue->violation->sentence() + ", and nothing was ever served";
+    return;
+  }
+  auto lack = find_lack(run);
+  if (!lack) return;
+  auto finding = std::find_if(findings.begin(), inner, [&](const Finding& f) {
+    return f.port == port_.name && f.kind == PropertyKind::Liveness;
+  });
+  if (finding == inner) {
+    finding = findings.insert(inner, {.port = std::string(port_.name),
+                                      .label = std::string(progress_property.label),
+                                      .check = std::string(progress_property.check),
+                                      .kind = progress_property.kind});
+  } else if (finding->verdict != Verdict::Ok && finding->reason != Reason::NotExercised) {
+    return;
+  }
+  finding->verdict = Verdict::Inconclusive;
+  finding->reason = Reason::NoProgress;
+  finding->text = std::move(lack->text);
+  finding->record = lack->record;
+  finding->needs_time = lack->may_end && run.extension == Duration{};
+}
+
+}  // namespace faultline
