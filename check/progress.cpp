@@ -161,7 +161,8 @@ std::optional<ServiceProgress::Lack> ServiceProgress::silent_to_the_end(const Ru
       if (run.quiescent || run.end - request.at >= patience(run)) missing.push_back(request);
   }
   const bool is_fault_lasting = !run.fair || count_faulty_members(run, members_) > run.tolerated;
-  if (missing.size() < (is_fault_lasting ? few_failures : many_failures)) return {};
+  const std::uint64_t under_fault = has_liveness_ ? 1 : few_failures;  // a port without liveness may lose some
+  if (missing.size() < (is_fault_lasting ? under_fault : many_failures)) return {};
   return Lack{"nothing was served after " + text_of(last_served_) + ", although clients went on asking until " +
                   text_of(last_request_),
               std::ranges::min(missing, {}, &Request::record).record, true};

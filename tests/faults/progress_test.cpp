@@ -121,9 +121,9 @@ TEST_CASE("a log that commits nothing after a fault makes no progress, whatever 
   CHECK(lack_of_progress(raft(R"("target": [0, 1], "for": "500ms")")) == "");
 }
 
-TEST_CASE("a few requests show that a service without a majority makes no progress") {
+TEST_CASE("one request shows that a service without a majority makes no progress") {
   CHECK_THAT(lack_of_progress(R"({"processes": 3, "protocol": "Raft", "until": "20s",
-      "workload": [{"request": "Append", "by": 2, "start": "1s", "every": "1s", "count": 5}],
+      "workload": [{"request": "Append", "by": 2, "start": "1s", "every": "1s", "count": 2}],
       "faults": [{"at": "1500ms", "fault": "crash", "target": [0, 1]}]})"),
              Catch::StartsWith("LOG-CATCHUP: nothing was served after"));
   CHECK_THAT(lack_of_progress(R"({"processes": 3, "protocol": "LogStateMachine", "until": "10s",
