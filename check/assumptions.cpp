@@ -109,10 +109,11 @@ constexpr Needs all_needs[] = {Needs::Fair,       Needs::Synchrony, Needs::Gst, 
 
 }  // namespace
 
-std::size_t faulty(const RunFacts& run) {
+std::size_t faulty(const RunFacts& run) { return faulty_among(run, run.processes); }
+std::size_t faulty_among(const RunFacts& run, std::uint32_t count) {
   std::size_t correct = 0;
-  for (std::uint32_t p = 0; p < run.processes; ++p) correct += is_correct(run, ProcessId{p});
-  return run.processes - correct;
+  for (std::uint32_t p = 0; p < count; ++p) correct += is_correct(run, ProcessId{p});
+  return count - correct;
 }
 bool is_correct(const RunFacts& run, ProcessId p) { return index(p) < run.correct.size() && run.correct[index(p)]; }
 bool was_always_up(const RunFacts& run, ProcessId p) {

@@ -8,8 +8,9 @@
 
 namespace faultline {
 
-std::size_t faulty(const RunFacts&);          ///< the number of processes that are not correct
-bool is_correct(const RunFacts&, ProcessId);  ///< false if there is no such process
+std::size_t faulty(const RunFacts&);                             ///< the number of processes that are not correct
+std::size_t faulty_among(const RunFacts&, std::uint32_t count);  ///< the same for the first `count` processes
+bool is_correct(const RunFacts&, ProcessId);                     ///< false if there is no such process
 /// Is the process correct, and did it never crash? In fail-recovery, only the requests of such a process are
 /// guaranteed.
 bool was_always_up(const RunFacts&, ProcessId);

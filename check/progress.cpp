@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "check/goals.hpp"
+#include "sim/core/json.hpp"
 
 namespace faultline {
 namespace {
@@ -29,13 +30,6 @@ bool has_no_excuse_in_run(const Finding& f, const RunFacts& run) {
   if (f.verdict != Verdict::Inconclusive || !f.violation) return false;
   if (f.reason == Reason::TooShort) return run.extension > Duration{};
   return f.broken_assumptions == Needs::Synchrony && !run.bound;
-}
-
-/// How many of the first `members` processes are not correct?
-std::uint32_t count_faulty_members(const RunFacts& run, std::uint32_t members) {
-  std::uint32_t count = 0;
-  for (std::uint32_t p = 0; p < members; ++p) count += !is_correct(run, ProcessId{p});
-  return count;
 }
 
 }  // namespace
@@ -75,7 +69,7 @@ void ServiceProgress::crash(ProcessId p) { clients_[index(p)].waits = false; }
 
 void ServiceProgress::ask(const Observation& o, const ClientEvent& event) {
   Client& client = clients_[index(o.process)];
-  const Request request{event.command != 0 ? event.command : o.type->id, o.at, o.record};
+  const Request request{event.command != 0 ? event.command : o.type->id, o.at, o.record, event.key};
   if (!client.first) client.first = request;
   client.last = request;
   client.waits = true;
@@ -130,8 +124,9 @@ std::optional<ServiceProgress::Lack> ServiceProgress::refused_to_the_end(const R
   Streak of_all;
   std::map<std::uint32_t, Streak> by_kind;
   std::map<ProcessId, Streak> by_client;
+  std::map<std::optional<std::string>, Streak> by_key;
   for (const Answer& a : answers_) {
-    for (Streak* streak : {&of_all, &by_kind[a.request.kind], &by_client[a.client]}) {
+    for (Streak* streak : {&of_all, &by_kind[a.request.kind], &by_client[a.client], &by_key[a.request.key]}) {
       if (a.is_refusal) {
         if (streak->length++ == 0) streak->first = a.request;
         streak->after_faults += a.request.at >= run.last_disturbance;
@@ -150,7 +145,31 @@ std::optional<ServiceProgress::Lack> ServiceProgress::refused_to_the_end(const R
   for (const auto& [client, streak] : by_client)
     if (run.fair && is_correct(run, client) && streak.after_faults >= many_failures)
       return lack(streak, " of " + name(client));
+  for (const auto& [key, streak] : by_key)
+    if (key && streak.after_faults >= few_failures && is_lasting(streak, run))
+      return lack(streak, " for the key " + json::encode(*key));
   return {};
+}
+
+/// Clients may ask for each key only once or twice. Then no key has a series of refusals, although the keys of a
+/// process that is down are never served.
+std::optional<ServiceProgress::Lack> ServiceProgress::refused_in_part(const RunFacts& run) const {
+  if (faulty_among(run, members_) == 0 && run.fair) return {};
+  const Time settled = run.last_disturbance + grace(run);
+  std::uint64_t asked = 0, refused = 0, served_since = 0;
+  std::optional<Request> first;
+  for (const Answer& a : answers_) {
+    if (a.request.at < settled) continue;
+    ++asked;
+    refused += a.is_refusal;
+    served_since = a.is_refusal ? 0 : served_since + 1;
+    if (a.is_refusal && !first) first = a.request;
+  }
+  // Refusals have stopped if the last one is five times as long ago as the mean distance between two.
+  if (!first || refused < many_failures || served_since * refused > 5 * asked) return {};
+  return Lack{"a fault lasts to the end, and the service refused or gave up " + std::to_string(refused) + " of the " +
+                  std::to_string(asked) + " requests after " + text_of(settled),
+              first->record};
 }
 
 std::optional<ServiceProgress::Lack> ServiceProgress::silent_to_the_end(const RunFacts& run) const {
@@ -160,7 +179,7 @@ std::optional<ServiceProgress::Lack> ServiceProgress::silent_to_the_end(const Ru
     for (const Request& request : clients_[p].unserved)
       if (run.quiescent || run.end - request.at >= patience(run)) missing.push_back(request);
   }
-  const bool is_fault_lasting = !run.fair || count_faulty_members(run, members_) > run.tolerated;
+  const bool is_fault_lasting = !run.fair || faulty_among(run, members_) > run.tolerated;
   const std::uint64_t under_fault = has_liveness_ ? 1 : few_failures;  // a port without liveness may lose some
   if (missing.size() < (is_fault_lasting ? under_fault : many_failures)) return {};
   return Lack{"nothing was served after " + text_of(last_served_) + ", although clients went on asking until " +
@@ -190,7 +209,7 @@ std::optional<ServiceProgress::Lack> ServiceProgress::never_seen_again(const Run
   const auto lack = [&](const std::string& why) {
     return Lack{why + ", and nothing was served after " + text_of(last_served_), last_record_};
   };
-  const std::uint32_t faulty_members = count_faulty_members(run, members_);
+  const std::size_t faulty_members = faulty_among(run, members_);
   if (faulty_members == members_) return lack("no process of the service is correct at the end");
   if (requests_ == 0) return {};
   if (port_.usage == Usage::Sequential && has_lost_client) {
@@ -206,6 +225,7 @@ std::optional<ServiceProgress::Lack> ServiceProgress::find_lack(const RunFacts& 
   if (port_.indications.empty()) return {};
   if (auto lack = nothing_served(run)) return lack;
   if (auto lack = refused_to_the_end(run)) return lack;
+  if (auto lack = refused_in_part(run)) return lack;
   if (auto lack = port_.usage == Usage::Sequential ? left_waiting(run) : silent_to_the_end(run)) return lack;
   return never_seen_again(run);
 }

@@ -18,7 +18,8 @@ struct ClientEvent {
     Local,    ///< it concerns no other process, so it counts only in a system of one process
   };
   Role role = Role::Usual;
-  std::uint32_t command = 0;  ///< the type of the command that a request carries; 0: it carries none
+  std::uint32_t command = 0;         ///< the type of the command that a request carries; 0: it carries none
+  std::optional<std::string> key{};  ///< the part of the data that a request concerns
 };
 using ReadClientEvent = ClientEvent (*)(const Observation&);
 /// Registers the meaning of a type of events. Events of all other types are Usual.
@@ -55,6 +56,7 @@ class ServiceProgress {
     std::uint32_t kind = 0;  ///< the type of its command, or else its own type
     Time at{};
     std::uint64_t record = 0;
+    std::optional<std::string> key{};
   };
   struct Client {
     std::optional<Request> first, last;
@@ -86,6 +88,7 @@ class ServiceProgress {
   std::optional<Lack> find_lack(const RunFacts&) const;
   std::optional<Lack> nothing_served(const RunFacts&) const;
   std::optional<Lack> refused_to_the_end(const RunFacts&) const;
+  std::optional<Lack> refused_in_part(const RunFacts&) const;
   std::optional<Lack> silent_to_the_end(const RunFacts&) const;
   std::optional<Lack> left_waiting(const RunFacts&) const;
   std::optional<Lack> never_seen_again(const RunFacts&) const;

@@ -12,9 +12,21 @@
 namespace faultline {
 namespace {
 
+/// The key of a command of a key-value store, and nothing for other commands.
+std::optional<std::string> key_in_command(const Payload& command) {
+  if (const auto get = command.as<KeyValue::Get>()) return get->key;
+  if (const auto put = command.as<KeyValue::Put>()) return put->key;
+  if (const auto append = command.as<KeyValue::Append>()) return append->key;
+  if (const auto compare = command.as<KeyValue::CompareAndSet>()) return compare->key;
+  if (const auto erase = command.as<EventuallyConsistentStore::Delete>()) return erase->key;
+  return {};
+}
+
 template <class Execute> void know_carrier_of_commands() {
-  know_client_event(type_of<Execute>,
-                    [](const Observation& o) { return ClientEvent{.command = o.as<Execute>()->command.type()}; });
+  know_client_event(type_of<Execute>, [](const Observation& o) {
+    const Payload& command = o.as<Execute>()->command;
+    return ClientEvent{.command = command.type(), .key = key_in_command(command)};
+  });
 }
 
 /// The event is local if its field `peer` names its own process.
@@ -42,6 +54,9 @@ void refusals_checkers() {
                     [](const Observation&) { return ClientEvent{ClientEvent::Role::Demand}; });
   know_client_event(type_of<ObjectStore::Lost>,
                     [](const Observation&) { return ClientEvent{ClientEvent::Role::Empty}; });
+  know_client_event(type_of<ObjectStore::Fetch>, [](const Observation& o) {
+    return ClientEvent{.key = std::to_string(o.as<ObjectStore::Fetch>()->number)};
+  });
   know_carrier_of_commands<ReplicatedStateMachine::Execute>();
   know_carrier_of_commands<EventuallyConsistentStore::Execute>();
   know_local_event<ProbabilisticBroadcast::Deliver, &ProbabilisticBroadcast::Deliver::from>();

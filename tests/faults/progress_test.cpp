@@ -112,6 +112,23 @@ TEST_CASE("a store that lacks a holder makes no progress") {
         "RESP: none of the 40 requests was served; the service refused or gave up 40");
 }
 
+TEST_CASE("a store that refuses only some keys makes no progress") {
+  const auto store = [](int keys, const std::string& crash) {
+    std::string puts;
+    for (int i = 0; i < 100; ++i)
+      puts += (i > 0 ? "," : "") + std::string(R"({"by": 4, "at": ")") + std::to_string(1000 + 500 * i) +
+              R"(ms", "fields": {"command": {"Put": {"value": "v", "key": "k)" + std::to_string(i % keys) + "\"}}}}";
+    return lack_of_progress(R"({"processes": 5, "protocol": "QuorumStore", "until": "60s", "workload": [)" + puts +
+                            R"(], "faults": [{"at": "500ms", "fault": "crash", )" + crash + "}]}");
+  };
+  CHECK_THAT(store(10, R"("target": [0, 1])"), Catch::Contains("the last 10 requests for the key \"k"));
+  CHECK_THAT(store(100, R"("target": [0, 1])"), Catch::StartsWith("RESP: a fault lasts to the end"));
+  for (const int keys : {10, 100}) {
+    CHECK(store(keys, R"("target": [0, 1], "for": "30s")") == "");
+    CHECK(store(keys, R"("target": 0)") == "");
+  }
+}
+
 TEST_CASE("a log that commits nothing after a fault makes no progress, whatever its liveness property says") {
   const auto raft = [](const std::string& fault) {
     return R"({"processes": 3, "protocol": "Raft", "until": "5s", "faults": [{"at": "2s", "fault": "crash", )" + fault +
