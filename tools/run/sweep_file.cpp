@@ -37,47 +37,113 @@ std::optional<double> number_in(const std::string& text) {
   return number;
 }
 
-/// The values up to skipped_faults are among the first columns.
-constexpr std::ptrdiff_t first_values = 27;
-
 /// The values of every run, without those that count the messages of a type.
 const std::vector<RunValue>& common_values() {
   static const std::vector<RunValue> values = values_of({});
   return values;
 }
 
-std::ptrdiff_t place_of_later_values(const Sweep& sweep) { return std::ssize(sweep.variations) + 4 + first_values; }
-/// The column `scenario` is the last of them.
-std::size_t count_first_columns(const Sweep& sweep) {
-  return static_cast<std::size_t>(place_of_later_values(sweep)) + sweep.messages.size() + 1;
+struct SweepColumn {
+  enum class Has : std::uint8_t { Setting, Seed, Verdict, Expected, Digest, Value, Scenario, AtLeast };
+  Has has;
+  std::string name;
+  std::size_t place = 0;  ///< of a setting in Sweep::variations, or of a value in SweepRow::values
+};
+
+/// All columns, in the order of a file.
+std::vector<SweepColumn> columns_of(const Sweep& sweep) {
+  using Has = SweepColumn::Has;
+  const std::vector<RunValue>& values = common_values();
+  std::vector<SweepColumn> columns;
+  const auto add = [&](Has has, std::string name, std::size_t place = 0) {
+    columns.push_back({has, std::move(name), place});
+  };
+  for (std::size_t i = 0; i < sweep.variations.size(); ++i) add(Has::Setting, sweep.variations[i].path, i);
+  add(Has::Seed, "seed");
+  add(Has::Verdict, "verdict");
+  add(Has::Expected, "expected");
+  add(Has::Digest, "digest");
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    add(Has::Value, column_name(values[i]), i);
+    if (values[i].name != "skipped_faults") continue;
+    for (std::size_t m = 0; m < sweep.messages.size(); ++m) add(Has::Value, sweep.messages[m], values.size() + m);
+    add(Has::Scenario, "scenario");
+  }
+  add(Has::AtLeast, "at_least");
+  return columns;
 }
 
-/// `cells` end with all values, in the order of values_of(). Moves the later values behind `scenario`.
-std::vector<std::string> in_columns(const Sweep& sweep, std::vector<std::string> cells, const std::string& scenario,
-                                    const std::string& at_least) {
-  cells.push_back(scenario);
-  const auto later = cells.begin() + place_of_later_values(sweep);
-  std::rotate(later, later + (std::ssize(common_values()) - first_values), cells.end());
-  cells.push_back(at_least);
-  return cells;
+/// The column `scenario` is the last of them.
+std::size_t count_first_columns(const Sweep& sweep) {
+  const std::vector<SweepColumn> columns = columns_of(sweep);
+  const auto last = std::ranges::find(columns, SweepColumn::Has::Scenario, &SweepColumn::has);
+  return static_cast<std::size_t>(last - columns.begin()) + 1;
+}
+
+std::string cell_of(const SweepColumn& column, const Combination& combination, const SweepRow& row) {
+  using Has = SweepColumn::Has;
+  switch (column.has) {
+    case Has::Setting:
+      return combination.values[column.place];
+    case Has::Seed:
+      return std::to_string(row.seed);
+    case Has::Verdict:
+      return row.verdict;
+    case Has::Expected:
+      return row.expected ? "yes" : "no";
+    case Has::Digest:
+      return row.digest;
+    case Has::Value:
+      return std::isfinite(row.values.at(column.place)) ? format_number(row.values[column.place]) : "";
+    case Has::Scenario:
+      return combination.id;
+    case Has::AtLeast:
+      break;
+  }
+  std::string names;
+  for (const std::size_t place : row.lower_bounds) names += (names.empty() ? "" : " ") + common_values()[place].name;
+  return names;
+}
+
+/// Puts the text of a cell in the row. Returns false if the column cannot have this text.
+bool read_cell(const SweepColumn& column, const std::string& text, SweepRow& row) {
+  using Has = SweepColumn::Has;
+  if (column.has == Has::Verdict) row.verdict = text;
+  if (column.has == Has::Expected) row.expected = text == "yes";
+  if (column.has == Has::Digest) row.digest = text;
+  if (column.has == Has::Seed) {
+    const auto seed = number_from(text);
+    if (!seed) return false;
+    row.seed = *seed;
+  }
+  if (column.has == Has::Value) {
+    const auto value = number_in(text);
+    if (!value) return false;
+    row.values[column.place] = *value;
+  }
+  if (column.has == Has::AtLeast) {
+    const std::vector<RunValue>& known = common_values();
+    std::istringstream names(text);
+    for (std::string name; names >> name;) {
+      const auto value = std::ranges::find(known, name, &RunValue::name);
+      if (value == known.end()) return false;
+      row.lower_bounds.push_back(static_cast<std::size_t>(value - known.begin()));
+    }
+  }
+  return true;
 }
 
 std::vector<std::string> header_cells(const Sweep& sweep) {
   std::vector<std::string> cells;
-  for (const Variation& v : sweep.variations) cells.push_back(v.path);
-  cells.insert(cells.end(), {"seed", "verdict", "expected", "digest"});
-  for (const RunValue& v : values_of({}, sweep.messages)) cells.push_back(column_name(v));
-  return in_columns(sweep, std::move(cells), "scenario", "at_least");
+  for (const SweepColumn& column : columns_of(sweep)) cells.push_back(column.name);
+  return cells;
 }
 
 std::vector<std::string> cells_of_row(const Sweep& sweep, const SweepRow& row) {
   const Combination& combination = sweep.combinations[row.combination];
-  std::vector<std::string> cells = combination.values;
-  cells.insert(cells.end(), {std::to_string(row.seed), row.verdict, row.expected ? "yes" : "no", row.digest});
-  for (double value : row.values) cells.push_back(std::isfinite(value) ? format_number(value) : "");
-  std::string names;
-  for (const std::size_t place : row.lower_bounds) names += (names.empty() ? "" : " ") + common_values()[place].name;
-  return in_columns(sweep, std::move(cells), combination.id, names);
+  std::vector<std::string> cells;
+  for (const SweepColumn& column : columns_of(sweep)) cells.push_back(cell_of(column, combination, row));
+  return cells;
 }
 
 std::vector<std::string> to_first_columns(const Sweep& sweep, std::vector<std::string> cells) {
@@ -107,30 +173,12 @@ std::vector<std::string> csv_cells(std::string_view line) {
 }
 
 std::optional<SweepRow> row_in(const Sweep& sweep, const std::vector<std::string>& cells) {
-  const std::size_t settings = sweep.variations.size();
-  const std::vector<RunValue>& known = common_values();
-  if (cells.size() != settings + 6 + known.size() + sweep.messages.size()) return {};
-  const auto seed = number_from(cells[settings]);
-  if (!seed) return {};
+  const std::vector<SweepColumn> columns = columns_of(sweep);
+  if (cells.size() != columns.size()) return {};
   SweepRow row;
-  row.seed = *seed;
-  row.verdict = cells[settings + 1];
-  row.expected = cells[settings + 2] == "yes";
-  row.digest = cells[settings + 3];
-  for (std::size_t i = settings + 4; i + 1 < cells.size(); ++i) {
-    if (i + 1 == count_first_columns(sweep)) continue;
-    const auto value = number_in(cells[i]);
-    if (!value) return {};
-    row.values.push_back(*value);
-  }
-  const auto messages = row.values.begin() + first_values;
-  std::rotate(messages, messages + std::ssize(sweep.messages), row.values.end());
-  std::istringstream names(cells.back());
-  for (std::string name; names >> name;) {
-    const auto value = std::ranges::find(known, name, &RunValue::name);
-    if (value == known.end()) return {};
-    row.lower_bounds.push_back(static_cast<std::size_t>(value - known.begin()));
-  }
+  row.values.resize(common_values().size() + sweep.messages.size());
+  for (std::size_t i = 0; i < columns.size(); ++i)
+    if (!read_cell(columns[i], cells[i], row)) return {};
   return row;
 }
 
