@@ -70,8 +70,9 @@ Rehearsal::Rehearsal(const std::function<void()>& work, RehearsalOptions options
     const auto later = std::ranges::lower_bound(crashes_, found->call, {}, &Crash::call);
     const bool is_known = later != crashes_.end() && later->call == found->call;
     if (found->call == 0 || is_known || crashes_.size() == most_crashes)
-      throw UnexplainedCrash("the program crashes outside of the handlers, in a checker or in Faultline itself: " +
-                             found->how);
+      throw UnexplainedCrash(
+          "the program crashes outside of the handlers, in a checker or in Faultline itself: " + found->how,
+          found->how);
     crashes_.erase(later, crashes_.end());  // the calls after this one get other numbers
     crashes_.push_back(*found);
     if (options_.at_first_crash) break;

@@ -13,7 +13,10 @@ namespace faultline {
 
 /// The work crashes, and no handler is the cause.
 struct UnexplainedCrash : std::runtime_error {
-  using std::runtime_error::runtime_error;
+  explicit UnexplainedCrash(const std::string& text, std::string end = {})
+      : std::runtime_error(text),
+        how(std::move(end)) {}
+  std::string how;  ///< the end of the text, such as "ended by the signal Aborted"
 };
 
 struct RehearsalOptions {

@@ -59,6 +59,11 @@ struct ClumsyBroadcast {
     if (p.self() != ProcessId{1} || here != *place) return;
     if (*mistake == "segfault") std::raise(SIGSEGV);
     if (*mistake == "exit") std::exit(0);
+    if (*mistake == "_exit") _exit(0);
+    if (*mistake == "_Exit") std::_Exit(0);
+    if (*mistake == "quick_exit") std::quick_exit(0);
+    if (*mistake == "kill") kill(getpid(), SIGKILL);
+    if (*mistake == "raise") std::raise(SIGKILL);
     if (*mistake == "assert") {
       std::fputs("Assertion `is_sane' failed.\n", stderr);
       std::abort();

@@ -13,6 +13,7 @@
 #include "tests/tools/command.hpp"
 #include "tools/cli.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/standby.hpp"
 
 namespace faultline {
 
@@ -36,6 +37,24 @@ struct ThrowingGongChecker : Checker {
   Tally finish(const RunFacts& /*run*/) override { return {}; }
 };
 
+/// Its checker has the mistake that a test sets.
+struct CrackedGong {
+  using Port = Gong;
+  static constexpr About about = ClumsyBroadcast::about;
+  static constexpr Property properties[] = {{"G1", "RINGS", PropertyKind::Safety, "It rings."}};
+  void on(Context&, const Gong::Strike&) {}
+};
+
+struct CrackedGongChecker : Checker {
+  static inline void (*mistake)() = nullptr;
+  explicit CrackedGongChecker(std::uint32_t /*processes*/) {}
+  void see(const Observation& /*event*/) override {}
+  Tally finish(const RunFacts& /*run*/) override {
+    mistake();
+    return {};
+  }
+};
+
 }  // namespace faultline
 
 namespace faultline::command {
@@ -54,7 +73,8 @@ Ran in_own_process(const std::function<int()>& work) {
     for (int signal : {SIGABRT, SIGSEGV, SIGFPE, SIGILL}) std::signal(signal, SIG_DFL);
     dup2(creat((folder / "out").c_str(), 0600), STDOUT_FILENO);
     dup2(creat((folder / "err").c_str(), 0600), STDERR_FILENO);
-    know<ClumsyBroadcast, MuffledGong>();
+    know<ClumsyBroadcast, MuffledGong, CrackedGong>();
+    know_checker<CrackedGong, CrackedGongChecker>();
     know_checker<Gong, ThrowingGongChecker>();
     const int code = work();
     std::cout.flush();
@@ -97,6 +117,65 @@ TEST_CASE("a crash in a handler names the process, the time and the event") {
   CHECK(ran.code == 1);
   CHECK(ran.out == "violated: FAILURE\n");
   CHECK_THAT(ran.err, Contains("process 1 " + text) && Contains("crashed: ended by the signal Segmentation fault"));
+}
+
+TEST_CASE("a handler that ends the program is reported as a crash, however it does that") {
+  const auto [mistake, how] =
+      GENERATE(table<std::string, std::string>({{"_exit", "the process exited with code 0"},
+                                                {"_Exit", "the process exited with code 0"},
+                                                {"quick_exit", "the process exited with code 0"},
+                                                {"kill", "ended by the signal Killed"},
+                                                {"raise", "ended by the signal Killed"}}));
+  CAPTURE(mistake);
+  const Folder folder;
+  const std::string file = folder.write("s.json", clumsy_scenario(mistake, "start"));
+  const auto names_it = Contains("the handler of ClumsyBroadcast for its start crashed: " + how);
+  const Ran ran = call_clumsy({"run", file, "scenarios/first.json", "--junit", folder / "j.xml"});
+  CHECK(ran.code == 1);
+  CHECK_THAT(ran.err, Contains("process 1 at 0s") && names_it);
+  CHECK_THAT(read(folder / "j.xml"), Contains(R"(tests="2" failures="1" errors="0")"));
+  CHECK(call_clumsy({"run", file, "--seeds", "1..2", "--jobs", "2"}).code == 1);
+  CHECK(call_clumsy({"report", file, "--out", folder / "s.html"}).code == 1);
+  const Ran search = call_clumsy({"explore", file});
+  CHECK(search.code == 3);
+  CHECK_THAT(search.err, names_it);
+}
+
+TEST_CASE("a command that is ended without a standby does not succeed") {
+  const auto end = GENERATE(as<void (*)(int)>{}, std::exit, std::quick_exit, std::_Exit, _exit);
+  const Ran ran = in_own_process([&] {
+    const tools::WatchedCommand watched;
+    end(0);
+    return 0;
+  });
+  CHECK(ran.code == 4);
+  CHECK_THAT(ran.err, Contains("has ended the program before the command was done"));
+}
+
+TEST_CASE("a checker that fails while a scenario is loaded is named, and the other files go on") {
+  const auto [mistake, text] =
+      GENERATE(table<void (*)(), std::string>({{+[] { std::raise(SIGSEGV); }, "ended by the signal Segmentation fault"},
+                                               {+[] { _exit(0); }, "the process exited with code 0"},
+                                               {+[] { throw std::out_of_range("no such crack"); }, "no such crack"}}));
+  CrackedGongChecker::mistake = mistake;
+  const Folder folder;
+  const std::string file = folder.write("s.json", R"({"processes": 1, "protocol": "CrackedGong", "until": "1s"})");
+  const std::string again = folder.write("again.json", read(file)), good = "scenarios/first.json";
+  const auto call = [&, &how = text](const std::vector<std::string>& words) {
+    const Ran ran = call_clumsy(words);
+    CAPTURE(words);
+    CHECK(ran.code == 4);
+    CHECK_THAT(ran.err, Contains("the checker of CrackedGong") && Contains(how) && !Contains("Please report"));
+    return ran.out;
+  };
+  CHECK_THAT(call({"run", file, good, again, "--junit", folder / "j.xml"}), Contains("1 as expected, 2 crashed"));
+  CHECK_THAT(read(folder / "j.xml"), Contains(R"(tests="3" failures="0" errors="2")") && Contains(text));
+  call({"run", file, "--junit", folder / "one.xml"});
+  CHECK_THAT(read(folder / "one.xml"), Contains(text));
+  CHECK_THAT(call({"report", file, good, "--out", folder / "s.html"}), Contains("s.html in a browser"));
+  CHECK_THAT(call({"check", file, good}), Contains("first.json: ok"));
+  call({"explore", file});
+  call({"fuzz", file, "--runs", "1", "--out", folder / ""});
 }
 
 TEST_CASE("the files after a crash still run, and JUnit and the page have each of them") {

@@ -5,6 +5,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/json_version.hpp"
+#include "tools/run/checker_guard.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/scenario_files.hpp"
 
@@ -42,12 +43,13 @@ class Check final : public Command {
 
 int Check::run(Console& console) {
   require(!paths_.empty(), "check needs at least one scenario FILE or folder");
-  bool good = true;
+  ExitCode worst = as_expected;
   ordered_json all = ordered_json::array();
   for (const std::string& file : scenario_files(paths_)) {
-    auto read = load(file, sets_);
-    const auto* problems = std::get_if<std::vector<Problem>>(&read);
-    good = good && !problems;
+    const auto read = try_to_load(file, [&] { return load(file, sets_); });
+    const auto* why = std::get_if<NotLoaded>(&read);
+    const auto* problems = why ? &why->problems : nullptr;
+    if (why && why->code > worst) worst = why->code;
     if (json_) {
       ordered_json found = ordered_json::array();
       if (problems)
@@ -68,7 +70,7 @@ int Check::run(Console& console) {
     }
   }
   if (json_) console.out << all.dump(2, ' ', false, ordered_json::error_handler_t::replace) << '\n';
-  return good ? as_expected : bad_input;
+  return worst;
 }
 
 }  // namespace

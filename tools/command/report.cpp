@@ -10,6 +10,7 @@
 #include "tools/page/page.hpp"
 #include "tools/page/unjudged_run.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/checker_guard.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -167,10 +168,10 @@ int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log
 }
 
 int Report::add_scenario(const std::string& file, Console& console) {
-  auto read = load(file, sets_);
-  if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
-    print_problems(*problems, console);
-    return bad_input;
+  const auto read = try_to_load(file, [&] { return load(file, sets_); });
+  if (const auto* why = std::get_if<NotLoaded>(&read)) {
+    print_problems(why->problems, console);
+    return why->code;
   }
   const Loaded& loaded = std::get<Loaded>(read);
   const auto work = [&](bool) {

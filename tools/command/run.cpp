@@ -12,6 +12,7 @@
 #include "tools/report/failure.hpp"
 #include "tools/report/junit.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/checker_guard.hpp"
 #include "tools/run/client_history.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/log.hpp"
@@ -189,10 +190,10 @@ int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& con
 }
 
 /// Prints what is wrong with a file. Returns the exit code.
-int refuse(const std::vector<Problem>& problems, Console& console, TestCase& test) {
-  print_problems(problems, console);
-  test.message = printed([&](const Console& text_only) { print_problems(problems, text_only); });
-  return bad_input;
+int refuse(const NotLoaded& why, Console& console, TestCase& test) {
+  print_problems(why.problems, console);
+  test.message = printed([&](const Console& text_only) { print_problems(why.problems, text_only); });
+  return why.code;
 }
 
 /// Writes the report for --junit, if it is asked for. Returns the exit code of the command.
@@ -299,14 +300,16 @@ class Run final : public Command {
 std::unique_ptr<Command> run_command() { return std::make_unique<Run>(); }
 
 int run(const RunArguments& arguments, Console& console) {
-  auto read = arguments.text.empty() ? load(arguments.file, arguments.sets)
-                                     : load_text(arguments.text, "a random scenario", arguments.sets);
+  const auto read = try_to_load(arguments.file, [&] {
+    return arguments.text.empty() ? load(arguments.file, arguments.sets)
+                                  : load_text(arguments.text, "a random scenario", arguments.sets);
+  });
   std::vector<TestCase> tests{{.name = arguments.file}};
   const auto finished = [&](int code) {
     tests[0].code = ExitCode(code);
     return finish(arguments, tests, code, console);
   };
-  if (auto* problems = std::get_if<std::vector<Problem>>(&read)) return finished(refuse(*problems, console, tests[0]));
+  if (const auto* why = std::get_if<NotLoaded>(&read)) return finished(refuse(*why, console, tests[0]));
   const Loaded& loaded = std::get<Loaded>(read);
   if (!arguments.history.empty() && !is_history_file(arguments.history))
     return complain("--history takes a file in .edn, .jsonl, .log or .svg, found \"" + arguments.history + "\"",
@@ -336,9 +339,9 @@ int run_files(const RunArguments& arguments, const std::vector<std::string>& fil
   for (const std::string& file : files) {
     each.file = file;
     TestCase& test = tests.emplace_back(TestCase{.name = file});
-    auto read = load(file, arguments.sets);
-    if (auto* problems = std::get_if<std::vector<Problem>>(&read)) {
-      test.code = ExitCode(refuse(*problems, console, test));
+    const auto read = try_to_load(file, [&] { return load(file, arguments.sets); });
+    if (const auto* why = std::get_if<NotLoaded>(&read)) {
+      test.code = ExitCode(refuse(*why, console, test));
       ++counts[test.code];
       continue;
     }

@@ -14,6 +14,7 @@
 #include "check/check.hpp"
 #include "check/checker_error.hpp"
 #include "check/unknown_property.hpp"
+#include "faults/process_end.hpp"
 #include "mpi_backend/watchdog.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
@@ -127,7 +128,8 @@ void forward_signal(int signal) { kill(child, signal); }
 
 /// Forks, and returns only in the child, which is the rank. The parent waits for it. If the rank is killed, the process
 /// that mpirun has started still exits normally, so mpirun does not end the other ranks, and returns their exit code.
-void continue_in_child() {
+/// An exit code counts only if the rank has set `has_result`, because a handler may call exit(0).
+void continue_in_child(const std::atomic<bool>& has_result) {
   std::signal(SIGINT, forward_signal);
   std::signal(SIGTERM, forward_signal);
   child = fork();
@@ -140,7 +142,12 @@ void continue_in_child() {
   }
   int status = 0;
   while (waitpid(child, &status, 0) < 0 && errno == EINTR) {}
-  if (WIFEXITED(status)) _exit(WEXITSTATUS(status));
+  if (WIFEXITED(status) && (has_result || WEXITSTATUS(status) == own_failure)) _exit(WEXITSTATUS(status));
+  if (WIFEXITED(status)) {
+    complain("a rank has ended before its command was done, in a handler, a checker or MPI: " + describe_end(status),
+             standard_console());
+    _exit(own_failure);
+  }
   const int signal = WTERMSIG(status);
   const bool is_killed_by_user = signal == SIGKILL || signal == SIGTERM || signal == SIGINT;
   _exit(is_killed_by_user ? as_expected : own_failure);
@@ -156,7 +163,8 @@ std::string simulator_of(std::string program) {
 
 int main(int argc, char** argv, const std::string& called) {
   const bool is_plan = argc > 1 && std::string_view(argv[1]) == "plan";  // this command needs no MPI
-  if (!is_plan) continue_in_child();
+  const SharedWithForks<std::atomic<bool>> has_result;
+  if (!is_plan) continue_in_child(*has_result);
   know_protocols();
   know_checkers();
   know_nodes();
@@ -175,6 +183,7 @@ int main(int argc, char** argv, const std::string& called) {
   bool can_finalize = true;
   const int exit_code = run_and_report_exceptions(argc, argv, console, can_finalize);
   console.out.flush();
+  *has_result = true;
   if (!can_finalize) _exit(exit_code);
   mpi::start_watchdog("MPI_Finalize", exit_code);
   MPI_Finalize();

@@ -10,7 +10,6 @@
 #include <fstream>
 #include <iostream>
 
-#include "check/expected.hpp"
 #include "check/measure/judge_limits.hpp"
 #include "nodes/native_program.hpp"
 #include "sim/engine/workload.hpp"
@@ -19,6 +18,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
+#include "tools/run/checker_guard.hpp"
 #include "tools/run/extend.hpp"
 #include "tools/run/scenario_files.hpp"
 
@@ -95,7 +95,7 @@ class NameCheck {
   }
 
   void expectations(const Deployment& deployment) {
-    const auto names = property_names(deployment);
+    const auto names = guarded_property_names(deployment);
     for (const auto& [check, _] : loaded_.scenario.expect.properties) {
       if (names.contains(check) || check.find('[') != std::string::npos)
         continue;  // instances are known only after a run

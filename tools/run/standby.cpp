@@ -1,6 +1,8 @@
 #include "tools/run/standby.hpp"
 
+#include <pthread.h>
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -10,6 +12,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
 
 namespace faultline::tools {
@@ -19,11 +22,18 @@ constexpr int wake_signal = SIGUSR1;
 std::atomic<pid_t> standby_process = 0;  // 0: there is none
 std::atomic<pid_t> guarded_process = 0;  // its other forks inherit these variables, and must not use them
 std::atomic<pid_t> command_process = 0;  // the one that has called catch_crashes(), and no worker or rehearsal
+std::atomic<pid_t> watched_process = 0;  // the one that has a WatchedCommand
 
-// The memory of a process that has crashed may be damaged. So the next three functions only make system calls.
+// The memory of a process that has crashed may be damaged. So the functions of this namespace only make system calls.
+
+[[noreturn]] void end_process(int code) {
+  for (;;) syscall(SYS_exit_group, code);
+}
+
+int send_signal(pid_t process, int signal) { return static_cast<int>(syscall(SYS_kill, process, signal)); }
 
 void pass_on(int signal, siginfo_t* info, void* /*context*/) {
-  if (info->si_code == SI_USER) kill(standby_process, signal);  // a terminal sends its signals to the copy too
+  if (info->si_code == SI_USER) send_signal(standby_process, signal);  // a terminal signals the copy too
 }
 
 /// Wakes the copy, waits for it, and ends this process. Returns only if there is no copy.
@@ -39,10 +49,20 @@ void hand_over() {
   action.sa_sigaction = pass_on;
   action.sa_flags = SA_SIGINFO;
   for (int polite : {SIGINT, SIGTERM, SIGHUP}) sigaction(polite, &action, nullptr);
-  kill(standby_process, wake_signal);
+  send_signal(standby_process, wake_signal);
   int status = SIGABRT;  // stays if there is no such process any more
   while (waitpid(standby_process, &status, 0) < 0 && errno == EINTR) {}
-  _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status));
+  end_process(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status));
+}
+
+/// The program is about to end itself. Returns only if no command is cut short by that.
+void before_own_end() {
+  hand_over();
+  if (watched_process != getpid()) return;
+  constexpr std::string_view last_words =
+      "faultline: a handler or a checker has ended the program before the command was done\n";
+  std::ignore = write(STDERR_FILENO, last_words.data(), last_words.size());
+  end_process(own_failure);
 }
 
 void on_crash(int signal) {
@@ -69,8 +89,18 @@ void catch_crashes() {
   }
 }
 
+WatchedCommand::WatchedCommand() {
+  [[maybe_unused]] static const bool is_registered =
+      std::atexit(before_own_end) == 0 && std::at_quick_exit(before_own_end) == 0;
+  watched_process = getpid();
+}
+
+WatchedCommand::~WatchedCommand() { watched_process = 0; }
+
+bool can_start_standby() { return watched_process == getpid() && guarded_process != getpid(); }
+
 WatchedThread::WatchedThread() {
-  std::atexit(hand_over);  // once for each thread, because each registration stops only one caller of exit()
+  std::atexit(before_own_end);  // once for each thread, because each registration stops only one caller of exit()
   stack_t stack{};
   sigaltstack(nullptr, &stack);
   if (!(stack.ss_flags & SS_DISABLE)) return;
@@ -89,7 +119,6 @@ WatchedThread::~WatchedThread() {
 
 Standby::Standby() {
   catch_crashes();
-  [[maybe_unused]] static const int registered = std::at_quick_exit(hand_over);
   sigset_t wake, before;
   sigemptyset(&wake);
   sigaddset(&wake, wake_signal);
@@ -101,6 +130,7 @@ Standby::Standby() {
     for (siginfo_t info{}; sigwaitinfo(&wake, &info) < 0 || info.si_pid != parent;) {}
     has_taken_over_ = true;
     command_process = getpid();
+    if (watched_process == parent) watched_process = getpid();
   } else if (copy > 0) {
     guarded_process = parent;
     standby_process = copy;
@@ -110,9 +140,32 @@ Standby::Standby() {
 
 Standby::~Standby() {
   const pid_t copy = standby_process.exchange(0);
+  guarded_process = 0;
   if (copy == 0) return;
   kill(copy, SIGKILL);
   while (waitpid(copy, nullptr, 0) < 0 && errno == EINTR) {}
 }
 
 }  // namespace faultline::tools
+
+// NOLINTBEGIN(bugprone-reserved-identifier): these functions take the place of those of the C library
+extern "C" void _exit(int code) {
+  faultline::tools::before_own_end();
+  faultline::tools::end_process(code);
+}
+
+extern "C" void _Exit(int code) noexcept { _exit(code); }
+// NOLINTEND(bugprone-reserved-identifier)
+
+extern "C" int kill(pid_t process, int signal) noexcept {
+  if (signal == SIGKILL && process == getpid()) faultline::tools::before_own_end();
+  return faultline::tools::send_signal(process, signal);
+}
+
+extern "C" int raise(int signal) noexcept {
+  if (signal == SIGKILL) faultline::tools::before_own_end();
+  const int error = pthread_kill(pthread_self(), signal);
+  if (error == 0) return 0;
+  errno = error;
+  return -1;
+}

@@ -2,6 +2,9 @@
 //
 // The copy is a fork that sleeps. So the work costs nothing more, and a debugger sees the crash where it happens. The
 // process that has crashed only waits for its copy, and ends with the same exit code.
+//
+// _exit(), _Exit() and SIGKILL let no other code run. So standby.cpp defines _exit(), _Exit(), kill() and raise() for
+// the whole program. Outside of a Standby and a WatchedCommand, they do what those of the C library do.
 #pragma once
 #include <sys/types.h>
 
@@ -14,6 +17,18 @@ namespace faultline::tools {
 /// command calls it before it loads a scenario, because that calls the checkers, and because the engine for WebAssembly
 /// passes a crash on to the handlers that were there before its own.
 void catch_crashes();
+
+/// While it lives, the program cannot end itself with exit(), _exit() or the like and an exit code of its choice. If
+/// no Standby takes over, it prints a sentence and ends with own_failure.
+class WatchedCommand {
+ public:
+  WatchedCommand();
+  ~WatchedCommand();
+  WatchedCommand(const WatchedCommand&) = delete;
+};
+
+/// Is this the process of a WatchedCommand, and has it no Standby yet?
+bool can_start_standby();
 
 /// Lets a Standby notice a stack overflow or a call of exit() in this thread, as long as it lives.
 class WatchedThread {
@@ -28,7 +43,7 @@ class WatchedThread {
 
 class Standby {
  public:
-  /// Returns at once, and a second time in the copy if this process crashes or calls exit() while the Standby lives.
+  /// Returns at once, and a second time in the copy if this process crashes or ends itself while the Standby lives.
   /// No other thread may run, and the standard streams must be flushed. A signal that has another handler, such as that
   /// of a sanitizer, is left to it. There is no copy if the system refuses a process.
   Standby();

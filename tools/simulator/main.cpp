@@ -9,6 +9,7 @@
 #include "tools/cli.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/run/standby.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -16,10 +17,13 @@ namespace {
 
 /// Runs the command line. Reports exceptions and turns them into an exit code.
 int run_and_report(int argc, char** argv, Console& console) {
+  const WatchedCommand watched;
   try {
     return CommandLine().run(argc, argv, console);
   } catch (const std::bad_alloc&) {
     complain("there is not enough memory for this", console);
+  } catch (const CheckerError& error) {
+    complain(error.what(), console);
   } catch (const std::exception& e) {
     if (tells_of_unknown_property(e.what()) || tells_of_checker_error(e.what())) {
       complain(e.what(), console);
