@@ -86,7 +86,8 @@ class Extension {
                          .layers = judge.wants_layers(),
                          .digest = false,
                          .most_events = events + std::clamp(20 * events, least, most),
-                         .extension = beyond};
+                         .extension = beyond,
+                         .clocks_run = options_.clocks_run};
     return with_run(scenario_, deployment_, how, [&](auto& run) {
       while (run.step()) interrupt_if(options_.stop, run);
       return judge_ended(run, judge, false);
@@ -218,7 +219,8 @@ JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const Judg
                        .observer = both.observer(),
                        .layers = judge.wants_layers(),
                        .check_determinism = options.check_determinism,
-                       .most_events = options.most_events};
+                       .most_events = options.most_events,
+                       .clocks_run = options.clocks_run};
   JudgedRun result = with_run(scenario, deployment, how, [&](auto& run) {
     if (options.before)
       for (const Simulator* part : parts_of(run)) options.before(*part);

@@ -32,6 +32,7 @@ struct JudgedRunOptions {
   std::function<void(const Simulator&)> before{};       ///< called before the run, for each of its simulators
   std::function<void(const Simulator&)> after_event{};  ///< called after every event, but not if there is a schedule
   std::function<void(const Judge&)> after{};            ///< called when the run has been judged
+  bool clocks_run = false;                              ///< see RunOptions
 };
 
 struct JudgedRun {

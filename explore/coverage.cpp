@@ -168,7 +168,23 @@ void add_gaps_of_numbers(const Steps& steps, std::vector<CoverageGap>& gaps) {
          "were tried."});
 }
 
+void add_gaps_of_times(const Scenario& s, const Steps& steps, std::vector<CoverageGap>& gaps) {
+  const auto add = [&](const std::string& text) { gaps.push_back({text + " See --sample-times."}); };
+  if (steps.has_read_clock())
+    add("The algorithm reads its clock. Of the waits before that, only the shortest and the longest were tried.");
+  if (!steps.sampled().time_outs.empty())
+    add("The algorithm draws a time-out. Only its shortest and its longest value were tried.");
+  if (has_shifted_timers(s, steps))
+    add("A process has several timers at once. A wait between two of its events can change their order, and that was "
+        "not tried.");
+}
+
 }  // namespace
+
+bool has_shifted_timers(const Scenario& s, const Steps& steps) {
+  const SampledNumbers& sampled = steps.sampled();
+  return steps.has_fired_timer() && (sampled.has_added_timer || (sampled.has_two_timers && Disturbances(s).stalls));
+}
 
 FaultBudget faults_to_try(const Scenario& s) {
   const Disturbances d(s);
@@ -208,6 +224,7 @@ std::vector<CoverageGap> gaps_of(const Scenario& s, const ExploreOptions& option
                     std::to_string(budget.lies) + ". See --lies."});
   for (const std::string& text : d.unknown) gaps.push_back({text});
   add_gaps_of_numbers(states.steps(), gaps);
+  if (!options.samples_times) add_gaps_of_times(s, states.steps(), gaps);
   return gaps;
 }
 

@@ -8,6 +8,7 @@
 #include "explore/coverage.hpp"
 #include "explore/decision_chance.hpp"
 #include "explore/fair_cycles.hpp"
+#include "explore/running_clocks.hpp"
 #include "explore/system_states.hpp"
 #include "protocols/consensus/ports.hpp"
 #include "sim/core/words.hpp"
@@ -71,15 +72,31 @@ void compare_with_runs(Exploration& e, const Scenario& s, const SystemStates& st
   e.is_found_by_run = e.is_confirmed = true;
 }
 
+/// Makes a gap of the violation.
+void excuse(Exploration& e, std::string why) {
+  e.gaps.push_back({std::move(why)});
+  e.violation.reset();
+  e.path.clear();
+  e.events.clear();
+  e.repeats_from.reset();
+  e.scenario.reset();
+}
+
 /// A schedule cannot say that time passes before a step. So no run confirms a violation that needs this, and the
 /// clocks of all processes may not be able to show these times together. Makes a gap of such a violation.
 bool excuse_if_late(Exploration& e, SystemStates& states) {
   if (!states.has_late_step(e.path)) return false;
-  e.gaps.push_back({"The algorithm reads its clock. If much time passes between two events of a process, " +
-                    e.violation->check + " can be violated. The search cannot tell whether a run can take so long."});
-  e.violation.reset();
-  e.path.clear();
+  excuse(e, "The algorithm reads its clock. If much time passes between two events of a process, " +
+                e.violation->check + " can be violated. The search cannot tell whether a run can take so long.");
   return true;
+}
+
+/// In the search a clock stands still between two timers. Makes a gap of a violation that may need this.
+void excuse_if_clocks_stand(Exploration& e, const Scenario& file) {
+  if (happens_with_running_clocks(*e.violation, *e.scenario, file)) return;
+  excuse(e, e.violation->check +
+                " is violated if clocks stand still between time-outs. With the clocks of the file, the same events "
+                "do not violate it. The search cannot tell whether others do.");
 }
 
 /// The scenario, which expects the verdict that its run has.
@@ -152,10 +169,11 @@ Exploration explore_once(const Scenario& scenario, ExploreOptions options) {
   } else if (result.is_complete()) {
     judge_endless_runs(result, s, states, options);
   }
+  if (result.violation && states.steps().has_read_clock()) excuse_if_clocks_stand(result, scenario);
   if (result.violation) {
     confirm(result);
   } else if (result.is_complete() || result.end == SearchEnd::Wrong) {
-    if (states.can_try_more()) throw NeedsMoreTries{};
+    if (result.is_complete() && states.can_try_more()) throw NeedsMoreTries{};
     compare_with_runs(result, scenario, states, options);
   }
   result.judged = states.histories().judged();
@@ -166,6 +184,7 @@ Exploration explore_once(const Scenario& scenario, ExploreOptions options) {
   result.has_new_numbers = options.has_new_numbers || states.steps().sampled().has_ids;
   result.has_random_time_outs = !states.steps().sampled().time_outs.empty();
   result.has_read_clock = states.steps().has_read_clock();
+  result.has_shifted_timers = has_shifted_timers(scenario, states.steps());
   result.has_tried_more = options.tries_more;
   result.why_anew = options.why_anew;
   return result;

@@ -51,6 +51,9 @@ struct ExploreOptions : SearchOptions {
   /// explore() sets this if a search without it finds no violation, and has left out such steps.
   bool tries_more = false;
   std::string why_anew{};  ///< explore() sets this and `begins_anew` if it cannot go on from the saved search
+  /// A search cannot try all lengths of a wait or of a random time-out. false: that is a gap if they may matter. true:
+  /// the verdict is only about those that it tries.
+  bool samples_times = false;
 };
 
 /// Something that runs of the scenario can do, and that the search has not covered.
@@ -118,6 +121,7 @@ struct Exploration : SearchResult {
   /// Not the search but one of ExploreOptions::runs has found the violation. `scenario` has its seed, and there are no
   /// `events`.
   bool is_found_by_run = false;
+  bool has_shifted_timers = false;  ///< a wait can change the order in which the timers of a process fire
 
   /// "ok", "violated", "inconclusive", "not promised" or "not exercised", for a property in `judged`.
   std::string_view verdict_on(const std::string& check) const;

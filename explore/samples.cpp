@@ -25,6 +25,14 @@ bool SampledNumbers::has_countable() const {
   return has_one(of_process) || has_one(common);
 }
 
+/// `after` has the timers that the last step has set.
+void Steps::note_timers(const LocalState& before, const Input& input, const LocalState& after) {
+  if (after.timers.size() < 2) return;
+  sampled_.has_two_timers = true;
+  if (input.kind != Input::Kind::Timer && !before.timers.empty() && after.timers.size() > before.timers.size())
+    sampled_.has_added_timer = true;
+}
+
 /// Notes the time-outs of the last outcome. A duration that changes a message or an indication is no mere time-out.
 void Steps::note_time_outs(const Choices& choices, const std::vector<Outcome>& so_far) {
   const Outcome& last = so_far.back();

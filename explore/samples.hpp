@@ -1,11 +1,13 @@
 // samples.hpp: the random numbers of which a search has not tried all values, and whether that matters.
 //
-// Of a number with more than eight values, a search first tries the smallest and the largest. That is enough only for:
-// - a time-out, if at most one other timer of its process fires between its shortest and its longest value. The two
-//   values then give both orders of the timers.
-// - the secret of a common coin, if the coin has shown every value of its domain. Its users see nothing else.
+// Of a number with more than eight values, a search first tries the smallest and the largest. That is enough only for
+// the secret of a common coin, if the coin has shown every value of its domain. Its users see nothing else.
 // An id (Context::random_id) needs a single value that is new. Of any other number with up to 1,000 values, a second
 // search tries all (ExploreOptions::tries_more). What is still left out then is a CoverageGap.
+//
+// A handler may compare a time or a random time-out with any value, and no number of samples shows that it does not. So
+// both are gaps, unless ExploreOptions::samples_times. Even then a time-out is a gap if two other timers of its process
+// fire between its shortest and its longest value, because the two values then give only some orders of the timers.
 #pragma once
 #include <set>
 
@@ -38,6 +40,9 @@ struct SampledNumbers {
   bool has_ids = false;
   std::uint64_t coin_domain = 0;  ///< the largest one with which a process has released a coin
   std::set<std::uint64_t> coin_values;
+  /// The search lets no time pass between two timers of a process. Time that passes may change their order.
+  bool has_two_timers = false;   ///< a process has had two at once
+  bool has_added_timer = false;  ///< a message or a request has set one while another one ran
 };
 
 }  // namespace faultline

@@ -160,6 +160,7 @@ class Steps {
   std::vector<Outcome> take_all(std::uint32_t state, const Input&, Duration wait);
   Outcome take(std::uint32_t state, const Input&, Duration wait, Choices&);
   void note_time_outs(const Choices&, const std::vector<Outcome>& so_far);
+  void note_timers(const LocalState& before, const Input&, const LocalState& after);
   Duration longest_wait(const LocalState&, const Input&) const;
   /// The outcomes of a step after the longest wait, if other messages or indications leave the process then.
   std::vector<Outcome> late_outcomes(std::uint32_t state, const Input&, const std::vector<Outcome>& early);

@@ -92,9 +92,13 @@ template <class State> struct DataType {
   }
 
   template <class C> State delta_of(Context& ctx, const C& command) const {
-    if constexpr (HasWriteTimes<State>)
-      return state.get().update(ctx.self(), command, WriteClock{WriteClock::named(*clock), ctx.now()});
-    else return state.get().update(ctx.self(), command);
+    if constexpr (HasWriteTimes<State>) {
+      const WriteClock::Kind kind = WriteClock::named(*clock);
+      const Time now = kind == WriteClock::Kind::Counter ? Time{} : ctx.now();  // explore cannot cover a reading
+      return state.get().update(ctx.self(), command, WriteClock{kind, now});
+    } else {
+      return state.get().update(ctx.self(), command);
+    }
   }
   std::optional<std::string> problem(std::uint32_t) const {
     if constexpr (HasWriteTimes<State>) {

@@ -5,7 +5,7 @@
 // later. All other events wait until the last event of the schedule has happened.
 //
 // Until then, all clocks stand still. If a timer fires, the clock of its process moves to the time at which the timer
-// is due. So no time passes at processes that the schedule does not mention.
+// is due. So no time passes at processes that the schedule does not mention. RunOptions::clocks_run turns this off.
 #pragma once
 #include <map>
 #include <optional>

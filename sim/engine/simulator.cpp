@@ -62,7 +62,7 @@ Simulator::~Simulator() = default;
 
 bool Simulator::start() {
   started_ = true;
-  if (engine_->is_ordered()) engine_->processes.stop_clocks();
+  if (engine_->is_ordered() && !engine_->options.clocks_run) engine_->processes.stop_clocks();
   engine_->processes.start();
   return true;
 }

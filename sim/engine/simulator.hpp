@@ -38,6 +38,7 @@ struct RunOptions {
   ProcessId only = nobody;             ///< with an environment: the only process that runs here
   /// The run appends each request to this list.
   std::vector<WorkloadRequest>* requests = nullptr;
+  bool clocks_run = false;  ///< also during the events of a schedule (event_order.hpp)
 };
 
 struct Engine;

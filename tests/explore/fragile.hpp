@@ -155,11 +155,16 @@ struct WithFragileAlgorithms {
     return std::get<Scenario>(read);
   }
   /// With the default budget of the command, but without its runs.
-  static Exploration search_of(const Scenario& s) {
-    ExploreOptions options;
+  static Exploration search_of(const Scenario& s, ExploreOptions options = {}) {
     options.faults = faults_to_try(s);
     options.most_states = 20'000;
     return explore(s, options);
+  }
+
+  static Exploration sampling_search_of(const Scenario& s) {
+    ExploreOptions options;
+    options.samples_times = true;
+    return search_of(s, options);
   }
 
   static inline const std::string one_send = "'workload': [{'by': 0, 'to': 1, 'at': 0}]";

@@ -42,9 +42,9 @@ TEST_CASE_METHOD(WithFragileAlgorithms, "a larger random number is a gap, and ru
   CHECK(find_failing_run(often.scenario.value(), 1).value().is_violation());
 }
 
-TEST_CASE_METHOD(WithFragileAlgorithms, "two values of a random time-out are enough unless two timers lie between") {
+TEST_CASE_METHOD(WithFragileAlgorithms, "a sampled time-out is a gap if two timers lie between its values") {
   const auto with_door = [](const std::string& moves) {
-    return search_of(read(two_of("DoorLink", "'DoorLink.moves': " + moves, one_send)));
+    return sampling_search_of(read(two_of("DoorLink", "'DoorLink.moves': " + moves, one_send)));
   };
   CHECK(with_door("[]").is_ok());
   CHECK(with_door("[2, 5, 40]").is_ok());
@@ -64,10 +64,10 @@ TEST_CASE_METHOD(WithFragileAlgorithms, "the secret of a coin is covered if the 
 }
 
 TEST_CASE_METHOD(WithFragileAlgorithms, "a violation that needs time between two events is a gap") {
-  const Exploration late = search_of(read(late_link("1s")));
+  const Exploration late = sampling_search_of(read(late_link("1s")));
   CHECK_FALSE(late.is_ok());
   CHECK_THAT(late.gaps.at(0).text, Catch::Contains("NODUP can be violated"));
-  const Exploration never_late = search_of(read(late_link("1000s")));
+  const Exploration never_late = sampling_search_of(read(late_link("1000s")));
   CHECK(never_late.is_ok());
   CHECK(never_late.has_read_clock);
 }
@@ -85,6 +85,7 @@ TEST_CASE_METHOD(WithFragileAlgorithms, "a restarted transport is not blamed for
   ExploreOptions options;
   options.faults = {.crashes = 1, .restarts = 1, .duplicates = 1};
   options.most_timers = 1;
+  options.samples_times = true;
   const Exploration e = explore(read(two_of(transport, "", one_send)), options);
   testing::check_sound(e);
   CHECK(e.verdict_on("NODUP") == "ok");

@@ -101,6 +101,9 @@ class Explore final : public Command {
                    "Only try runs that differ from the run of the scenario in at most so many choices: a message comes "
                    "earlier or later. With --crashes, --restarts and --losses, such faults are changes too");
     options.flag("--no-luck", no_luck_, "All random numbers are 0, so that the algorithm is deterministic");
+    options.flag("--sample-times", sample_times_,
+                 "Give a verdict on the waits and random time-outs that the search tries, the shortest and the "
+                 "longest. Default: inconclusive if others may matter");
     options.flag("--no-reductions", no_reductions_,
                  "Also visit the states that make no difference. It finds no more violations");
     options.option("--out", Argument::folder("FOLDER"), out_,
@@ -127,7 +130,7 @@ class Explore final : public Command {
   std::uint64_t megabytes_ = 1000;
   unsigned threads_ = std::max(1u, std::thread::hardware_concurrency());
   std::string save_, prevent_;
-  bool no_luck_ = false, no_reductions_ = false;
+  bool no_luck_ = false, no_reductions_ = false, sample_times_ = false;
   bool json_ = false;
 };
 
@@ -141,6 +144,7 @@ int Explore::run(Console& console) {
   require(
       questions == 0 || changes_ || !(crashes_ || restarts_ || losses_),
       "--prevent and --rounds are about runs without faults, so they do not go with --crashes, --restarts or --losses");
+  require(questions == 0 || !sample_times_, "--sample-times does not go with --prevent, --rounds or --changes");
   require(!no_luck_ || !(rounds_ || changes_), "--no-luck does not go with --rounds or --changes");
   require(!crashes_ || restarts_.value_or(0) <= *crashes_, "--restarts cannot be more than --crashes");
   const auto loaded = load(file_, sets_);
@@ -167,6 +171,7 @@ ExploreOptions Explore::search_options(const Scenario& scenario, const FaultBudg
   ExploreOptions options;
   options.runs = runs_after_search;
   options.has_luck = !no_luck_;
+  options.samples_times = sample_times_;
   options.threads = is_rehearsing() ? 1 : threads_;
   options.use_local_graph = options.use_symmetry = options.use_partial_order = !no_reductions_;
   options.file = is_rehearsing() ? "" : save_;

@@ -155,7 +155,7 @@ std::vector<std::string> limits_of(const ExploreOptions& options, const Explorat
   if (e.violation && e.has_read_clock && !e.is_found_by_run)
     all.push_back(
         "The algorithm reads its clock. In the story below, the clock of a process moves only when one of its timers "
-        "fires. So the violation may need clocks that are wrong, or messages that take no time.");
+        "fires. A run with the clocks of the file has the violation too.");
   if (e.violation) return all;
   if (e.has_tried_more)
     all.push_back(
@@ -197,6 +197,7 @@ std::vector<std::string> conditions_of(const ExploreOptions& options, const Expl
   if (!options.has_luck) all.push_back("random numbers that are 0");
   if (e.has_random_time_outs) all.push_back("the shortest and the longest random time-outs");
   if (e.has_read_clock) all.push_back("the shortest and the longest waits before the clock is read");
+  if (e.has_shifted_timers) all.push_back("the orders of timers that need no wait");
   return all;
 }
 
