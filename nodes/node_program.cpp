@@ -2,6 +2,7 @@
 #include "nodes/node_program.hpp"
 
 #include <unistd.h>
+#include <algorithm>
 
 #include <charconv>
 #include <sstream>
@@ -159,11 +160,12 @@ void NodeProgram::write(Context& ctx, std::string_view line, Answers& answers) {
 }
 
 /// Computing takes no simulated time. So without a limit, a run with a flood would not end. One answer to each message
-/// is no flood, because after a pause a program answers all waiting messages at once.
+/// has a higher limit, because after a pause a program answers all waiting messages at once.
 void NodeProgram::send(Context& ctx, ProcessId to, std::string_view line, bool for_client) {
   constexpr std::uint64_t for_each_request = 100;
   begin_second_if_due(ctx);
-  if (++sent <= most_messages || sent - most_messages <= for_each_request * requests + heard)
+  const std::uint64_t answers = std::min(heard, 10 * most_messages);
+  if (++sent <= most_messages || sent - most_messages <= for_each_request * requests + answers)
     return ctx.send(to, NodeMessage{JsonLine(std::string(line)), for_client});
   end(ctx,
       "it floods the network, with " + std::to_string(sent) +

@@ -88,7 +88,8 @@ int main(int, char** arguments) {
     const bool is_greeting = type == "init" || type == "topology";
     if (mode == "flood" && !is_greeting)
       for (const char* to : {"n0", "n1"}) send(to, R"("type":"more")");
-    if (mode == "mute" || (mode == "flood" && !is_greeting)) continue;
+    if (mode == "forward" && !is_greeting) send(self == "n0" ? "n1" : "n0", R"("type":"more")");
+    if (mode == "mute" || ((mode == "flood" || mode == "forward") && !is_greeting)) continue;
     if (!is_greeting) answer = mode == "refuse" ? R"("type":"error","code":11)" : answer + serve(mode, request);
     send(field(request, "src"), answer + ",\"in_reply_to\":" + field(request, "msg_id"));
   }
