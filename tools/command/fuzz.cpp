@@ -59,7 +59,9 @@ class FuzzRun {
     if (console_.progress) console_.err << "\r\033[K" << std::flush;
     bool written = true;
     write_down_new(report_);
+    const auto began = std::chrono::steady_clock::now();
     for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], places_[i]) && written;
+    shrinking_ = std::chrono::steady_clock::now() - began;
     if (arguments_.json) print_json();
     else print();
     const ExitCode code = !report_.bugs.empty()                                 ? not_expected
@@ -177,7 +179,8 @@ class FuzzRun {
                  << grouped(report_.events) << " events" << (report_.interrupted ? ", then interrupted" : "") << '\n';
     const double rate = report_.seconds > 0 ? static_cast<double>(report_.runs) / report_.seconds : 0;
     console_.out << "took " << approximate(report_.seconds) << ", " << grouped(static_cast<std::uint64_t>(rate))
-                 << " runs a second\n";
+                 << " runs a second"
+                 << (kept_.empty() ? "" : "; making failures smaller took " + approximate(shrinking_.count())) << '\n';
     if (report_.idle > 0)
       console_.out << console_.paint(Style::Doubt, "warning: ") << "in " << counted(report_.idle, "run")
                    << " no property could have been violated, or the service made no progress\n";
@@ -236,6 +239,7 @@ class FuzzRun {
   FuzzReport report_;
   std::vector<Place> places_;  // by index of report_.bugs
   std::vector<Kept> kept_;
+  std::chrono::duration<double> shrinking_{};  // real time
 };
 
 class Fuzz final : public Command {
