@@ -2,8 +2,8 @@
 #include "nodes/node_program.hpp"
 
 #include <unistd.h>
-#include <algorithm>
 
+#include <algorithm>
 #include <charconv>
 #include <sstream>
 
