@@ -148,21 +148,22 @@ Standby::~Standby() {
 
 }  // namespace faultline::tools
 
-// NOLINTBEGIN(bugprone-reserved-identifier): these functions take the place of those of the C library
-extern "C" void _exit(int code) {
+// These functions take the place of those of the C library. They are weak, so that a program may have its own.
+// NOLINTBEGIN(bugprone-reserved-identifier)
+extern "C" [[gnu::weak]] void _exit(int code) {
   faultline::tools::before_own_end();
   faultline::tools::end_process(code);
 }
 
-extern "C" void _Exit(int code) noexcept { _exit(code); }
+extern "C" [[gnu::weak]] void _Exit(int code) noexcept { _exit(code); }
 // NOLINTEND(bugprone-reserved-identifier)
 
-extern "C" int kill(pid_t process, int signal) noexcept {
+extern "C" [[gnu::weak]] int kill(pid_t process, int signal) noexcept {
   if (signal == SIGKILL && process == getpid()) faultline::tools::before_own_end();
   return faultline::tools::send_signal(process, signal);
 }
 
-extern "C" int raise(int signal) noexcept {
+extern "C" [[gnu::weak]] int raise(int signal) noexcept {
   if (signal == SIGKILL) faultline::tools::before_own_end();
   const int error = pthread_kill(pthread_self(), signal);
   if (error == 0) return 0;
