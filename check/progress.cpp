@@ -62,14 +62,15 @@ void ServiceProgress::see(const Observation& o) {
   const ClientEvent event = client_event_of(o);
   if (event.role == ClientEvent::Role::Local && members_ > 1) return;
   if (o.request) ask(o, event);
-  else answer(o, event.role);
+  else answer(o, event);
 }
 
 void ServiceProgress::crash(ProcessId p) { clients_[index(p)].waits = false; }
 
 void ServiceProgress::ask(const Observation& o, const ClientEvent& event) {
   Client& client = clients_[index(o.process)];
-  const Request request{event.command != 0 ? event.command : o.type->id, o.at, o.record, event.key};
+  const bool is_for_nothing = event.role == ClientEvent::Role::Lookup && !(event.key && keys_.contains(*event.key));
+  const Request request{event.command != 0 ? event.command : o.type->id, o.at, o.record, event.key, is_for_nothing};
   if (!client.first) client.first = request;
   client.last = request;
   client.waits = true;
@@ -82,11 +83,12 @@ void ServiceProgress::ask(const Observation& o, const ClientEvent& event) {
   last_request_ = o.at;
 }
 
-void ServiceProgress::answer(const Observation& o, ClientEvent::Role role) {
+void ServiceProgress::answer(const Observation& o, const ClientEvent& event) {
+  if (event.key) keys_.insert(*event.key);
   Client& client = clients_[index(o.process)];
   const bool has_waited = std::exchange(client.waits, false);
-  if (role == ClientEvent::Role::Empty) return;
-  const bool is_refusal = role == ClientEvent::Role::Refusal;
+  if (event.role == ClientEvent::Role::Empty) return;
+  const bool is_refusal = event.role == ClientEvent::Role::Refusal;
   if (is_refusal) ++refusals_;
   else {
     ++served_;
@@ -124,9 +126,12 @@ std::optional<ServiceProgress::Lack> ServiceProgress::refused_to_the_end(const R
   Streak of_all;
   std::map<std::uint32_t, Streak> by_kind;
   std::map<ProcessId, Streak> by_client;
-  std::map<std::optional<std::string>, Streak> by_key;
+  std::map<std::pair<std::uint32_t, std::string>, Streak> by_key;  // and kind, because reads may hide refused writes
+  Streak without_key;
   for (const Answer& a : answers_) {
-    for (Streak* streak : {&of_all, &by_kind[a.request.kind], &by_client[a.client], &by_key[a.request.key]}) {
+    const Request& r = a.request;
+    Streak& of_key = r.key && !r.is_for_nothing ? by_key[{r.kind, *r.key}] : without_key;
+    for (Streak* streak : {&of_all, &by_kind[r.kind], &by_client[a.client], &of_key}) {
       if (a.is_refusal) {
         if (streak->length++ == 0) streak->first = a.request;
         streak->after_faults += a.request.at >= run.last_disturbance;
@@ -146,30 +151,61 @@ std::optional<ServiceProgress::Lack> ServiceProgress::refused_to_the_end(const R
     if (run.fair && is_correct(run, client) && streak.after_faults >= many_failures)
       return lack(streak, " of " + name(client));
   for (const auto& [key, streak] : by_key)
-    if (key && streak.after_faults >= few_failures && is_lasting(streak, run))
-      return lack(streak, " for the key " + json::encode(*key));
+    if ((has_lasting_fault(run) ? streak.length : streak.after_faults) >= few_failures && is_lasting(streak, run))
+      return lack(streak, " for " + text_of_kind(key.first) + " with the key " + json::encode(key.second));
   return {};
+}
+
+bool ServiceProgress::has_lasting_fault(const RunFacts& run) const {
+  return faulty_among(run, members_) > 0 || !run.fair;
+}
+
+/// Requests that wait at the same time may all fail for one reason, so they count once.
+std::size_t ServiceProgress::count_rounds_of_refusals(std::span<const Answer> answers) {
+  std::size_t rounds = 0;
+  Time last{};
+  for (const Answer& a : answers) {
+    if (!a.is_refusal || a.request.at < last) continue;
+    ++rounds;
+    last = a.at;
+  }
+  return rounds;
 }
 
 /// Clients may ask for each key only once or twice. Then no key has a series of refusals, although the keys of a
 /// process that is down are never served.
 std::optional<ServiceProgress::Lack> ServiceProgress::refused_in_part(const RunFacts& run) const {
-  if (faulty_among(run, members_) == 0 && run.fair) return {};
-  const Time settled = run.last_disturbance + grace(run);
-  std::uint64_t asked = 0, refused = 0, served_since = 0;
-  std::optional<Request> first;
-  for (const Answer& a : answers_) {
-    if (a.request.at < settled) continue;
-    ++asked;
-    refused += a.is_refusal;
-    served_since = a.is_refusal ? 0 : served_since + 1;
-    if (a.is_refusal && !first) first = a.request;
+  if (refusals_ == 0 || !has_lasting_fault(run)) return {};
+  std::vector<Answer> answers = answers_;
+  std::erase_if(answers, [](const Answer& a) { return a.request.is_for_nothing; });
+  using Part = std::span<const Answer>;
+  const Part all = answers;
+  const auto refused = [](Part part) {
+    return static_cast<std::size_t>(std::ranges::count_if(part, &Answer::is_refusal));
+  };
+  const auto in_both_halves = [](Part part, const auto& holds) {
+    return holds(part.first(part.size() / 2)) && holds(part.subspan(part.size() / 2));
+  };
+  const auto lack = [&](Part part) {
+    return Lack{"a fault lasts to the end, and the service refused or gave up " + std::to_string(refused(part)) +
+                    " of the last " + std::to_string(part.size()) + " requests",
+                std::ranges::find_if(part, &Answer::is_refusal)->request.record};
+  };
+  const auto last = [&](std::size_t count) { return all.last(std::min(count, all.size())); };
+
+  // Without losses, only the lasting fault explains refusals that go on. So their share may be small.
+  const Part after_faults(
+      std::ranges::find_if(all, [&](const Answer& a) { return a.request.at >= run.last_disturbance; }), all.end());
+  const auto has_some = [](Part half) { return count_rounds_of_refusals(half) >= few_failures; };
+  if (run.lossless && in_both_halves(after_faults, has_some)) return lack(after_faults);
+
+  if (refused(last(many_failures)) == 0) return {};
+  const auto has_a_fifth = [&](Part half) { return 5 * refused(half) >= half.size(); };
+  for (std::size_t half = many_failures; half / 2 < all.size(); half *= 2) {
+    const Part part = last(2 * half);
+    if (count_rounds_of_refusals(part) >= many_failures / 2 && in_both_halves(part, has_a_fifth)) return lack(part);
   }
-  // Refusals have stopped if the last one is five times as long ago as the mean distance between two.
-  if (!first || refused < many_failures || served_since * refused > 5 * asked) return {};
-  return Lack{"a fault lasts to the end, and the service refused or gave up " + std::to_string(refused) + " of the " +
-                  std::to_string(asked) + " requests after " + text_of(settled),
-              first->record};
+  return {};
 }
 
 std::optional<ServiceProgress::Lack> ServiceProgress::silent_to_the_end(const RunFacts& run) const {

@@ -4,6 +4,9 @@
 // property either, because its port allows a refusal or a loss. Such a run must not be ok. docs/verdicts.md has the
 // rules.
 #pragma once
+#include <set>
+#include <span>
+
 #include "check/check.hpp"
 
 namespace faultline {
@@ -13,13 +16,14 @@ struct ClientEvent {
   enum class Role : std::uint8_t {
     Usual,    ///< a request that asks for service, or an indication that gives it
     Demand,   ///< a request that indications must follow, although no liveness property of its port says so
+    Lookup,   ///< a request for a key, which asks for nothing unless an answer has named this key
     Refusal,  ///< an answer with which the service refuses a request, or gives it up
     Empty,    ///< an answer that may be right but gives nothing, such as "there is no such object"
     Local,    ///< it concerns no other process, so it counts only in a system of one process
   };
   Role role = Role::Usual;
   std::uint32_t command = 0;         ///< the type of the command that a request carries; 0: it carries none
-  std::optional<std::string> key{};  ///< the part of the data that a request concerns
+  std::optional<std::string> key{};  ///< the part of the data that it concerns
 };
 using ReadClientEvent = ClientEvent (*)(const Observation&);
 /// Registers the meaning of a type of events. Events of all other types are Usual.
@@ -57,6 +61,7 @@ class ServiceProgress {
     Time at{};
     std::uint64_t record = 0;
     std::optional<std::string> key{};
+    bool is_for_nothing = false;  ///< a Lookup of a key that does not exist
   };
   struct Client {
     std::optional<Request> first, last;
@@ -84,7 +89,7 @@ class ServiceProgress {
   };
 
   void ask(const Observation&, const ClientEvent&);
-  void answer(const Observation&, ClientEvent::Role);
+  void answer(const Observation&, const ClientEvent&);
   std::optional<Lack> find_lack(const RunFacts&) const;
   std::optional<Lack> nothing_served(const RunFacts&) const;
   std::optional<Lack> refused_to_the_end(const RunFacts&) const;
@@ -93,6 +98,8 @@ class ServiceProgress {
   std::optional<Lack> left_waiting(const RunFacts&) const;
   std::optional<Lack> never_seen_again(const RunFacts&) const;
   static bool is_lasting(const Streak&, const RunFacts&);
+  static std::size_t count_rounds_of_refusals(std::span<const Answer>);
+  bool has_lasting_fault(const RunFacts&) const;
 
   const PortInfo& port_;
   const std::uint32_t members_;
@@ -104,6 +111,7 @@ class ServiceProgress {
   Time last_request_{}, last_served_{};
   std::uint64_t last_record_ = 0;  // of the last service
   std::vector<Answer> answers_;    // only if can_refuse_, and only those that end a request
+  std::set<std::string> keys_;     // that answers have named
 };
 
 }  // namespace faultline

@@ -55,7 +55,10 @@ void refusals_checkers() {
   know_client_event(type_of<ObjectStore::Lost>,
                     [](const Observation&) { return ClientEvent{ClientEvent::Role::Empty}; });
   know_client_event(type_of<ObjectStore::Fetch>, [](const Observation& o) {
-    return ClientEvent{.key = std::to_string(o.as<ObjectStore::Fetch>()->number)};
+    return ClientEvent{.role = ClientEvent::Role::Lookup, .key = std::to_string(o.as<ObjectStore::Fetch>()->number)};
+  });
+  know_client_event(type_of<ObjectStore::Stored>, [](const Observation& o) {
+    return ClientEvent{.key = std::to_string(o.as<ObjectStore::Stored>()->number)};
   });
   know_carrier_of_commands<ReplicatedStateMachine::Execute>();
   know_carrier_of_commands<EventuallyConsistentStore::Execute>();

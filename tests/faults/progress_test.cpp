@@ -113,19 +113,23 @@ TEST_CASE("a store that lacks a holder makes no progress") {
 }
 
 TEST_CASE("a store that refuses only some keys makes no progress") {
-  const auto store = [](int keys, const std::string& crash) {
+  const auto store = [](int keys, const std::string& crash, const std::string& loss = "0%") {
     std::string puts;
     for (int i = 0; i < 100; ++i)
       puts += (i > 0 ? "," : "") + std::string(R"({"by": 4, "at": ")") + std::to_string(1000 + 500 * i) +
               R"(ms", "fields": {"command": {"Put": {"value": "v", "key": "k)" + std::to_string(i % keys) + "\"}}}}";
-    return lack_of_progress(R"({"processes": 5, "protocol": "QuorumStore", "until": "60s", "workload": [)" + puts +
-                            R"(], "faults": [{"at": "500ms", "fault": "crash", )" + crash + "}]}");
+    return lack_of_progress(R"({"processes": 5, "protocol": "QuorumStore", "until": "300s", "workload": [)" + puts +
+                            R"(], "network": {"loss": ")" + loss +
+                            R"("}, "faults": [{"at": "500ms", "fault": "crash", )" + crash + "}]}");
   };
-  CHECK_THAT(store(10, R"("target": [0, 1])"), Catch::Contains("the last 10 requests for the key \"k"));
-  CHECK_THAT(store(100, R"("target": [0, 1])"), Catch::StartsWith("RESP: a fault lasts to the end"));
+  for (const std::string later : {"", R"(}, {"at": "200s", "fault": "pause", "target": 3, "for": "1ms")"}) {
+    CHECK_THAT(store(10, R"("target": [0, 1])" + later), Catch::Contains("Put with the key \"k"));
+    CHECK_THAT(store(100, R"("target": [0, 1])" + later), Catch::StartsWith("RESP: a fault lasts to the end"));
+  }
   for (const int keys : {10, 100}) {
     CHECK(store(keys, R"("target": [0, 1], "for": "30s")") == "");
     CHECK(store(keys, R"("target": 0)") == "");
+    CHECK(store(keys, R"("target": 0)", "10%") == "");
   }
 }
 
