@@ -59,7 +59,7 @@ system("LeaderBasedEpochChange LoggedLeaderBasedEpochChange", 2, timers=3)
 
 # ---- clocks and snapshots
 system("LamportClock VectorClock MatrixClock HybridLogicalClock", 3,
-       [ask("Send", 0, to=1), ask("Send", 1, to=2), ask("Stamp", 2)])
+       [ask("Send", 0, to=1, at=0), ask("Send", 1, to=2, at=0), ask("Stamp", 2, at=0)])  # within one tick of a clock
 system("ChandyLamport SnapshotWithoutOrder", 2, [ask("Transfer", 0, to=1), ask("Transfer", 1, to=0), ask("Record", 0)])
 
 # ---- broadcasts

@@ -126,6 +126,7 @@ TEST_CASE_METHOD(WithFragileAlgorithms, "a store that refuses after the crash in
   options.faults.crashes = 1;
   options.most_timers = 1;
   options.runs = 3;
+  options.samples_times = true;  // the time-outs of its requests overlap
   CHECK(explore(read(store), options).is_ok());
   const Exploration e = explore(read(store + ", 'faults': [{'at': '100ms', 'fault': 'crash', 'target': 1}]"), options);
   CHECK_THAT(e.no_progress, Catch::Contains("none of the 2 requests was served"));
