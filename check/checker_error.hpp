@@ -14,6 +14,8 @@ struct CheckerError : std::runtime_error {
 /// Throws the exception that is being handled again, as a CheckerError that names the port and the event. `event` is
 /// null at the end of the run. A lack of memory stays what it is.
 [[noreturn]] void blame_checker(std::string_view port, const Observation* event);
+/// The same with other words for the moment, such as "in its constructor".
+[[noreturn]] void blame_checker_when(std::string_view port, const std::string& when);
 /// Is it the message of a CheckerError? Only the message of an exception leaves a worker process.
 bool tells_of_checker_error(std::string_view message);
 

@@ -80,7 +80,12 @@ void Judge::add_stack(const Stack& stack) {
 }
 
 std::unique_ptr<Checker> Judge::make_checker(std::string_view name) const {
-  auto checker = faultline::make_checker(name, processes_);
+  std::unique_ptr<Checker> checker;
+  try {
+    checker = faultline::make_checker(name, processes_);
+  } catch (const std::exception&) {
+    blame_checker_when(name, "in its constructor");
+  }
   if (!checker || !deployment_.has_liars()) return checker;
   std::vector<bool> liars;
   for (std::uint32_t p = 0; p < processes_; ++p) liars.push_back(deployment_.is_liar(ProcessId{p}));

@@ -47,7 +47,10 @@ struct CrackedGong {
 
 struct CrackedGongChecker : Checker {
   static inline void (*mistake)() = nullptr;
-  explicit CrackedGongChecker(std::uint32_t /*processes*/) {}
+  static inline bool is_in_constructor = false;
+  explicit CrackedGongChecker(std::uint32_t /*processes*/) {
+    if (is_in_constructor) mistake();
+  }
   void see(const Observation& /*event*/) override {}
   Tally finish(const RunFacts& /*run*/) override {
     mistake();
@@ -158,6 +161,7 @@ TEST_CASE("a checker that fails while a scenario is loaded is named, and the oth
                                                {+[] { _exit(0); }, "the process exited with code 0"},
                                                {+[] { throw std::out_of_range("no such crack"); }, "no such crack"}}));
   CrackedGongChecker::mistake = mistake;
+  CrackedGongChecker::is_in_constructor = GENERATE(false, true);
   const Folder folder;
   const std::string file = folder.write("s.json", R"({"processes": 1, "protocol": "CrackedGong", "until": "1s"})");
   const std::string again = folder.write("again.json", read(file)), good = "scenarios/first.json";

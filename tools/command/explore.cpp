@@ -54,7 +54,7 @@ class Explore final : public Command {
             "  2  wrong usage or a wrong file\n"
             "  3  the search was not finished or did not cover the file, there was no progress, or no property was "
             "judged\n"
-            "  4  a mistake in Faultline itself\n"};
+            "  4  a checker has crashed or thrown, or a mistake in Faultline itself\n"};
   }
 
   void declare(Options& options) override {
