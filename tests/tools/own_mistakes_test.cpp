@@ -179,7 +179,8 @@ TEST_CASE("a checker that fails while a scenario is loaded is named, and the oth
   CHECK_THAT(call({"report", file, good, "--out", folder / "s.html"}), Contains("s.html in a browser"));
   CHECK_THAT(call({"check", file, good}), Contains("first.json: ok"));
   call({"explore", file});
-  call({"fuzz", file, "--runs", "1", "--out", folder / ""});
+  call({"fuzz", file, "--runs", "1", "--out", folder / "", "--junit", folder / "fuzz.xml"});
+  CHECK_THAT(read(folder / "fuzz.xml"), Contains(R"(errors="1")") && Contains(text));
 }
 
 TEST_CASE("the files after a crash still run, and JUnit and the page have each of them") {

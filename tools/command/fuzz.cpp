@@ -6,6 +6,7 @@
 #include <ostream>
 #include <thread>
 
+#include "check/checker_error.hpp"
 #include "faults/campaign.hpp"
 #include "faults/shrink.hpp"
 #include "sim/core/json.hpp"
@@ -331,7 +332,7 @@ void check_usage(const FuzzArguments& arguments) {
           "--model takes inside, outside or a JSON file, found \"" + model + "\"" + did_you_mean(model, known_models));
 }
 
-int fuzz(const FuzzArguments& arguments, Console& console) {
+static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
   if (!are_properties(arguments.properties, console)) return bad_input;
   const auto target = find_target(arguments, console);
   if (!target) return bad_input;
@@ -345,6 +346,20 @@ int fuzz(const FuzzArguments& arguments, Console& console) {
       return bad_input;
     }
   return FuzzRun(arguments, *target, console).run();
+}
+
+int fuzz(const FuzzArguments& arguments, Console& console) {
+  try {
+    return fuzz_named_target(arguments, console);
+  } catch (const std::exception& error) {
+    if (!dynamic_cast<const CheckerError*>(&error) && !tells_of_checker_error(error.what())) throw;
+    complain(error.what(), console);
+    const TestCase test{.name = arguments.target, .code = own_failure, .message = error.what()};
+    if (const auto wrong = why_not_writable(arguments.junit, {arguments.target})) complain(*wrong, console);
+    else if (!arguments.junit.empty())
+      write_or_complain(arguments.junit, junit_report("faultline fuzz", {test}), console);
+    return own_failure;
+  }
 }
 
 }  // namespace faultline::tools
