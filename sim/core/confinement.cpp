@@ -1,0 +1,44 @@
+#include "sim/core/confinement.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+namespace faultline {
+namespace {
+
+struct ConfiningFolder {
+  std::string name;            // as the user wrote it
+  std::filesystem::path real;  // without links; empty if the folder is gone
+
+  bool has(const std::filesystem::path& file) const {
+    return !real.empty() && std::mismatch(real.begin(), real.end(), file.begin(), file.end()).first == real.end();
+  }
+};
+
+std::optional<ConfiningFolder> confining_folder;
+
+}  // namespace
+
+Confinement::Confinement(const std::string& folder) {
+  std::error_code none;
+  confining_folder = ConfiningFolder{folder, std::filesystem::canonical(folder, none)};
+}
+
+Confinement::~Confinement() { confining_folder.reset(); }
+
+bool is_confined() { return confining_folder.has_value(); }
+
+std::optional<std::string> why_forbidden(const std::string& file) {
+  namespace fs = std::filesystem;
+  if (!confining_folder) return {};
+  if (file.find('\0') != std::string::npos) return "its name has a NUL byte";  // the system would cut the name there
+  std::error_code none;
+  const fs::path real = fs::weakly_canonical(fs::absolute(file, none), none);  // empty after an error
+  const bool is_dangling_link = fs::is_symlink(real, none);
+  if (!confining_folder->has(real) || is_dangling_link)
+    return "it is outside of the folder " + confining_folder->name + ", and only files of this folder are read";
+  if (fs::exists(real, none) && !fs::is_regular_file(real, none)) return "it is no regular file";
+  return {};
+}
+
+}  // namespace faultline
