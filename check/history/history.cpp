@@ -1,37 +1,10 @@
 #include "check/history/history.hpp"
 
-#include <algorithm>
 #include <stdexcept>
 
 #include "sim/core/json.hpp"
 
 namespace faultline::history {
-
-bool Value::operator==(const Value&) const = default;
-/// By hand, because clang cannot compare a variant of lists of what the variant is in.
-std::strong_ordering Value::operator<=>(const Value& o) const {
-  if (const auto kinds = is.index() <=> o.is.index(); kinds != 0) return kinds;
-  if (auto truth = as<bool>()) return *truth <=> *o.as<bool>();
-  if (auto number = as<std::int64_t>()) return *number <=> *o.as<std::int64_t>();
-  if (auto text = as<std::string>()) return *text <=> *o.as<std::string>();
-  if (auto list = as<List>())
-    return std::lexicographical_compare_three_way(list->begin(), list->end(), o.as<List>()->begin(),
-                                                  o.as<List>()->end());
-  return std::strong_ordering::equal;
-}
-
-std::string to_text(const Value& value) {
-  if (value.nil()) return "nil";
-  if (auto truth = value.as<bool>()) return *truth ? "true" : "false";
-  if (auto number = value.as<std::int64_t>()) return std::to_string(*number);
-  std::string out;
-  if (auto text = value.as<std::string>()) {
-    json::quote(out, *text);
-    return out;
-  }
-  for (const Value& item : *value.as<Value::List>()) out += (out.empty() ? "" : " ") + to_text(item);
-  return "[" + out + "]";
-}
 
 std::size_t History::invoke(std::uint64_t client, std::string function, Value argument, Value key, Moment when) {
   when.order = ++events;

@@ -40,6 +40,7 @@ struct Operation {
   Value result;  ///< of what returned: nil where only "done" is told, false of a failed cas
   Outcome outcome = Outcome::Unknown;
   Moment invoked, returned;  ///< returned: never, unless the outcome is known
+  bool is_final = false;     ///< the test asked after its faults had ended and the system had had time to converge
 
   bool operator==(const Operation&) const = default;
   /// It was over before the other one began.

@@ -143,6 +143,9 @@ std::uint64_t detail::footprint(const Value& v) {
   if (auto text = v.as<std::string>()) sum += text->size();
   if (auto list = v.as<Value::List>())
     for (const Value& item : *list) sum += footprint(item);
+  if (auto numeral = v.as<Numeral>()) sum += numeral->size();
+  if (auto entries = v.as<Entries>())
+    for (const Value& item : *entries) sum += footprint(item);
   return sum;
 }
 

@@ -45,6 +45,17 @@ std::vector<Line> lines_of(const History& history, Format format) {
 
 std::string json_text_of(const Value& value) {
   if (value.nil()) return "null";
+  if (const auto* numeral = value.as<Numeral>(); numeral && numeral->find_first_of("#/") != std::string::npos)
+    throw std::invalid_argument("JSON has no number " + to_text(value));
+  if (const auto* entries = value.as<Entries>()) {
+    std::string members;
+    for (std::size_t i = 0; i < entries->size(); i += 2) {
+      const Value& key = (*entries)[i];
+      members += (i == 0 ? "" : ",") + to_text(key.as<std::string>() ? key : Value(to_text(key))) + ":" +
+                 json_text_of((*entries)[i + 1]);
+    }
+    return "{" + members + "}";
+  }
   const auto* list = value.as<Value::List>();
   if (!list) return to_text(value);
   std::string out;
