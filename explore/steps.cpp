@@ -172,6 +172,8 @@ Outcome Steps::take(std::uint32_t state, const Input& input, Duration wait, Choi
     for (const Effect& e : step_.effects) carry_out(s, e, outcome);
     note_timers(before, input, s);
     if (!keeps_clocks_) check_times(before, input, choices, process);
+  } catch (const std::bad_alloc&) {
+    throw;  // no problem of the algorithm
   } catch (const std::exception& e) {
     see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr, e.what()});
   }

@@ -6,6 +6,7 @@
 #include "faults/coverage.hpp"
 #include "faults/process_end.hpp"
 #include "sim/core/codec.hpp"
+#include "sim/core/lack_of_memory.hpp"
 
 namespace faultline {
 namespace {
@@ -23,13 +24,6 @@ struct RunOutcome {
   std::vector<std::uint32_t> features;  ///< of the coverage
 };
 
-/// Makes a run in a worker. If a handler gets no memory, this throws std::bad_alloc, which ends the worker.
-Trial try_within_limits(const Scenario& s, const TrialOptions& options) {
-  Trial trial = try_scenario(s, options);
-  if (trial.failure_code.kind == FailureKind::OutOfMemory) throw std::bad_alloc();
-  return trial;
-}
-
 std::string work(const FuzzTarget& target, const std::vector<std::string>& properties, std::string_view bytes) {
   const auto task = codec::decode<RunTask>(bytes);
   if (!task) throw std::logic_error("a worker received bytes that are no task");
@@ -42,7 +36,7 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   }
   const Scenario scenario = target.make(task->recipe);
   options.liveness = target.scenario || !is_brief(scenario);
-  Trial trial = try_within_limits(scenario, options);
+  Trial trial = try_scenario(scenario, options);
   if (target.outside)  // a broken assumption may break the services below, which is no failure
     std::erase_if(trial.failures, [](const Failure& f) { return !f.module.empty(); });
   RunOutcome outcome{trial.failures, trial.judged, trial.digest, trial.counts.events, trial.counts.sent, {}};
@@ -63,6 +57,10 @@ std::string check_for(Answer::How how) {
       break;
   }
   throw std::logic_error("an answer that was given is no failure");
+}
+
+bool is_refused_by_system(const Answer& answer) {
+  return answer.how == Answer::How::OutOfMemory && !answer.has_passed_limit;
 }
 
 /// The failure of a run that has ended its worker.
@@ -149,7 +147,7 @@ class Campaign {
   double elapsed() const { return std::chrono::duration<double>(RealClock::now() - began_).count(); }
   bool is_stopped() const { return options_.stop && *options_.stop; }
   bool is_late() const { return options_.time && RealClock::now() - began_ >= *options_.time; }
-  bool found_enough() const { return !options_.keep_going && !report_.bugs.empty(); }
+  bool found_enough() const { return !options_.keep_going && (!report_.bugs.empty() || report_.without_memory > 0); }
   bool is_over() const {
     return found_enough() || is_stopped() || (last_run_ && report_.runs >= *last_run_) || report_.runs == options_.runs;
   }
@@ -163,6 +161,9 @@ class Campaign {
     RunOutcome outcome;
     if (answer.how == Answer::How::Done) {
       outcome = codec::decode<RunOutcome>(answer.text).value();
+    } else if (is_refused_by_system(answer) || (answer.has_passed_limit && !options_.judges_memory)) {
+      if (report_.without_memory++ == 0)
+        report_.lack_of_memory = "in run " + std::to_string(run + 1) + ", " + answer.text;
     } else {
       outcome.failures = {failure_of(answer)};
       outcome.judged = 1;
@@ -170,7 +171,7 @@ class Campaign {
     report_.events += outcome.events;
     report_.messages += outcome.messages;
     report_.judged += outcome.judged;
-    report_.idle += outcome.judged == 0;
+    report_.idle += outcome.judged == 0 && answer.how == Answer::How::Done;
     report_.digest = mix(report_.digest + draw_step) ^ outcome.digest;
     if (!outcome.failures.empty()) add(outcome.failures.front(), run);
     planner_.add_coverage(run, outcome.features);
@@ -259,11 +260,11 @@ Trial try_in_worker(const Scenario& scenario, const TrialOptions& options, const
     *events = run.counts().events;
     if (options.after_event) options.after_event(run);
   };
-  Workers one(
-      1, [&](std::string_view) { return codec::encode(try_within_limits(scenario, counting).failures); }, limits);
+  Workers one(1, [&](std::string_view) { return codec::encode(try_scenario(scenario, counting).failures); }, limits);
   one.give(0, {});
   std::vector<Answer> answers;
   while (answers.empty()) answers = one.wait(std::chrono::milliseconds(100));
+  if (is_refused_by_system(answers.front())) throw LackOfMemory(answers.front().text);
   Trial trial;
   trial.counts.events = *events;
   if (answers.front().how != Answer::How::Done) trial.failures = {failure_of(answers.front())};

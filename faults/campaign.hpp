@@ -53,6 +53,8 @@ struct FuzzReport {
   std::vector<Bug> bugs;       ///< in the order in which they were found
   bool interrupted = false;
   double seconds = 0;
+  std::uint64_t without_memory = 0;  ///< runs that have no verdict, because there was too little memory
+  std::string lack_of_memory{};      ///< about the first of them, such as "in run 3, it needed more than ..."
 };
 
 struct FuzzOptions {
@@ -67,6 +69,9 @@ struct FuzzOptions {
   std::function<void(const FuzzReport&)> progress{};  ///< called a few times a second
   WorkLimits limits{};
   std::optional<std::uint64_t> second_seed{};  ///< of the second run; the next runs count up from it. Default: seed + 1
+  /// A run that needs more than `limits.memory` has the failure MEMORY. If false, it has no verdict, like each run to
+  /// which the system refuses memory. Without `keep_going`, such a run ends the campaign.
+  bool judges_memory = true;
 };
 
 /// The seed of the run with this number, from 0.
@@ -83,6 +88,7 @@ FuzzReport fuzz(const FuzzOptions&, WorkerPool&);
 Workers::Work work_of(const FuzzTarget&, std::vector<std::string> properties);
 
 /// Tries the scenario in a worker, so that a run which ends its process gives a failure (CRASH, HANG, MEMORY).
+/// Throws LackOfMemory if the system gives the worker less memory than its limit.
 Trial try_in_worker(const Scenario&, const TrialOptions& = {}, const WorkLimits& = {});
 
 }  // namespace faultline

@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <chrono>
 #include <new>
+#include <optional>
 #include <string>
 #include <system_error>
 
@@ -17,6 +18,17 @@ std::chrono::nanoseconds cpu_time(pid_t);
 std::string last_line(int file);
 /// "ended by the signal Aborted" or "the process exited with code 3", for a status that waitpid() gave.
 std::string describe_end(int status);
+
+/// Call this in a fork whose end lack_of_memory_at_end() is to judge.
+void begin_watched_fork();
+/// Call this before the process sends itself SIGKILL. A watched fork then exits with a code that says so, because its
+/// parent could not tell this signal from that of the system.
+void before_own_kill();
+/// Returns the status that a watched fork would have had without before_own_kill().
+int status_as_meant(int status);
+/// Says how memory has ended a watched fork that its parent did not kill: the system killed it, or a library aborted it
+/// for this reason. `output` is the open file with what it printed. Returns nothing if it has ended otherwise.
+std::optional<std::string> lack_of_memory_at_end(int status, int output);
 
 /// A value that this process shares with the forks that it makes later. They can leave a result in it as they crash.
 template <class T> class SharedWithForks {

@@ -12,6 +12,7 @@
 #include <thread>
 
 #include "faults/process_end.hpp"
+#include "sim/core/lack_of_memory.hpp"
 
 namespace faultline {
 namespace {
@@ -110,6 +111,7 @@ std::optional<Rehearsal::Crash> Rehearsal::try_in_fork(const std::function<void(
     setrlimit(RLIMIT_CORE, &no_core);
     dup2(output, STDOUT_FILENO);
     dup2(output, STDERR_FILENO);
+    begin_watched_fork();
     watch(progress->counts);
     try {
       work();
@@ -131,8 +133,11 @@ std::optional<Rehearsal::Crash> Rehearsal::try_in_fork(const std::function<void(
     std::this_thread::sleep_for(pause);
   }
   const std::string said = last_words(output);
+  const auto lack = lack_of_memory_at_end(status, output);
   close(output);
   if (progress->is_done || is_stopped()) return std::nullopt;
+  if (lack && excess.empty()) throw LackOfMemory(*lack);
+  status = status_as_meant(status);
   const std::uint64_t running = progress->counts.running;
   return Crash{.call = running > 0 ? running : progress->counts.calls.load(),
                .is_inside = running > 0,

@@ -79,6 +79,8 @@ class Shrinker {
           ends_process(failure_) ? try_in_worker(candidate) : try_scenario(candidate, {.liveness = failure_.liveness});
     } catch (const std::invalid_argument&) {  // it does not fit the protocol any more
       return false;
+    } catch (const std::bad_alloc&) {  // the trial then has no failure, so a candidate is not kept
+      if (trials_ == 1) throw;
     }
     auto same = std::ranges::find_if(trial.failures, [&](const Failure& f) { return f.is_like(failure_); });
     if (same == trial.failures.end() || trial.counts.events > most_events) return false;

@@ -12,18 +12,21 @@
 
 #include <algorithm>
 #include <csignal>
+#include <cstdio>
 #include <cstring>
 #include <sstream>
 #include <stdexcept>
 #include <system_error>
 
 #include "faults/process_end.hpp"
+#include "sim/core/lack_of_memory.hpp"
 
 namespace faultline {
 namespace {
 
 constexpr std::size_t most_waiting = 32;  // tasks that a worker may have
 constexpr int exit_out_of_memory = 77;    // exit code of a worker that has reached its limit of memory
+constexpr int exit_refused_memory = 78;   // of one that got less than this limit from the system
 constexpr char worked = 0, threw = 1;     // first byte of an answer
 
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
@@ -64,23 +67,28 @@ std::string framed(std::string_view text) {
   return frame.append(text);
 }
 
-/// The size of all memory that the process can write to.
-std::uint64_t memory_in_use() {
+enum class MemoryField : std::uint8_t { Addresses = 1, Writable = 6 };  // of /proc/self/statm
+
+std::uint64_t memory_in_use(MemoryField wanted) {
   const int file = open("/proc/self/statm", O_RDONLY);
   char text[128] = {};
   const auto got = file < 0 ? 0 : read(file, text, sizeof text - 1);
   if (file >= 0) close(file);
   std::istringstream numbers(text);
   std::uint64_t pages = 0;
-  for (int field = 1; field <= 6; ++field) numbers >> pages;  // the sixth number is "data"
+  for (int field = 1; field <= static_cast<int>(wanted); ++field) numbers >> pages;
   return got > 0 ? pages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE)) : 0;
 }
 /// Addresses that are only reserved do not count, because the engine for WebAssembly reserves gigabytes of them.
-void limit_memory(std::uint64_t more) {
-  if (!can_limit_memory) return;
-  const rlim_t most = memory_in_use() + more;
-  const rlimit limit{most, most};
-  setrlimit(RLIMIT_DATA, &limit);
+/// Returns false if another limit is lower, such as that of `ulimit`.
+bool limit_memory(std::uint64_t more) {
+  rlimit data{}, addresses{};
+  getrlimit(RLIMIT_DATA, &data);
+  getrlimit(RLIMIT_AS, &addresses);
+  const rlim_t most = memory_in_use(MemoryField::Writable) + more;
+  if (!can_limit_memory || data.rlim_cur < most) return false;
+  data = {most, most};
+  return setrlimit(RLIMIT_DATA, &data) == 0 && addresses.rlim_cur >= memory_in_use(MemoryField::Addresses) + more;
 }
 
 }  // namespace
@@ -137,21 +145,25 @@ void Workers::serve(int socket, int errors) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   dup2(errors, STDOUT_FILENO);
   dup2(errors, STDERR_FILENO);
-  limit_memory(limits_.memory);
+  begin_watched_fork();
+  const bool is_own_limit = limit_memory(limits_.memory);
   keep_memory();
   std::string task;
   for (std::uint32_t size = 0; read_all(socket, reinterpret_cast<char*>(&size), sizeof size);) {
     task.resize(size);
     if (!read_all(socket, task.data(), size)) break;
-    std::string answer;
+    std::string frame;
     try {
-      answer = worked + work_(task);
+      frame = framed(worked + work_(task));
+    } catch (const LackOfMemory& e) {
+      dprintf(errors, "\n%s\n", e.what());
+      _exit(exit_refused_memory);
     } catch (const std::bad_alloc&) {
-      _exit(exit_out_of_memory);
+      dprintf(errors, "\nthe system has refused memory to a run\n");
+      _exit(is_own_limit ? exit_out_of_memory : exit_refused_memory);
     } catch (const std::exception& e) {
-      answer = threw + std::string(e.what());
+      frame = framed(threw + std::string(e.what()));
     }
-    const auto frame = framed(answer);
     if (!write_all(socket, frame.data(), frame.size())) break;
   }
   _exit(0);
@@ -195,7 +207,7 @@ std::vector<Answer> Workers::wait(std::chrono::milliseconds patience) {
     }
     const bool hung = !gone && !w.tasks.empty() && is_hung(w);
     if (gone || hung) {
-      answers.push_back(end(w, hung));
+      if (auto answer = end(w, hung)) answers.push_back(*std::move(answer));
       start(w);
     }
   }
@@ -225,11 +237,20 @@ bool Workers::is_hung(const Worker& w) const {
   return real > limits_.time && (real > 10 * limits_.time || cpu_time(w.process) - w.used > limits_.time);
 }
 
-/// Ends a worker that hangs, or cleans up after one that has died. Returns the answer for its first task.
-Answer Workers::end(Worker& w, bool hung) {
+/// Ends a worker that hangs, or cleans up after one that has died. Returns the answer for its first task, if it had
+/// one.
+std::optional<Answer> Workers::end(Worker& w, bool hung) {
   if (hung) kill(w.process, SIGKILL);
   int status = 0;
   waitpid(w.process, &status, 0);
+  const std::string said = last_line(w.errors);
+  const bool is_refused = WIFEXITED(status) && WEXITSTATUS(status) == exit_refused_memory;
+  const auto lack = is_refused ? std::optional(said) : lack_of_memory_at_end(status, w.errors);
+  status = status_as_meant(status);
+  close(w.socket);
+  close(w.errors);
+  w.socket = w.errors = w.process = -1;
+  if (w.tasks.empty() && lack) return {};
   if (w.tasks.empty()) throw std::runtime_error("a worker exited without a task");
   Answer answer{w.tasks.front().id, Answer::How::Died, {}};
   w.tasks.pop_front();
@@ -237,19 +258,17 @@ Answer Workers::end(Worker& w, bool hung) {
     answer.how = Answer::How::Hung;
     answer.code = "hung";
     answer.text = "a step did not end within " + std::to_string(limits_.time.count() / 1000) + " s of CPU time";
-  } else if (WIFEXITED(status) && WEXITSTATUS(status) == exit_out_of_memory) {
+  } else if (lack || (WIFEXITED(status) && WEXITSTATUS(status) == exit_out_of_memory)) {
     answer.how = Answer::How::OutOfMemory;
     answer.code = "out-of-memory";
-    answer.text = "it needed more than " + std::to_string(limits_.memory >> 20) + " MiB of memory";
+    answer.text = lack.value_or("it needed more than " + std::to_string(limits_.memory >> 20) + " MiB of memory");
+    answer.has_passed_limit = !lack;
   } else {
     answer.code = WIFSIGNALED(status) ? "signal-" + std::to_string(WTERMSIG(status))
                                       : "exit-" + std::to_string(WEXITSTATUS(status));
     answer.text = describe_end(status);
-    if (const auto said = last_line(w.errors); !said.empty()) answer.text += ": " + said;
+    if (!said.empty()) answer.text += ": " + said;
   }
-  close(w.socket);
-  close(w.errors);
-  w.socket = w.errors = w.process = -1;
   return answer;
 }
 

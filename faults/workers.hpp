@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,12 +19,13 @@ struct Answer {
     Done,
     Died,         ///< a signal ended the worker, or it exited
     Hung,         ///< the task took longer than allowed, and was ended
-    OutOfMemory,  ///< the task needed more memory than allowed
+    OutOfMemory,  ///< the task needed more memory than allowed, or than the system gave it
   };
   std::uint64_t id = 0;  ///< of the task
   How how = How::Done;
-  std::string text;    ///< the answer; or, if the worker has ended, an error message
-  std::string code{};  ///< why the worker has ended: "signal-6", "exit-3", "hung", "out-of-memory"
+  std::string text;               ///< the answer; or, if the worker has ended, an error message
+  std::string code{};             ///< why the worker has ended: "signal-6", "exit-3", "hung", "out-of-memory"
+  bool has_passed_limit = false;  ///< with OutOfMemory: WorkLimits::memory was too small, and not the machine
 };
 
 struct WorkLimits {
@@ -83,7 +85,7 @@ class Workers final : public WorkerPool {
   void send(Worker&, const Task&);
   void take_answers(Worker&, std::vector<Answer>&);
   bool is_hung(const Worker&) const;
-  Answer end(Worker&, bool hung);
+  std::optional<Answer> end(Worker&, bool hung);
 
   const Work work_;
   const WorkLimits limits_;

@@ -1,5 +1,6 @@
 #include "nodes/wasm/program.hpp"
 
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -14,7 +15,9 @@
 
 #include "nodes/wasm/go.hpp"
 #include "nodes/wasm/wasmtime.hpp"
+#include "sim/core/confinement.hpp"
 #include "sim/core/hash.hpp"
+#include "sim/core/lack_of_memory.hpp"
 
 namespace faultline::nodes {
 namespace {
@@ -26,7 +29,9 @@ constexpr std::string_view wasi = "wasi_snapshot_preview1";
 /// that of Python, needs more to start.
 constexpr std::uint64_t most_instructions = 2'000'000'000, most_instructions_at_start = 20'000'000'000;
 constexpr std::int64_t most_memory = std::int64_t{1} << 30;
+constexpr std::uintmax_t most_program_bytes = 256 << 20;
 
+/// Throws LackOfMemory if the error is no matter of the program.
 std::string text_of(wasmtime_error_t* error) {
   const Wasmtime& w = wasmtime();
   wasm_byte_vec_t message{};
@@ -34,6 +39,10 @@ std::string text_of(wasmtime_error_t* error) {
   std::string text(message.data, message.size);
   w.wasm_byte_vec_delete(&message);
   w.wasmtime_error_delete(error);
+  if (tells_of_refused_memory(text))
+    throw LackOfMemory(
+        "the engine for WebAssembly reserves 4 GiB of addresses for each process, which `ulimit -v` counts (" +
+        text.substr(0, text.find('\n')) + ")");
   return text;
 }
 void check(wasmtime_error_t* error) {
@@ -170,6 +179,7 @@ class Running final : public Instance {
       call_ = w_.wasmtime_instance_pre_instantiate_async(program_->linked, context_, &instance_, &trap_, &error_);
     if (!is_in_main_ && finish_call()) call_main();
     if (is_in_main_ && finish_call()) ended = why_ended();
+    if (lacks_memory_ || (!ended.empty() && may_have_failed_to_grow())) throw std::bad_alloc();
   }
 
   /// A system call that returns at once.
@@ -223,7 +233,22 @@ class Running final : public Instance {
       return what.run(system, memory, arguments);
     } catch (const Memory::BadAddress&) {
       return Result::BadAddress;
+    } catch (const std::bad_alloc&) {  // no exception may pass through the engine
+      lacks_memory_ = true;
+      return Result::MustEnd;
     }
+  }
+
+  /// The engine does not tell us if the system refuses to let the memory of a program grow. So this tries whether there
+  /// is room: for all that the program may have if its last words are about memory, and else for a little.
+  bool may_have_failed_to_grow() const {
+    const bool has_complained =
+        system.log.find("memory") != std::string::npos || system.log.find("Memory") != std::string::npos;
+    const std::size_t used = memory_ ? w_.wasmtime_memory_data_size(context_, &*memory_) : 0, little = 16 << 20;
+    const std::size_t room = has_complained ? std::max(static_cast<std::size_t>(most_memory) - used, little) : little;
+    void* const tried = mmap(nullptr, room, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    if (tried != MAP_FAILED) munmap(tried, room);
+    return tried == MAP_FAILED;
   }
 
   /// Returns false if the program waits.
@@ -265,7 +290,7 @@ class Running final : public Instance {
   wasmtime_instance_t instance_{};
   std::optional<wasmtime_memory_t> memory_;
   wasmtime_func_t entry_{};
-  bool has_started_ = false, is_in_main_ = false;
+  bool has_started_ = false, is_in_main_ = false, lacks_memory_ = false;
   wasmtime_call_future_t* call_ = nullptr;  // makes the instance, and later calls its main function
   wasm_trap_t* trap_ = nullptr;             // how this call ended
   wasmtime_error_t* error_ = nullptr;
@@ -305,6 +330,11 @@ void Compiled::link() {
 }
 
 std::string read_program(const std::string& file) {
+  if (const auto why = why_forbidden(file)) throw std::runtime_error(file + " cannot be read: " + *why);
+  std::error_code none;
+  if (!fs::is_regular_file(file, none)) throw std::runtime_error("there is no program " + file);
+  if (fs::file_size(file, none) > most_program_bytes)
+    throw std::runtime_error(file + " is over 256 MiB, which is the limit for a program");
   std::ifstream in(file, std::ios::binary);
   std::string bytes((std::istreambuf_iterator<char>(in)), {});
   if (!in && bytes.empty()) throw std::runtime_error("there is no program " + file);
@@ -317,7 +347,7 @@ std::shared_ptr<const Program> compile_file(const std::string& file) {
   const std::string bytes = read_program(file);
   if (!file.ends_with(".py")) return std::make_shared<Compiled>(file, bytes, Words{"node"});
   const std::string python = fs::path(file).replace_filename("python.wasm");
-  if (!fs::exists(python))
+  if (!why_forbidden(python) && !fs::exists(python))
     throw std::runtime_error(file + " needs the interpreter " + python + "; docs/any_language.md says where to get it");
   return std::make_shared<Compiled>(python, read_program(python), Words{"python", "-u", "-c", bytes});
 }
@@ -337,7 +367,7 @@ std::shared_ptr<const Program> Program::load(const std::string& file) {
   const auto changed = fs::last_write_time(file, none);
   const auto size = fs::file_size(file, none);
   Known& entry = known[file];
-  if (!entry.program || entry.changed != changed || entry.size != size) {
+  if (!entry.program || entry.changed != changed || entry.size != size || why_forbidden(file)) {
     fs::create_directories(cache_folder(), none);
     entry = {changed, size, nullptr};
     entry.program = compile_file(file);

@@ -5,6 +5,8 @@
 #include <cstdlib>
 #include <stdexcept>
 
+#include "sim/core/lack_of_memory.hpp"
+
 namespace faultline::nodes {
 
 std::string cache_folder() {
@@ -17,6 +19,8 @@ std::string cache_folder() {
 static Wasmtime load() {
   const std::string file = cache_folder() + "/libwasmtime-" + wasmtime_version + ".so";
   void* const library = dlopen(file.c_str(), RTLD_NOW | RTLD_LOCAL);
+  if (const char* const why = library ? nullptr : dlerror(); why && tells_of_refused_memory(why))
+    throw LackOfMemory("the engine for WebAssembly cannot be loaded");
   if (!library)
     throw std::runtime_error("WebAssembly programs run in the engine Wasmtime " + std::string(wasmtime_version) +
                              ", which is not at " + file + "; `tools/setup release wasmtime` fetches it");

@@ -212,6 +212,8 @@ template <class Action> void ProcessRunner::take_step(SimulatedProcess& p, Recor
       action(copy, *second);
       check_->compare(p.id, p.process, *step_, *second);
     }
+  } catch (const std::bad_alloc&) {
+    throw;  // it depends on the machine, so it is no event of the run
   } catch (const std::exception& e) {
     return engine_.fail(p.id, id, e);
   }

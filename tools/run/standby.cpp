@@ -12,6 +12,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "faults/process_end.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
 
@@ -65,8 +66,19 @@ void before_own_end() {
   end_process(own_failure);
 }
 
+void before_own_sigkill() {
+  before_own_end();
+  before_own_kill();
+}
+
 void on_crash(int signal) {
+  const bool lacks_memory = signal == SIGABRT && errno == ENOMEM;  // the engine for WebAssembly aborts then
   hand_over();
+  if (lacks_memory && command_process == getpid()) {
+    constexpr std::string_view no_verdict = "faultline: no verdict, because there is not enough memory\n";
+    std::ignore = write(STDERR_FILENO, no_verdict.data(), no_verdict.size());
+    end_process(open_question);
+  }
   constexpr std::string_view last_words =
       "faultline: the program crashed outside of the handlers, in a checker or in Faultline itself; a debugger shows "
       "where\n";
@@ -159,12 +171,12 @@ extern "C" [[gnu::weak]] void _Exit(int code) noexcept { _exit(code); }
 // NOLINTEND(bugprone-reserved-identifier)
 
 extern "C" [[gnu::weak]] int kill(pid_t process, int signal) noexcept {
-  if (signal == SIGKILL && process == getpid()) faultline::tools::before_own_end();
+  if (signal == SIGKILL && process == getpid()) faultline::tools::before_own_sigkill();
   return faultline::tools::send_signal(process, signal);
 }
 
 extern "C" [[gnu::weak]] int raise(int signal) noexcept {
-  if (signal == SIGKILL) faultline::tools::before_own_end();
+  if (signal == SIGKILL) faultline::tools::before_own_sigkill();
   const int error = pthread_kill(pthread_self(), signal);
   if (error == 0) return 0;
   errno = error;

@@ -6,6 +6,7 @@
 #include "check/unknown_property.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
+#include "sim/core/lack_of_memory.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
@@ -20,11 +21,13 @@ int run_and_report(int argc, char** argv, Console& console) {
   const WatchedCommand watched;
   try {
     return CommandLine().run(argc, argv, console);
-  } catch (const std::bad_alloc&) {
-    complain("there is not enough memory for this", console);
   } catch (const CheckerError& error) {
     complain(error.what(), console);
   } catch (const std::exception& e) {
+    if (const auto lack = lack_of_memory_in(e)) {
+      complain(*lack, console);
+      return open_question;
+    }
     if (tells_of_unknown_property(e.what()) || tells_of_checker_error(e.what())) {
       complain(e.what(), console);
       return tells_of_unknown_property(e.what()) ? bad_input : own_failure;
