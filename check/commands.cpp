@@ -1,5 +1,6 @@
 #include "check/commands.hpp"
 
+#include "check/history/transfer.hpp"
 #include "protocols/replication/commands.hpp"
 
 namespace faultline {
@@ -52,18 +53,21 @@ struct Accounts {
                                            {"audit", Takes::Nothing, Returns::Value, true}};
   std::map<Value, std::int64_t> balances;
   auto operator<=>(const Accounts&) const = default;
+  static std::string_view wanted(std::string_view function, const Value& argument) {
+    if (function != "transfer" || history::transfer_order(argument)) return {};
+    return "{:from 0, :to 1, :amount 5} or [0 1 5], with a whole amount";
+  }
   std::optional<Value> apply(const Operation& o) {
     if (o.function == "audit") {
       std::int64_t total = 0;
       for (const auto& [_, balance] : balances) total += balance;
       return Value(Value::List{balances.size(), total});
     }
-    const auto& list = *o.argument.as<Value::List>();
-    const Value &from = list[0], &to = list[1], &amount = list[2];
+    const auto [from, to, amount] = *history::transfer_order(o.argument);
     const auto known = balances.find(from);
-    if ((known == balances.end() ? 10 : known->second) < number(amount)) return Value(false);
-    balances.try_emplace(from, 10).first->second -= number(amount);
-    balances.try_emplace(to, 10).first->second += number(amount);
+    if ((known == balances.end() ? 10 : known->second) < amount) return Value(false);
+    balances.try_emplace(from, 10).first->second -= amount;
+    balances.try_emplace(to, 10).first->second += amount;
     return Value(true);
   }
 };

@@ -23,6 +23,9 @@
 //     static bool observes(const Operation&);                    // its answer depends on the state; else what returns
 //                                                                // a value or success does
 //     static constexpr bool by_client = true;                    // it matters which client asks
+//     static std::string_view wanted(std::string_view function, const Value& argument);
+//                                                                // what the function takes, if `Takes` allows the
+//                                                                // argument and the model does not; else empty
 #pragma once
 #include <algorithm>
 #include <deque>
@@ -101,6 +104,8 @@ struct Model {
   std::unique_ptr<States> (*states)(std::vector<const Operation*> kinds, const std::optional<Value>& initial);
   /// The object before the first of these operations.
   std::unique_ptr<Object> (*object)(const std::vector<const Operation*>&, const std::optional<Value>& initial);
+  /// What a function takes in place of this argument; empty if the argument fits. May be null.
+  std::string_view (*wanted)(std::string_view function, const Value& argument) = nullptr;
 
   const Function* find(std::string_view function) const;
   /// What is wrong with asking the model for this: which function or argument was found, what is allowed.
@@ -151,6 +156,11 @@ template <class M> std::vector<Value> touches(const Operation& o) {
 template <class M> bool observes(const Operation& o) {
   if constexpr (requires { M::observes(o); }) return M::observes(o);
   else return std::ranges::find(M::functions, o.function, &Function::name)->returns != Returns::Nothing;
+}
+
+template <class M> std::string_view wanted(std::string_view function, const Value& argument) {
+  if constexpr (requires { M::wanted(function, argument); }) return M::wanted(function, argument);
+  else return {};
 }
 
 /// All that is one model's own in the search.
@@ -236,7 +246,8 @@ template <class M> const Model& model_of() {
       if constexpr (requires { M::initial; }) return M::initial;
       else return std::string_view();
     }(),
-    detail::touches<M>, detail::observes<M>, detail::starts_with<M>, detail::states_of<M>, detail::object_of<M>
+    detail::touches<M>, detail::observes<M>, detail::starts_with<M>, detail::states_of<M>, detail::object_of<M>,
+    detail::wanted<M>
 };  // namespace faultline::history
 return model;
 }

@@ -225,8 +225,10 @@ std::optional<std::string> Model::unfit(const std::string& function, const Value
     return "found the function \"" + json_text::shorten(function, 40) + "\"" + did_you_mean(function, names) + "; a " +
            std::string(name) + " has " + enumerate(names);
   }
-  if (fits(argument, f->takes)) return std::nullopt;
-  return function + " takes " + std::string(allowed(f->takes)) + ", found " + json_text::shorten(to_text(argument), 60);
+  std::string_view takes = fits(argument, f->takes) ? "" : allowed(f->takes);
+  if (takes.empty() && wanted) takes = wanted(function, argument);
+  if (takes.empty()) return std::nullopt;
+  return function + " takes " + std::string(takes) + ", found " + json_text::shorten(to_text(argument), 60);
 }
 
 std::optional<std::string> Model::unfit_initial(const Value& value) const {

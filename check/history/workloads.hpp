@@ -1,0 +1,74 @@
+// workloads.hpp: the workloads of Jepsen and Maelstrom that promise less than linearizability.
+//
+//     bank                  each read of all accounts has the same total, and no negative balance
+//     set-full, broadcast   a read may be stale, but the set loses no element
+//     counter-bounds        a read lies between the sum of the adds that are done and of those that have begun
+//
+// Each judge takes time N log N in the size of the history, and judges each key by itself.
+#pragma once
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "check/history/model.hpp"
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline::history {
+
+/// What the history of a bank does not say.
+struct BankRules {
+  std::optional<std::int64_t> total{};    ///< nothing: the sum that most reads have
+  std::optional<Value::List> accounts{};  ///< nothing: those of the first read, and those that a transfer names
+  bool allows_negative = false;
+  bool are_given() const { return total || accounts || allows_negative; }
+};
+
+/// All errors of one kind.
+struct Breach {
+  std::string kind;         ///< such as "wrong-total" or "lost"
+  std::size_t read = 0;     ///< of History::operations: the first wrong read
+  std::string story;        ///< a sentence about that read
+  std::uint64_t count = 0;  ///< of wrong reads; in a set, of elements
+  Value::List elements{};   ///< of a set: the first ten
+};
+
+struct WorkloadVerdict {
+  std::string_view workload;  ///< its name, as a model
+  Verdict verdict = Verdict::Inconclusive;
+  std::string why{};                 ///< Inconclusive: the reason. Ok: the promise that holds
+  std::uint64_t judged = 0;          ///< reads that could have been wrong; in a set, elements that could have been lost
+  std::vector<Breach> breaches{};    ///< in the order of their reads
+  std::vector<std::string> notes{};  ///< sentences about what the judge assumed, or could not see
+
+  /// Counts an error. `story` is called only for the earliest read of each kind.
+  template <class Story> Breach& blame(std::string_view kind, std::size_t read, const Story& story) {
+    auto breach = std::ranges::find(breaches, kind, &Breach::kind);
+    if (breach == breaches.end()) breach = breaches.insert(breach, {std::string(kind), read, story()});
+    if (read < breach->read) breach->read = read, breach->story = story();
+    ++breach->count;
+    return *breach;
+  }
+};
+
+/// The names of models(), and those of the workloads.
+std::vector<std::string> names_of_file_models();
+/// The model with which a file is read; nothing if there is none of this name. Beside its own functions, a set has
+/// Maelstrom's `broadcast` and a bank has Jepsen's `read`. So ask judge_workload() before linearizable().
+std::optional<Model> file_model(std::string_view name);
+
+/// Nothing if the history is one of an object, and so is to be judged for linearizability or isolation.
+std::optional<WorkloadVerdict> judge_workload(const History&, const Model&, const BankRules& = {});
+/// The workload that accepts a history of a set or counter although it may not be linearizable, if there is one.
+std::optional<std::string_view> accepting_workload(const History&, const Model&);
+
+// For judge_workload. Each list has the operations on one key, by invocation. `why` is the reason if the judge cannot
+// decide, and judge_workload sets the verdict.
+using OperationsByKey = std::map<Value, std::vector<std::size_t>>;
+void judge_bank(const History&, const OperationsByKey&, const BankRules&, WorkloadVerdict&);
+void judge_converging_set(const History&, const OperationsByKey&, WorkloadVerdict&);
+void judge_counter_bounds(const History&, const OperationsByKey&, WorkloadVerdict&);
+/// The text of a value, cut to the length that fits into a sentence.
+std::string brief_text(const Value&);
+
+}  // namespace faultline::history
