@@ -15,7 +15,7 @@ std::string did_you_mean(std::string_view word, const std::vector<std::string>& 
 /// Joins the words, such as "a, b and c".
 std::string enumerate(const std::vector<std::string>& words, std::string_view last = "and");
 
-/// Escapes a text for XML. Control characters become blanks, because XML does not allow them.
+/// Escapes a text for XML. sim/core/safe_text.hpp says how.
 std::string xml_text(std::string_view text);
 
 }  // namespace faultline

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <iostream>
 
+#include "tools/command_line/safe_stream.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -34,13 +35,19 @@ std::string Console::paint(Style style, std::string_view text) const {
       code = "33";
       break;
   }
-  return std::string("\033[").append(code).append("m").append(text).append("\033[0m");
+  return (pass + "\033[").append(code).append("m").append(text).append(pass).append("\033[0m");
 }
 
 void Console::heading(std::string_view text) const { out << '\n' << paint(Style::Bold, text) << '\n'; }
 
+void Console::show_progress(std::string_view text) const {
+  if (progress) err << pass + "\r" << text << pass + "\033[K" << std::flush;
+}
+
 Console standard_console() {
-  Console console{std::cout, std::cerr};
+  static SafeStream out(std::cout), err(std::cerr);
+  Console console{out, err};
+  console.pass = SafeStream::pass();
   const char* no_colour = std::getenv("NO_COLOR");
   const char* terminal = std::getenv("TERM");
   const bool dumb = terminal && std::string_view(terminal) == "dumb";

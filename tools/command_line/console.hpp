@@ -17,6 +17,7 @@ struct Console {
   bool progress = false;              ///< a terminal reads `err`
   std::size_t width = 100;            ///< columns to write in
   std::string program = "faultline";  ///< how the user started the program
+  std::string pass = {};              ///< the streams let a control character through if it follows this text
 
   /// The command line that runs the scenario `file`.
   std::string command_for(const std::string& file) const;
@@ -24,9 +25,11 @@ struct Console {
   std::string paint(Style, std::string_view text) const;
   /// Prints an empty line and `text` in bold.
   void heading(std::string_view text) const;
+  /// Shows a line on `err` in the place of the previous one, if `progress` is true. An empty text removes the line.
+  void show_progress(std::string_view text) const;
 };
 
-/// The standard streams. Asks the terminal for its width.
+/// The standard streams, on which all text is shown as terminal_text(). Asks the terminal for its width.
 Console standard_console();
 
 /// "1,234,567"

@@ -35,11 +35,13 @@ std::optional<std::uint64_t> number_from(std::string_view text) {
 
 void Options::argument(const Argument& value, std::string& target, const std::string& text) {
   declared_.push_back({.name = value.name, .text = text, .value = value, .is_argument = true});
+  keep_paths([&target] { return std::vector{target}; });
   app_->add_option(value.name, target, text);
 }
 
 void Options::argument(const Argument& value, std::vector<std::string>& target, const std::string& text) {
   declared_.push_back({.name = value.name, .text = text, .value = value, .is_argument = true, .repeats = true});
+  keep_paths([&target] { return target; });
   app_->add_option(value.name, target, text);
 }
 
@@ -58,6 +60,7 @@ void Options::option(const std::string& name, const Argument& value, std::string
     check_word(name, value, typed);
     target = typed;
   });
+  keep_paths([&target] { return std::vector{target}; });
 }
 
 void Options::option(const std::string& name, const Argument& value, std::optional<std::string>& target,
@@ -100,6 +103,20 @@ void Options::flag(const std::string& name, bool& target, const std::string& tex
 
 void Options::read() const {
   for (const auto& reader : readers_) reader();
+}
+
+void Options::keep_paths(std::function<std::vector<std::string>()> paths) {
+  const Argument& value = declared_.back().value;
+  const bool is_path = value.kind == Argument::Kind::File || value.kind == Argument::Kind::Folder;
+  if (is_path && !value.words) paths_.emplace_back(declared_.size() - 1, std::move(paths));
+}
+
+std::vector<NamedFile> Options::files() const {
+  std::vector<NamedFile> files;
+  for (const auto& [index, paths] : paths_)
+    for (const std::string& path : paths())
+      if (!path.empty()) files.push_back({declared_[index].name, path, declared_[index].value.writes});
+  return files;
 }
 
 std::pair<std::uint64_t, std::uint64_t> seeds_from(const std::string& text) {

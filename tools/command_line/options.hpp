@@ -26,6 +26,23 @@ inline void require(bool condition, const std::string& sentence) {
   if (!condition) throw Misuse{sentence};
 }
 
+/// What a command writes to the place that an option names. tools/run/output_guard.hpp protects what is there.
+enum class Writes : std::uint8_t {
+  Nothing,
+  File,        ///< a report, a picture, a trace and so on
+  History,     ///< may be JSON, as the scenario is
+  Scenario,    ///< may replace a scenario; write it with write_scenario_file()
+  Failures,    ///< a folder, which may not exist yet; write to it with save_failure()
+  Recordings,  ///< a folder for the ranks of one run
+};
+
+/// A file or a folder that the command line names.
+struct NamedFile {
+  std::string option;  ///< such as "--trace"
+  std::string path;
+  Writes writes = Writes::Nothing;
+};
+
 /// The form of an argument or of an option's value. Shell completion offers what fits.
 struct Argument {
   enum class Kind : std::uint8_t { Text, Number, Time, File, Folder, Word };
@@ -36,10 +53,16 @@ struct Argument {
   std::uint64_t least = 0, most = std::numeric_limits<std::uint64_t>::max();  ///< of a number
   std::function<Words()> words = {};                                          ///< that shells offer
   bool only_words = false;                                                    ///< any other word is a Misuse
+  Writes writes = Writes::Nothing;
 
   static Argument text(std::string name) { return {.name = std::move(name)}; }
   static Argument file(std::string name) { return {.name = std::move(name), .kind = Kind::File}; }
   static Argument folder(std::string name) { return {.name = std::move(name), .kind = Kind::Folder}; }
+  /// A file or a folder that the command writes. Its variable is a std::string.
+  static Argument output(std::string name, Writes writes = Writes::File) {
+    const bool is_folder = writes == Writes::Failures || writes == Writes::Recordings;
+    return {.name = std::move(name), .kind = is_folder ? Kind::Folder : Kind::File, .writes = writes};
+  }
   static Argument time() { return {.name = "TIME", .kind = Kind::Time}; }
   static Argument number(std::uint64_t least = 0, std::uint64_t most = std::numeric_limits<std::uint64_t>::max()) {
     return {.name = "N", .kind = Kind::Number, .least = least, .most = most};
@@ -92,16 +115,22 @@ class Options {
   void read() const;
 
   const std::vector<Declared>& declared() const { return declared_; }
+  /// The inputs and outputs, also those that are defaults. Call it after read().
+  std::vector<NamedFile> files() const;
 
  private:
   /// Declares an option, and calls `store` in read() if the command line has it.
   void add(const std::string& name, const Argument&, const std::string& text,
            std::function<void(const std::string& typed)> store);
 
+  /// Lets files() find the values of the last declaration, if they are paths.
+  void keep_paths(std::function<std::vector<std::string>()> paths);
+
   CLI::App* app_;
   std::vector<Declared> declared_;
   std::deque<std::string> typed_;  // CLI11 writes here, so elements must keep their addresses
   std::vector<std::function<void()>> readers_;
+  std::vector<std::pair<std::size_t, std::function<std::vector<std::string>()>>> paths_;  // by index of declared_
 };
 
 /// The whole number that `text` is, or nothing.

@@ -1,0 +1,52 @@
+#include "tools/run/file_kind.hpp"
+
+#include <filesystem>
+#include <fstream>
+
+#include "sim/core/text_file.hpp"
+#include "sim/scenario/json_text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+std::string beginning_of_file(const std::string& file, std::size_t most) {
+  std::error_code none;
+  if (!std::filesystem::is_regular_file(file, none)) return {};  // reading would empty a pipe
+  std::string bytes(most, '\0');
+  std::ifstream in(file, std::ios::binary);
+  bytes.resize(static_cast<std::size_t>(in.read(bytes.data(), std::ssize(bytes)).gcount()));
+  return bytes;
+}
+
+}  // namespace
+
+std::optional<char> first_byte_of(const std::string& file) {
+  const std::string bytes = beginning_of_file(file, 1);
+  return bytes.empty() ? std::nullopt : std::optional(bytes[0]);
+}
+
+std::optional<std::string> old_text_of(const std::string& file) {
+  std::error_code problem;
+  const auto size = std::filesystem::file_size(file, problem);
+  if (problem || size > json_text::max_bytes) return {};
+  auto text = decode_text(beginning_of_file(file, size), StrayBytes::Keep);
+  if (auto* decoded = std::get_if<std::string>(&text)) return std::move(*decoded);
+  return {};
+}
+
+FileKind kind_of_file(const std::string& file) {
+  using namespace std::string_view_literals;
+  const std::string beginning = beginning_of_file(file, 8);
+  if (beginning == "FAULTREC") return FileKind::Recording;
+  if (beginning.starts_with("\0asm"sv)) return FileKind::Program;
+  const std::string text = old_text_of(file).value_or("");
+  const auto parsed = json_text::parse(text);
+  const auto* document = std::get_if<json_text::Document>(&parsed);
+  if (!document || !document->root().is(json_text::JsonType::Object)) return FileKind::Other;
+  const json_text::Value root = document->root();
+  if (!root.find("protocol") && !root.find("extends")) return FileKind::Other;
+  const auto expect = root.find("expect");
+  return expect && expect->text().find("\"violated\"") != text.npos ? FileKind::SavedFailure : FileKind::Scenario;
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,38 @@
+// output_guard.hpp: refuses an output that would destroy something, before the command does its work.
+//
+// A command declares its outputs with Argument::output(), and the command line makes the guard. Each function that
+// reads a user's file calls note_input(), so the guard also knows the files that other files name.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "tools/command_line/options.hpp"
+
+namespace faultline::tools {
+
+/// There is one at a time. Without one, the functions below do nothing.
+class OutputGuard {
+ public:
+  /// Takes the inputs and outputs that the command line names. Throws Misuse if an output cannot be written, or if it
+  /// is an input, another output, a recording, or a scenario that the command would replace with something else.
+  explicit OutputGuard(const std::vector<NamedFile>&);
+  ~OutputGuard();
+  OutputGuard(const OutputGuard&) = delete;
+  OutputGuard& operator=(const OutputGuard&) = delete;
+};
+
+/// The command reads this file, or will. "-" is the standard input. Throws Misuse if it is an output, by any name.
+void note_input(const std::string& file);
+
+/// Adds an output whose name the command has chosen. Call it before the command reads files. Throws as the guard does.
+void note_output(const NamedFile&);
+
+/// Lets the command read an output of its own, to go on where it was. Call it after all inputs were read.
+void resume_output(const std::string& file);
+
+/// Does the command write a file at all?
+bool has_outputs();
+/// Is the file an output of the command, by any name?
+bool is_output(const std::string& file);
+
+}  // namespace faultline::tools

@@ -1,0 +1,51 @@
+#include "tools/run/save_scenario.hpp"
+
+#include <filesystem>
+
+#include "sim/core/output_file.hpp"
+#include "sim/core/safe_text.hpp"
+#include "sim/scenario/version.hpp"
+#include "tools/run/file_kind.hpp"
+#include "tools/run/load.hpp"
+#include "tools/run/output_guard.hpp"
+
+namespace faultline::tools {
+namespace {
+
+bool file_has_scenario(const std::string& file, const std::string& text) {
+  const auto old = old_text_of(file);
+  return old && without_default_version(*old) == without_default_version(text);
+}
+
+SavedScenario save_under_free_name(const std::string& stem, const std::string& text) {
+  for (unsigned n = 1;; ++n) {
+    const std::string file = stem + (n > 1 ? "-" + std::to_string(n) : "") + ".json";
+    if (is_output(file)) continue;
+    if (file_has_scenario(file, text)) return {file, std::nullopt, false};
+    std::error_code none;
+    if (std::filesystem::exists(std::filesystem::symlink_status(file, none))) continue;
+    OutputFile output(file);
+    output.write(text);
+    if (output.commit_as_new(file)) return {file, std::nullopt, true};  // another program may have been faster
+    if (output.problem()) return {"", output.problem(), false};
+  }
+}
+
+}  // namespace
+
+SavedScenario save_failure(const std::string& folder, const std::string& name, const std::string& text) {
+  constexpr std::size_t longest_name = 200;
+  std::error_code ignored;  // the file then cannot be written
+  std::filesystem::create_directories(folder, ignored);
+  return save_under_free_name(folder + "/" + std::string(cut_at_character(name, longest_name)), text);
+}
+
+std::optional<std::string> write_scenario_file(const std::string& file, const std::string& text) {
+  if (!place_of_output(file) || kind_of_file(file) != FileKind::SavedFailure) return write_file(file, text);
+  if (file_has_scenario(file, text)) return {};
+  const SavedScenario saved = save_under_free_name(std::filesystem::path(file).replace_extension().string(), text);
+  return file + " is a saved failure, and stays as it is; " +
+         saved.problem.value_or("the scenario is in " + saved.file);
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,21 @@
+// save_scenario.hpp: writes scenarios, and never in the place of a saved failure.
+#pragma once
+#include <optional>
+#include <string>
+
+namespace faultline::tools {
+
+struct SavedScenario {
+  std::string file;  ///< empty if there is a problem
+  std::optional<std::string> problem;
+  bool is_new = false;  ///< otherwise the file had this scenario already
+};
+
+/// Writes the scenario to FOLDER/NAME.json, or to NAME-2.json and so on if that has something else. Makes the folder.
+SavedScenario save_failure(const std::string& folder, const std::string& name, const std::string& text);
+
+/// Writes the scenario to the file that the user has named. If that is another saved failure, the scenario gets a name
+/// beside it, as from save_failure(). Returns a sentence if the scenario is not in `file`.
+std::optional<std::string> write_scenario_file(const std::string& file, const std::string& text);
+
+}  // namespace faultline::tools
