@@ -12,6 +12,7 @@
 
 #include "check/measure/judge_limits.hpp"
 #include "nodes/native_program.hpp"
+#include "sim/core/confinement.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/deploy.hpp"
@@ -20,6 +21,7 @@
 #include "sim/scenario/set.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/extend.hpp"
+#include "tools/run/rate_limits.hpp"
 #include "tools/run/scenario_files.hpp"
 
 namespace faultline::tools {
@@ -57,7 +59,8 @@ class NameCheck {
   /// Returns false if there are problems.
   bool workload(const Deployment& deployment) {
     std::vector<ScenarioError> wrong;
-    plan_workload(loaded_.scenario, deployment, wrong);
+    const std::vector<WorkPlan> plans = plan_workload(loaded_.scenario, deployment, wrong);
+    if (wrong.empty() && problems_.empty()) wrong = find_excessive_rates(loaded_.scenario, plans);
     try {
       if (wrong.empty()) check_parameters_together(loaded_.scenario, deployment);
     } catch (const ScenarioError& e) {
@@ -163,6 +166,7 @@ std::variant<std::string, Problem> read_file(const std::string& file) {
     if (in.bad()) return unreadable(file_name(file), std::strerror(errno));
     return text;
   };
+  if (const auto why = why_forbidden(file)) return unreadable(file, *why);
   if (file == "-") return read(std::cin);
   struct stat about{};
   if (stat(file.c_str(), &about) != 0) return unreadable(file, std::strerror(errno));
@@ -185,10 +189,11 @@ static void find_programs(Scenario& s, const std::string& file) {
       if (!program) continue;
       std::error_code none;
       const bool is_recorded = nodes::native_programs().mode == nodes::NativePrograms::Mode::Run;
+      if (is_confined()) value = json_text::quote((folder / *program).string());  // names the place if none is found
       for (const std::filesystem::path& base : {folder, std::filesystem::path(), folder / ".."}) {
         const std::filesystem::path path =
             is_recorded ? std::filesystem::absolute(base / *program, none) : base / *program;
-        if (!std::filesystem::is_regular_file(path, none)) continue;
+        if (why_forbidden(path.string()) || !std::filesystem::is_regular_file(path, none)) continue;
         value = json_text::quote(path.lexically_normal().string());
         break;
       }
