@@ -20,7 +20,8 @@ class Serve final : public Command {
             .details =
                 "Open the address that it prints. Choose a scenario to see its run as the page of `faultline report`. "
                 "Change the scenario or its seed there, run it again, and compare both runs. The files stay as they "
-                "are. Only browsers of this machine can reach the server. A run that takes more than " +
+                "are. Only browsers of this machine can reach the server, and it reads and runs no file outside of the "
+                "folder. A run that takes more than " +
                 json::to_text(WorkLimits{}.time) + " or " + std::to_string(WorkLimits{}.memory >> 30) +
                 " GiB is stopped. Ctrl-C ends the server.",
             .examples =
@@ -41,11 +42,11 @@ class Serve final : public Command {
   int run(Console& console) override {
     if (folder_.empty()) folder_ = std::filesystem::is_directory("scenarios") ? "scenarios" : ".";
     require(std::filesystem::is_directory(folder_), "serve needs a folder with scenarios, found " + folder_);
+    std::optional<HttpServer> server;  // outlives `runs`, which has the connections that wait for a run
     RunServer runs(folder_);
     const auto answer = [&runs](const HttpRequest& request, HttpServer::Respond respond) {
       runs.answer(request, std::move(respond));
     };
-    std::optional<HttpServer> server;
     try {
       server.emplace(static_cast<std::uint16_t>(port_), answer);
     } catch (const std::system_error& e) {

@@ -1,11 +1,19 @@
 #include "tools/serve/http_server.hpp"
 
+#include <sys/resource.h>
+
+#include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/steady_timer.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http.hpp>
+#include <list>
 #include <optional>
+#include <utility>
+
+#include "sim/core/lack_of_memory.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -18,6 +26,14 @@ using boost::system::error_code;
 
 constexpr std::uint32_t most_header_bytes = 16 << 10;
 constexpr std::chrono::seconds longest_silence{30};  // of a browser that is sending or receiving
+
+/// Leaves some descriptors for the files of the folder and for new workers.
+std::size_t most_connections() {
+  constexpr rlim_t spare = 40, fewest = 4, most = 512;
+  rlimit descriptors{};
+  getrlimit(RLIMIT_NOFILE, &descriptors);
+  return std::clamp(descriptors.rlim_cur, spare + fewest, spare + most) - spare;
+}
 
 using Request = http::request<http::string_body>;
 
@@ -51,19 +67,38 @@ class Connection : public std::enable_shared_from_this<Connection> {
                      [self = shared_from_this()](error_code error, std::size_t) { self->handle(error); });
   }
 
+  bool waits_for_handler() const { return waits_for_handler_; }
+  /// Gives the descriptor back at once.
+  void drop() {
+    close();
+    stream_.close();
+  }
+
  private:
   void handle(error_code error) {
-    if (error == http::error::body_limit || error == http::error::header_limit)
+    if (error == http::error::body_limit)
       return respond({413, "text/plain", "The request is too large: a scenario may have 1 MiB."}, false);
+    if (error == http::error::header_limit)
+      return respond({413, "text/plain", "The request is too large: its header may have 16 KiB."}, false);
+    const bool is_malformed = error.category() == error_code(http::error::bad_method).category() &&
+                              error != http::error::end_of_stream && error != http::error::partial_message;
+    if (is_malformed) return respond({400, "text/plain", "This is no HTTP request: " + error.message() + "."}, false);
     if (error) return close();
     const Request& request = parser_->get();
     if (const std::string why = why_refused(request, port_); !why.empty())
       return respond({403, "text/plain", why}, false);
     stream_.expires_never();  // the answer may take long
-    handler_({std::string(request.method_string()), std::string(request.target()), request.body()},
-             [self = shared_from_this(), keep_alive = request.keep_alive()](HttpResponse response) {
-               self->respond(std::move(response), keep_alive);
-             });
+    waits_for_handler_ = true;
+    const auto respond_once = [self = shared_from_this(), keep_alive = request.keep_alive()](HttpResponse response) {
+      if (std::exchange(self->waits_for_handler_, false)) self->respond(std::move(response), keep_alive);
+    };
+    try {
+      handler_({std::string(request.method_string()), std::string(request.target()), request.body()}, respond_once);
+    } catch (const std::exception& e) {
+      const std::string why = lack_of_memory_in(e) ? "There is not enough memory for this."
+                                                   : std::string("The request failed: ") + e.what();
+      respond_once({500, "text/plain", why});
+    }
   }
 
   void respond(HttpResponse response, bool keep_alive) {
@@ -110,25 +145,51 @@ class Connection : public std::enable_shared_from_this<Connection> {
   beast::flat_buffer buffer_;
   std::optional<http::request_parser<http::string_body>> parser_;
   http::response<http::string_body> response_;
+  bool waits_for_handler_ = false;
 };
 
 }  // namespace
 
 struct HttpServer::State {
-  State(std::uint16_t port, Handler handle)
+  State(std::uint16_t wanted_port, Handler handle)
       : handler(std::move(handle)),
-        acceptor(context, {asio::ip::address_v4::loopback(), port}) {}
+        acceptor(context, {asio::ip::address_v4::loopback(), wanted_port}) {}
 
   void accept() {
     acceptor.async_accept([this](error_code error, tcp::socket socket) {
-      if (!error) std::make_shared<Connection>(std::move(socket), acceptor.local_endpoint().port(), handler)->read();
+      if (error) return accept_later();
       accept();
+      const auto connection = std::make_shared<Connection>(std::move(socket), port, handler);
+      connections.remove_if([](const auto& other) { return other.expired(); });
+      if (connections.size() >= capacity) drop_oldest();
+      connections.push_back(connection);
+      connection->read();
     });
+  }
+  /// Without a free descriptor, accept() fails at once, again and again.
+  void accept_later() {
+    drop_oldest();
+    pause.expires_after(std::chrono::milliseconds(100));
+    pause.async_wait([this](error_code) { accept(); });
+  }
+  /// Browsers that send nothing must not keep others out.
+  void drop_oldest() {
+    const auto oldest = std::ranges::find_if(connections, [](const std::weak_ptr<Connection>& known) {
+      const auto connection = known.lock();
+      return connection && !connection->waits_for_handler();
+    });
+    if (oldest == connections.end()) return;
+    oldest->lock()->drop();
+    connections.erase(oldest);
   }
 
   Handler handler;
   asio::io_context context{1};
   tcp::acceptor acceptor;
+  const std::uint16_t port = acceptor.local_endpoint().port();
+  asio::steady_timer pause{context};
+  const std::size_t capacity = most_connections();
+  std::list<std::weak_ptr<Connection>> connections;  // the oldest first
 };
 
 HttpServer::HttpServer(std::uint16_t port, Handler handler)
@@ -137,8 +198,16 @@ HttpServer::HttpServer(std::uint16_t port, Handler handler)
 }
 HttpServer::~HttpServer() = default;
 
-std::uint16_t HttpServer::port() const { return state_->acceptor.local_endpoint().port(); }
+std::uint16_t HttpServer::port() const { return state_->port; }
 
-void HttpServer::serve(std::chrono::milliseconds patience) { state_->context.run_one_for(patience); }
+void HttpServer::serve(std::chrono::milliseconds patience) {
+  constexpr int most_at_once = 1000;  // so that the caller can do other work
+  try {
+    state_->context.run_one_for(patience);
+    for (int handled = 0; handled < most_at_once && state_->context.poll_one() > 0;) ++handled;
+  } catch (const std::bad_alloc&) {
+    state_->drop_oldest();  // the connection that got no memory has ended, and this makes room for the next one
+  }
+}
 
 }  // namespace faultline::tools

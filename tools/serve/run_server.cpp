@@ -4,11 +4,16 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "sim/core/codec.hpp"
+#include "sim/core/confinement.hpp"
 #include "sim/core/json.hpp"
+#include "sim/core/lack_of_memory.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "tools/command_line/options.hpp"
 #include "tools/run/crash_guard.hpp"
+#include "tools/run/read_text.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/serve/scenario_entry.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -26,25 +31,10 @@ HttpResponse refusal(unsigned status, const std::string& sentence) {
   return json_response(status, {{"error", sentence}});
 }
 
-/// Is the file in the folder, also if links lead to it?
-bool is_inside(const std::string& folder, const fs::path& file) {
-  std::error_code error;
-  const fs::path whole = fs::weakly_canonical(folder, error), part = fs::weakly_canonical(file, error);
-  return !error && std::mismatch(whole.begin(), whole.end(), part.begin(), part.end()).first == whole.end();
-}
-
-/// Returns an error if the scenario extends a file outside `folder`.
-std::optional<Problem> extends_outside(const std::string& folder, const std::string& text, const std::string& file) {
-  const auto parsed = json_text::parse(text);
-  const auto* document = std::get_if<json_text::Document>(&parsed);
-  if (!document || !document->root().is(json_text::JsonType::Object)) return {};
-  const auto base = document->root().find("extends");
-  if (!base || !base->is(json_text::JsonType::String)) return {};
-  if (is_inside(folder, fs::path(file).parent_path() / base->string())) return {};
-  return locate(text, file, "/extends",
-                "found " + std::string(base->text()) + ", which is outside of the folder " + folder +
-                    "; `faultline serve` reads only files of its folder");
-}
+/// The task of a worker.
+struct RunOrder {
+  std::string folder, file, text, seed;
+};
 
 ordered_json problems_json(const std::vector<Problem>& problems, const std::string& file) {
   ordered_json list = ordered_json::array();
@@ -59,14 +49,15 @@ ordered_json problems_json(const std::vector<Problem>& problems, const std::stri
 
 /// The work of a worker: makes the run that `task` asks for. Returns the run as its page has it, or why there is none.
 std::string run_for_page(std::string_view task) {
-  const ordered_json order = ordered_json::parse(task);
-  const std::string file = order["file"];
+  const RunOrder order = codec::decode<RunOrder>(task).value();
+  const std::string& file = order.file;
+  const Confinement confinement(order.folder);
   try {
-    const auto read = load_text(order["text"], file);
+    const auto read = load_text(order.text, file);
     if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return text_of(problems_json(*problems, file));
     const Loaded& loaded = std::get<Loaded>(read);
     RunLog log;
-    const std::uint64_t seed = number_from(order["seed"].get<std::string>()).value_or(loaded.scenario.seed);
+    const std::uint64_t seed = number_from(order.seed).value_or(loaded.scenario.seed);
     PageRun run;
     const auto trouble =
         guarded([&] { run = page_run(loaded, run_guarded(loaded, options_for_page(log, seed)), log); });
@@ -80,6 +71,7 @@ std::string run_for_page(std::string_view task) {
   } catch (const std::bad_alloc&) {
     throw;  // the worker ends, and says so
   } catch (const std::exception& e) {
+    if (lack_of_memory_in(e)) throw LackOfMemory(e.what());
     return text_of({{"error", std::string("Faultline has a mistake: ") + e.what()}});
   }
 }
@@ -88,30 +80,14 @@ std::string why_stopped(const Answer& answer, const WorkLimits& limits) {
   const std::string advice = " An earlier \"until\", fewer processes or fewer requests make it smaller.";
   if (answer.how == Answer::How::Hung)
     return "The run was stopped, because it took more than " + json::to_text(limits.time) + "." + advice;
-  if (answer.how == Answer::How::OutOfMemory) return "The run was stopped, because " + answer.text + "." + advice;
+  if (answer.how == Answer::How::OutOfMemory) return "The run has " + no_verdict_for_memory(answer.text) + "." + advice;
   return "Faultline has a mistake: the run ended its process (" + answer.text + ").";
 }
 
-/// The paragraphs of "about" as one text.
-std::string about_text(const ordered_json& scenario) {
-  const auto about = scenario.find("about");
-  if (about == scenario.end()) return {};
-  if (about->is_string()) return *about;
-  std::string text;
-  for (const auto& line : *about)
-    if (line.is_string()) text += (text.empty() ? "" : " ") + line.get<std::string>();
-  return text;
-}
-
-/// The properties that the scenario expects to be violated.
-std::vector<std::string> expected_violations(const ordered_json& scenario) {
-  const ordered_json expect = scenario.value("expect", ordered_json());
-  std::vector<std::string> broken;
-  if (expect == "violated") broken.emplace_back("violated");
-  if (!expect.is_object() || !expect.contains("properties") || !expect["properties"].is_object()) return broken;
-  for (const auto& [name, verdict] : expect["properties"].items())
-    if (verdict == "violated") broken.push_back(name);
-  return broken;
+/// The text of a file that is named relative to the folder.
+std::variant<std::string, Problem> read_confined(const std::string& folder, const std::string& file) {
+  const Confinement confinement(folder);
+  return read_text_file((fs::path(folder) / file).string());
 }
 
 /// The numbers in "/runs/2,3" behind `start`; none if the path is another one.
@@ -141,10 +117,11 @@ RunServer::RunServer(std::string folder, unsigned parallel, WorkLimits limits)
 
 /// The scenario files, relative to the folder.
 std::vector<std::string> RunServer::files() const {
+  const Confinement confinement(folder_);
   std::vector<std::string> names;
   try {
     for (const std::string& file : scenario_files({folder_}))
-      if (is_inside(folder_, file)) names.push_back(fs::path(file).lexically_relative(folder_).string());
+      if (!why_forbidden(file)) names.push_back(fs::path(file).lexically_relative(folder_).string());
   } catch (const Misuse&) {  // somebody has removed the last one
   }
   return names;
@@ -159,18 +136,9 @@ std::string RunServer::list_of_scenarios() const {
                     {"seed", kept.run.seed},
                     {"broken", kept.run.broken}});
   for (const std::string& file : files()) {
-    const auto text = read_file((fs::path(folder_) / file).string());
-    if (!std::holds_alternative<std::string>(text)) continue;
-    const ordered_json scenario = ordered_json::parse(std::get<std::string>(text), nullptr, false, true);
-    if (!scenario.is_object()) {
-      scenarios.push_back({{"file", file}, {"title", file}, {"text", "This file is no scenario."}});
-      continue;
-    }
-    const auto name = scenario.find("name");
-    scenarios.push_back({{"file", file},
-                         {"title", name != scenario.end() && name->is_string() ? *name : ordered_json(file)},
-                         {"text", about_text(scenario)},
-                         {"broken", expected_violations(scenario)}});
+    const ScenarioEntry entry = scenario_entry(read_confined(folder_, file));
+    scenarios.push_back(
+        {{"file", file}, {"title", entry.name.value_or(file)}, {"text", entry.about}, {"broken", entry.broken}});
   }
   return text_of({{"folder", folder_}, {"runs", runs}, {"scenarios", scenarios}});
 }
@@ -208,10 +176,13 @@ HttpResponse RunServer::page(const std::vector<std::uint64_t>& ids) const {
 }
 
 void RunServer::start(const std::string& order, HttpServer::Respond respond) {
-  const ordered_json wanted = ordered_json::parse(order, nullptr, false);
+  const auto parsed = json_text::parse(order);
+  if (const auto* troubles = std::get_if<std::vector<json_text::Trouble>>(&parsed))
+    return respond(refusal(400, "The request cannot be read: " + troubles->front().message + "."));
+  const json_text::Value wanted = std::get<json_text::Document>(parsed).root();
   const auto field = [&](const char* name) {
-    const auto found = wanted.is_object() ? wanted.find(name) : wanted.end();
-    return wanted.is_object() && found != wanted.end() && found->is_string() ? found->get<std::string>() : "";
+    const auto found = wanted.is(json_text::JsonType::Object) ? wanted.find(name) : std::nullopt;
+    return found && found->is(json_text::JsonType::String) ? found->string() : "";
   };
   Started run{.file = field("file"), .text = field("text"), .seed = field("seed"), .respond = std::move(respond)};
   const auto refuse = [&run](unsigned status, const std::string& sentence) { run.respond(refusal(status, sentence)); };
@@ -225,23 +196,25 @@ void RunServer::start(const std::string& order, HttpServer::Respond respond) {
 
   const std::string path = (fs::path(folder_) / run.file).string();
   if (run.text.empty()) {
-    auto text = read_file(path);
-    if (const auto* problem = std::get_if<Problem>(&text)) return refuse(404, to_string(*problem));
+    auto text = read_confined(folder_, run.file);
+    if (const auto* problem = std::get_if<Problem>(&text)) return refuse(422, to_string(*problem));
     run.text = std::get<std::string>(std::move(text));
   }
-  if (const auto problem = extends_outside(folder_, run.text, path)) {
-    ordered_json said = problems_json({*problem}, path);
-    said["text"] = run.text;
-    return run.respond(json_response(422, said));
-  }
-  workers_.give(++last_id_, text_of({{"file", path}, {"text", run.text}, {"seed", run.seed}}));
+  workers_.give(++last_id_, codec::encode(RunOrder{folder_, path, run.text, run.seed}));
   started_.emplace(last_id_, std::move(run));
 }
 
 void RunServer::finish_runs(std::chrono::milliseconds patience) {
   for (const Answer& answer : workers_.wait(patience)) {
     auto started = started_.extract(answer.id);
-    finish(answer, std::move(started.mapped()));
+    if (started.empty()) continue;  // there was no memory to note it, and its request has failed
+    const HttpServer::Respond respond = started.mapped().respond;
+    try {
+      finish(answer, std::move(started.mapped()));
+    } catch (const std::bad_alloc&) {
+      kept_.clear();
+      respond(refusal(500, "The server has not enough memory for this run, and has forgotten the earlier ones."));
+    }
   }
 }
 

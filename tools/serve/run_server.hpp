@@ -6,8 +6,8 @@
 //   GET  /run/3         the page of that run
 //   GET  /runs/2,3      a page with these runs, to compare them
 //
-// A run takes place in a worker process, so it can be stopped. The server gives no file but the scenarios of its
-// folder.
+// A run takes place in a worker process, so it can be stopped. The server and its workers read and run only the files
+// of the folder (sim/core/confinement.hpp).
 #pragma once
 #include <deque>
 #include <map>

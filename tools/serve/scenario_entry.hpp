@@ -1,0 +1,22 @@
+// scenario_entry.hpp: what the list of `faultline serve` says about a file, whatever the file contains.
+#pragma once
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "sim/scenario/problem.hpp"
+
+namespace faultline::tools {
+
+/// Long texts and lists are cut.
+struct ScenarioEntry {
+  std::optional<std::string> name{};
+  std::string about{};                ///< or why the file is no scenario
+  std::vector<std::string> broken{};  ///< the properties that it expects to be violated
+};
+
+/// `read` is the text of the file, or why there is none. Files that it extends are not read.
+ScenarioEntry scenario_entry(const std::variant<std::string, Problem>& read);
+
+}  // namespace faultline::tools
