@@ -1,6 +1,7 @@
 // faultline fuzz: runs random scenarios until one violates a property.
 #include "tools/command/fuzz.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <ostream>
@@ -10,6 +11,7 @@
 #include "faults/campaign.hpp"
 #include "faults/shrink.hpp"
 #include "sim/core/json.hpp"
+#include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/maelstrom.hpp"
 #include "sim/scenario/version.hpp"
@@ -65,9 +67,9 @@ class FuzzRun {
     shrinking_ = std::chrono::steady_clock::now() - began;
     if (arguments_.json) print_json();
     else print();
-    const ExitCode code = !report_.bugs.empty()                                 ? not_expected
-                          : report_.interrupted || report_.idle == report_.runs ? open_question
-                                                                                : as_expected;
+    if (report_.without_memory > 0) complain(no_verdict_for_memory(report_.lack_of_memory), console_);
+    const bool is_open = report_.interrupted || report_.idle == report_.runs || report_.without_memory > 0;
+    const ExitCode code = !report_.bugs.empty() ? not_expected : is_open ? open_question : as_expected;
     if (!arguments_.junit.empty()) written = write_or_complain(arguments_.junit, junit(code), console_) && written;
     return written ? code : bad_input;
   }
@@ -82,6 +84,7 @@ class FuzzRun {
   FuzzOptions options() {
     FuzzOptions options = seeds();
     options.properties = arguments_.properties;
+    options.judges_memory = std::ranges::count(arguments_.properties, "MEMORY") > 0;
     options.keep_going = arguments_.keep_going;
     for (Strategy strategy : all_strategies)
       if (name_of(strategy) == arguments_.strategy) options.strategy = strategy;
@@ -188,9 +191,11 @@ class FuzzRun {
     if (report_.interrupted && report_.runs > 0)
       console_.out << "the same command with --seeds-from " << seed_of_run(seeds(), report_.runs)
                    << " goes on from here\n";
-    console_.out << (kept_.empty() ? console_.paint(Style::Good, "no failure")
-                                   : console_.paint(Style::Bad, counted(kept_.size(), "failure")))
-                 << '\n';
+    if (report_.without_memory > 0)
+      console_.out << console_.paint(Style::Doubt, "no verdict") << " for " << counted(report_.without_memory, "run")
+                   << '\n';
+    if (!kept_.empty()) console_.out << console_.paint(Style::Bad, counted(kept_.size(), "failure")) << '\n';
+    else if (report_.without_memory == 0) console_.out << console_.paint(Style::Good, "no failure") << '\n';
   }
 
   void print_json() const {
@@ -200,6 +205,7 @@ class FuzzRun {
     all["seed"] = seeds().seed, all["runs"] = report_.runs, all["interrupted"] = report_.interrupted;
     all["events"] = report_.events, all["messages"] = report_.messages;
     all["judged"] = report_.judged, all["idle"] = report_.idle;
+    if (report_.without_memory > 0) all["without_memory"] = report_.without_memory;
     all["digest"] = digest_text(report_.digest);
     all["failures"] = ordered_json::array();
     for (const Kept& k : kept_)
@@ -226,6 +232,8 @@ class FuzzRun {
     for (const Kept& k : kept_)
       tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, k.shrunk.failure.text,
                        k.file.empty() ? "" : console_.command_for(k.file)});
+    if (report_.without_memory > 0)
+      tests.push_back({"memory", open_question, 0, no_verdict_for_memory(report_.lack_of_memory), "", true});
     if (tests.empty())
       tests.push_back(
           {counted(report_.runs, "run"), code, report_.seconds,
@@ -261,7 +269,7 @@ class Fuzz final : public Command {
                 "  0  no failure\n"
                 "  1  there are failures; their scenarios are in --out\n"
                 "  2  wrong usage or a wrong file\n"
-                "  3  interrupted, or no run made progress and could have violated a property\n"};
+                "  3  interrupted, not enough memory, or no run made progress and could have violated a property\n"};
   }
 
   void declare(Options& options) override { declare_fuzz(options, arguments_, "one for each core"); }
@@ -352,13 +360,17 @@ int fuzz(const FuzzArguments& arguments, Console& console) {
   try {
     return fuzz_named_target(arguments, console);
   } catch (const std::exception& error) {
-    if (!dynamic_cast<const CheckerError*>(&error) && !tells_of_checker_error(error.what())) throw;
-    complain(error.what(), console);
-    const TestCase test{.name = arguments.target, .code = own_failure, .message = error.what()};
+    const auto lack = lack_of_memory_in(error);
+    if (!lack && !dynamic_cast<const CheckerError*>(&error) && !tells_of_checker_error(error.what())) throw;
+    const TestCase test{.name = arguments.target,
+                        .code = lack ? open_question : own_failure,
+                        .message = lack.value_or(error.what()),
+                        .lacks_memory = lack.has_value()};
+    complain(test.message, console);
     if (const auto wrong = why_not_writable(arguments.junit, {arguments.target})) complain(*wrong, console);
     else if (!arguments.junit.empty())
       write_or_complain(arguments.junit, junit_report("faultline fuzz", {test}), console);
-    return own_failure;
+    return test.code;
   }
 }
 

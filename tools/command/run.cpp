@@ -6,11 +6,13 @@
 #include <ostream>
 #include <thread>
 
+#include "sim/core/lack_of_memory.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/junit.hpp"
+#include "tools/report/no_verdict.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/client_history.hpp"
@@ -171,7 +173,7 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again,
   return exit_code(all);
 }
 
-int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
+int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
   Interrupt interrupt;
   const auto many = [&](bool is_again) { return run_many(arguments, loaded, is_again, console, test); };
   if (arguments.seeds) return guarded(console, false, many, test.message);
@@ -189,10 +191,24 @@ int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& con
   return guarded(console, at_once, once, test.message);
 }
 
+int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
+  try {
+    return run_as_asked(arguments, loaded, console, test);
+  } catch (const std::exception& error) {
+    const auto lack = lack_of_memory_in(error);
+    if (!lack) throw;
+    test = {.name = test.name, .message = *lack, .lacks_memory = true};
+    console.out << (arguments.json ? no_verdict_json(loaded, *lack) : "no verdict\n") << std::flush;
+    complain(loaded.file + ": " + *lack, console);
+    return open_question;
+  }
+}
+
 /// Prints what is wrong with a file. Returns the exit code.
 int refuse(const NotLoaded& why, Console& console, TestCase& test) {
   print_problems(why.problems, console);
   test.message = printed([&](const Console& text_only) { print_problems(why.problems, text_only); });
+  test.lacks_memory = why.code == open_question;
   return why.code;
 }
 

@@ -1,9 +1,11 @@
 // faultline shrink: makes a failing scenario as small as possible.
 #include "faults/shrink.hpp"
 
+#include <algorithm>
 #include <ostream>
 
 #include "faults/campaign.hpp"
+#include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
@@ -28,7 +30,7 @@ class Shrink final : public Command {
             .exit_codes =
                 "  0  it is smaller\n"
                 "  2  wrong usage or a wrong file\n"
-                "  3  the scenario violates nothing\n"};
+                "  3  the scenario violates nothing, or there is not enough memory\n"};
   }
 
   void declare(Options& options) override {
@@ -80,6 +82,8 @@ int Shrink::run(Console& console) {
              console);
     return open_question;
   }
+  if (trial.failures.front().check == "MEMORY" && std::ranges::count(properties_, "MEMORY") == 0)
+    throw LackOfMemory(trial.failures.front().text + "; --property MEMORY shrinks such a run");
   Interrupt interrupt;
   ShrinkOptions how;
   how.stop = &Interrupt::asked();

@@ -15,7 +15,7 @@ const char* const usual_exit_codes =
     "  0  the run went as the scenario expects\n"
     "  1  a property is violated, or the run ended otherwise than the scenario expects\n"
     "  2  wrong usage or a wrong file\n"
-    "  3  inconclusive, where a verdict was expected\n"
+    "  3  inconclusive, where a verdict was expected; or not enough memory\n"
     "  4  a checker has crashed or thrown, or a mistake in Faultline itself\n";
 
 namespace {

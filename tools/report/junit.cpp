@@ -6,7 +6,9 @@
 
 namespace faultline::tools {
 
-static bool is_error(const TestCase& test) { return test.code == bad_input || test.code == own_failure; }
+static bool is_error(const TestCase& test) {
+  return test.code == bad_input || test.code == own_failure || test.lacks_memory;
+}
 static bool is_failure(const TestCase& test) { return test.code != as_expected && !is_error(test); }
 
 std::string junit_report(const std::string& suite, const std::vector<TestCase>& tests) {

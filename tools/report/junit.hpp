@@ -14,6 +14,7 @@ struct TestCase {
   double seconds = 0;           ///< of real time
   std::string message = {};     ///< why it did not pass
   std::string command = {};     ///< a command line that shows the same again; may be empty
+  bool lacks_memory = false;    ///< it has no verdict for this reason, which is an error too
 };
 
 /// `suite` is the name of the whole, such as "faultline run".

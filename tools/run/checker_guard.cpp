@@ -8,6 +8,7 @@
 #include "check/checker_error.hpp"
 #include "check/expected.hpp"
 #include "faults/rehearsal.hpp"
+#include "sim/core/lack_of_memory.hpp"
 #include "tools/run/standby.hpp"
 
 namespace faultline::tools {
@@ -71,6 +72,10 @@ std::variant<Loaded, NotLoaded> try_to_load(const std::string& file,
     return std::get<Loaded>(std::move(read));
   } catch (const CheckerError& error) {
     return NotLoaded{{Problem{file_name(file), 0, 0, {}, error.what()}}, own_failure};
+  } catch (const std::exception& error) {
+    const auto lack = lack_of_memory_in(error);
+    if (!lack) throw;
+    return NotLoaded{{Problem{file_name(file), 0, 0, {}, *lack}}, open_question};
   }
 }
 

@@ -20,9 +20,10 @@ std::set<std::string> guarded_property_names(const Deployment&);
 /// Why a scenario cannot run.
 struct NotLoaded {
   std::vector<Problem> problems;
-  ExitCode code = bad_input;  ///< own_failure if a checker is the cause
+  ExitCode code = bad_input;  ///< own_failure if a checker is the cause, open_question if memory is
 };
-/// Calls `loader`, which loads `file`. A CheckerError becomes a problem of this file, so that other files can go on.
+/// Calls `loader`, which loads `file`. A CheckerError or a lack of memory becomes a problem of this file, so that other
+/// files can go on.
 std::variant<Loaded, NotLoaded> try_to_load(const std::string& file,
                                             const std::function<std::variant<Loaded, std::vector<Problem>>()>& loader);
 
