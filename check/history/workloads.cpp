@@ -55,7 +55,7 @@ const Row* of_history(const History& history, const Model& model, const BankRule
 }
 
 WorkloadVerdict judge(const Row& row, const History& history, const BankRules& rules) {
-  WorkloadVerdict result{.workload = row.name};
+  WorkloadVerdict result{.workload = row.name, .unit = row.object == Set::name ? "element" : "read"};
   OperationsByKey by_key;
   for (std::size_t i = 0; i < history.operations.size(); ++i) {
     const Operation& o = history.operations[i];

@@ -35,9 +35,10 @@ struct Breach {
 
 struct WorkloadVerdict {
   std::string_view workload;  ///< its name, as a model
+  std::string_view unit;      ///< what `judged` counts: "read", or "element" in a set
   Verdict verdict = Verdict::Inconclusive;
   std::string why{};                 ///< Inconclusive: the reason. Ok: the promise that holds
-  std::uint64_t judged = 0;          ///< reads that could have been wrong; in a set, elements that could have been lost
+  std::uint64_t judged = 0;          ///< how many could have been wrong, or lost
   std::vector<Breach> breaches{};    ///< in the order of their reads
   std::vector<std::string> notes{};  ///< sentences about what the judge assumed, or could not see
 

@@ -10,9 +10,11 @@
 #include "check/history/formats.hpp"
 #include "check/history/models.hpp"
 #include "check/history/transactions.hpp"
+#include "check/history/workloads.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/report/history_report.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/run/load.hpp"
 
@@ -24,12 +26,6 @@ using history::Model;  // not the system model
 
 namespace {
 
-std::vector<std::string> model_names() {
-  std::vector<std::string> names;
-  for (const Model* m : models()) names.emplace_back(m->name);
-  return names;
-}
-
 std::vector<std::string> transactional_names() {
   std::vector<std::string> names;
   for (const Model* m : models())
@@ -40,23 +36,32 @@ std::vector<std::string> level_names() { return {std::begin(isolation_names), st
 
 struct HistoryArguments {
   std::vector<std::string> files;
-  std::string model, format, svg;      ///< no format: guessed for each file
-  std::string fail;                    ///< "absent" or "refused"; empty: depends on the format
-  std::string level;                   ///< isolation level of transactions; empty: strict-serializable
-  std::optional<std::string> initial;  ///< the value that the object holds at first, in EDN
-  std::optional<std::uint64_t> steps;  ///< search limit for each file; nothing: the default of SearchLimits
-  std::optional<Duration> timeout;     ///< of real time, for each file
+  std::string model, format, svg;              ///< no format: guessed for each file
+  std::string fail;                            ///< "absent" or "refused"; empty: depends on the format
+  std::string level;                           ///< isolation level of transactions; empty: strict-serializable
+  std::optional<std::string> initial;          ///< the value that the object holds at first, in EDN
+  std::optional<std::uint64_t> steps;          ///< search limit for each file; nothing: the default of SearchLimits
+  std::optional<Duration> timeout;             ///< of real time, for each file
+  std::optional<std::string> total, accounts;  ///< of a bank, in EDN
+  bool allows_negative = false;
   bool json = false;
 };
 
 /// The options that apply to every file.
 struct Wish {
-  const Model* model;
+  std::optional<Model> model;
   std::optional<Format> format;
   std::optional<Fail> fail;
   std::optional<Value> initial;
   Isolation level;
+  BankRules bank;
 };
+
+/// The value of an option. Nothing if it is not given, or is no EDN of this type.
+template <class T> std::optional<T> edn_option(const std::optional<std::string>& text) {
+  const auto value = text ? value_from(*text) : std::nullopt;
+  return value && value->as<T>() ? std::optional(*value->as<T>()) : std::nullopt;
+}
 
 std::variant<History, std::vector<Problem>> read(const std::string& file, const Wish& wish) {
   auto text = read_file(file);
@@ -102,43 +107,6 @@ Linearizability judge(const History& history, const Model& model, const HistoryA
   return l;
 }
 
-/// Users compare the verdict with that of Jepsen, so the report says where the two are known to differ.
-std::string note_on_nil(const History& h, const Model& model, const Obstacle& obstacle) {
-  const Operation& blocked = h.operations[obstacle.blocked];
-  const bool is_register = model.name == Register::name || model.name == CasRegister::name;
-  if (!is_register || blocked.function != "read" || !blocked.result.nil()) return "";
-  return "A read of nil says that the register was empty. Knossos accepts such a read in any state.\n";
-}
-
-std::string sentence(const History& h, const Model& model, const Linearizability& l) {
-  switch (l.verdict) {
-    case Verdict::Ok:
-      return "linearizable (" + std::string(model.name) + "), " + counted(l.judged, "answer") + " judged";
-    case Verdict::Violated:
-      return explain(h, l) + note_on_nil(h, model, *l.obstacle);
-    case Verdict::Inconclusive:
-      break;
-  }
-  return (l.judged == 0 ? "not exercised: " : "") + l.why;
-}
-
-std::string sentence(const Isolated& i, Isolation level) {
-  const auto name = [](Isolation l) { return std::string(isolation_names[static_cast<std::size_t>(l)]); };
-  if (i.verdict == Verdict::Inconclusive) return (i.judged == 0 ? "not exercised: " : "") + i.why;
-  if (i.verdict == Verdict::Ok)
-    return "no anomaly that " + name(level) + " forbids, " + counted(i.judged, "read") + " judged";
-  std::string text = "not " + name(level) + "; " +
-                     (i.keeps ? "no anomaly at " + name(*i.keeps) + " or weaker levels"
-                              : "not even " + name(Isolation::ReadUncommitted)) +
-                     "\n";
-  for (const Anomaly& a : i.anomalies) {
-    text += a.name + ":\n";
-    std::istringstream story(a.story);
-    for (std::string line; std::getline(story, line);) text += "  " + line + "\n";
-  }
-  return text;
-}
-
 void print(const std::string& file, const std::string& what, Verdict verdict, const Console& console) {
   const Style styles[] = {Style::Good, Style::Bad, Style::Doubt};
   console.out << file << ": " << console.paint(styles[static_cast<std::size_t>(verdict)], name_of(verdict)) << ": ";
@@ -147,49 +115,6 @@ void print(const std::string& file, const std::string& what, Verdict verdict, co
   if (first == what.npos) return;
   std::istringstream rest(what.substr(first + 1));
   for (std::string line; std::getline(rest, line);) console.out << "  " << line << '\n';
-}
-
-ordered_json operation_json(const History& h, std::size_t i) {
-  const Operation& o = h.operations[i];
-  ordered_json json{{"operation", i}, {"client", o.client}, {"text", to_text(o)}};
-  json["invoked_line"] = o.invoked.line;
-  json["returned_line"] = o.outcome == history::Outcome::Unknown ? ordered_json() : ordered_json(o.returned.line);
-  return json;
-}
-
-ordered_json to_json(const std::string& file, const History& h, const Linearizability& l) {
-  ordered_json json{{"version", json_output_version},
-                    {"file", file},
-                    {"verdict", name_of(l.verdict)},
-                    {"why", l.why},
-                    {"judged", l.judged}};
-  json.update({{"objects", l.objects}, {"steps", l.steps}, {"configurations", l.configurations}, {"bytes", l.bytes}});
-  json["order"] = ordered_json::array();
-  for (const Placed& p : l.order) json["order"].push_back(p.operation);
-  if (!l.obstacle) return json;
-  ordered_json states = ordered_json::array();
-  for (const Possible& p : l.obstacle->possible) states.push_back({{"state", p.state}, {"would_answer", p.response}});
-  json["obstacle"] = {{"last", operation_json(h, l.obstacle->last)},
-                      {"blocked", operation_json(h, l.obstacle->blocked)},
-                      {"shortest", l.obstacle->shortest},
-                      {"states", l.obstacle->states},
-                      {"possible", states},
-                      {"finding", l.obstacle->finding}};
-  return json;
-}
-
-ordered_json to_json(const std::string& file, const Isolated& i) {
-  ordered_json json{{"version", json_output_version},
-                    {"file", file},
-                    {"verdict", name_of(i.verdict)},
-                    {"why", i.why},
-                    {"judged", i.judged}};
-  json["keeps"] = i.keeps ? ordered_json(isolation_names[static_cast<std::size_t>(*i.keeps)]) : ordered_json();
-  json["steps"] = i.steps;
-  json["anomalies"] = ordered_json::array();
-  for (const Anomaly& a : i.anomalies)
-    json["anomalies"].push_back({{"name", a.name}, {"story", a.story}, {"transactions", a.transactions}});
-  return json;
 }
 
 ordered_json problems_json(const std::string& file, const std::vector<Problem>& problems) {
@@ -201,10 +126,10 @@ ordered_json problems_json(const std::string& file, const std::vector<Problem>& 
 
 /// Returns what is wrong with the options, or nothing.
 std::optional<std::string> unfit(const HistoryArguments& arguments, const Wish& wish) {
-  if (arguments.model.empty()) return "history check needs a --model: " + enumerate(model_names(), "or");
+  if (arguments.model.empty()) return "history check needs a --model: " + enumerate(names_of_file_models(), "or");
   if (!wish.model)
-    return "there is no model \"" + arguments.model + "\"" + did_you_mean(arguments.model, model_names()) +
-           " (models: " + enumerate(model_names()) + ")";
+    return "there is no model \"" + arguments.model + "\"" + did_you_mean(arguments.model, names_of_file_models()) +
+           " (models: " + enumerate(names_of_file_models()) + ")";
   const std::vector<std::string> formats(std::begin(format_names), std::end(format_names));
   if (!arguments.format.empty() && !wish.format)
     return "there is no format \"" + arguments.format + "\"" + did_you_mean(arguments.format, formats) +
@@ -222,6 +147,12 @@ std::optional<std::string> unfit(const HistoryArguments& arguments, const Wish& 
   if (!arguments.level.empty() && !isolation_named(arguments.level))
     return "there is no level \"" + arguments.level + "\"" + did_you_mean(arguments.level, level_names()) +
            " (levels: " + enumerate(level_names()) + ")";
+  if (arguments.total && !wish.bank.total)
+    return "--total-amount takes a whole number, found \"" + *arguments.total + "\"";
+  if (arguments.accounts && !wish.bank.accounts)
+    return "--accounts takes a list such as '[0 1 2]', found \"" + *arguments.accounts + "\"";
+  if (wish.bank.are_given() && wish.model->name != "bank")
+    return "--total-amount, --accounts and --allow-negative-balances are for --model bank";
   if (!arguments.initial) return std::nullopt;
   if (!wish.initial)
     return "--initial takes a value such as 0, nil, [1 2] or '\"text\"', found \"" + *arguments.initial + "\"";
@@ -232,16 +163,23 @@ std::optional<std::string> unfit(const HistoryArguments& arguments, const Wish& 
 /// Judges one history and prints the verdict. Returns nothing if the picture cannot be written.
 std::optional<Verdict> check_one(const std::string& file, const History& history, const Wish& wish,
                                  const HistoryArguments& arguments, ordered_json& all, Console& console) {
+  if (const auto w = judge_workload(history, *wish.model, wish.bank)) {
+    require(arguments.svg.empty(),
+            "--svg draws an order of operations; the workload " + std::string(w->workload) + " has none");
+    if (arguments.json) all.push_back(history_json(file, history, *w));
+    else print(file, history_text(*w), w->verdict, console);
+    return w->verdict;
+  }
   if (is_transactional(*wish.model)) {
     const Isolated i = within_limits(
         arguments, [&](const SearchLimits& limits) { return isolated(history, *wish.model, wish.level, limits); });
-    if (arguments.json) all.push_back(to_json(file, i));
-    else print(file, sentence(i, wish.level), i.verdict, console);
+    if (arguments.json) all.push_back(history_json(file, i));
+    else print(file, history_text(i, wish.level), i.verdict, console);
     return i.verdict;
   }
   const Linearizability l = judge(history, *wish.model, arguments);
-  if (arguments.json) all.push_back(to_json(file, history, l));
-  else print(file, sentence(history, *wish.model, l), l.verdict, console);
+  if (arguments.json) all.push_back(history_json(file, history, l));
+  else print(file, history_text(history, *wish.model, l), l.verdict, console);
   if (!arguments.svg.empty())
     if (auto problem = write_file(arguments.svg, to_svg(history, *wish.model, l))) {
       complain(*problem, console);
@@ -274,8 +212,8 @@ class HistoryCheck final : public Command {
 
   void declare(Options& options) override {
     options.argument(Argument::file("FILE"), arguments_.files, "Histories; - for the standard input");
-    options.option("--model", Argument::word("NAME", model_names), arguments_.model,
-                   "The object that the clients used: " + enumerate(model_names(), "or"));
+    options.option("--model", Argument::word("NAME", names_of_file_models), arguments_.model,
+                   "The object that the clients used, or their workload: " + enumerate(names_of_file_models(), "or"));
     options.option("--format",
                    Argument::word("FORMAT", [] { return Argument::Words(begin(format_names), end(format_names)); }),
                    arguments_.format, "etcd-log, edn or jsonl; default: what the file looks like");
@@ -290,6 +228,11 @@ class HistoryCheck final : public Command {
     options.option("--level", Argument::word("LEVEL", level_names), arguments_.level,
                    "The isolation level that the transactions of " + enumerate(transactional_names(), "or") +
                        " were promised: " + enumerate(level_names(), "or") + "; default: strict-serializable");
+    options.option("--total-amount", Argument::text("N"), arguments_.total,
+                   "The sum of all balances of a bank; default: the sum that most reads have");
+    options.option("--accounts", Argument::text("LIST"), arguments_.accounts,
+                   "The accounts of a bank, such as '[0 1 2]'; default: those of the first read and of the transfers");
+    options.flag("--allow-negative-balances", arguments_.allows_negative, "A balance of a bank may be negative");
     options.option("--svg", Argument::file("OUT"), arguments_.svg, "Draw the history to this file");
     options.option("--steps", Argument::number(1), arguments_.steps,
                    "Give up after so many steps for a file; default: 200000000");
@@ -309,11 +252,14 @@ class HistoryCheck final : public Command {
 };
 
 int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& console) {
-  const Wish wish{.model = find_model(arguments.model),
+  const Wish wish{.model = file_model(arguments.model),
                   .format = format_named(arguments.format),
                   .fail = fail_named(arguments.fail),
                   .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
-                  .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable)};
+                  .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
+                  .bank = {.total = edn_option<std::int64_t>(arguments.total),
+                           .accounts = edn_option<Value::List>(arguments.accounts),
+                           .allows_negative = arguments.allows_negative}};
   if (const auto wrong = unfit(arguments, wish)) {
     complain(*wrong, console);
     return bad_input;

@@ -1,0 +1,21 @@
+// history_report.hpp: what `history check` says about a history, for people and as JSON.
+#pragma once
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
+#include "check/history/linearizable.hpp"
+#include "check/history/transactions.hpp"
+#include "check/history/workloads.hpp"
+
+namespace faultline::tools {
+
+// What follows the verdict: the rest of its line, and perhaps more lines.
+std::string history_text(const history::History&, const history::Model&, const history::Linearizability&);
+std::string history_text(const history::Isolated&, history::Isolation promised);
+std::string history_text(const history::WorkloadVerdict&);
+
+nlohmann::ordered_json history_json(const std::string& file, const history::History&, const history::Linearizability&);
+nlohmann::ordered_json history_json(const std::string& file, const history::Isolated&);
+nlohmann::ordered_json history_json(const std::string& file, const history::History&, const history::WorkloadVerdict&);
+
+}  // namespace faultline::tools
