@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <charconv>
 #include <limits>
+#include <optional>
 #include <span>
 #include <vector>
 
+#include "sim/core/characters.hpp"
 #include "sim/core/words.hpp"
 
 namespace faultline {
@@ -29,12 +31,55 @@ constexpr Unit bandwidths[] = {  // in bits
     {"MB/s", 8'000'000},       {"kB/s", 8'000},       {"B/s", 8}};
 constexpr Unit drifts[] = {{"%", 10'000'000}, {"ppm", 1'000}, {"ppb", 1}};
 
-/// Wrong units that people often write, with the right ones. They differ too much for nearest() to find the right one.
-constexpr struct {
+struct Spelling {
   std::string_view written, meant;
-} slips[] = {{"\u00b5s", "us"},  {"\u03bcs", "us"},  {"sec", "s"},       {"hr", "h"},        {"Mbps", "Mbit/s"},
-             {"Gbps", "Gbit/s"}, {"kbps", "kbit/s"}, {"Mb/s", "Mbit/s"}, {"Gb/s", "Gbit/s"}, {"kb/s", "kbit/s"},
-             {"bps", "bit/s"},   {"K", "KiB"},       {"M", "MiB"},       {"G", "GiB"}};
+};
+/// Other names of units. They are read, but Faultline never writes them.
+constexpr Spelling unit_synonyms[] = {{"m", "min"}, {"/m", "/min"}, {"\u00b5s", "us"}, {"\u03bcs", "us"}};
+/// Wrong units that people often write, with the right ones. They differ too much for nearest() to find the right one.
+constexpr Spelling slips[] = {
+    {"nsec", "ns"},     {"usec", "us"},     {"msec", "ms"},     {"millis", "ms"},   {"milliseconds", "ms"},
+    {"sec", "s"},       {"secs", "s"},      {"second", "s"},    {"seconds", "s"},   {"M", "min"},
+    {"minute", "min"},  {"minutes", "min"}, {"hr", "h"},        {"hrs", "h"},       {"hour", "h"},
+    {"hours", "h"},     {"/sec", "/s"},     {"Hz", "/s"},       {"Mbps", "Mbit/s"}, {"Gbps", "Gbit/s"},
+    {"kbps", "kbit/s"}, {"Mb/s", "Mbit/s"}, {"Gb/s", "Gbit/s"}, {"kb/s", "kbit/s"}, {"bps", "bit/s"},
+    {"K", "KiB"},       {"M", "MiB"},       {"G", "GiB"}};
+
+/// Returns the unit that `written` stands for by this table, if it is one of `units`.
+const Unit* find_spelled(std::string_view written, std::span<const Spelling> spellings, std::span<const Unit> units) {
+  for (const Spelling& spelling : spellings)
+    for (const Unit& unit : units)
+      if (spelling.written == written && spelling.meant == unit.name) return &unit;
+  return nullptr;
+}
+
+/// Explains a number with commas or other separators, such as "1,5s" or "1.000,5ms". Empty if it has none.
+std::string about_separators(std::string_view text) {
+  const std::string_view start = text.substr(0, text.find_first_not_of("-0123456789.,_' "));
+  const std::string_view number = start.substr(0, start.find_last_of("0123456789") + 1);
+  const auto is_mark = [](char c) { return c != '-' && (c < '0' || c > '9'); };
+  const auto are_marks = [&](char a, char b) { return is_mark(a) && is_mark(b); };
+  const auto marks = std::ranges::count_if(number, is_mark);
+  const std::size_t last = number.find_last_of(".,_' ");
+  if (marks == 0 || (marks == 1 && number[last] == '.') || is_mark(number[0]) || text.size() > 40 ||
+      std::ranges::adjacent_find(number, are_marks) != number.end())
+    return "";
+  const auto without_marks = [&](std::size_t point) {
+    std::string clean;
+    for (std::size_t i = 0; i < number.size(); ++i) {
+      if (i == point) clean += '.';
+      else if (!is_mark(number[i])) clean += number[i];
+    }
+    return '"' + clean + std::string(text.substr(start.size())) + '"';
+  };
+  const bool is_only_one = number.find(number[last]) == last;
+  std::vector<std::string> meanings;
+  if (is_only_one && (number[last] == ',' || number[last] == '.')) meanings.push_back(without_marks(last));
+  if (number.size() - last == 4 && !number.starts_with('0') && (marks == 1 || !is_only_one))
+    meanings.push_back(without_marks(std::string_view::npos));
+  return ", which has a decimal comma or a separator of thousands; " +
+         (meanings.empty() ? "only one decimal point is allowed" : "write " + enumerate(meanings, "or"));
+}
 
 /// A number with a unit. Its value is digits / scale.
 struct Decimal {
@@ -84,11 +129,14 @@ struct Quantity {
 /// Splits the text into a number and one of `units`. `example` is for error messages.
 Parsed<Quantity> read_quantity(std::string_view text, std::span<const Unit> units, std::string_view example) {
   const std::string allowed = " (units: " + enumerate(names(units)) + ")";
+  if (const std::string hint = lookalike_hint(text); !hint.empty()) return hint;
+  if (const std::string why = about_separators(text); !why.empty()) return why;
   auto decimal = read_decimal(text, example);
   if (auto* wrong = std::get_if<std::string>(&decimal)) return *wrong + allowed;
   const Decimal* number = &std::get<Decimal>(decimal);
   for (const Unit& unit : units)
     if (unit.name == number->unit) return Quantity{*number, unit};
+  if (const Unit* unit = find_spelled(number->unit, unit_synonyms, units)) return Quantity{*number, *unit};
   if (number->unit.empty()) {
     const std::size_t unit = example.find_first_not_of("0123456789.");
     if (example.ends_with('%'))
@@ -98,9 +146,9 @@ Parsed<Quantity> read_quantity(std::string_view text, std::span<const Unit> unit
            "\", for example" + allowed;
   }
   if (number->unit.front() == ' ') return ", which has a space between number and unit; leave it out" + allowed;
-  const auto slip =
-      std::find_if(std::begin(slips), std::end(slips), [&](const auto& s) { return s.written == number->unit; });
-  const std::string meant = slip != std::end(slips) ? std::string(slip->meant) : nearest(number->unit, names(units));
+  if (number->unit.back() == ' ') return ", which ends with a space; leave it out" + allowed;
+  const Unit* slip = find_spelled(number->unit, slips, units);
+  const std::string meant = slip ? std::string(slip->name) : nearest(number->unit, names(units));
   if (meant.empty()) return ", whose unit is not known here; write it like \"" + std::string(example) + "\"" + allowed;
   return ", whose unit is not known here; did you mean \"" + std::string(number->number) + meant + "\"?" + allowed;
 }
@@ -114,6 +162,39 @@ Parsed<Wide> read_exact(std::string_view text, std::span<const Unit> units, std:
   const Wide product = number.digits * unit.size;
   if (product % number.scale != 0) return ", which is no whole number of " + std::string(smallest);
   return product / number.scale;
+}
+
+/// Reads a duration with one or more units, such as "1m30s". The larger unit comes first. Returns nanoseconds, or
+/// nothing if the text does not have this form.
+std::optional<Wide> read_compound_duration(std::string_view text) {
+  const bool is_negative = text.starts_with('-');
+  if (is_negative) text.remove_prefix(1);
+  constexpr std::string_view of_numbers = "0123456789.";
+  Wide sum = 0;
+  std::int64_t last_unit = std::numeric_limits<std::int64_t>::max();
+  do {
+    const std::string_view part = text.substr(0, text.find_first_of(of_numbers, text.find_first_not_of(of_numbers)));
+    const auto quantity = read_quantity(part, durations, "150ms");
+    const auto* read = std::get_if<Quantity>(&quantity);
+    if (!read || read->unit.size >= last_unit) return {};
+    const Wide product = read->number.digits * read->unit.size;
+    if (product % read->number.scale != 0) return {};
+    sum += product / read->number.scale;
+    last_unit = read->unit.size;
+    text.remove_prefix(part.size());
+  } while (!text.empty());
+  return is_negative ? -sum : sum;
+}
+
+Parsed<Wide> read_nanoseconds(std::string_view text) {
+  if (const auto sum = read_compound_duration(text)) return *sum;
+  const std::size_t letter = text.find_first_of("hms:");
+  if (text.find_first_of("0123456789") < letter && text.find_first_of("0123456789", letter) != std::string_view::npos &&
+      !find_lookalike(text) && text.find(',') == std::string_view::npos)
+    return ", which is no duration; write each number with its unit, the larger first and without a space, like "
+           "\"1m30s\" (units: " +
+           enumerate(names(durations)) + ")";
+  return read_exact(text, durations, "150ms", "nanoseconds");
 }
 
 Parsed<std::int64_t> within(const Parsed<Wide>& parsed, std::int64_t low, std::int64_t high, std::string_view outside) {
@@ -136,10 +217,7 @@ constexpr std::int64_t tebi = std::int64_t{1} << 40;
 }  // namespace
 
 Parsed<Duration> parse_span(std::string_view text, Duration low, Duration high, std::string_view outside) {
-  // "10m" is read as "10min". It is not in the table, because Faultline never writes it.
-  const bool has_short_unit = text.ends_with('m') && text.find_first_not_of("-0123456789.") == text.size() - 1;
-  const std::string spelled = std::string(text) + (has_short_unit ? "in" : "");
-  const auto ns = within(read_exact(spelled, durations, "150ms", "nanoseconds"), low.count(), high.count(), outside);
+  const auto ns = within(read_nanoseconds(text), low.count(), high.count(), outside);
   if (auto* wrong = std::get_if<std::string>(&ns)) return *wrong;
   return Duration{std::get<std::int64_t>(ns)};
 }

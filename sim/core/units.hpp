@@ -20,8 +20,8 @@ template <class T> using Parsed = std::variant<T, std::string>;
 /// The longest duration that a scenario may contain: 100 years. So the sum of two of them does not overflow.
 inline constexpr Duration longest_duration = std::chrono::hours(876'000);
 
-/// Reads a duration such as "3ns", "20us", "150ms", "1.5s", "2min" or "1h". If it is not between `low` and `high`, the
-/// message ends with `outside`.
+/// Reads a duration such as "3ns", "20us", "150ms", "1.5s", "2min", "2m" or "1h30m". If it is not between `low` and
+/// `high`, the message ends with `outside`.
 Parsed<Duration> parse_span(std::string_view text, Duration low = Duration::min(), Duration high = Duration::max(),
                             std::string_view outside = "longer than 292 years");
 /// The same, for durations between -100 and 100 years.

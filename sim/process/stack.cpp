@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "sim/core/characters.hpp"
+#include "sim/core/units.hpp"
+#include "sim/core/whole_number.hpp"
 #include "sim/core/words.hpp"
 #include "sim/process/default_algorithm.hpp"
 #include "sim/process/meant_stack.hpp"
@@ -20,6 +23,17 @@ std::vector<std::string> names(const std::vector<const Algorithm*>& all) {
   std::vector<std::string> names;
   for (auto* a : all) names.emplace_back(a->name);
   return names;
+}
+
+/// Ends the message about a wrong value of a parameter. A text that is no time gets the cause and the right form.
+std::string why_not_allowed(const ParameterInfo& parameter, const json::Value& value, const std::string& allowed) {
+  const auto* text = std::get_if<std::string>(&value.is);
+  if (!text) return ", allowed is " + allowed;
+  std::string unused;
+  const auto time = parse_span(*text);
+  const bool takes_time = parameter.fits(json::Value{std::string("1s")}, unused);
+  if (const auto* why = std::get_if<std::string>(&time); why && takes_time) return *why;
+  return ", allowed is " + allowed + lookalike_hint(*text);
 }
 
 /// The message for a name that does not exist, such as `no algorithm is called "Rafd"; did you mean "Raft"?`.
@@ -150,12 +164,14 @@ struct Resolver {
       }
       std::string allowed;
       auto value = json::parse(text);
+      if (const auto whole = whole_digits(text); whole && parameter && value && !parameter->fits(*value, allowed))
+        value = json::parse(*whole).value_or(*value);
       if (!parameter)
         problems.push_back({"parameters/" + key, unknown("parameter of " + std::string(a.name),
                                                          dot == key.npos ? "" : key.substr(dot + 1), known)});
       else if (!value) problems.push_back({"parameters/" + key, "found " + text + ", which is no JSON"});
       else if (!parameter->fits(*value, allowed))
-        problems.push_back({"parameters/" + key, "found " + text + ", allowed is " + allowed});
+        problems.push_back({"parameters/" + key, "found " + text + why_not_allowed(*parameter, *value, allowed)});
       else layer.parameters.emplace_back(parameter->index, *value);
     }
   }

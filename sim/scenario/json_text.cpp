@@ -2,26 +2,10 @@
 
 #include <algorithm>
 
+#include "sim/core/characters.hpp"
+
 namespace faultline::json_text {
 namespace {
-
-/// Appends the UTF-8 of a code point.
-void append_utf8(std::string& out, std::uint32_t c) {
-  const auto byte = [&](std::uint32_t b) { out += static_cast<char>(b); };
-  if (c < 0x80) return byte(c);
-  if (c < 0x800) {
-    byte(0xc0 | c >> 6);
-  } else {
-    if (c < 0x10000) {
-      byte(0xe0 | c >> 12);
-    } else {
-      byte(0xf0 | c >> 18);
-      byte(0x80 | (c >> 12 & 0x3f));
-    }
-    byte(0x80 | (c >> 6 & 0x3f));
-  }
-  byte(0x80 | (c & 0x3f));
-}
 
 std::uint32_t hex4(std::string_view digits) {
   std::uint32_t n = 0;
@@ -61,7 +45,7 @@ std::string unescape(std::string_view raw) {
           code = 0x10000 + ((code - 0xd800) << 10) + (hex4(raw.substr(i + 3)) - 0xdc00);
           i += 6;
         }
-        append_utf8(out, code);
+        append_character(out, code);
         break;
       }
       default:
@@ -164,26 +148,18 @@ std::string shorten(std::string_view text, std::size_t limit) {
 }
 
 std::optional<std::size_t> malformed_utf8(std::string_view text) {
-  const auto byte = [&](std::size_t i) -> unsigned {
-    return i < text.size() ? static_cast<unsigned char>(text[i]) : 0;
-  };
   for (std::size_t i = 0; i < text.size();) {
-    const unsigned first = byte(i);
-    if (first < 0x80) {
-      ++i;
-      continue;
-    }
-    if (first < 0xc2 || first > 0xf4) return i;
-    const unsigned length = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-    for (unsigned k = 1; k < length; ++k)
-      if ((byte(i + k) & 0xc0) != 0x80) return i;
-    const unsigned second = byte(i + 1);  // overlong forms, surrogates, beyond U+10FFFF
-    if ((first == 0xe0 && second < 0xa0) || (first == 0xed && second > 0x9f) || (first == 0xf0 && second < 0x90) ||
-        (first == 0xf4 && second > 0x8f))
-      return i;
-    i += length;
+    if (static_cast<unsigned char>(text[i]) < 0x80) ++i;
+    else if (const auto character = first_character(text.substr(i))) i += character->size;
+    else return i;
   }
   return {};
+}
+
+std::string plain(std::string_view text) {
+  const auto parsed = parse(text);
+  const auto* document = std::get_if<Document>(&parsed);
+  return document ? compact(document->root()) : std::string(text);
 }
 
 }  // namespace faultline::json_text

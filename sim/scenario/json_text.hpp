@@ -108,9 +108,9 @@ struct Trouble {
   std::string message;
 };
 
-/// Reads JSON (RFC 8259; a leading byte order mark and comments, // and /* */, are skipped). Refuses text beyond the
-/// limits, malformed UTF-8, NUL and keys that occur twice. Gives the first error of the grammar, or every repeated key,
-/// at most 20. Throws only std::bad_alloc.
+/// Reads JSON (RFC 8259). Skips a leading byte order mark, comments (// and /* */), and a comma after the last member
+/// or item. Refuses text beyond the limits, malformed UTF-8, NUL and keys that occur twice. Gives the first error of
+/// the grammar, or every repeated key, at most 20. Throws only std::bad_alloc.
 std::variant<Document, std::vector<Trouble>> parse(std::string_view text);
 
 /// The value that a JSON pointer names, or the innermost existing one on the way to it.
@@ -131,6 +131,9 @@ std::string shorten(std::string_view text, std::size_t limit);
 
 /// The value on one line, without any space.
 std::string compact(Value value);
+
+/// The text without comments and last commas, for other parsers. A text that `parse` refuses stays as it is.
+std::string plain(std::string_view text);
 
 /// The value on one line, with a space behind each comma and colon.
 std::string one_line(Value value);

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "sim/core/characters.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::json_text {
@@ -83,12 +84,10 @@ class Parser {
 
   bool object(std::uint32_t index, std::size_t depth) {
     ++at_;
-    for (bool first = true;; first = false) {
+    while (true) {
       space();
       innermost_ = index;
-      if (peek() == '}' && first) break;
-      if (peek() == '}') return fail("found a comma before the closing }; leave the comma out");
-      if (peek() == '#') return fail("found #; a comment begins with //");
+      if (peek() == '}') break;
       if (peek() != '"')
         return fail("found " + here() + " where a key is expected, which is a string in double quotes");
       const auto key = static_cast<std::uint32_t>(nodes_.size());
@@ -96,13 +95,15 @@ class Parser {
       if (!string()) return false;
       close(key);
       space();
-      if (peek() != ':') return fail("found " + here() + " where a colon is expected, between a key and its value");
+      if (peek() != ':')
+        return fail_after_string("found " + here() + " where a colon is expected, between a key and its value");
       ++at_;
       space();
-      if (!value(index, depth + 1)) return false;
+      if (!value(index, depth + 1) || !check_end_of_number()) return false;
       space();
       if (peek() == '}') break;
-      if (peek() != ',') return fail("found " + here() + " where a comma or the closing } of the object is expected");
+      if (peek() != ',')
+        return fail_after_string("found " + here() + " where a comma or the closing } of the object is expected");
       ++at_;
     }
     ++at_;
@@ -113,15 +114,15 @@ class Parser {
 
   bool array(std::uint32_t index, std::size_t depth) {
     ++at_;
-    for (bool first = true;; first = false) {
+    while (true) {
       space();
       innermost_ = index;
-      if (peek() == ']' && first) break;
-      if (peek() == ']') return fail("found a comma before the closing ]; leave the comma out");
+      if (peek() == ']') break;
       if (!value(index, depth + 1)) return false;
       space();
       if (peek() == ']') break;
-      if (peek() != ',') return fail("found " + here() + " where a comma or the closing ] of the list is expected");
+      if (peek() != ',')
+        return fail_after_string("found " + here() + " where a comma or the closing ] of the list is expected");
       ++at_;
     }
     ++at_;
@@ -132,10 +133,12 @@ class Parser {
     const std::size_t start = at_++;
     for (; at_ < text_.size() && text_[at_] != '"'; ++at_) {
       if (static_cast<unsigned char>(text_[at_]) < 0x20)
-        return fail("found " + here() + " inside a string; is its closing quote missing? (write \\n for a new line)");
+        return fail_after_string("found " + here() +
+                                 " inside a string; is its closing quote missing? (write \\n for a new line)");
       if (text_[at_] == '\\' && !escape()) return false;
     }
     if (at_ == text_.size()) {
+      if (find_curly_quote()) return fail_after_string("");
       at_ = start;
       return fail("found a string whose closing quote is missing");
     }
@@ -196,10 +199,28 @@ class Parser {
       good = digits();
     }
     if (good && !letter(peek()) && peek() != '.') return true;
+    const bool is_grouped = good && (peek() == '.' || peek() == '_') && digit(peek(1));
     at_ = start;
+    if (is_grouped) return refuse_separators();
     return fail("found " + here() +
                 ", which is no JSON number; put it in double quotes if it has a unit, such as "
                 "\"5ms\"");
+  }
+
+  /// Refuses a number such as 0,5 or 1 000 as the value of a key. In a list, 0,5 is two numbers.
+  bool check_end_of_number() {
+    const Node& last = nodes_.back();
+    const bool is_separator = peek() == ',' || peek() == ' ' || peek() == '\'';
+    if (last.type != JsonType::Number || last.end != at_ || !is_separator || !digit(peek(1))) return true;
+    at_ = last.begin;
+    return refuse_separators();
+  }
+
+  bool refuse_separators() {
+    const std::string_view rest = text_.substr(at_, 30),
+                           all = rest.substr(0, rest.find_first_not_of("-0123456789.,_' "));
+    return fail("found " + std::string(all.substr(0, all.find_last_of("0123456789") + 1)) +
+                ", which is no JSON number; write a decimal point, as in 0.5, and no separator of thousands");
   }
 
   void refuse_repeated_keys(std::uint32_t index) {
@@ -215,7 +236,7 @@ class Parser {
                                  std::to_string(place(text_, keys[i - 1].second).line) + "; keep one of them"});
   }
 
-  char peek() const { return at_ < text_.size() ? text_[at_] : '\0'; }
+  char peek(std::size_t ahead = 0) const { return at_ + ahead < text_.size() ? text_[at_ + ahead] : '\0'; }
   /// Skips blanks and comments. Stays before a comment that never ends, so that the caller reports it.
   void space() {
     while (at_ < text_.size()) {
@@ -253,7 +274,26 @@ class Parser {
 
   bool too_deep() { return fail("found more than 64 lists and objects inside each other"); }
 
+  /// The offset of a curly quote in the string that is being read, or that has just ended.
+  std::optional<std::size_t> find_curly_quote() const {
+    const Node& last = nodes_.back();
+    const bool is_near = last.end == 0 || (last.end == at_ && at_ < text_.size());
+    if (last.type != JsonType::String || !is_near) return {};
+    const std::string_view read = text_.substr(last.begin, at_ - last.begin);
+    const std::size_t quote = std::min(read.find("\u201c"), read.find("\u201d"));
+    return quote == std::string_view::npos ? std::nullopt : std::optional(last.begin + quote);
+  }
+
+  /// A string that a curly quote was meant to close goes on to the next straight one. Then that quote is the cause.
+  bool fail_after_string(std::string message) {
+    if (const auto quote = find_curly_quote(); quote && peek() != '"') at_ = *quote;
+    return fail(std::move(message));
+  }
+
+  /// Reports the message, unless the character at this place has a better one.
   bool fail(std::string message) {
+    if (const auto odd = leading_lookalike(text_.substr(at_))) message = "found " + odd->name + "; " + odd->remedy;
+    if (peek() == '#') message = "found #; a comment begins with //";
     if (troubles_.size() == max_troubles) troubles_.pop_back();
     const std::string pointer = nodes_.empty() ? "" : Value(text_, nodes_, innermost_).pointer();
     troubles_.push_back({at_, pointer, std::move(message)});

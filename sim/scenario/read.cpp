@@ -1,5 +1,6 @@
 #include "sim/scenario/read.hpp"
 
+#include "sim/core/text_file.hpp"
 #include "sim/scenario/maelstrom.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/version.hpp"
@@ -219,7 +220,11 @@ void ScenarioReader::work(Value v, Work& out) {
   if (every && rate) problem(rate->key(), "found \"rate\" beside \"every\", which says the same; keep one of them");
 }
 
-PartlyRead read_partly(std::string_view text, std::string_view file_name) {
+PartlyRead read_partly(std::string_view bytes, std::string_view file_name) {
+  const auto decoded = decode_text(bytes);
+  if (const auto* wrong = std::get_if<TextProblem>(&decoded))
+    return {{}, {{std::string(file_name), wrong->line, wrong->column, {}, wrong->message}}};
+  const auto& text = std::get<std::string>(decoded);
   if (auto problem = check_version(text, file_name, scenario_file_version)) return {{}, {*std::move(problem)}};
   ScenarioReader reader(text, file_name);
   const auto parsed = json_text::parse(text);

@@ -4,6 +4,9 @@
 #include <charconv>
 #include <tuple>
 
+#include "sim/core/characters.hpp"
+#include "sim/core/whole_number.hpp"
+
 namespace faultline {
 namespace {
 
@@ -21,8 +24,6 @@ std::string found(json_text::Value v) {
   }
 }
 
-bool is_zero(json_text::Value v) { return v.is(JsonType::Number) && v.text() == "0"; }
-
 constexpr std::string_view a_duration = "a duration with its unit, such as \"150ms\" (units: h, min, s, ms, us and ns)";
 
 }  // namespace
@@ -35,9 +36,13 @@ void ScenarioReader::problem(Value at, std::string message) {
 }
 
 void ScenarioReader::wrong(Value at, std::string_view expected) {
-  if (full()) ++more_;
-  else problem(at, found(at) + std::string(expected));
+  if (full()) return void(++more_);
+  const std::string hint = at.is(JsonType::String) ? lookalike_hint(at.string()) : "";
+  const bool has_hint = expected.find(hint) != std::string_view::npos;
+  problem(at, found(at) + std::string(expected) + (has_hint ? "" : hint));
 }
+
+bool ScenarioReader::is_zero(Value v) { return whole_digits(v.text()) == "0"; }
 
 void ScenarioReader::syntax(const std::vector<json_text::Trouble>& troubles) {
   for (const json_text::Trouble& t : troubles) problems_.push_back({t.offset, t.pointer, t.message});
@@ -125,9 +130,10 @@ ScenarioReader::Read ScenarioReader::flag(bool& out) {
 
 bool ScenarioReader::whole_number(Value v, std::uint64_t low, std::uint64_t high, std::uint64_t& out) {
   const std::string range = std::to_string(low) + " to " + std::to_string(high);
-  const std::string_view digits = v.text();
-  if (!v.is(JsonType::Number) || digits.find_first_of(".eE") != digits.npos) {
-    wrong(v, ", where a whole number is expected, " + range);
+  const std::string digits = whole_digits(v.text()).value_or("");
+  if (digits.empty()) {
+    wrong(v, may_group_thousands(v.text()) ? ", whose point may be a separator of thousands; write it without a point"
+                                           : ", where a whole number is expected, " + range);
     return false;
   }
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);

@@ -50,6 +50,7 @@ class ScenarioReader {
   void problem(Value at, std::string message);
   /// "found X, " and what is wrong with it
   void wrong(Value at, std::string_view expected);
+  static bool is_zero(Value v);  ///< the number 0, which needs no unit
   bool full() const { return problems_.size() >= most_problems; }
   /// Reads an object's members in the order of the table, which is the order of dependence. A misspelt key
   /// is a problem. It is still read as the key that was probably meant, so that later problems are found too.
@@ -205,7 +206,7 @@ template <class Int>
 ScenarioReader::Read ScenarioReader::quantity(Int& out, Parsed<std::int64_t> (*parse)(std::string_view),
                                               std::string_view expected) {
   return [this, &out, parse, expected](Value v) {
-    const bool zero = v.is(json_text::JsonType::Number) && v.text() == "0";
+    const bool zero = is_zero(v);
     if (!zero && !v.is(json_text::JsonType::String))
       return wrong(v, ", where " + std::string(expected) + " is expected");
     const auto parsed = parse(zero ? "0B" : v.string());

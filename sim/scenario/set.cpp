@@ -110,6 +110,7 @@ std::optional<Problem> apply_set(std::string& text, std::string_view assignment)
                                    ", which begins like JSON but is none; put the whole assignment in single "
                                    "quotes in the shell");
   const auto keys = split_path(assignment.substr(0, equals));
+  if (keys.size() > json_text::max_depth) return problem(1, "found a path with more than 64 names");
   for (const std::string& key : keys)
     if (key.empty())
       return problem(1, "found an empty name in the path " + json_text::quote(assignment.substr(0, equals)));

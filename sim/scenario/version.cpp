@@ -3,6 +3,7 @@
 #include <charconv>
 #include <variant>
 
+#include "sim/core/whole_number.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline {
@@ -22,9 +23,9 @@ std::optional<Problem> check_version(std::string_view text, std::string_view fil
   const ParsedFile parsed = json_text::parse(text);
   const auto version = find_version(parsed);
   if (!version) return std::nullopt;
-  const std::string_view digits = version->text();
+  const std::string digits = whole_digits(version->text()).value_or("0");
   const std::string shown = json_text::shorten(json_text::one_line(*version), 40);
-  if (digits == "0" || digits.find_first_not_of("0123456789") != std::string_view::npos)
+  if (digits == "0" || digits.starts_with('-'))
     return locate(text, file, "/version",
                   "found " + shown + ", where the version of the format is expected, a whole number such as " +
                       std::to_string(latest));
@@ -39,7 +40,7 @@ std::optional<Problem> check_version(std::string_view text, std::string_view fil
 std::string without_default_version(std::string text) {
   const ParsedFile parsed = json_text::parse(text);
   const auto version = find_version(parsed);
-  if (!version || version->text() != "1") return text;
+  if (!version || whole_digits(version->text()) != "1") return text;
   std::size_t begin = version->key().begin();
   std::size_t end = version->end();
   for (const json_text::Value member : std::get<json_text::Document>(parsed).root().children()) {
@@ -51,6 +52,8 @@ std::string without_default_version(std::string text) {
       break;
     }
   }
+  const json_text::Value root = std::get<json_text::Document>(parsed).root();
+  if (root.size() == 1) end = root.end() - 1;  // the only member goes with a last comma
   text.erase(begin, end - begin);
   return text;
 }

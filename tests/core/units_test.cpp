@@ -60,6 +60,26 @@ TEST_CASE("The unit m is a minute, and Faultline writes it as min") {
   }
 }
 
+TEST_CASE("A duration may have several units, the larger first") {
+  CHECK(std::get<Duration>(parse_duration("1m30s")) == std::chrono::seconds(90));
+  CHECK(std::get<Duration>(parse_duration("-1h0.5min")) == std::chrono::seconds(-3630));
+  CHECK(std::get<Duration>(parse_duration("1m5ms")) == std::chrono::milliseconds(60'005));
+  CHECK(std::get<Duration>(parse_duration("5\u00b5s")) == std::chrono::microseconds(5));
+  CHECK(std::get<Duration>(parse_duration("5\u03bcs1ns")) == Duration{5001});
+  for (const char* text : {"1m30", "30s1m", "1m1min", "1m 30s", "1m-30s", "1:30"})
+    CHECK_THAT(std::get<std::string>(parse_duration(text)), Catch::Contains("the larger first"));
+}
+
+TEST_CASE("A quantity with separators is refused with all that it may mean") {
+  const std::string cause = ", which has a decimal comma or a separator of thousands; write ";
+  CHECK(std::get<std::string>(parse_duration("1,5s")) == cause + R"("1.5s")");
+  CHECK(std::get<std::string>(parse_duration("1,500ms")) == cause + R"("1.500ms" or "1500ms")");
+  CHECK(std::get<std::string>(parse_duration("1.000,5ms")) == cause + R"("1000.5ms")");
+  CHECK(std::get<std::string>(parse_duration("1,000.5ms")) == cause + R"("1000.5ms")");
+  CHECK(std::get<std::string>(parse_size("1 000 000B")) == cause + R"("1000000B")");
+  CHECK(std::get<std::string>(parse_percent("0,125%")) == cause + R"("0.125%")");
+}
+
 TEST_CASE("Other quantities are exact or refused") {
   CHECK(std::get<std::int64_t>(parse_size("64KiB")) == 65536);
   CHECK(std::get<std::int64_t>(parse_size("1MB")) == 1'000'000);
@@ -87,7 +107,8 @@ TEST_CASE("A wrong unit gets the right one as an answer") {
   const auto said = [](auto parsed) { return std::get<std::string>(parsed); };
   const std::string units = " (units: h, min, s, ms, us and ns)";
   CHECK(said(parse_duration("150")) == ", which has no unit; write \"150ms\", for example" + units);
-  CHECK(said(parse_duration("5\u00b5s")) == ", whose unit is not known here; did you mean \"5us\"?" + units);
+  CHECK(said(parse_duration("10M")) == ", whose unit is not known here; did you mean \"10min\"?" + units);
+  CHECK(said(parse_duration("2hours")) == ", whose unit is not known here; did you mean \"2h\"?" + units);
   CHECK(said(parse_duration("2mins")) == ", whose unit is not known here; did you mean \"2min\"?" + units);
   CHECK(said(parse_duration("5 m")) == ", which has a space between number and unit; leave it out" + units);
   CHECK(said(parse_duration("5 ms")) == ", which has a space between number and unit; leave it out" + units);

@@ -20,10 +20,11 @@ TEST_CASE("A text that is no JSON is refused with the place and the reason") {
       " where a value is expected: a string in double quotes, a number, true, false, a list "
       "[...] or an "
       "object {...}";
+  const std::string no_utf8 = ", which is not UTF-8, but may be Latin-1 or Windows-1252; save the file as UTF-8";
   check({
       {"", "f.json:1:1: found the end of the file" + value},
-      {"{\n  \"seed\": 1,\n}", "f.json:3:1: found a comma before the closing }; leave the comma out"},
-      {"{\"seed\": [1,]}", "f.json:1:13: /seed: found a comma before the closing ]; leave the comma out"},
+      {"{\n  \"seed\": 1,,\n}", "f.json:2:13: found , where a key is expected, which is a string in double quotes"},
+      {"{\"seed\": [,]}", "f.json:1:11: /seed: found ," + value},
       {"{\"seed\": [1, 2",
        "f.json:1:15: /seed: found the end of the file where a comma or the closing ] of the "
        "list is expected"},
@@ -55,10 +56,10 @@ TEST_CASE("A text that is no JSON is refused with the place and the reason") {
       {"{\"name\": \"\\u12g4\"}", "f.json:1:11: found \\u without four hexadecimal digits"},
       {"{\"name\": \"\\u0000\"}", "f.json:1:11: found \\u0000 in a string; NUL is not allowed"},
       {"{\"name\": \"\\ud83d x\"}", "f.json:1:11: found one half of a surrogate pair, which is no character"},
-      {std::string("{\"name\": \"\0\"}", 13), "f.json:1:11: found a NUL byte; a scenario is a JSON text in UTF-8"},
-      {"{\"\u00e4\u00f6\": \"\xff\"}", "f.json:1:9: found bytes that are not UTF-8; save the file as UTF-8"},
-      {"{\"name\": \"\xc0\xaf\"}", "f.json:1:11: found bytes that are not UTF-8; save the file as UTF-8"},
-      {"{\"name\": \"\xed\xa0\x80\"}", "f.json:1:11: found bytes that are not UTF-8; save the file as UTF-8"},
+      {std::string("{\"name\": \"\0\"}", 13), "f.json:1:11: found a NUL byte, which no text has"},
+      {"{\"\u00e4\u00f6\": \"\xff\"}", "f.json:1:9: found the byte 0xFF" + no_utf8},
+      {"{\"name\": \"\xc0\xaf\"}", "f.json:1:11: found the byte 0xC0" + no_utf8},
+      {"{\"name\": \"\xed\xa0\x80\"}", "f.json:1:11: found the byte 0xED" + no_utf8},
       {"{\"seed\": 1,\n\"name\": \"a\",\n\"seed\": 2}",
        "f.json:3:1: the key \"seed\" occurs twice in one object, first in line 1; keep one of them"},
       {"{\"seed\": " + std::string(65, '[') + std::string(65, ']') + "}",
@@ -153,8 +154,8 @@ TEST_CASE("Quantities without a unit, with a wrong one or out of range are refus
       {with(R"("seed": -1)"), "f.json:2:9: /seed: found -1, which is outside 0 to 18446744073709551615"},
       {with(R"("seed": 18446744073709551616)"),
        "f.json:2:9: /seed: found 18446744073709551616, which is outside 0 to 18446744073709551615"},
-      {with(R"("seed": 1.0)"),
-       "f.json:2:9: /seed: found 1.0, where a whole number is expected, 0 to "
+      {with(R"("seed": 1.5)"),
+       "f.json:2:9: /seed: found 1.5, where a whole number is expected, 0 to "
        "18446744073709551615"},
       {with(R"("workload": [{"count": 0}])"),
        "f.json:2:24: /workload/0/count: found 0, which is outside 1 to "

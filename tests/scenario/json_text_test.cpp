@@ -24,6 +24,21 @@ void collect(Value v, std::string& out) {
   for (Value child : v.children()) collect(child, out);
 }
 
+/// Blanks the comma after the last child of each list and object.
+void blank_last_commas(std::string& text, Value v) {
+  std::size_t after_children = v.end();
+  for (Value child : v.children()) {
+    blank_last_commas(text, child);
+    after_children = child.end();
+  }
+  if (const std::size_t comma = text.find(',', after_children); comma < v.end()) text[comma] = ' ';
+}
+
+std::string without_last_commas(std::string text, const Document& document) {
+  blank_last_commas(text, document.root());
+  return text;
+}
+
 }  // namespace
 
 TEST_CASE("Every value knows its pointer and its text") {
@@ -46,7 +61,7 @@ TEST_CASE("Strings are unescaped and quoted as JSON says") {
   CHECK(compact(d.root()) == "\"\\\"\\\\/\\u0008\\u000c\\n\\u000d\\tA\u00fc\U0001f600\"");
 }
 
-TEST_CASE("The parser takes what nlohmann's takes, and gives the same value") {
+TEST_CASE("The parser takes what nlohmann's takes and last commas, and gives the same value") {
   const std::string seeds[] = {R"({"a":[1,-2.5e+3,0.1E-2,true,false,null],"b":{"c":"\ud83d\ude00\u00e4x"}})",
                                "[[[[]]],{}]", to_json(test::random_scenario(1)), to_json(test::random_scenario(2))};
   const std::string alphabet = "{}[]\",:\\u0123456789.-+eEtrufalsn /\n\t\x01\xc3\xa4\xf0";
@@ -79,7 +94,7 @@ TEST_CASE("The parser takes what nlohmann's takes, and gives the same value") {
     }
     if (const auto* mine = std::get_if<Document>(&ours)) {
       ++accepted;
-      REQUIRE_FALSE(theirs.is_discarded());
+      if (theirs.is_discarded()) theirs = nlohmann::json::parse(without_last_commas(text, *mine), nullptr, true, true);
       REQUIRE(nlohmann::json::parse(compact(mine->root())) == theirs);
       REQUIRE(nlohmann::json::parse(pretty(mine->root())) == theirs);
     } else if (!theirs.is_discarded()) {  // we refuse more: keys that stand twice

@@ -1,8 +1,5 @@
 // The schema that editors use and the reader that runs use say the same.
-#include <unistd.h>
-
 #include <catch2/catch.hpp>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -13,6 +10,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
+#include "tests/scenario/validator.hpp"
 
 using namespace faultline;
 
@@ -33,35 +31,12 @@ const nlohmann::json& schema_document() {
   return document;
 }
 
-/// Asks a validator of JSON Schema, which is a program of its own (tests/scenario/validate), about documents and their
-/// schemas. A schema of null is the one before. Returns a line for each document, empty if it fits.
-std::vector<std::string> complaints(const std::vector<std::pair<nlohmann::json, nlohmann::json>>& pairs) {
-  const auto file = std::filesystem::temp_directory_path() / ("faultline-schema-" + std::to_string(getpid()));
-  std::ofstream out(file);
-  for (const auto& [schema, document] : pairs) out << nlohmann::json::array({schema, document}).dump() << '\n';
-  out.close();
-  std::vector<std::string> lines;
-  FILE* const answers = popen(("tests/scenario/validate " + file.string()).c_str(), "r");
-  REQUIRE(answers);
-  std::string line;
-  for (int c = std::fgetc(answers); c != EOF; c = std::fgetc(answers)) {
-    if (c != '\n') line += static_cast<char>(c);
-    else lines.push_back(std::exchange(line, {}));
-  }
-  const int status = pclose(answers);
-  std::filesystem::remove(file);
-  INFO("tests/scenario/validate needs Debian's python3-fastjsonschema");
-  REQUIRE(status == 0);
-  REQUIRE(lines.size() == pairs.size());
-  return lines;
-}
-
 /// What the schema of scenarios says against each text, empty if nothing.
 std::vector<std::string> schema_complaints(const std::vector<std::string>& texts) {
   std::vector<std::pair<nlohmann::json, nlohmann::json>> pairs;
   for (const std::string& text : texts)
     pairs.emplace_back(pairs.empty() ? schema_document() : nlohmann::json(), nlohmann::json::parse(text));
-  return complaints(pairs);
+  return testing::ask_validator(pairs);
 }
 
 std::string reader_complaints(const std::string& text) {
@@ -153,7 +128,7 @@ TEST_CASE("Every example in the schema is one") {
     for (const nlohmann::json& example : s["examples"]) pairs.emplace_back(alone, example);
   });
   REQUIRE(pairs.size() > 10);
-  const auto refused = complaints(pairs);
+  const auto refused = testing::ask_validator(pairs);
   for (std::size_t i = 0; i < pairs.size(); ++i) {
     INFO(pairs[i].second.dump());
     CHECK(refused[i] == "");
@@ -207,6 +182,14 @@ TEST_CASE("What is wrong in form is refused by the schema as by the reader") {
       R"({"processes": 5, "protocol": "", "until": "1s"})",
       R"({"processes": 5, "protocol": "P", "until": 5})",
       R"({"processes": {"groups": {}}, "protocol": "P", "until": "1s"})",
+      R"({"processes": 5, "protocol": "P", "until": "0.0s"})",
+      R"({"processes": 5, "protocol": "P", "until": "30s1m"})",
+      R"({"processes": 5, "protocol": "P", "until": ""})",
+      R"({"processes": 5, "protocol": "P", "until": null})",
+      R"({"processes": null, "protocol": "P", "until": "1s"})",
+      with(R"("faults": null)"),
+      with(R"("network": null)"),
+      with(R"("network": {"loss": null})"),
       with(R"("sed": 1)"),
       with(R"("version": 0)"),
       with(R"("version": 2)"),

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/engine/names.hpp"
+#include "sim/scenario/json_text.hpp"
 #include "tools/page/faults.hpp"
 #include "tools/page/operations.hpp"
 #include "tools/page/page_file.hpp"
@@ -237,7 +238,7 @@ ordered_json common_document(const Processes& processes, const Deployment& deplo
 /// An empty object if the text is no JSON object. Parts that are nested very deep are left out.
 ordered_json scenario_json(const std::string& text) {
   const auto is_shallow = [](int depth, ordered_json::parse_event_t, ordered_json&) { return depth <= 200; };
-  const ordered_json scenario = ordered_json::parse(text, is_shallow, false, true);
+  const ordered_json scenario = ordered_json::parse(json_text::plain(text), is_shallow, false, true);
   return scenario.is_object() ? scenario : ordered_json::object();
 }
 

@@ -243,7 +243,7 @@ namespace {
 /// Walks through the schema of scenario files, and finds the keys with their places, such as "workload.think".
 class KeyFinder {
  public:
-  KeyFinder() : schema_(ordered_json::parse(scenario_schema())) { visit(schema_, ""); }
+  KeyFinder() : schema_(ordered_json::parse(complete_scenario_schema())) { visit(schema_, ""); }
   struct Key {
     std::string place;
     const ordered_json* schema;
@@ -338,7 +338,7 @@ std::vector<KnownScenario> known_scenarios() {
   if (folder.empty()) return all;
   std::error_code none;
   for (const auto& entry : std::filesystem::directory_iterator(folder, none)) {
-    if (entry.path().extension() != ".json") continue;
+    if (!has_json_ending(entry.path().string())) continue;
     auto read = load(entry.path().string());
     if (!std::holds_alternative<Loaded>(read)) continue;
     const auto& loaded = std::get<Loaded>(read);

@@ -7,6 +7,7 @@
 #include "sim/fault/fault.hpp"
 #include "sim/process/algorithm_info.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "tools/report/patch_schema.hpp"
 
 namespace faultline::tools {
 
@@ -144,17 +145,25 @@ ordered_json schemas_of_faults() {
   return all;
 }
 
-}  // namespace
-
-std::string fault_schemas() { return schemas_of_faults().dump(); }
-
-std::string scenario_schema() {
+ordered_json schema_of_complete_scenarios() {
   ordered_json schema = form();
   ordered_json& fault = schema["properties"]["faults"]["items"];
   fault["oneOf"] = schemas_of_faults();
   for (const auto& kind : fault["oneOf"])
     fault["properties"]["fault"]["enum"].push_back(kind["properties"]["fault"]["const"]);
   add_names(schema);
+  return schema;
+}
+
+}  // namespace
+
+std::string fault_schemas() { return schemas_of_faults().dump(); }
+
+std::string complete_scenario_schema() { return schema_of_complete_scenarios().dump(); }
+
+std::string scenario_schema() {
+  ordered_json schema = schema_of_complete_scenarios();
+  allow_patches(schema);
   const std::string text = schema.dump();
   return json_text::pretty(std::get<json_text::Document>(json_text::parse(text)).root());
 }

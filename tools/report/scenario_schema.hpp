@@ -8,6 +8,8 @@ namespace faultline::tools {
 /// fault and the names of algorithms, ports, parameters, requests, commands, messages and properties are those of this
 /// program, so a program with protocols of its own has them too.
 std::string scenario_schema();
+/// The same without the rules for files that extend another one.
+std::string complete_scenario_schema();
 
 /// The part of the schema that describes the kinds of fault: a JSON array with one schema for each kind.
 std::string fault_schemas();

@@ -2,28 +2,52 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <nlohmann/json.hpp>
+#include <map>
 #include <optional>
+#include <span>
 
+#include "sim/core/characters.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/version.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/read_text.hpp"
 
 namespace faultline::tools {
 namespace {
 
 using json_text::Document;
-using nlohmann::ordered_json;
+using json_text::JsonType;
+using json_text::Value;
 
-/// Returns the value of "extends", if the text is JSON and has one.
-std::optional<ordered_json> base_named_in(const std::string& text) {
-  const auto parsed = json_text::parse(text);
-  const auto* document = std::get_if<Document>(&parsed);
-  if (!document || !document->root().is(json_text::JsonType::Object)) return {};
-  const auto base = document->root().find("extends");
-  return base ? std::optional(ordered_json::parse(base->text(), nullptr, true, true)) : std::nullopt;
+constexpr std::size_t most_sources = 1000;
+
+/// Applies `layers` to each other, the base first. They are the values that the files have at `pointer`. Returns JSON
+/// in which each number is as it was written, or nothing if the value is removed.
+std::optional<std::string> merge_layers(std::span<const Value> layers, const std::string& pointer) {
+  if (layers.back().is(JsonType::Null)) return {};
+  if (!layers.back().is(JsonType::Object)) return json_text::compact(layers.back());
+  std::size_t first = layers.size() - 1;  // what is no object replaces all layers before it
+  while (first > 0 && layers[first - 1].is(JsonType::Object)) --first;
+  std::vector<std::string> keys;
+  std::map<std::string, std::vector<Value>> members;
+  const auto add = [&](const std::string& key, Value value) {
+    if (!members.contains(key)) keys.push_back(key);
+    members[key].push_back(value);
+  };
+  for (const Shorthand& shorthand : shorthands)
+    if (shorthand.pointer == pointer && first > 0 && !layers[first - 1].is(JsonType::Null))
+      add(std::string(shorthand.key), layers[first - 1]);
+  for (const Value layer : layers.subspan(first))
+    for (const Value member : layer.children()) add(member.name(), member);
+  std::string all;
+  for (const std::string& key : keys) {
+    if (pointer.empty() && key == "extends") continue;
+    if (const auto text = merge_layers(members[key], pointer + "/" + key))
+      all += (all.empty() ? "" : ",") + json_text::quote(key) + ":" + *text;
+  }
+  return "{" + all + "}";
 }
 
 /// "base.json" in the file "folder/first.json" is "folder/base.json".
@@ -44,49 +68,54 @@ std::variant<std::vector<ScenarioSource>, std::vector<Problem>> sources_of(const
                                                                            const std::string& file) {
   std::vector<ScenarioSource> sources{{file, text}};
   std::vector<std::string> seen{identity(file)};
+  std::size_t bytes = 0;
   while (true) {
-    const ScenarioSource& last = sources.back();
+    ScenarioSource& last = sources.back();
+    auto decoded = text_of_file(last.text, last.file);
+    if (auto* problem = std::get_if<Problem>(&decoded)) return std::vector{std::move(*problem)};
+    last.text = std::get<std::string>(std::move(decoded));
     if (auto problem = check_version(last.text, last.file, scenario_file_version))
       return std::vector{*std::move(problem)};
-    const auto name = base_named_in(last.text);
+    const auto parsed = json_text::parse(last.text);
+    const auto* document = std::get_if<Document>(&parsed);
+    const bool is_object = document && document->root().is(JsonType::Object);
+    if (!is_object && sources.size() > 1) return std::get<std::vector<Problem>>(read_scenario(last.text, last.file));
+    const auto name = is_object ? document->root().find("extends") : std::nullopt;
     if (!name) break;
     const auto refused = [&](const std::string& why) {
-      return std::vector{locate(last.text, last.file, "/extends", "found " + name->dump() + why)};
+      return std::vector{locate(last.text, last.file, "/extends", "found " + json_text::compact(*name) + why)};
     };
-    if (!name->is_string() || *name == "") return refused(", where the name of a scenario file is expected");
-    const std::string base = beside(last.file, name->get<std::string>());
+    if (!name->is(JsonType::String) || name->reads(""))
+      return refused(", where the name of a scenario file is expected");
+    const std::string base = beside(last.file, name->string());
     auto read = read_file(base);
-    if (const auto* problem = std::get_if<Problem>(&read)) return refused(": " + base + " " + problem->message);
+    if (const auto* problem = std::get_if<Problem>(&read))
+      return refused(": " + base + " " + problem->message + lookalike_hint(name->string()));
     seen.push_back(identity(base));
     if (std::ranges::count(seen, seen.back()) > 1)
       return refused(sources.size() == 1 ? ", which is this file itself" : ", which extends this file");
+    if (sources.size() == most_sources) return refused(", but at most 1,000 files may extend each other");
+    bytes += last.text.size();
+    if (bytes + std::get<std::string>(read).size() > json_text::max_bytes)
+      return refused(", but a scenario and the files that it extends may have at most 16 MiB together");
     sources.push_back({base, std::get<std::string>(std::move(read))});
-  }
-  if (sources.size() == 1) return sources;
-  for (const ScenarioSource& source : sources) {
-    const auto parsed = json_text::parse(source.text);
-    const auto* document = std::get_if<Document>(&parsed);
-    if (document && document->root().is(json_text::JsonType::Object)) continue;
-    return std::get<std::vector<Problem>>(read_scenario(source.text, source.file));
   }
   return sources;
 }
 
 std::string merged(const std::vector<ScenarioSource>& sources) {
   if (sources.size() == 1) return sources.front().text;
-  ordered_json all = ordered_json::object();
+  std::vector<Document> documents;
+  std::vector<Value> roots;
+  documents.reserve(sources.size());  // a value points into its document
   for (auto source = sources.rbegin(); source != sources.rend(); ++source) {
-    ordered_json patch = ordered_json::parse(source->text, nullptr, true, true);
-    patch.erase("extends");
-    for (const Shorthand& shorthand : shorthands) {
-      const std::string key(shorthand.pointer.substr(1));
-      if (all.contains(key) && !all[key].is_object() && patch.contains(key) && patch[key].is_object())
-        all[key] = ordered_json{{std::string(shorthand.key), all[key]}};
-    }
-    all.merge_patch(patch);
+    documents.push_back(std::get<Document>(json_text::parse(source->text)));
+    roots.push_back(documents.back().root());
   }
-  const std::string text = all.dump();
-  return json_text::pretty(std::get<Document>(json_text::parse(text)).root());
+  std::string text = *merge_layers(roots, "");
+  const auto parsed = json_text::parse(text);
+  if (const auto* document = std::get_if<Document>(&parsed)) return json_text::pretty(document->root());
+  return text;  // it is beyond a limit, and the reader will say so
 }
 
 Problem at_source(const std::vector<ScenarioSource>& sources, const Problem& problem) {

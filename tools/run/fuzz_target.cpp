@@ -2,40 +2,16 @@
 
 #include <filesystem>
 
-#include "sim/core/json.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/maelstrom.hpp"
-#include "sim/scenario/version.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/model_file.hpp"
 
 namespace faultline::tools {
 namespace {
-
-/// The latest version of model files that this build reads.
-constexpr std::uint64_t model_file_version = 1;
-
-/// Reads a file such as {"crashes": 2, "late": true}. Reports an error and returns nothing if it is wrong.
-std::optional<CustomModel> read_model(const std::string& file, Console& console) {
-  auto read = read_file(file);
-  if (auto* problem = std::get_if<Problem>(&read)) {
-    print_problems({*problem}, console);
-    return std::nullopt;
-  }
-  const std::string& text = std::get<std::string>(read);
-  if (const auto problem = check_version(text, file, model_file_version)) {
-    print_problems({*problem}, console);
-    return std::nullopt;
-  }
-  const auto value = json::parse(without_default_version(text));
-  CustomModel model;
-  std::string allowed = "a JSON object";
-  if (value && json::get(*value, model, allowed)) return model;
-  complain(file + " is no model: allowed is " + allowed, console);
-  return {};
-}
 
 /// A scenario for a program that was written for Maelstrom.
 std::string scenario_of_program(const FuzzArguments& arguments) {
@@ -53,8 +29,12 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
   FuzzTarget target;
   target.outside = arguments.model == "outside";
   if (arguments.model != "inside" && !target.outside) {
-    target.custom = read_model(arguments.model, console);
-    if (!target.custom) return {};
+    const auto model = read_model_file(arguments.model);
+    if (const auto* wrong = std::get_if<std::vector<Problem>>(&model)) {
+      print_problems(*wrong, console);
+      return std::nullopt;
+    }
+    target.custom = std::get<CustomModel>(model);
   }
   target.algorithm = catalog().algorithm(arguments.target);
   if (target.algorithm) return target;

@@ -1,6 +1,7 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
+#include "sim/scenario/json_text.hpp"
 #include "tools/trace/export.hpp"
 #include "tools/trace/text.hpp"
 
@@ -32,7 +33,7 @@ void export_jsonl(const Trace& trace, const Names& live, std::ostream& out) {
   if (trace.format != trace_format) out << R"(,"migrated_from":)" << trace.format;
   if (trace.missing) out << R"(,"missing":)" << json_string(*trace.missing);
   out << R"(,"seed":)" << trace.header.seed << R"(,"scenario":)";
-  const std::string& scenario = trace.header.scenario;
+  const std::string scenario = json_text::plain(trace.header.scenario);
   out << (is_json(scenario) ? nlohmann::ordered_json::parse(scenario).dump() : json_string(scenario));
   out << "}\n";
   for (std::size_t i = 0; i < trace.records.size(); ++i) write_record(trace, text, i, out);
@@ -54,7 +55,7 @@ std::string resolved_plan(const Trace& trace) {
 std::optional<std::string> export_scenario(const Trace& trace, std::ostream& out) {
   using Json = nlohmann::ordered_json;
   const auto parsed = [](const std::string& text) { return is_json(text) ? Json::parse(text) : Json(); };
-  Json scenario = parsed(trace.header.scenario);
+  Json scenario = parsed(json_text::plain(trace.header.scenario));
   Json plan = parsed(resolved_plan(trace));
   if (!scenario.is_object()) return "The trace holds no scenario that can be read: its header has no JSON object.";
   if (!plan.is_array()) return "The trace holds no plan of faults that can be read: it has no JSON array.";

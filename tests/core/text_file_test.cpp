@@ -1,0 +1,90 @@
+#include "sim/core/text_file.hpp"
+
+#include <catch2/catch.hpp>
+#include <iterator>
+#include <sstream>
+
+#include "sim/core/random.hpp"
+#include "tests/support/saved_forms.hpp"
+
+using namespace faultline;
+using namespace std::string_literals;
+
+namespace {
+
+std::string with_place(const TextProblem& p) {
+  return std::to_string(p.line) + ":" + std::to_string(p.column) + ": " + p.message;
+}
+
+/// The text or the problem. Checks that a stream gives the same.
+std::string decoded_both_ways(const std::string& bytes, StrayBytes stray = StrayBytes::Refuse) {
+  const auto whole = decode_text(bytes, stray);
+  const auto* problem = std::get_if<TextProblem>(&whole);
+  std::string result = problem ? with_place(*problem) : std::get<std::string>(whole);
+  std::istringstream source(bytes);
+  TextStream stream(source, stray);
+  const std::string streamed(std::istreambuf_iterator<char>{stream}, {});
+  const bool agree = result == (stream.problem() ? with_place(*stream.problem()) : streamed);
+  CHECK(agree);
+  return result;
+}
+
+}  // namespace
+
+TEST_CASE("Each way to save a text gives that text") {
+  for (const std::string text : {"", "5", "{}\n", "one\n\n\ttwo \u00e4\u4e2d\U0001f600\nthree\n\n"})
+    for (const auto& form : testing::saved_forms(text)) {
+      INFO(form.name);
+      CHECK(decoded_both_ways(form.bytes) == text);
+    }
+  CHECK(decoded_both_ways("\xff\xfe\x41\0\x3d\xd8\0\xde"s) == "A\U0001f600");
+  CHECK(decoded_both_ways("a\r\r\nb\rc\nd\r\n") == "a\nb\nc\nd\n");
+  CHECK(decoded_both_ways("\ufeffone\r\n\ufefftwo\ufeff") == "one\ntwo\ufeff");
+}
+
+TEST_CASE("A character or the end of a line may lie across two pieces of a stream") {
+  for (const std::size_t piece : {std::size_t{1} << 15, std::size_t{1} << 16})
+    for (std::size_t before = piece - 7; before <= piece; ++before) {
+      const std::string text = std::string(before, 'x') + "\U0001f600\n\ny";
+      for (const auto& form : testing::saved_forms(text)) {
+        INFO(form.name << ", after " << before);
+        const bool is_same = decoded_both_ways(form.bytes) == text;
+        REQUIRE(is_same);
+      }
+    }
+}
+
+TEST_CASE("Bytes that are no text are refused with the place and the cause") {
+  CHECK(decoded_both_ways("a\r\n\u00e4b\xe9\n") ==
+        "2:3: found the byte 0xE9, which is not UTF-8, but may be Latin-1 or Windows-1252; save the file as UTF-8");
+  CHECK(decoded_both_ways("one\rtwo\r\0 three"s) == "3:1: found a NUL byte, which no text has");
+  CHECK(decoded_both_ways("\xff\xfex\0y"s).starts_with("1:2: found half a character"));
+  CHECK(decoded_both_ways("\xff\xfex\0\x3d\xd8y\0"s).starts_with("1:2: found one half of a surrogate pair"));
+  std::string noise;
+  Draws draws(Key(1, stream("binary file")));
+  for (int i = 0; i < 4000; ++i) noise += static_cast<char>(draws.below(256));
+  for (const StrayBytes stray : {StrayBytes::Refuse, StrayBytes::Keep}) {
+    CHECK(decoded_both_ways("\x1f\x8b\x08\0"s, stray) ==
+          "1:1: found a file that is compressed with gzip; unpack it first");
+    CHECK(decoded_both_ways("PK\x03\x04", stray).starts_with("1:1: found a zip archive"));
+    CHECK(decoded_both_ways("\xff\xfe\0\0{\0\0\0"s, stray).starts_with("1:1: found text in UTF-32"));
+    CHECK(decoded_both_ways(noise, stray) == "1:1: found a binary file, where text is expected");
+  }
+}
+
+TEST_CASE("A log keeps the bytes that it quotes") {
+  CHECK(decoded_both_ways("caf\xe9 \x1b[0m\r\n\0\0\0\0 end\xc3"s, StrayBytes::Keep) ==
+        "caf\xe9 \x1b[0m\n\0\0\0\0 end\xc3"s);
+}
+
+TEST_CASE("A stream gives the text before a problem first") {
+  std::istringstream source("one\ntwo\n\xff");
+  TextStream stream(source);
+  std::string line;
+  CHECK(std::getline(stream, line).good());
+  CHECK_FALSE(stream.problem().has_value());
+  CHECK(std::getline(stream, line).good());
+  CHECK(line == "two");
+  CHECK(std::getline(stream, line).fail());
+  CHECK(stream.problem().value().line == 3);
+}

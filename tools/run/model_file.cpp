@@ -1,0 +1,73 @@
+#include "tools/run/model_file.hpp"
+
+#include <algorithm>
+
+#include "sim/core/characters.hpp"
+#include "sim/core/json.hpp"
+#include "sim/core/whole_number.hpp"
+#include "sim/scenario/json_text.hpp"
+#include "sim/scenario/read.hpp"
+#include "sim/scenario/version.hpp"
+#include "tools/run/load.hpp"
+#include "tools/run/read_text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// The latest version of model files that this build reads.
+constexpr std::uint64_t model_file_version = 1;
+
+std::string found_in_model(json_text::Value value) {
+  return "found " + json_text::shorten(json_text::one_line(value), 40);
+}
+
+/// Sets one field of the model. Returns why that is not possible, or nothing.
+std::optional<json_text::Trouble> read_model_member(json_text::Value member, CustomModel& model) {
+  const auto& fields = reflect::field_names<CustomModel>;
+  const std::vector<std::string> keys(fields.begin(), fields.end());
+  const std::string key = member.name();
+  if (std::ranges::find(keys, key) == keys.end())
+    return json_text::Trouble{member.key().begin(), member.pointer(),
+                              "a model has no key " + json_text::quote(json_text::shorten(key, 40)) +
+                                  did_you_mean(key, keys) + " (keys: " + enumerate(keys) + ")"};
+  const std::string text = whole_digits(member.text()).value_or(json_text::compact(member));
+  std::string allowed;
+  if (json::get(json::Value{json::Object{{key, json::parse(text).value_or(json::Value{})}}}, model, allowed)) return {};
+  allowed.erase(0, (key + ": ").size());
+  return json_text::Trouble{member.begin(), member.pointer(),
+                            found_in_model(member) + ", where " + allowed + " is expected" + lookalike_hint(text)};
+}
+
+std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomModel& model) {
+  const auto parsed = json_text::parse(text);
+  if (const auto* troubles = std::get_if<std::vector<json_text::Trouble>>(&parsed)) return *troubles;
+  const json_text::Value root = std::get<json_text::Document>(parsed).root();
+  if (!root.is(json_text::JsonType::Object))
+    return {{root.begin(), "",
+             found_in_model(root) + R"(, where a model is expected, such as {"crashes": 2, "late": true})"}};
+  std::vector<json_text::Trouble> troubles;
+  for (const json_text::Value member : root.children()) {
+    if (member.key().reads("version") || troubles.size() == most_problems) continue;
+    if (auto trouble = read_model_member(member, model)) troubles.push_back(*std::move(trouble));
+  }
+  return troubles;
+}
+
+}  // namespace
+
+std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file) {
+  const auto read = read_text_file(file);
+  if (const auto* problem = std::get_if<Problem>(&read)) return std::vector{*problem};
+  const auto& text = std::get<std::string>(read);
+  if (const auto problem = check_version(text, file_name(file), model_file_version)) return std::vector{*problem};
+  CustomModel model;
+  std::vector<Problem> problems;
+  for (const json_text::Trouble& trouble : read_model_text(text, model)) {
+    const auto [line, column] = json_text::place(text, trouble.offset);
+    problems.push_back({file_name(file), line, column, trouble.pointer, trouble.message});
+  }
+  if (problems.empty()) return model;
+  return problems;
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,15 @@
+// model_file.hpp: the file of `fuzz --model`, such as {"crashes": 2, "late": true}.
+#pragma once
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "faults/generate.hpp"
+#include "sim/scenario/problem.hpp"
+
+namespace faultline::tools {
+
+/// Returns the model, or the problems of the file. Its syntax is that of a scenario.
+std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file);
+
+}  // namespace faultline::tools
