@@ -18,6 +18,7 @@
 #include "mpi_backend/watchdog.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
+#include "sim/core/lack_of_memory.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/options.hpp"
 #include "tools/command_line/problems.hpp"
@@ -67,7 +68,9 @@ int run_command_line(int argc, char** argv, Console& console, bool& can_finalize
                name);
   app.set_version_flag("-V,--version", std::string("faultline-mpi ") + version(), "Prints the version and exits");
   app.require_subcommand(1);
-  app.footer(name + " plan FILE lists the faults that tools/cluster can inject into real hosts.");
+  app.footer(name + " plan FILE lists the faults that tools/cluster can inject into real hosts.\n\n" +
+             "If ranks may die, give mpirun the settings for Open MPI 4 and 5:\n" +
+             "  --mca orte_allowed_exit_without_sync 1 --mca prte_allowed_exit_without_sync 1");
 
   CLI::App& run = *app.add_subcommand("run", "Runs one process of a scenario in each rank, and judges the run");
   RunArguments run_arguments;
@@ -112,6 +115,10 @@ int run_and_report_exceptions(int argc, char** argv, Console& console, bool& can
     return run_command_line(argc, argv, console, can_finalize);
   } catch (const std::exception& e) {
     can_finalize = false;
+    if (const auto lack = lack_of_memory_in(e)) {
+      complain(*lack, console);
+      return open_question;
+    }
     if (tells_of_unknown_property(e.what()) || tells_of_checker_error(e.what())) {
       complain(e.what(), console);
       return tells_of_unknown_property(e.what()) ? bad_input : own_failure;
