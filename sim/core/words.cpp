@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/core/characters.hpp"
 #include "sim/core/json.hpp"
 
 namespace faultline {
@@ -62,8 +63,8 @@ std::string nearest(std::string_view word, const std::vector<std::string>& candi
 
 std::string did_you_mean(std::string_view word, const std::vector<std::string>& candidates) {
   const std::string best = nearest(word, candidates);
-  if (best.empty()) return "";
-  std::string text = "; did you mean ";
+  if (best.empty()) return lookalike_hint(word);
+  std::string text = lookalike_hint(word) + "; did you mean ";
   json::quote(text, best);
   return text + '?';
 }

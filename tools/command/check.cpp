@@ -45,7 +45,7 @@ int Check::run(Console& console) {
   require(!paths_.empty(), "check needs at least one scenario FILE or folder");
   ExitCode worst = as_expected;
   ordered_json all = ordered_json::array();
-  for (const std::string& file : scenario_files(paths_)) {
+  for (const std::string& file : scenario_files(paths_, console)) {
     const auto read = try_to_load(file, [&] { return load(file, sets_); });
     const auto* why = std::get_if<NotLoaded>(&read);
     const auto* problems = why ? &why->problems : nullptr;

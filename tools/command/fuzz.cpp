@@ -26,6 +26,7 @@
 #include "tools/report/report.hpp"
 #include "tools/run/fuzz_target.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/scenario_files.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -336,7 +337,9 @@ void check_usage(const FuzzArguments& arguments) {
   require((arguments.target.ends_with(".wasm") || arguments.target.ends_with(".py")) == !arguments.workload.empty(),
           "--workload goes with a program in a .wasm or .py file, and says what it does");
   const std::string& model = arguments.model;
-  require(std::ranges::find(known_models, model) != known_models.end() || model.ends_with(".json"),
+  std::error_code none;
+  const bool is_file = has_json_ending(model) || std::filesystem::exists(model, none);
+  require(std::ranges::find(known_models, model) != known_models.end() || is_file,
           "--model takes inside, outside or a JSON file, found \"" + model + "\"" + did_you_mean(model, known_models));
 }
 

@@ -131,7 +131,7 @@ int Report::run(Console& console) {
           "--records-only is for traces and folders of recordings, because a scenario has no records");
   std::string out = out_;
   if (out.empty()) out = (first == "-" ? "run" : std::filesystem::weakly_canonical(first).stem().string()) + ".html";
-  const std::vector<std::string> files = past == files_.end() ? scenario_files(files_) : files_;
+  const std::vector<std::string> files = past == files_.end() ? scenario_files(files_, console) : files_;
   auto wrong = why_not_writable(out, files);
   for (const std::string& file : files)
     if (!wrong) wrong = why_overwrites_recording(out, file);

@@ -284,7 +284,7 @@ class Run final : public Command {
       require(!run_.regression, "--regression and --seeds do not go together, because a saved failure is one run");
       refuse_details("use --seed instead of --seeds");
     }
-    const std::vector<std::string> files = scenario_files(paths_);
+    const std::vector<std::string> files = scenario_files(paths_, console);
     if (const auto wrong = why_not_writable(run_.junit, files)) {
       complain(*wrong, console);
       return bad_input;

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "sim/core/json.hpp"
+#include "sim/core/units.hpp"
 #include "sim/core/words.hpp"
 
 namespace faultline::tools {
@@ -86,7 +87,10 @@ void Options::option(const std::string& name, const Argument& value, std::option
                      const std::string& text) {
   add(name, value, text, [=, &target](const std::string& typed) {
     target = json::duration_from(typed);
-    require(target && *target > Duration{}, name + " takes a time with a unit, such as 10s, found \"" + typed + "\"");
+    const Parsed<Duration> parsed = parse_span(typed);
+    const auto* why = number_from(typed) ? nullptr : std::get_if<std::string>(&parsed);
+    require(target && *target > Duration{},
+            name + " takes a time with a unit, such as 10s, found \"" + typed + "\"" + (why ? *why : ""));
   });
 }
 

@@ -19,28 +19,27 @@ namespace {
 
 using json_text::Document;
 using json_text::JsonType;
-using json_text::Value;
 
 constexpr std::size_t most_sources = 1000;
 
 /// Applies `layers` to each other, the base first. They are the values that the files have at `pointer`. Returns JSON
 /// in which each number is as it was written, or nothing if the value is removed.
-std::optional<std::string> merge_layers(std::span<const Value> layers, const std::string& pointer) {
+std::optional<std::string> merge_layers(std::span<const json_text::Value> layers, const std::string& pointer) {
   if (layers.back().is(JsonType::Null)) return {};
   if (!layers.back().is(JsonType::Object)) return json_text::compact(layers.back());
   std::size_t first = layers.size() - 1;  // what is no object replaces all layers before it
   while (first > 0 && layers[first - 1].is(JsonType::Object)) --first;
   std::vector<std::string> keys;
-  std::map<std::string, std::vector<Value>> members;
-  const auto add = [&](const std::string& key, Value value) {
+  std::map<std::string, std::vector<json_text::Value>> members;
+  const auto add = [&](const std::string& key, json_text::Value value) {
     if (!members.contains(key)) keys.push_back(key);
     members[key].push_back(value);
   };
   for (const Shorthand& shorthand : shorthands)
     if (shorthand.pointer == pointer && first > 0 && !layers[first - 1].is(JsonType::Null))
       add(std::string(shorthand.key), layers[first - 1]);
-  for (const Value layer : layers.subspan(first))
-    for (const Value member : layer.children()) add(member.name(), member);
+  for (const json_text::Value layer : layers.subspan(first))
+    for (const json_text::Value member : layer.children()) add(member.name(), member);
   std::string all;
   for (const std::string& key : keys) {
     if (pointer.empty() && key == "extends") continue;
@@ -106,7 +105,7 @@ std::variant<std::vector<ScenarioSource>, std::vector<Problem>> sources_of(const
 std::string merged(const std::vector<ScenarioSource>& sources) {
   if (sources.size() == 1) return sources.front().text;
   std::vector<Document> documents;
-  std::vector<Value> roots;
+  std::vector<json_text::Value> roots;
   documents.reserve(sources.size());  // a value points into its document
   for (auto source = sources.rbegin(); source != sources.rend(); ++source) {
     documents.push_back(std::get<Document>(json_text::parse(source->text)));
