@@ -112,6 +112,8 @@ struct Trouble {
 /// or item. Refuses text beyond the limits, malformed UTF-8, NUL and keys that occur twice. Gives the first error of
 /// the grammar, or every repeated key, at most 20. Throws only std::bad_alloc.
 std::variant<Document, std::vector<Trouble>> parse(std::string_view text);
+/// The same, but a key may occur twice. The document then has both members, and `repeated` has the first 20 such keys.
+std::variant<Document, std::vector<Trouble>> parse_with_repeats(std::string_view text, std::vector<Trouble>& repeated);
 
 /// The value that a JSON pointer names, or the innermost existing one on the way to it.
 struct Found {

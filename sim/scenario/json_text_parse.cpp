@@ -14,7 +14,7 @@ bool letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
 /// Recursive descent; a function returns false when it has reported an error of the grammar.
 class Parser {
  public:
-  explicit Parser(std::string_view text) : text_(text) {}
+  Parser(std::string_view text, std::vector<Trouble>& repeated) : text_(text), repeated_(repeated) {}
 
   std::variant<Document, std::vector<Trouble>> run() {
     if (text_.starts_with("\xef\xbb\xbf")) at_ = 3;
@@ -108,7 +108,7 @@ class Parser {
     }
     ++at_;
     close(index);
-    refuse_repeated_keys(index);
+    note_repeated_keys(index);
     return true;
   }
 
@@ -223,14 +223,14 @@ class Parser {
                 ", which is no JSON number; write a decimal point, as in 0.5, and no separator of thousands");
   }
 
-  void refuse_repeated_keys(std::uint32_t index) {
+  void note_repeated_keys(std::uint32_t index) {
     std::vector<std::pair<std::string, std::size_t>> keys;
     const Value object{text_, nodes_, index};
     for (Value member : object.children()) keys.emplace_back(member.name(), member.key().begin());
     std::sort(keys.begin(), keys.end());
-    for (std::size_t i = 1; i < keys.size() && troubles_.size() < max_troubles; ++i)
+    for (std::size_t i = 1; i < keys.size() && repeated_.size() < max_troubles; ++i)
       if (keys[i].first == keys[i - 1].first)
-        troubles_.push_back({keys[i].second, object.pointer(),
+        repeated_.push_back({keys[i].second, object.pointer(),
                              "the key " + quote(shorten(keys[i].first, 60)) +
                                  " occurs twice in one object, first in line " +
                                  std::to_string(place(text_, keys[i - 1].second).line) + "; keep one of them"});
@@ -294,6 +294,7 @@ class Parser {
   bool fail(std::string message) {
     if (const auto odd = leading_lookalike(text_.substr(at_))) message = "found " + odd->name + "; " + odd->remedy;
     if (peek() == '#') message = "found #; a comment begins with //";
+    troubles_ = repeated_;
     if (troubles_.size() == max_troubles) troubles_.pop_back();
     const std::string pointer = nodes_.empty() ? "" : Value(text_, nodes_, innermost_).pointer();
     troubles_.push_back({at_, pointer, std::move(message)});
@@ -301,6 +302,7 @@ class Parser {
   }
 
   std::string_view text_;
+  std::vector<Trouble>& repeated_;
   std::size_t at_ = 0;
   std::uint32_t innermost_ = 0;
   std::vector<Node> nodes_;
@@ -310,6 +312,13 @@ class Parser {
 }  // namespace
 
 std::variant<Document, std::vector<Trouble>> parse(std::string_view text) {
+  std::vector<Trouble> repeated;
+  auto parsed = parse_with_repeats(text, repeated);
+  if (std::holds_alternative<Document>(parsed) && !repeated.empty()) return repeated;
+  return parsed;
+}
+
+std::variant<Document, std::vector<Trouble>> parse_with_repeats(std::string_view text, std::vector<Trouble>& repeated) {
   const auto refuse = [](std::size_t offset, std::string message) {
     return std::vector<Trouble>{{offset, "", std::move(message)}};
   };
@@ -319,7 +328,7 @@ std::variant<Document, std::vector<Trouble>> parse(std::string_view text) {
     return refuse(nul, "found a NUL byte; a scenario is a JSON text in UTF-8");
   if (const auto bad = malformed_utf8(text))
     return refuse(*bad, "found bytes that are not UTF-8; save the file as UTF-8");
-  return Parser(text).run();
+  return Parser(text, repeated).run();
 }
 
 }  // namespace faultline::json_text

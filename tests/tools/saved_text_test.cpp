@@ -77,17 +77,12 @@ TEST_CASE("a number keeps its exact value when files merge") {
              Catch::StartsWith("top.json:1:34: /seed: found 1e999, which is outside"));
 }
 
-TEST_CASE("files that extend each other are limited in number and in size") {
+TEST_CASE("the limit on the size of a scenario holds for what its files make together") {
   const Folder folder;
-  for (int i = 0; i < 1000; ++i)
-    folder.write(std::to_string(i) + ".json", R"({"extends": ")" + std::to_string(i + 1) + R"(.json"})");
-  folder.write("1000.json", clean_scenario_text);
-  CHECK(problems_as_text(load(folder / "1.json")) == "");
-  CHECK_THAT(problems_as_text(load(folder / "0.json")), Contains("999.json:1:13: ") && Contains("at most 1,000 files"));
-  const std::string comment = "/*" + std::string(std::size_t{9} << 20, 'x') + "*/";
-  folder.write("base.json", clean_scenario_text + comment);
-  CHECK_THAT(problems_as_text(load(folder.write("top.json", R"({"extends": "base.json"})" + comment))),
-             Contains("top.json:1:13: ") && Contains("at most 16 MiB together"));
+  const std::string long_text = '"' + std::string(std::size_t{9} << 20, 'x') + '"';
+  folder.write("base.json", R"({"name": )" + long_text + "}");
+  const std::string top = folder.write("top.json", R"({"extends": "base.json", "about": )" + long_text + "}");
+  CHECK_THAT(problems_as_text(load(top)), Catch::StartsWith("top.json:1:1: ") && Contains("at most 16 MiB"));
 }
 
 TEST_CASE("a parameter is read like the other values of a scenario") {
@@ -116,21 +111,27 @@ TEST_CASE("the standard input and a trace take a scenario as it was saved") {
 
 TEST_CASE("a model file is read like a scenario") {
   const Folder folder;
+  std::vector<Problem> warnings;
   for (const auto& form : saved_forms("{\"version\": 1, // mine\n\"crashes\": 2.0,\n\"late\": true,\n}")) {
     INFO(form.name);
-    const auto read = read_model_file(folder.write("m.json", form.bytes));
+    const auto read = read_model_file(folder.write("m.json", form.bytes), warnings);
     REQUIRE(problems_as_text(read) == "");
     const auto& model = std::get<CustomModel>(read);
     CHECK((model.crashes == 2 && model.late && !model.lost && !model.restarts));
   }
   const auto refusal = [&](const std::string& text) {
-    return problems_as_text(read_model_file(folder.write("m.json", text)));
+    return problems_as_text(read_model_file(folder.write("m.json", text), warnings));
   };
   CHECK(refusal("{\"crashs\": 2,\r\"late\": 1}") ==
         "m.json:1:2: /crashs: a model has no key \"crashs\"; did you mean \"crashes\"? "
         "(keys: crashes, restarts, late and lost)\n"
         "m.json:2:9: /late: found 1, where true or false is expected\n");
-  CHECK_THAT(refusal("{\"late\": true,\n\"late\": false}"), Contains("m.json:2:1: the key \"late\" occurs twice"));
+  CHECK(warnings.empty());
+  const auto twice = read_model_file(folder.write("m.json", "{\"crashes\": true,\n\"crashes\": 2}"), warnings);
+  CHECK(std::get<CustomModel>(twice).crashes == 2);
+  CHECK_THAT(to_string(warnings.at(0)), Contains("m.json:2:1: warning: the key \"crashes\" occurs twice"));
+  CHECK_THAT(refusal("{\"version\": 1, \"late\": true,\n\"late\": false}"),
+             Contains("m.json:2:1: the key \"late\" occurs twice"));
   CHECK_THAT(refusal("{\u201clate\u201d: true}"), Contains("m.json:1:2: found a curly quote"));
   CHECK_THAT(refusal("[2]"), Contains("m.json:1:1: found [2], where a model is expected"));
 }

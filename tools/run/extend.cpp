@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 
 #include "sim/core/characters.hpp"
@@ -19,8 +20,6 @@ namespace {
 
 using json_text::Document;
 using json_text::JsonType;
-
-constexpr std::size_t most_sources = 1000;
 
 /// Applies `layers` to each other, the base first. They are the values that the files have at `pointer`. Returns JSON
 /// in which each number is as it was written, or nothing if the value is removed.
@@ -66,8 +65,7 @@ std::string identity(const std::string& file) {
 std::variant<std::vector<ScenarioSource>, std::vector<Problem>> sources_of(const std::string& text,
                                                                            const std::string& file) {
   std::vector<ScenarioSource> sources{{file, text}};
-  std::vector<std::string> seen{identity(file)};
-  std::size_t bytes = 0;
+  std::set<std::string> seen{identity(file)};
   while (true) {
     ScenarioSource& last = sources.back();
     auto decoded = text_of_file(last.text, last.file);
@@ -90,13 +88,8 @@ std::variant<std::vector<ScenarioSource>, std::vector<Problem>> sources_of(const
     auto read = read_file(base);
     if (const auto* problem = std::get_if<Problem>(&read))
       return refused(": " + base + " " + problem->message + lookalike_hint(name->string()));
-    seen.push_back(identity(base));
-    if (std::ranges::count(seen, seen.back()) > 1)
+    if (!seen.insert(identity(base)).second)
       return refused(sources.size() == 1 ? ", which is this file itself" : ", which extends this file");
-    if (sources.size() == most_sources) return refused(", but at most 1,000 files may extend each other");
-    bytes += last.text.size();
-    if (bytes + std::get<std::string>(read).size() > json_text::max_bytes)
-      return refused(", but a scenario and the files that it extends may have at most 16 MiB together");
     sources.push_back({base, std::get<std::string>(std::move(read))});
   }
   return sources;

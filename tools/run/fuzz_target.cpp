@@ -29,11 +29,13 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
   FuzzTarget target;
   target.outside = arguments.model == "outside";
   if (arguments.model != "inside" && !target.outside) {
-    const auto model = read_model_file(arguments.model);
+    std::vector<Problem> warnings;
+    const auto model = read_model_file(arguments.model, warnings);
     if (const auto* wrong = std::get_if<std::vector<Problem>>(&model)) {
       print_problems(*wrong, console);
       return std::nullopt;
     }
+    print_problems(warnings, console);
     target.custom = std::get<CustomModel>(model);
   }
   target.algorithm = catalog().algorithm(arguments.target);

@@ -1,6 +1,7 @@
 #include "tools/run/model_file.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "sim/core/characters.hpp"
 #include "sim/core/json.hpp"
@@ -38,16 +39,21 @@ std::optional<json_text::Trouble> read_model_member(json_text::Value member, Cus
                             found_in_model(member) + ", where " + allowed + " is expected" + lookalike_hint(text)};
 }
 
-std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomModel& model) {
-  const auto parsed = json_text::parse(text);
+std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomModel& model,
+                                                std::vector<json_text::Trouble>& repeated) {
+  const auto parsed = json_text::parse_with_repeats(text, repeated);
   if (const auto* troubles = std::get_if<std::vector<json_text::Trouble>>(&parsed)) return *troubles;
   const json_text::Value root = std::get<json_text::Document>(parsed).root();
   if (!root.is(json_text::JsonType::Object))
     return {{root.begin(), "",
              found_in_model(root) + R"(, where a model is expected, such as {"crashes": 2, "late": true})"}};
+  if (!repeated.empty() && root.find("version")) return repeated;
+  std::map<std::string, std::size_t> last;  // the offset of the last value of each key
+  for (const json_text::Value member : root.children()) last[member.name()] = member.begin();
   std::vector<json_text::Trouble> troubles;
   for (const json_text::Value member : root.children()) {
-    if (member.key().reads("version") || troubles.size() == most_problems) continue;
+    if (member.key().reads("version") || last[member.name()] != member.begin() || troubles.size() == most_problems)
+      continue;
     if (auto trouble = read_model_member(member, model)) troubles.push_back(*std::move(trouble));
   }
   return troubles;
@@ -55,17 +61,23 @@ std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomMod
 
 }  // namespace
 
-std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file) {
+std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file,
+                                                                std::vector<Problem>& warnings) {
   const auto read = read_text_file(file);
   if (const auto* problem = std::get_if<Problem>(&read)) return std::vector{*problem};
   const auto& text = std::get<std::string>(read);
   if (const auto problem = check_version(text, file_name(file), model_file_version)) return std::vector{*problem};
-  CustomModel model;
-  std::vector<Problem> problems;
-  for (const json_text::Trouble& trouble : read_model_text(text, model)) {
+  const auto placed = [&](const json_text::Trouble& trouble, const std::string& message) {
     const auto [line, column] = json_text::place(text, trouble.offset);
-    problems.push_back({file_name(file), line, column, trouble.pointer, trouble.message});
-  }
+    return Problem{file_name(file), line, column, trouble.pointer, message};
+  };
+  CustomModel model;
+  std::vector<json_text::Trouble> repeated;
+  std::vector<Problem> problems;
+  for (const auto& trouble : read_model_text(text, model, repeated))
+    problems.push_back(placed(trouble, trouble.message));
+  for (const auto& key : repeated)
+    warnings.push_back(placed(key, "warning: " + key.message + " (the last one counts)"));
   if (problems.empty()) return model;
   return problems;
 }

@@ -9,7 +9,9 @@
 
 namespace faultline::tools {
 
-/// Returns the model, or the problems of the file. Its syntax is that of a scenario.
-std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file);
+/// Returns the model, or the problems of the file. Its syntax is that of a scenario. But a file without
+/// "version" may have a key twice, as earlier releases allowed. Then the last one counts, and `warnings` says so.
+std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file,
+                                                                std::vector<Problem>& warnings);
 
 }  // namespace faultline::tools
