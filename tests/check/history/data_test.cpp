@@ -4,7 +4,6 @@
 // is skipped if the case prints "skipped: ". shapes_test.cpp has small histories of the same shapes for every clone.
 #include <catch2/catch.hpp>
 #include <cstdio>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -13,6 +12,7 @@
 #include "check/history/linearizable.hpp"
 #include "check/history/models.hpp"
 #include "check/history/transactions.hpp"
+#include "tests/support/public_histories.hpp"
 
 namespace faultline::history::testing {
 
@@ -21,16 +21,6 @@ namespace {
 std::string text_of(const std::filesystem::path& file) {
   std::ifstream in(file, std::ios::binary);
   return {std::istreambuf_iterator<char>(in), {}};
-}
-
-/// A folder beside the repository, or where an environment variable says for a clone that is elsewhere. Says by name
-/// what is skipped where it is absent.
-std::optional<std::filesystem::path> histories(const std::string& part) {
-  const char* shared = std::getenv("FAULTLINE_SHARED");
-  const auto folder = std::filesystem::path(shared ? shared : "../shared") / "data/histories";
-  if (std::filesystem::exists(folder / part)) return folder;
-  std::printf("skipped: the public histories in %s are absent\n", (folder / part).c_str());
-  return std::nullopt;
 }
 
 History read_file(const std::filesystem::path& file, const history::Model& model) {
@@ -45,7 +35,7 @@ History read_file(const std::filesystem::path& file, const history::Model& model
 }  // namespace
 
 TEST_CASE("histories of etcd and of key-value stores have their known verdicts", "[.][etcd-histories]") {
-  const auto folder = histories("verdicts.csv");
+  const auto folder = faultline::testing::public_histories("verdicts.csv");
   if (!folder) return;
   std::ifstream verdicts(*folder / "verdicts.csv");
   std::size_t good = 0, bad = 0;
@@ -74,7 +64,7 @@ TEST_CASE("histories of etcd and of key-value stores have their known verdicts",
 }
 
 TEST_CASE("histories that Knossos knows to be good or bad are judged so", "[.][knossos-histories]") {
-  const auto folder = histories("knossos");
+  const auto folder = faultline::testing::public_histories("knossos");
   if (!folder) return;
   std::size_t good = 0, bad = 0;
   for (const auto& entry : std::filesystem::directory_iterator(*folder / "knossos")) {
@@ -96,7 +86,7 @@ TEST_CASE("histories that Knossos knows to be good or bad are judged so", "[.][k
 }
 
 TEST_CASE("histories of Elle have the anomalies that they are known for", "[.][elle-histories]") {
-  const auto folder = histories("elle");
+  const auto folder = faultline::testing::public_histories("elle");
   if (!folder) return;
   const auto judge = [&](const char* file, Isolation level) {
     return isolated(read_file(*folder / "elle" / file, model_of<ListAppend>()), model_of<ListAppend>(), level);
