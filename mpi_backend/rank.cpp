@@ -7,6 +7,7 @@
 #include <ctime>
 #include <fstream>
 
+#include "sim/core/output_file.hpp"
 #include "sim/engine/names.hpp"
 
 namespace faultline::mpi {
@@ -129,7 +130,8 @@ void Rank::write_result() const {
   const auto cpu_ms = std::clock() * 1000 / CLOCKS_PER_SEC;  // of all threads
   const auto recording_ms = std::chrono::duration_cast<std::chrono::milliseconds>(recording_time_).count();
   const auto ended = static_cast<std::uint64_t>(*simulator_->ended());
-  std::ofstream out(folder_ / ("rank-" + std::to_string(rank_) + ".json"), std::ios::binary);
+  OutputFile file(folder_ / ("rank-" + std::to_string(rank_) + ".json"));
+  std::ostream& out = file.stream();
   out << "{\"rank\": " << rank_ << ", \"ended\": \"" << end_reason_name(ended) << "\", \"batches\": " << batches_
       << ", \"indications\": " << simulator_->counts().indications << ", \"sent\": " << sent_
       << ", \"received\": " << received_ << ", \"dropped\": " << transport_.dropped() << ", \"cpu_ms\": " << cpu_ms
@@ -138,6 +140,7 @@ void Rank::write_result() const {
   for (int rank = 0; rank < size_; ++rank)
     if (peer(rank).is_silent) out << std::exchange(comma, ", ") << rank;
   out << "]}\n";
+  if (const auto problem = file.commit()) options_.print_error(*problem);
 }
 
 // ---- time ---------------------------------------------------------------------------------------

@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "nodes/native_program.hpp"
+#include "sim/core/safe_text.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline {
@@ -31,7 +32,7 @@ std::optional<ProcessId> process_of(std::string_view name, std::size_t processes
 
 std::string shortened(std::string_view text) {
   constexpr std::size_t most = 200;
-  return std::string(text.substr(0, most)) + (text.size() > most ? "..." : "");
+  return std::string(cut_at_character(text, most)) + (text.size() > most ? "..." : "");
 }
 
 /// Calls `see` with each line that ends in `text`, and returns the rest.

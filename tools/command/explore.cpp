@@ -22,6 +22,7 @@
 #include "tools/report/report.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/save_scenario.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -88,7 +89,7 @@ class Explore final : public Command {
     options.option("--threads", Argument::number(1, 256), threads_,
                    "Threads that search; the result does not depend on it. Default: one for each processor");
     options.option(
-        "--save", Argument::file("FILE"), save_,
+        "--save", Argument::output("FILE"), save_,
         "If the search is interrupted, or if the memory is full, keep it in this file. The same command then "
         "goes on from there");
     options.option("--prevent", Argument::word("PROPERTY", property_names), prevent_,
@@ -106,7 +107,7 @@ class Explore final : public Command {
                  "longest. Default: inconclusive if others may matter");
     options.flag("--no-reductions", no_reductions_,
                  "Also visit the states that make no difference. It finds no more violations");
-    options.option("--out", Argument::folder("FOLDER"), out_,
+    options.option("--out", Argument::output("FOLDER", Writes::Failures), out_,
                    "Where to write a scenario that shows the violation; default: failures");
     add_set_option(options, sets_);
     add_json_flag(options, json_);
@@ -207,12 +208,12 @@ int Explore::search(const Loaded& scenario, Console& console) {
   Interrupt interrupt;
   options.go_on = [&](const SearchResult& so_far) {
     if (console.progress)
-      console.err << '\r' << grouped(so_far.states) << " states, depth " << so_far.depth << "\033[K" << std::flush;
+      console.show_progress(grouped(so_far.states) + " states, depth " + std::to_string(so_far.depth));
     return !Interrupt::asked();
   };
-  if (console.progress) console.err << "looking at each process alone" << std::flush;
+  console.show_progress("looking at each process alone");
   const Exploration result = explore(scenario.scenario, options);
-  if (console.progress) console.err << "\r\033[K" << std::flush;
+  console.show_progress("");
   const std::string title = title_text(scenario);
   const bool is_kept =
       !result.violation || keep(with_way(result, title), title + "-" + result.violation->check, console);
@@ -227,14 +228,13 @@ int Explore::search_near(const Loaded& scenario, Console& console) {
   Interrupt interrupt;
   const auto go_on = [&](std::uint64_t runs, std::uint32_t changes) {
     if (console.progress && runs % 64 == 0)
-      console.err << '\r' << grouped(runs) << " runs, now with " << counted(changes, "change") << "\033[K"
-                  << std::flush;
+      console.show_progress(grouped(runs) + " runs, now with " + counted(changes, "change"));
     return !Interrupt::asked();
   };
   const auto number = [](std::optional<std::uint64_t> n) { return static_cast<std::uint32_t>(n.value_or(0)); };
   NearRuns near = try_near_runs(scenario.scenario, {number(changes_), number(crashes_ ? crashes_ : restarts_),
                                                     number(restarts_), number(losses_), go_on});
-  if (console.progress) console.err << "\r\033[K" << std::flush;
+  console.show_progress("");
   const std::string title = title_text(scenario);
   if (near.violation) {
     near.scenario.name = title + " violates " + near.violation->check;
@@ -261,11 +261,11 @@ int Explore::prevent(const Loaded& scenario, Console& console) {
   if (!are_properties({prevent_}, console)) return bad_input;
   Interrupt interrupt;
   const auto go_on = [&](std::uint64_t stages) {
-    if (console.progress) console.err << "\rstage " << stages << "\033[K" << std::flush;
+    console.show_progress("stage " + std::to_string(stages));
     return may_go_on(console);
   };
   const auto found = faultline::prevent(scenario.scenario, prevent_, !no_luck_, go_on);
-  if (console.progress) console.err << "\r\033[K" << std::flush;
+  console.show_progress("");
   const std::string title = title_text(scenario);
   if (!found) {
     console.out << "inconclusive: the adversary has found no schedule that prevents " << prevent_
@@ -286,7 +286,7 @@ int Explore::prevent(const Loaded& scenario, Console& console) {
 int Explore::calculate_chances(const Loaded& scenario, Console& console) const {
   Interrupt interrupt;
   const auto go_on = [&](std::uint64_t states) {
-    if (console.progress) console.err << '\r' << grouped(states) << " states\033[K" << std::flush;
+    console.show_progress(grouped(states) + " states");
     return may_go_on(console);
   };
   console.out << console.paint(Style::Bold, title_text(scenario)) << ": " << processes_text(scenario.scenario)
@@ -295,7 +295,7 @@ int Explore::calculate_chances(const Loaded& scenario, Console& console) const {
     console.out << "  This schedule sees each coin that is released. The algorithm promises no termination then.\n";
   for (std::uint32_t rounds = 1; rounds <= *rounds_; ++rounds) {
     const auto chance = chance_to_decide(scenario.scenario, rounds, go_on);
-    if (console.progress) console.err << "\r\033[K" << std::flush;
+    console.show_progress("");
     if (!chance) {
       console.out << "inconclusive: the calculation for " << counted(rounds, "round") << " was not finished\n";
       return open_question;
@@ -308,12 +308,10 @@ int Explore::calculate_chances(const Loaded& scenario, Console& console) const {
 
 /// Writes a scenario to the folder of failures. Returns false if that fails.
 bool Explore::keep(const Scenario& s, const std::string& name, Console& console) {
-  std::error_code ignored;  // write_or_complain() reports it
-  std::filesystem::create_directories(out_, ignored);
-  const std::string file = out_ + "/" + plain_name(name) + ".json";
-  if (!write_or_complain(file, faultline::to_json(s), console)) return false;
-  written_ = file;
-  return true;
+  const SavedScenario saved = save_failure(out_, plain_name(name), faultline::to_json(s));
+  if (saved.problem) complain(*saved.problem, console);
+  written_ = saved.file;
+  return !saved.problem;
 }
 
 }  // namespace

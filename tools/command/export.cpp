@@ -1,11 +1,13 @@
 // faultline export: writes a trace in a format of other programs.
-#include <fstream>
 #include <ostream>
 #include <sstream>
 
+#include "sim/core/output_file.hpp"
+#include "sim/core/words.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/run/load.hpp"
+#include "tools/run/output_guard.hpp"
+#include "tools/run/save_scenario.hpp"
 #include "tools/trace/export.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/stored_run.hpp"
@@ -53,15 +55,42 @@ class Export final : public Command {
         "jsonl (default): one object for each event; shiviz: bestchai.bitbucket.io/shiviz; perfetto: "
         "ui.perfetto.dev; mermaid: a sequence diagram; tla: a module for tools/tlc; scenario: the scenario of the "
         "run, with the processes that each fault affected");
-    options.option("--out", Argument::file("FILE"), out_, "Write to this file instead of the standard output");
+    options.option("--out", Argument::output("FILE", Writes::Scenario), out_,
+                   "Write to this file instead of the standard output");
     options.flag("--records-only", records_only_, "Do not replay recordings; write only their messages and faults");
   }
 
   int run(Console& console) override;
+  /// Both return what went wrong.
+  std::optional<std::string> print(const Trace&, Console&) const;
+  std::optional<std::string> save(const Trace&) const;
 
   std::string trace_, format_ = "jsonl", out_;
   bool records_only_ = false;
 };
+
+std::optional<std::string> Export::print(const Trace& trace, Console& console) const {
+  if (format_ != "tla") return write(trace, format_, console.out);
+  std::ostringstream accepted;  // the format may be refused after its beginning
+  auto problem = write(trace, format_, accepted);
+  if (!problem) console.out << accepted.str();
+  return problem;
+}
+
+std::optional<std::string> Export::save(const Trace& trace) const {
+  std::error_code none;
+  if (trace.problem && place_of_output(out_) && std::filesystem::file_size(out_, none) > 0 && !none)
+    return out_ + " stays as it is, because the trace is not whole; give --out a new file to get the good part";
+  if (format_ == "scenario") {
+    std::ostringstream text;
+    const auto problem = export_scenario(trace, text);
+    return problem ? problem : write_scenario_file(out_, text.str());
+  }
+  OutputFile file(out_);
+  auto problem = file.problem();
+  if (!problem) problem = write(trace, format_, file.stream());
+  return problem ? problem : file.commit();
+}
 
 int Export::run(Console& console) {
   require(!trace_.empty(), "export needs a TRACE, which `faultline run FILE --trace TRACE` writes");
@@ -71,12 +100,7 @@ int Export::run(Console& console) {
              console);
     return bad_input;
   }
-  auto wrong = why_overwrites_recording(out_, trace_);
-  if (!wrong) wrong = why_not_writable(out_, {trace_});
-  if (wrong) {
-    complain(*wrong, console);
-    return bad_input;
-  }
+  if (format_ != "scenario" && !out_.empty()) note_output({"--out", out_, Writes::File});
   StoredRun stored = read_stored_run(trace_);
   if (!records_only_) stored = completed_by_replay(std::move(stored));
   const Trace& trace = stored.trace;
@@ -85,21 +109,8 @@ int Export::run(Console& console) {
   if (trace.problem && trace.records.empty()) return bad_input;
   if (const auto note = note_on_missing_events(stored)) complain(*note, console);
 
-  // These formats may be refused, and the file must then stay as it is.
-  const bool may_refuse = format_ == "tla" || format_ == "scenario";
-  std::ostringstream accepted;
-  if (const auto problem = may_refuse ? write(trace, format_, accepted) : std::nullopt) {
+  if (const auto problem = out_.empty() ? print(trace, console) : save(trace)) {
     complain(*problem, console);
-    return bad_input;
-  }
-  std::ofstream file;
-  if (!out_.empty()) file.open(out_, std::ios::binary);
-  std::ostream& out = out_.empty() ? console.out : file;
-  if (may_refuse) out << accepted.str();
-  else if (out) write(trace, format_, out);
-  out.flush();
-  if (!out && !out_.empty()) {
-    complain(out_ + " cannot be written", console);
     return bad_input;
   }
   return trace.problem ? bad_input : as_expected;

@@ -2,7 +2,6 @@
 #include "tools/command/fuzz.hpp"
 
 #include <algorithm>
-#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <ostream>
 #include <thread>
@@ -14,7 +13,6 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/maelstrom.hpp"
-#include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -26,6 +24,7 @@
 #include "tools/report/report.hpp"
 #include "tools/run/fuzz_target.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/save_scenario.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/trace/text.hpp"
 
@@ -53,18 +52,14 @@ class FuzzRun {
         title_(target.algorithm ? std::string(target.algorithm->name) : target.scenario->name) {}
 
   int run() {
-    if (const auto wrong = no_place()) {
-      complain(*wrong, console_);
-      return bad_input;
-    }
     Interrupt interrupt;
     say_what();
     report_ = arguments_.campaign(target_, options());
-    if (console_.progress) console_.err << "\r\033[K" << std::flush;
+    console_.show_progress("");
     bool written = true;
     write_down_new(report_);
     const auto began = std::chrono::steady_clock::now();
-    for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], places_[i]) && written;
+    for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], drafts_[i]) && written;
     shrinking_ = std::chrono::steady_clock::now() - began;
     if (arguments_.json) print_json();
     else print();
@@ -99,10 +94,6 @@ class FuzzRun {
     };
     return options;
   }
-  std::optional<std::string> no_place() const {
-    if (auto wrong = why_not_writable(arguments_.junit, {arguments_.target})) return wrong;
-    return why_not_writable_folder(arguments_.out);
-  }
   void say_what() {
     if (arguments_.json) return;
     console_.out << console_.paint(Style::Bold, printable(title_)) << ": ";
@@ -114,9 +105,9 @@ class FuzzRun {
   }
   void draw(const FuzzReport& all) {
     const double rate = all.seconds > 0 ? static_cast<double>(all.runs) / all.seconds : 0;
-    console_.err << "\r" << grouped(all.runs) << " runs, " << grouped(static_cast<std::uint64_t>(rate)) << " a second";
-    if (all.features) console_.err << ", " << grouped(all.features) << " features seen";
-    console_.err << ", " << counted(all.bugs.size(), "failure") << left(all, rate) << "\033[K" << std::flush;
+    std::string line = grouped(all.runs) + " runs, " + grouped(static_cast<std::uint64_t>(rate)) + " a second";
+    if (all.features) line += ", " + grouped(all.features) + " features seen";
+    console_.show_progress(line + ", " + counted(all.bugs.size(), "failure") + left(all, rate));
   }
   std::string left(const FuzzReport& all, double rate) const {
     if (arguments_.time)
@@ -125,47 +116,31 @@ class FuzzRun {
     return rate > 0 ? ", " + approximate(static_cast<double>(runs() - all.runs) / rate) + " left" : "";
   }
 
-  /// The file for a bug: STEM.json, or STEM-2.json and so on if the file exists already.
-  struct Place {
-    std::string stem;
-    int number = 1;
-    bool written = false;
-    std::string file(int n) const { return stem + (n > 1 ? "-" + std::to_string(n) : "") + ".json"; }
-    std::string file() const { return file(number); }
-  };
+  SavedScenario save(const Bug& bug, const Scenario& scenario, const std::string& draft) const {
+    SavedScenario saved =
+        save_failure(arguments_.out, plain_name(title_ + "-" + name_of(bug.failure)), to_json(scenario), draft);
+    if (saved.problem) complain(*saved.problem, console_);
+    return saved;
+  }
+  /// Writes the scenarios as they were found, at once, so that they are not lost if the campaign is killed.
   void write_down_new(const FuzzReport& all) {
-    while (places_.size() < all.bugs.size()) write_down(all.bugs[places_.size()]);
+    while (drafts_.size() < all.bugs.size()) {
+      const Bug& bug = all.bugs[drafts_.size()];
+      drafts_.push_back(save(bug, target_.make(bug.recipe), ""));
+    }
   }
-  /// Writes the scenario as it was found, at once, so that it is not lost if the campaign is killed.
-  void write_down(const Bug& bug) {
-    std::error_code ignored;  // write_file() reports it
-    std::filesystem::create_directories(arguments_.out, ignored);
-    Place place{arguments_.out + "/" + plain_name(title_ + "-" + name_of(bug.failure))};
-    while (std::filesystem::exists(place.file(), ignored)) ++place.number;
-    place.written = write_or_complain(place.file(), to_json(target_.make(bug.recipe)), console_);
-    places_.push_back(place);
-  }
-  /// Makes the scenario smaller and overwrites the first version of it. If an earlier campaign has written the same
-  /// scenario, only the earlier file stays. Returns false if no file could be written.
-  bool keep(const Bug& bug, const Place& place) {
+  /// Makes the scenario smaller, and writes it in the place of its draft. Returns false if it could not be written.
+  bool keep(const Bug& bug, const SavedScenario& draft) {
     if (arguments_.between) arguments_.between();
-    if (console_.progress) console_.err << "\rmakes " << name_of(bug.failure) << " smaller\033[K" << std::flush;
+    console_.show_progress("makes " + name_of(bug.failure) + " smaller");
     ShrinkOptions how;
     how.stop = &Interrupt::asked();
     Kept& kept = kept_.emplace_back(Kept{bug, shrink(target_.make(bug.recipe), bug.failure, how), {}});
-    if (console_.progress) console_.err << "\r\033[K" << std::flush;
-    if (!place.written) return false;
-    kept.file = place.file();
-    const std::string text = to_json(with_story(kept.shrunk, title_));
-    for (int n = 1; n < place.number; ++n) {
-      const auto read = read_file(place.file(n));
-      const auto* earlier = std::get_if<std::string>(&read);
-      if (!earlier || without_default_version(*earlier) != without_default_version(text)) continue;
-      std::filesystem::remove(place.file());
-      kept.file = place.file(n);
-      return true;
-    }
-    return write_or_complain(kept.file, text, console_);
+    console_.show_progress("");
+    if (draft.problem) return false;
+    const SavedScenario saved = save(bug, with_story(kept.shrunk, title_), draft.is_new ? draft.file : "");
+    kept.file = saved.file;
+    return !saved.problem;
   }
 
   void print() const {
@@ -247,7 +222,7 @@ class FuzzRun {
   Console& console_;
   const std::string title_;
   FuzzReport report_;
-  std::vector<Place> places_;  // by index of report_.bugs
+  std::vector<SavedScenario> drafts_;  // by index of report_.bugs
   std::vector<Kept> kept_;
   std::chrono::duration<double> shrinking_{};  // real time
 };
@@ -324,9 +299,9 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
                  "How fault plans are made: swarm (default), guided, pct or mixed");
   options.option("--property", Argument::word("NAME", property_names), arguments.properties,
                  "Look only for violations of this property; may come many times");
-  options.option("--out", Argument::folder("DIR"), arguments.out,
+  options.option("--out", Argument::output("DIR", Writes::Failures), arguments.out,
                  "The folder for the scenarios of failures; existing files are never overwritten. Default: failures");
-  options.option("--junit", Argument::file("FILE"), arguments.junit,
+  options.option("--junit", Argument::output("FILE"), arguments.junit,
                  "Write a JUnit report for build servers to this file");
   options.flag("--keep-going", arguments.keep_going, "Do not stop at the first failure");
   add_json_flag(options, arguments.json);
@@ -370,9 +345,7 @@ int fuzz(const FuzzArguments& arguments, Console& console) {
                         .message = lack.value_or(error.what()),
                         .lacks_memory = lack.has_value()};
     complain(test.message, console);
-    if (const auto wrong = why_not_writable(arguments.junit, {arguments.target})) complain(*wrong, console);
-    else if (!arguments.junit.empty())
-      write_or_complain(arguments.junit, junit_report("faultline fuzz", {test}), console);
+    if (!arguments.junit.empty()) write_or_complain(arguments.junit, junit_report("faultline fuzz", {test}), console);
     return test.code;
   }
 }

@@ -30,6 +30,7 @@ struct FuzzArguments {
       [](const FuzzTarget& target, const FuzzOptions& options) { return faultline::fuzz(target, options); };
   std::function<void()> between{};            ///< called before each failure is made smaller
   std::optional<std::uint64_t> seeds_from{};  ///< replaces `seed`; the seeds of the runs count up from it
+  std::vector<NamedFile> files{};             ///< for the OutputGuard of faultline-mpi
 };
 
 /// Declares the arguments and options. `default_jobs` is what the help says of --jobs.

@@ -54,14 +54,13 @@ int Matrix::run(Console& console) {
   Interrupt interrupt;
   std::vector<MatrixCell> cells;
   for (const auto& [algorithm, without] : wanted) {
-    if (console.progress)
-      console.err << '\r' << cells.size() << " of " << wanted.size() << " rows: " << algorithm->name << " without "
-                  << name_of(without) << "\033[K" << std::flush;
+    console.show_progress(std::to_string(cells.size()) + " of " + std::to_string(wanted.size()) +
+                          " rows: " + std::string(algorithm->name) + " without " + std::string(name_of(without)));
     MatrixCell cell = matrix_cell(*algorithm, without, seeds_, Interrupt::asked());
     if (Interrupt::asked()) break;
     cells.push_back(std::move(cell));
   }
-  if (console.progress) console.err << "\r\033[K" << std::flush;
+  console.show_progress("");
   print_matrix(cells, wanted.size(), console.out);
   if (!std::ranges::all_of(cells, &MatrixCell::is_explained)) return not_expected;
   return cells.size() < wanted.size() ? open_question : as_expected;

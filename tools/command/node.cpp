@@ -18,6 +18,7 @@
 #include "sim/process/process.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/safe_stream.hpp"
 #include "tools/report/descriptions.hpp"
 
 namespace faultline::tools {
@@ -104,12 +105,12 @@ class RealNode {
     const auto members = message ? JsonBody(*message).get<json::Object>("body") : std::nullopt;
     const auto sender = members ? JsonBody(*message).get<std::string>("src") : std::nullopt;
     if (!sender) {
-      std::cerr << "this is no message: " << line << '\n';
+      log_ << "this is no message: " << line << '\n';
       return;
     }
     const JsonBody body(*members);
     if (body.find("in_reply_to")) {  // two nodes that answer each other's errors would never stop
-      std::cerr << "this is an answer, but the node has asked nothing: " << line << '\n';
+      log_ << "this is an answer, but the node has asked nothing: " << line << '\n';
       return;
     }
     if (!process_) own_name_ = JsonBody(*message).get<std::string>("dest").value_or("");
@@ -126,8 +127,8 @@ class RealNode {
   void receive(const std::string& sender, const JsonBody& body, const std::string& line) {
     const auto from = std::ranges::find(names_, sender);
     const auto wire = from_hex(body.get<std::string>("wire").value_or(""));
-    if (from == names_.end()) std::cerr << "no init has named the sender of this message: " << line << '\n';
-    else if (!wire) std::cerr << "the wire of this message is not hexadecimal: " << line << '\n';
+    if (from == names_.end()) log_ << "no init has named the sender of this message: " << line << '\n';
+    else if (!wire) log_ << "the wire of this message is not hexadecimal: " << line << '\n';
     else step([&](Process& process, Step& step) { process.receive(step, ids_[from - names_.begin()], *wire); });
   }
 
@@ -165,8 +166,8 @@ class RealNode {
     for (const Effect& e : step_.effects) {
       const std::string bytes(step_.text(e));
       if (e.kind == Effect::Kind::SetTimer) timers_.push({Clock::now() + e.after, bytes});
-      else if (e.kind == Effect::Kind::Note) std::cerr << bytes << '\n';
-      else if (e.kind == Effect::Kind::Unreadable) std::cerr << "the process cannot read this: " << bytes << '\n';
+      else if (e.kind == Effect::Kind::Note) log_ << bytes << '\n';
+      else if (e.kind == Effect::Kind::Unreadable) log_ << "the process cannot read this: " << bytes << '\n';
       else if (e.kind == Effect::Kind::Indication) {
         std::string event(e.type->encoded_size(e.value), '\0');
         e.type->encode(e.value, event.data());
@@ -276,6 +277,7 @@ class RealNode {
   const Algorithm& algorithm_;
   const Clock::time_point started_ = Clock::now();
   const Key random_key_{std::random_device()(), stream("process")};
+  SafeStream log_{std::cerr};
   std::string own_name_;
   std::vector<std::string> names_;  // of all nodes, by process
   std::vector<ProcessId> ids_;

@@ -9,9 +9,10 @@
 #include "tools/report/report.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
+#include "tools/run/save_scenario.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
-#include "tools/trace/trace_sink.hpp"
+#include "tools/trace/trace_output.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -36,7 +37,7 @@ std::optional<std::string> write_scenario(const std::string& file, const Scenari
   if (!schedule) return "no scenario is the same run: " + std::get<std::string>(replayed.schedule);
   Scenario same = scenario;
   same.seed = replayed.result.seed, same.schedule = *schedule;
-  return write_file(file, to_json(same));
+  return write_scenario_file(file, to_json(same));
 }
 
 int report(const ReplayArguments& arguments, const Loaded& loaded, const Replayed& replayed, Console& console) {
@@ -59,7 +60,8 @@ int report(const ReplayArguments& arguments, const Loaded& loaded, const Replaye
 }
 
 /// With `is_again`, a first try has printed the header, and has crashed.
-int replay_loaded(const ReplayArguments& arguments, Recorded& recorded, bool is_again, Console& console) {
+int replay_loaded(const ReplayArguments& arguments, Recorded& recorded, bool is_again, TraceOutput& trace,
+                  Console& console) {
   const Loaded& loaded = recorded.loaded;
   const std::uint64_t seed = recorded.seed;
   LiveNames names;
@@ -68,15 +70,7 @@ int replay_loaded(const ReplayArguments& arguments, Recorded& recorded, bool is_
   options.measure = !arguments.quiet;
   options.before = [&](const Simulator& part) { names.watch(&part); };
   options.between = arguments.between;
-  std::optional<TraceSink> trace;
-  if (!arguments.trace.empty()) {
-    trace.emplace(arguments.trace, TraceHeader{loaded.text, seed, version()}, names);
-    if (trace->problem()) {
-      complain(*trace->problem(), console);
-      return bad_input;
-    }
-    options.sinks.push_back(&*trace);
-  }
+  if (!trace.begin({loaded.text, seed, version()}, names, options)) return bad_input;
   if (!arguments.json && !arguments.quiet && !is_again) print_header(loaded, seed, console), console.out.flush();
   for (const Recording& r : recorded.recordings)
     if (r.cut_short && !is_again) complain(*r.cut_short, console);
@@ -86,11 +80,7 @@ int replay_loaded(const ReplayArguments& arguments, Recorded& recorded, bool is_
   const auto crash = rehearsed([&] { replayed = replay_run(loaded, std::move(recorded.recordings), options); },
                                [&] { replay_run(loaded, recorded.recordings, silent); });
   if (crash) complain(*crash, console);
-  if (trace)
-    if (auto problem = trace->finish(replayed.result)) {
-      complain(*problem, console);
-      return bad_input;
-    }
+  if (!trace.finish(replayed.result)) return bad_input;
   return report(arguments, loaded, replayed, console);
 }
 
@@ -112,9 +102,9 @@ class Replay final : public Command {
   void declare(Options& options) override {
     options.argument(Argument::folder("FOLDER"), arguments_.folder,
                      "The folder that `faultline-mpi run --record` made");
-    options.option("--trace", Argument::file("OUT"), arguments_.trace,
+    options.option("--trace", Argument::output("OUT"), arguments_.trace,
                    "Write every event to this file, for `faultline export` and `diff`");
-    options.option("--to-scenario", Argument::file("OUT"), arguments_.scenario,
+    options.option("--to-scenario", Argument::output("OUT", Writes::Scenario), arguments_.scenario,
                    "Write a scenario that gives the same run without the recordings. Its schedule says when each "
                    "process handled its events, and which messages were late or lost");
     add_json_flag(options, arguments_.json);
@@ -124,11 +114,6 @@ class Replay final : public Command {
   int run(Console& console) override {
     require(!arguments_.folder.empty(),
             "replay needs a FOLDER, which `mpirun ... faultline-mpi run FILE --record FOLDER` makes");
-    for (const std::string& out : {arguments_.trace, arguments_.scenario})
-      if (const auto wrong = why_overwrites_recording(out, arguments_.folder)) {
-        complain(*wrong, console);
-        return bad_input;
-      }
     return replay(arguments_, console);
   }
 
@@ -155,8 +140,9 @@ int replay(const ReplayArguments& arguments, Console& console) {
     name_other_commands(arguments.folder, console);
     return bad_input;
   }
+  TraceOutput trace(arguments.trace, console);
   const auto work = [&](bool is_again) {
-    return replay_loaded(arguments, std::get<Recorded>(read), is_again, console);
+    return replay_loaded(arguments, std::get<Recorded>(read), is_again, trace, console);
   };
   if (arguments.between) return work(false);  // in a rank, which must not fork
   std::string trouble;

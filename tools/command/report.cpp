@@ -13,6 +13,7 @@
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
+#include "tools/run/output_guard.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/standby.hpp"
 #include "tools/trace/text.hpp"
@@ -79,7 +80,7 @@ class Report final : public Command {
     options.argument(Argument::file("FILE"), files_,
                      "A scenario, a trace, or a folder of recordings; - for a scenario on the standard input. Or "
                      "several of them, or folders of scenarios");
-    options.option("--out", Argument::file("OUT"), out_,
+    options.option("--out", Argument::output("OUT"), out_,
                    "Write the page to this file. Default: the name of FILE with .html, in this folder");
     options.option("--seed", Argument::number(), seed_, "Use this seed instead of the scenario's");
     add_set_option(options, sets_);
@@ -132,13 +133,10 @@ int Report::run(Console& console) {
   std::string out = out_;
   if (out.empty()) out = (first == "-" ? "run" : std::filesystem::weakly_canonical(first).stem().string()) + ".html";
   const std::vector<std::string> files = past == files_.end() ? scenario_files(files_, console) : files_;
-  auto wrong = why_not_writable(out, files);
-  for (const std::string& file : files)
-    if (!wrong) wrong = why_overwrites_recording(out, file);
-  if (wrong) {
-    complain(*wrong, console);
-    return bad_input;
-  }
+  note_output({"--out", out, Writes::File});
+  std::vector<std::string> scenarios = files;
+  std::erase_if(scenarios, is_past);
+  if (files.size() > 1) note_scenarios(scenarios, sets_);
 
   Interrupt interrupt;
   int worst = as_expected;

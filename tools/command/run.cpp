@@ -18,6 +18,7 @@
 #include "tools/run/client_history.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/log.hpp"
+#include "tools/run/output_guard.hpp"
 #include "tools/run/regression.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/seed_runs.hpp"
@@ -25,7 +26,7 @@
 #include "tools/run/verify.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
-#include "tools/trace/trace_sink.hpp"
+#include "tools/trace/trace_output.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -48,8 +49,8 @@ std::string command_with_seed(const RunArguments& arguments, std::uint64_t seed,
 // Each function that runs something fills in its test for --junit, apart from the exit code, which it returns. With
 // `is_again`, a first try has printed the header and the log, and has crashed.
 
-int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t seed, bool is_again, Console& console,
-             TestCase& test) {
+int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t seed, bool is_again, TraceOutput& trace,
+             Console& console, TestCase& test) {
   LiveNames names;
   ScenarioRunOptions options;
   options.seed = seed;
@@ -62,15 +63,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (!arguments.history.empty())
     options.after = [&](const Judge& judge) { no_history = write_history_file(judge.history(), arguments.history); };
 
-  std::optional<TraceSink> trace;
-  if (!arguments.trace.empty()) {
-    trace.emplace(arguments.trace, TraceHeader{loaded.text, seed, version()}, names);
-    if (trace->problem()) {
-      complain(*trace->problem(), console);
-      return bad_input;
-    }
-    options.sinks.push_back(&*trace);
-  }
+  if (!trace.begin({loaded.text, seed, version()}, names, options)) return bad_input;
   std::optional<Log> log;
   if (arguments.log != "off" && !is_again) options.sinks.push_back(&log.emplace(arguments.log, names));
   const bool text = !arguments.json && !arguments.quiet;
@@ -88,11 +81,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   test.seconds = result.real_seconds;
   test.message = printed(print_last_line) + (failure.empty() ? "" : "\n" + failure);
   test.command = command_with_seed(arguments, seed, console);
-  if (trace)
-    if (auto problem = trace->finish(result)) {
-      complain(*problem, console);
-      return bad_input;
-    }
+  if (!trace.finish(result)) return bad_input;
 
   std::optional<std::string> no_series;
   if (!arguments.series.empty()) no_series = write_file(arguments.series, to_csv(time_series(*result.measured)));
@@ -143,10 +132,9 @@ int run_twice(const RunArguments& arguments, const Loaded& loaded, std::uint64_t
 
 /// Draws the progress bar over the previous one.
 void draw_progress(const SeedRuns& all, const Console& console) {
-  console.err << '\r' << progress_text(all.done, all.last - all.first + 1, all.real_seconds);
-  if (const auto bad = all.verdicts[static_cast<std::size_t>(Verdict::Violated)])
-    console.err << ", " << grouped(bad) << " violated";
-  console.err << "\033[K" << std::flush;
+  const auto bad = all.verdicts[static_cast<std::size_t>(Verdict::Violated)];
+  console.show_progress(progress_text(all.done, all.last - all.first + 1, all.real_seconds) +
+                        (bad > 0 ? ", " + grouped(bad) + " violated" : ""));
 }
 
 int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again, Console& console, TestCase& test) {
@@ -160,7 +148,7 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again,
   std::function<void(const SeedRuns&)> progress;
   if (console.progress && !arguments.quiet) progress = [&](const SeedRuns& all) { draw_progress(all, console); };
   const SeedRuns all = run_seeds(loaded, first, last, jobs, Interrupt::asked(), progress);
-  if (progress) console.err << "\r\033[K" << std::flush;
+  if (progress) console.show_progress("");
   const auto command = [&](std::uint64_t seed) { return command_with_seed(arguments, seed, console); };
   test.seconds = all.real_seconds;
   test.message = printed([&](const Console& text_only) { print_seed_runs(loaded, all, command, true, text_only); });
@@ -187,7 +175,8 @@ int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& c
     complain(test.message, console);
     return open_question;
   }
-  const auto once = [&](bool is_again) { return run_once(arguments, loaded, seed, is_again, console, test); };
+  TraceOutput trace(arguments.trace, console);
+  const auto once = [&](bool is_again) { return run_once(arguments, loaded, seed, is_again, trace, console, test); };
   return guarded(console, at_once, once, test.message);
 }
 
@@ -253,13 +242,13 @@ class Run final : public Command {
     options.option("--seed", Argument::number(), run_.seed, "Use this seed instead of the file's");
     options.option("--seeds", Argument::text("A..B"), seeds_, "Run once with each seed from A to B, B included");
     add_set_option(options, run_.sets);
-    options.option("--trace", Argument::file("OUT"), run_.trace,
+    options.option("--trace", Argument::output("OUT"), run_.trace,
                    "Write every event to this file, for `faultline export` and `diff`");
-    options.option("--history", Argument::file("OUT"), run_.history,
+    options.option("--history", Argument::output("OUT", Writes::History), run_.history,
                    "Write what clients saw to this file: .edn, .jsonl or .log for `faultline history check`, or .svg");
-    options.option("--series", Argument::file("OUT"), run_.series,
+    options.option("--series", Argument::output("OUT"), run_.series,
                    "Write requests, answers, failures, latencies and messages over time to this file, as CSV");
-    options.option("--junit", Argument::file("OUT"), run_.junit,
+    options.option("--junit", Argument::output("OUT"), run_.junit,
                    "Write a JUnit report for build servers to this file, with a test for each scenario");
     options.flag("--regression", run_.regression,
                  "For saved failures: a file that expects a violation fails as long as anything is violated, and "
@@ -285,12 +274,9 @@ class Run final : public Command {
       refuse_details("use --seed instead of --seeds");
     }
     const std::vector<std::string> files = scenario_files(paths_, console);
-    if (const auto wrong = why_not_writable(run_.junit, files)) {
-      complain(*wrong, console);
-      return bad_input;
-    }
     if (files.size() > 1) {
       refuse_details("name a single file");
+      note_scenarios(files, run_.sets);
       return run_files(run_, files, console);
     }
     run_.file = files.front();
@@ -331,11 +317,6 @@ int run(const RunArguments& arguments, Console& console) {
     return complain("--history takes a file in .edn, .jsonl, .log or .svg, found \"" + arguments.history + "\"",
                     console),
            bad_input;
-  for (const std::string& file : {arguments.history, arguments.trace, arguments.series})
-    if (const auto wrong = why_not_writable(file, {arguments.file})) {
-      complain(*wrong, console);
-      return bad_input;
-    }
   return finished(run_loaded(arguments, loaded, console, tests[0]));
 }
 

@@ -14,6 +14,7 @@
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/save_scenario.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -39,7 +40,8 @@ class Shrink final : public Command {
                    "The property that the small scenario must violate too. Default: the one that the file expects to "
                    "be violated, or else the first that is");
     options.option("--for", Argument::time(), time_, "Stop after this time; default: 60s");
-    options.option("--out", Argument::file("FILE"), out_, "Write to this file instead of the standard output");
+    options.option("--out", Argument::output("FILE", Writes::Scenario), out_,
+                   "Write to this file instead of the standard output");
   }
 
   int run(Console& console) override;
@@ -67,10 +69,6 @@ int Shrink::run(Console& console) {
   }
   const Loaded& loaded = std::get<Loaded>(read);
   if (has_schedule(loaded.scenario, console)) return bad_input;
-  if (const auto wrong = why_not_writable(out_, {file_})) {
-    complain(*wrong, console);
-    return bad_input;
-  }
   TrialOptions wanted;
   wanted.properties = properties_.empty() ? expected_violations(loaded.scenario) : properties_;
   const Trial trial = try_in_worker(loaded.scenario, wanted);
@@ -90,18 +88,20 @@ int Shrink::run(Console& console) {
   if (time_) how.time = std::chrono::duration_cast<std::chrono::milliseconds>(*time_);
   if (console.progress)
     how.progress = [&](const Scenario& s, std::uint64_t trials) {
-      console.err << "\r" << grouped(trials) << " tries: " << counted(s.processes.count, "process") << ", "
-                  << counted(s.faults.size(), "fault") << ", " << counted(s.workload.size(), "request") << "\033[K"
-                  << std::flush;
+      console.show_progress(grouped(trials) + " tries: " + counted(s.processes.count, "process") + ", " +
+                            counted(s.faults.size(), "fault") + ", " + counted(s.workload.size(), "request"));
     };
   const Shrunk shrunk = shrink(loaded.scenario, trial.failures.front(), how);
-  if (console.progress) console.err << "\r\033[K" << std::flush;
+  console.show_progress("");
   const std::string text = to_json(with_story(shrunk, loaded.scenario.protocol.algorithm));
   if (out_.empty()) {
     console.out << text;
     return as_expected;
   }
-  if (!write_or_complain(out_, text, console)) return bad_input;
+  if (const auto problem = write_scenario_file(out_, text)) {
+    complain(*problem, console);
+    return bad_input;
+  }
   console.out << console.paint(Style::Bad, name_of(shrunk.failure)) << ": " << readable(shrunk.failure.text) << '\n'
               << size_text(shrunk) << " in " << grouped(shrunk.trials) << " tries\n"
               << console.paint(Style::Bold, console.command_for(out_)) << '\n';

@@ -8,6 +8,7 @@
 #include "sim/core/words.hpp"
 #include "tools/command_line/help.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/run/output_guard.hpp"
 
 namespace faultline::tools {
 
@@ -191,6 +192,7 @@ int CommandLine::parse_and_run(int argc, char** argv, Console& console) {
     refuse_unknown_words(*entry->app, entry->help.name);
     refuse_empty_values(*entry->app);
     entry->options->read();
+    const OutputGuard guard(entry->options->files());
     return entry->command->run(console);
   }
   const auto groups = app_->get_subcommands();  // a group without a command, or none

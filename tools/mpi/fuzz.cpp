@@ -11,6 +11,7 @@
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/output_guard.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -49,6 +50,16 @@ void leave_process_group() {
   std::signal(SIGPIPE, SIG_IGN);
 }
 
+int fuzz_with_guard(const FuzzArguments& arguments, Console& console) {
+  try {
+    const OutputGuard guard(arguments.files);
+    return fuzz(arguments, console);
+  } catch (const Misuse& misuse) {
+    complain(misuse.sentence, console);
+    return bad_input;
+  }
+}
+
 }  // namespace
 
 int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_finalize) {
@@ -78,7 +89,7 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
     can_finalize = !pool.has_silent_rank() && !report.interrupted;
     return report;
   };
-  const int exit_code = fuzz(on_ranks, console);
+  const int exit_code = fuzz_with_guard(on_ranks, console);
   console.out.flush();
   mpi::shut_down(transport, exit_code);
   return exit_code;

@@ -41,10 +41,10 @@ std::optional<double> speed_from(const std::string& text) {
   return is_in_range ? std::optional(speed) : std::nullopt;
 }
 
-void declare_run(CLI::App& run, RunArguments& arguments, std::string& speed) {
+void declare_run(CLI::App& run, Options& outputs, RunArguments& arguments, std::string& speed) {
   run.add_option("FILE", arguments.file, "The scenario, a JSON file")->required();
-  run.add_option("--record", arguments.record, "Keep the recordings in this folder, for `faultline replay`")
-      ->type_name("FOLDER");
+  outputs.option("--record", Argument::output("FOLDER", Writes::Recordings), arguments.record,
+                 "Keep the recordings in this folder, for `faultline replay`. It must not have those of another run");
   run.add_flag("--unrecorded", arguments.unrecorded,
                "Neither record nor judge the run, to measure what recordings cost. With --record, the folder still "
                "gets the counters of each rank");
@@ -57,7 +57,7 @@ void declare_run(CLI::App& run, RunArguments& arguments, std::string& speed) {
       ->type_name("PATH=VALUE")
       ->expected(1)
       ->take_all();
-  run.add_option("--trace", arguments.report.trace, "Write every event to this file")->type_name("OUT");
+  outputs.option("--trace", Argument::output("OUT"), arguments.report.trace, "Write every event to this file");
   run.add_flag("--json", arguments.report.json, "Print one JSON document instead of text");
   run.add_flag("--quiet", arguments.report.quiet, "Print only the verdict, one line");
 }
@@ -75,7 +75,8 @@ int run_command_line(int argc, char** argv, Console& console, bool& can_finalize
   CLI::App& run = *app.add_subcommand("run", "Runs one process of a scenario in each rank, and judges the run");
   RunArguments run_arguments;
   std::string speed = "1x";
-  declare_run(run, run_arguments, speed);
+  Options run_outputs(run);
+  declare_run(run, run_outputs, run_arguments, speed);
 
   CLI::App& fuzz =
       *app.add_subcommand("fuzz", "Looks for runs that violate a property, as `faultline fuzz`, on all ranks");
@@ -95,7 +96,11 @@ int run_command_line(int argc, char** argv, Console& console, bool& can_finalize
     if (fuzz.parsed()) {
       fuzz_options.read();
       check_usage(fuzz_arguments);
+      fuzz_arguments.files = fuzz_options.files();
     }
+    run_outputs.read();
+    run_arguments.files = run_outputs.files();
+    run_arguments.files.push_back({"FILE", run_arguments.file});
     const auto factor = speed_from(speed);
     require(factor.has_value(), "--speed takes a factor from 0.001x to 1000x, found \"" + speed + "\"");
     run_arguments.speed = *factor;

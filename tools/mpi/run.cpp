@@ -12,6 +12,7 @@
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/output_guard.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -29,6 +30,17 @@ std::variant<Loaded, std::vector<Problem>> load_for_ranks(const RunArguments& ar
   if (!loaded || loaded->scenario.schedule.empty()) return read;
   return std::vector{locate(loaded->text, loaded->file, "/schedule",
                             "found the schedule of a recorded run, which only `faultline run` can repeat")};
+}
+
+/// The same for rank 0, which also checks the outputs. A refusal leaves it without a scenario, so that no rank begins.
+std::variant<Loaded, std::vector<Problem>> load_with_guard(const RunArguments& arguments, const Console& console) {
+  try {
+    const OutputGuard guard(arguments.files);
+    return load_for_ranks(arguments);
+  } catch (const Misuse& misuse) {
+    complain(misuse.sentence, console);
+    return std::vector<Problem>{};
+  }
 }
 
 /// Judges the run if no other rank does. Returns the exit code of all ranks.
@@ -58,7 +70,7 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
   mpi::Transport transport;
   const bool is_first = transport.rank() == 0;
   nodes::native_programs().mode = nodes::NativePrograms::Mode::Run;
-  const auto read = load_for_ranks(arguments);
+  const auto read = is_first ? load_with_guard(arguments, console) : load_for_ranks(arguments);
   const auto* loaded = std::get_if<Loaded>(&read);
   const auto* problems = std::get_if<std::vector<Problem>>(&read);
   if (problems && is_first) print_problems(*problems, console);

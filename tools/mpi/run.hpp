@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "tools/command/replay.hpp"
+#include "tools/command_line/options.hpp"
 
 namespace faultline::tools {
 
@@ -18,6 +19,7 @@ struct RunArguments {
   bool unrecorded = false;            ///< neither record nor judge
   bool real_faults = false;           ///< tools/cluster injects some faults of the plan
   ReplayArguments report;
+  std::vector<NamedFile> files{};  ///< for the OutputGuard
 };
 
 /// Runs one process, and judges the run in one of the ranks. All ranks must call this, after MPI_Init. Returns the same

@@ -5,6 +5,7 @@
 
 #include "check/history/linearizable.hpp"
 #include "check/history/transactions.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -48,7 +49,7 @@ std::string linearization_json(const ClientHistory& clients) {
   std::vector<std::size_t> others(result.verdict == Verdict::Ok ? 0 : all.size());
   std::iota(others.begin(), others.end(), 0);
   for (std::size_t i : result.obstacle ? result.obstacle->among : others) add(i, nullptr);
-  return ordered_json{{"text", sentence_about(result)}, {"operations", rows}}.dump();
+  return json_document({{"text", sentence_about(result)}, {"operations", rows}}, -1);
 }
 
 }  // namespace faultline::tools

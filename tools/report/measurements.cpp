@@ -12,6 +12,7 @@
 #include "sim/core/words.hpp"
 #include "tools/report/clients_report.hpp"
 #include "tools/report/detection_report.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"
@@ -187,7 +188,7 @@ std::string measurements_json(const RunResult& result) {
   report["explanations"] = explain_outage(result);
   report["costly_defaults"] = result.costly_defaults;
   add_detection_json(m, report);
-  return report.dump();
+  return json_document(report, -1);
 }
 
 /// Says why no client was answered, if the reason is an election time-out that is too short for the network. It is not

@@ -1,7 +1,6 @@
 #include "tools/run/load.hpp"
 
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -21,16 +20,13 @@
 #include "sim/scenario/set.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/extend.hpp"
+#include "tools/run/output_guard.hpp"
+#include "tools/run/programs.hpp"
 #include "tools/run/rate_limits.hpp"
 #include "tools/run/scenario_files.hpp"
 
 namespace faultline::tools {
 namespace {
-
-bool may_write(const std::filesystem::path& place) { return access(place.c_str(), W_OK) == 0; }
-std::string unwritable(const std::string& file) {
-  return file + " cannot be written" + (errno ? ": " + std::string(std::strerror(errno)) : "");
-}
 
 /// Finds the names in a scenario that this program does not know. Other parts of the scenario may be wrong. Then it
 /// checks the rest as if they were what was probably meant, so that the user sees all problems at once.
@@ -167,6 +163,7 @@ std::variant<std::string, Problem> read_file(const std::string& file) {
     return text;
   };
   if (const auto why = why_forbidden(file)) return unreadable(file, *why);
+  note_input(file);
   if (file == "-") return read(std::cin);
   struct stat about{};
   if (stat(file.c_str(), &about) != 0) return unreadable(file, std::strerror(errno));
@@ -207,6 +204,7 @@ static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, con
   PartlyRead read = read_partly(text, file);
   std::vector<Problem> problems = std::move(read.problems);
   find_programs(read.scenario, file);
+  for (const std::string& program : program_files(read.scenario)) note_input(program);
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
   if (problems.empty()) return loaded;
@@ -245,36 +243,6 @@ std::variant<Loaded, std::vector<Problem>> load(const std::string& file, const s
     return std::vector<Problem>{std::move(*problem)};
   }
   return load_text(std::get<std::string>(std::move(text)), file_name(file), sets);
-}
-
-std::optional<std::string> why_not_writable(const std::string& file, const std::vector<std::string>& read) {
-  if (file.empty()) return {};
-  namespace fs = std::filesystem;
-  std::error_code none;
-  for (const std::string& input : read)
-    if (fs::equivalent(file, input, none)) return file + " is read, and would be lost: write to another file";
-  if (fs::is_directory(file, none)) return file + " cannot be written: it is a folder";
-  if (fs::exists(file, none)) return may_write(file) ? std::nullopt : std::optional(unwritable(file));
-  const std::string parent = fs::path(file).parent_path().string();
-  if (parent.empty()) return may_write(".") ? std::nullopt : std::optional(unwritable(file));
-  if (!fs::is_directory(parent, none)) return file + " cannot be written: there is no folder " + parent;
-  return may_write(parent) ? std::nullopt : std::optional(unwritable(file));
-}
-
-std::optional<std::string> why_not_writable_folder(const std::string& folder) {
-  namespace fs = std::filesystem;
-  std::error_code none;
-  fs::path there = fs::absolute(folder, none);
-  while (!fs::exists(there, none) && there.has_relative_path()) there = there.parent_path();
-  if (!fs::is_directory(there, none)) return folder + " cannot be made: " + there.string() + " is no folder";
-  return may_write(there) ? std::nullopt : std::optional(folder + " cannot be made: " + std::strerror(errno));
-}
-
-std::optional<std::string> write_file(const std::string& file, std::string_view bytes) {
-  errno = 0;
-  std::ofstream out(file, std::ios::binary);
-  out << bytes << std::flush;
-  return out ? std::nullopt : std::optional(unwritable(file));
 }
 
 }  // namespace faultline::tools

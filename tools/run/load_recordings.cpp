@@ -7,12 +7,6 @@
 namespace faultline::tools {
 namespace {
 
-bool is_written_by_rank(const std::filesystem::path& file) {
-  const std::string name = file.filename().string(), ending = file.extension().string();
-  if (name.starts_with("program-")) return ending == ".output";
-  return name.starts_with("rank-") && (ending == ".recording" || ending == ".json" || ending == ".disk");
-}
-
 std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& folder) {
   std::vector<std::filesystem::path> files;
   std::error_code problem;
@@ -49,12 +43,10 @@ bool has_recordings(const std::filesystem::path& folder) {
   return std::ranges::any_of(files_of_ranks(folder), [](const auto& file) { return file.extension() == ".recording"; });
 }
 
-std::optional<std::string> why_overwrites_recording(const std::string& file, const std::filesystem::path& folder) {
-  std::error_code none;
-  for (const auto& recorded : files_of_ranks(folder))
-    if (std::filesystem::equivalent(file, recorded, none))
-      return file + " is read, and would be lost: write to another file";
-  return {};
+bool is_written_by_rank(const std::filesystem::path& file) {
+  const std::string name = file.filename().string(), ending = file.extension().string();
+  if (name.starts_with("program-")) return ending == ".output";
+  return name.starts_with("rank-") && (ending == ".recording" || ending == ".json" || ending == ".disk");
 }
 
 std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const std::string& folder) {

@@ -17,8 +17,8 @@ struct Recorded {
 /// Has the folder the recording of at least one rank?
 bool has_recordings(const std::filesystem::path& folder);
 
-/// Returns a sentence if `file` is one of the files that the ranks have left in `folder`.
-std::optional<std::string> why_overwrites_recording(const std::string& file, const std::filesystem::path& folder);
+/// Does it have the name of a file that belongs to a recorded run, such as rank-0.disk?
+bool is_written_by_rank(const std::filesystem::path& file);
 
 /// The sentence for a user who has named the recording of one rank in place of the folder.
 std::string only_one_rank(const std::string& file);

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/core/output_file.hpp"
+#include "tools/run/checker_guard.hpp"
 #include "tools/run/file_kind.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/load_recordings.hpp"
@@ -127,6 +128,7 @@ OutputGuard::~OutputGuard() { guarded_files.reset(); }
 
 void note_output(const NamedFile& file) {
   if (!guarded_files) return;
+  std::erase_if(guarded_files->outputs, [&](const GuardedOutput& old) { return old.option == file.option; });
   GuardedOutput output{file, std::nullopt};
   output.place = output.is_folder() ? std::optional(place_of_folder(file.path)) : place_of_output(file.path);
   for (const std::string& input : guarded_files->named_inputs) refuse_as_input(output, input);
@@ -148,7 +150,15 @@ void resume_output(const std::string& file) {
     if (output.path == file) output.is_resumed = true;
 }
 
-bool has_outputs() { return guarded_files && !guarded_files->outputs.empty(); }
+void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets) {
+  if (!guarded_files || guarded_files->outputs.empty()) return;
+  for (const std::string& file : files) {
+    note_input(file);
+    std::error_code none;
+    const bool can_be_read_twice = file != "-" && fs::is_regular_file(file, none);
+    if (can_be_read_twice) try_to_load(file, [&] { return load(file, sets); });
+  }
+}
 
 bool is_output(const std::string& file) {
   return guarded_files &&

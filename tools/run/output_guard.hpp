@@ -24,14 +24,17 @@ class OutputGuard {
 /// The command reads this file, or will. "-" is the standard input. Throws Misuse if it is an output, by any name.
 void note_input(const std::string& file);
 
-/// Adds an output whose name the command has chosen. Call it before the command reads files. Throws as the guard does.
+/// The command will load these scenarios one after the other. Notes them and the files that they name, before the first
+/// one is run.
+void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets);
+
+/// Sets the output of an option, if the command chooses its name or its kind. Call it before the command reads files.
+/// Throws as the guard does.
 void note_output(const NamedFile&);
 
 /// Lets the command read an output of its own, to go on where it was. Call it after all inputs were read.
 void resume_output(const std::string& file);
 
-/// Does the command write a file at all?
-bool has_outputs();
 /// Is the file an output of the command, by any name?
 bool is_output(const std::string& file);
 

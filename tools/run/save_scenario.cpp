@@ -17,10 +17,11 @@ bool file_has_scenario(const std::string& file, const std::string& text) {
   return old && without_default_version(*old) == without_default_version(text);
 }
 
-SavedScenario save_under_free_name(const std::string& stem, const std::string& text) {
+SavedScenario save_under_free_name(const std::string& stem, const std::string& text, const std::string& draft) {
   for (unsigned n = 1;; ++n) {
     const std::string file = stem + (n > 1 ? "-" + std::to_string(n) : "") + ".json";
     if (is_output(file)) continue;
+    if (file == draft) return {file, write_file(file, text), true};
     if (file_has_scenario(file, text)) return {file, std::nullopt, false};
     std::error_code none;
     if (std::filesystem::exists(std::filesystem::symlink_status(file, none))) continue;
@@ -33,17 +34,22 @@ SavedScenario save_under_free_name(const std::string& stem, const std::string& t
 
 }  // namespace
 
-SavedScenario save_failure(const std::string& folder, const std::string& name, const std::string& text) {
+SavedScenario save_failure(const std::string& folder, const std::string& name, const std::string& text,
+                           const std::string& draft) {
   constexpr std::size_t longest_name = 200;
   std::error_code ignored;  // the file then cannot be written
   std::filesystem::create_directories(folder, ignored);
-  return save_under_free_name(folder + "/" + std::string(cut_at_character(name, longest_name)), text);
+  const std::string stem = folder + "/" + std::string(cut_at_character(name, longest_name));
+  SavedScenario saved = save_under_free_name(stem, text, draft);
+  if (saved.problem) saved.file = draft;
+  if (!draft.empty() && saved.file != draft) std::filesystem::remove(draft, ignored);
+  return saved;
 }
 
 std::optional<std::string> write_scenario_file(const std::string& file, const std::string& text) {
   if (!place_of_output(file) || kind_of_file(file) != FileKind::SavedFailure) return write_file(file, text);
   if (file_has_scenario(file, text)) return {};
-  const SavedScenario saved = save_under_free_name(std::filesystem::path(file).replace_extension().string(), text);
+  const SavedScenario saved = save_under_free_name(std::filesystem::path(file).replace_extension().string(), text, "");
   return file + " is a saved failure, and stays as it is; " +
          saved.problem.value_or("the scenario is in " + saved.file);
 }

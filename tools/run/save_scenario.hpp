@@ -6,13 +6,15 @@
 namespace faultline::tools {
 
 struct SavedScenario {
-  std::string file;  ///< empty if there is a problem
+  std::string file;  ///< after a problem: the draft, or empty
   std::optional<std::string> problem;
   bool is_new = false;  ///< otherwise the file had this scenario already
 };
 
 /// Writes the scenario to FOLDER/NAME.json, or to NAME-2.json and so on if that has something else. Makes the folder.
-SavedScenario save_failure(const std::string& folder, const std::string& name, const std::string& text);
+/// `draft` is a new file of this function for the same failure, which the scenario replaces.
+SavedScenario save_failure(const std::string& folder, const std::string& name, const std::string& text,
+                           const std::string& draft = {});
 
 /// Writes the scenario to the file that the user has named. If that is another saved failure, the scenario gets a name
 /// beside it, as from save_failure(). Returns a sentence if the scenario is not in `file`.

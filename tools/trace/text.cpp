@@ -5,6 +5,7 @@
 #include <regex>
 
 #include "sim/core/json.hpp"
+#include "sim/core/safe_text.hpp"
 #include "sim/process/item.hpp"
 #include "tools/trace/live_names.hpp"
 
@@ -63,9 +64,7 @@ std::string labelled(const std::string& type, const std::string& body_json, std:
 
 std::string shortened(std::string text, std::size_t width) {
   if (text.size() <= width || width < 3) return text;
-  std::size_t end = width - 3;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;
-  return text.substr(0, end) + "...";
+  return std::string(cut_at_character(text, width - 3)) + "...";
 }
 
 std::string readable(const std::string& text) {
@@ -151,11 +150,23 @@ std::string printable(const std::string& text) {
   return out;
 }
 
+/// $'a\xe9', which a shell reads as the bytes that a terminal could not show.
+static std::string quoted_by_bytes(const std::string& word) {
+  constexpr std::string_view digits = "0123456789abcdef";
+  std::string text = "$'";
+  for (const unsigned char c : word) {
+    if (c >= ' ' && c <= '~' && c != '\'' && c != '\\') text += static_cast<char>(c);
+    else text += std::string("\\x") + digits[c >> 4] + digits[c & 15];
+  }
+  return text + "'";
+}
+
 std::string quoted(const std::string& word) {
   const auto plain = [](unsigned char c) {
     return std::isalnum(c) || std::string_view("_-./=:,+@%").find(static_cast<char>(c)) != std::string_view::npos;
   };
   if (!word.empty() && std::all_of(word.begin(), word.end(), plain)) return word;
+  if (terminal_text(word) != word) return quoted_by_bytes(word);
   std::string text = "'";
   for (char c : word) text += c == '\'' ? std::string("'\\''") : std::string(1, c);
   return text + "'";

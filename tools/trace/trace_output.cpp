@@ -30,6 +30,7 @@ bool TraceOutput::finish(const RunResult& result) {
 
 bool TraceOutput::give_up(const std::string& problem) {
   complain(problem, console_);
+  if (sink_ && place_of_output(target_)) complain("nothing was written to " + target_, console_);
   file_->discard();
   return false;
 }

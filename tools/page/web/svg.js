@@ -3,7 +3,10 @@
 const STYLES = ["fillStyle", "strokeStyle", "lineWidth", "lineCap", "lineJoin", "globalAlpha", "font", "textAlign"];
 
 const short = (x) => String(Math.round(x * 10) / 10);
-const escaped = (text) => text.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
+/** XML allows no control characters, no halves of a character, and neither U+FFFE nor U+FFFF. */
+const escaped = (text) => text.replace(/[\p{Cc}\p{Bidi_Control}]/gu, " ")
+    .replace(/[\p{Cs}\ufffe\uffff]/gu, "\ufffd")
+    .replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
 
 /** ` name="value"` for each attribute that differs from what SVG takes without it. */
 function attributes(values) {
