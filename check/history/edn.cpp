@@ -3,25 +3,38 @@
 #include <algorithm>
 #include <charconv>
 
+#include "sim/core/characters.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::edn {
 namespace {
 
 constexpr int max_depth = 64;
-constexpr std::size_t max_parts = 1'000'000;  // the last read of a set has an element for each operation
+constexpr std::size_t max_parts = 1'100'000;  // the last read of a set has an element for each operation
 
-bool blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == ','; }
+bool blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == ','; }
 bool ends_word(char c) {
   return blank(c) || static_cast<unsigned char>(c) < 0x20 || c == 0x7f ||
          std::string_view("()[]{}\";").find(c) != std::string_view::npos;
 }
 
-void add_utf8(std::string& out, unsigned code) {
-  if (code < 0x80) return void(out += static_cast<char>(code));
-  if (code < 0x800) out += static_cast<char>(0xc0 | code >> 6);
-  else out += static_cast<char>(0xe0 | code >> 12), out += static_cast<char>(0x80 | (code >> 6 & 0x3f));
-  out += static_cast<char>(0x80 | (code & 0x3f));
+/// The code of the escape \uXXXX with which the text begins.
+std::optional<char32_t> escaped_code(std::string_view text) {
+  if (text.size() < 6 || !text.starts_with("\\u")) return std::nullopt;
+  unsigned code = 0;
+  const auto [end, error] = std::from_chars(text.data() + 2, text.data() + 6, code, 16);
+  if (error != std::errc{} || end != text.data() + 6) return std::nullopt;
+  return code;
+}
+
+/// Makes {:a/b 1} of the map in #:a{:b 1}.
+void qualify_keys(Form& map, std::string_view space) {
+  for (std::size_t i = 0; i < map.items.size(); i += 2) {
+    Form& key = map.items[i];
+    if (key.kind != Kind::Keyword) continue;
+    if (key.text.starts_with("_/")) key.text.erase(0, 2);
+    else if (key.text.find('/') == std::string::npos) key.text.insert(0, std::string(space) + "/");
+  }
 }
 
 }  // namespace
@@ -51,19 +64,25 @@ void Reader::skip_blanks(int depth) {
   }
 }
 
-std::optional<Form> Reader::next() {
-  if (trouble_) return std::nullopt;
+bool Reader::enter_wrapper() {
+  if (!unwrap_ || wrapped_until_ || (text_[at_] != '[' && text_[at_] != '(')) return false;
+  const std::size_t begin = at_++;
   skip_blanks(0);
-  if (unwrap_ && !done() && (text_[at_] == '[' || text_[at_] == '(')) {
-    const std::size_t begin = at_++;
-    skip_blanks(0);
-    if (done() || std::string_view("{[(#])").find(text_[at_]) != std::string_view::npos)
-      wrapped_until_ = text_[begin] == '[' ? ']' : ')';
-    else at_ = begin;
+  if (trouble_) return false;
+  if (!done() && std::string_view("{[(#])").find(text_[at_]) == std::string_view::npos) {
+    at_ = begin;
+    return false;
   }
-  unwrap_ = false;
+  wrapped_until_ = text_[begin] == '[' ? ']' : ')';
+  return true;
+}
+
+std::optional<Form> Reader::next() {
+  for (skip_blanks(0); !trouble_ && !done(); skip_blanks(0)) {
+    if (wrapped_until_ && text_[at_] == wrapped_until_) ++at_, wrapped_until_ = 0;
+    else if (!enter_wrapper()) break;
+  }
   if (wrapped_until_ && done()) fail(at_, std::string("found the end, allowed is ") + wrapped_until_);
-  if (wrapped_until_ && !done() && text_[at_] == wrapped_until_) ++at_, wrapped_until_ = 0, skip_blanks(0);
   if (trouble_ || done()) return std::nullopt;
   parts_ = 0, begin_ = at_;
   Form form;
@@ -78,19 +97,25 @@ bool Reader::read(Form& form, int depth) {
   form.offset = at_;
   if (done()) return fail(at_, "found the end, allowed is a form");
   if (++parts_ > max_parts)
-    return fail(begin_, "found a form of more than 1,000,000 parts; is its closing bracket missing?");
+    return fail(begin_, "found a form of more than 1,100,000 parts; is its closing bracket missing?");
   switch (const char c = text_[at_]; c) {
     case '(':
     case '[':
       return form.kind = Kind::List, ++at_, read_items(form, c == '(' ? ')' : ']', depth);
     case '{':
       form.kind = Kind::Map, ++at_;
+      if (depth == 0) form.items.reserve(16);  // enough for most events
       if (!read_items(form, '}', depth)) return false;
       return form.items.size() % 2 == 0 || fail(form.offset, "found a map with a key that has no value");
     case '"':
       return read_text(form);
     case '#':
       return read_hash(form, depth);
+    case '^': {
+      Form metadata;
+      ++at_;
+      return read(metadata, depth + 1) && read(form, depth + 1);
+    }
     case ')':
     case ']':
     case '}':
@@ -100,8 +125,7 @@ bool Reader::read(Form& form, int depth) {
   }
   if (static_cast<unsigned char>(text_[at_]) < 0x20 || text_[at_] == 0x7f)
     return fail(at_, "found a control character, code " + std::to_string(static_cast<int>(text_[at_])));
-  read_word(form);
-  return true;
+  return read_atom(form);
 }
 
 bool Reader::read_items(Form& form, char closing, int depth) {
@@ -122,44 +146,91 @@ bool Reader::read_items(Form& form, char closing, int depth) {
 bool Reader::read_hash(Form& form, int depth) {
   const char kind = at_ + 1 < text_.size() ? text_[at_ + 1] : '\0';
   if (kind == '{') return form.kind = Kind::Set, at_ += 2, read_items(form, '}', depth);
-  if (kind == '"') {  // a pattern
-    ++at_;
-    if (!read_text(form)) return false;
-    return form.kind = Kind::Other, true;
-  }
+  if (kind == '"') return read_enclosed(form, '"');  // a regular expression
+  if (kind == '<') return read_enclosed(form, '>');  // a Java object, as Clojure printed it before 1.7
   Form tag;
+  tag.offset = at_;
   read_word(tag);
-  return read(form, depth + 1);
+  if (kind == '\'' || tag.text == "##NaN" || tag.text == "##Inf" || tag.text == "##-Inf") {
+    form = std::move(tag);
+    return true;
+  }
+  const bool is_letter = (kind >= 'a' && kind <= 'z') || (kind >= 'A' && kind <= 'Z');
+  if (!is_letter && kind != ':' && kind != '=')
+    return fail(tag.offset, "found " + json_text::shorten(tag.text, 40) +
+                                "; allowed are a set #{1 2}, a tag such as #inst, ##NaN, ##Inf and ##-Inf");
+  if (!read(form, depth + 1)) return false;
+  // The members of an event count under any namespace.
+  if (kind == ':' && form.kind == Kind::Map && (depth > 0 || !unwrap_))
+    qualify_keys(form, std::string_view(tag.text).substr(2));
+  return true;
+}
+
+bool Reader::read_enclosed(Form& form, char closing) {
+  const std::size_t begin = at_;
+  std::size_t open = 1;
+  for (at_ += 2; !done() && open > 0; ++at_) {
+    if (closing == '"' && text_[at_] == '\\') ++at_;
+    else if (closing == '>' && text_.substr(at_, 2) == "#<") ++open;
+    else if (text_[at_] == closing) --open;
+  }
+  at_ = std::min(at_, text_.size());
+  if (open > 0) return fail(begin, "found " + std::string(text_.substr(begin, 2)) + " without its " + closing);
+  form.kind = Kind::Other;
+  form.text = text_.substr(begin, at_ - begin);
+  return true;
 }
 
 bool Reader::read_text(Form& form) {
   form.kind = Kind::Text;
   const std::size_t begin = at_++;
-  for (; !done() && text_[at_] != '"'; ++at_) {
-    if (text_[at_] != '\\') {
-      form.text += text_[at_];
-      continue;
-    }
-    if (++at_ >= text_.size()) break;
-    const char c = text_[at_];
-    const auto plain = std::string_view("tnrbf\"\\/").find(c);
-    if (plain != std::string_view::npos) {
-      form.text += "\t\n\r\b\f\"\\/"[plain];
-      continue;
-    }
-    unsigned code = 0;
-    const auto hex = text_.substr(at_ + 1, c == 'u' ? 4 : 0);
-    const auto [end, error] = std::from_chars(hex.data(), hex.data() + hex.size(), code, 16);
-    if (hex.size() != 4 || error != std::errc{} || end != hex.data() + 4 || (code >= 0xd800 && code < 0xe000))
-      return fail(at_ - 1,
-                  "found a \\ that starts no escape; allowed are \\t \\n \\r \\b \\f \\\" \\\\ \\/ and \\u "
-                  "with four digits");
-    add_utf8(form.text, code);
-    at_ += 4;
+  for (;;) {
+    const std::size_t plain = at_;
+    while (!done() && text_[at_] != '"' && text_[at_] != '\\') ++at_;
+    form.text += text_.substr(plain, at_ - plain);
+    if (done()) return fail(begin, "found a text that does not end");
+    if (text_[at_] == '"') break;
+    if (!read_escape(form.text)) return false;
   }
-  if (done()) return fail(begin, "found a text that does not end");
   ++at_;
   return true;
+}
+
+bool Reader::read_escape(std::string& text) {
+  const std::string_view rest = text_.substr(at_);
+  if (const auto plain = rest.size() > 1 ? std::string_view("tnrbf\"\\/").find(rest[1]) : rest.npos;
+      plain != rest.npos) {
+    text += "\t\n\r\b\f\"\\/"[plain];
+    at_ += 2;
+    return true;
+  }
+  const auto code = escaped_code(rest);
+  if (!code)
+    return fail(at_,
+                "found a \\ that starts no escape; allowed are \\t \\n \\r \\b \\f \\\" \\\\ \\/ and \\u "
+                "with four digits");
+  // Java lets a surrogate stand alone, so that is no mistake.
+  const char32_t low = escaped_code(rest.substr(6)).value_or(0);
+  const bool is_pair = *code >= 0xd800 && *code < 0xdc00 && low >= 0xdc00 && low < 0xe000;
+  append_character(text, is_pair ? 0x10000 + ((*code - 0xd800) << 10) + (low - 0xdc00) : *code);
+  at_ += is_pair ? 12 : 6;
+  return true;
+}
+
+bool Reader::read_atom(Form& form) {
+  const std::size_t begin = at_;
+  read_word(form);
+  const std::string_view word = text_.substr(begin, at_ - begin);
+  if (word[0] == '\\') {
+    if (const auto code = word.size() == 6 ? escaped_code(word) : std::nullopt) {
+      form.text.resize(1);
+      append_character(form.text, *code);
+    }
+    return true;
+  }
+  if (std::ranges::all_of(word, [](unsigned char c) { return c < 0x80; })) return true;
+  const auto odd = find_lookalike(word);
+  return !odd || fail(begin + odd->offset, "found " + odd->name + "; " + odd->remedy);
 }
 
 void Reader::read_word(Form& form) {
@@ -170,7 +241,8 @@ void Reader::read_word(Form& form) {
   if (word == "nil") return;
   if (word == "true" || word == "false") return form.kind = Kind::Boolean, void(form.number = word == "true");
   if (word.size() > 1 && word[0] == ':') return form.kind = Kind::Keyword, void(form.text = word.substr(1));
-  const std::string_view digits = word.substr(word.size() > 1 && word[0] == '+' ? 1 : 0);
+  std::string_view digits = word.substr(word.size() > 1 && word[0] == '+' && word[1] != '-' ? 1 : 0);
+  if (digits.ends_with('N')) digits.remove_suffix(1);
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), form.number);
   const bool whole = error == std::errc{} && end == digits.data() + digits.size();
   form.kind = whole ? Kind::Number : Kind::Other;

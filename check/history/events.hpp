@@ -14,6 +14,7 @@ namespace faultline::history {
 struct Complaint {
   std::size_t offset = 0;
   std::string message;
+  std::size_t line = 1, column = 1;
 };
 
 /// One event of a client. What the text does not tell is empty.
@@ -24,16 +25,19 @@ struct Event {
   std::optional<Value> key;
   Value value;
   Time at = Moment::untimed;
-  std::optional<Complaint> unreadable{};  ///< of its value: a map, for example
+  std::optional<Complaint> unreadable{};  ///< of its value: a map with a repeated key, for example
+  std::size_t line = 1, column = 1;
+  bool is_final = false;     ///< it has :final? true
+  Fail fail = Fail::Absent;  ///< what it means if its type is fail, and if the user does not say
 };
 
 struct Events {
   std::vector<Event> clients;  ///< in the order of the text
-  std::uint64_t others = 0;    ///< how many events were of processes with names, but for :nemesis
+  std::uint64_t others = 0;    ///< how many events were skipped, but for those of :nemesis
   std::vector<Complaint> complaints;
 };
 
-/// Where the first event of a Jepsen log begins, behind "jepsen.util - " or "jepsen.util: "; npos if there is none.
+/// Where the first event of a Jepsen log begins, behind a marker such as "jepsen.util - "; npos if there is none.
 std::size_t behind_log_marker(std::string_view text);
 
 /// Reads all events of a text. Gives up after 20 complaints.

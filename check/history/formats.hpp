@@ -1,6 +1,8 @@
-// formats.hpp: histories as text. docs/histories.md explains them with examples.
+// formats.hpp: histories as text. docs/history-formats.md explains them with examples. read_history.hpp reads a
+// stream, and tells what it has skipped.
 //
-// etcd-log: lines of the log of a Jepsen test. Blanks and tabs part the fields; other lines are skipped:
+// etcd-log: lines of the log of a Jepsen test, or of its history.txt. Blanks and tabs part the fields; other lines are
+// skipped:
 //     INFO  jepsen.util - 3	:invoke	:cas	[1 2]
 // edn: Jepsen's maps, one after the other or in one list, with :process, :type, :f, :value, :key and :time (ns):
 //     {:process 3, :type :ok, :f :get, :key "k", :value "v"}
@@ -8,8 +10,8 @@
 //     {"process": 3, "type": "ok", "f": "get", "key": "k", "value": "v", "time": 1500000}
 //
 // An event is of type invoke (value: the argument), ok (value: the result; of a write its argument), fail or info
-// (nobody knows whether it took effect). A fail with the value timed-out is an info. Processes with names, such as
-// :nemesis, are not clients and are skipped. A history may leave out f where all operations are transactions, and
+// (nobody knows whether it took effect). A fail with the value timed-out is an info. The process :nemesis is not a
+// client and is skipped. A history may leave out f where all operations are transactions, and
 // process where it is clear which invocation an answer belongs to. Values [key value] of jepsen.independent are taken
 // apart if all invocations have that form.
 #pragma once

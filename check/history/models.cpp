@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/history/etcd_model.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/problem.hpp"
 
@@ -205,7 +206,8 @@ std::vector<const Model*>& known() {
                                           &model_of<MultiRegister>(), &model_of<KeyValue>(),
                                           &model_of<Counter>(),       &model_of<Set>(),
                                           &model_of<Queue>(),         &model_of<Mutex>(),
-                                          &model_of<ListAppend>(),    &model_of<ReadWriteRegisters>()};
+                                          &model_of<ListAppend>(),    &model_of<ReadWriteRegisters>(),
+                                          &model_of<EtcdStore>()};
   return all;
 }
 

@@ -1,14 +1,17 @@
+#include "check/history/read_history.hpp"
+
 #include <algorithm>
 #include <map>
 #include <set>
+#include <sstream>
 
-#include "check/history/events.hpp"
+#include "check/history/event_source.hpp"
+#include "sim/core/text_file.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {
 namespace {
 
-constexpr std::size_t max_operations = 1'000'000, max_problems = 20;
 constexpr std::string_view event_types[] = {"invoke", "ok", "fail", "info"};
 
 // ---- steps of transactions: ["r" key value], ["w" key value], ["append" key value]
@@ -76,16 +79,6 @@ Form form_of(const Event& event, const Function& f) {
   }
   return Form::Plain;
 }
-bool are_keyed(const std::vector<Event>& events, const Model& model) {
-  bool any = false;
-  for (const Event& event : events) {
-    const Function* f = event.type == "invoke" ? model.find(event.function) : nullptr;
-    const Form form = f ? form_of(event, *f) : Form::Either;
-    if (form == Form::Plain) return false;
-    any = any || form == Form::Keyed;
-  }
-  return any;
-}
 void take_apart(Event& event) {
   auto* pair = std::get_if<Value::List>(&event.value.is);
   if (!pair || pair->size() != 2) return;  // :timed-out, for example
@@ -97,48 +90,43 @@ void take_apart(Event& event) {
 /// Makes a history of events, or collects what is wrong with them.
 class Assembly {
  public:
-  Assembly(std::string_view text, const Model& model, Fail fail, std::vector<Complaint> complaints)
-      : text_(text),
+  Assembly(EventSource& source, Findings& findings, const Model& model, std::optional<Fail> fail)
+      : source_(source),
+        findings_(findings),
         model_(model),
         fail_(fail),
-        is_whole_(complaints.empty()),
-        complaints_(std::move(complaints)) {
+        is_whole_(findings.complaints.empty()) {
     for (const Function& f : model.functions)
       if (takes_steps(f.takes)) transaction_ = &f;
   }
 
-  void add_all(Events events) {
-    for (Event& event : events.clients) name_transaction(event);
-    const bool keyed = are_keyed(events.clients, model_);
-    if (transaction_) invoke_answers(events.clients);
-    are_named_ = std::ranges::any_of(events.clients, [](const Event& e) { return e.client.has_value(); });
-    for (Event& event : events.clients) {
-      if (complaints_.size() >= max_problems) return;
+  History assemble() && {
+    const auto entries = source_.entries();
+    const auto invocations = std::ranges::count(entries, EventRole::Invocation, &StoredEvent::role);
+    history_.operations.reserve(static_cast<std::size_t>(invocations));
+    const bool keyed = are_keyed();
+    const bool has_only_answers = transaction_ && invocations == 0 && any_is_ok();
+    are_named_ = has_only_answers || std::ranges::any_of(entries, [](auto& e) { return e.client != no_client; });
+    // Some histories of transactions tell only their answers. Then all are taken to have overlapped.
+    for (std::size_t i = 0; has_only_answers && i < entries.size() && !findings_.is_full(); ++i) {
+      Event event = named(source_.at(i));
+      event.client = i;
+      event.type = "invoke";
+      add(event);
+    }
+    for (std::size_t i = 0; i < entries.size() && !findings_.is_full(); ++i) {
+      Event event = named(source_.take(i));
+      if (has_only_answers) event.client = i;
       if (keyed) take_apart(event);
       add(event);
     }
-    if (events.clients.empty() && events.others > 0 && complaints_.empty())
-      complaints_.push_back({0, "found " + std::to_string(events.others) +
-                                    " events of processes with names, none of a client; a client's process is "
-                                    "a whole number from 0"});
-  }
-  std::variant<History, std::vector<Problem>> finish(const std::string& file) {
-    if (complaints_.empty()) return std::move(history_);
-    std::ranges::stable_sort(complaints_, {}, &Complaint::offset);
-    if (complaints_.size() > max_problems) complaints_.resize(max_problems);
-    std::vector<Problem> problems;
-    for (Complaint& c : complaints_) {
-      const std::size_t line = line_at(std::min(c.offset, text_.size()));
-      const auto column = json_text::place(text_.substr(line_begin_), offset_ - line_begin_).column;
-      problems.push_back({file, line, column, "", std::move(c.message)});
-    }
-    return problems;
+    return std::move(history_);
   }
 
  private:
   void complain(const Event& event, std::string message) {
     refused_.insert(client_of(event));
-    complaints_.push_back({event.offset, std::move(message)});
+    findings_.complain({event.offset, event.line, event.column}, std::move(message));
   }
   /// Complains that an event does not follow from those before it. It says nothing if one of them was refused, because
   /// that one may be the reason.
@@ -148,30 +136,37 @@ class Assembly {
   static std::uint64_t client_of(const Event& event) { return event.client.value_or(nobody); }
 
   /// Elle's histories need no :f. Others call a transaction that only reads :read.
-  void name_transaction(Event& event) const {
-    if (!transaction_ || !are_steps(event.value)) return;
+  Event named(Event event) const {
+    if (!transaction_ || !are_steps(event.value)) return event;
     if (event.function.empty() || !event.value.as<Value::List>()->empty()) event.function = transaction_->name;
+    return event;
   }
-
-  /// Some histories of transactions tell only their answers. Then all are taken to have overlapped.
-  void invoke_answers(std::vector<Event>& events) const {
-    const auto of_type = [](std::string_view type) { return [=](const Event& e) { return e.type == type; }; };
-    if (std::ranges::any_of(events, of_type("invoke")) || std::ranges::none_of(events, of_type("ok"))) return;
-    std::vector<Event> all;
-    for (std::uint64_t i = 0; i < events.size(); ++i) {
-      events[i].client = i;
-      all.push_back(events[i]), all.back().type = "invoke";
+  bool are_keyed() const {
+    bool any = false;
+    for (std::size_t i = 0; i < source_.entries().size(); ++i) {
+      if (source_.entries()[i].role != EventRole::Invocation) continue;
+      const Event event = named(source_.at(i));
+      const Function* f = model_.find(event.function);
+      const Form form = f ? form_of(event, *f) : Form::Either;
+      if (form == Form::Plain) return false;
+      any = any || form == Form::Keyed;
     }
-    all.insert(all.end(), events.begin(), events.end());
-    events = std::move(all);
+    return any && !source_.are_timed_operations();
   }
+  bool any_is_ok() const {
+    for (std::size_t i = 0; i < source_.entries().size(); ++i)
+      if (source_.at(i).type == "ok") return true;
+    return false;
+  }
+  /// Such an event comes from the fault injector, such as Jepsen's nemesis.
+  void skip_info() { findings_.skip("an info without process answers no operation"); }
 
   void add(Event& event) {
     if (std::ranges::find(event_types, event.type) == std::end(event_types))
       return complain(event, "found the type \"" + json_text::shorten(event.type, 40) +
                                  "\"; allowed are invoke, ok, fail and info");
     if (are_named_ && !event.client) {
-      if (event.type == "info") return;  // an event of the fault injector, such as Jepsen's nemesis
+      if (event.type == "info") return skip_info();
       return complain(event, "found an event without process; others in this file have one");
     }
     if (event.type == "invoke") return invoke(event);
@@ -181,16 +176,16 @@ class Assembly {
     const std::string& asked = history_.operations[operation].function;
     if (!event.function.empty() && event.function != asked)
       return complain_of_order(event, "found " + event.type + " of " + json_text::shorten(event.function, 40) +
-                                          "; process " + std::to_string(open->first) + " had invoked " + asked +
+                                          "; process " + source_.name_of(open->first) + " had invoked " + asked +
                                           " in line " + std::to_string(line_of(operation)));
     open_.erase(open);
     answer(operation, event);
   }
   void complain_of_answer(const Event& event) {
     if (event.client)
-      return complain_of_order(event, "found " + event.type + " of process " + std::to_string(*event.client) +
+      return complain_of_order(event, "found " + event.type + " of process " + source_.name_of(*event.client) +
                                           ", which has invoked nothing that is still open");
-    if (event.type == "info") return;
+    if (event.type == "info") return skip_info();
     complain_of_order(event, "found " + event.type + " without process, which " +
                                  (open_.empty() ? "answers nothing that is still open"
                                                 : "may answer several operations; add the process to all events"));
@@ -216,21 +211,17 @@ class Assembly {
     if (f && f->takes == Takes::Nothing) event.value = {};  // some histories put a read's result into its invocation
     if (f && takes_steps(f->takes) && are_steps(event.value)) tidy_steps(event.value, true);
     if (auto wrong = model_.unfit(event.function, event.value)) return complain(event, *std::move(wrong));
-    if (history_.operations.size() == max_operations)
-      return complain(event, "found more than 1,000,000 operations, which is the limit");
     const std::uint64_t client = event.client ? *event.client : free_client();
     const auto [at, fresh] = open_.try_emplace(client, history_.operations.size());
     if (!fresh)
-      return complain_of_order(event, "found invoke of process " + std::to_string(client) +
+      return complain_of_order(event, "found invoke of process " + source_.name_of(client) +
                                           ", whose operation of line " + std::to_string(line_of(at->second)) +
                                           " is still open; a process has one at a time");
     history_.invoke(client, std::move(event.function), std::move(event.value), event.key.value_or(Value()),
                     moment_of(event));
+    history_.operations.back().is_final = event.is_final;
   }
-  void complain_of_value(Event& event) {
-    event.offset = event.unreadable->offset;
-    complain(event, std::move(event.unreadable->message));
-  }
+  void complain_of_value(Event& event) { complain(event, std::move(event.unreadable->message)); }
   std::uint64_t free_client() const {
     std::uint64_t client = 0;
     for (const auto& [taken, _] : open_)
@@ -239,9 +230,10 @@ class Assembly {
   }
   void answer(std::size_t operation, Event& event) {
     const Function& f = *model_.find(history_.operations[operation].function);
+    if (event.is_final) history_.operations[operation].is_final = true;
     if (event.type == "info" || (event.type == "fail" && event.value == Value("timed-out"))) return;
     if (event.type == "fail") {
-      if (f.returns == Returns::Success && fail_ == Fail::Refused)
+      if (f.returns == Returns::Success && fail_.value_or(event.fail) == Fail::Refused)
         return history_.returns(operation, false, moment_of(event));
       return history_.fails(operation, moment_of(event));
     }
@@ -258,27 +250,20 @@ class Assembly {
     history_.returns(operation, std::move(event.value), moment_of(event));
   }
 
-  Moment moment_of(const Event& event) { return {.at = event.at, .line = line_at(event.offset)}; }
+  static Moment moment_of(const Event& event) { return {.at = event.at, .line = event.line}; }
   std::uint64_t line_of(std::size_t operation) const { return history_.operations[operation].invoked.line; }
-  std::size_t line_at(std::size_t offset) {
-    if (offset < offset_) offset_ = line_begin_ = 0, line_ = 1;
-    for (; offset_ < offset; ++offset_)
-      if (text_[offset_] == '\n') ++line_, line_begin_ = offset_ + 1;
-    return line_;
-  }
 
   static constexpr std::uint64_t nobody = ~std::uint64_t{0};
-  std::string_view text_;
+  EventSource& source_;
+  Findings& findings_;
   const Model& model_;
-  Fail fail_;
+  std::optional<Fail> fail_;
   const Function* transaction_ = nullptr;  // the function that takes steps, if the model has one
   bool are_named_ = false;                 // the events have a process field
   History history_;
   std::map<std::uint64_t, std::size_t> open_;  // by client
   bool is_whole_;                              // no event of the text was unreadable
   std::set<std::uint64_t> refused_{};          // clients with an event that was refused
-  std::vector<Complaint> complaints_;
-  std::size_t offset_ = 0, line_ = 1, line_begin_ = 0;  // where line_at looked last
 };
 
 template <class E, std::size_t N> std::optional<E> named(const std::string_view (&names)[N], std::string_view name) {
@@ -286,37 +271,53 @@ template <class E, std::size_t N> std::optional<E> named(const std::string_view 
   return at == std::end(names) ? std::nullopt : std::optional(static_cast<E>(at - std::begin(names)));
 }
 
+std::vector<Problem> problems_of(std::vector<Complaint> complaints, const std::string& file) {
+  std::ranges::stable_sort(complaints, {}, &Complaint::offset);
+  complaints.resize(std::min(complaints.size(), max_complaints));
+  std::vector<Problem> problems;
+  problems.reserve(complaints.size());
+  for (Complaint& c : complaints) problems.push_back({file, c.line, c.column, "", std::move(c.message)});
+  return problems;
+}
+
 }  // namespace
 
 std::optional<Format> format_named(std::string_view name) { return named<Format>(format_names, name); }
 std::optional<Fail> fail_named(std::string_view name) { return named<Fail>(fail_names, name); }
+std::optional<EventOrder> event_order_named(std::string_view name) {
+  return named<EventOrder>(event_order_names, name);
+}
 Fail usual_fail(Format format) { return format == Format::EtcdLog ? Fail::Refused : Fail::Absent; }
 
-std::optional<Format> guess_format(std::string_view text, std::string_view file) {
-  const auto beginning = text.substr(0, 1 << 16);
-  if (behind_log_marker(beginning) != beginning.npos) return Format::EtcdLog;
-  for (std::size_t at = beginning.find('{'); at != beginning.npos;) {
-    at = beginning.find_first_not_of(" \t\r\n,", at + 1);
-    if (at == beginning.npos) break;
-    if (beginning[at] == ':') return Format::Edn;
-    if (beginning[at] == '"') return Format::Jsonl;
-    break;
-  }
-  const auto ends = [&](std::string_view ending) { return file.ends_with(ending); };
-  if (ends(".edn")) return Format::Edn;
-  if (ends(".jsonl") || ends(".ndjson") || ends(".json")) return Format::Jsonl;
-  if (ends(".log")) return Format::EtcdLog;
-  if (const auto at = beginning.find_first_not_of(" \t\r\n[("); at != beginning.npos && at > 0)
-    if (beginning.substr(at).find(" :invoke ") != beginning.npos) return Format::Edn;  // [0 :invoke :read nil]
-  return std::nullopt;
+std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, const std::string& file,
+                                                         const Model& model, const ReadingOptions& options) {
+  TextStream text(bytes, StrayBytes::Keep);  // because the other lines of a log may have any bytes
+  TextWindow window(text);
+  window.grow();
+  const auto format = options.format ? options.format : guess_format(window.rest(), file);
+  Findings findings;
+  EventSource source(&model, findings);
+  if (format) source.read(window, *format);
+  if (auto wrong = text.problem())
+    return std::vector<Problem>{{file, wrong->line, wrong->column, "", std::move(wrong->message)}};
+  if (!format)
+    return std::vector<Problem>{{file, 0, 0, "",
+                                 "looks like no history: found neither lines of a Jepsen log nor "
+                                 "maps of EDN nor objects of JSON; --format tells which it is"}};
+  Reading reading;
+  reading.has_guessed_ties = source.arrange(options.order);
+  reading.history = Assembly(source, findings, model, options.fail).assemble();
+  if (!findings.complaints.empty()) return problems_of(std::move(findings.complaints), file);
+  reading.remarks = std::move(findings.remarks);
+  return reading;
 }
 
 std::variant<History, std::vector<Problem>> read_history(std::string_view text, const std::string& file, Format format,
                                                          const Model& model, std::optional<Fail> fail) {
-  Events events = read_events(text, format);
-  Assembly assembly(text, model, fail.value_or(usual_fail(format)), std::move(events.complaints));
-  assembly.add_all(std::move(events));
-  return assembly.finish(file);
+  std::istringstream bytes{std::string(text)};
+  auto read = read_history(bytes, file, model, {.format = format, .fail = fail});
+  if (auto* reading = std::get_if<Reading>(&read)) return std::move(reading->history);
+  return std::get<1>(std::move(read));
 }
 
 }  // namespace faultline::history

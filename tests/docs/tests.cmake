@@ -13,8 +13,8 @@ endfunction()
 
 page_test(readme quick README.md)
 page_test(verdicts quick docs/verdicts.md)
-page_test(tutorial "quick;one_build" docs/tutorial.md docs/gossip.md docs/histories.md docs/byzantine.md docs/layers.md
-  docs/crdt.md)
+page_test(tutorial "quick;one_build" docs/tutorial.md docs/gossip.md docs/histories.md docs/history-formats.md
+  docs/byzantine.md docs/layers.md docs/crdt.md)
 page_test(questions "quick;one_build" docs/questions.md docs/elections.md docs/randomized.md)
 page_test(stores "quick;one_build" docs/availability.md docs/coding.md)
 page_test(clients "quick;one_build" docs/clients.md docs/detectors.md)

@@ -16,6 +16,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/history_report.hpp"
 #include "tools/report/json_version.hpp"
+#include "tools/run/history_file.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -38,6 +39,7 @@ struct HistoryArguments {
   std::vector<std::string> files;
   std::string model, format, svg;              ///< no format: guessed for each file
   std::string fail;                            ///< "absent" or "refused"; empty: depends on the format
+  std::string order;                           ///< "lines" or "times"; empty: times if they go back
   std::string level;                           ///< isolation level of transactions; empty: strict-serializable
   std::optional<std::string> initial;          ///< the value that the object holds at first, in EDN
   std::optional<std::uint64_t> steps;          ///< search limit for each file; nothing: the default of SearchLimits
@@ -50,8 +52,7 @@ struct HistoryArguments {
 /// The options that apply to every file.
 struct Wish {
   std::optional<Model> model;
-  std::optional<Format> format;
-  std::optional<Fail> fail;
+  ReadingOptions reading;
   std::optional<Value> initial;
   Isolation level;
   BankRules bank;
@@ -63,19 +64,15 @@ template <class T> std::optional<T> edn_option(const std::optional<std::string>&
   return value && value->as<T>() ? std::optional(*value->as<T>()) : std::nullopt;
 }
 
-std::variant<History, std::vector<Problem>> read(const std::string& file, const Wish& wish) {
-  auto text = read_file(file);
-  if (auto* problem = std::get_if<Problem>(&text)) return std::vector<Problem>{std::move(*problem)};
-  const std::string& bytes = std::get<std::string>(text);
-  const std::string name = file == "-" ? "<stdin>" : file;
-  const auto format = wish.format ? wish.format : guess_format(bytes, file);
-  if (!format)
-    return std::vector<Problem>{{name, 0, 0, "",
-                                 "looks like no history: found neither lines of \"jepsen.util - \" nor "
-                                 "maps of EDN nor objects of JSON; --format tells which it is"}};
-  auto history = read_history(bytes, name, *format, *wish.model, wish.fail);
-  if (auto* h = std::get_if<History>(&history)) h->initial = wish.initial;
-  return history;
+/// Calls `judge` with the history. A violation counts only if it holds however the reader had ordered equal times.
+template <class Judge> auto despite_ties(const Reading& reading, Judge judge) {
+  auto result = judge(reading.history);
+  if (result.verdict != Verdict::Violated || !reading.has_guessed_ties) return result;
+  if (judge(with_open_ties(reading.history)).verdict == Verdict::Violated) return result;
+  decltype(result) open;
+  open.judged = result.judged;
+  open.why = "the verdict depends on the order of events with equal times; record finer times";
+  return open;
 }
 
 /// Calls `judge` with the limits that the options set.
@@ -131,13 +128,15 @@ std::optional<std::string> unfit(const HistoryArguments& arguments, const Wish& 
     return "there is no model \"" + arguments.model + "\"" + did_you_mean(arguments.model, names_of_file_models()) +
            " (models: " + enumerate(names_of_file_models()) + ")";
   const std::vector<std::string> formats(std::begin(format_names), std::end(format_names));
-  if (!arguments.format.empty() && !wish.format)
+  if (!arguments.format.empty() && !wish.reading.format)
     return "there is no format \"" + arguments.format + "\"" + did_you_mean(arguments.format, formats) +
            " (formats: " + enumerate(formats) + ")";
   const std::vector<std::string> meanings(std::begin(fail_names), std::end(fail_names));
-  if (!arguments.fail.empty() && !wish.fail)
+  if (!arguments.fail.empty() && !wish.reading.fail)
     return "--fail takes " + enumerate(meanings, "or") + ", found \"" + arguments.fail + "\"" +
            did_you_mean(arguments.fail, meanings);
+  if (!arguments.order.empty() && !wish.reading.order)
+    return "--order takes lines or times, found \"" + arguments.order + "\"";
   if (!arguments.svg.empty() && arguments.files.size() > 1) return "--svg draws one history; give one FILE";
   const bool transactional = is_transactional(*wish.model);
   if (!arguments.svg.empty() && transactional) return "--svg draws no transactions";
@@ -161,25 +160,39 @@ std::optional<std::string> unfit(const HistoryArguments& arguments, const Wish& 
 }
 
 /// Judges one history and prints the verdict. Returns nothing if the picture cannot be written.
-std::optional<Verdict> check_one(const std::string& file, const History& history, const Wish& wish,
+std::optional<Verdict> check_one(const std::string& file, const Reading& reading, const Wish& wish,
                                  const HistoryArguments& arguments, ordered_json& all, Console& console) {
-  if (const auto w = judge_workload(history, *wish.model, wish.bank)) {
+  const History& history = reading.history;
+  const auto add = [&](ordered_json json) {
+    json.update(history_json(reading.remarks));
+    all.push_back(std::move(json));
+  };
+  const auto tell = [&](const std::string& text, Verdict verdict) {
+    print(file, text + (text.ends_with('\n') ? "" : "\n") + history_text(reading.remarks), verdict, console);
+  };
+  if (const auto first = judge_workload(history, *wish.model, wish.bank)) {
     require(arguments.svg.empty(),
-            "--svg draws an order of operations; the workload " + std::string(w->workload) + " has none");
-    if (arguments.json) all.push_back(history_json(file, history, *w));
-    else print(file, history_text(*w), w->verdict, console);
-    return w->verdict;
+            "--svg draws an order of operations; the workload " + std::string(first->workload) + " has none");
+    WorkloadVerdict w = despite_ties(reading, [&](const History& h) {
+      return &h == &history ? *first : *judge_workload(h, *wish.model, wish.bank);
+    });
+    w.workload = first->workload;
+    if (arguments.json) add(history_json(file, history, w));
+    else tell(history_text(w), w.verdict);
+    return w.verdict;
   }
   if (is_transactional(*wish.model)) {
-    const Isolated i = within_limits(
-        arguments, [&](const SearchLimits& limits) { return isolated(history, *wish.model, wish.level, limits); });
-    if (arguments.json) all.push_back(history_json(file, i));
-    else print(file, history_text(i, wish.level), i.verdict, console);
+    const Isolated i = despite_ties(reading, [&](const History& h) {
+      return within_limits(arguments,
+                           [&](const SearchLimits& limits) { return isolated(h, *wish.model, wish.level, limits); });
+    });
+    if (arguments.json) add(history_json(file, i));
+    else tell(history_text(i, wish.level), i.verdict);
     return i.verdict;
   }
-  const Linearizability l = judge(history, *wish.model, arguments);
-  if (arguments.json) all.push_back(history_json(file, history, l));
-  else print(file, history_text(history, *wish.model, l), l.verdict, console);
+  const Linearizability l = despite_ties(reading, [&](const History& h) { return judge(h, *wish.model, arguments); });
+  if (arguments.json) add(history_json(file, history, l));
+  else tell(history_text(history, *wish.model, l), l.verdict);
   if (!arguments.svg.empty())
     if (auto problem = write_file(arguments.svg, to_svg(history, *wish.model, l))) {
       complain(*problem, console);
@@ -216,7 +229,13 @@ class HistoryCheck final : public Command {
                    "The object that the clients used, or their workload: " + enumerate(names_of_file_models(), "or"));
     options.option("--format",
                    Argument::word("FORMAT", [] { return Argument::Words(begin(format_names), end(format_names)); }),
-                   arguments_.format, "etcd-log, edn or jsonl; default: what the file looks like");
+                   arguments_.format,
+                   "etcd-log (any log of Jepsen, or its history.txt), edn or jsonl; default: what the file looks like");
+    options.option(
+        "--order",
+        Argument::word("ORDER", [] { return Argument::Words(begin(event_order_names), end(event_order_names)); }),
+        arguments_.order,
+        "What says which event came first: lines or times; default: the lines, unless a time goes back");
     options.option("--initial", Argument::text("VALUE"), arguments_.initial,
                    "What the object, or each key, holds at first: 0, nil, [1 2], '\"text\"'; default: depends on the "
                    "model");
@@ -224,7 +243,7 @@ class HistoryCheck final : public Command {
                    Argument::word("MEANING", [] { return Argument::Words(begin(fail_names), end(fail_names)); }),
                    arguments_.fail,
                    "What a failed cas means: absent (it did not take place) or refused (the object had another value); "
-                   "default: refused in an etcd-log, else absent");
+                   "default: refused in a line of a log that names no error, else absent");
     options.option("--level", Argument::word("LEVEL", level_names), arguments_.level,
                    "The isolation level that the transactions of " + enumerate(transactional_names(), "or") +
                        " were promised: " + enumerate(level_names(), "or") + "; default: strict-serializable");
@@ -252,14 +271,14 @@ class HistoryCheck final : public Command {
 };
 
 int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& console) {
-  const Wish wish{.model = file_model(arguments.model),
-                  .format = format_named(arguments.format),
-                  .fail = fail_named(arguments.fail),
-                  .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
-                  .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
-                  .bank = {.total = edn_option<std::int64_t>(arguments.total),
-                           .accounts = edn_option<Value::List>(arguments.accounts),
-                           .allows_negative = arguments.allows_negative}};
+  const Wish wish{
+      .model = file_model(arguments.model),
+      .reading = {format_named(arguments.format), fail_named(arguments.fail), event_order_named(arguments.order)},
+      .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
+      .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
+      .bank = {.total = edn_option<std::int64_t>(arguments.total),
+               .accounts = edn_option<Value::List>(arguments.accounts),
+               .allows_negative = arguments.allows_negative}};
   if (const auto wrong = unfit(arguments, wish)) {
     complain(*wrong, console);
     return bad_input;
@@ -268,14 +287,16 @@ int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& co
   ordered_json all = ordered_json::array();
   bool refused = false, violated = false, open = false;
   for (const std::string& file : arguments.files) {
-    const auto read_one = read(file, wish);
+    auto read_one = read_history_file(file, *wish.model, wish.reading);
     if (const auto* problems = std::get_if<1>(&read_one)) {
       refused = true;
       if (arguments.json) all.push_back(problems_json(file, *problems));
       else print_problems(*problems, console);
       continue;
     }
-    const auto verdict = check_one(file, std::get<History>(read_one), wish, arguments, all, console);
+    auto& reading = std::get<Reading>(read_one);
+    reading.history.initial = wish.initial;
+    const auto verdict = check_one(file, reading, wish, arguments, all, console);
     if (!verdict) return bad_input;
     violated = violated || verdict == Verdict::Violated;
     open = open || verdict == Verdict::Inconclusive;

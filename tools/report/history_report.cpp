@@ -146,4 +146,24 @@ ordered_json history_json(const std::string& file, const history::History& h, co
   return json;
 }
 
+std::string history_text(const history::Remarks& remarks) {
+  std::string text;
+  for (const auto& [why, count] : remarks.skipped) text += "skipped " + counted(count, "event") + ": " + why + "\n";
+  if (remarks.skipped_lines > 0)
+    text += "skipped " + counted(remarks.skipped_lines, "line") + " of the log: not an event\n";
+  for (const std::string& note : remarks.notes) text += "note: " + note + "\n";
+  return text;
+}
+
+ordered_json history_json(const history::Remarks& remarks) {
+  std::uint64_t events = 0;
+  ordered_json reasons = ordered_json::array();
+  for (const auto& [why, count] : remarks.skipped) {
+    events += count;
+    reasons.push_back({{"events", count}, {"why", why}});
+  }
+  return {{"skipped", {{"events", events}, {"reasons", std::move(reasons)}, {"lines", remarks.skipped_lines}}},
+          {"reading_notes", remarks.notes}};
+}
+
 }  // namespace faultline::tools

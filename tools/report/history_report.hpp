@@ -4,6 +4,7 @@
 #include <string>
 
 #include "check/history/linearizable.hpp"
+#include "check/history/read_history.hpp"
 #include "check/history/transactions.hpp"
 #include "check/history/workloads.hpp"
 
@@ -13,9 +14,13 @@ namespace faultline::tools {
 std::string history_text(const history::History&, const history::Model&, const history::Linearizability&);
 std::string history_text(const history::Isolated&, history::Isolation promised);
 std::string history_text(const history::WorkloadVerdict&);
+/// A line for each reason to skip, and for each note.
+std::string history_text(const history::Remarks&);
 
 nlohmann::ordered_json history_json(const std::string& file, const history::History&, const history::Linearizability&);
 nlohmann::ordered_json history_json(const std::string& file, const history::Isolated&);
 nlohmann::ordered_json history_json(const std::string& file, const history::History&, const history::WorkloadVerdict&);
+/// The members that every verdict has beside its own.
+nlohmann::ordered_json history_json(const history::Remarks&);
 
 }  // namespace faultline::tools

@@ -23,6 +23,7 @@
 #include "tools/run/output_guard.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/rate_limits.hpp"
+#include "tools/run/read_text.hpp"
 #include "tools/run/scenario_files.hpp"
 
 namespace faultline::tools {
@@ -150,27 +151,31 @@ Problem unreadable(const std::string& file, const std::string& why) {
 
 }  // namespace
 
-std::variant<std::string, Problem> read_file(const std::string& file) {
-  const auto read = [&](std::istream& in) -> std::variant<std::string, Problem> {
-    std::string text;
-    char piece[1 << 16];
-    while (in) {
-      in.read(piece, sizeof piece);
-      text.append(piece, static_cast<std::size_t>(in.gcount()));
-      if (text.size() > most_bytes) return unreadable(file_name(file), "it is over 64 MiB, which is the limit");
-    }
-    if (in.bad()) return unreadable(file_name(file), std::strerror(errno));
-    return text;
-  };
+std::variant<std::unique_ptr<std::istream>, Problem> open_file(const std::string& file) {
   if (const auto why = why_forbidden(file)) return unreadable(file, *why);
   note_input(file);
-  if (file == "-") return read(std::cin);
+  if (file == "-") return std::make_unique<std::istream>(std::cin.rdbuf());
   struct stat about{};
   if (stat(file.c_str(), &about) != 0) return unreadable(file, std::strerror(errno));
   if (S_ISDIR(about.st_mode)) return unreadable(file, "it is a directory");
-  std::ifstream in(file, std::ios::binary);
-  if (!in) return unreadable(file, std::strerror(errno));
-  return read(in);
+  std::unique_ptr<std::istream> in = std::make_unique<std::ifstream>(file, std::ios::binary);
+  if (!*in) return unreadable(file, std::strerror(errno));
+  return in;
+}
+
+std::variant<std::string, Problem> read_file(const std::string& file) {
+  auto opened = open_file(file);
+  if (auto* problem = std::get_if<Problem>(&opened)) return std::move(*problem);
+  std::istream& in = *std::get<0>(opened);
+  std::string text;
+  char piece[1 << 16];
+  while (in) {
+    in.read(piece, sizeof piece);
+    text.append(piece, static_cast<std::size_t>(in.gcount()));
+    if (text.size() > most_bytes) return unreadable(file_name(file), "it is over 64 MiB, which is the limit");
+  }
+  if (in.bad()) return unreadable(file_name(file), std::strerror(errno));
+  return text;
 }
 
 std::string file_name(const std::string& file) { return file == "-" ? "<stdin>" : file; }

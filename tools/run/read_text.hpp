@@ -1,5 +1,7 @@
 // read_text.hpp: reads a file that a person has saved (sim/core/text_file.hpp).
 #pragma once
+#include <istream>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -8,6 +10,9 @@
 #include "sim/scenario/problem.hpp"
 
 namespace faultline::tools {
+
+/// Opens a file that may be too long to be read at once. Its bytes go through a TextStream. "-" is the standard input.
+std::variant<std::unique_ptr<std::istream>, Problem> open_file(const std::string& file);
 
 /// Returns the text of the file as UTF-8 with LF, or why it cannot be read or is no text. "-" is the standard input.
 std::variant<std::string, Problem> read_text_file(const std::string& file, StrayBytes = StrayBytes::Refuse);

@@ -173,7 +173,7 @@ TEST_CASE("an event that was refused is not the reason for a second error") {
   const std::string good = "{:process 1 :type :invoke :f :read}{:process 1 :type :ok :f :read}";
   for (const std::string bad : {"{:process 0 :type :invoke :f :raed}{:process 0 :type :ok :f :raed}",
                                 "{:process 0 :type :invok :f :read}{:process 0 :type :ok :f :read}",
-                                "{:process 0 :type :invoke :f :write :value {}}{:process 0 :type :ok :f :write}",
+                                "{:process 0 :type :invoke :f :write :value 1x}{:process 0 :type :ok :f :write}",
                                 "{:process 0 :time :x :type :invoke :f :read}{:process 0 :type :ok :f :read}"}) {
     INFO(bad);
     CHECK(problems(bad + good).size() == 1);
@@ -186,8 +186,8 @@ TEST_CASE("a bracket that is not closed is told where it opens") {
   CHECK_THAT(refusal(line + open + line + line, Format::Edn), Contains("h:2:1: found { without its }"));
   CHECK_THAT(refusal("[" + line + open + line + "]", Format::Edn), Contains("h:2:1: found { without its }"));
   std::string many = line + open;
-  for (int i = 0; i < 150'000; ++i) many += line;
-  CHECK_THAT(refusal(many, Format::Edn), Contains("h:2:1: found a form of more than 1,000,000 parts"));
+  for (int i = 0; i < 160'000; ++i) many += line;
+  CHECK_THAT(refusal(many, Format::Edn), Contains("h:2:1: found a form of more than 1,100,000 parts"));
 }
 
 TEST_CASE("steps of transactions have long and short names, and transactions need no function") {
@@ -213,13 +213,12 @@ TEST_CASE("events without process belong to the operation that they can answer")
   CHECK_THAT(refusal("{:type :ok :f :read :value 1}", Format::Edn), Contains("answers nothing that is still open"));
 }
 
-TEST_CASE("what was done to the system is no operation, and clients have numbers") {
+TEST_CASE("what was done to the system is no operation, but a process with another name is a client") {
   const std::string nemesis = "{:process :nemesis :type :info :f :kill :value {:n1 :killed}}";
   CHECK(told(nemesis + "{:type :info :f :start :value {:a 1}}{:process 1 :type :invoke :f :read}", Format::Edn,
              model_of<Register>()) == "readnil? ");
   CHECK(told(nemesis, Format::Edn, model_of<Register>()).empty());
-  CHECK_THAT(refusal("{:process :first :type :invoke :f :read}", Format::Edn),
-             Contains("found 1 events of processes with names, none of a client"));
+  CHECK(told("{:process :first :type :invoke :f :read}", Format::Edn, model_of<Register>()) == "readnil? ");
 }
 
 TEST_CASE("events may be lists, and JSON may stand in one array") {
@@ -252,12 +251,13 @@ TEST_CASE("what is wrong is told with its line, what was found and what is allow
              Contains("cas takes a pair [old new], found 1"));
   CHECK_THAT(refusal(R"({"process": -1, "type": "invoke", "f": "read"})", Format::Jsonl),
              Contains("h:1:13: process is a whole number from 0, found -1"));
-  CHECK_THAT(refusal(R"({"process": 0, "type": "invoke", "f": "write", "value": 1.5})", Format::Jsonl),
-             Contains("found 1.5; allowed are"));
+  CHECK_THAT(refusal(R"({"process": 1.5, "type": "invoke", "f": "write", "value": 1})", Format::Jsonl),
+             Contains("process is a whole number from 0, found 1.5"));
   CHECK_THAT(refusal(i + R"({"type": "invoke", "f": "read"})", Format::Jsonl),
              Contains("h:2:1: found an event without "
                       "process; others in this file"));
-  CHECK_THAT(refusal("{:process 0 :type :invoke\n :f :write :value {}}", Format::Edn), Contains("h:2:19: found a map"));
+  CHECK_THAT(refusal("{:process 0 :type :invoke\n :f :write :value ##Nan}", Format::Edn),
+             Contains("h:2:19: found ##Nan"));
   CHECK_THAT(refusal("{:process 0 :type}", Format::Edn), Contains("a key that has no value"));
   CHECK_THAT(refusal("[{:process 0 :type :invoke :f :read}", Format::Edn), Contains("allowed is ]"));
   CHECK_THAT(refusal("{:process 0 :type :invoke :f \"rea", Format::Edn), Contains("a text that does not end"));
@@ -267,8 +267,8 @@ TEST_CASE("what is wrong is told with its line, what was found and what is allow
   CHECK_THAT(refusal(std::string(100'000, '['), Format::Edn), Contains("64"));
   CHECK_THAT(refusal("{:a #" + std::string(100'000, '#') + "}", Format::Edn), Contains("h:1:"));
   std::string long_list = "{:process 0 :value [";
-  for (int n = 0; n < 1'000'000; ++n) long_list += "1 ";
-  CHECK_THAT(refusal(long_list + "]}", Format::Edn), Contains("1,000,000 parts"));
+  for (int n = 0; n < 1'100'000; ++n) long_list += "1 ";
+  CHECK_THAT(refusal(long_list + "]}", Format::Edn), Contains("1,100,000 parts"));
   CHECK(std::get<1>(read_history(std::string(100, '\n') + std::string(2000, '}'), "h", Format::Edn, model_of<Set>()))
             .size() == 1);
   CHECK_FALSE(guess_format("", "x"));

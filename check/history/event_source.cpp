@@ -1,0 +1,239 @@
+#include "check/history/event_source.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "check/history/etcd_model.hpp"
+#include "check/history/event_order.hpp"
+#include "check/history/timed_operations.hpp"
+#include "sim/scenario/json_text.hpp"
+
+namespace faultline::history {
+namespace {
+
+constexpr std::size_t max_operations = 1'000'000;
+/// Marks a client with a name while the numbers of the others are not all known.
+constexpr std::uint64_t has_name_bit = std::uint64_t{1} << 63;
+
+/// The members of an event that count. Null: it has none.
+struct EventMembers {
+  edn::Form *process = nullptr, *type = nullptr, *f = nullptr, *key = nullptr, *value = nullptr, *time = nullptr,
+            *index = nullptr, *is_final = nullptr;
+};
+
+EventMembers members_of_event(edn::Form& map) {
+  constexpr std::pair<std::string_view, edn::Form * EventMembers::*> names[] = {
+      {"process", &EventMembers::process}, {"type", &EventMembers::type},      {"f", &EventMembers::f},
+      {"key", &EventMembers::key},         {"value", &EventMembers::value},    {"time", &EventMembers::time},
+      {"index", &EventMembers::index},     {"final?", &EventMembers::is_final}};
+  EventMembers members;
+  for (std::size_t i = 0; i + 1 < map.items.size(); i += 2)
+    for (const auto& [name, member] : names) {
+      if (map.items[i].text != name) continue;
+      if (members.*member) throw UnfitRecord(map.items[i], "found " + std::string(name) + " twice in one event");
+      members.*member = &map.items[i + 1];
+    }
+  return members;
+}
+
+/// A number that stands in quotes, as it would stand without them.
+std::optional<std::int64_t> number_in_quotes(const edn::Form& form) {
+  if (form.kind != edn::Kind::Text) return std::nullopt;
+  std::int64_t number = 0;
+  std::from_chars(form.text.data(), form.text.data() + form.text.size(), number);
+  return number >= 0 && std::to_string(number) == form.text ? std::optional(number) : std::nullopt;
+}
+
+bool is_name(const edn::Form& form) {
+  if (form.kind != edn::Kind::Other) return form.kind == edn::Kind::Keyword || form.kind == edn::Kind::Text;
+  const char first = form.text[0];  // of a symbol
+  return (first >= 'a' && first <= 'z') || (first >= 'A' && first <= 'Z');
+}
+
+bool is_nemesis(const edn::Form* process) {
+  return process && (process->text == "nemesis" || process->text == ":nemesis" || process->text == "Nemesis");
+}
+
+std::string word_of_member(const edn::Form* form, const char* name) {
+  if (!form || form->kind == edn::Kind::Nil) return "";
+  if (!is_name(*form)) throw UnfitRecord(*form, std::string(name) + " is a word, found " + shown(*form));
+  return form->text;
+}
+
+Time time_of_member(const edn::Form* form) {
+  if (!form || form->kind == edn::Kind::Nil) return Moment::untimed;
+  const auto number = form->kind == edn::Kind::Text ? number_in_quotes(*form) : whole_number(*form);
+  if (number == -1) return Moment::untimed;  // as Jepsen writes a history without times
+  if (!number || *number < 0)
+    throw UnfitRecord(*form, "time is a whole number of nanoseconds from 0, found " + shown(*form));
+  return Time(Duration(*number));
+}
+
+}  // namespace
+
+EventSource::EventSource(const Model* model, Findings& findings)
+    : model_(model),
+      findings_(findings),
+      values_(model && !model->find("add") && !model->find("broadcast")) {}
+
+void EventSource::read(TextWindow& window, Format format) {
+  RecordReader records(window, format, findings_);
+  while (!is_past_limit_) {
+    std::optional<Record> record = records.next();
+    if (!record) break;
+    try {
+      const bool is_operation =
+          model_ && is_timed_operation(record->map, !are_timed_operations_ && !store_.entries.empty());
+      if (is_operation) read_operation(*record, window);
+      else read_event(*record, window);
+    } catch (const UnfitRecord& wrong) {
+      findings_.complain(window.place(wrong.offset), wrong.what());
+    }
+  }
+  number_named_clients();
+  survey_values();
+}
+
+void EventSource::read_event(Record& record, const TextWindow& window) {
+  const EventMembers members = members_of_event(record.map);
+  if (is_nemesis(members.process)) return findings_.skip(nemesis_skipped);
+  RawEvent event{.place = window.place(record.map.offset), .fail = record.fail};
+  event.type = word_of_member(members.type, "type");
+  const bool is_stranger = members.process && is_name(*members.process) && !number_in_quotes(*members.process) &&
+                           !named_.contains(members.process->text);
+  if (is_stranger && event.type == "info") return findings_.skip("its process has a name and has invoked nothing");
+  event.client = client_of(members.process);
+  event.function = word_of_member(members.f, "f");
+  event.at = time_of_member(members.time);
+  if (event.type.empty()) throw UnfitRecord(record.map, "found an event without type (invoke, ok, fail or info)");
+  if (are_timed_operations_) throw UnfitRecord(record.map, "found an event among operations with Call and Return");
+  if (model_ && model_->name == EtcdStore::name)
+    throw UnfitRecord(record.map, "found an event; the model etcd reads the reports of etcd's robustness tests");
+  if (members.key) event.key = std::move(*members.key);
+  if (members.value) event.value = std::move(*members.value);
+  event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;
+  if (members.index && members.index->kind == edn::Kind::Number && event.at == Moment::untimed) {
+    if (members.index->number < last_index_ && !store_.entries.empty() && !index_goes_back_)
+      index_goes_back_ = event.place;
+    last_index_ = members.index->number;
+  }
+  keep(event);
+}
+
+void EventSource::read_operation(const Record& record, const TextWindow& window) {
+  if (!are_timed_operations_ && !store_.entries.empty())
+    throw UnfitRecord(record.map, "found an operation with Call and Return among events");
+  are_timed_operations_ = true;
+  if (is_nemesis(client_member(record.map))) return findings_.skip(nemesis_skipped);
+  std::optional<TimedOperation> operation = read_timed_operation(record.map, *model_, findings_);
+  if (!operation) return;
+  const std::uint64_t client = client_of(client_member(record.map));
+  if (client == no_client) first_named_ = std::max<std::uint64_t>(first_named_, 1);
+  RawEvent event{.place = window.place(record.map.offset),
+                 .client = client == no_client ? 0 : client,
+                 .at = operation->call,
+                 .type = "invoke",
+                 .function = std::move(operation->function),
+                 .key = std::move(operation->key),
+                 .value = std::move(operation->argument)};
+  keep(event);
+  event.type = operation->result ? "ok" : "info";
+  event.at = operation->result ? operation->returned : operation->call;
+  event.value = std::move(operation->result).value_or(edn::Form());
+  event.key.reset();
+  keep(event);
+}
+
+std::uint64_t EventSource::client_of(const edn::Form* process) {
+  if (!process || process->kind == edn::Kind::Nil) return no_client;
+  const auto number = process->kind == edn::Kind::Text ? number_in_quotes(*process) : whole_number(*process);
+  if (number && *number >= 0) {
+    first_named_ = std::max(first_named_, static_cast<std::uint64_t>(*number) + 1);
+    return static_cast<std::uint64_t>(*number);
+  }
+  if (is_name(*process)) return has_name_bit | named_.try_emplace(process->text, named_.size()).first->second;
+  throw UnfitRecord(*process, "process is a whole number from 0, found " + shown(*process) + "; a name is allowed too");
+}
+
+void EventSource::keep(const RawEvent& event) {
+  if (is_past_limit_) return;
+  const bool invokes = event.type == "invoke";
+  is_past_limit_ = (invokes ? invocations_ : store_.entries.size() - invocations_) == max_operations;
+  if (is_past_limit_)
+    return findings_.complain(event.place, "found more than 1,000,000 operations, which is the limit");
+  invocations_ += invokes;
+  if (event.key) values_.collect(*event.key);
+  values_.collect(event.value);
+  store_.add(event);
+}
+
+void EventSource::number_named_clients() {
+  if (named_.empty()) return;
+  for (StoredEvent& event : store_.entries)
+    if (event.client != no_client && event.client >= has_name_bit) event.client += first_named_ - has_name_bit;
+  constexpr std::size_t most_shown = 20;
+  std::string note = "processes with names are clients:";
+  for (std::uint64_t i = 0; i < std::min(named_.size(), most_shown); ++i)
+    note += (i == 0 ? " " : ", ") + std::to_string(first_named_ + i) + " is " + name_of(first_named_ + i);
+  findings_.note(note + (named_.size() > most_shown ? ", and so on in the order of their first lines" : ""));
+}
+
+std::string EventSource::name_of(std::uint64_t client) const {
+  for (const auto& [name, number] : named_)
+    if (first_named_ + number == client) return to_text(Value(json_text::shorten(name, 40)));
+  return std::to_string(client);
+}
+
+void EventSource::survey_values() {
+  for (std::size_t i = 0; values_.needs_second_pass() && i < store_.entries.size(); ++i) {
+    const RawEvent event = store_.at(i);
+    if (event.key) values_.find_clashes(*event.key);
+    values_.find_clashes(event.value);
+  }
+  for (const std::string& note : values_.notes()) findings_.note(note);
+}
+
+bool EventSource::arrange(std::optional<EventOrder> wish) {
+  if (is_past_limit_) {
+    store_.entries.clear();  // nothing else is worth the time
+    return false;
+  }
+  if (!are_timed_operations_) {
+    if (index_goes_back_ && !wish)
+      findings_.complain(*index_goes_back_,
+                         "found an index below that of the event before, and no time; sort the lines, or judge them "
+                         "as they stand with --order lines");
+    return order_events(store_, wish, findings_);
+  }
+  if (wish == EventOrder::Lines)
+    findings_.complain({}, "found operations with Call and Return, which only their times order; leave out --order");
+  if (model_->by_client) return order_events(store_, EventOrder::Times, findings_);
+  order_operations(store_, first_named_ + named_.size(), findings_);
+  return false;
+}
+
+Event EventSource::at(std::size_t entry) const {
+  RawEvent raw = store_.at(entry);
+  Event event;
+  event.offset = raw.place.offset, event.line = raw.place.line, event.column = raw.place.column;
+  if (raw.client != no_client) event.client = raw.client;
+  event.type = std::move(raw.type), event.function = std::move(raw.function);
+  event.at = raw.at, event.is_final = raw.is_final, event.fail = raw.fail;
+  const auto value_of = [&](const edn::Form& form) {
+    auto value = values_.value_of(form);
+    if (value.index() == 0) return std::get<0>(std::move(value));
+    event.unreadable = {event.offset, std::get<1>(std::move(value)), event.line, event.column};
+    return Value();
+  };
+  if (raw.key) event.key = value_of(*raw.key);
+  event.value = value_of(raw.value);
+  return event;
+}
+
+Event EventSource::take(std::size_t entry) {
+  Event event = at(entry);
+  store_.release(entry);
+  return event;
+}
+
+}  // namespace faultline::history

@@ -1,0 +1,51 @@
+// event_source.hpp: the events of the clients in a stream, in the order in which they happened.
+#pragma once
+#include <map>
+#include <span>
+
+#include "check/history/event_store.hpp"
+#include "check/history/form_values.hpp"
+#include "check/history/records.hpp"
+
+namespace faultline::history {
+
+inline constexpr std::string_view nemesis_skipped = "the nemesis is no client";
+
+class EventSource {
+ public:
+  /// Without a model it reads only events, and no operations with call and return times.
+  EventSource(const Model*, Findings&);
+
+  void read(TextWindow&, Format);
+  /// Orders the events after reading. Returns whether the order of some events with equal times is a guess.
+  bool arrange(std::optional<EventOrder> wish);
+
+  std::span<const StoredEvent> entries() const { return store_.entries; }
+  Event at(std::size_t entry) const;
+  /// The same, for the last time.
+  Event take(std::size_t entry);
+  bool are_timed_operations() const { return are_timed_operations_; }
+  /// As the text has it: a number, or a name in quotes.
+  std::string name_of(std::uint64_t client) const;
+
+ private:
+  void read_event(Record&, const TextWindow&);
+  void read_operation(const Record&, const TextWindow&);
+  std::uint64_t client_of(const edn::Form* process);
+  void keep(const RawEvent&);
+  void number_named_clients();
+  void survey_values();
+
+  const Model* model_;
+  Findings& findings_;
+  EventStore store_;
+  FormValues values_;
+  std::size_t invocations_ = 0;
+  bool are_timed_operations_ = false, is_past_limit_ = false;
+  std::map<std::string, std::uint64_t> named_;  // in the order of their first events, from 0
+  std::uint64_t first_named_ = 0;               // the number behind those of the other clients
+  std::int64_t last_index_ = 0;
+  std::optional<TextPlace> index_goes_back_;
+};
+
+}  // namespace faultline::history
