@@ -1,6 +1,9 @@
 #include "mpi_backend/transport.hpp"
 
+#include <dlfcn.h>
+
 #include <algorithm>
+#include <cstdlib>
 #include <cstring>
 
 namespace faultline::mpi {
@@ -18,7 +21,18 @@ template <class Sends> void remove_completed(Sends& sends) {
   }
 }
 
+/// Once Open MPI 5 knows of a death, each receive from any rank fails until this is called. Open MPI 4 lacks the
+/// function, so it is looked up in the library that has been loaded.
+void acknowledge_deaths(int ranks) {
+  using Acknowledge = int (*)(MPI_Comm, int most, int* acknowledged);
+  static const auto acknowledge = reinterpret_cast<Acknowledge>(dlsym(RTLD_DEFAULT, "MPIX_Comm_ack_failed"));
+  int acknowledged = 0;
+  if (acknowledge) acknowledge(MPI_COMM_WORLD, ranks, &acknowledged);
+}
+
 }  // namespace
+
+void survive_broken_connections() { setenv("OMPI_MCA_mpi_ft_enable", "1", 0); }
 
 Transport::Transport() : buffers_(posted_receives) {
   MPI_Comm_set_errhandler(MPI_COMM_WORLD, MPI_ERRORS_RETURN);
@@ -41,7 +55,7 @@ Transport::~Transport() {
   }
   for (Peer& peer : peers_) {
     for (Send& send : peer.sends) {
-      MPI_Request_free(&send.request);
+      if (send.request != MPI_REQUEST_NULL) MPI_Request_free(&send.request);  // null if MPI_Isend has failed
       send.bytes.release();  // a leak on purpose, because MPI may still read these bytes
     }
   }
@@ -96,7 +110,7 @@ bool Transport::poll(const Handler& handler) {
   for (std::size_t frames = 0; frames < max_frames; ++frames) {
     int has_arrived = 0;
     MPI_Status status;
-    MPI_Test(&receives_[next_receive_], &has_arrived, &status);
+    if (MPI_Test(&receives_[next_receive_], &has_arrived, &status) != MPI_SUCCESS) acknowledge_deaths(size_);
     if (!has_arrived) return frames > 0;
     int size = 0;
     MPI_Get_count(&status, MPI_BYTE, &size);

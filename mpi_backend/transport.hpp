@@ -3,8 +3,8 @@
 // The messages from one rank to another form a stream of bytes. The transport cuts the stream into frames that are
 // small enough for MPI's eager protocol, so a send does not wait for its receiver. It posts its receives in advance,
 // and limits the number of sends that MPI has not completed. Other messages wait in a queue. If a rank receives
-// nothing, its queue becomes full, and the transport drops messages to it and counts them. Open MPI does not report
-// that a rank has died.
+// nothing, its queue becomes full, and the transport drops messages to it and counts them. The transport does not
+// report that a rank has died, because Open MPI does not always know it.
 #pragma once
 #include <mpi.h>
 
@@ -18,6 +18,9 @@
 #include <vector>
 
 namespace faultline::mpi {
+
+/// Call this before MPI_Init. Otherwise Open MPI 5 ends the job if a TCP connection breaks because a rank has died.
+void survive_broken_connections();
 
 class Transport {
  public:

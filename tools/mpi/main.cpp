@@ -15,6 +15,7 @@
 #include "check/checker_error.hpp"
 #include "check/unknown_property.hpp"
 #include "faults/process_end.hpp"
+#include "mpi_backend/transport.hpp"
 #include "mpi_backend/watchdog.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
@@ -162,6 +163,7 @@ void continue_in_child(const std::atomic<bool>& has_result) {
   }
   const int signal = WTERMSIG(status);
   const bool is_killed_by_user = signal == SIGKILL || signal == SIGTERM || signal == SIGINT;
+  if (!is_killed_by_user) complain("a rank has " + describe_end(status), standard_console());
   _exit(is_killed_by_user ? as_expected : own_failure);
 }
 
@@ -189,6 +191,7 @@ int main(int argc, char** argv, const std::string& called) {
   if (is_plan) return print_host_faults(argv[2], console);
 
   mpi::start_watchdog("MPI_Init", own_failure);
+  mpi::survive_broken_connections();
   MPI_Init(&argc, &argv);
   mpi::start_watchdog("its run", own_failure);
   console.colours = false;  // mpirun reads the output, and no terminal
