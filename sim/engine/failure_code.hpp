@@ -10,7 +10,7 @@ namespace faultline {
 enum class FailureKind : std::uint8_t {
   None,             ///< the run did not fail
   Exception,        ///< a handler threw an exception
-  OutOfMemory,      ///< a handler threw std::bad_alloc
+  OutOfMemory,      ///< no run ends so, because std::bad_alloc leaves the run (sim/core/lack_of_memory.hpp)
   Nondeterminism,   ///< two copies of a process did different things
   TooManyEvents,    ///< there is no room for more pending events
   TimeStandsStill,  ///< events cause other events without end, and no simulated time passes

@@ -11,3 +11,7 @@ set_tests_properties(nodes_go PROPERTIES RESOURCE_LOCK go)
 # The other way round: our algorithms as nodes of Maelstrom.
 add_test(NAME maelstrom_node COMMAND ${CMAKE_CURRENT_LIST_DIR}/maelstrom $<TARGET_FILE:faultline>)
 set_tests_properties(maelstrom_node PROPERTIES LABELS "quick;one_build" TIMEOUT 900)
+
+add_test(NAME nodes_without_memory
+  COMMAND ${CMAKE_CURRENT_LIST_DIR}/needs c ${CMAKE_CURRENT_LIST_DIR}/without_memory $<TARGET_FILE:faultline>)
+set_tests_properties(nodes_without_memory PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)

@@ -1,5 +1,6 @@
 // clumsy_broadcast.hpp: a user's protocol with the mistake that a parameter names.
 #pragma once
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -68,11 +69,25 @@ struct ClumsyBroadcast {
       std::fputs("Assertion `is_sane' failed.\n", stderr);
       std::abort();
     }
+    if (*mistake == "no memory") throw std::bad_alloc();
+    if (*mistake == "killed by the system") syscall(SYS_kill, getpid(), SIGKILL);  // Faultline does not see this call
+    if (*mistake == "a library without memory") {
+      std::fputs("memory allocation of 4096 bytes failed\n", stderr);
+      std::abort();
+    }
     while (*mistake == "hang") pause();
     if (*mistake == "unlisted over a link") p.trigger(pl, PerfectLink::Send{ProcessId{0}, Unlisted{}});
     if (*mistake == "unlisted message") p.send(ProcessId{0}, Unlisted{});
     if (*mistake == "unlisted timer") p.set_timer(std::chrono::milliseconds(1), Unlisted{});
   }
 };
+
+/// Process 0 broadcasts at 10 ms and process 1 at 20 ms. A message takes 2 ms.
+inline std::string clumsy_scenario(const std::string& mistake, const std::string& place = "link") {
+  return R"({"processes": 2, "network": {"latency": "2ms"}, "until": "1s",
+    "workload": [{"at": "10ms", "by": 0}, {"at": "20ms", "by": 1}],
+    "protocol": {"algorithm": "ClumsyBroadcast", "parameters": {"ClumsyBroadcast.mistake": ")" +
+         mistake + R"(", "ClumsyBroadcast.place": ")" + place + R"("}}})";
+}
 
 }  // namespace faultline

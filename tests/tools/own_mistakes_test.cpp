@@ -11,6 +11,7 @@
 #include "sim/recording/recording.hpp"
 #include "tests/tools/clumsy_broadcast.hpp"
 #include "tests/tools/command.hpp"
+#include "tests/tools/own_process.hpp"
 #include "tools/cli.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/standby.hpp"
@@ -65,45 +66,17 @@ namespace {
 
 using Catch::Matchers::Contains;
 
-/// Does the work in a process of its own, without the handlers that Catch2 has for signals.
 Ran in_own_process(const std::function<int()>& work) {
-  const Folder folder;
-  std::cout.flush();
-  std::fflush(nullptr);
-  const pid_t child = fork();
-  REQUIRE(child >= 0);
-  if (child == 0) {
-    for (int signal : {SIGABRT, SIGSEGV, SIGFPE, SIGILL}) std::signal(signal, SIG_DFL);
-    dup2(creat((folder / "out").c_str(), 0600), STDOUT_FILENO);
-    dup2(creat((folder / "err").c_str(), 0600), STDERR_FILENO);
+  return in_fork([&] {
     know<ClumsyBroadcast, MuffledGong, CrackedGong>();
     know_checker<CrackedGong, CrackedGongChecker>();
     know_checker<Gong, ThrowingGongChecker>();
-    const int code = work();
-    std::cout.flush();
-    _exit(code);
-  }
-  int status = 0;
-  REQUIRE(waitpid(child, &status, 0) == child);
-  return {WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), read(folder / "out"), read(folder / "err")};
-}
-
-Ran call_clumsy(std::vector<std::string> words) {
-  return in_own_process([&] {
-    words.insert(words.begin(), "clumsy");
-    std::vector<char*> argv;
-    argv.reserve(words.size());
-    for (std::string& word : words) argv.push_back(word.data());
-    return tools::main(static_cast<int>(argv.size()), argv.data());
+    return work();
   });
 }
 
-/// Process 0 broadcasts at 10 ms and process 1 at 20 ms. A message takes 2 ms.
-std::string clumsy_scenario(const std::string& mistake, const std::string& place = "link") {
-  return R"({"processes": 2, "network": {"latency": "2ms"}, "until": "1s",
-    "workload": [{"at": "10ms", "by": 0}, {"at": "20ms", "by": 1}],
-    "protocol": {"algorithm": "ClumsyBroadcast", "parameters": {"ClumsyBroadcast.mistake": ")" +
-         mistake + R"(", "ClumsyBroadcast.place": ")" + place + R"("}}})";
+Ran call_clumsy(const std::vector<std::string>& words) {
+  return in_own_process([&] { return main_with("clumsy", words); });
 }
 
 }  // namespace

@@ -1,15 +1,10 @@
 // `faultline serve` runs the scenarios of a folder for the browsers of this machine, and for nobody else.
-#include <arpa/inet.h>
-#include <netinet/in.h>
-#include <sys/socket.h>
-
 #include <catch2/catch.hpp>
-#include <csignal>
-#include <cstdio>
 
 #include "protocols/catalog.hpp"
 #include "tests/tools/command.hpp"
 #include "tests/tools/page_data.hpp"
+#include "tests/tools/served.hpp"
 #include "tools/serve/run_server.hpp"
 
 using namespace faultline::command;
@@ -20,73 +15,6 @@ namespace {
 
 const char* const small = R"({"name": "small", "processes": 2, "protocol": "EagerReliableBroadcast", "until": "1s",
   "workload": [{"by": 0, "at": 0, "text": "hello"}]})";
-
-/// `faultline serve`, until the end of the test.
-class Served {
- public:
-  explicit Served(const std::string& folder) {
-    int out[2];
-    REQUIRE(pipe(out) == 0);
-    process_ = fork();
-    if (process_ == 0) {
-      dup2(out[1], STDOUT_FILENO);
-      execl(FAULTLINE_BINARY, "faultline", "serve", folder.c_str(), nullptr);
-      _exit(99);
-    }
-    close(out[1]);
-    char said[200] = {};
-    REQUIRE(::read(out[0], said, sizeof said - 1) > 0);
-    close(out[0]);
-    REQUIRE(std::sscanf(said, "open http://127.0.0.1:%hu/ in a browser", &port) == 1);
-  }
-  ~Served() { end(); }
-
-  /// Presses Ctrl-C. Returns the exit code.
-  int end() {
-    int status = 0;
-    if (process_ > 0) {
-      kill(process_, SIGINT);
-      waitpid(process_, &status, 0);
-    }
-    process_ = -1;
-    return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  }
-
-  /// Sends a request, and returns the whole response. `headers` are lines that each end in "\r\n".
-  std::string send(const std::string& line, const std::string& headers, const std::string& body = {}) const {
-    const int connection = socket(AF_INET, SOCK_STREAM, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(port);
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    REQUIRE(connect(connection, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0);
-    const std::string request = line + " HTTP/1.1\r\nConnection: close\r\n" + headers +
-                                "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
-    // If the server refuses the request before it has read all of it, the rest cannot be sent.
-    for (std::size_t at = 0; at < request.size();) {
-      const auto sent = ::send(connection, request.data() + at, request.size() - at, MSG_NOSIGNAL);
-      if (sent <= 0) break;
-      at += static_cast<std::size_t>(sent);
-    }
-    std::string response;
-    char piece[4096];
-    for (ssize_t got = 0; (got = ::read(connection, piece, sizeof piece)) > 0;)
-      response.append(piece, static_cast<std::size_t>(got));
-    close(connection);
-    return response;
-  }
-  std::string get(const std::string& path) const { return send("GET " + path, host()); }
-  Json run(const Json& order) const {
-    const std::string response = send("POST /run", host() + "Content-Type: application/json\r\n", order.dump());
-    return Json::parse(response.substr(response.find("\r\n\r\n") + 4));
-  }
-  std::string host() const { return "Host: 127.0.0.1:" + std::to_string(port) + "\r\n"; }
-
-  unsigned short port = 0;
-
- private:
-  pid_t process_ = -1;
-};
 
 }  // namespace
 

@@ -1,7 +1,6 @@
 #include "tools/report/no_verdict.hpp"
 
-#include <nlohmann/json.hpp>
-
+#include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
 
 namespace faultline::tools {
@@ -9,7 +8,7 @@ namespace faultline::tools {
 std::string no_verdict_json(const Loaded& loaded, const std::string& why) {
   const nlohmann::ordered_json report{
       {"version", json_output_version}, {"scenario", loaded.scenario.name}, {"file", loaded.file}, {"error", why}};
-  return report.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+  return json_document(report) + "\n";
 }
 
 }  // namespace faultline::tools

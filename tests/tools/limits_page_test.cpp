@@ -1,0 +1,212 @@
+// docs/limits.md tells the truth. Each number comes from the page.
+#include <algorithm>
+#include <catch2/catch.hpp>
+#include <map>
+#include <sstream>
+
+#include "check/history/linearizable.hpp"
+#include "faults/trial.hpp"
+#include "tests/tools/own_process.hpp"
+#include "tools/serve/run_server.hpp"
+
+namespace faultline::command {
+namespace {
+
+using Catch::Matchers::Contains;
+using std::to_string;
+
+/// The first two columns of the table below the heading. "16 MiB" becomes bytes.
+std::map<std::string, std::uint64_t> limits_on_page(const std::string& heading) {
+  const std::string page = read("docs/limits.md");
+  const std::size_t begin = page.find("## " + heading);
+  REQUIRE(begin != std::string::npos);
+  std::istringstream lines(page.substr(begin, page.find("\n## ", begin) - begin));
+  const std::regex row(R"(\| ([^|]+) \| ([0-9,]+)( KiB| MiB| GiB)? \|.*)");
+  std::map<std::string, std::uint64_t> limits;
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with("| ") || line.starts_with("| what |")) continue;
+    std::smatch cells;
+    INFO(line);
+    REQUIRE(std::regex_match(line, cells, row));
+    std::string digits = cells[2];
+    std::erase(digits, ',');
+    const int shift = cells[3] == " KiB" ? 10 : cells[3] == " MiB" ? 20 : cells[3] == " GiB" ? 30 : 0;
+    limits[cells[1]] = std::stoull(digits) << shift;
+  }
+  return limits;
+}
+
+std::string times_over(const std::string& text, std::uint64_t times) {
+  std::string all;
+  for (std::uint64_t i = 0; i < times; ++i) all += text;
+  return all;
+}
+
+/// An input whose size is the argument.
+struct LimitTrial {
+  std::function<std::string(std::uint64_t)> arguments;
+  std::string refusal;
+  bool tries_limit_itself = true;  ///< false if a command at the limit takes many seconds
+};
+
+std::map<std::string, LimitTrial> limit_trials(const Folder& folder) {
+  const auto check = [&folder](const std::string& text) { return "check " + folder.write("s.json", text); };
+  const auto service = [check](const std::string& more, const std::string& processes = "1") {
+    return check(R"({"protocol": "LogStateMachine", "until": "1h", "processes": )" + processes + more + "}");
+  };
+  const auto work = [service](const std::string& line) { return service(", \"workload\": [{" + line + "}]"); };
+  const auto history = [&folder](const std::string& text) {
+    return "history check --model register " + folder.write("h.edn", text);
+  };
+  const auto event = [](const std::string& note) { return "{:process 0 :type :invoke :f :read :note " + note + "}\n"; };
+  const std::string tiny = R"({"protocol": "EagerReliableBroadcast", "until": "1s", "processes": 1})";
+  const std::string file = folder.write("tiny.json", tiny);
+  using N = std::uint64_t;
+  return {
+      {"size of a scenario", {[=](N n) { return check(tiny + std::string(n - tiny.size(), ' ')); }, "16 MiB"}},
+      {"lists and objects inside each other",
+       {[=](N n) { return service(", \"$schema\": " + times_over("[", n - 1) + times_over("]", n - 1)); },
+        "inside each"}},
+      {"values and keys of a scenario",
+       {[=](N n) { return service(", \"$schema\": [0" + times_over(",0", n - 10) + "]"); }, "values and keys"}},
+      {"`processes`", {[=](N n) { return service("", to_string(n)); }, "/processes: found"}},
+      {"`clients`", {[=](N n) { return service(", \"clients\": " + to_string(n)); }, "/clients: found"}},
+      {"`twins`",
+       {[=](N n) { return service(", \"twins\": [\"1.." + to_string(n) + "\"]", "5000"); }, "/twins: found"}},
+      {"processes in all lists of a scenario",
+       {[=](N n) {
+          return service("", R"({"count": 10000000, "groups": {"a": "0..9999999", "b": "1..)" +
+                                 to_string(n - 10'000'000) + "\"}}");
+        },
+        "processes in all"}},
+      {"hours of a time", {[=](N n) { return work("\"every\": \"" + to_string(n) + "h\""); }, "/every: found"}},
+      {"`count` of a line of the workload",
+       {[=](N n) { return work(R"("every": "1s", "count": )" + to_string(n)); }, "/count: found"}},
+      {"`size` of an item", {[=](N n) { return work("\"size\": \"" + to_string(n) + "B\""); }, "/size: found"}},
+      {"`keys`", {[=](N n) { return work("\"keys\": " + to_string(n)); }, "/keys: found"}},
+      {"weight of a command",
+       {[=](N n) { return work(R"("commands": {"Put": )" + to_string(n) + "}"); }, "/Put: found"}},
+      {"`queue` of a link",
+       {[=](N n) {
+          return service(R"(, "network": {"bandwidth": {"rate": "1B/s", "queue": ")" + to_string(n) + "B\"}}");
+        },
+        "/queue: found"}},
+      {"faults that `every` adds",
+       {[=](N n) {
+          return check(
+              R"({"protocol": "Raft", "processes": 2, "faults": [{"fault": "heal", "at": 0, "every": "1ms"}], "until": ")" +
+              to_string(n + 1) + "ms\"}");
+        },
+        "/faults/0/every: found"}},
+      {"requests in one second",
+       {[=](N n) { return work(R"("every": "1ns", "count": )" + to_string(n)); }, "/workload/0: found"}},
+      {"timers of a period below 1 µs",
+       {[=](N n) {
+          return check(R"({"protocol": {"algorithm": "Raft", "parameters": {"Raft.heartbeat": "1ns"}},)"
+                       R"("processes": 1, "until": ")" +
+                       to_string(n) + "ns\"}");
+        },
+        "/Raft.heartbeat: found"}},
+      {"size of a program",
+       {[=, &folder](N n) {
+          std::filesystem::resize_file(folder.write("node.wasm", ""), n);
+          return check(
+              R"({"protocol": {"maelstrom": "node.wasm", "workload": "echo"}, "processes": 1, "until": "1s"})");
+        },
+        "256 MiB, which is the limit", false}},
+      {"operations of a history",
+       {[=](N n) { return history(times_over("{:process 0 :type :invoke :f :read}\n", n)); }, "1,000,000 operations",
+        false}},
+      {"size of an event of a history",
+       {[=](N n) { return history(event('"' + std::string(n, 'x') + '"')); }, "64 MiB", false}},
+      {"forms inside each other in a history",
+       {[=](N n) { return history(event(times_over("[", n - 1) + "0" + times_over("]", n - 1))); }, "inside each"}},
+      {"parts of an event of a history",
+       {[=](N n) { return history(event("[" + times_over("0 ", n - 9) + "]")); }, " parts"}},
+      {"combinations of a sweep",
+       {[=](N n) {
+          std::string values = "1s";
+          for (N i = 2; i <= n; ++i) values += "," + to_string(i) + "s";
+          return "sweep " + file + " --vary until=" + values;
+        },
+        "10000 combinations", false}},
+      {"`--jobs`", {[=](N n) { return "run " + file + " --jobs " + to_string(n); }, "--jobs takes"}},
+      {"`--threads`",
+       {[=](N n) { return "explore " + file + " --threads " + to_string(n); }, "--threads takes", false}},
+  };
+}
+
+/// The number behind these words in a source file: "512", "1'000" or "64 << 20".
+std::uint64_t number_in_source(const std::string& file, const std::string& words) {
+  const std::string source = read(file);
+  const std::size_t at = source.find(words);
+  INFO(file << ": " << words);
+  REQUIRE(at != std::string::npos);
+  std::string rest = source.substr(at + words.size(), 40);
+  std::erase(rest, '\'');
+  std::smatch parts;
+  REQUIRE(std::regex_search(rest, parts, std::regex(R"(^([0-9]+)\}?( << ([0-9]+))?)")));
+  return std::stoull(parts[1]) << (parts[3].matched ? std::stoi(parts[3]) : 0);
+}
+
+}  // namespace
+
+TEST_CASE("each limit on input is where the page says, and its refusal needs little memory", "[no_sanitize]") {
+  const Folder folder;
+  const auto limits = limits_on_page("Input");
+  const auto trials = limit_trials(folder);
+  CHECK(limits.size() == trials.size());
+  for (const auto& [what, most] : limits) {
+    INFO(what);
+    REQUIRE(trials.contains(what));
+    const LimitTrial& trial = trials.at(what);
+    const Ran beyond = call_within(1000, trial.arguments(most + 1));
+    CHECK(beyond.code == 2);
+    CHECK_THAT(beyond.out + beyond.err, Contains(trial.refusal));
+    if (!trial.tries_limit_itself) continue;
+    const Ran at_limit = call_within(1000, trial.arguments(most));
+    INFO(at_limit.out << at_limit.err);
+    CHECK((at_limit.code == 0 || at_limit.code == 3));
+    CHECK_THAT(at_limit.err, !Contains("memory"));
+  }
+}
+
+TEST_CASE("each limit on runs and searches is the one that the program declares") {
+  // To reach these limits takes gigabytes or minutes.
+  const std::map<std::string, std::uint64_t> declared{
+      {"events that wait at one time", RunOptions{}.most_pending},
+      {"events at one time, each caused by another", number_in_source("sim/engine/simulator.cpp", " least = ")},
+      {"local events of one step", number_in_source("sim/engine/process_runner.cpp", "limit = std::max<std::size_t>(")},
+      {"fields of a message or of an algorithm", number_in_source("sim/core/reflect.hpp", "most_fields = ")},
+      {"values inside each other in a message", number_in_source("sim/core/codec.hpp", "deepest = ")},
+      {"events of a run of `fuzz`", TrialOptions{}.most_events},
+      {"CPU seconds of a run of `fuzz` or `serve`", WorkLimits{}.time / std::chrono::seconds(1)},
+      {"memory of a run of `fuzz` or `serve`", WorkLimits{}.memory},
+      {"instructions of a program until it waits", number_in_source("nodes/wasm/program.cpp", "most_instructions = ")},
+      {"memory of a program", number_in_source("nodes/wasm/program.cpp", "most_memory = std::int64_t{")},
+      {"output of a program until it waits", number_in_source("nodes/wasm/wasi.hpp", "most_output = std::size_t{")},
+      {"steps of the search of `history check`", history::SearchLimits{}.steps},
+      {"memory of the search of `history check`", history::SearchLimits{}.bytes},
+      {"megabytes of `explore`", number_in_source("tools/command/explore.cpp", "megabytes_ = ")},
+      {"combinations of random numbers in a step of `explore`",
+       number_in_source("explore/steps.cpp", "most_outcomes = ")},
+      {"seeds in the quartiles of a sweep",
+       number_in_source("tools/run/sweep_results.hpp", "most_seeds_for_quartiles = ")},
+      {"size of a line in the CSV file of a sweep",
+       number_in_source("tools/run/sweep_file.hpp", "longest_sweep_line = ")},
+      {"size of an entry of a recording", number_in_source("sim/recording/recording.cpp", "most_bytes = std::size_t{")},
+      {"size of a request to `serve`", tools::HttpServer::most_body_bytes},
+      {"size of the header of a request", number_in_source("tools/serve/http_server.cpp", "most_header_bytes = ")},
+      {"seconds for a request to arrive", number_in_source("tools/serve/http_server.cpp", "longest_silence{")},
+      {"connections to `serve`", number_in_source("tools/serve/http_server.cpp", " most = ")},
+      {"runs that `serve` keeps", tools::RunServer::most_kept}};
+  const auto limits = limits_on_page("Runs and searches");
+  CHECK(limits.size() == declared.size());
+  for (const auto& [what, most] : limits) {
+    INFO(what);
+    REQUIRE(declared.contains(what));
+    CHECK(most == declared.at(what));
+  }
+}
+
+}  // namespace faultline::command
