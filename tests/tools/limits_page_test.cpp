@@ -93,9 +93,9 @@ std::map<std::string, LimitTrial> limit_trials(const Folder& folder) {
         "/queue: found"}},
       {"faults that `every` adds",
        {[=](N n) {
-          return check(
-              R"({"protocol": "Raft", "processes": 2, "faults": [{"fault": "heal", "at": 0, "every": "1ms"}], "until": ")" +
-              to_string(n + 1) + "ms\"}");
+          return check(R"({"protocol": "Raft", "processes": 2, "faults": [{"fault": "heal", "at": 0, "every": "1ms"}],)"
+                       R"("until": ")" +
+                       to_string(n + 1) + "ms\"}");
         },
         "/faults/0/every: found"}},
       {"requests in one second",

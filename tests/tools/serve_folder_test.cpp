@@ -13,7 +13,8 @@ using Catch::Matchers::Contains;
 using Catch::Matchers::StartsWith;
 
 const char* const served_scenario =
-    R"({"name": "small", "processes": 2, "protocol": "EagerReliableBroadcast", "until": "1s", "workload": [{"at": 0}]})";
+    R"({"name": "small", "processes": 2, "protocol": "EagerReliableBroadcast", "until": "1s",
+  "workload": [{"at": 0}]})";
 const char* const small_order = R"({"file": "small.json"})";
 
 std::string deeply_nested() { return "{\"a\":" + std::string(100'000, '[') + std::string(100'000, ']') + ",\"b\":1}"; }
