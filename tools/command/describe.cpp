@@ -6,6 +6,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/report/scenario_schema.hpp"
 #include "tools/run/values.hpp"
@@ -220,12 +221,12 @@ std::optional<Answer> answer(const std::string& name) {
     if (s.name != name && s.file != name) continue;
     const ordered_json about{
         {"kind", "scenario"}, {"name", s.name}, {"file", s.file}, {"protocol", s.protocol}, {"about", s.about}};
-    return Answer{about.dump(2) + "\n", print_scenario};
+    return Answer{json_document(about) + "\n", print_scenario};
   }
   for (const RunValue& v : values_of({})) {
     if (v.name != name) continue;
     const ordered_json about{{"kind", "value"}, {"name", v.name}, {"unit", v.unit}, {"text", v.text}};
-    return Answer{about.dump(2) + "\n", print_value};
+    return Answer{json_document(about) + "\n", print_value};
   }
   if (auto key = describe_key(name)) return Answer{*std::move(key), print_key};
   return std::nullopt;
@@ -295,7 +296,7 @@ class Describe final : public Command {
     }
     ordered_json about{{"version", json_output_version}};
     about.update(ordered_json::parse(found->about));
-    if (json_) console.out << about.dump(2) << '\n';
+    if (json_) console.out << json_document(about) << '\n';
     else found->print(about, console);
     return as_expected;
   }

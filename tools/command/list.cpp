@@ -9,6 +9,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/algorithms_page.hpp"
 #include "tools/report/descriptions.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
 
 namespace faultline::tools {
@@ -154,7 +155,7 @@ int List::run(Console& console) {
     table.print(console);
     if (entries.empty()) console.out << "  none found\n";
   }
-  if (json_) console.out << document.dump(2) << '\n';
+  if (json_) console.out << json_document(document) << '\n';
   else if (!names_ && what_.empty()) console.out << "\n`faultline describe NAME` explains each.\n";
   return as_expected;
 }

@@ -8,6 +8,7 @@
 #include "check/progress.hpp"
 #include "sim/process/default_algorithm.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/scenario_schema.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -19,7 +20,7 @@ using nlohmann::ordered_json;
 
 namespace {
 
-std::string dumped(const ordered_json& object) { return object.dump(2) + "\n"; }
+std::string dumped(const ordered_json& object) { return json_document(object) + "\n"; }
 std::string text(std::string_view view) { return std::string(view); }
 
 ordered_json properties_of(std::span<const Property> properties) {

@@ -1,0 +1,138 @@
+"""Cases that need more than one row of the table. Each function gets a new Place."""
+import json
+import os
+import pty
+import shutil
+import subprocess
+import time
+import xml.dom.minidom
+
+from place import GOOD, HISTORY, NAME, STORE, TEXT, TRACE, expect, expect_text
+from trials import LOST, OLD, expect_form
+
+
+def a_forgotten_name_eats_no_input(place):
+    for option in ("--junit", "--trace", "--series", "--history"):
+        place.refuses(["run", option, GOOD, STORE], LOST)
+    place.write("unfinished.json", '{"processes": ')
+    place.refuses(["run", "--junit", "unfinished.json", GOOD], LOST)
+    shutil.copy(place / HISTORY, place / "first.jsonl")
+    place.refuses(["history", "check", "--model", "register", "--svg", "first.jsonl", HISTORY], LOST)
+    shutil.copy(place / TRACE, place / "first.trace")
+    place.refuses(["report", "--out", "first.trace", TRACE], LOST)
+
+
+def scripts_may_write_json_twice(place):
+    for _ in range(2):
+        place.works(["run", STORE, "--history", "clients.json", "--trace", "trace.json"])
+        place.works(["export", "trace.json", "--format", "perfetto", "--out", "perfetto.json"])
+    place.works(["run", GOOD, "--trace", "/dev/null", "--series", "/dev/null"])
+
+
+def a_folder_and_a_default_name_are_guarded(place):
+    (place / "all").mkdir()
+    shutil.copy(place / "base.json", place / "all/a.json")
+    place.write("all/b.json", "no scenario yet")
+    place.refuses(["report", "all", "--out", "all/b.json"], "is read, and " + LOST)
+    place.refuses(["run", "all", "--junit", "all/b.json"], "is read, and " + LOST)
+    (place / "base.html").symlink_to("base.json")
+    place.refuses(["report", "base.json"], LOST)
+
+
+def a_script_is_an_input(place):
+    place.write("node.py", "print()")
+    place.write("script.json", '{"processes": 1, "protocol": {"maelstrom": "node.py", "workload": "echo"}}')
+    place.refuses(["run", "base.json", "script.json", "--junit", "node.py"], "is read, and " + LOST)
+
+
+def a_refused_export_leaves_the_old_file(place):
+    (place / "old").write_bytes(OLD)
+    place.fails(["export", TRACE, "--format", "tla", "--out", "old"], "specification")
+    (place / "cut").write_bytes((place / TRACE).read_bytes()[:-8])
+    place.fails(["export", "cut", "--out", "old"], "stays as it is")
+    expect(place.call(["export", "cut", "--out", "new.jsonl"]).code == 2, "the cut was not reported")
+    expect(b'"Send"' in (place / "new.jsonl").read_bytes(), "the good part was not written")
+
+
+def a_killed_run_leaves_its_trace_and_the_old_one(place):
+    place.write("long.json", '{"processes": 5, "protocol": "LogStateMachine", "until": "100000s"}')
+    old = None
+    for name in ("long.trace", "long.trace.partial"):
+        file = place / name
+        with subprocess.Popen([*place.start, "run", "long.json", "--trace", "long.trace", "--quiet"],
+                              cwd=place.folder) as run:
+            while run.poll() is None and not (file.exists() and file.stat().st_size > 100_000):
+                time.sleep(0.005)
+            run.kill()
+        ran = place.call(["export", name])
+        expect(ran.code == 2 and b'"Send"' in ran.out, f"{name} is no cut trace: {ran.err}")
+        old = old or file.read_bytes()
+    expect((place / "long.trace").read_bytes() == old, "the earlier trace has changed")
+
+
+def messages_show_text(place):
+    place.write("key.json", json.dumps({"extends": "base.json", TEXT: 1}))
+    place.write("type.jsonl", json.dumps({"process": 0, "type": TEXT, "f": TEXT}))
+    for words in (["check", "key.json"], ["check", NAME], ["run", GOOD, "--set", NAME + "=1"], ["describe", NAME],
+                  ["history", "check", "type.jsonl", "--model", "register"], ["fuzz", NAME]):
+        for form in ([], ["--json"]):
+            ran = place.call(words + form)
+            expect(ran.code == 2, f"{words!a} has the exit code {ran.code}: {ran.err}")
+    for form in ("jsonl", "shiviz", "perfetto", "mermaid", "scenario"):
+        printed = place.works(["export", TRACE, "--format", form]).out
+    expect(json.loads(printed)["name"] == TEXT, "JSON on the standard output has another meaning")
+
+
+def a_terminal_gets_only_our_colours(place):
+    place.write("green.json", json.dumps({"extends": "base.json", "\x1b[32mforged\r\x1b[Kforged": 1}))
+    reader, terminal = pty.openpty()
+    with subprocess.Popen([*place.start, "run", "green.json", "base.json", "--seeds", "1..2"], cwd=place.folder,
+                          stdout=terminal, stderr=terminal, env={**os.environ, "TERM": "xterm", "NO_COLOR": ""}):
+        os.close(terminal)
+        shown = b""
+        try:
+            while piece := os.read(reader, 4096):
+                shown += piece
+        except OSError:  # the last writer has closed the terminal
+            os.close(reader)
+    expect(b"\x1b[32mok" in shown and b"forged" in shown, f"the terminal shows {shown!a}")
+    expect_text(shown.replace(b"\x1b[32mok", b"").replace(b"\x1b[0m", b"").replace(b"\r\n", b"\n"), "the terminal")
+
+
+def program_that_logs(line):
+    """WebAssembly that writes the line to its error stream, and exits with 1."""
+    def sized(data):
+        return bytes([len(data) & 127 | 128, len(data) >> 7]) + data
+    wasi = sized(b"wasi_snapshot_preview1")
+    memory = (16).to_bytes(4, "little") + len(line).to_bytes(12, "little") + line
+    sections = {
+        1: bytes.fromhex("03 60047f7f7f7f017f 60017f00 600000"),
+        2: b"\2" + wasi + sized(b"fd_write") + b"\0\0" + wasi + sized(b"proc_exit") + b"\0\1",
+        3: b"\1\2",
+        5: b"\1\0\1",
+        7: b"\2" + sized(b"memory") + b"\2\0" + sized(b"_start") + b"\0\2",
+        10: b"\1" + sized(bytes.fromhex("00 4102 4100 4101 4108 1000 1a 4101 1001 0b")),
+        11: b"\1\0\x41\0\x0b" + sized(memory),
+    }
+    return b"\0asm\1\0\0\0" + b"".join(bytes([number]) + sized(data) for number, data in sections.items())
+
+
+def the_log_of_a_program_stays_text(place):
+    for line, shown in ((b"x" * 199 + "é and more".encode(), "x" * 199 + "..."), (b"caf\xe9", "caf\ufffd"),
+                        (TEXT.encode(), "<b>&")):
+        (place / "node.wasm").write_bytes(program_that_logs(line + b"\n"))
+        fuzz = ["fuzz", "node.wasm", "--workload", "echo", "--runs", "1", "--jobs", "1"]
+        place.works([*fuzz, "--junit", "out.xml"])
+        expect_form((place / "out.xml").read_bytes(), "out.xml")
+        failure = xml.dom.minidom.parse(str(place / "out.xml")).getElementsByTagName("failure")[0]
+        expect(shown in failure.getAttribute("message"), f"the report has {failure.getAttribute('message')!a}")
+        file = json.loads(place.works([*fuzz, "--json"]).out)["failures"][0]["file"]
+        json.loads(place.works(["run", file, "--json", "--log", "trace"]).out)
+        place.works(["report", file, "--out", "out.html"])
+    place.refuses([*fuzz, "--junit", "node.wasm"], LOST)
+
+
+SIMULATOR = [a_forgotten_name_eats_no_input, scripts_may_write_json_twice, a_folder_and_a_default_name_are_guarded,
+             a_script_is_an_input, a_refused_export_leaves_the_old_file,
+             a_killed_run_leaves_its_trace_and_the_old_one, messages_show_text, a_terminal_gets_only_our_colours]
+PROGRAMS = [the_log_of_a_program_stays_text]

@@ -1,0 +1,54 @@
+"""How to make each command write each of its outputs."""
+from typing import NamedTuple
+
+from place import BAD, GOOD, HISTORY, LARGE, STORE, TEXT, TRACE
+
+
+class Output(NamedTuple):
+    command: str
+    option: str
+    target: str  # its ending says what it must be
+    words: list  # the arguments; the first one is an input
+    more_inputs: tuple = ("base.json",)
+    kind: str = "file"  # or scenario, resumed, failures, recordings
+    further: tuple = ()  # makes a resumed file grow
+    has_json: bool = False
+
+    def line(self, target=None):
+        return [*self.command.split(), *self.words, self.option, target or self.target]
+
+
+RECORDED = ("recorded/rank-0.recording", "recorded/rank-1.json")
+FUZZ = [BAD, "--runs", "2", "--jobs", "1", "--model", "model.json"]
+SWEEP = [GOOD, "--jobs", "1", "--vary", "name=" + TEXT.replace('"', "").replace("]", "") + ",@sum,-x"]
+FUZZ_OUTPUTS = [
+    Output("fuzz", "--junit", "out.xml", FUZZ, ("base.json", "model.json"), has_json=True),
+    Output("fuzz", "--out", "found", FUZZ, kind="failures"),
+]
+
+SIMULATOR = FUZZ_OUTPUTS + [
+    Output("run", "--trace", "out.trace", [BAD, "--log", "trace"], has_json=True),
+    Output("run", "--series", "out.csv", [GOOD]),
+    Output("run", "--history", "out.svg", [STORE]),
+    Output("run", "--junit", "out.xml", [BAD, GOOD], (GOOD, "base.json"), has_json=True),
+    Output("replay", "--trace", "out.trace", ["recorded"], RECORDED, has_json=True),
+    Output("replay", "--to-scenario", "out.json", ["recorded"], RECORDED, kind="scenario"),
+    Output("report", "--out", "out.html", [BAD, TRACE, "recorded"], (TRACE, "base.json", *RECORDED)),
+    Output("export", "--out", "out.jsonl", [TRACE], ()),
+    Output("export", "--out", "out.json", [TRACE, "--format", "scenario"], (), kind="scenario"),
+    Output("history check", "--svg", "out.svg", [HISTORY, "--model", "register"], (), has_json=True),
+    Output("shrink", "--out", "out.json", [BAD], kind="scenario"),
+    Output("sweep", "--plot", "out.svg", [*SWEEP, "--seeds", "1..2", "--show", "messages"]),
+    Output("sweep", "--out", "out.csv", SWEEP, kind="resumed", further=("--seeds", "1..21")),
+    Output("explore", "--save", "out.search", [LARGE, "--no-reductions", "--threads", "1", "--memory", "1"],
+           kind="resumed"),
+    Output("explore", "--out", "found", [BAD, "--threads", "1"], kind="failures", has_json=True),
+]
+
+RANKS = FUZZ_OUTPUTS + [
+    Output("run", "--trace", "out.trace", [GOOD]),
+    Output("run", "--record", "ranks", [GOOD], kind="recordings"),
+]
+
+# Options that name a file which is only read.
+INPUTS = {("fuzz", "--model")}

@@ -1,0 +1,166 @@
+"""What must hold for each output. Each function gets a new Place."""
+import csv
+import io
+import json
+import os
+import re
+import stat
+import xml.dom.minidom
+
+from place import expect, expect_text
+
+LOST = "would be lost"
+OLD = b"an earlier result\n"
+
+
+def expect_form(data, name):
+    if name.endswith((".trace", ".search")):
+        expect(data.lower().startswith(b"faultlin"), f"{name} does not begin as its format does")
+    elif name.endswith((".xml", ".svg")):
+        expect_text(data, name)
+        expect(not xml.dom.minidom.parseString(data).getElementsByTagName("b"), f"a text became an element of {name}")
+    elif name.endswith(".csv"):
+        rows = list(csv.reader(io.StringIO(expect_text(data, name))))
+        expect(len(rows) > 1 and len(set(map(len, rows))) == 1, f"the rows of {name} differ in length")
+        formulas = [cell for row in rows for cell in row if re.match(r"\s*([=@]|[-+](?![\d.]*$))", cell)]
+        expect(not formulas, f"{name} has the formulas {formulas!a}")
+    elif name.endswith(".html"):
+        expect(expect_text(data, name).rstrip().endswith("</html>"), f"{name} is not whole")
+    else:
+        for document in data.splitlines() if name.endswith(".jsonl") else [data]:
+            json.loads(document.decode())
+
+
+def is_written_as_text(place, output):
+    before = place.files()
+    place.works(output.line())
+    for name, data in place.files().items():
+        if name in before or name.startswith(("failures/", "ranks/")):
+            continue
+        expect(name.split("/")[0] == output.target, f"{name!a} was left")
+        expect_form(data, name)
+    expect((place / output.target).exists(), "nothing was written")
+    if output.has_json:
+        json.loads(place.works([*output.line(), "--json"]).out)
+
+
+def replaces_the_file_behind_a_link(place, output):
+    """A reader that has the old file open, as the hard link has, sees nothing of the new one."""
+    (place / "real").write_bytes(OLD)
+    (place / "real").chmod(0o640)
+    os.link(place / "real", place / "old")
+    (place / output.target).symlink_to("real")
+    for _ in ("over an unknown file", "over its own"):
+        place.works(output.line())
+        expect_form((place / "real").read_bytes(), output.target)
+    expect((place / output.target).is_symlink(), "the link was replaced")
+    expect(stat.S_IMODE((place / "real").stat().st_mode) == 0o640, "the mode has changed")
+    expect((place / "old").read_bytes() == OLD, "the old file was written in place")
+
+
+def writes_to_devices(place, output):
+    (place / ("null" + output.target)).symlink_to("/dev/null")
+    (place / ("pipe" + output.target)).symlink_to("/dev/stdout")
+    printed = place.works(output.line("null" + output.target)).out
+    piped = place.works(output.line("pipe" + output.target), is_text=False).out
+    place.works(output.line())
+    beginning = (place / output.target).read_bytes()[:30]
+    expect(beginning in piped and beginning not in printed, "the output did not go to the pipe")
+
+
+def stays_on_a_full_disk(place, output):
+    full = "File too large|cannot be written"
+    if output.kind == "resumed":
+        place.works(output.line())
+    else:
+        place.fails(output.line(), full, most_bytes=16)
+    if output.kind in ("file", "scenario"):
+        (place / output.target).write_bytes(OLD)
+    place.fails([*output.line(), *output.further], full, most_bytes=16)
+
+
+def stays_if_an_input_is_missing(place, output):
+    (place / output.target).write_bytes(OLD)
+    (place / output.words[0]).rename(place / "elsewhere")
+    place.fails(output.line(), ".")
+
+
+def inputs_of(place, output):
+    return [name for name in (output.words[0], *output.more_inputs) if (place / name).is_file()]
+
+
+def is_no_input(place, output):
+    for name in inputs_of(place, output):
+        place.refuses(output.line(name), LOST)
+
+
+def is_no_input_by_another_name(place, output):
+    for name in inputs_of(place, output):
+        place.refuses(output.line(f"{place.folder}/recorded/../{name}"), LOST)
+        for link in (os.symlink, os.link):
+            if link is os.link and name.endswith("rank-1.json"):
+                continue  # no command reads it, and the rename would not touch it
+            link(place / name, place / output.target)
+            place.refuses(output.line(), LOST)
+            (place / output.target).unlink()
+
+
+def keeps_recordings_and_failures(place, output):
+    place.refuses(output.line("recorded/rank-1.recording"), LOST)
+    if output.kind != "scenario":
+        place.refuses(output.line("failure.json"), LOST)
+        return
+    failure = (place / "failure.json").read_bytes()
+    ran = place.call(output.line("failure.json"))
+    expect((place / "failure.json").read_bytes() == failure, "the saved failure was replaced")
+    expect(ran.code == 2 and "the scenario is in failure-2.json" in ran.err, f"exit code {ran.code}: {ran.err}")
+    expect_form((place / "failure-2.json").read_bytes(), "failure-2.json")
+
+
+def keeps_programs_and_disks(place, output):
+    for name in ("program.wasm", "recorded/rank-0.disk"):
+        place.refuses(output.line(name), LOST)
+
+
+def keeps_earlier_failures(place, output):
+    folder = place / output.target
+    place.works(output.line())
+    first = sorted(folder.iterdir())
+    place.works(output.line())
+    expect(first and sorted(folder.iterdir()) == first, "the same failures were not found in their files")
+    for file in first:
+        file.write_bytes(OLD)
+    place.works(output.line())
+    expect(all(file.read_bytes() == OLD for file in first), "a saved failure was replaced")
+    expect(len(list(folder.iterdir())) == 2 * len(first), "the new failures were not saved")
+
+
+def keeps_earlier_recordings(place, output):
+    place.refuses(output.line("recorded"), LOST)
+    place.refuses([*output.line("recorded"), "--unrecorded"], LOST)
+    place.refuses([*output.line(), "--trace", output.target + "/rank-0.recording"], LOST)
+    place.works([*output.line(), "--trace", output.target + "/run.trace"])
+    place.refuses(output.line(), LOST)
+
+
+def is_no_other_output(place, output, other):
+    place.refuses([*output.line(), other.option, "./" + output.target], "are the same file")
+
+
+def trials_of(output, is_on_ranks):
+    """Ranks take long to start, cannot start without room on the disk, and have no standard output of their own."""
+    everywhere, alone = [is_written_as_text], []
+    if output.kind == "recordings":
+        return everywhere + [keeps_earlier_recordings]
+    alone += [stays_on_a_full_disk]
+    if output.kind == "failures":
+        everywhere += [keeps_earlier_failures]
+    else:
+        everywhere += [is_no_input, keeps_recordings_and_failures]
+        alone += [is_no_input_by_another_name, keeps_programs_and_disks]
+    if output.kind in ("file", "scenario"):
+        everywhere += [replaces_the_file_behind_a_link]
+        alone += [writes_to_devices]
+        if output.command not in ("report", "run") or output.option not in ("--out", "--junit"):
+            everywhere += [stays_if_an_input_is_missing]  # these two report on their other inputs
+    return everywhere if is_on_ranks else everywhere + alone
