@@ -240,7 +240,9 @@ FaultBudget tolerated_faults(const Scenario& s) {
 }
 
 Exploration explore(const Scenario& scenario, const ExploreOptions& options) {
-  return with_fitting_options(options, [&](const ExploreOptions& fitting) { return explore_once(scenario, fitting); });
+  ExploreOptions first = options;
+  first.why_anew = why_anew(options);
+  return with_fitting_options(first, [&](const ExploreOptions& fitting) { return explore_once(scenario, fitting); });
 }
 
 std::optional<double> chance_to_decide(const Scenario& scenario, std::uint32_t rounds,

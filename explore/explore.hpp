@@ -50,7 +50,7 @@ struct ExploreOptions : SearchOptions {
   /// Tries all values of a random number that has up to 1,000, and lets time pass before a step that reads the clock.
   /// explore() sets this if a search without it finds no violation, and has left out such steps.
   bool tries_more = false;
-  std::string why_anew{};  ///< explore() sets this and `begins_anew` if it cannot go on from the saved search
+  std::string why_anew{};  ///< explore() sets this if it cannot go on from the saved search
   /// A search cannot try all lengths of a wait or of a random time-out. false: that is a gap if they may matter. true:
   /// the verdict is only about those that it tries.
   bool samples_times = false;

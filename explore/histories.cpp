@@ -222,11 +222,6 @@ bool Histories::is_never_served() const {
   return is_asked;
 }
 
-namespace {
-/// The events of a history, and how it was judged. It was not broken, because the search would have ended.
-using SavedHistory = std::tuple<std::vector<std::uint32_t>, bool, std::vector<std::pair<bool, bool>>>;
-}  // namespace
-
 void Histories::save(SavedFile& file) const {
   file.write(std::uint64_t{events_.size()});
   for (const auto& [e, _] : events_)
@@ -246,29 +241,27 @@ void Histories::load(SavedFile& file) {
   std::uint64_t count = 0;
   file.read(count);
   for (std::uint64_t i = 0; i < count; ++i) {
-    const auto e =
-        codec::decode<std::tuple<std::uint8_t, ProcessId, std::uint32_t, std::string, std::uint32_t>>(file.read_text());
-    if (!e) throw std::runtime_error("the file of the search is damaged");
-    const auto& [kind, process, type, bytes, module] = *e;
+    const auto [kind, process, type, bytes, module] = file.read_value<SavedEvent>();
+    file.check(is_kind_of_event(kind) && module < modules_.size(), "an event is of no known kind or module");
     const Type* const known = type ? type_with(type, module) : nullptr;
     if (number_of(SeenEvent{static_cast<SeenEvent::Kind>(kind), process, known, bytes, module}) != i)
       throw SavedIsWrong{};
     if (known && !events_[i].value) throw SavedIsWrong{};
   }
   for (file.read(count); count > 0; --count) {
-    const auto saved = codec::decode<SavedHistory>(file.read_text());
-    if (!saved) throw std::runtime_error("the file of the search is damaged");
-    const auto& [events, is_judged, ends] = *saved;
+    const auto [events, is_judged, ends] = file.read_value<SavedHistory>();
+    for (const std::uint32_t event : events)
+      file.check(event < events_.size(), "a history has an event that is not there");
     History& history = histories_[number_of(events)];
     history.is_judged = is_judged;
     for (const auto& [is_lossless, is_synchronous] : ends)
       history.broken_at_end.emplace(End{is_lossless, is_synchronous}, nullptr);
   }
-  auto judged = codec::decode<decltype(judged_)>(file.read_text()).value_or(judged_);
+  auto judged = file.read_value<decltype(judged_)>();
   for (const auto& [check, _] : judged_)
-    if (!judged.contains(check)) throw SavedIsWrong{"it has not judged the property " + check};
+    if (!judged.contains(check)) throw SavedIsWrong{"the saved one has not judged the property " + check};
   judged_ = std::move(judged);
-  excused_ = codec::decode<decltype(excused_)>(file.read_text()).value_or(excused_);
+  excused_ = file.read_value<decltype(excused_)>();
 }
 
 /// The type of a request, an indication or a report.

@@ -38,8 +38,13 @@ struct SeenEvent {
 
 /// A search cannot go on from its file, and must begin anew.
 struct SavedIsWrong {
-  std::string why = "the algorithm has changed since then";
+  std::string why = "the algorithm has changed since it was saved";
 };
+/// An event in the file of a search: its kind, process, type, bytes and module.
+using SavedEvent = std::tuple<std::uint8_t, ProcessId, std::uint32_t, std::string, std::uint32_t>;
+inline bool is_kind_of_event(std::uint8_t kind) { return kind <= static_cast<std::uint8_t>(SeenEvent::Kind::Problem); }
+/// The events of a history, and how it was judged. It was not broken, because the search would have ended.
+using SavedHistory = std::tuple<std::vector<std::uint32_t>, bool, std::vector<std::pair<bool, bool>>>;
 
 class Histories {
  public:

@@ -2,21 +2,9 @@
 //
 // The file has the numbers of states and messages, and which steps are known. Their outcomes are computed again. If
 // that leads to anything that the file does not have, the algorithm has changed, and the visited states mean nothing.
-#include <algorithm>
-
 #include "explore/steps.hpp"
 
 namespace faultline {
-namespace {
-
-template <class T> T read_saved(SavedFile& file, const std::string& missing_fields = {}) {
-  T value{};
-  if (!codec::read(file.read_text() + missing_fields, value))
-    throw std::runtime_error("the file of the search is damaged");
-  return value;
-}
-
-}  // namespace
 
 void Steps::save(SavedFile& file) const {
   file.write(std::uint64_t{states_.size()});
@@ -29,47 +17,36 @@ void Steps::save(SavedFile& file) const {
 }
 
 void Steps::load(SavedFile& file) {
-  load_states(file, {});
-  coins_ = read_saved<std::vector<Coin>>(file);
+  load_states(file);
+  coins_ = file.read_value<std::vector<Coin>>();
   load_steps(file);
 }
 
-/// Version 2 has no LocalState::new_numbers, and one result for each place of a coin, whatever its domain is.
-void Steps::load_version_2(SavedFile& file) {
-  load_states(file, codec::encode(std::uint32_t{0}));
-  const auto coins = read_saved<std::vector<std::pair<std::string, std::uint64_t>>>(file);
-  for (std::size_t i = coins_.size(); i < coins.size(); ++i) coins_.push_back({coins[i].first, coins[i].second, 0});
-  load_steps(file);
-  std::map<std::string, std::uint64_t> domains;  // by place
-  for (const Coin& coin : coins_)
-    if (domains.try_emplace(coin.place, coin.domain).first->second != coin.domain)
-      throw SavedIsWrong{"it has left out results of a common coin with several domains"};
-}
-
-void Steps::load_states(SavedFile& file, const std::string& missing_fields) {
+void Steps::load_states(SavedFile& file) {
   std::uint64_t count = 0;
   file.read(count);
   for (std::uint64_t i = 0; i < count; ++i) {
-    auto s = read_saved<LocalState>(file, missing_fields);
-    if (index(s.id) >= requests_.size()) throw std::runtime_error("the file of the search is damaged");
+    auto s = file.read_value<LocalState>();
+    file.check(index(s.id) < requests_.size(), "it names a process that is not there");
     if (!Process(deployment_.of(s.id)).get(s.process) || number_of(std::move(s)) != i) throw SavedIsWrong{};
   }
   for (std::uint32_t p = 0; p < requests_.size(); ++p)
     if (first_state(ProcessId{p}) >= count) throw SavedIsWrong{};
   std::uint32_t number = 0;
-  for (const SentMessage& m : read_saved<std::vector<SentMessage>>(file))
+  for (const SentMessage& m : file.read_value<std::vector<SentMessage>>())
     if (number_of(m) != number++) throw SavedIsWrong{};
 }
 
 void Steps::load_steps(SavedFile& file) {
   const auto sizes = [this] { return std::tuple(states_.size(), messages_.size(), histories_.count_events()); };
   const auto saved = sizes();
-  has_skipped_numbers_ = read_saved<bool>(file);
+  has_skipped_numbers_ = file.read_value<bool>();
   std::uint64_t count = 0;
   for (file.read(count); count > 0; --count) {  // may_repeat() needs all steps
     std::uint64_t key = 0;
     file.read(key);
     const auto [state, input] = step_of(key);
+    file.check(state < states_.size(), "a step begins in a state that is not there");
     outcomes(state, input);
   }
   if (sizes() != saved) throw SavedIsWrong{};

@@ -1,10 +1,14 @@
 #include "explore/search.hpp"
 
 #include <atomic>
+#include <exception>
 #include <filesystem>
+#include <system_error>
 #include <thread>
 
+#include "explore/saved_search.hpp"
 #include "sim/core/hash.hpp"
+#include "sim/core/output_file.hpp"
 
 namespace faultline {
 namespace {
@@ -63,18 +67,32 @@ class Expander {
       return;
     }
     std::atomic<std::size_t> next{0};
-    const auto work = [&](StateSpace& reader) {
+    std::vector<std::exception_ptr> errors(readers_.size());
+    const auto work = [&](std::size_t t) {
       constexpr std::size_t at_once = 32;
-      for (std::size_t i = next.fetch_add(at_once); i < batch.ends.size(); i = next.fetch_add(at_once))
-        for (std::size_t j = i; j < std::min(i + at_once, batch.ends.size()); ++j) found[j].find(reader, batch[j]);
+      try {
+        for (std::size_t i = next.fetch_add(at_once); i < batch.ends.size(); i = next.fetch_add(at_once))
+          for (std::size_t j = i; j < std::min(i + at_once, batch.ends.size()); ++j)
+            found[j].find(*readers_[t], batch[j]);
+      } catch (...) {
+        errors[t] = std::current_exception();
+      }
     };
     space_.freeze(true);
     {
       std::vector<std::jthread> threads;
-      for (std::size_t t = 1; t < readers_.size(); ++t) threads.emplace_back([&, t] { work(*readers_[t]); });
-      work(*readers_.front());
+      for (std::size_t t = 1; t < readers_.size(); ++t) {
+        try {
+          threads.emplace_back(work, t);
+        } catch (const std::system_error&) {
+          break;  // the threads that the system has allowed do all the work
+        }
+      }
+      work(0);
     }
     space_.freeze(false);
+    for (const std::exception_ptr& error : errors)
+      if (error) std::rethrow_exception(error);
     for (std::size_t i = 0; i < batch.ends.size(); ++i)
       if (found[i].needs_owner) found[i].find(space_, batch[i]);
   }
@@ -84,99 +102,148 @@ class Expander {
   std::vector<std::unique_ptr<StateSpace>> readers_;
 };
 
-class Search {
- public:
-  Search(StateSpace& space, const SearchOptions& options)
-      : space_(space),
-        options_(options),
-        expander_(space, options.threads),
-        waiting_(options.most_memory / 8) {}
-
-  SearchResult run() {
-    if (!options_.file.empty()) check_file();
-    if (!options_.file.empty() && !options_.begins_anew && std::filesystem::exists(options_.file)) {
-      load();
-    } else {
-      NextStates first;
-      space_.begin(first);
-      add(first, none);
-      result_.transitions = 0;
-      left_in_level_ = waiting_.size();
-    }
-    while (true) {
-      if (left_in_level_ == 0) {
-        if (waiting_.size() == 0) return ended(SearchEnd::Complete);
-        left_in_level_ = waiting_.size();
-        ++result_.depth;
-      }
-      if (result_.depth >= options_.most_depth) return ended(SearchEnd::Depth);
-      if (const auto end = search_batch()) return ended(*end);
-    }
-  }
-
- private:
+/// How far a search has come. It is all that a file has, besides what the StateSpace has learned.
+struct Visited {
   static constexpr std::uint32_t none = 0xffff'ffff;
   /// How a state was found first: from state `parent`, as the result of event number `event`.
   struct Origin {
     std::uint32_t parent, event;
   };
 
+  explicit Visited(std::uint64_t most_memory) : waiting(most_memory / 8) {}
+
+  void save(SavedFile& file) {
+    for (std::uint64_t n : {result.states, result.transitions, result.depth, result.ends, left_in_level}) file.write(n);
+    file.write(expanded);
+    seen.save(file);
+    for (const Origin& origin : origins) file.write(origin);
+    waiting.save(file);
+  }
+
+  void load(SavedFile& file) {
+    for (std::uint64_t* n : {&result.states, &result.transitions, &result.depth, &result.ends, &left_in_level})
+      file.read(*n);
+    file.read(expanded);
+    seen.load(file);
+    file.check(seen.size() == result.states, "it has another number of states than it says");
+    for (std::uint64_t i = 0; i < result.states; ++i) {
+      Origin& origin = origins.emplace_back();
+      file.read(origin);
+      file.check(origin.parent == none || origin.parent < i, "a state comes from a later one");
+    }
+    waiting.load(file);
+    file.check(expanded + waiting.size() == result.states && left_in_level <= waiting.size() &&
+                   result.ends <= expanded && result.depth <= expanded,
+               "its numbers of states contradict each other");
+  }
+
+  SearchResult result;
+  Fingerprints seen;
+  std::deque<Origin> origins;  ///< by the number of the state, in the order in which states were found
+  Frontier waiting;
+  std::uint64_t left_in_level = 0;  ///< states that wait and are as far from a first state as the present ones
+  std::uint32_t expanded = 0;       ///< states whose next ones have been visited
+};
+
+class Search : Visited {
+ public:
+  Search(StateSpace& space, const SearchOptions& options)
+      : Visited(options.most_memory),
+        space_(space),
+        options_(options),
+        expander_(space, options.threads) {}
+
+  SearchResult run() {
+    if (!go_on_from_file()) {
+      NextStates first;
+      space_.begin(first);
+      add(first, none);
+      result.transitions = 0;
+      left_in_level = waiting.size();
+    }
+    try {
+      return ended(search_levels());
+    } catch (const std::exception&) {
+      throw;
+    } catch (...) {  // the state space asks for a search with other options, which has other states
+      if (is_in_file_) std::filesystem::remove(options_.file);
+      throw;
+    }
+  }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  SearchEnd search_levels() {
+    next_save_ = Clock::now() + options_.save_every;
+    while (true) {
+      if (left_in_level == 0) {
+        if (waiting.size() == 0) return SearchEnd::Complete;
+        left_in_level = waiting.size();
+        ++result.depth;
+      }
+      if (result.depth >= options_.most_depth && !is_behind_file()) return SearchEnd::Depth;
+      if (const auto end = search_batch()) return *end;
+      if (!options_.file.empty() && Clock::now() >= next_save_) save_search();
+    }
+  }
+
   /// Visits the next states of some that wait. Returns why the search ends, if it does.
   std::optional<SearchEnd> search_batch() {
     constexpr std::uint64_t most = 2048;
     batch_.clear();
-    for (std::uint64_t n = std::min(most, left_in_level_); n > 0; --n) {
-      waiting_.pop(batch_.bytes);
+    for (std::uint64_t n = std::min(most, left_in_level); n > 0; --n) {
+      waiting.pop(batch_.bytes);
       batch_.ends.push_back(batch_.bytes.size());
     }
-    left_in_level_ -= batch_.ends.size();
+    left_in_level -= batch_.ends.size();
     expander_.expand(batch_, found_);
     for (std::size_t i = 0; i < batch_.ends.size(); ++i) {
       constexpr std::size_t ahead = 6;
       if (i + ahead < batch_.ends.size())
-        for (std::uint64_t fingerprint : found_[i + ahead].fingerprints) seen_.prefetch(fingerprint);
-      const std::uint32_t parent = expanded_++;
+        for (std::uint64_t fingerprint : found_[i + ahead].fingerprints) seen.prefetch(fingerprint);
+      const std::uint32_t parent = expanded++;
       if (found_[i].is_wrong) {
-        result_.path = path_to(parent);
+        result.path = path_to(parent);
         return SearchEnd::Wrong;
       }
       add(found_[i], parent);
-      result_.ends += found_[i].fingerprints.empty();
-      if (result_.states >= options_.most_states) return SearchEnd::States;
+      result.ends += found_[i].fingerprints.empty();
+      if (result.states >= options_.most_states) return SearchEnd::States;
     }
-    result_.memory = std::max(result_.memory, memory());
+    result.memory = std::max(result.memory, memory());
     if (memory() > options_.most_memory) return SearchEnd::Memory;
-    if (options_.go_on && !options_.go_on(result_)) return SearchEnd::Asked;
+    if (options_.go_on && !options_.go_on(result)) return SearchEnd::Asked;
     return {};
   }
 
   void add(const NextStates& found, std::uint32_t parent) {
     const auto& fingerprints = found.fingerprints;
     for (std::size_t i = 0; i < fingerprints.size(); ++i) {
-      ++result_.transitions;
-      if (!seen_.insert(fingerprints[i])) continue;
-      ++result_.states;
-      origins_.push_back({parent, static_cast<std::uint32_t>(i)});
-      waiting_.push(found.next[i]);
+      ++result.transitions;
+      if (!seen.insert(fingerprints[i])) continue;
+      ++result.states;
+      origins.push_back({parent, static_cast<std::uint32_t>(i)});
+      waiting.push(found.next[i]);
     }
   }
 
   SearchResult ended(SearchEnd end) {
-    result_.end = end;
-    result_.memory = std::max(result_.memory, memory());
-    if (options_.file.empty()) return std::move(result_);
-    if (end == SearchEnd::Memory || end == SearchEnd::Asked || end == SearchEnd::Depth) save();
+    result.end = end;
+    result.memory = std::max(result.memory, memory());
+    if (options_.file.empty()) return std::move(result);
+    if (end == SearchEnd::Memory || end == SearchEnd::Asked || end == SearchEnd::Depth) save_search();
     else std::filesystem::remove(options_.file);
-    return std::move(result_);
+    return std::move(result);
   }
   std::uint64_t memory() const {
-    return seen_.memory() + origins_.size() * sizeof(Origin) + waiting_.memory() + space_.memory();
+    return seen.memory() + origins.size() * sizeof(Origin) + waiting.memory() + space_.memory();
   }
 
   /// Finds the states on the way to a state again, by the events that led there.
   std::vector<std::string> path_to(std::uint32_t state) {
     std::vector<std::uint32_t> events;
-    for (; state != none; state = origins_[state].parent) events.push_back(origins_[state].event);
+    for (; state != none; state = origins[state].parent) events.push_back(origins[state].event);
     std::vector<std::string> path;
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
       NextStates found;
@@ -187,58 +254,58 @@ class Search {
     return path;
   }
 
-  // ---- a search that was interrupted
-  static constexpr std::string_view format = "Faultline search 3", version_2 = "Faultline search 2";
-  std::string unfinished() const { return options_.file + ".new"; }
-  /// Throws now, and not after hours, if the file cannot be written.
-  void check_file() const {
-    SavedFile(unfinished(), "wb").close();
-    std::filesystem::remove(unfinished());
+  // ---- the file
+  bool is_behind_file() const { return expanded < expanded_in_old_file_; }
+
+  void save_search() {
+    if (is_behind_file()) return;
+    const Clock::time_point began = Clock::now();
+    write_saved_search(options_, [this](SavedFile& file) {
+      save(file);
+      space_.save(file);
+    });
+    is_in_file_ = true;
+    if (options_.save_every.count() > 0)
+      next_save_ = began + std::max<Clock::duration>(options_.save_every, 20 * (Clock::now() - began));
   }
-  void save() {
-    SavedFile file(unfinished(), "wb");
-    file.write_text(format);
-    file.write_text(options_.identity);
-    for (std::uint64_t n : {result_.states, result_.transitions, result_.depth, result_.ends, left_in_level_})
-      file.write(n);
-    file.write(expanded_);
-    seen_.save(file);
-    for (const Origin& origin : origins_) file.write(origin);
-    waiting_.save(file);
-    space_.save(file);
-    file.close();
-    std::filesystem::rename(unfinished(), options_.file);
-  }
-  void load() {
+
+  /// Returns false if the search must begin with the first states.
+  bool go_on_from_file() {
+    if (options_.file.empty()) return false;
+    if (const OutputFile trial(options_.file); trial.problem())  // now, and not after hours
+      throw std::runtime_error(*trial.problem());
+    if (options_.begins_anew || !std::filesystem::exists(options_.file)) return false;
     SavedFile file(options_.file, "rb");
-    const std::string found = file.read_text();
-    const std::string_view name = format.substr(0, format.rfind(' ') + 1);
-    if (found.starts_with(name) && (found.size() > format.size() || found > format))
-      throw std::runtime_error(options_.file +
-                               " has a search of a later version: you need a later release of Faultline");
-    if (found != format && found != version_2)
-      throw std::runtime_error(options_.file + " has no search of this version");
-    if (file.read_text() != options_.identity)
+    const SavedHead head = read_saved_head(file);
+    if (head.has_checksum()) check_checksum(file);
+    if (head.identity != options_.identity)
       throw std::runtime_error(options_.file + " has a search of another scenario, or with other options");
-    for (std::uint64_t* n : {&result_.states, &result_.transitions, &result_.depth, &result_.ends, &left_in_level_})
-      file.read(*n);
-    file.read(expanded_);
-    seen_.load(file);
-    for (std::uint64_t i = 0; i < result_.states; ++i) file.read(origins_.emplace_back());
-    waiting_.load(file);
-    if (found == format) space_.load(file);
-    else space_.load_version_2(file);
+    if (!head.has_checksum()) check_old_file(file, head.version);
+    if (!why_not_believed(head, options_).empty()) return false;
+    load(file);
+    space_.load(file);
+    is_in_file_ = true;
+    return true;
+  }
+
+  /// Looks for damage in a file without a checksum. Of such a file, the search takes only how far it had come.
+  void check_old_file(SavedFile& file, int version) {
+    Visited old(options_.most_memory);
+    old.load(file);
+    for (std::string state; old.waiting.size() > 0; state.clear()) {
+      old.waiting.pop(state);
+      file.check(!old.seen.insert(hash_of(state)), "a state that waits does not have its fingerprint");
+    }
+    if (version == 2) space_.check_version_2(file);
+    expanded_in_old_file_ = old.expanded;
   }
 
   StateSpace& space_;
   const SearchOptions& options_;
-  SearchResult result_;
   Expander expander_;
-  Fingerprints seen_;
-  std::deque<Origin> origins_;  // by the number of the state, in the order in which states were found
-  Frontier waiting_;
-  std::uint64_t left_in_level_ = 0;  // states that wait and are as far from a first state as the present ones
-  std::uint32_t expanded_ = 0;       // states whose next ones have been visited
+  std::uint32_t expanded_in_old_file_ = 0;
+  bool is_in_file_ = false;  // the file has an earlier state of this search
+  Clock::time_point next_save_;
   Batch batch_;
   std::vector<NextStates> found_;
 };
@@ -247,12 +314,6 @@ class Search {
 
 double SearchResult::chance_of_a_miss() const {
   return static_cast<double>(states) * static_cast<double>(states) / 2 / 18446744073709551616.0;
-}
-
-std::optional<std::string> saved_identity(const std::string& path) {
-  if (!std::filesystem::exists(path)) return {};
-  SavedFile file(path, "rb");
-  return file.read_text().starts_with("Faultline search ") ? std::optional(file.read_text()) : std::nullopt;
 }
 
 SearchResult search(StateSpace& space, const SearchOptions& options) { return Search(space, options).run(); }

@@ -9,6 +9,7 @@
 //
 // A model need not have processes or messages. See "A model of your own" in docs/verification.md.
 #pragma once
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <limits>
@@ -67,8 +68,8 @@ class StateSpace {
   // ---- for a search that is interrupted: what `next` has learned
   virtual void save(SavedFile&) const {}
   virtual void load(SavedFile&) {}
-  /// The same for a file of the format before.
-  virtual void load_version_2(SavedFile& file) { load(file); }
+  /// Looks for damage in what save() of version 2 has written, and learns nothing from it.
+  virtual void check_version_2(SavedFile&) const {}
 };
 
 /// Why a search ended.
@@ -103,16 +104,23 @@ struct SearchOptions {
   /// Is called now and then. The search ends if it returns false.
   std::function<bool(const SearchResult&)> go_on{};
   std::uint32_t threads = 1;  ///< the result does not depend on it
-  /// If this is not empty, a search that ends by `go_on`, memory or depth is written to this file. The next search with
-  /// the same file goes on from there. It throws std::runtime_error if the file belongs to a search with another
-  /// `identity`.
+  /// If this is not empty, the search is written to this file from time to time, and if it ends by `go_on`, memory or
+  /// depth. The next search with the same file goes on from there, unless why_anew() has a reason. It throws
+  /// std::runtime_error if the file is damaged, or belongs to a search with another `identity`.
   std::string file{};
   std::string identity{};
-  bool begins_anew = false;  ///< does not go on from `file`, and replaces it
+  bool begins_anew = false;    ///< does not go on from `file`, and replaces it
+  std::uint64_t programs = 0;  ///< a hash of the code that the states depend on, besides the executable file
+  /// The time from one save to the next. It is longer if saving would take more than a twentieth of the time. 0: after
+  /// each batch of states.
+  std::chrono::milliseconds save_every{1000};
 };
 
 /// The `identity` of the search that is saved in the file. Nothing if there is no such file.
 std::optional<std::string> saved_identity(const std::string& file);
+/// Why the search will not take the states of its `file`. It follows "because" in a sentence. Empty if it will, or if
+/// there is no such file.
+std::string why_anew(const SearchOptions&);
 
 SearchResult search(StateSpace&, const SearchOptions& = {});
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "explore/saved_search.hpp"
 #include "explore/system_states.hpp"
 
 namespace faultline {
@@ -31,16 +32,6 @@ bool succeeds_in_child_process(const std::function<void()>& action) {
   int status = 0;
   while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {}
   return child > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
-}
-
-/// Can a process have two different messages on their way to itself?
-bool has_own_messages(const Steps& steps) {
-  std::set<ProcessId> senders;
-  for (std::uint32_t number = 0; number < steps.count_messages(); ++number)
-    if (const SentMessage& m = steps.message(number);
-        m.from == m.to && !m.is_heartbeat && !senders.insert(m.from).second)
-      return true;
-  return false;
 }
 
 }  // namespace
@@ -80,16 +71,6 @@ void SystemStates::load(SavedFile& file) {
   file.read(tried_more);
   if (had_new_numbers && !steps().has_new_numbers()) throw NeedsNewNumbers{};
   if (tried_more && !steps().tries_more()) throw NeedsMoreTries{};
-  load_tables(file, &Steps::load);
-}
-/// In version 2, all links have the order of `network.fifo`, even that of a process to itself.
-void SystemStates::load_version_2(SavedFile& file) {
-  if (!link_order_.is_uniform()) throw SavedIsWrong{"it has given all links the same order"};
-  load_tables(file, &Steps::load_version_2);
-  if (is_fifo_ && has_own_messages(steps()))
-    throw SavedIsWrong{"it has left out orders of the messages that a process sends to itself"};
-}
-void SystemStates::load_tables(SavedFile& file, void (Steps::*load_steps)(SavedFile&)) {
   constexpr const char* unfit =
       "the saved search relied on a reduction that does not fit this algorithm; run it without --save";
   std::uint8_t kept_clocks = 0, had_graph = 0, was_symmetric = 0;
@@ -101,13 +82,14 @@ void SystemStates::load_tables(SavedFile& file, void (Steps::*load_steps)(SavedF
   if (!was_symmetric && symmetries() > 0) throw NotSymmetric{};
   if (kept_clocks != steps().keeps_clocks()) throw std::runtime_error(unfit);
   tables_->histories.load(file);
-  (tables_->steps.*load_steps)(file);  // before the next checks, because a changed algorithm may fail them too
+  tables_->steps.load(file);  // before the next checks, because a changed algorithm may fail them too
   if (had_graph && !has_local_graph()) throw std::runtime_error("the saved search needs more --memory");
   if (was_symmetric != (symmetries() > 0)) throw std::runtime_error(unfit);
   std::uint8_t has_reached = 0;
   file.read(has_reached);
   tables_->has_reached_limit = has_reached != 0;
 }
+void SystemStates::check_version_2(SavedFile& file) const { check_tables_of_version_2(file, processes_); }
 
 // ---- the bytes of a state ---------------------------------------------------------------------------
 

@@ -42,7 +42,7 @@ class SystemStates final : public StateSpace {
   std::uint64_t memory() const override { return steps().memory() + histories().memory(); }
   void save(SavedFile&) const override;
   void load(SavedFile&) override;
-  void load_version_2(SavedFile&) override;
+  void check_version_2(SavedFile&) const override;
 
   const Steps& steps() const { return tables_->steps; }
   const Histories& histories() const { return tables_->histories; }
@@ -124,7 +124,6 @@ class SystemStates final : public StateSpace {
   std::uint32_t receiver(std::uint32_t message) const { return index(steps().message(message).to); }
   std::uint32_t sender(std::uint32_t message) const { return index(steps().message(message).from); }
   void fail(const Finding& broken, StateVisitor&);
-  void load_tables(SavedFile&, void (Steps::*load_steps)(SavedFile&));
 
   // ---- the bytes of a state
   std::string_view smallest_bytes(const State&);

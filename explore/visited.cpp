@@ -1,5 +1,6 @@
 #include "explore/visited.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <utility>
@@ -8,19 +9,32 @@ namespace faultline {
 
 // ---- files --------------------------------------------------------------------------------------
 
-SavedFile::SavedFile(const std::string& path, const char* mode) : path_(path), file_(std::fopen(path.c_str(), mode)) {
+SavedFile::SavedFile(const std::string& path, const char* mode) : SavedFile(path, mode, path) {}
+SavedFile::SavedFile(const std::string& path, const char* mode, std::string name)
+    : path_(std::move(name)),
+      file_(std::fopen(path.c_str(), mode)) {
   if (!file_) fail("open");
 }
 void SavedFile::fail(const char* what) const {
-  const std::string why = errno ? std::strerror(errno) : "it ends too early";
-  throw std::runtime_error(std::string("cannot ") + what + " the file " + path_ + ": " + why);
+  throw std::runtime_error(std::string("cannot ") + what + " the file " + path_ + ": " + std::strerror(errno));
+}
+void SavedFile::check(bool is_right, const char* damage) const {
+  if (is_right) return;
+  throw std::runtime_error("the saved search " + path_ + " is damaged: " + damage +
+                           ". Copy the file again, or remove it to begin anew");
 }
 void SavedFile::write(const void* bytes, std::size_t size) {
   if (std::fwrite(bytes, 1, size, file_.get()) != size) fail("write");
 }
 void SavedFile::read(void* bytes, std::size_t size) {
-  errno = 0;
-  if (std::fread(bytes, 1, size, file_.get()) != size) fail("read");
+  const std::size_t count = std::fread(bytes, 1, size, file_.get());
+  if (count != size && std::ferror(file_.get())) fail("read");
+  check(count == size, "it ends too early");
+}
+bool SavedFile::is_at_end() {
+  const int next = std::fgetc(file_.get());
+  if (next != EOF) std::ungetc(next, file_.get());
+  return next == EOF;
 }
 void SavedFile::write_text(std::string_view text) {
   write(std::uint64_t{text.size()});
@@ -38,8 +52,11 @@ std::string SavedFile::read_text() {
   }
   return text;
 }
-void SavedFile::close() {
+void SavedFile::flush() {
   if (std::fflush(file_.get()) != 0) fail("write");
+}
+void SavedFile::close() {
+  flush();
   file_.reset();
 }
 
@@ -73,6 +90,12 @@ void Fingerprints::grow(Table& t) {
     if (fingerprint != empty) slot_of(t, fingerprint) = fingerprint;
 }
 
+std::uint64_t Fingerprints::size() const {
+  std::uint64_t sum = 0;
+  for (const Table& t : tables_) sum += t.count;
+  return sum;
+}
+
 void Fingerprints::save(SavedFile& file) const {
   for (const Table& t : tables_) {
     file.write(std::uint64_t{t.count});
@@ -87,12 +110,37 @@ void Fingerprints::load(SavedFile& file) {
     t.count = count;
     const std::string bytes = file.read_text();
     t.slots.resize(bytes.size() / sizeof(std::uint64_t));
+    file.check(t.slots.size() >= least_slots && count < t.slots.size(), "a table of fingerprints has a wrong size");
     std::memcpy(t.slots.data(), bytes.data(), t.slots.size() * sizeof(std::uint64_t));
     slots_ += t.slots.size();
+    const auto unused = static_cast<std::size_t>(std::ranges::count(t.slots, empty));
+    file.check(count + unused == t.slots.size(), "a table has another number of fingerprints than it says");
+    for (const std::uint64_t& slot : t.slots)
+      file.check(slot == empty || (&tables_[slot % tables_.size()] == &t && &slot_of(t, slot) == &slot),
+                 "a fingerprint is in a wrong place");
   }
 }
 
 // ---- states that wait ---------------------------------------------------------------------------
+
+namespace {
+
+/// Removes the first state of a block with its length. Returns nothing if it is not whole.
+std::optional<std::string_view> take_waiting_state(std::string_view& bytes) {
+  std::uint32_t size = static_cast<unsigned char>(bytes.front());
+  bytes.remove_prefix(1);
+  if (size == 0xff) {
+    if (bytes.size() < sizeof size) return {};
+    std::memcpy(&size, bytes.data(), sizeof size);
+    bytes.remove_prefix(sizeof size);
+  }
+  if (bytes.size() < size) return {};
+  const std::string_view state = bytes.substr(0, size);
+  bytes.remove_prefix(size);
+  return state;
+}
+
+}  // namespace
 
 void Frontier::push(std::string_view state) {
   if (blocks_.empty() || blocks_.back().bytes.size() + state.size() > block_size || blocks_.back().on_disk) {
@@ -114,14 +162,9 @@ void Frontier::push(std::string_view state) {
 void Frontier::pop(std::string& out) {
   Block& front = blocks_.front();
   if (front.on_disk) read_back(front);
-  const char* at = front.bytes.data() + front.begin;
-  std::uint32_t size = static_cast<unsigned char>(*at++);
-  if (size == 0xff) {
-    std::memcpy(&size, at, sizeof size);
-    at += sizeof size;
-  }
-  out.append(at, size);
-  front.begin = static_cast<std::size_t>(at - front.bytes.data()) + size;
+  std::string_view rest = std::string_view(front.bytes).substr(front.begin);
+  out += take_waiting_state(rest).value();
+  front.begin = front.bytes.size() - rest.size();
   --size_;
   if (front.begin < front.bytes.size()) return;
   memory_ -= block_size;
@@ -167,14 +210,20 @@ void Frontier::save(SavedFile& file) {
   }
 }
 void Frontier::load(SavedFile& file) {
-  std::uint64_t blocks = 0;
+  std::uint64_t blocks = 0, states = 0;
   file.read(size_);
   file.read(blocks);
   for (; blocks > 0; --blocks) {
     blocks_.emplace_back().bytes = file.read_text();
+    std::string_view rest = blocks_.back().bytes;
+    do {
+      file.check(!rest.empty() && take_waiting_state(rest), "a state that waits is not whole");
+      ++states;
+    } while (!rest.empty());
     memory_ += block_size;
     if (blocks_.size() > 2 && memory_ > most_memory_) write_out(blocks_.back());
   }
+  file.check(states == size_, "it has another number of states that wait than it says");
 }
 
 }  // namespace faultline

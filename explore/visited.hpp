@@ -11,18 +11,33 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/codec.hpp"
+
 namespace faultline {
 
 /// A file that is written or read from its beginning to its end. Each function throws std::runtime_error if that fails.
 class SavedFile {
  public:
   SavedFile(const std::string& path, const char* mode);
+  /// `name` stands for the file in messages.
+  SavedFile(const std::string& path, const char* mode, std::string name);
+  const std::string& path() const { return path_; }
   void write(const void* bytes, std::size_t size);
   void read(void* bytes, std::size_t size);
   template <class T> void write(const T& value) { write(&value, sizeof value); }
   template <class T> void read(T& value) { read(&value, sizeof value); }
   void write_text(std::string_view);
   std::string read_text();
+  /// Decodes a text. `missing_fields` are the bytes of the last fields, if an earlier version did not have them.
+  template <class T> T read_value(const std::string& missing_fields = {}) {
+    T value{};
+    check(codec::read(read_text() + missing_fields, value), "a value cannot be decoded");
+    return value;
+  }
+  bool is_at_end();
+  /// Throws if what was read is not as it must be. `damage` is a part of the message.
+  void check(bool is_right, const char* damage) const;
+  void flush();
   /// Call this after the last write, because only now all bytes are in the file.
   void close();
 
@@ -49,6 +64,7 @@ class Fingerprints {
     const Table& t = tables_[fingerprint % tables_.size()];
     __builtin_prefetch(t.slots.data() + place(t, fingerprint));
   }
+  std::uint64_t size() const;
   std::uint64_t memory() const { return slots_ * sizeof(std::uint64_t); }
   void save(SavedFile&) const;
   void load(SavedFile&);

@@ -4,10 +4,11 @@
 #include <cstdint>
 #include <string>
 
+#include "sim/core/build_id.hpp"
+
 namespace faultline::mpi {
 
-/// Returns a hash of the executable file of this process.
-std::uint64_t build_id();
+using faultline::build_id;
 
 /// Returns a text that all processes of this machine share until it boots again.
 std::string boot_id();

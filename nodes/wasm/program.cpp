@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "nodes/wasm/go.hpp"
+#include "nodes/wasm/interpreter.hpp"
 #include "nodes/wasm/wasmtime.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/core/hash.hpp"
@@ -345,8 +346,9 @@ std::string read_program(const std::string& file) {
 std::shared_ptr<const Program> compile_file(const std::string& file) {
   using Words = std::vector<std::string>;
   const std::string bytes = read_program(file);
-  if (!file.ends_with(".py")) return std::make_shared<Compiled>(file, bytes, Words{"node"});
-  const std::string python = fs::path(file).replace_filename("python.wasm");
+  const auto interpreter = interpreter_of(file);
+  if (!interpreter) return std::make_shared<Compiled>(file, bytes, Words{"node"});
+  const std::string& python = *interpreter;
   if (!why_forbidden(python) && !fs::exists(python))
     throw std::runtime_error(file + " needs the interpreter " + python + "; docs/any_language.md says where to get it");
   return std::make_shared<Compiled>(python, read_program(python), Words{"python", "-u", "-c", bytes});

@@ -64,7 +64,7 @@ CASES = [
     ("replays", "", entry_with(digest="0"), "the digest is"),
     ("replays", "", file_with("replayed.jsonl", b'"kind":"Send"', b'"kind":"Sent"'), "a record is"),
     ("searches", "", file_with("small.search", b"search 2", b"search 1"), "ends with 2"),
-    ("searches", "", file_with("small.search", b"search 2", b"search 4"), "you need a later release"),
+    ("searches", "", file_with("small.search", b"search 2", b"search 9"), "you need a later release"),
     ("searches", "", entry_with(file="absent.search"), "the search begins with"),
     ("searches", "", entry_with(result={"states": 1}), '"states" of the result'),
     ("sweeps", "", file_with("scenarios/tiny.json", b"300ms", b"301ms"), "is of another scenario"),

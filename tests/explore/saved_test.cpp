@@ -1,9 +1,13 @@
-// A saved search goes on unless it is wrong. The release a9898f9 has written the files of the folder `saved`.
+// A saved search goes on unless it is stale or damaged. The release a9898f9 has written the files of the folder
+// `saved`.
 #include <unistd.h>
 
 #include <filesystem>
 
+#include "explore/steps.hpp"
+#include "sim/core/build_id.hpp"
 #include "tests/explore/fragile.hpp"
+#include "tests/support/folder.hpp"
 
 namespace faultline {
 namespace {
@@ -31,26 +35,153 @@ std::string go_on_from(const std::string& name, const std::string& keys, std::op
   return e.why_anew;
 }
 
+/// The states are the numbers below 3,000. It counts the states whose next ones are asked for.
+struct CountedTree {
+  struct State {
+    std::uint32_t number;
+  };
+  std::uint64_t& calls;
+  void begin(const Found<State>& found) const { found({1}); }
+  void next(const State& s, const Found<State>& found) const {
+    ++calls;
+    for (const std::uint32_t child : {2 * s.number, 2 * s.number + 1})
+      if (child < 3000) found({child});
+  }
+  static bool holds(const State&) { return true; }
+};
+
+/// A search of that tree, whose file has 63 states. 31 of them are done.
+struct WithSavedTree {
+  WithSavedTree() {
+    options.file = folder / "search";
+    options.most_depth = 5;
+    REQUIRE(search_model(CountedTree{calls}, options).states == 63);
+    options.most_depth = SearchOptions{}.most_depth;
+  }
+  /// Returns the number of states that the search visits.
+  std::uint64_t finish() {
+    calls = 0;
+    CHECK(search_model(CountedTree{calls}, options).states == 2999);
+    return calls;
+  }
+  testing::Folder folder;
+  SearchOptions options;
+  std::uint64_t calls = 0;
+};
+
 }  // namespace
 
-TEST_CASE_METHOD(WithFragileAlgorithms, "a search of version 2 begins anew only if it has left out states") {
-  using Catch::Contains;
+TEST_CASE_METHOD(WithSavedTree, "a saved search goes on only with its own build and its own programs") {
+  SECTION("the same") {
+    CHECK(why_anew(options).empty());
+    CHECK(finish() == 2999 - 31);
+  }
+  SECTION("another program") {
+    options.programs = 1;
+    CHECK_THAT(why_anew(options), Catch::Contains("a program of the scenario has changed"));
+    CHECK(finish() == 2999);
+  }
+  SECTION("another build") {
+    const auto bytes_of = [](std::uint64_t n) { return std::string(reinterpret_cast<const char*>(&n), sizeof n); };
+    std::string bytes = testing::read(options.file);
+    bytes.resize(bytes.size() - sizeof(std::uint64_t));
+    bytes.at(bytes.find(bytes_of(build_id()))) ^= 1;
+    folder.write("search", bytes + bytes_of(hash_of_file(folder.write("body", bytes))));
+    CHECK_THAT(why_anew(options), Catch::Contains("another build"));
+    CHECK(finish() == 2999);
+  }
+}
+
+TEST_CASE_METHOD(WithSavedTree, "a saved search with a flipped bit, a cut or more bytes is refused and kept") {
+  const std::string whole = testing::read(options.file);
+  const auto check_refusal = [&](const std::string& bytes) {
+    folder.write("search", bytes);
+    CHECK_THROWS_WITH(search_model(CountedTree{calls}, options), Catch::Contains(options.file));
+    CHECK((testing::read(options.file) == bytes));
+  };
+  for (std::size_t at = 0; at < whole.size(); at += at < 100 || at + 400 > whole.size() ? 1 : 301) {
+    INFO(at);
+    std::string flipped = whole;
+    flipped[at] = static_cast<char>(flipped[at] ^ (1 << at % 8));
+    check_refusal(flipped);
+    check_refusal(whole.substr(0, at));
+  }
+  check_refusal(whole + '\0');
+}
+
+TEST_CASE_METHOD(WithSavedTree, "a search is saved from time to time, so one that is killed loses little") {
+  options.save_every = {};
+  std::string at_kill;
+  options.go_on = [&](const SearchResult& so_far) {
+    if (so_far.depth == 10) at_kill = testing::read(options.file);
+    return true;
+  };
+  finish();
+  folder.write("search", at_kill);
+  options.go_on = {};
+  CHECK(finish() == 2999 - 1023);
+}
+
+TEST_CASE_METHOD(WithFragileAlgorithms, "a search that finds out that it needs other options drops what it has saved") {
+  const Scenario s = read(unlucky_link(20, 0, 0));
+  ExploreOptions options;
+  const Exploration whole = explore(s, options);
+  const testing::Folder folder;
+  options.file = folder / "search";
+  options.save_every = {};
+  int calls = 0;
+  options.go_on = [&](const SearchResult&) {
+    if (++calls == 3) throw NeedsClocks{};
+    return true;
+  };
+  const Exploration e = explore(s, options);
+  CHECK(calls > 3);
+  CHECK(e.is_ok() == whole.is_ok());
+  CHECK(e.why_anew.empty());
+}
+
+TEST_CASE_METHOD(WithFragileAlgorithms, "a search of version 2 opens, and ends right even if it has left out states") {
+  const auto says_why = Catch::Contains("an earlier release has saved it, without a checksum");
   const std::string coin = "'processes': 2, 'protocol': 'IdealCoin', 'workload': ";
-  CHECK(go_on_from("ideal-coin", coin + "[{'at': 0, 'fields': {'domain': 2}}]").empty());
+  CHECK_THAT(go_on_from("ideal-coin", coin + "[{'at': 0, 'fields': {'domain': 2}}]"), says_why);
   CHECK_THAT(
       go_on_from("uneven-coin",
                  coin + "[{'by': 0, 'at': 0, 'fields': {'domain': 2}}, {'by': 1, 'at': 0, 'fields': {'domain': 3}}]"),
-      Contains("several domains"));
+      says_why);
   const std::string fifo = "'processes': 2, 'protocol': 'DirectLink', 'network': {'fifo': true}, ";
-  CHECK(go_on_from("fifo", fifo + sends).empty());
+  CHECK_THAT(go_on_from("fifo", fifo + sends), says_why);
   CHECK_THAT(go_on_from("own-messages", fifo + "'workload': [{'by': 0, 'to': 0, 'every': '1ms', 'count': 2}]"),
-             Contains("sends to itself"));
-}
-
-TEST_CASE_METHOD(WithFragileAlgorithms, "a saved search begins anew if its algorithm has other states or properties") {
+             says_why);
   const std::string store =
       "'processes': 2, 'protocol': 'QuorumStore', 'workload': [{'by': 0, 'at': 0, 'commands': {'Put': 1}}]";
-  CHECK_FALSE(go_on_from("quorum-store", store, 0).empty());
+  CHECK_THAT(go_on_from("quorum-store", store, 0), says_why);
+}
+
+TEST_CASE_METHOD(WithFragileAlgorithms, "no flipped bit in a search of version 2 changes the result") {
+  const Scenario s = read("'processes': 2, 'protocol': 'DirectLink', 'network': {'fifo': true}, " + sends);
+  ExploreOptions options;
+  options.faults.crashes = 1;
+  options.use_local_graph = options.use_symmetry = false;
+  const std::uint64_t states = explore(s, options).states;
+  const testing::Folder folder;
+  const std::string old = "tests/explore/saved/fifo.search", whole = testing::read(old);
+  options.identity = saved_identity(old).value();
+  int refused = 0;
+  for (std::size_t at = 0; at < whole.size(); at += at + 1000 < whole.size() ? 997 : 7) {
+    INFO(at);
+    std::string flipped = whole;
+    flipped[at] = static_cast<char>(flipped[at] ^ (1 << at % 8));
+    options.file = folder.write("search", flipped);
+    std::uint64_t found = states;
+    try {
+      found = explore(s, options).states;
+    } catch (const std::runtime_error& error) {
+      CHECK_THAT(error.what(), Catch::Contains(options.file));
+      ++refused;
+    }
+    CHECK(found == states);
+  }
+  CHECK(refused > 60);
 }
 
 TEST_CASE_METHOD(WithFragileAlgorithms, "a search that is interrupted while it tries more values goes on with them") {

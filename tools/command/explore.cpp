@@ -22,6 +22,7 @@
 #include "tools/report/report.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
 
 namespace faultline::tools {
@@ -90,8 +91,8 @@ class Explore final : public Command {
                    "Threads that search; the result does not depend on it. Default: one for each processor");
     options.option(
         "--save", Argument::output("FILE"), save_,
-        "If the search is interrupted, or if the memory is full, keep it in this file. The same command then "
-        "goes on from there");
+        "Keep the search in this file: from time to time, if it is interrupted, and if the memory is full. The same "
+        "command then goes on from there, or begins anew if this program or one of the scenario has changed");
     options.option("--prevent", Argument::word("PROPERTY", property_names), prevent_,
                    "Look for a schedule that keeps this liveness property from being fulfilled, although every message "
                    "arrives and no process crashes");
@@ -176,6 +177,7 @@ ExploreOptions Explore::search_options(const Scenario& scenario, const FaultBudg
   options.threads = is_rehearsing() ? 1 : threads_;
   options.use_local_graph = options.use_symmetry = options.use_partial_order = !no_reductions_;
   options.file = is_rehearsing() ? "" : save_;
+  if (!options.file.empty()) options.programs = hash_of_programs(scenario);
   if (timers_) options.most_timers = static_cast<std::uint32_t>(*timers_);
   if (draws_) options.most_draws = static_cast<std::uint32_t>(*draws_);
   // The starts come first, and the search judges a state when it looks for the next events.
@@ -209,6 +211,7 @@ int Explore::search(const Loaded& scenario, Console& console) {
   options.go_on = [&](const SearchResult& so_far) {
     if (console.progress)
       console.show_progress(grouped(so_far.states) + " states, depth " + std::to_string(so_far.depth));
+    if (!options.file.empty()) check_programs(scenario.scenario, options.programs);
     return !Interrupt::asked();
   };
   console.show_progress("looking at each process alone");

@@ -149,7 +149,7 @@ std::string budget_text(const ExploreOptions& options) {
 /// Sentences about the runs that the search has left out.
 std::vector<std::string> limits_of(const ExploreOptions& options, const Exploration& e) {
   std::vector<std::string> all;
-  if (!e.why_anew.empty()) all.push_back("The search began anew. The saved one is wrong, because " + e.why_anew + ".");
+  if (!e.why_anew.empty()) all.push_back("The search began anew, because " + e.why_anew + ".");
   if (e.has_new_numbers)
     all.push_back("No random id came twice, although two draws can be equal with a tiny probability.");
   if (e.violation && e.has_read_clock && !e.is_found_by_run)

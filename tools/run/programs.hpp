@@ -1,0 +1,22 @@
+// programs.hpp: the programs of other languages that a scenario names.
+#pragma once
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline::tools {
+
+/// Returns the file of each program, and the interpreter of each script. The scenario must come from load(), which
+/// finds the files.
+std::vector<std::string> program_files(const Scenario&);
+
+/// Returns a hash of the bytes of these files. A file is read again only if its time or its size has changed.
+std::uint64_t hash_of_programs(const Scenario&);
+
+/// Throws std::runtime_error if hash_of_programs() is not `hash` any more. The engine loads a program again when it
+/// changes, so results would then be of two programs.
+void check_programs(const Scenario&, std::uint64_t hash);
+
+}  // namespace faultline::tools
