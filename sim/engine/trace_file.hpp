@@ -84,6 +84,8 @@ struct Trace {
   std::uint32_t format = trace_format;  ///< of the file; `records` always have the form of today
   /// Only if the trace was made of recordings: sentences that say which events of the run it does not have.
   std::optional<std::string> missing{};
+  /// The file ends after a whole chunk, as it does if the run was killed or still goes on. `problem` says so.
+  bool is_unfinished = false;
 };
 
 /// Reads a file. If a part cannot be read, the trace has all records before it, and `problem` says why. In the result,

@@ -123,6 +123,7 @@ class Reader {
   bool chunk() {
     const std::string where = "chunk " + std::to_string(chunk_) + ", which begins at byte " + std::to_string(chunk_at_);
     if (file_.left() == 0 && chunk_ > 0) {
+      trace_.is_unfinished = true;
       problem("it ends at byte " + std::to_string(chunk_at_) +
               " without a last chunk: the run was interrupted or is "
               "still going. " +

@@ -131,13 +131,32 @@ TEST_CASE("a trace is shown if neither its scenario nor its faults can be read")
   CHECK(data["bands"][0]["text"] == R"(the fault {"fault": "flood"})");
 }
 
-TEST_CASE("a trace that is cut gets the verdict of the run made again, and the page says so") {
+TEST_CASE("the trace of a run that was killed is shown as far as it goes, and its run is not made again") {
+  const Folder folder;
+  Trace trace = trace_of_first(folder);
+  const std::string file = folder / "killed.trace";
+  {
+    const GoneNames names;
+    TraceWriter writer(file, trace.header, names);
+    for (std::size_t i = 0; i < 1000; ++i) writer.add(trace.records[i]);
+  }
+  CHECK(unjudged_page(file, "the trace ends before its run does")["events"]["t"].size() == 1000);
+  CHECK_THAT(call("export " + file).out, Contains(R"("record":999,)") && Contains(R"("whole":false)"));
+  CHECK_THAT(call("diff " + file + " " + (folder / "first.trace")).out, Contains("1000"));
+
+  const std::string bytes = testing::read(folder / "first.trace");
+  const std::string cut = folder.write("cut.trace", bytes.substr(0, bytes.size() - 100));
+  CHECK(unjudged_page(cut, "the trace ends before its run does", 2)["events"]["t"].size() ==
+        read_trace(cut).records.size());
+}
+
+TEST_CASE("with --finish, a trace that is cut gets the verdict of the run made again, and the page says so") {
   const Folder folder;
   Trace trace = trace_of_first(folder);
   const std::string bytes = testing::read(folder / "first.trace");
   for (const std::size_t size : {bytes.size() - 100, std::size_t{3000}}) {
     const Ran ran =
-        call("report " + folder.write("cut.trace", bytes.substr(0, size)) + " --out " + (folder / "p.html"));
+        call("report --finish " + folder.write("cut.trace", bytes.substr(0, size)) + " --out " + (folder / "p.html"));
     CHECK(ran.code == 0);
     CHECK_THAT(ran.err, Contains("it ends inside chunk"));
     const nlohmann::json data = data_of(testing::read(folder / "p.html"));
@@ -147,7 +166,8 @@ TEST_CASE("a trace that is cut gets the verdict of the run made again, and the p
   std::ranges::find(trace.records, Kind::Send, &Record::kind)->body = "another message";
   const std::string other = testing::read(write_other_trace(folder, trace));
   const std::string file = folder.write("cut.trace", other.substr(0, other.size() - 100));
-  CHECK(unjudged_page(file, "makes another run", 2)["events"]["t"].size() == read_trace(file).records.size());
+  CHECK(unjudged_page(file + " --finish", "makes another run", 2)["events"]["t"].size() ==
+        read_trace(file).records.size());
 }
 
 TEST_CASE("the trace of an interrupted run is not judged, and the sentence says why") {
@@ -247,17 +267,17 @@ TEST_CASE("diff compares the same kind of records if only one folder can be repl
   CHECK(call("diff " + changed + " tests/compatibility/a9898f9/recording").code == 0);
 }
 
-TEST_CASE("a damaged recording is named with the place and the cause, and its good part is replayed") {
+TEST_CASE("a damaged recording is named with the place and the cause, and each command ends with 2") {
   const Folder folder;
   const std::string recordings = write_other_recordings(folder, [](Recording&) {});
   std::string bytes = testing::read(recordings + "/rank-1.recording");
   bytes.at(bytes.size() - 3) ^= 1;
   folder.write("r/rank-1.recording", bytes);
-  CHECK(call("report " + recordings + " --out " + (folder / "p.html")).code == 3);
+  CHECK(call("report " + recordings + " --out " + (folder / "p.html")).code == 2);
   CHECK_THAT(data_of(testing::read(folder / "p.html")).value("note", ""), Contains("was cut or damaged"));
   const Ran replayed = call("replay " + recordings);
-  CHECK(replayed.code == 3);  // never ok, because the lost part may have a violation
-  CHECK_THAT(replayed.out, Contains("\ninconclusive"));
+  CHECK(replayed.code == 2);
+  CHECK(replayed.out.empty());
   CHECK_THAT(call("replay " + recordings + "/rank-1.recording").err, Contains("give the folder"));
   CHECK_THAT(replayed.err, Contains("rank-1.recording' ends at byte"));
   const Ran exported = call("export " + recordings);

@@ -1,6 +1,7 @@
 // faultline replay: repeats a run that MPI ranks have recorded, and judges it.
 #include "tools/command/replay.hpp"
 
+#include <algorithm>
 #include <ostream>
 
 #include "sim/scenario/write.hpp"
@@ -91,7 +92,7 @@ class Replay final : public Command {
             .summary = "Repeats a run that MPI ranks have recorded, and judges it",
             .details =
                 "Every process must do byte for byte what its rank did. If one does not, the report names the "
-                "first difference with both states, and the exit code is 1.",
+                "first difference with both states, and the exit code is 1. A damaged recording gives 2.",
             .examples =
                 "  faultline replay r                    r is from `mpirun -n 5 faultline-mpi run FILE --record r`\n"
                 "  faultline replay r --trace r.trace\n"
@@ -138,6 +139,13 @@ int replay(const ReplayArguments& arguments, Console& console) {
                  " cannot be executed again, because this program does not accept its scenario",
              console);
     name_other_commands(arguments.folder, console);
+    return bad_input;
+  }
+  const std::vector<Recording>& recordings = std::get<Recorded>(read).recordings;
+  if (const auto damaged = std::ranges::find_if(recordings, &Recording::is_damaged); damaged != recordings.end()) {
+    complain("the recording " + *damaged->cut_short + ". It is damaged, so copy it again. `faultline report " +
+                 faultline::quoted(arguments.folder) + "` shows the part before the damage",
+             console);
     return bad_input;
   }
   TraceOutput trace(arguments.trace, console);

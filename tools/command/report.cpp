@@ -65,7 +65,8 @@ class Report final : public Command {
                 "of them from their first difference. A trace or a folder of recordings is executed again and judged, "
                 "if that gives the same run. Otherwise the page shows the stored records, without verdicts and "
                 "states, and says why. The run is then not judged, so the exit code is 3, or 1 if a replay differs "
-                "from its recordings.",
+                "from its recordings. The trace of a run that was interrupted or killed is shown as far as it goes. "
+                "The exit code for a damaged file is 2.",
             .examples =
                 "  faultline report scenarios/raft_partition.json\n"
                 "  faultline report scenarios/raft_partition.json --seed 7 --out run.html\n"
@@ -85,6 +86,7 @@ class Report final : public Command {
     options.option("--seed", Argument::number(), seed_, "Use this seed instead of the scenario's");
     add_set_option(options, sets_);
     options.flag("--records-only", records_only_, "Show a trace or recordings without executing or judging the run");
+    options.flag("--finish", finish_, "If a trace is cut, make its run again to the end, and show and judge that run");
   }
 
   int run(Console&) override;
@@ -105,7 +107,7 @@ class Report final : public Command {
   std::string out_;
   std::optional<std::uint64_t> seed_;
   std::vector<std::string> sets_;
-  bool records_only_ = false;
+  bool records_only_ = false, finish_ = false;
   bool has_unjudged_run_ = false, has_divergence_ = false;
   std::vector<PageRun> runs_;
 };
@@ -130,6 +132,7 @@ int Report::run(Console& console) {
               " is a run that has taken place");
   require(!records_only_ || std::ranges::all_of(files_, is_past),
           "--records-only is for traces and folders of recordings, because a scenario has no records");
+  require(!finish_ || !records_only_, "--finish does not go with --records-only");
   std::string out = out_;
   if (out.empty()) out = (first == "-" ? "run" : std::filesystem::weakly_canonical(first).stem().string()) + ".html";
   const std::vector<std::string> files = past == files_.end() ? scenario_files(files_, console) : files_;
@@ -190,7 +193,7 @@ int Report::add_stored(const std::string& file, Console& console) {
   if (trace.records.empty() && (!trace.problem || trace.header.scenario.empty())) return bad_input;
   has_divergence_ = false;
   const Attempt attempt = add_executed_again(stored, console);
-  if (const int* code = std::get_if<int>(&attempt)) return *code;
+  if (const int* code = std::get_if<int>(&attempt)) return stored.is_recorded && trace.problem ? bad_input : *code;
 
   const std::string& why = std::get<std::string>(attempt);
   if (trace.records.empty()) {
@@ -201,8 +204,8 @@ int Report::add_stored(const std::string& file, Console& console) {
   has_unjudged_run_ = true;
   if (has_several_runs()) console.out << runs_.back().name << ": ";
   console.out << "not judged, because " << printable(why) << "; the page shows the stored records\n";
-  if (has_divergence_) return not_expected;
-  return trace.problem ? bad_input : as_expected;
+  if (trace.problem && !trace.is_unfinished) return bad_input;
+  return has_divergence_ ? not_expected : as_expected;
 }
 
 Report::Attempt Report::add_executed_again(const StoredRun& stored, Console& console) {
@@ -226,6 +229,7 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
       trace.records.back().number == static_cast<std::uint64_t>(EndReason::Interrupted))
     return "the run was interrupted";
   if (trace.records.empty() && trace.format != trace_format) return "its release made other runs from the same seed";
+  if (!trace.trailer && !finish_) return "the trace ends before its run does (--finish makes the run again to its end)";
   const auto read = load_text(trace.header.scenario, stored.path);
   if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
   const Loaded& loaded = std::get<Loaded>(read);
