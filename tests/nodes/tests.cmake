@@ -15,3 +15,7 @@ set_tests_properties(maelstrom_node PROPERTIES LABELS "quick;one_build" TIMEOUT 
 add_test(NAME nodes_without_memory
   COMMAND ${CMAKE_CURRENT_LIST_DIR}/needs c ${CMAKE_CURRENT_LIST_DIR}/without_memory $<TARGET_FILE:faultline>)
 set_tests_properties(nodes_without_memory PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)
+
+add_test(NAME nodes_rebuilt
+  COMMAND ${CMAKE_CURRENT_LIST_DIR}/needs c ${CMAKE_CURRENT_LIST_DIR}/rebuilt $<TARGET_FILE:faultline>)
+set_tests_properties(nodes_rebuilt PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)

@@ -3,21 +3,23 @@
 
 #include <algorithm>
 #include <chrono>
-#include <csignal>
-#include <filesystem>
-#include <fstream>
+#include <limits>
+#include <optional>
 #include <ostream>
-#include <set>
 #include <thread>
 
+#include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/sweep_report.hpp"
 #include "tools/run/crash_guard.hpp"
-#include "tools/run/sweep_file.hpp"
+#include "tools/run/output_guard.hpp"
+#include "tools/run/sweep_output.hpp"
+#include "tools/run/sweep_results.hpp"
 #include "tools/run/values.hpp"
 
 namespace faultline::tools {
@@ -30,12 +32,8 @@ std::vector<std::string> value_names() {
 }
 
 /// Makes the first run again that has crashed its worker, to name the process, the time and the event.
-void explain_crash(const Sweep& sweep, const std::vector<SweepRow>& rows, const Console& console) {
-  const std::string killed = "signal-" + std::to_string(SIGKILL);
-  const auto row = std::ranges::find_if(rows, [&](const SweepRow& r) {
-    return (r.verdict.starts_with("signal-") && r.verdict != killed) || r.verdict.starts_with("exit-");
-  });
-  if (row == rows.end()) return;
+void explain_crash(const Sweep& sweep, const std::optional<SweepRow>& row, const Console& console) {
+  if (!row) return;
   const Combination& combination = sweep.combinations[row->combination];
   const auto work = [&](bool) {
     ScenarioRunOptions options;
@@ -60,7 +58,9 @@ class SweepCommand final : public Command {
                 "has the median and the quartiles of what was "
                 "measured. A run that lacks a time or a share, because something never arrived, counts as the worst. "
                 "With --out, each run is a line of a CSV file. If the sweep was interrupted, the same "
-                "command goes on where it was. It also goes on if you add values or seeds.",
+                "command goes on where it was. It also goes on if you add values or seeds. After a new build of this "
+                "program or of a "
+                "program of the scenario, the runs are made again, and the old lines stay in the file.",
             .examples =
                 "  faultline sweep scenarios/first.json --vary network.loss=0,1%,5%\n"
                 "  faultline sweep scenarios/first.json --vary processes.count=3,5,7 --vary network.loss=0,5% \\\n"
@@ -70,7 +70,7 @@ class SweepCommand final : public Command {
                 "  0  all runs were made\n"
                 "  1  all runs were made, and one did not go as the scenario expects\n"
                 "  2  wrong usage or a wrong file\n"
-                "  3  interrupted\n"};
+                "  3  interrupted, or a run had not enough memory\n"};
   }
 
   void declare(Options& options) override {
@@ -84,87 +84,86 @@ class SweepCommand final : public Command {
                    "A value for the table and the plot, such as messages, or the type of a message to count, such as "
                    "Rumour; may come many times. `describe` explains each value. Default: the first three that differ "
                    "between runs");
-    options.option("--out", Argument::file("FILE"), out_,
+    options.option("--out", Argument::output("FILE"), out_,
                    "Append a line for each run to this CSV file, from which an interrupted sweep resumes");
-    options.option("--plot", Argument::file("FILE"), plot_, "Draw medians and quartiles to this SVG file");
+    options.option("--plot", Argument::output("FILE"), plot_, "Draw medians and quartiles to this SVG file");
     options.option("--jobs", Argument::number(1, 1024), jobs_,
                    "Processes that run at one time; the results do not depend on it. Default: one for each core");
   }
 
   int run(Console&) override;
 
-  void open_results(const Sweep&, std::vector<SweepRow>&);
-  void make_runs(const Sweep&, std::vector<SweepRow>&, const Console&);
-  int report(const Sweep&, const std::vector<SweepRow>&, const Console&) const;
+  void print_resumed(const SweepResults&, const Console&) const;
+  void make_runs(const Sweep&, SweepResults&, const Console&);
+  int report(const Sweep&, SweepResults&, const Console&) const;
 
   std::string file_, seeds_ = "1..20", out_, plot_;
   std::vector<std::string> vary_, sets_, show_;
   unsigned jobs_ = 0;
-  std::ofstream results_;  // open if there is an `out_`
-  bool has_first_columns_ = false;
-  std::set<std::pair<std::size_t, std::uint64_t>> in_file_;  // the combinations and seeds that `out_` had
+  std::optional<SweepOutput> output_;  // if there is an `out_`
+  std::uint64_t without_memory_ = 0;   // runs
 };
 
-/// Reads the runs that the file has, and opens it to append more.
-void SweepCommand::open_results(const Sweep& sweep, std::vector<SweepRow>& rows) {
-  std::size_t size = 0;
-  if (std::filesystem::exists(out_)) {
-    auto text = read_file(out_);
-    if (const auto* problem = std::get_if<Problem>(&text)) throw Misuse{to_string(*problem)};
-    auto read = read_sweep_file(sweep, std::get<std::string>(text));
-    if (const auto* wrong = std::get_if<std::string>(&read))
-      throw Misuse{"--out " + out_ + " cannot go on: " + *wrong + ". Write to another file"};
-    auto& file = std::get<SweepFile>(read);
-    for (const SweepRow& row : file.rows) in_file_.emplace(row.combination, row.seed);
-    has_first_columns_ = file.has_first_columns;
-    if (!has_first_columns_) rows = std::move(file.rows);
-    size = file.whole_bytes;
-    std::filesystem::resize_file(out_, size);
-  }
-  results_.open(out_, std::ios::binary | std::ios::app);
-  if (size == 0) results_ << csv_header(sweep) << std::flush;
-  require(results_.good(), out_ + " cannot be written");
+void SweepCommand::print_resumed(const SweepResults& results, const Console& console) const {
+  const SweepFile& file = output_->before();
+  const std::uint64_t known = file.has_old_columns ? file.unproven.size() : results.runs().size();
+  if (known > 0) console.out << grouped(known) << " of these runs are in " << out_ << " already\n";
+  if (file.has_old_columns)
+    console.out << "warning: an earlier release began this file. It names no program and has no checksums, and its\n"
+                   "values leave out what never arrived. So its runs are made again for the table, and its lines stay\n"
+                   "as they are, even if they differ. Write to another file to get all values anew.\n";
+  else if (file.unproven.size() > 0)
+    print_wrapped(out_ + " has lines of another build or another program for " + grouped(file.unproven.size()) +
+                      " of these runs. They stay in the file, and are not in the table. The column program tells them "
+                      "from the lines of this one.",
+                  Style::Doubt, console);
+  console.out.flush();
 }
 
-void SweepCommand::make_runs(const Sweep& sweep, std::vector<SweepRow>& rows, const Console& console) {
+void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Console& console) {
   SweepOptions options;
   options.jobs = jobs_ ? jobs_ : std::max(1u, std::thread::hardware_concurrency());
   options.stop = &Interrupt::asked();
-  if (results_.is_open())
-    options.row = [&](const SweepRow& row) {
-      if (in_file_.contains({row.combination, row.seed})) return;
-      results_ << (has_first_columns_ ? csv_line_of_first_columns(sweep, row) : csv_line(sweep, row)) << std::flush;
-      require(results_.good(), out_ + " cannot be written. The same command goes on where it was");
-    };
+  options.row = [&](const SweepRow& row) {
+    if (row.lacked_memory()) ++without_memory_;
+    else if (output_) output_->append(row);
+    results.add(row);
+  };
   const auto began = std::chrono::steady_clock::now();
-  const std::uint64_t wanted = sweep.runs() - rows.size();
+  const RunSet done = results.runs();
   if (console.progress)
-    options.progress = [&](std::uint64_t done) {
+    options.progress = [&](std::uint64_t made) {
       const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
-      console.err << '\r' << progress_text(done, wanted, took.count()) << "\033[K" << std::flush;
+      console.show_progress(progress_text(made, sweep.runs() - done.size(), took.count()));
     };
-  run_sweep(sweep, rows, options);
-  if (console.progress) console.err << "\r\033[K" << std::flush;
+  make_missing_runs(sweep, done, options);
+  console.show_progress("");
 }
 
-int SweepCommand::report(const Sweep& sweep, const std::vector<SweepRow>& rows, const Console& console) const {
-  const bool is_complete = rows.size() == sweep.runs();
-  if (!rows.empty()) {
+int SweepCommand::report(const Sweep& sweep, SweepResults& results, const Console& console) const {
+  const std::uint64_t runs = results.runs().size();
+  if (runs > 0) {
+    const std::vector<SweepRow>& rows = results.sorted_rows();
     const auto shown = values_to_show(show_, sweep.messages, rows);
-    print_sweep(sweep, rows, shown, console);
+    print_sweep(sweep, rows, results.tallies(), shown, console);
+    if (rows.size() < runs)
+      console.out << "The values are of the first " << grouped(most_seeds_for_quartiles)
+                  << " seeds of each combination. The verdicts are of all runs.\n";
     if (!plot_.empty())
       if (const auto wrong = write_file(plot_, to_svg(plot_of(sweep, rows, shown)))) {
         complain(*wrong, console);
         return bad_input;
       }
   }
-  if (!is_complete) {
-    console.out << "interrupted after " << grouped(rows.size()) << " of " << counted(sweep.runs(), "run")
+  if (without_memory_ > 0) complain(counted(without_memory_, "run") + ": " + no_verdict_for_memory(""), console);
+  if (runs < sweep.runs()) {
+    console.out << "interrupted after " << grouped(runs) << " of " << counted(sweep.runs(), "run")
                 << (out_.empty() ? "; with --out FILE, the same command could go on\n"
                                  : "; the same command goes on where it was\n");
     return open_question;
   }
-  return std::ranges::any_of(rows, &SweepRow::went_wrong) ? not_expected : as_expected;
+  if (std::ranges::any_of(results.tallies(), &SweepTally::has_gone_wrong)) return not_expected;
+  return without_memory_ > 0 ? open_question : as_expected;
 }
 
 int SweepCommand::run(Console& console) {
@@ -182,29 +181,22 @@ int SweepCommand::run(Console& console) {
   Sweep& sweep = std::get<Sweep>(made);
   sweep.first_seed = first, sweep.last_seed = last;
   sweep.messages = std::move(messages);
-  for (const std::string& file : {out_, plot_})
-    if (const auto wrong = why_not_writable(file, {file_})) {
-      complain(*wrong, console);
-      return bad_input;
-    }
-  std::vector<SweepRow> rows;
-  if (!out_.empty()) open_results(sweep, rows);
+  require(sweep.seeds() <= std::numeric_limits<std::int64_t>::max() / sweep.combinations.size(),
+          "these seeds and combinations are more than 2^63 runs");
+  SweepResults results(sweep);
+  if (!out_.empty()) {
+    resume_output(out_);
+    output_.emplace(sweep, out_, [&](SweepRow row) { results.add(std::move(row)); });
+  }
 
   console.out << console.paint(Style::Bold, title_text(sweep.combinations.front().loaded)) << ": "
               << counted(sweep.combinations.size(), "combination") << " with seeds " << first << " to " << last
               << std::endl;
-  if (!in_file_.empty())
-    console.out << grouped(in_file_.size()) << " of these runs are in " << out_ << " already" << std::endl;
-  if (has_first_columns_)
-    console.out
-        << "warning: an earlier release began this file, and its values leave out what never arrived. So its runs\n"
-           "are made again for the table. Its lines stay as they are; new ones differ in the column scenario.\n"
-           "Write to another file to get all values anew."
-        << std::endl;
+  if (output_) print_resumed(results, console);
   Interrupt interrupt;
-  make_runs(sweep, rows, console);
-  const int code = report(sweep, rows, console);
-  explain_crash(sweep, rows, console);
+  make_runs(sweep, results, console);
+  const int code = report(sweep, results, console);
+  explain_crash(sweep, results.first_crash(), console);
   return code;
 }
 

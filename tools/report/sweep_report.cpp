@@ -4,7 +4,6 @@
 #include <cmath>
 #include <cstdio>
 #include <limits>
-#include <map>
 #include <ostream>
 #include <sstream>
 
@@ -83,21 +82,13 @@ void print_downtime_threshold(const Sweep& sweep, const Console& console) {
 }
 
 /// "50 ok", or "48 ok, 2 violated", or "50 ok (3 not as expected)"
-std::string verdicts_text(const std::vector<const SweepRow*>& rows) {
-  std::map<std::string, std::uint64_t> counts;
-  for (const SweepRow* row : rows) ++counts[row->verdict];
+std::string verdicts_text(const SweepTally& tally) {
   std::string text;
-  for (const auto& [verdict, count] : counts) text += (text.empty() ? "" : ", ") + grouped(count) + " " + verdict;
-  const auto wrong =
-      std::ranges::count_if(rows, [](const SweepRow* row) { return row->verdict == "ok" && !row->expected; });
-  if (wrong > 0) text += " (" + grouped(static_cast<std::uint64_t>(wrong)) + " not as expected)";
-  const auto note = [&](const std::string& name, const std::string& words) {
-    const std::size_t value = values_to_show({name}, {}, {}).front();
-    const auto runs = std::ranges::count_if(rows, [&](const SweepRow* row) { return row->values[value] > 0; });
-    if (runs > 0) text += " (" + words + " in " + grouped(static_cast<std::uint64_t>(runs)) + ")";
-  };
-  note("skipped_faults", "a fault never began");
-  note("idle_faults", "a fault did nothing");
+  for (const auto& [verdict, count] : tally.verdicts)
+    text += (text.empty() ? "" : ", ") + grouped(count) + " " + verdict;
+  if (tally.ok_but_unexpected > 0) text += " (" + grouped(tally.ok_but_unexpected) + " not as expected)";
+  if (tally.with_skipped_fault > 0) text += " (a fault never began in " + grouped(tally.with_skipped_fault) + ")";
+  if (tally.with_idle_fault > 0) text += " (a fault did nothing in " + grouped(tally.with_idle_fault) + ")";
   return text.empty() ? "no runs" : text;
 }
 
@@ -154,6 +145,13 @@ std::vector<std::size_t> values_to_show(const std::vector<std::string>& wanted,
 
 void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const std::vector<std::size_t>& shown,
                  const Console& console) {
+  std::vector<SweepTally> tallies(sweep.combinations.size());
+  for (const SweepRow& row : rows) tallies[row.combination].add(row);
+  print_sweep(sweep, rows, tallies, shown, console);
+}
+
+void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const std::vector<SweepTally>& tallies,
+                 const std::vector<std::size_t>& shown, const Console& console) {
   const auto values = values_of({}, sweep.messages);
   Table table;
   std::vector<Table::Cell> heading;
@@ -170,8 +168,7 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
       cells.push_back({cell_text(some, i, values[i].better), Style::Plain, true});
       has_bound = has_bound || cells.back().text.starts_with('>');
     }
-    const bool is_wrong = std::ranges::any_of(some, [](const SweepRow* row) { return row->went_wrong(); });
-    cells.push_back({verdicts_text(some), is_wrong ? Style::Bad : Style::Plain});
+    cells.push_back({verdicts_text(tallies[c]), tallies[c].has_gone_wrong ? Style::Bad : Style::Plain});
     table.row(std::move(cells));
   }
   table.print(console);

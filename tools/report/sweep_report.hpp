@@ -6,7 +6,7 @@
 
 #include "tools/command_line/console.hpp"
 #include "tools/report/plot.hpp"
-#include "tools/run/sweep.hpp"
+#include "tools/run/sweep_results.hpp"
 
 namespace faultline::tools {
 
@@ -19,6 +19,9 @@ std::vector<std::string> messages_to_count(const std::vector<std::string>& wante
 
 /// Prints a line for each combination: its verdicts, and the median and the quartiles of each value.
 void print_sweep(const Sweep&, const std::vector<SweepRow>&, const std::vector<std::size_t>& shown, const Console&);
+/// The same if the rows are only some of the runs that the tallies count.
+void print_sweep(const Sweep&, const std::vector<SweepRow>&, const std::vector<SweepTally>&,
+                 const std::vector<std::size_t>& shown, const Console&);
 
 /// The first variation is the x axis, and each combination of the others is a line.
 Plot plot_of(const Sweep&, const std::vector<SweepRow>&, const std::vector<std::size_t>& shown);

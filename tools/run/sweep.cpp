@@ -5,15 +5,24 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <map>
+#include <deque>
+#include <new>
+#include <nlohmann/json.hpp>
+#include <optional>
 #include <set>
 #include <stdexcept>
 
 #include "check/measure/recorder.hpp"
 #include "faults/workers.hpp"
+#include "sim/core/build_id.hpp"
+#include "sim/scenario/json_text.hpp"
+#include "sim/scenario/set.hpp"
 #include "sim/scenario/version.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/options.hpp"
+#include "tools/run/extend.hpp"
+#include "tools/run/programs.hpp"
+#include "tools/run/sweep_columns.hpp"
 #include "tools/run/sweep_file.hpp"
 #include "tools/run/values.hpp"
 
@@ -46,8 +55,26 @@ std::string hexadecimal(std::uint64_t number) {
   return text;
 }
 
-std::string fingerprint(const std::string& scenario) {
-  return hexadecimal(XXH3_64bits(scenario.data(), scenario.size()));
+std::string id_of_scenario(const std::string& text) {
+  return sweep_hash(without_default_version(text) + '\0' + version());
+}
+
+/// The text from which a9898f9 has made its ids. It has the bytes of the file, also CRLF and a byte order mark. With
+/// `extends`, it has each number in its shortest form. The file must be a right scenario.
+std::string text_for_first_ids(const std::string& bytes, const std::string& file) {
+  const auto read = sources_of(bytes, file);
+  const auto* sources = std::get_if<std::vector<ScenarioSource>>(&read);
+  if (!sources || sources->size() == 1) return bytes;
+  const auto parsed = json_text::parse(nlohmann::ordered_json::parse(merged(*sources), nullptr, false).dump());
+  const auto* document = std::get_if<json_text::Document>(&parsed);
+  return document ? json_text::pretty(document->root()) : bytes;
+}
+
+/// Empty if a9898f9 could not read the text.
+std::string first_id_of(std::string text, const std::vector<std::string>& sets) {
+  for (const std::string& set : sets)
+    if (apply_set(text, set)) return {};
+  return id_of_scenario(text);
 }
 
 /// Makes the error name the option that the user typed.
@@ -62,7 +89,9 @@ SweepRow run_one(const Sweep& sweep, std::uint64_t number) {
   ScenarioRunOptions options;
   options.seed = row.seed;
   options.measure = true;
-  const RunResult run = run_scenario(sweep.combinations[row.combination].loaded, options);
+  const Combination& combination = sweep.combinations[row.combination];
+  const RunResult run = run_scenario(combination.loaded, options);
+  check_programs(combination.loaded.scenario, combination.programs);
   row.verdict = name_of(run.verdict);
   row.expected = run.expected;
   row.digest = hexadecimal(run.digest);
@@ -77,7 +106,7 @@ SweepRow run_one(const Sweep& sweep, std::uint64_t number) {
 /// The row of a run that ended its worker.
 SweepRow lost_run(const Sweep& sweep, const Answer& answer) {
   SweepRow row{.combination = answer.id / sweep.seeds(), .seed = sweep.first_seed + answer.id % sweep.seeds()};
-  row.verdict = answer.code;
+  row.verdict = answer.how == Answer::How::OutOfMemory ? "out-of-memory" : answer.code;
   row.values.assign(values_of({}, sweep.messages).size(), std::numeric_limits<double>::quiet_NaN());
   return row;
 }
@@ -91,7 +120,35 @@ WorkLimits wide_limits() {
   return limits;
 }
 
+/// What a worker answers: the line of the row, and SweepRow::unmeasured.
+std::string answer_for_run(const Sweep& sweep, const SweepColumns& columns, std::uint64_t number) {
+  try {
+    const SweepRow row = run_one(sweep, number);
+    return csv_line_of(columns.cells_of(row)) + row.unmeasured;
+  } catch (const std::bad_alloc&) {
+    throw;
+  } catch (const std::exception& e) {
+    throw std::runtime_error("with seed " + std::to_string(sweep.first_seed + number % sweep.seeds()) + ": " +
+                             e.what());
+  }
+}
+
+SweepRow row_of_answer(const Sweep& sweep, const SweepColumns& columns, const Answer& answer) {
+  if (answer.how != Answer::How::Done) return lost_run(sweep, answer);
+  const std::size_t end_of_line = answer.text.find('\n');
+  auto row = std::get<SweepRow>(columns.row_of(csv_cells(std::string_view(answer.text).substr(0, end_of_line))));
+  row.unmeasured = answer.text.substr(end_of_line + 1);
+  row.combination = answer.id / sweep.seeds();
+  return row;
+}
+
 }  // namespace
+
+std::string sweep_hash(std::string_view bytes) { return hexadecimal(XXH3_64bits(bytes.data(), bytes.size())); }
+
+void sort_rows(std::vector<SweepRow>& rows) {
+  std::ranges::sort(rows, {}, [](const SweepRow& r) { return std::pair(r.combination, r.seed); });
+}
 
 std::vector<std::string> Variation::assignments(const std::string& value) const {
   const std::vector<std::string> settings = split(path, '+');
@@ -109,7 +166,7 @@ Variation variation_from(std::string_view text) {
            why;
   };
   require(equals != text.npos && equals > 0, wrong(""));
-  require(text.find('\n') == text.npos, wrong(", which has a line break"));
+  require(text.find_first_of("\r\n") == text.npos, wrong(", which has a line break"));
   Variation variation{std::string(text.substr(0, equals)), split(text.substr(equals + 1), ',')};
   const std::vector<std::string> settings = split(variation.path, '+');
   require(std::ranges::find(settings, "seed") == settings.end(), "--vary does not take the seed; use --seeds");
@@ -138,6 +195,7 @@ std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, co
   Sweep sweep;
   sweep.variations = std::move(variations);
   std::set<std::string> seen;
+  std::string first_text;
   const auto base = load_text(text, file_name(file), sets);
   const Loaded* unvaried = std::get_if<Loaded>(&base);
   for (std::size_t i = 0; i < count; ++i) {
@@ -156,62 +214,62 @@ std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, co
     one.loaded = std::get<Loaded>(std::move(loaded));
     auto& threshold = one.loaded.scenario.expect.limits.downtime_above;
     if (!threshold) threshold = downtime_threshold((unvaried ? *unvaried : sweep.combinations.front().loaded).scenario);
-    one.first_id = fingerprint(without_default_version(one.loaded.text) + '\0' + version());
-    one.id = fingerprint(one.first_id + " with downtime above " + std::to_string(threshold->count()));
+    if (i == 0) first_text = text_for_first_ids(text, file_name(file));
+    one.first_id = first_id_of(first_text, all);
+    one.id = sweep_hash(id_of_scenario(one.loaded.text) + " with downtime above " + std::to_string(threshold->count()));
+    one.programs = hash_of_programs(one.loaded.scenario);
+    one.program = sweep_hash(hexadecimal(build_id()) + hexadecimal(one.programs));
     require(seen.insert(one.id).second,
             "--vary: the combination " + enumerate(one.values) + " is the same scenario as another one");
   }
   return sweep;
 }
 
-void run_sweep(const Sweep& sweep, std::vector<SweepRow>& rows, const SweepOptions& options) {
-  std::set<std::uint64_t> done;
-  for (const SweepRow& row : rows) done.insert(row.combination * sweep.seeds() + (row.seed - sweep.first_seed));
-  std::vector<std::uint64_t> open;  // numbers of the runs to make
-  for (std::uint64_t i = 0; i < sweep.runs(); ++i)
-    if (!done.contains(i)) open.push_back(i);
-
+void make_missing_runs(const Sweep& sweep, const RunSet& done, const SweepOptions& options) {
+  const std::size_t jobs = std::min<std::uint64_t>(options.jobs, sweep.runs() - done.size());
+  if (jobs == 0) return;
+  const SweepColumns columns(sweep);
   const auto work = [&](std::string_view task) {
-    const std::uint64_t number = std::stoull(std::string(task));
-    try {
-      const SweepRow row = run_one(sweep, number);
-      return csv_line(sweep, row) + row.unmeasured;
-    } catch (const std::exception& e) {
-      throw std::runtime_error("with seed " + std::to_string(sweep.first_seed + number % sweep.seeds()) + ": " +
-                               e.what());
+    return answer_for_run(sweep, columns, std::stoull(std::string(task)));
+  };
+  Workers workers(static_cast<unsigned>(jobs), work, wide_limits());
+  struct Given {
+    std::uint64_t number;
+    std::optional<SweepRow> row;
+  };
+  std::deque<Given> given;  // a row waits here for those before it
+  const std::size_t most_given = 1000 * jobs;
+  std::uint64_t next = done.first_missing(0), busy = 0, answered = 0;
+  while ((next < sweep.runs() || !given.empty()) && !(options.stop && *options.stop)) {
+    for (; next < sweep.runs() && busy < 2 * jobs && given.size() < most_given; next = done.first_missing(next + 1)) {
+      workers.give(next, std::to_string(next));
+      given.push_back({next, {}});
+      ++busy;
     }
-  };
-  const auto row_from = [&](const Answer& answer) {
-    const std::size_t end_of_line = answer.text.find('\n');
-    SweepRow row = row_in(sweep, csv_cells(std::string_view(answer.text).substr(0, end_of_line))).value();
-    row.unmeasured = answer.text.substr(end_of_line + 1);
-    row.combination = answer.id / sweep.seeds();
-    return row;
-  };
-  std::map<std::uint64_t, SweepRow> waiting;  // for the rows before them
-  const auto add = [&](SweepRow row) {
-    if (options.row) options.row(row);
-    rows.push_back(std::move(row));
-  };
-  const auto is_stopped = [&] { return options.stop && *options.stop; };
-  const auto jobs = static_cast<unsigned>(std::min<std::uint64_t>(options.jobs, open.size()));
-  if (jobs > 0) {
-    Workers workers(jobs, work, wide_limits());
-    std::size_t given = 0, answered = 0, added = 0;
-    while (answered < open.size() && !is_stopped()) {
-      for (; given < open.size() && given - answered < 2 * jobs; ++given)
-        workers.give(open[given], std::to_string(open[given]));
-      for (const Answer& answer : workers.wait(std::chrono::milliseconds(100))) {
-        ++answered;
-        waiting[answer.id] = answer.how == Answer::How::Done ? row_from(answer) : lost_run(sweep, answer);
-      }
-      for (auto next = waiting.begin(); next != waiting.end() && next->first == open[added]; ++added)
-        add(std::move(next->second)), next = waiting.erase(next);
-      if (options.progress) options.progress(answered);
+    for (const Answer& answer : workers.wait(std::chrono::milliseconds(100))) {
+      std::ranges::lower_bound(given, answer.id, {}, &Given::number)->row = row_of_answer(sweep, columns, answer);
+      --busy, ++answered;
     }
+    for (; !given.empty() && given.front().row; given.pop_front())
+      if (options.row) options.row(*given.front().row);
+    if (options.progress) options.progress(answered);
   }
-  for (auto& [_, row] : waiting) add(std::move(row));  // it was stopped
-  std::ranges::sort(rows, {}, [](const SweepRow& r) { return std::pair(r.combination, r.seed); });
+  for (const Given& run : given)  // it was stopped
+    if (run.row && options.row) options.row(*run.row);
+}
+
+void run_sweep(const Sweep& sweep, std::vector<SweepRow>& rows, const SweepOptions& options) {
+  RunSet done;
+  for (const SweepRow& row : rows)
+    if (row.seed >= sweep.first_seed && row.seed <= sweep.last_seed)
+      done.insert(sweep.number_of(row.combination, row.seed));
+  SweepOptions keeping = options;
+  keeping.row = [&](const SweepRow& row) {
+    if (options.row) options.row(row);
+    rows.push_back(row);
+  };
+  make_missing_runs(sweep, done, keeping);
+  sort_rows(rows);
 }
 
 }  // namespace faultline::tools

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "tools/run/load.hpp"
+#include "tools/run/run_set.hpp"
 
 namespace faultline::tools {
 
@@ -27,11 +28,17 @@ struct Variation {
 /// belongs to a value. Throws Misuse.
 Variation variation_from(std::string_view text);
 
+inline constexpr std::size_t sweep_hash_digits = 16;
+/// A hash in hexadecimal digits, for the cells of a file.
+std::string sweep_hash(std::string_view bytes);
+
 struct Combination {
   std::vector<std::string> values;  ///< one for each variation
   Loaded loaded;
   std::string id;          ///< 16 hexadecimal digits, a hash of the scenario's text and of how Faultline measures it
-  std::string first_id{};  ///< its id in a file with the first columns (sweep_file.hpp)
+  std::string first_id{};  ///< its id in a file with the first columns (sweep_columns.hpp)
+  std::uint64_t programs = 0;  ///< hash_of_programs()
+  std::string program{};       ///< a hash of that and of build_id()
 };
 
 struct Sweep {
@@ -42,6 +49,10 @@ struct Sweep {
 
   std::uint64_t seeds() const { return last_seed - first_seed + 1; }
   std::uint64_t runs() const { return combinations.size() * seeds(); }
+  /// Runs have the numbers from 0 on, in the order of combinations and seeds.
+  std::uint64_t number_of(std::size_t combination, std::uint64_t seed) const {
+    return combination * seeds() + (seed - first_seed);
+  }
 };
 
 inline constexpr std::size_t most_combinations = 10'000;
@@ -61,8 +72,12 @@ struct SweepRow {
   std::vector<double> values{};  ///< of values_of(), with Sweep::messages; not a number where the run has none
   std::vector<std::size_t> lower_bounds{};  ///< the places of the values that are only lower bounds
   std::string unmeasured{};                 ///< Measurements::unmeasured; not kept in files
-  bool went_wrong() const { return !expected && verdict != "inconclusive"; }
+  bool went_wrong() const { return !expected && verdict != "inconclusive" && !lacked_memory(); }
+  /// Such a row says nothing about the scenario.
+  bool lacked_memory() const { return verdict == "out-of-memory"; }
 };
+/// By combination and seed.
+void sort_rows(std::vector<SweepRow>&);
 
 struct SweepOptions {
   unsigned jobs = 1;  ///< processes
@@ -76,5 +91,8 @@ struct SweepOptions {
 /// Makes the runs that `rows` does not have yet, and adds them. Sorts `rows` by combination and seed. The rows do not
 /// depend on the number of jobs. Throws std::runtime_error if a run throws.
 void run_sweep(const Sweep&, std::vector<SweepRow>& rows, const SweepOptions&);
+/// Makes the runs whose numbers are not in `done`. It keeps no row, so its memory does not depend on the number of
+/// runs.
+void make_missing_runs(const Sweep&, const RunSet& done, const SweepOptions&);
 
 }  // namespace faultline::tools

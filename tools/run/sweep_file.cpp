@@ -1,163 +1,153 @@
 #include "tools/run/sweep_file.hpp"
 
 #include <algorithm>
-#include <cmath>
-#include <cstdlib>
-#include <limits>
 #include <map>
-#include <optional>
-#include <set>
 #include <sstream>
 
-#include "sim/core/units.hpp"
-#include "tools/command_line/options.hpp"
-#include "tools/run/values.hpp"
+#include "sim/core/safe_text.hpp"
+#include "sim/core/text_file.hpp"
+#include "tools/command_line/console.hpp"
+#include "tools/run/sweep_columns.hpp"
+#include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {
 
-std::string cell(const std::string& text) {
-  if (text.find_first_of(",\"\r\n") == text.npos) return text;
-  std::string quoted = "\"";
-  for (char c : text) quoted.append(c == '"' ? 2 : 1, c);
-  return quoted + '"';
-}
+class SweepReader {
+ public:
+  /// Nothing if all is right. Otherwise a sentence.
+  using Refusal = std::optional<std::string>;
 
-std::string line_of(const std::vector<std::string>& cells) {
-  std::string line;
-  for (const std::string& text : cells) line += (&text == &cells.front() ? "" : ",") + cell(text);
-  return line + '\n';
-}
-
-std::optional<double> number_in(const std::string& text) {
-  if (text.empty()) return std::numeric_limits<double>::quiet_NaN();
-  char* end = nullptr;
-  const double number = std::strtod(text.c_str(), &end);
-  if (end != text.c_str() + text.size()) return {};
-  return number;
-}
-
-/// The values of every run, without those that count the messages of a type.
-const std::vector<RunValue>& common_values() {
-  static const std::vector<RunValue> values = values_of({});
-  return values;
-}
-
-struct SweepColumn {
-  enum class Has : std::uint8_t { Setting, Seed, Verdict, Expected, Digest, Value, Scenario, AtLeast };
-  Has has;
-  std::string name;
-  std::size_t place = 0;  ///< of a setting in Sweep::variations, or of a value in SweepRow::values
-};
-
-/// All columns, in the order of a file.
-std::vector<SweepColumn> columns_of(const Sweep& sweep) {
-  using Has = SweepColumn::Has;
-  const std::vector<RunValue>& values = common_values();
-  std::vector<SweepColumn> columns;
-  const auto add = [&](Has has, std::string name, std::size_t place = 0) {
-    columns.push_back({has, std::move(name), place});
-  };
-  for (std::size_t i = 0; i < sweep.variations.size(); ++i) add(Has::Setting, sweep.variations[i].path, i);
-  add(Has::Seed, "seed");
-  add(Has::Verdict, "verdict");
-  add(Has::Expected, "expected");
-  add(Has::Digest, "digest");
-  for (std::size_t i = 0; i < values.size(); ++i) {
-    add(Has::Value, column_name(values[i]), i);
-    if (values[i].name != "skipped_faults") continue;
-    for (std::size_t m = 0; m < sweep.messages.size(); ++m) add(Has::Value, sweep.messages[m], values.size() + m);
-    add(Has::Scenario, "scenario");
-  }
-  add(Has::AtLeast, "at_least");
-  return columns;
-}
-
-/// The column `scenario` is the last of them.
-std::size_t count_first_columns(const Sweep& sweep) {
-  const std::vector<SweepColumn> columns = columns_of(sweep);
-  const auto last = std::ranges::find(columns, SweepColumn::Has::Scenario, &SweepColumn::has);
-  return static_cast<std::size_t>(last - columns.begin()) + 1;
-}
-
-std::string cell_of(const SweepColumn& column, const Combination& combination, const SweepRow& row) {
-  using Has = SweepColumn::Has;
-  switch (column.has) {
-    case Has::Setting:
-      return combination.values[column.place];
-    case Has::Seed:
-      return std::to_string(row.seed);
-    case Has::Verdict:
-      return row.verdict;
-    case Has::Expected:
-      return row.expected ? "yes" : "no";
-    case Has::Digest:
-      return row.digest;
-    case Has::Value:
-      return std::isfinite(row.values.at(column.place)) ? format_number(row.values[column.place]) : "";
-    case Has::Scenario:
-      return combination.id;
-    case Has::AtLeast:
-      break;
-  }
-  std::string names;
-  for (const std::size_t place : row.lower_bounds) names += (names.empty() ? "" : " ") + common_values()[place].name;
-  return names;
-}
-
-/// Puts the text of a cell in the row. Returns false if the column cannot have this text.
-bool read_cell(const SweepColumn& column, const std::string& text, SweepRow& row) {
-  using Has = SweepColumn::Has;
-  if (column.has == Has::Verdict) row.verdict = text;
-  if (column.has == Has::Expected) row.expected = text == "yes";
-  if (column.has == Has::Digest) row.digest = text;
-  if (column.has == Has::Seed) {
-    const auto seed = number_from(text);
-    if (!seed) return false;
-    row.seed = *seed;
-  }
-  if (column.has == Has::Value) {
-    const auto value = number_in(text);
-    if (!value) return false;
-    row.values[column.place] = *value;
-  }
-  if (column.has == Has::AtLeast) {
-    const std::vector<RunValue>& known = common_values();
-    std::istringstream names(text);
-    for (std::string name; names >> name;) {
-      const auto value = std::ranges::find(known, name, &RunValue::name);
-      if (value == known.end()) return false;
-      row.lower_bounds.push_back(static_cast<std::size_t>(value - known.begin()));
+  SweepReader(const Sweep& sweep, const std::function<void(SweepRow)>& take) : sweep_(sweep), take_(take) {
+    for (std::size_t i = 0; i < sweep.combinations.size(); ++i) {
+      const Combination& combination = sweep.combinations[i];
+      Cells shown = combination.values;
+      for (std::string& value : shown) value = csv_text(value);
+      by_settings_.emplace(std::move(shown), i);
+      by_settings_.emplace(combination.values, i);  // as a9898f9 has written them
+      by_id_.emplace(combination.id, i);
+      by_id_.emplace(combination.first_id, i);
     }
   }
-  return true;
-}
 
-std::vector<std::string> header_cells(const Sweep& sweep) {
-  std::vector<std::string> cells;
-  for (const SweepColumn& column : columns_of(sweep)) cells.push_back(column.name);
-  return cells;
-}
+  Refusal read(std::istream& bytes) {
+    file.end = end_of_text(bytes);
+    file.whole_bytes = file.end.whole_bytes;
+    TextStream text(bytes, StrayBytes::Keep);
+    std::string buffer(longest_sweep_line + 1, '\0');
+    for (; text.getline(buffer.data(), std::ssize(buffer)) && !text.problem(); ++number_) {
+      const bool has_break = !text.eof();
+      std::string_view line(buffer.data(), static_cast<std::size_t>(text.gcount()) - has_break);
+      if (!has_break) line = line.substr(0, line.find_last_not_of('\0') + 1);  // a loss of power can leave zeros
+      if (line.find_first_not_of(" \t,") == line.npos) continue;
+      if (auto refusal = file.columns == 0 ? read_header(line, has_break) : read_line(line, has_break)) return refusal;
+    }
+    if (const auto problem = text.problem()) return "line " + std::to_string(problem->line) + ": " + problem->message;
+    if (!text.eof()) return line_name() + " is longer than 1 MiB, so it is no result of a sweep";
+    if (file.columns == 0) file.whole_bytes = 0;
+    return {};
+  }
 
-std::vector<std::string> cells_of_row(const Sweep& sweep, const SweepRow& row) {
-  const Combination& combination = sweep.combinations[row.combination];
-  std::vector<std::string> cells;
-  for (const SweepColumn& column : columns_of(sweep)) cells.push_back(cell_of(column, combination, row));
-  return cells;
-}
+  SweepFile file;
 
-std::vector<std::string> to_first_columns(const Sweep& sweep, std::vector<std::string> cells) {
-  cells.resize(count_first_columns(sweep));
-  return cells;
-}
+ private:
+  using Cells = SweepColumns::Cells;
+  using Has = SweepColumns::Has;
+
+  std::string line_name() const { return "line " + std::to_string(number_); }
+  std::string changed(const std::string& how) const {
+    return line_name() + " was changed, for example by a spreadsheet: " + how;
+  }
+  std::string cell_name(const Cells& cells, std::size_t place) const {
+    return "the column " + columns_.name(place) + " has \"" + shortened(cells[place], 40) + "\"";
+  }
+
+  Refusal read_header(std::string_view line, bool has_break) {
+    const Cells names = csv_cells(line), wanted = columns_.header();
+    if (!has_break && csv_line_of(wanted).starts_with(line)) return {};  // it was cut off
+    const auto [name, wanted_name] = std::ranges::mismatch(names, wanted);
+    if (name == names.end() && names.size() > scenario_) {
+      file.columns = names.size();
+      file.has_old_columns = names.size() < wanted.size();
+      if (!has_break) file.whole_bytes = file.end.size;
+      return {};
+    }
+    for (const char separator : {';', '\t'})
+      if (line.starts_with("sep=") || names.front().starts_with(wanted.front() + separator))
+        return "a spreadsheet has saved it with another separator than the comma";
+    if (std::ranges::count(names, "verdict") == 0) return "it is no result of a sweep";
+    const auto text = [](auto at, const Cells& all) {
+      return at == all.end() ? "none" : '"' + shortened(*at, 40) + '"';
+    };
+    return "it has other columns than this sweep: as column " + std::to_string(name - names.begin() + 1) + " it has " +
+           text(name, names) + ", and the sweep has " + text(wanted_name, wanted);
+  }
+
+  /// Can these be the first cells of a line whose end was never written?
+  bool is_cut_off(const Cells& cells) const {
+    if (cells.size() > seed_ && cells[seed_].find_first_not_of("0123456789") != std::string::npos) return false;
+    const std::size_t last_hash = file.has_old_columns ? scenario_ : columns_.size() - 1;
+    return cells.size() < file.columns || (cells.size() == last_hash + 1 && cells.back().size() < sweep_hash_digits);
+  }
+
+  Refusal read_line(std::string_view line, bool has_break) {
+    Cells cells = csv_cells(line);
+    if (!has_break && is_cut_off(cells)) return {};
+    if (!has_break) file.whole_bytes = file.end.size;
+    if (cells.size() != file.columns)
+      return line_name() + " is no result of a sweep: it has " + counted(cells.size(), "cell") +
+             ", and the header has " + std::to_string(file.columns);
+    cells.resize(columns_.size());
+    auto read = columns_.row_of(cells);
+    if (const auto* place = std::get_if<std::size_t>(&read)) return changed(cell_name(cells, *place));
+    auto& row = std::get<SweepRow>(read);
+    const auto settings = by_settings_.find(Cells(cells.begin(), cells.begin() + static_cast<std::ptrdiff_t>(seed_)));
+    const auto id = by_id_.find(cells[scenario_]);
+    if (row.seed >= sweep_.first_seed && row.seed <= sweep_.last_seed) {
+      if (settings != by_settings_.end()) return take_row(std::move(row), cells, settings->second);
+      if (id != by_id_.end() && !has_checksum(cells)) return changed(other_setting(cells, id->second));
+    }
+    ++file.others;
+    return {};
+  }
+
+  bool has_checksum(const Cells& cells) const { return cells.back() == columns_.checksum_of(cells); }
+
+  /// For a line that has the scenario of the combination, but not all of its settings.
+  std::string other_setting(const Cells& cells, std::size_t combination) const {
+    const Cells& values = sweep_.combinations[combination].values;
+    std::size_t place = 0;
+    while (place + 1 < values.size() && cells[place] == csv_text(values[place])) ++place;
+    return cell_name(cells, place) + " in place of \"" + csv_text(values[place]) + "\"";
+  }
+
+  Refusal take_row(SweepRow row, const Cells& cells, std::size_t place) {
+    if (!file.has_old_columns && !has_checksum(cells))
+      return changed("its cells do not fit its checksum, as after the rounding of a number");
+    const Combination& combination = sweep_.combinations[place];
+    const std::string& id = cells[scenario_];
+    if (id != combination.id && !(file.has_old_columns && id == combination.first_id))
+      return line_name() + " is of another scenario or another version of Faultline";
+    row.combination = place;
+    if (!file.has_old_columns && cells[program_] == combination.program) take_(std::move(row));
+    else file.unproven.insert(sweep_.number_of(place, row.seed));
+    return {};
+  }
+
+  const Sweep& sweep_;
+  const std::function<void(SweepRow)>& take_;
+  const SweepColumns columns_{sweep_};
+  const std::size_t seed_ = columns_.place_of(Has::Seed), scenario_ = columns_.place_of(Has::Scenario),
+                    program_ = columns_.place_of(Has::Program);
+  std::map<Cells, std::size_t> by_settings_;
+  std::map<std::string, std::size_t> by_id_;
+  std::uint64_t number_ = 1;  // of the line
+};
 
 }  // namespace
 
-std::string csv_header(const Sweep& sweep) { return line_of(header_cells(sweep)); }
-std::string csv_line(const Sweep& sweep, const SweepRow& row) { return line_of(cells_of_row(sweep, row)); }
-std::string csv_line_of_first_columns(const Sweep& sweep, const SweepRow& row) {
-  return line_of(to_first_columns(sweep, cells_of_row(sweep, row)));
-}
+std::string csv_header(const Sweep& sweep) { return csv_line_of(SweepColumns(sweep).header()); }
+std::string csv_line(const Sweep& sweep, const SweepRow& row) { return csv_line_of(SweepColumns(sweep).cells_of(row)); }
 
 std::vector<std::string> csv_cells(std::string_view line) {
   std::vector<std::string> cells(1);
@@ -173,54 +163,29 @@ std::vector<std::string> csv_cells(std::string_view line) {
 }
 
 std::optional<SweepRow> row_in(const Sweep& sweep, const std::vector<std::string>& cells) {
-  const std::vector<SweepColumn> columns = columns_of(sweep);
+  const SweepColumns columns(sweep);
   if (cells.size() != columns.size()) return {};
-  SweepRow row;
-  row.values.resize(common_values().size() + sweep.messages.size());
-  for (std::size_t i = 0; i < columns.size(); ++i)
-    if (!read_cell(columns[i], cells[i], row)) return {};
-  return row;
+  auto read = columns.row_of(cells);
+  if (auto* row = std::get_if<SweepRow>(&read)) return std::move(*row);
+  return {};
+}
+
+std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::istream& bytes,
+                                                     const std::function<void(SweepRow)>& take) {
+  SweepReader reader(sweep, take);
+  if (auto refusal = reader.read(bytes)) return std::move(*refusal);
+  return std::move(reader.file);
 }
 
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::string_view text) {
-  SweepFile file;
-  const std::string first_header = line_of(to_first_columns(sweep, header_cells(sweep)));
-  file.has_first_columns = text.starts_with(first_header);
-  const std::string header = file.has_first_columns ? first_header : csv_header(sweep);
-  if (text.find('\n') == text.npos) {  // nothing, or a header that was cut off
-    if (header.starts_with(text)) return file;
-    return "it is no result of a sweep";
-  }
-  if (!text.starts_with(header))
-    return "it has other columns than this sweep: \"" + std::string(text.substr(0, text.find('\n'))) + "\"";
-  std::map<std::vector<std::string>, std::size_t> by_values;
-  for (std::size_t i = 0; i < sweep.combinations.size(); ++i) by_values[sweep.combinations[i].values] = i;
-  const auto settings = static_cast<std::ptrdiff_t>(sweep.variations.size());
-  std::set<std::pair<std::size_t, std::uint64_t>> seen;
-  const std::size_t first_columns = count_first_columns(sweep), all_columns = header_cells(sweep).size();
-  std::size_t at = header.size();
-  for (std::size_t number = 2; at < text.size(); ++number) {
-    const std::size_t end = text.find('\n', at);
-    if (end == text.npos) break;
-    auto cells = csv_cells(text.substr(at, end - at));
-    if (file.has_first_columns && cells.size() == first_columns) cells.resize(all_columns);
-    at = end + 1;
-    auto row = row_in(sweep, cells);
-    if (!row) return "line " + std::to_string(number) + " is no result of a sweep";
-    const auto found = by_values.find({cells.begin(), cells.begin() + settings});
-    if (found == by_values.end() || row->seed < sweep.first_seed || row->seed > sweep.last_seed) {
-      ++file.others;
-      continue;
-    }
-    const Combination& combination = sweep.combinations[found->second];
-    const std::string& id = cells[first_columns - 1];
-    if (id != combination.id && !(file.has_first_columns && id == combination.first_id))
-      return "line " + std::to_string(number) + " is of another scenario or another version of Faultline";
-    row->combination = found->second;
-    if (seen.emplace(row->combination, row->seed).second) file.rows.push_back(*std::move(row));
-  }
-  file.whole_bytes = at;
-  return file;
+  std::istringstream bytes{std::string(text)};
+  std::vector<SweepRow> rows;
+  RunSet seen;
+  auto read = read_sweep_file(sweep, bytes, [&](SweepRow row) {
+    if (seen.insert(sweep.number_of(row.combination, row.seed))) rows.push_back(std::move(row));
+  });
+  if (auto* file = std::get_if<SweepFile>(&read)) file->rows = std::move(rows);
+  return read;
 }
 
 }  // namespace faultline::tools

@@ -1,13 +1,10 @@
-// sweep_file.hpp: the results of a sweep as CSV, one line for each run.
+// sweep_file.hpp: the results of a sweep as CSV, one line for each run. sweep_columns.hpp describes the columns.
 //
-// The *first columns* are the varied settings, then seed, verdict, expected ("yes" or "no"), digest, the values of
-// values_of() up to skipped_faults, the counted messages, and scenario (Combination::id). The other values follow, and
-// at_least, which names the values that are only lower bounds. Lines are only ever appended, so that an interrupted
-// sweep can go on.
-//
-// A file of the release a9898f9 has only the first columns. Its percentiles leave out what never arrived, and other
-// values differ too. So its lines are kept, but not read as results.
+// Lines are only ever appended, so that an interrupted sweep can go on. A line is a result only if it names this
+// program and has the right checksum. A file of the release a9898f9 lacks these two columns. So its lines are kept, but
+// not read as results.
 #pragma once
+#include <iosfwd>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -15,14 +12,15 @@
 #include <vector>
 
 #include "tools/run/sweep.hpp"
+#include "tools/run/text_end.hpp"
 
 namespace faultline::tools {
+
+inline constexpr std::size_t longest_sweep_line = 1 << 20;
 
 /// Both end with a line break.
 std::string csv_header(const Sweep&);
 std::string csv_line(const Sweep&, const SweepRow&);
-/// The line for a file with the first columns.
-std::string csv_line_of_first_columns(const Sweep&, const SweepRow&);
 
 /// The cells of a line of CSV (RFC 4180) without its line break.
 std::vector<std::string> csv_cells(std::string_view line);
@@ -30,13 +28,20 @@ std::vector<std::string> csv_cells(std::string_view line);
 std::optional<SweepRow> row_in(const Sweep&, const std::vector<std::string>& cells);
 
 struct SweepFile {
-  std::vector<SweepRow> rows;      ///< those that belong to the sweep
-  std::uint64_t others = 0;        ///< lines with other values or seeds, which the sweep leaves alone
-  std::size_t whole_bytes = 0;     ///< where the last whole line ends; what follows was cut off while it was written
-  bool has_first_columns = false;  ///< then `rows` only say which runs the file has
+  std::vector<SweepRow> rows;    ///< the results that belong to the sweep
+  std::uint64_t others = 0;      ///< lines with other values or seeds, which the sweep leaves alone
+  std::size_t whole_bytes = 0;   ///< where the last whole line ends; what follows was cut off while it was written
+  std::size_t columns = 0;       ///< 0 if the file has no whole header
+  bool has_old_columns = false;  ///< no line of the file is a result
+  RunSet unproven{};             ///< runs of the sweep with a line that is of another program, or names none
+  TextEnd end{};
 };
-/// Reads what an earlier call has written. Returns a sentence if the text has other columns, or lines of the same
-/// settings with another scenario or another version of Faultline.
+/// Reads what an earlier call has written. Returns a sentence if the text has other columns, lines of the same
+/// settings with another scenario, or a line that was changed.
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep&, std::string_view text);
+/// The same for a file of any size. It gives each result to `take`, and keeps no `rows`. The stream must be able to
+/// seek.
+std::variant<SweepFile, std::string> read_sweep_file(const Sweep&, std::istream& bytes,
+                                                     const std::function<void(SweepRow)>& take);
 
 }  // namespace faultline::tools

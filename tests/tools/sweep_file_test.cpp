@@ -1,0 +1,183 @@
+// The CSV file of a sweep after editors, spreadsheets and new builds, and sweeps of very many seeds.
+#include <catch2/catch.hpp>
+#include <set>
+
+#include "check/check.hpp"
+#include "protocols/catalog.hpp"
+#include "tests/tools/command.hpp"
+#include "tools/run/sweep_file.hpp"
+#include "tools/run/sweep_results.hpp"
+
+namespace faultline::sweep_file_test {
+namespace {
+using Catch::Matchers::Contains, Catch::Matchers::StartsWith;
+using command::call, command::Ran, testing::Folder, testing::read;
+
+const std::string small_sweep = "sweep scenarios/small.json --vary network.loss=0,1% --jobs 1";
+
+std::string replaced(const std::string& text, const std::string& pattern, const std::string& by) {
+  REQUIRE(std::regex_search(text, std::regex(pattern)));
+  return std::regex_replace(text, std::regex(pattern), by);
+}
+
+std::string as_utf16(const std::string& ascii, bool is_big_endian) {
+  std::string bytes = is_big_endian ? "\xfe\xff" : "\xff\xfe";
+  for (const char c : ascii) bytes += {is_big_endian ? '\0' : c, is_big_endian ? c : '\0'};
+  return bytes;
+}
+
+/// The file after the seeds 1..2, and after seed 3 was added.
+struct WithSweepFile {
+  WithSweepFile() {
+    REQUIRE(go_on("", "1..2").code == 0);
+    first = read(out);
+    REQUIRE(go_on(first).code == 0);
+    whole = read(out);
+  }
+  Ran go_on(const std::string& bytes, const std::string& seeds = "1..3") const {
+    return call(small_sweep + " --seeds " + seeds + " --out " + folder.write("runs.csv", bytes));
+  }
+  Folder folder;
+  std::string out = folder / "runs.csv", first, whole;
+};
+
+tools::Sweep sweep_of_small(std::uint64_t last_seed) {
+  know_protocols();
+  know_checkers();
+  auto sweep = std::get<tools::Sweep>(tools::make_sweep("scenarios/small.json", {}, {}));
+  sweep.last_seed = last_seed;
+  return sweep;
+}
+
+}  // namespace
+
+TEST_CASE_METHOD(WithSweepFile, "a sweep goes on with a file that an editor has saved, in the form of that file") {
+  using Form = std::function<std::string(const std::string&)>;
+  const Form forms[] = {[](const std::string& s) { return "\xef\xbb\xbf" + replaced(s, "\n", "\r\n"); },
+                        [](const std::string& s) { return replaced(s, "\n", "\r"); },
+                        [](const std::string& s) { return as_utf16(replaced(s, "\n", "\r\n"), false); },
+                        [](const std::string& s) { return as_utf16(s, true); }};
+  for (const Form& form : forms) {
+    const Ran ran = go_on(form(first));
+    CHECK_THAT(ran.out + ran.err, Contains("4 of these runs are in"));
+    CHECK((read(out) == form(whole)));
+  }
+  const std::string added = whole.substr(first.size());
+  for (const std::string& text :
+       {replaced(first, "([^,\n]+)", "\"$1\""), first + "\n", replaced(first, ",0,", ",0.0,")}) {
+    CHECK_THAT(go_on(text).out, Contains("4 of these runs are in"));
+    CHECK(read(out) == text + added);
+  }
+  CHECK_THAT(go_on(first.substr(0, first.size() - 1)).out, Contains("4 of these runs are in"));
+  CHECK(read(out) == whole);
+}
+
+TEST_CASE_METHOD(WithSweepFile, "a sweep refuses a file that was changed, names the cause, and leaves it as it is") {
+  const std::pair<std::string, std::string> cases[] = {
+      {replaced(first, ",", ";"), "another separator than the comma"},
+      {replaced(first, "\n1%", "\n0.01"), R"(spreadsheet: the column network.loss has "0.01" in place of "1%")"},
+      {replaced(first, "yes,[0-9a-f]{16}", "yes,1.23E+15"), R"(the column digest has "1.23E+15")"},
+      {replaced(first, "\n0,2,ok", "\n0,2,violated"), "line 3 was changed"},
+      {replaced(first, ",24,", ",25,"), "do not fit its checksum"},
+      {replaced(first, ",ok,", ",ok,mine,"), "line 2 is no result of a sweep: it has"},
+      {first + "0,my notes", "line 6 is no result of a sweep"},
+      {first + std::string(tools::longest_sweep_line + 1, 'x'), "line 6 is longer than 1 MiB"}};
+  for (const auto& [text, cause] : cases) {
+    const Ran ran = go_on(text);
+    CHECK(ran.code == 2);
+    CHECK_THAT(ran.err, Contains(cause));
+    CHECK((read(out) == text));
+  }
+}
+
+TEST_CASE_METHOD(WithSweepFile, "the file of a sweep may be larger than 64 MiB") {
+  const std::size_t body = first.find('\n') + 1;
+  const std::string line = first.substr(body, first.find('\n', body) + 1 - body);
+  const std::string of_other_setting = std::string(1 << 19, 'x') + replaced(line, ",[0-9a-f]{16}", ",0123456789abcdef");
+  std::string text = first.substr(0, body);
+  for (int i = 0; i < 130; ++i) text += of_other_setting;
+  CHECK_THAT(go_on(text + first.substr(body)).out, Contains("4 of these runs are in"));
+}
+
+TEST_CASE_METHOD(WithSweepFile, "the lines of another build are no results, and stay in the file") {
+  const std::string other = folder / "other";
+  std::filesystem::copy_file(FAULTLINE_BINARY, other);
+  std::ofstream(other, std::ios::app) << "another build";
+  const std::string command = other + " " + small_sweep + " --seeds 1..3 --out " + out + " >" + (folder / "printed");
+  REQUIRE(std::system(command.c_str()) == 0);
+  CHECK_THAT(read(folder / "printed"), Contains("another program for 6 of these runs") && !Contains("already"));
+  const std::string both = read(out);
+  CHECK_THAT(both, StartsWith(whole));
+  CHECK(std::ranges::count(both, '\n') == 1 + 6 + 6);
+  CHECK_THAT(go_on(both).out, Contains("6 of these runs are in") && Contains("3 ok"));
+  CHECK(read(out) == both);
+}
+
+TEST_CASE("a sweep goes on with a file of a9898f9 that has CRLF, and takes no result from it") {
+  const Folder folder;
+  const std::string file = "tests/tools/of_a9898f9/small.json";
+  const std::string old = replaced(read("tests/tools/of_a9898f9/crlf.csv"), "\n0,1,ok,yes", "\n0,1,violated,no");
+  const Ran ran =
+      call("sweep " + file + " --vary network.loss=0,1%,5% --seeds 1..3 --out " + folder.write("runs.csv", old));
+  CHECK(ran.code == 0);
+  CHECK_THAT(ran.out, Contains("6 of these runs are in") && Contains("an earlier release") && !Contains("violated"));
+  const std::string now = read(folder / "runs.csv");
+  CHECK_THAT(now, StartsWith(old + "0,3,ok,"));
+  CHECK(std::ranges::count(now, '\r') == 1 + 9);
+}
+
+TEST_CASE("the ids of a9898f9 are those of the bytes of a scenario, and today's are those of its text") {
+  const Folder folder;
+  const auto combination_of = [&](const std::string& text) {
+    know_protocols();
+    know_checkers();
+    return std::get<tools::Sweep>(tools::make_sweep(folder.write("s.json", text), {}, {})).combinations.at(0);
+  };
+  const std::string text = read("tests/tools/of_a9898f9/small.json");
+  const tools::Combination saved_by_editor = combination_of("\xef\xbb\xbf" + replaced(text, "\n", "\r\n"));
+  CHECK(saved_by_editor.id == combination_of(text).id);
+  CHECK(saved_by_editor.first_id == "212a8af63042439a");
+  folder.write("base.json", text);
+  CHECK(combination_of(R"({"extends": "base.json", "network": {"loss": 0.50}})").first_id == "661e08102ab88d1c");
+}
+
+TEST_CASE("no setting is a formula in the file of a sweep, and the sweep goes on with such a line") {
+  const Folder folder;
+  const std::string command =
+      "sweep scenarios/small.json --vary 'name==cmd(),@a,-b' --seeds 1..1 --jobs 1 --out " + (folder / "runs.csv");
+  REQUIRE(call(command).code == 0);
+  CHECK_THAT(read(folder / "runs.csv"), Contains("\n'=cmd(),") && Contains("\n'@a,") && Contains("\n'-b,"));
+  CHECK_THAT(call(command).out, Contains("3 of these runs are in"));
+}
+
+TEST_CASE("a sweep of 2^53 seeds starts at once, and keeps only its first rows") {
+  const tools::Sweep sweep = sweep_of_small(std::uint64_t{1} << 53);
+  tools::SweepResults results(sweep, 10);
+  std::atomic<bool> stop = false;
+  const auto take = [&](const tools::SweepRow& row) {
+    results.add(row);
+    stop = results.runs().size() >= 50;
+  };
+  tools::make_missing_runs(sweep, {}, {.stop = &stop, .row = take});
+  CHECK(results.runs().count_ranges() == 1);
+  CHECK(results.tallies().at(0).verdicts.at("ok") >= 50);
+  REQUIRE(results.sorted_rows().size() == 10);
+  CHECK(results.sorted_rows().back().seed == 10);
+}
+
+TEST_CASE("a set of runs has the numbers that were inserted, in any order") {
+  tools::RunSet runs;
+  std::set<std::uint64_t> plain;
+  for (std::uint64_t i = 0; i < 300; ++i) {
+    const std::uint64_t number = (i * i * 7 + i * 13) % 101;
+    CHECK(runs.insert(number) == plain.insert(number).second);
+    std::uint64_t missing = i % 101;
+    while (plain.contains(missing)) ++missing;
+    CHECK(runs.first_missing(i % 101) == missing);
+  }
+  CHECK(runs.size() == plain.size());
+  for (std::uint64_t number = 0; number < 101; ++number) runs.insert(number);
+  CHECK(runs.count_ranges() == 1);
+}
+
+}  // namespace faultline::sweep_file_test

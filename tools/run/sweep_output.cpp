@@ -1,0 +1,49 @@
+#include "tools/run/sweep_output.hpp"
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+
+#include "sim/core/output_file.hpp"
+#include "tools/command_line/options.hpp"
+
+namespace faultline::tools {
+
+SweepOutput::SweepOutput(const Sweep& sweep, std::string path, const std::function<void(SweepRow)>& take)
+    : sweep_(sweep),
+      columns_(sweep),
+      path_(std::move(path)) {
+  std::error_code error;
+  if (place_of_output(path_) && std::filesystem::exists(path_, error)) {
+    std::ifstream in(path_, std::ios::binary);
+    if (!in) throw Misuse{path_ + " cannot be read: " + std::strerror(errno)};
+    auto read = read_sweep_file(sweep, in, take);
+    if (const auto* wrong = std::get_if<std::string>(&read))
+      throw Misuse{"--out " + path_ + " cannot go on: " + *wrong + ". Write to another file"};
+    before_ = std::get<SweepFile>(std::move(read));
+    needs_line_break_ = before_.whole_bytes > before_.end.whole_bytes;
+    if (before_.whole_bytes < before_.end.size) std::filesystem::resize_file(path_, before_.whole_bytes, error);
+    require(!error, path_ + " cannot be written: " + error.message());
+  }
+  out_.open(path_, std::ios::binary | std::ios::app);
+  if (!out_) throw Misuse{path_ + " cannot be written: " + std::strerror(errno)};
+  if (before_.columns > 0) return;
+  before_.end = {};
+  before_.columns = columns_.size();
+  write(csv_line_of(columns_.header()));
+}
+
+void SweepOutput::append(const SweepRow& row) {
+  if (before_.has_old_columns && before_.unproven.contains(sweep_.number_of(row.combination, row.seed))) return;
+  SweepColumns::Cells cells = columns_.cells_of(row);
+  cells.resize(before_.columns);
+  write((needs_line_break_ ? "\n" : "") + csv_line_of(cells));
+  needs_line_break_ = false;
+}
+
+void SweepOutput::write(std::string_view text) {
+  if (out_ << before_.end.encode(text) << std::flush) return;
+  throw Misuse{path_ + " cannot be written: " + std::strerror(errno) + ". The same command goes on where it was"};
+}
+
+}  // namespace faultline::tools
