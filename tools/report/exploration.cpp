@@ -10,6 +10,7 @@
 #include "check/goals.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/live_names.hpp"
@@ -318,7 +319,7 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
     for (const ExploredEvent& event : e.events)
       if (is_worth_telling(event)) out["events"].push_back(sentence(event));
   }
-  return out.dump(2);
+  return json_document(out);
 }
 
 void print_prevention(const Prevention& p, const std::string& property, const std::string& file,

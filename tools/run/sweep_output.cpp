@@ -14,13 +14,15 @@ SweepOutput::SweepOutput(const Sweep& sweep, std::string path, const std::functi
       columns_(sweep),
       path_(std::move(path)) {
   std::error_code error;
-  if (place_of_output(path_) && std::filesystem::exists(path_, error)) {
+  is_new_ = !std::filesystem::exists(path_, error);
+  if (!is_new_ && place_of_output(path_)) {
     std::ifstream in(path_, std::ios::binary);
     if (!in) throw Misuse{path_ + " cannot be read: " + std::strerror(errno)};
     auto read = read_sweep_file(sweep, in, take);
     if (const auto* wrong = std::get_if<std::string>(&read))
       throw Misuse{"--out " + path_ + " cannot go on: " + *wrong + ". Write to another file"};
     before_ = std::get<SweepFile>(std::move(read));
+    whole_bytes_ = before_.whole_bytes;
     needs_line_break_ = before_.whole_bytes > before_.end.whole_bytes;
     if (before_.whole_bytes < before_.end.size) std::filesystem::resize_file(path_, before_.whole_bytes, error);
     require(!error, path_ + " cannot be written: " + error.message());
@@ -42,8 +44,19 @@ void SweepOutput::append(const SweepRow& row) {
 }
 
 void SweepOutput::write(std::string_view text) {
-  if (out_ << before_.end.encode(text) << std::flush) return;
-  throw Misuse{path_ + " cannot be written: " + std::strerror(errno) + ". The same command goes on where it was"};
+  const std::string bytes = before_.end.encode(text);
+  if (out_ << bytes << std::flush) {
+    whole_bytes_ += bytes.size();
+    return;
+  }
+  const std::string why = std::strerror(errno);
+  out_.close();
+  if (const auto place = place_of_output(path_)) {
+    std::error_code ignored;  // the next call drops a line that is cut off
+    if (is_new_ && whole_bytes_ == 0) std::filesystem::remove(*place, ignored);
+    else std::filesystem::resize_file(*place, whole_bytes_, ignored);
+  }
+  throw Misuse{path_ + " cannot be written: " + why + ". The same command goes on where it was"};
 }
 
 }  // namespace faultline::tools

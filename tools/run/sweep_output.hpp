@@ -20,6 +20,7 @@ class SweepOutput {
   void append(const SweepRow&);
 
  private:
+  /// Writes all of the text or nothing.
   void write(std::string_view text);
 
   const Sweep& sweep_;
@@ -27,7 +28,8 @@ class SweepOutput {
   const std::string path_;
   SweepFile before_;
   std::ofstream out_;
-  bool needs_line_break_ = false;
+  std::uint64_t whole_bytes_ = 0;
+  bool needs_line_break_ = false, is_new_ = false;
 };
 
 }  // namespace faultline::tools
