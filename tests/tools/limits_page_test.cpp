@@ -199,6 +199,10 @@ TEST_CASE("each limit on runs and searches is the one that the program declares"
       {"size of the header of a request", number_in_source("tools/serve/http_server.cpp", "most_header_bytes = ")},
       {"seconds for a request to arrive", number_in_source("tools/serve/http_server.cpp", "longest_silence{")},
       {"connections to `serve`", number_in_source("tools/serve/http_server.cpp", " most = ")},
+      {"states of `explore`", number_in_source("explore/search.hpp", "most_states = ")},
+      {"CPU hours of a run of a sweep", number_in_source("tools/run/sweep.cpp", "limits.time = std::chrono::hours(")},
+      {"records that `report` adds to a cut trace",
+       number_in_source("tools/command/report.cpp", "most_records_after_cut = ")},
       {"runs that `serve` keeps", tools::RunServer::most_kept}};
   const auto limits = limits_on_page("Runs and searches");
   CHECK(limits.size() == declared.size());
