@@ -1,13 +1,18 @@
 # Fuzzes each target for some seconds, from a corpus that the fuzzer itself writes. What it finds stays in the
 # work folder. Call: cmake -D fuzzer= -D work= -D seconds= -P.
+execute_process(COMMAND ${fuzzer} --list OUTPUT_VARIABLE targets COMMAND_ERROR_IS_FATAL ANY)
+string(REGEX MATCHALL "[^\n]+" targets "${targets}")
+if(NOT targets)
+  message(FATAL_ERROR "${fuzzer} lists no target")
+endif()
 set(failed "")
-foreach(target wire process trace scenario recording history)
+foreach(target IN LISTS targets)
   set(folder ${work}/${target})
   file(REMOVE_RECURSE ${folder})
   file(MAKE_DIRECTORY ${folder})
   execute_process(COMMAND ${fuzzer} ${target} --corpus ${folder} WORKING_DIRECTORY ${work}
     COMMAND_ERROR_IS_FATAL ANY)
-  execute_process(COMMAND ${fuzzer} ${target} ${folder} -max_total_time=${seconds} -max_len=4096 -timeout=10
+  execute_process(COMMAND ${fuzzer} ${target} ${folder} -max_total_time=${seconds} -max_len=65536 -timeout=10
     -rss_limit_mb=1024 -malloc_limit_mb=64 -print_final_stats=1 -artifact_prefix=${work}/${target}-
     WORKING_DIRECTORY ${work} OUTPUT_VARIABLE output ERROR_VARIABLE output RESULT_VARIABLE result)
   string(REGEX MATCH "number_of_executed_units: [0-9]+" units "${output}")

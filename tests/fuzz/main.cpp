@@ -1,8 +1,8 @@
-// The fuzzer's entry points: libFuzzer calls them.
+// The fuzzer's entry points: libFuzzer calls them. An exception of a target ends the process, as a sanitizer does.
 #include <cstdint>
-#include <cstdio>
 #include <cstdlib>
 #include <fstream>
+#include <iostream>
 
 #include "tests/fuzz/targets.hpp"
 
@@ -11,21 +11,28 @@ namespace {
 using faultline::fuzz::Target;
 const Target* chosen = nullptr;
 
+void list_targets(std::ostream& out) {
+  for (const Target& target : faultline::fuzz::targets()) out << target.name << '\n';
+}
+
 void write_corpus(const Target& target, const std::string& folder) {
-  std::size_t number = 0;
-  for (const auto& bytes : target.corpus())
-    std::ofstream(folder + "/seed-" + std::to_string(number++), std::ios::binary) << bytes;
+  for (std::uint64_t seed = 0; seed < 300; ++seed)
+    std::ofstream(folder + "/seed-" + std::to_string(seed), std::ios::binary) << sample_of(target, seed).bytes;
 }
 
 }  // namespace
 
 /// Takes the target's name off the arguments, the first one.
 extern "C" int LLVMFuzzerInitialize(int* argc, char*** argv) {
-  for (const Target& target : faultline::fuzz::targets)
-    if (*argc > 1 && target.name == (*argv)[1]) chosen = &target;
+  const std::string_view first = *argc > 1 ? (*argv)[1] : "";
+  if (first == "--list") {
+    list_targets(std::cout);
+    std::exit(0);
+  }
+  for (const Target& target : faultline::fuzz::targets())
+    if (target.name == first) chosen = &target;
   if (!chosen) {
-    std::fprintf(stderr, "fuzz_decode: the first argument is a target: %s\n",
-                 "wire, process, trace, scenario, recording or history");
+    list_targets(std::cerr << "fuzz_decode: the first argument is one of these targets:\n");
     std::exit(2);
   }
   if (*argc == 4 && std::string_view((*argv)[2]) == "--corpus") {
@@ -37,7 +44,13 @@ extern "C" int LLVMFuzzerInitialize(int* argc, char*** argv) {
   return 0;
 }
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* bytes, std::size_t size) {
-  chosen->run({reinterpret_cast<const char*>(bytes), size});
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string_view bytes(reinterpret_cast<const char*>(data), size);
+  chosen->read(bytes);
+  if (chosen->seal) {
+    std::string sealed(bytes);
+    chosen->seal(sealed);
+    chosen->read(sealed);
+  }
   return 0;
 }

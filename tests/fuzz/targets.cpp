@@ -1,143 +1,73 @@
 #include "tests/fuzz/targets.hpp"
 
-#include <cstdio>
-#include <cstdlib>
-#include <deque>
+#include <stdexcept>
 
-#include "sim/engine/trace_file.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
-#include "tests/process/random_run.hpp"
+#include "tests/support/folder.hpp"
 
 namespace faultline::fuzz {
-
-void expect(bool ok, const char* what) {
-  if (ok) return;
-  std::fprintf(stderr, "fuzz: %s\n", what);
-  std::abort();
-}
-
 namespace {
 
-/// A stack, states of its processes from the middle of a run, and the messages of that run.
-struct Subject {
-  explicit Subject(std::shared_ptr<const Stack> stack) : run(std::move(stack), 1) {
-    for (int i = 0; i < 32; ++i) {
-      const auto event = run.next();
-      if (event.is_wire()) wires.push_back(event.bytes);
-      run.take(event);
-      states.push_back(run.process(event.to).bytes());
-    }
-  }
-  test::RandomRun run;
-  std::vector<std::string> states, wires;
-};
-
-std::deque<Subject>& subjects() {
-  static std::deque<Subject> all;
-  if (all.empty())
-    for (const auto& stack : test::all_stacks()) all.emplace_back(stack);
-  return all;
-}
-
-/// Takes one byte off.
-std::size_t take(std::string_view& bytes) {
-  const auto first = static_cast<unsigned char>(bytes.front());
-  bytes.remove_prefix(1);
-  return first;
-}
-
-void wire(std::string_view bytes) {
-  using Event = test::RandomRun::Event;
-  if (bytes.size() < 2) return;
-  Subject& s = subjects()[take(bytes) % subjects().size()];
-  const auto choice = take(bytes);
-  Process& process = s.run.process(ProcessId{0});
-  expect(process.get(s.states[choice / 2 % s.states.size()]), "a state of a run cannot be read");
-  Step step;
-  try {
-    const auto kind = choice % 2 ? Event::Message : Event::Timer;
-    s.run.apply({kind, ProcessId{1}, ProcessId{0}, std::string(bytes), nullptr}, process, step);
-  } catch (const std::exception&) {  // a handler may refuse what no correct process sends
-    return;
-  }
-  const auto after = process.bytes();
-  expect(process.get(after) && process.bytes() == after, "a step led to a state that cannot be read");
-}
-
-void process(std::string_view bytes) {
-  if (bytes.empty()) return;
-  Subject& s = subjects()[take(bytes) % subjects().size()];
-  Process& process = s.run.process(ProcessId{0});
-  if (!process.get(bytes)) return;
-  expect(process.bytes() == bytes, "a state was read that is written otherwise");
-  expect(json::parse(process.json()).has_value(), "a state as JSON is no JSON");
-}
-
-void trace(std::string_view bytes) {
-  const Trace trace = decode_trace(std::string(bytes), "fuzz");
-  for (std::size_t i = 0; i < trace.records.size(); ++i) {
-    const Record& r = trace.records[i];
-    const auto cause = trace.cause_of(r);
-    expect(!r.cause || (cause && *cause < i), "a cause that is not before its effect");
-  }
-}
-
-void scenario(std::string_view text) {
-  const auto read = read_scenario(text, "fuzz");
-  if (const auto* problems = std::get_if<1>(&read)) return expect(!problems->empty(), "refused without a reason");
-  const auto again = read_scenario(to_json(std::get<0>(read)), "fuzz");
-  expect(again.index() == 0 && std::get<0>(again) == std::get<0>(read),
-         "a scenario that is written otherwise than it was read");
-}
-
-std::vector<std::string> wire_corpus() {
-  std::vector<std::string> all;
-  for (std::size_t i = 0; i < subjects().size(); ++i)
-    for (const auto& bytes : subjects()[i].wires) all.push_back(std::string{static_cast<char>(i), '\x21'} + bytes);
-  return all;
-}
-std::vector<std::string> process_corpus() {
-  std::vector<std::string> all;
-  for (std::size_t i = 0; i < subjects().size(); ++i) all.push_back(static_cast<char>(i) + subjects()[i].states.back());
-  return all;
-}
-std::vector<std::string> trace_corpus() {
-  const std::filesystem::path path = "fuzz-corpus.trace";
-  std::vector<std::string> all;
-  for (std::size_t chunk : {40u, 65'536u}) {
-    NoNames names;
-    TraceWriter writer(path, {"{}", 1, "fuzz"}, names, chunk);
-    for (std::uint64_t i = 0; i < 20; ++i)
-      writer.add({.at = Time{Duration(i)},
-                  .cause = i ? RecordId{ProcessId{0}, i / 2} : no_cause,
-                  .kind = Kind::Note,
-                  .body = "text"});
-    expect(!writer.finish(1, "[]"), "no trace could be written");
-    std::FILE* file = std::fopen(path.c_str(), "rb");
-    std::string bytes(std::filesystem::file_size(path), '\0');
-    expect(file && std::fread(bytes.data(), 1, bytes.size(), file) == bytes.size(), "no trace could be read");
-    std::fclose(file);
-    all.push_back(std::move(bytes));
-  }
-  std::filesystem::remove(path);
-  return all;
-}
-std::vector<std::string> scenario_corpus() {
-  return {R"({"processes": 5, "protocol": "EagerReliableBroadcast",)"
-          R"("network": {"latency": ["1ms", "10ms"], "loss": 0.1},)"
-          R"("workload": [{"request": "Broadcast", "by": "all", "start": "100ms", "every": "50ms", "count": 20}],)"
-          R"("faults": [{"at": "400ms", "fault": "crash", "target": 2}], "until": "5s"})",
-          "{}", "[]", R"({"name": "\u00e9"})"};
+const testing::Folder& folder_of_inputs() {
+  static const testing::Folder folder;
+  return folder;
 }
 
 }  // namespace
 
-const Target targets[6] = {{"wire", wire, wire_corpus},
-                           {"process", process, process_corpus},
-                           {"trace", trace, trace_corpus},
-                           {"scenario", scenario, scenario_corpus},
-                           {"recording", recording, recording_corpus},
-                           {"history", history_text, history_corpus}};
+const std::vector<Target>& targets() {
+  static const std::vector<Target> all = {
+      wire_target(),  process_target(),     text_target(),         scenario_target(),   assignment_target(),
+      edn_target(),   edn_history_target(), json_history_target(), log_target(),        operations_target(),
+      trace_target(), recording_target(),   search_target(),       old_search_target(), sweep_target(),
+      wasm_target(),  message_target()};
+  return all;
+}
+
+Sample sample_of(const Target& target, std::uint64_t seed) {
+  Draws draws(Key(seed, stream("sample")));
+  return target.sample(draws);
+}
+
+void expect(bool ok, std::string_view what) {
+  if (!ok) throw std::logic_error(std::string(what));
+}
+
+void expect_place(std::string_view text, std::size_t line, std::size_t column) {
+  const std::string place = std::to_string(line) + ":" + std::to_string(column);
+  for (std::size_t before = 1; before < line; ++before) {
+    const std::size_t end = text.find('\n');
+    expect(end != std::string_view::npos, "the text does not have the line of the problem at " + place);
+    text.remove_prefix(end + 1);
+  }
+  const std::size_t length = text.substr(0, text.find('\n')).size();
+  expect(line >= 1 && column >= 1 && column <= length + 1, "the text does not have the place " + place);
+}
+
+void expect_located(std::string_view text, const std::vector<Problem>& problems) {
+  expect(!problems.empty(), "a refusal has no problem");
+  for (const Problem& problem : problems) {
+    expect(!problem.message.empty(), "a problem has no message");
+    expect(problem.file == input_name, "a problem does not name its file: " + problem.message);
+    expect_place(text, problem.line, problem.column);
+  }
+}
+
+std::size_t take_choice(std::string_view& bytes, std::size_t count) {
+  if (bytes.empty()) return 0;
+  const auto first = static_cast<unsigned char>(bytes.front());
+  bytes.remove_prefix(1);
+  return first % count;
+}
+
+std::string fresh_file() {
+  std::string file = folder_of_inputs() / input_name;
+  std::filesystem::remove(file);
+  return file;
+}
+
+std::string file_with(std::string_view bytes) {
+  fresh_file();
+  return folder_of_inputs().write(input_name, std::string(bytes));
+}
 
 }  // namespace faultline::fuzz

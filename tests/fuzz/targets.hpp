@@ -1,29 +1,78 @@
-// targets.hpp: what arbitrary bytes are given to. Each target returns if all is well; the sanitizers, a limit of
-// memory or of time, or a failed check end the process otherwise.
+// targets.hpp: each parser that we wrote, with valid inputs for it. The quick tests (parsers_test.cpp) and libFuzzer
+// (main.cpp) both use this list.
 #pragma once
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/core/random.hpp"
+#include "sim/scenario/problem.hpp"
+
 namespace faultline::fuzz {
+
+/// What a parser has found in an input, as a text that is equal for equal values. Nothing if it refuses the input.
+using Meaning = std::optional<std::string>;
+
+/// A valid input, and the random value of which it was made.
+struct Sample {
+  std::string bytes, meaning;
+};
 
 struct Target {
   std::string_view name;
-  void (*run)(std::string_view bytes);
-  std::vector<std::string> (*corpus)();  ///< to begin with
+  /// Takes any bytes. Throws if the parser breaks a promise, such as that a refusal names its place.
+  Meaning (*read)(std::string_view bytes);
+  Sample (*sample)(Draws&);
+  /// Makes the checksums of a changed input right again. Null if the format has none.
+  void (*seal)(std::string& bytes) = nullptr;
+  /// How many changed inputs the quick tests try.
+  std::uint64_t mutations = 3000;
+  /// Each line has its own checksum. So a damaged input may lose lines of its meaning, but not gain any.
+  bool is_checked_by_line = false;
 };
 
-/// wire: bytes 0 and 1 choose a stack and one of its states, the rest is a message or a timer's value.
-/// process: byte 0 chooses a stack, the rest is a state. trace: a trace file. scenario: a scenario's text.
-/// recording: the file of a rank. history: bytes 0 and 1 choose a format and a model, the rest is a history's text.
-extern const Target targets[6];
+const std::vector<Target>& targets();
+/// The same seed gives the same sample.
+Sample sample_of(const Target&, std::uint64_t seed);
 
-/// Ends the process with the message `what`, unless `ok`.
-void expect(bool ok, const char* what);
+// ---- for the targets ----------------------------------------------------------------------------
 
-void recording(std::string_view bytes);
-std::vector<std::string> recording_corpus();
-void history_text(std::string_view bytes);
-std::vector<std::string> history_corpus();
+Target wire_target();
+Target process_target();
+Target text_target();
+Target scenario_target();
+Target assignment_target();
+Target edn_target();
+Target edn_history_target();
+Target json_history_target();
+Target log_target();
+Target operations_target();
+Target trace_target();
+Target recording_target();
+Target search_target();
+Target old_search_target();
+Target sweep_target();
+Target wasm_target();
+Target message_target();
+
+/// The name that the targets give to their input, and that a refusal must mention.
+inline constexpr const char* input_name = "input";
+
+/// Throws std::logic_error with the message `what`, unless `ok`.
+void expect(bool ok, std::string_view what);
+/// Expects a line and a column that the text has, or the place after the end of a line.
+void expect_place(std::string_view text, std::size_t line, std::size_t column);
+/// Expects at least one problem, and that each has a message and a place in the text.
+void expect_located(std::string_view text, const std::vector<Problem>&);
+
+/// Removes the first byte, and returns it as a number below `count`. Targets choose with it, for example a model.
+std::size_t take_choice(std::string_view& bytes, std::size_t count);
+
+/// The path of a file that does not exist, for parsers and writers that take only files. Each call removes the file.
+std::string fresh_file();
+/// The same path, with these bytes in the file.
+std::string file_with(std::string_view bytes);
 
 }  // namespace faultline::fuzz

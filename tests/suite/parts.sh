@@ -10,7 +10,7 @@ parts=(
   "sanitize-search  the tests of the checkers, of fuzz and of explore, with sanitizers"
   "explore          each algorithm and each planted bug, explored to the end"
   "o0               the tests of the engine and all digests, built by g++ -O0"
-  "parsers          libFuzzer on the readers of messages, states, traces, recordings, scenarios and histories"
+  "parsers          libFuzzer on each parser that we wrote"
   "documents        the slow commands and tables of the documents"
   "sanitize-tools   all other tests, such as those of the commands and the server, with sanitizers"
   "new-seeds        conformance and campaigns with seeds that follow from the number of the commit"
