@@ -27,7 +27,8 @@ class SmallSearch {
     know_checkers();
     scenario_ = std::get<Scenario>(read_scenario(scenario, "a small search"));
     options_.faults.crashes = 1;
-    options_.most_states = 2000;  // a changed file may lead to other states
+    options_.most_states = 2000;                               // a changed file may lead to other states
+    options_.use_local_graph = options_.use_symmetry = false;  // these start a process for each search
     options_.identity = std::move(identity);
     whole_ = counts_of(explore(scenario_, options_));
   }
