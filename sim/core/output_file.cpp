@@ -1,6 +1,7 @@
 #include "sim/core/output_file.hpp"
 
 #include <fcntl.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -57,6 +58,23 @@ std::string take_partial_name(const std::filesystem::path& place, const std::fun
   }
 }
 
+/// The folder is read-only or another user's, or the target is a mount point, as a single file in a container is.
+bool forbids_new_name(int error) {
+  return error == EACCES || error == EPERM || error == EROFS || error == EBUSY || error == EXDEV;
+}
+
+/// Copies the open file into the target. Reserves the room first, so that a full disk leaves the target as it was.
+bool copy_into(const std::filesystem::path& target, int from) {
+  const int to = open(target.c_str(), O_WRONLY | O_CLOEXEC);
+  if (to < 0) return false;
+  const off_t size = lseek(from, 0, SEEK_END);
+  bool is_good = size == 0 || fallocate(to, FALLOC_FL_KEEP_SIZE, 0, size) == 0 || errno == EOPNOTSUPP;
+  for (off_t done = 0; is_good && done < size;)
+    is_good = sendfile(to, from, &done, static_cast<std::size_t>(size - done)) > 0;
+  is_good = is_good && ftruncate(to, size) == 0;
+  return close(to) == 0 && is_good;
+}
+
 }  // namespace
 
 std::optional<std::filesystem::path> place_of_output(const std::string& target) {
@@ -84,14 +102,19 @@ struct OutputFile::State final : std::streambuf {
     const bool has_old = stat(place->c_str(), &old) == 0;
     if (has_old && access(place->c_str(), W_OK) != 0) return;  // a rename would not ask
     const auto create = [&](const char* name) {
-      file = open(name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, has_old ? S_IRUSR | S_IWUSR : mode_of_new_output);
+      file = open(name, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, has_old ? S_IRUSR | S_IWUSR : mode_of_new_output);
       return file >= 0;
     };
     if (unfinished == Unfinished::Keep && !has_old && create(place->c_str())) own_name = place->string();
     if (unfinished == Unfinished::Remove) open_without_name();
     if (file < 0) own_name = take_partial_name(*place, create);
+    is_elsewhere = file < 0 && has_old && forbids_new_name(errno);
+    if (is_elsewhere) {
+      std::error_code none;
+      own_name = take_partial_name(std::filesystem::temp_directory_path(none) / place->filename(), create);
+    }
     if (!own_name.empty()) path = own_name;
-    if (file < 0 || !has_old) return;
+    if (file < 0 || !has_old || is_elsewhere) return;
     // Only root may give a file away, and some file systems have neither owners nor modes.
     if (fchown(file, old.st_uid, old.st_gid) != 0) std::ignore = fchown(file, geteuid(), old.st_gid);
     fchmod(file, old.st_mode & (S_IRWXU | S_IRWXG | S_IRWXO));
@@ -100,7 +123,7 @@ struct OutputFile::State final : std::streambuf {
   /// Such a file vanishes with the program, however that ends. Not every file system has them.
   void open_without_name() {
     if (access("/proc/self/fd", X_OK) != 0) return;
-    file = open(place->parent_path().c_str(), O_WRONLY | O_TMPFILE | O_CLOEXEC, mode_of_new_output);
+    file = open(place->parent_path().c_str(), O_RDWR | O_TMPFILE | O_CLOEXEC, mode_of_new_output);
     if (file >= 0) path = "/proc/self/fd/" + std::to_string(file);
   }
 
@@ -133,6 +156,15 @@ struct OutputFile::State final : std::streambuf {
     return !problem;
   }
 
+  bool take_place() {
+    if (is_elsewhere) return copy_into(*place, file);
+    if (own_name.empty()) own_name = take_partial_name(*place, [&](const char* name) { return link_as(name); });
+    if (own_name.empty() || std::rename(own_name.c_str(), place->c_str()) != 0)
+      return forbids_new_name(errno) && copy_into(*place, file);
+    own_name.clear();
+    return true;
+  }
+
   void close_file() {
     if (file >= 0) close(file);
     file = -1;
@@ -145,6 +177,7 @@ struct OutputFile::State final : std::streambuf {
   std::string path;
   std::string own_name;  // of the unfinished file, if it has one
   int file = -1;
+  bool is_elsewhere = false;  // in the temporary folder, because that of the target takes no file
   std::optional<std::string> problem;
   char buffer[1 << 16];
   std::ostream stream{this};
@@ -166,12 +199,8 @@ bool OutputFile::is_open() const { return state_->file >= 0; }
 
 std::optional<std::string> OutputFile::commit() {
   State& s = *state_;
-  if (s.is_whole() && s.place) {
-    if (s.own_name.empty()) s.own_name = take_partial_name(*s.place, [&](const char* name) { return s.link_as(name); });
-    if (s.own_name.empty() || std::rename(s.own_name.c_str(), s.place->c_str()) != 0) s.fail();
-  }
-  if (s.problem) discard();
-  s.close_file();
+  if (s.is_whole() && s.place && !s.take_place()) s.fail();
+  discard();
   return s.problem;
 }
 

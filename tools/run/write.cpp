@@ -22,11 +22,11 @@ std::optional<std::string> why_not_writable(const std::string& file, const std::
   const std::string refused = file + " cannot be written: ";
   if (fs::is_directory(file, none)) return refused + "it is a folder";
   const auto place = place_of_output(file);
-  if (!may_write(file) && (errno != ENOENT || !place)) return refused + std::strerror(errno);
-  if (!place) return {};
+  if (may_write(file)) return {};
+  if (errno != ENOENT || !place) return refused + std::strerror(errno);
   const fs::path folder = fs::is_symlink(file, none) ? place->parent_path() : fs::path(file).parent_path();
   if (!folder.empty() && !fs::is_directory(folder, none)) return refused + "there is no folder " + folder.string();
-  if (!may_write(place->parent_path())) return refused + "its folder takes no new file: " + std::strerror(errno);
+  if (!may_write(place->parent_path())) return refused + std::strerror(errno);
   return {};
 }
 
