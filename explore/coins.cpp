@@ -10,10 +10,12 @@ namespace faultline {
 
 std::uint32_t Steps::number_of_coin(const Coin& coin) {
   const auto is_same = [&](const Coin& known) {
-    return known.place == coin.place && known.result == coin.result && known.domain == coin.domain;
+    return known.place == coin.place && known.result == coin.result &&
+           (known.domain == coin.domain || known.domain == 0);
   };
   const auto number = static_cast<std::uint32_t>(std::ranges::find_if(coins_, is_same) - coins_.begin());
   if (number == coins_.size()) coins_.push_back(coin);
+  coins_[number].domain = coin.domain;
   return number;
 }
 

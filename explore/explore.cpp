@@ -153,7 +153,9 @@ Exploration explore_once(const Scenario& scenario, ExploreOptions options) {
   if (needs_large_graph(s, options))
     options.graph_memory = std::max(options.graph_memory, std::min(options.most_memory / 2, large_graph));
   SystemStates states(s, deploy_for_search(s), options);
+  const bool takes_trusted_states = rests_on_trust(options);
   Exploration result{search(states, options)};
+  result.rests_on_trust = takes_trusted_states;
   result.is_synchronous = states.is_synchronous();
   for (std::uint32_t p = 0; p < s.processes.count; ++p) result.requests += states.steps().count_requests(p);
   result.symmetries = states.symmetries();

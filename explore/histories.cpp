@@ -248,11 +248,13 @@ void Histories::load(SavedFile& file) {
       throw SavedIsWrong{};
     if (known && !events_[i].value) throw SavedIsWrong{};
   }
-  for (file.read(count); count > 0; --count) {
+  file.read(count);
+  for (std::uint64_t i = 0; i < count; ++i) {
     const auto [events, is_judged, ends] = file.read_value<SavedHistory>();
     for (const std::uint32_t event : events)
       file.check(event < events_.size(), "a history has an event that is not there");
-    History& history = histories_[number_of(events)];
+    if (number_of(events) != i) throw SavedIsWrong{};
+    History& history = histories_[i];
     history.is_judged = is_judged;
     for (const auto& [is_lossless, is_synchronous] : ends)
       history.broken_at_end.emplace(End{is_lossless, is_synchronous}, nullptr);

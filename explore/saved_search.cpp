@@ -46,6 +46,7 @@ SavedHead read_saved_head(SavedFile& file) {
   if (!head.has_checksum()) return head;
   file.read(head.build);
   file.read(head.programs);
+  file.read(head.rests_on_trust);
   return head;
 }
 
@@ -66,7 +67,8 @@ std::string why_not_believed(const SavedHead& head, const SearchOptions& options
   return {};
 }
 
-void write_saved_search(const SearchOptions& options, const std::function<void(SavedFile&)>& write_state) {
+void write_saved_search(const SearchOptions& options, bool rests_on_trust,
+                        const std::function<void(SavedFile&)>& write_state) {
   OutputFile output(options.file);
   if (output.problem()) throw std::runtime_error(*output.problem());
   SavedFile file(output.path(), "wb", options.file);
@@ -74,6 +76,7 @@ void write_saved_search(const SearchOptions& options, const std::function<void(S
   file.write_text(options.identity);
   file.write(build_id());
   file.write(options.programs);
+  file.write(std::uint8_t{rests_on_trust});
   write_state(file);
   file.flush();
   file.write(hash_of_file(output.path()));
@@ -88,7 +91,13 @@ std::optional<std::string> saved_identity(const std::string& file) {
 
 std::string why_anew(const SearchOptions& options) {
   const auto head = saved_head_of(options.file);
-  return head ? why_not_believed(*head, options) : "";
+  return head && !options.trusts_file ? why_not_believed(*head, options) : "";
+}
+
+bool rests_on_trust(const SearchOptions& options) {
+  const auto head = options.begins_anew ? std::nullopt : saved_head_of(options.file);
+  if (!head) return false;
+  return why_not_believed(*head, options).empty() ? head->rests_on_trust != 0 : options.trusts_file;
 }
 
 }  // namespace faultline

@@ -17,16 +17,28 @@ void Steps::save(SavedFile& file) const {
 }
 
 void Steps::load(SavedFile& file) {
-  load_states(file);
+  load_states(file, {});
   coins_ = file.read_value<std::vector<Coin>>();
   load_steps(file);
 }
 
-void Steps::load_states(SavedFile& file) {
+/// Version 2 has no LocalState::new_numbers, and one result for each place of a coin, whatever its domain is.
+void Steps::load_version_2(SavedFile& file) {
+  load_states(file, codec::encode(std::uint32_t{0}));
+  const auto coins = file.read_value<std::vector<std::pair<std::string, std::uint64_t>>>();
+  for (std::size_t i = coins_.size(); i < coins.size(); ++i) coins_.push_back({coins[i].first, coins[i].second, 0});
+  load_steps(file);
+  std::map<std::string, std::uint64_t> domains;  // by place
+  for (const Coin& coin : coins_)
+    if (domains.try_emplace(coin.place, coin.domain).first->second != coin.domain)
+      throw SavedIsWrong{"the saved one has left out results of a common coin with several domains"};
+}
+
+void Steps::load_states(SavedFile& file, const std::string& missing_fields) {
   std::uint64_t count = 0;
   file.read(count);
   for (std::uint64_t i = 0; i < count; ++i) {
-    auto s = file.read_value<LocalState>();
+    auto s = file.read_value<LocalState>(missing_fields);
     file.check(index(s.id) < requests_.size(), "it names a process that is not there");
     if (!Process(deployment_.of(s.id)).get(s.process) || number_of(std::move(s)) != i) throw SavedIsWrong{};
   }
@@ -47,6 +59,10 @@ void Steps::load_steps(SavedFile& file) {
     file.read(key);
     const auto [state, input] = step_of(key);
     file.check(state < states_.size(), "a step begins in a state that is not there");
+    const bool has_message = input.kind == Input::Kind::Message || input.kind == Input::Kind::Lie;
+    file.check(input.kind <= Input::Kind::Restart && (!has_message || input.number < messages_.size()) &&
+                   (input.kind != Input::Kind::Timer || input.number < states_[state].timers.size()),
+               "a step has an input that is not there");
     outcomes(state, input);
   }
   if (sizes() != saved) throw SavedIsWrong{};

@@ -14,7 +14,7 @@ namespace faultline {
 namespace {
 
 /// Some states that wait, one after the other.
-struct Batch {
+struct StateBatch {
   std::string bytes;
   std::vector<std::size_t> ends;
   std::string_view operator[](std::size_t i) const {
@@ -47,7 +47,7 @@ class NextStates final : public StateVisitor {
   }
   void wrong() override { is_wrong = true; }
 
-  Batch next;
+  StateBatch next;
   std::vector<std::uint64_t> fingerprints;
   bool is_wrong = false, needs_owner = false;
 };
@@ -60,7 +60,7 @@ class Expander {
       if (auto reader = space.reader()) readers_.push_back(std::move(reader));
   }
 
-  void expand(const Batch& batch, std::vector<NextStates>& found) {
+  void expand(const StateBatch& batch, std::vector<NextStates>& found) {
     if (found.size() < batch.ends.size()) found.resize(batch.ends.size());
     if (readers_.empty()) {
       for (std::size_t i = 0; i < batch.ends.size(); ++i) found[i].find(space_, batch[i]);
@@ -131,7 +131,9 @@ struct Visited {
       file.read(origin);
       file.check(origin.parent == none || origin.parent < i, "a state comes from a later one");
     }
-    waiting.load(file);
+    waiting.load(file, [&](std::string_view state) {
+      file.check(!seen.insert(hash_of(state)), "a state that waits does not have its fingerprint");
+    });
     file.check(expanded + waiting.size() == result.states && left_in_level <= waiting.size() &&
                    result.ends <= expanded && result.depth <= expanded,
                "its numbers of states contradict each other");
@@ -249,6 +251,10 @@ class Search : Visited {
       NextStates found;
       if (path.empty()) space_.begin(found);
       else found.find(space_, path.back());
+      if (*event >= found.fingerprints.size())
+        throw std::runtime_error(
+            "the way to the violation cannot be found again: the saved search is damaged, or a "
+            "handler is not deterministic");
       path.emplace_back(found.next[*event]);
     }
     return path;
@@ -260,7 +266,7 @@ class Search : Visited {
   void save_search() {
     if (is_behind_file()) return;
     const Clock::time_point began = Clock::now();
-    write_saved_search(options_, [this](SavedFile& file) {
+    write_saved_search(options_, rests_on_trust_, [this](SavedFile& file) {
       save(file);
       space_.save(file);
     });
@@ -280,33 +286,44 @@ class Search : Visited {
     if (head.has_checksum()) check_checksum(file);
     if (head.identity != options_.identity)
       throw std::runtime_error(options_.file + " has a search of another scenario, or with other options");
-    if (!head.has_checksum()) check_old_file(file, head.version);
-    if (!why_not_believed(head, options_).empty()) return false;
-    load(file);
-    space_.load(file);
+    const std::uint32_t expanded_before = head.has_checksum() ? 0 : check_old_file();
+    if (!why_anew(options_).empty()) {
+      expanded_in_old_file_ = expanded_before;
+      return false;
+    }
+    rests_on_trust_ = rests_on_trust(options_);
+    if (rests_on_trust_) file.check(space_.survives([this] { load_file(); }), "a process crashes in one of its states");
+    load_file();
     is_in_file_ = true;
     return true;
   }
 
-  /// Looks for damage in a file without a checksum. Of such a file, the search takes only how far it had come.
-  void check_old_file(SavedFile& file, int version) {
+  void load_file() {
+    SavedFile file(options_.file, "rb");
+    const int version = read_saved_head(file).version;
+    load(file);
+    if (version == 2) space_.load_version_2(file);
+    else space_.load(file);
+  }
+
+  /// Looks for damage in a file without a checksum. Returns how many of its states are done.
+  std::uint32_t check_old_file() const {
+    SavedFile file(options_.file, "rb");
+    const int version = read_saved_head(file).version;
     Visited old(options_.most_memory);
     old.load(file);
-    for (std::string state; old.waiting.size() > 0; state.clear()) {
-      old.waiting.pop(state);
-      file.check(!old.seen.insert(hash_of(state)), "a state that waits does not have its fingerprint");
-    }
     if (version == 2) space_.check_version_2(file);
-    expanded_in_old_file_ = old.expanded;
+    return old.expanded;
   }
 
   StateSpace& space_;
   const SearchOptions& options_;
   Expander expander_;
-  std::uint32_t expanded_in_old_file_ = 0;
+  std::uint32_t expanded_in_old_file_ = 0;  // the search comes at least as far
+  bool rests_on_trust_ = false;
   bool is_in_file_ = false;  // the file has an earlier state of this search
   Clock::time_point next_save_;
-  Batch batch_;
+  StateBatch batch_;
   std::vector<NextStates> found_;
 };
 

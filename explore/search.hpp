@@ -68,8 +68,12 @@ class StateSpace {
   // ---- for a search that is interrupted: what `next` has learned
   virtual void save(SavedFile&) const {}
   virtual void load(SavedFile&) {}
+  /// The same for a file of version 2.
+  virtual void load_version_2(SavedFile& file) { load(file); }
   /// Looks for damage in what save() of version 2 has written, and learns nothing from it.
   virtual void check_version_2(SavedFile&) const {}
+  /// Would `load` end without a crash? It is asked for a file that may be damaged, and must change nothing.
+  virtual bool survives(const std::function<void()>& /*load*/) const { return true; }
 };
 
 /// Why a search ended.
@@ -114,6 +118,7 @@ struct SearchOptions {
   /// The time from one save to the next. It is longer if saving would take more than a twentieth of the time. 0: after
   /// each batch of states.
   std::chrono::milliseconds save_every{1000};
+  bool trusts_file = false;  ///< goes on from `file` even if it is of another program, or names none
 };
 
 /// The `identity` of the search that is saved in the file. Nothing if there is no such file.
@@ -121,6 +126,8 @@ std::optional<std::string> saved_identity(const std::string& file);
 /// Why the search will not take the states of its `file`. It follows "because" in a sentence. Empty if it will, or if
 /// there is no such file.
 std::string why_anew(const SearchOptions&);
+/// Will the search take states that some search has taken only because of `trusts_file`?
+bool rests_on_trust(const SearchOptions&);
 
 SearchResult search(StateSpace&, const SearchOptions& = {});
 

@@ -142,13 +142,14 @@ class Steps {
   void save(SavedFile&) const;
   /// Throws SavedIsWrong if the algorithm takes other steps than those in the file.
   void load(SavedFile&);
+  void load_version_2(SavedFile&);
 
  private:
   class Choices;
   struct Coin {
     std::string place;
     std::uint64_t result;
-    std::uint64_t domain;
+    std::uint64_t domain;  // 0: it is from a file of version 2, and no step has looked at it since
   };
   static std::pair<std::uint32_t, Input> step_of(std::uint64_t key) {
     return {static_cast<std::uint32_t>(key >> 32),
@@ -163,7 +164,7 @@ class Steps {
   Duration longest_wait(const LocalState&, const Input&) const;
   /// The outcomes of a step after the longest wait, if other messages or indications leave the process then.
   std::vector<Outcome> late_outcomes(std::uint32_t state, const Input&, const std::vector<Outcome>& early);
-  void load_states(SavedFile&);
+  void load_states(SavedFile&, const std::string& missing_fields);
   void load_steps(SavedFile&);
   void run(Process&, const LocalState& before, const Input&, Time now, Choices&);
   void note_input(LocalState&, const Input&, Outcome&);

@@ -34,6 +34,16 @@ bool succeeds_in_child_process(const std::function<void()>& action) {
   return child > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
+/// Can a process have two different messages on their way to itself?
+bool has_own_messages(const Steps& steps) {
+  std::set<ProcessId> senders;
+  for (std::uint32_t number = 0; number < steps.count_messages(); ++number)
+    if (const SentMessage& m = steps.message(number);
+        m.from == m.to && !m.is_heartbeat && !senders.insert(m.from).second)
+      return true;
+  return false;
+}
+
 }  // namespace
 
 SystemStates::Tables::Tables(const Scenario& s, const Deployment& deployment, const ExploreOptions& options)
@@ -71,8 +81,28 @@ void SystemStates::load(SavedFile& file) {
   file.read(tried_more);
   if (had_new_numbers && !steps().has_new_numbers()) throw NeedsNewNumbers{};
   if (tried_more && !steps().tries_more()) throw NeedsMoreTries{};
-  constexpr const char* unfit =
-      "the saved search relied on a reduction that does not fit this algorithm; run it without --save";
+  load_tables(file, &Steps::load);
+}
+/// In version 2, all links have the order of `network.fifo`, even that of a process to itself.
+void SystemStates::load_version_2(SavedFile& file) {
+  if (!link_order_.is_uniform()) throw SavedIsWrong{"the saved one has given all links the same order"};
+  load_tables(file, &Steps::load_version_2);
+  if (is_fifo_ && has_own_messages(steps()))
+    throw SavedIsWrong{"the saved one has left out orders of the messages that a process sends to itself"};
+}
+void SystemStates::check_version_2(SavedFile& file) const { check_tables_of_version_2(file, processes_); }
+bool SystemStates::survives(const std::function<void()>& load) const {
+  return succeeds_in_child_process([&] {
+    try {
+      load();
+    } catch (...) {
+      return;  // the same happens in this process, which can handle it
+    }
+  });
+}
+void SystemStates::load_tables(SavedFile& file, void (Steps::*load_steps)(SavedFile&)) {
+  const std::string unfit = "the saved search " + file.path() +
+                            " relied on a reduction that does not fit this algorithm; run it without --save";
   std::uint8_t kept_clocks = 0, had_graph = 0, was_symmetric = 0;
   file.read(kept_clocks);
   file.read(had_graph);
@@ -82,14 +112,14 @@ void SystemStates::load(SavedFile& file) {
   if (!was_symmetric && symmetries() > 0) throw NotSymmetric{};
   if (kept_clocks != steps().keeps_clocks()) throw std::runtime_error(unfit);
   tables_->histories.load(file);
-  tables_->steps.load(file);  // before the next checks, because a changed algorithm may fail them too
-  if (had_graph && !has_local_graph()) throw std::runtime_error("the saved search needs more --memory");
+  (tables_->steps.*load_steps)(file);  // before the next checks, because a changed algorithm may fail them too
+  if (had_graph && !has_local_graph())
+    throw std::runtime_error("the saved search " + file.path() + " needs more --memory");
   if (was_symmetric != (symmetries() > 0)) throw std::runtime_error(unfit);
   std::uint8_t has_reached = 0;
   file.read(has_reached);
   tables_->has_reached_limit = has_reached != 0;
 }
-void SystemStates::check_version_2(SavedFile& file) const { check_tables_of_version_2(file, processes_); }
 
 // ---- the bytes of a state ---------------------------------------------------------------------------
 

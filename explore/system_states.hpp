@@ -42,7 +42,9 @@ class SystemStates final : public StateSpace {
   std::uint64_t memory() const override { return steps().memory() + histories().memory(); }
   void save(SavedFile&) const override;
   void load(SavedFile&) override;
+  void load_version_2(SavedFile&) override;
   void check_version_2(SavedFile&) const override;
+  bool survives(const std::function<void()>& load) const override;
 
   const Steps& steps() const { return tables_->steps; }
   const Histories& histories() const { return tables_->histories; }
@@ -146,6 +148,8 @@ class SystemStates final : public StateSpace {
   bool can_wait(std::uint32_t p, const Input& message);
   void handle_turn(StateVisitor&);
   void handle_last_steps(StateVisitor&);
+
+  void load_tables(SavedFile&, void (Steps::*load_steps)(SavedFile&));
 
   // ---- events
   bool handle_heartbeat(StateVisitor&);

@@ -209,7 +209,7 @@ void Frontier::save(SavedFile& file) {
     if (was_on_disk) write_out(block);
   }
 }
-void Frontier::load(SavedFile& file) {
+void Frontier::load(SavedFile& file, const std::function<void(std::string_view)>& check) {
   std::uint64_t blocks = 0, states = 0;
   file.read(size_);
   file.read(blocks);
@@ -217,7 +217,9 @@ void Frontier::load(SavedFile& file) {
     blocks_.emplace_back().bytes = file.read_text();
     std::string_view rest = blocks_.back().bytes;
     do {
-      file.check(!rest.empty() && take_waiting_state(rest), "a state that waits is not whole");
+      const auto state = rest.empty() ? std::nullopt : take_waiting_state(rest);
+      file.check(state.has_value(), "a state that waits is not whole");
+      check(*state);
       ++states;
     } while (!rest.empty());
     memory_ += block_size;

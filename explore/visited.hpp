@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <cstdio>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <stdexcept>
@@ -99,7 +100,11 @@ class Frontier {
   std::uint64_t size() const { return size_; }
   std::uint64_t memory() const { return memory_; }
   void save(SavedFile&);
-  void load(SavedFile&);
+  void load(SavedFile& file) {
+    load(file, [](std::string_view) {});
+  }
+  /// Shows each state to `check`.
+  void load(SavedFile&, const std::function<void(std::string_view)>& check);
 
  private:
   static constexpr std::size_t block_size = 1 << 16;

@@ -145,23 +145,39 @@ def replay(build, entry):
         require_old_export(build, entry["export"], exported(build, "replayed.trace")[1])
 
 
-def search(build, entry):
+def with_and_without_trust(go_on):
+    """Tries the same file twice. With --trust, this build must take the results that the file has."""
+    def try_both(build, entry):
+        file = build.work / entry["file"]
+        before = file.read_bytes() if file.exists() else None
+        go_on(build, entry, ["--trust"])
+        if before is not None:
+            file.write_bytes(before)
+        go_on(build, entry, [])
+    return try_both
+
+
+@with_and_without_trust
+def search(build, entry, trust):
     """The search goes on from the file, and ends as a search that was never interrupted."""
-    command = ("explore", entry["scenario"], *entry["options"], "--save", entry["file"])
+    command = ("explore", entry["scenario"], *entry["options"], "--save", entry["file"], *trust)
     # A new search would have only a few states at this depth.
     at_once = build.json(*command, "--depth", 1, exits=(3,))
     require(at_once["states"] >= entry["saved_states"],
             f"the search begins with {at_once['states']} states, and the file has {entry['saved_states']}")
     result = build.json(*command, exits=VERDICT_EXITS)
+    require_equal("whether the result rests on the file", result.get("rests_on_trust", False), bool(trust))
     for key, value in entry["result"].items():
         require_equal(f'"{key}" of the result', result[key], value)
 
 
-def sweep(build, entry):
+@with_and_without_trust
+def sweep(build, entry, trust):
     """The sweep keeps the lines of the file, and adds only the runs that are missing."""
     file = build.work / entry["file"]
     before = file.read_bytes()
-    build.faultline("sweep", entry["scenario"], *entry["options"], "--jobs", 1, "--out", entry["file"])
+    text = build.faultline("sweep", entry["scenario"], *entry["options"], "--jobs", 1, "--out", entry["file"], *trust)
+    require_equal("whether the table rests on the file", "the table rests on" in text, bool(trust))
     after = file.read_bytes()
     require(after.startswith(before), "the sweep has changed the lines of the file")
     require_equal("the number of new lines", after[len(before):].count(b"\n"), entry["missing_runs"])

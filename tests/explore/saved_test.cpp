@@ -18,7 +18,8 @@ std::string own_search_file() {
 
 /// Goes on from a copy of the file, and checks that the search ends like one that was never interrupted. Returns why it
 /// has begun anew. The search has one crash, or else a limit of timers.
-std::string go_on_from(const std::string& name, const std::string& keys, std::optional<std::uint32_t> timers = {}) {
+std::string go_on_from(bool is_trusted, const std::string& name, const std::string& keys,
+                       std::optional<std::uint32_t> timers = {}) {
   const Scenario s = WithFragileAlgorithms::read(keys);
   ExploreOptions options;
   options.faults.crashes = timers ? 0 : 1;
@@ -28,7 +29,9 @@ std::string go_on_from(const std::string& name, const std::string& keys, std::op
   std::filesystem::copy_file("tests/explore/saved/" + name + ".search", options.file,
                              std::filesystem::copy_options::overwrite_existing);
   options.identity = saved_identity(options.file).value();
+  options.trusts_file = is_trusted;
   const Exploration e = explore(s, options);
+  CHECK(e.rests_on_trust == e.why_anew.empty());
   testing::check_sound(e);
   CHECK(e.states == whole.states);
   CHECK_FALSE(std::filesystem::remove(options.file));
@@ -74,12 +77,23 @@ struct WithSavedTree {
 TEST_CASE_METHOD(WithSavedTree, "a saved search goes on only with its own build and its own programs") {
   SECTION("the same") {
     CHECK(why_anew(options).empty());
+    CHECK_FALSE(rests_on_trust(options));
     CHECK(finish() == 2999 - 31);
   }
   SECTION("another program") {
     options.programs = 1;
     CHECK_THAT(why_anew(options), Catch::Contains("a program of the scenario has changed"));
     CHECK(finish() == 2999);
+  }
+  SECTION("another program that the user trusts, of which later files know") {
+    options.programs = 1;
+    options.trusts_file = true;
+    options.most_depth = 6;
+    search_model(CountedTree{calls}, options);
+    CHECK(calls == 63);
+    options.trusts_file = false;
+    CHECK(why_anew(options).empty());
+    CHECK(rests_on_trust(options));
   }
   SECTION("another build") {
     const auto bytes_of = [](std::uint64_t n) { return std::string(reinterpret_cast<const char*>(&n), sizeof n); };
@@ -140,21 +154,25 @@ TEST_CASE_METHOD(WithFragileAlgorithms, "a search that finds out that it needs o
   CHECK(e.why_anew.empty());
 }
 
-TEST_CASE_METHOD(WithFragileAlgorithms, "a search of version 2 opens, and ends right even if it has left out states") {
-  const auto says_why = Catch::Contains("an earlier release has saved it, without a checksum");
+TEST_CASE_METHOD(WithFragileAlgorithms, "a trusted search of version 2 begins anew only if it has left out states") {
+  using Catch::Contains;
   const std::string coin = "'processes': 2, 'protocol': 'IdealCoin', 'workload': ";
-  CHECK_THAT(go_on_from("ideal-coin", coin + "[{'at': 0, 'fields': {'domain': 2}}]"), says_why);
+  CHECK(go_on_from(true, "ideal-coin", coin + "[{'at': 0, 'fields': {'domain': 2}}]").empty());
   CHECK_THAT(
-      go_on_from("uneven-coin",
+      go_on_from(true, "uneven-coin",
                  coin + "[{'by': 0, 'at': 0, 'fields': {'domain': 2}}, {'by': 1, 'at': 0, 'fields': {'domain': 3}}]"),
-      says_why);
+      Contains("several domains"));
   const std::string fifo = "'processes': 2, 'protocol': 'DirectLink', 'network': {'fifo': true}, ";
-  CHECK_THAT(go_on_from("fifo", fifo + sends), says_why);
-  CHECK_THAT(go_on_from("own-messages", fifo + "'workload': [{'by': 0, 'to': 0, 'every': '1ms', 'count': 2}]"),
-             says_why);
+  CHECK(go_on_from(true, "fifo", fifo + sends).empty());
+  CHECK_THAT(go_on_from(true, "own-messages", fifo + "'workload': [{'by': 0, 'to': 0, 'every': '1ms', 'count': 2}]"),
+             Contains("sends to itself"));
+  CHECK_THAT(go_on_from(false, "fifo", fifo + sends), Contains("an earlier release has saved it, without a checksum"));
+}
+
+TEST_CASE_METHOD(WithFragileAlgorithms, "a saved search begins anew if its algorithm has other states or properties") {
   const std::string store =
       "'processes': 2, 'protocol': 'QuorumStore', 'workload': [{'by': 0, 'at': 0, 'commands': {'Put': 1}}]";
-  CHECK_THAT(go_on_from("quorum-store", store, 0), says_why);
+  for (const bool is_trusted : {false, true}) CHECK_FALSE(go_on_from(is_trusted, "quorum-store", store, 0).empty());
 }
 
 TEST_CASE_METHOD(WithFragileAlgorithms, "no flipped bit in a search of version 2 changes the result") {

@@ -15,9 +15,11 @@ TEST_CASE("a damaged search of a9898f9 is refused, and the same file without its
   const std::string crash = read("tests/explore/saved/crash.search");
   const std::string wrong_count = read("tests/explore/saved/wrong-count.search");
   for (const std::string& bytes : {crash, wrong_count}) {
-    const Ran ran = call(explore_small + folder.write("search", bytes));
-    CHECK(ran.code == 2);
-    CHECK_THAT(ran.err, Contains("search is damaged: "));
+    for (const char* trust : {"", " --trust"}) {
+      const Ran ran = call(explore_small + folder.write("search", bytes) + trust);
+      CHECK(ran.code == 2);
+      CHECK_THAT(ran.err, Contains("search is damaged: "));
+    }
     CHECK((read(folder / "search") == bytes));
   }
   constexpr std::size_t between_flipped_bits = 41'000;
@@ -25,6 +27,8 @@ TEST_CASE("a damaged search of a9898f9 is refused, and the same file without its
   const Ran ran = call(explore_small + folder.write("search", whole));
   CHECK(ran.code == 0);
   CHECK_THAT(ran.out, Contains("1,578, all that can be reached") && Contains("an earlier release has saved it"));
+  CHECK_THAT(call(explore_small + folder.write("search", whole) + " --trust").out,
+             Contains("1,578, all that can be reached") && Contains("The result rests on") && !Contains("anew"));
 }
 
 TEST_CASE("a search goes on from its own file, and not from one with a flipped bit") {

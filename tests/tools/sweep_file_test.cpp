@@ -111,9 +111,12 @@ TEST_CASE_METHOD(WithSweepFile, "the lines of another build are no results, and 
   CHECK(std::ranges::count(both, '\n') == 1 + 6 + 6);
   CHECK_THAT(go_on(both).out, Contains("6 of these runs are in") && Contains("3 ok"));
   CHECK(read(out) == both);
+  const std::string of_other = whole.substr(0, whole.find('\n') + 1) + both.substr(whole.size());
+  CHECK_THAT(go_on(of_other, "1..3 --trust").out, Contains("the table rests on 6 lines") && Contains("3 ok"));
+  CHECK(read(out) == of_other);
 }
 
-TEST_CASE("a sweep goes on with a file of a9898f9 that has CRLF, and takes no result from it") {
+TEST_CASE("a sweep goes on with a file of a9898f9 that has CRLF, and takes its results only on trust") {
   const Folder folder;
   const std::string file = "tests/tools/of_a9898f9/small.json";
   const std::string old = replaced(read("tests/tools/of_a9898f9/crlf.csv"), "\n0,1,ok,yes", "\n0,1,violated,no");
@@ -124,6 +127,11 @@ TEST_CASE("a sweep goes on with a file of a9898f9 that has CRLF, and takes no re
   const std::string now = read(folder / "runs.csv");
   CHECK_THAT(now, StartsWith(old + "0,3,ok,"));
   CHECK(std::ranges::count(now, '\r') == 1 + 9);
+  const Ran trusting = call("sweep " + file + " --vary network.loss=0,1%,5% --seeds 1..3 --trust --out " +
+                            folder.write("runs.csv", old));
+  CHECK(trusting.code == 1);
+  CHECK_THAT(trusting.out, Contains("the table rests on 6 lines") && Contains("2 ok, 1 violated"));
+  CHECK(read(folder / "runs.csv") == now);
 }
 
 TEST_CASE("the ids of a9898f9 are those of the bytes of a scenario, and today's are those of its text") {

@@ -93,6 +93,8 @@ class Explore final : public Command {
         "--save", Argument::output("FILE"), save_,
         "Keep the search in this file: from time to time, if it is interrupted, and if the memory is full. The same "
         "command then goes on from there, or begins anew if this program or one of the scenario has changed");
+    options.flag("--trust", trust_,
+                 "Go on from the file of --save even if another build or an earlier release has saved it");
     options.option("--prevent", Argument::word("PROPERTY", property_names), prevent_,
                    "Look for a schedule that keeps this liveness property from being fulfilled, although every message "
                    "arrives and no process crashes");
@@ -132,7 +134,7 @@ class Explore final : public Command {
   std::uint64_t megabytes_ = 1000;
   unsigned threads_ = std::max(1u, std::thread::hardware_concurrency());
   std::string save_, prevent_;
-  bool no_luck_ = false, no_reductions_ = false, sample_times_ = false;
+  bool no_luck_ = false, no_reductions_ = false, sample_times_ = false, trust_ = false;
   bool json_ = false;
 };
 
@@ -147,6 +149,7 @@ int Explore::run(Console& console) {
       questions == 0 || changes_ || !(crashes_ || restarts_ || losses_),
       "--prevent and --rounds are about runs without faults, so they do not go with --crashes, --restarts or --losses");
   require(questions == 0 || !sample_times_, "--sample-times does not go with --prevent, --rounds or --changes");
+  require(!trust_ || !save_.empty(), "--trust needs --save");
   require(!no_luck_ || !(rounds_ || changes_), "--no-luck does not go with --rounds or --changes");
   require(!crashes_ || restarts_.value_or(0) <= *crashes_, "--restarts cannot be more than --crashes");
   const auto loaded = load(file_, sets_);
@@ -173,6 +176,7 @@ ExploreOptions Explore::search_options(const Scenario& scenario, const FaultBudg
   ExploreOptions options;
   options.runs = runs_after_search;
   options.has_luck = !no_luck_;
+  options.trusts_file = trust_;
   options.samples_times = sample_times_;
   options.threads = is_rehearsing() ? 1 : threads_;
   options.use_local_graph = options.use_symmetry = options.use_partial_order = !no_reductions_;

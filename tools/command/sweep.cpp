@@ -86,6 +86,8 @@ class SweepCommand final : public Command {
                    "between runs");
     options.option("--out", Argument::output("FILE"), out_,
                    "Append a line for each run to this CSV file, from which an interrupted sweep resumes");
+    options.flag("--trust", trust_,
+                 "Take the lines of --out as results even if another build or an earlier release has written them");
     options.option("--plot", Argument::output("FILE"), plot_, "Draw medians and quartiles to this SVG file");
     options.option("--jobs", Argument::number(1, 1024), jobs_,
                    "Processes that run at one time; the results do not depend on it. Default: one for each core");
@@ -100,6 +102,8 @@ class SweepCommand final : public Command {
   std::string file_, seeds_ = "1..20", out_, plot_;
   std::vector<std::string> vary_, sets_, show_;
   unsigned jobs_ = 0;
+  bool trust_ = false;
+  std::uint64_t trusted_ = 0;          // runs that are results only because of --trust
   std::optional<SweepOutput> output_;  // if there is an `out_`
   std::uint64_t without_memory_ = 0;   // runs
 };
@@ -108,14 +112,20 @@ void SweepCommand::print_resumed(const SweepResults& results, const Console& con
   const SweepFile& file = output_->before();
   const std::uint64_t known = file.has_old_columns ? file.unproven.size() : results.runs().size();
   if (known > 0) console.out << grouped(known) << " of these runs are in " << out_ << " already\n";
-  if (file.has_old_columns)
+  if (trusted_ > 0)
+    print_wrapped(
+        "warning: the table rests on " + counted(trusted_, "line") + " that this program has not written (--trust)." +
+            (file.has_old_columns ? " They have no checksums, and their values leave out what never arrived." : ""),
+        Style::Doubt, console);
+  else if (file.has_old_columns)
     console.out << "warning: an earlier release began this file. It names no program and has no checksums, and its\n"
                    "values leave out what never arrived. So its runs are made again for the table, and its lines stay\n"
-                   "as they are, even if they differ. Write to another file to get all values anew.\n";
+                   "as they are, even if they differ. Write to another file to get all values anew. With --trust, its\n"
+                   "lines are taken as results.\n";
   else if (file.unproven.size() > 0)
     print_wrapped(out_ + " has lines of another build or another program for " + grouped(file.unproven.size()) +
                       " of these runs. They stay in the file, and are not in the table. The column program tells them "
-                      "from the lines of this one.",
+                      "from the lines of this one. With --trust, they are taken as results.",
                   Style::Doubt, console);
   console.out.flush();
 }
@@ -169,6 +179,7 @@ int SweepCommand::report(const Sweep& sweep, SweepResults& results, const Consol
 int SweepCommand::run(Console& console) {
   require(!file_.empty(), "sweep needs a scenario FILE");
   require(plot_.empty() || !vary_.empty(), "--plot needs --vary: the values of the first setting are its x-axis");
+  require(!trust_ || !out_.empty(), "--trust needs --out");
   std::vector<Variation> variations;
   for (const std::string& text : vary_) variations.push_back(variation_from(text));
   const auto [first, last] = seeds_from(seeds_);
@@ -186,7 +197,11 @@ int SweepCommand::run(Console& console) {
   SweepResults results(sweep);
   if (!out_.empty()) {
     resume_output(out_);
-    output_.emplace(sweep, out_, [&](SweepRow row) { results.add(std::move(row)); });
+    const auto take = [&](SweepRow row) { results.add(std::move(row)); };
+    output_.emplace(sweep, out_, take);
+    const std::uint64_t proven = results.runs().size();
+    if (trust_) output_->trust(take);
+    trusted_ = results.runs().size() - proven;
   }
 
   console.out << console.paint(Style::Bold, title_text(sweep.combinations.front().loaded)) << ": "

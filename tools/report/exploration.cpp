@@ -150,7 +150,11 @@ std::string budget_text(const ExploreOptions& options) {
 /// Sentences about the runs that the search has left out.
 std::vector<std::string> limits_of(const ExploreOptions& options, const Exploration& e) {
   std::vector<std::string> all;
-  if (!e.why_anew.empty()) all.push_back("The search began anew, because " + e.why_anew + ".");
+  if (!e.why_anew.empty())
+    all.push_back("The search began anew, because " + e.why_anew + "." +
+                  (options.trusts_file ? "" : " With --trust, a search goes on from such a file."));
+  if (e.rests_on_trust)
+    all.push_back("The result rests on a saved search that is not proven to be whole and of this program (--trust).");
   if (e.has_new_numbers)
     all.push_back("No random id came twice, although two draws can be equal with a tiny probability.");
   if (e.violation && e.has_read_clock && !e.is_found_by_run)
@@ -319,6 +323,7 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
     for (const ExploredEvent& event : e.events)
       if (is_worth_telling(event)) out["events"].push_back(sentence(event));
   }
+  if (e.rests_on_trust) out["rests_on_trust"] = true;
   return json_document(out);
 }
 

@@ -18,7 +18,10 @@ class SweepReader {
   /// Nothing if all is right. Otherwise a sentence.
   using Refusal = std::optional<std::string>;
 
-  SweepReader(const Sweep& sweep, const std::function<void(SweepRow)>& take) : sweep_(sweep), take_(take) {
+  SweepReader(const Sweep& sweep, const std::function<void(SweepRow)>& take, const std::optional<std::string>& trusted)
+      : sweep_(sweep),
+        take_(take),
+        trusted_(trusted) {
     for (std::size_t i = 0; i < sweep.combinations.size(); ++i) {
       const Combination& combination = sweep.combinations[i];
       Cells shown = combination.values;
@@ -129,13 +132,19 @@ class SweepReader {
     if (id != combination.id && !(file.has_old_columns && id == combination.first_id))
       return line_name() + " is of another scenario or another version of Faultline";
     row.combination = place;
-    if (!file.has_old_columns && cells[program_] == combination.program) take_(std::move(row));
-    else file.unproven.insert(sweep_.number_of(place, row.seed));
+    const std::string& program = cells[program_];
+    const bool is_proven = !file.has_old_columns && program == combination.program;
+    if (!is_proven) {
+      file.unproven.insert(sweep_.number_of(place, row.seed));
+      file.other_program = program;
+    }
+    if (is_proven || (program == trusted_ && !row.lacked_memory())) take_(std::move(row));
     return {};
   }
 
   const Sweep& sweep_;
   const std::function<void(SweepRow)>& take_;
+  const std::optional<std::string>& trusted_;
   const SweepColumns columns_{sweep_};
   const std::size_t seed_ = columns_.place_of(Has::Seed), scenario_ = columns_.place_of(Has::Scenario),
                     program_ = columns_.place_of(Has::Program);
@@ -171,8 +180,9 @@ std::optional<SweepRow> row_in(const Sweep& sweep, const std::vector<std::string
 }
 
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::istream& bytes,
-                                                     const std::function<void(SweepRow)>& take) {
-  SweepReader reader(sweep, take);
+                                                     const std::function<void(SweepRow)>& take,
+                                                     const std::optional<std::string>& trusted) {
+  SweepReader reader(sweep, take, trusted);
   if (auto refusal = reader.read(bytes)) return std::move(*refusal);
   return std::move(reader.file);
 }

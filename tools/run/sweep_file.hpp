@@ -35,13 +35,15 @@ struct SweepFile {
   bool has_old_columns = false;  ///< no line of the file is a result
   RunSet unproven{};             ///< runs of the sweep with a line that is of another program, or names none
   TextEnd end{};
+  std::string other_program{};  ///< of the last such line; empty in a file with old columns
 };
 /// Reads what an earlier call has written. Returns a sentence if the text has other columns, lines of the same
 /// settings with another scenario, or a line that was changed.
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep&, std::string_view text);
 /// The same for a file of any size. It gives each result to `take`, and keeps no `rows`. The stream must be able to
-/// seek.
+/// seek. The lines of the program `trusted` are results too.
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep&, std::istream& bytes,
-                                                     const std::function<void(SweepRow)>& take);
+                                                     const std::function<void(SweepRow)>& take,
+                                                     const std::optional<std::string>& trusted = {});
 
 }  // namespace faultline::tools

@@ -16,12 +16,7 @@ SweepOutput::SweepOutput(const Sweep& sweep, std::string path, const std::functi
   std::error_code error;
   is_new_ = !std::filesystem::exists(path_, error);
   if (!is_new_ && place_of_output(path_)) {
-    std::ifstream in(path_, std::ios::binary);
-    if (!in) throw Misuse{path_ + " cannot be read: " + std::strerror(errno)};
-    auto read = read_sweep_file(sweep, in, take);
-    if (const auto* wrong = std::get_if<std::string>(&read))
-      throw Misuse{"--out " + path_ + " cannot go on: " + *wrong + ". Write to another file"};
-    before_ = std::get<SweepFile>(std::move(read));
+    before_ = read(take, {});
     whole_bytes_ = before_.whole_bytes;
     needs_line_break_ = before_.whole_bytes > before_.end.whole_bytes;
     if (before_.whole_bytes < before_.end.size) std::filesystem::resize_file(path_, before_.whole_bytes, error);
@@ -33,6 +28,20 @@ SweepOutput::SweepOutput(const Sweep& sweep, std::string path, const std::functi
   before_.end = {};
   before_.columns = columns_.size();
   write(csv_line_of(columns_.header()));
+}
+
+SweepFile SweepOutput::read(const std::function<void(SweepRow)>& take,
+                            const std::optional<std::string>& trusted) const {
+  std::ifstream in(path_, std::ios::binary);
+  if (!in) throw Misuse{path_ + " cannot be read: " + std::strerror(errno)};
+  auto file = read_sweep_file(sweep_, in, take, trusted);
+  if (const auto* wrong = std::get_if<std::string>(&file))
+    throw Misuse{"--out " + path_ + " cannot go on: " + *wrong + ". Write to another file"};
+  return std::get<SweepFile>(std::move(file));
+}
+
+void SweepOutput::trust(const std::function<void(SweepRow)>& take) {
+  if (before_.unproven.size() > 0) read(take, before_.other_program);
 }
 
 void SweepOutput::append(const SweepRow& row) {

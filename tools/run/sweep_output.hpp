@@ -14,12 +14,16 @@ class SweepOutput {
   /// this.
   SweepOutput(const Sweep&, std::string path, const std::function<void(SweepRow)>& take);
 
+  /// Gives `take` also the results of the last other program that has written to the file. Call it before append().
+  void trust(const std::function<void(SweepRow)>& take);
+
   /// What the file had.
   const SweepFile& before() const { return before_; }
   /// A file with old columns cannot tell two lines of one run apart. So it gets only the runs that it lacks.
   void append(const SweepRow&);
 
  private:
+  SweepFile read(const std::function<void(SweepRow)>& take, const std::optional<std::string>& trusted) const;
   /// Writes all of the text or nothing.
   void write(std::string_view text);
 
