@@ -7,6 +7,9 @@
 #include "sim/core/characters.hpp"
 
 namespace faultline {
+
+enum class TextEncoding { Utf8, Utf16LittleEndian, Utf16BigEndian, Binary };
+
 namespace {
 
 using namespace std::string_view_literals;
@@ -42,8 +45,6 @@ std::string_view foreign_format(std::string_view start) {
   return {};
 }
 
-enum class TextEncoding { Utf8, Utf16LittleEndian, Utf16BigEndian, Binary };
-
 /// Without a byte order mark, UTF-16 shows by its characters of ASCII: every second byte of them is NUL.
 TextEncoding encoding_of(std::string_view start) {
   if (start.starts_with("\xff\xfe")) return TextEncoding::Utf16LittleEndian;
@@ -62,6 +63,8 @@ TextEncoding encoding_of(std::string_view start) {
   const bool is_binary = start.find('\0') != std::string_view::npos && controls > 2 && 50 * controls > start.size();
   return is_binary ? TextEncoding::Binary : TextEncoding::Utf8;
 }
+
+}  // namespace
 
 class TextDecoder {
  public:
@@ -165,8 +168,6 @@ class TextDecoder {
   std::size_t line_ = 1, column_ = 1;
   std::optional<TextProblem> problem_;
 };
-
-}  // namespace
 
 std::variant<std::string, TextProblem> decode_text(std::string_view bytes, StrayBytes stray) {
   TextDecoder decoder(stray);
