@@ -95,8 +95,8 @@ def a_terminal_gets_only_our_colours(place):
                 shown += piece
         except OSError:  # the last writer has closed the terminal
             os.close(reader)
-    expect(b"\x1b[32mok" in shown and b"forged" in shown, f"the terminal shows {shown!a}")
-    expect_text(shown.replace(b"\x1b[32mok", b"").replace(b"\x1b[0m", b"").replace(b"\r\n", b"\n"), "the terminal")
+    expect(b"\x1b[32m2 ok" in shown and b"forged" in shown, f"the terminal shows {shown!a}")
+    expect_text(shown.replace(b"\x1b[32m2 ok", b"").replace(b"\x1b[0m", b"").replace(b"\r\n", b"\n"), "the terminal")
 
 
 def program_that_logs(line):

@@ -1,4 +1,5 @@
 """How to make each command write each of its outputs."""
+import re
 from typing import NamedTuple
 
 from place import BAD, GOOD, HISTORY, LARGE, STORE, TEXT, TRACE
@@ -20,7 +21,7 @@ class Output(NamedTuple):
 
 RECORDED = ("recorded/rank-0.recording", "recorded/rank-1.json")
 FUZZ = [BAD, "--runs", "2", "--jobs", "1", "--model", "model.json"]
-SWEEP = [GOOD, "--jobs", "1", "--vary", "name=" + TEXT.replace('"', "").replace("]", "") + ",@sum,-x"]
+SWEEP = [GOOD, "--jobs", "1", "--vary", "name=" + re.sub('["\\]\r]', "", TEXT) + ",@sum,-x"]
 FUZZ_OUTPUTS = [
     Output("fuzz", "--junit", "out.xml", FUZZ, ("base.json", "model.json"), has_json=True),
     Output("fuzz", "--out", "found", FUZZ, kind="failures"),

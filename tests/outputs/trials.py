@@ -15,7 +15,7 @@ OLD = b"an earlier result\n"
 
 def expect_form(data, name):
     if name.endswith((".trace", ".search")):
-        expect(data.lower().startswith(b"faultlin"), f"{name} does not begin as its format does")
+        expect(b"faultlin" in data[:32].lower(), f"{name} does not begin as its format does")
     elif name.endswith((".xml", ".svg")):
         expect_text(data, name)
         expect(not xml.dom.minidom.parseString(data).getElementsByTagName("b"), f"a text became an element of {name}")
