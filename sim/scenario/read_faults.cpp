@@ -2,6 +2,7 @@
 // (sim/fault/field.hpp).
 #include <algorithm>
 
+#include "sim/core/characters.hpp"
 #include "sim/scenario/reader.hpp"
 
 namespace faultline {
@@ -33,7 +34,9 @@ void ScenarioReader::fault(Value v, Fault& out) {
   if (full()) return;
   std::vector<std::string> names;
   for (const FaultKind& k : kinds) names.emplace_back(k.name);
-  if (!word) return problem(v, "a fault needs the key \"fault\", which says its kind: " + enumerate(names, "or"));
+  if (!word)
+    return problem(v, "a fault needs the key \"fault\", which says its kind: " + enumerate(names, "or") +
+                          lookalike_hint(json_text::compact(v)));
   wrong(*word, ", which is no kind of fault" + did_you_mean(name, names) + " (kinds: " + enumerate(names) + ")");
   const auto meant = std::ranges::find(kinds, nearest(name, names), &FaultKind::name);
   if (meant != kinds.end()) (this->*meant->read)(v, out);

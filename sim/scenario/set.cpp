@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "sim/core/characters.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline {
@@ -29,8 +30,7 @@ std::optional<std::string> as_json(std::string_view value) {
   const auto parsed = json_text::parse(value);
   if (const auto* document = std::get_if<json_text::Document>(&parsed)) return json_text::compact(document->root());
   const bool meant_as_json = value.starts_with('{') || value.starts_with('[') || value.starts_with('"');
-  const bool no_text = value.find('\0') != value.npos || json_text::malformed_utf8(value);
-  if (meant_as_json || no_text) return {};
+  if (meant_as_json || value.find('\0') != value.npos) return {};
   return json_text::quote(value);
 }
 
@@ -104,11 +104,15 @@ std::optional<Problem> apply_set(std::string& text, std::string_view assignment)
   if (equals == assignment.npos || equals == 0)
     return problem(1, "found " + json_text::quote(json_text::shorten(assignment, 60)) +
                           "; write path=value, such as network.loss=5%");
+  if (const auto byte = json_text::malformed_utf8(assignment))
+    return problem(*byte + 1,
+                   "found a byte that is not UTF-8, but may be Latin-1; set the terminal or the script to UTF-8");
   const auto value = as_json(assignment.substr(equals + 1));
   if (!value)
     return problem(equals + 2, "found " + json_text::quote(json_text::shorten(assignment.substr(equals + 1), 60)) +
                                    ", which begins like JSON but is none; put the whole assignment in single "
-                                   "quotes in the shell");
+                                   "quotes in the shell" +
+                                   lookalike_hint(assignment));
   const auto keys = split_path(assignment.substr(0, equals));
   if (keys.size() > json_text::max_depth) return problem(1, "found a path with more than 64 names");
   for (const std::string& key : keys)

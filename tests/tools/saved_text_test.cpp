@@ -85,6 +85,16 @@ TEST_CASE("the limit on the size of a scenario holds for what its files make tog
   CHECK_THAT(problems_as_text(load(top)), Catch::StartsWith("top.json:1:1: ") && Contains("at most 16 MiB"));
 }
 
+TEST_CASE("a wrong character is named wherever it stands") {
+  const auto with_set = [](const std::string& set) {
+    return problems_as_text(load_text(clean_scenario_text, "f.json", {set}));
+  };
+  for (const char* set : {"workload.0.request=Broadcast\u200b", "protocol=Raft\u200b", "processes.groups.a\u200b=0",
+                          "faults=[{\"fault\u200b\": \"heal\"}]", "twins=[\u200b1]"})
+    CHECK_THAT(with_set(set), Contains("it has a zero-width space (U+200B): delete it"));
+  CHECK_THAT(with_set("name=caf\xe9"), Catch::StartsWith("--set:1:9: found a byte that is not UTF-8"));
+}
+
 TEST_CASE("a parameter is read like the other values of a scenario") {
   const auto with_parameter = [](const std::string& set) {
     return problems_as_text(load_text(R"({"processes": 3, "protocol": "Raft", "until": "1s"})", "f.json",

@@ -11,6 +11,7 @@
 
 #include "check/measure/judge_limits.hpp"
 #include "nodes/native_program.hpp"
+#include "sim/core/characters.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/process/type_names.hpp"
@@ -213,6 +214,8 @@ static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, con
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
   if (problems.empty()) return loaded;
+  for (Problem& p : problems)  // a message that quotes a name does not show an invisible character in it
+    if (p.message.find("(U+") == std::string::npos) p.message += lookalike_hint(p.message);
   std::ranges::stable_sort(problems, {}, [](const Problem& p) { return std::pair(p.line, p.column); });
   return problems;
 }
