@@ -134,6 +134,18 @@ TEST_CASE("a sweep goes on with a file of a9898f9 that has CRLF, and takes its r
   CHECK(read(folder / "runs.csv") == now);
 }
 
+TEST_CASE("lines of a9898f9 for another text of the scenario stay, and are never results") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", "// a comment\n" + read("tests/tools/of_a9898f9/small.json"));
+  const std::string old = read("tests/tools/of_a9898f9/crlf.csv"), out = folder.write("runs.csv", old);
+  const std::string command = "sweep " + file + " --vary network.loss=0,1%,5% --seeds 1..2 --out " + out;
+  CHECK_THAT(call(command + " --trust").err, Contains("line 2 is of another scenario"));
+  CHECK(read(out) == old);
+  for (int i = 0; i < 2; ++i) CHECK_THAT(call(command).out, Contains("has 6 lines of another text"));
+  CHECK_THAT(read(out), StartsWith(old));
+  CHECK(std::ranges::count(read(out), '\n') == 1 + 6 + 6);
+}
+
 TEST_CASE("the ids of a9898f9 are those of the bytes of a scenario, and today's are those of its text") {
   const Folder folder;
   const auto combination_of = [&](const std::string& text) {
@@ -144,9 +156,9 @@ TEST_CASE("the ids of a9898f9 are those of the bytes of a scenario, and today's 
   const std::string text = read("tests/tools/of_a9898f9/small.json");
   const tools::Combination saved_by_editor = combination_of("\xef\xbb\xbf" + replaced(text, "\n", "\r\n"));
   CHECK(saved_by_editor.id == combination_of(text).id);
-  CHECK(saved_by_editor.first_id == "212a8af63042439a");
+  CHECK(saved_by_editor.first_id == "aa5f238b0f43f215");
   folder.write("base.json", text);
-  CHECK(combination_of(R"({"extends": "base.json", "network": {"loss": 0.50}})").first_id == "661e08102ab88d1c");
+  CHECK(combination_of(R"({"extends": "base.json", "network": {"loss": 0.50}})").first_id == "86ae0dd8a359dbd8");
 }
 
 TEST_CASE("no setting is a formula in the file of a sweep, and the sweep goes on with such a line") {

@@ -127,6 +127,10 @@ void SweepCommand::print_resumed(const SweepResults& results, const Console& con
                       " of these runs. They stay in the file, and are not in the table. The column program tells them "
                       "from the lines of this one. With --trust, they are taken as results.",
                   Style::Doubt, console);
+  if (file.of_other_text > 0)
+    print_wrapped("warning: " + out_ + " has " + counted(file.of_other_text, "line") +
+                      " of another text of the scenario. New lines differ from them in the column scenario.",
+                  Style::Doubt, console);
   console.out.flush();
 }
 

@@ -129,8 +129,12 @@ class SweepReader {
       return changed("its cells do not fit its checksum, as after the rounding of a number");
     const Combination& combination = sweep_.combinations[place];
     const std::string& id = cells[scenario_];
-    if (id != combination.id && !(file.has_old_columns && id == combination.first_id))
-      return line_name() + " is of another scenario or another version of Faultline";
+    if (id != combination.id && !(file.has_old_columns && id == combination.first_id)) {
+      if (!file.has_old_columns || trusted_)
+        return line_name() + " is of another scenario or another version of Faultline";
+      ++file.of_other_text;
+      return {};
+    }
     row.combination = place;
     const std::string& program = cells[program_];
     const bool is_proven = !file.has_old_columns && program == combination.program;

@@ -36,6 +36,8 @@ struct SweepFile {
   RunSet unproven{};             ///< runs of the sweep with a line that is of another program, or names none
   TextEnd end{};
   std::string other_program{};  ///< of the last such line; empty in a file with old columns
+  /// Lines of the same settings with another text of the scenario, in a file with old columns. They are left alone.
+  std::uint64_t of_other_text = 0;
 };
 /// Reads what an earlier call has written. Returns a sentence if the text has other columns, lines of the same
 /// settings with another scenario, or a line that was changed.

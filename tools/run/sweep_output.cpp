@@ -41,7 +41,7 @@ SweepFile SweepOutput::read(const std::function<void(SweepRow)>& take,
 }
 
 void SweepOutput::trust(const std::function<void(SweepRow)>& take) {
-  if (before_.unproven.size() > 0) read(take, before_.other_program);
+  if (before_.unproven.size() > 0 || before_.of_other_text > 0) read(take, before_.other_program);
 }
 
 void SweepOutput::append(const SweepRow& row) {
