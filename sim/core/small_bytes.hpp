@@ -49,9 +49,9 @@ template <std::uint32_t N> class SmallBytes {
   /// Makes room for `size` bytes. The caller must write them at once. The object must be empty before.
   char* allocate(std::size_t size) {
     if (size > 0xffff'ffffu) throw std::length_error("a message is over 4 GiB");
-    size_ = static_cast<std::uint32_t>(size);
-    if (!is_long()) return inline_;
-    auto* block = new (::operator new(sizeof(Shared) + size)) Shared;
+    auto* block = size > N ? new (::operator new(sizeof(Shared) + size)) Shared : nullptr;
+    size_ = static_cast<std::uint32_t>(size);  // after the allocation, because that may throw
+    if (!block) return inline_;
     std::memcpy(inline_, &block, sizeof block);
     return block->bytes();
   }
