@@ -28,13 +28,14 @@ std::string order_with_text(const std::string& text) {
 TEST_CASE("serve refuses requests that make no sense, and goes on") {
   const Folder folder;
   folder.write("small.json", served_scenario);
+  folder.write("base.json", served_scenario);
   Served served(folder / "");
   CHECK_THAT(served.post(deeply_nested()), StartsWith("HTTP/1.1 400") && Contains("64"));
   CHECK_THAT(served.post(order_with_text(deeply_nested())), StartsWith("HTTP/1.1 422") && Contains("64"));
   for (const std::string& body : {std::string(), std::string("\xff\0\1", 3), std::string("[]"), std::string("7"),
                                   std::string(R"({"file": 7, "text": [], "seed": {}})")})
     CHECK_THAT(served.post(body), StartsWith("HTTP/1.1 40"));
-  CHECK_THAT(served.post(order_with_text(R"({"extends": "small.json", "workload": [{"every": "1ns"}]})")),
+  CHECK_THAT(served.post(order_with_text(R"({"extends": "base.json", "workload": [{"every": "1ns"}]})")),
              StartsWith("HTTP/1.1 422") && Contains("requests are due in one second"));
   CHECK_THAT(Served::response_on(served.open("\1\2 no HTTP\r\n\r\n")), StartsWith("HTTP/1.1 400"));
   CHECK_THAT(served.get("/run/99999999999999999999999"), StartsWith("HTTP/1.1 404"));
@@ -135,9 +136,10 @@ TEST_CASE("browsers that send nothing or little do not keep others out of serve"
 TEST_CASE("serve answers during a run, and Ctrl-C ends it then too") {
   const Folder folder;
   folder.write("small.json", served_scenario);
+  folder.write("base.json", served_scenario);
   Served served(folder / "");
   const int waiting = served.open(
-      served.order(order_with_text(R"({"extends": "small.json", "until": "900h", "workload": [{"every": "1ms"}]})")));
+      served.order(order_with_text(R"({"extends": "base.json", "until": "900h", "workload": [{"every": "1ms"}]})")));
   CHECK_THAT(served.post(small_order), StartsWith("HTTP/1.1 200"));
   CHECK_THAT(served.get("/"), StartsWith("HTTP/1.1 200"));
   CHECK(served.end() == 0);
