@@ -123,14 +123,12 @@ void SweepCommand::print_resumed(const SweepResults& results, const Console& con
                    "as they are, even if they differ. Write to another file to get all values anew. With --trust, its\n"
                    "lines are taken as results.\n";
   else if (file.unproven.size() > 0)
-    print_wrapped(out_ + " has lines of another build or another program for " + grouped(file.unproven.size()) +
-                      " of these runs. They stay in the file, and are not in the table. The column program tells them "
-                      "from the lines of this one. With --trust, they are taken as results.",
-                  Style::Doubt, console);
+    console.out << out_ << " has lines of another build or another program for " << grouped(file.unproven.size())
+                << " of these runs.\nThey stay in the file, with another value in the column program. They are results "
+                   "only with --trust.\n";
   if (file.of_other_text > 0)
-    print_wrapped("warning: " + out_ + " has " + counted(file.of_other_text, "line") +
-                      " of another text of the scenario. New lines differ from them in the column scenario.",
-                  Style::Doubt, console);
+    console.out << "warning: " << out_ << " has " << counted(file.of_other_text, "line")
+                << " of another text of the scenario.\nNew lines differ from them in the column scenario.\n";
   console.out.flush();
 }
 
