@@ -37,9 +37,10 @@ def paths_of_ranks(start):
     """This program has no completion, so its help must tell. A value that is not known here counts as a path."""
     no_paths = {"N", "TIME", "NAME", "FACTOR", "PATH=VALUE"}
     commands = re.findall(r"^  (\w+)  ", printed(*start, "--help").split("Subcommands:")[1], re.M)
-    return {(command, option) for command in commands
-            for option, value in re.findall(r"^  (?:-\w,)?(--[\w-]+) (\S+)", printed(*start, command, "--help"), re.M)
-            if value not in no_paths}
+    options = {command: printed(*start, command, "--help").split("Options:")[1].split("\n\n")[0]
+               for command in commands}
+    return {(command, option) for command, text in options.items()
+            for option, value in re.findall(r"^  (?:-\w,)?(--[\w-]+) (\S+)", text, re.M) if value not in no_paths}
 
 
 def cases_of(outputs, is_on_ranks):
