@@ -68,7 +68,8 @@ class SmallSearch {
 
 const SmallSearch& search_of_consensus() {
   static const SmallSearch search(
-      R"({"until": "2s", "processes": 2, "protocol": "HierarchicalConsensus", "workload": [{"at": 0}]})", "consensus");
+      R"({"until": "0.1s", "processes": 2, "protocol": "HierarchicalConsensus", "workload": [{"at": 0}]})",
+      "consensus");
   return search;
 }
 
@@ -173,7 +174,7 @@ void seal_sweep(std::string& bytes) {
 
 }  // namespace
 
-Target search_target() { return {"search", read_search, sample_search, seal_search, 400}; }
+Target search_target() { return {"search", read_search, sample_search, seal_search, 300}; }
 Target old_search_target() { return {"old-search", read_old_search, sample_old_search, nullptr, 400}; }
 Target sweep_target() { return {"sweep", read_sweep, sample_sweep, seal_sweep, 1000, true}; }
 

@@ -95,7 +95,8 @@ Meaning read_assignment(std::string_view assignment) {
   std::string text = before;
   if (const auto problem = apply_set(text, assignment)) {
     expect(!problem->message.empty() && text == before, "a refused assignment has no message, or changes the text");
-    expect_place(assignment, problem->line, problem->column);
+    const std::string one_line(assignment.size(), ' ');  // an argument has only columns, also if it has a line break
+    expect_place(one_line, problem->line, problem->column);
     return {};
   }
   const auto parsed = json_text::parse(text);
