@@ -120,14 +120,17 @@ TEST_CASE("The schema explains everything") {
 }
 
 TEST_CASE("Every example in the schema is one") {
+  // One schema has a key for each place with examples, because the validator needs long to compile the definitions.
+  nlohmann::json all{{"definitions", schema_document()["definitions"]}};
   std::vector<std::pair<nlohmann::json, nlohmann::json>> pairs;
   each_value_schema(schema_document(), "", [&](const std::string&, const nlohmann::json& s) {
     if (!s.contains("examples")) return;
-    nlohmann::json alone = s;
-    alone["definitions"] = schema_document()["definitions"];
-    for (const nlohmann::json& example : s["examples"]) pairs.emplace_back(alone, example);
+    const std::string key = std::to_string(pairs.size());
+    all["properties"][key] = s;
+    for (const nlohmann::json& example : s["examples"]) pairs.emplace_back(nullptr, nlohmann::json{{key, example}});
   });
   REQUIRE(pairs.size() > 10);
+  pairs.front().first = all;
   const auto refused = testing::ask_validator(pairs);
   for (std::size_t i = 0; i < pairs.size(); ++i) {
     INFO(pairs[i].second.dump());
