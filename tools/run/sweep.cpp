@@ -65,7 +65,8 @@ std::string text_for_first_ids(const std::string& bytes, const std::string& file
   const auto read = sources_of(bytes, file);
   const auto* sources = std::get_if<std::vector<ScenarioSource>>(&read);
   if (!sources || sources->size() == 1) return bytes;
-  const auto parsed = json_text::parse(nlohmann::ordered_json::parse(merged(*sources), nullptr, false).dump());
+  const std::string shortest = nlohmann::ordered_json::parse(merged(*sources), nullptr, false).dump();
+  const auto parsed = json_text::parse(shortest);
   const auto* document = std::get_if<json_text::Document>(&parsed);
   return document ? json_text::pretty(document->root()) : bytes;
 }
