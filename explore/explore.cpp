@@ -1,5 +1,7 @@
 #include "explore/explore.hpp"
 
+#include <filesystem>
+
 #include "check/expected.hpp"
 #include "check/judge.hpp"
 #include "check/judged_run.hpp"
@@ -244,7 +246,11 @@ FaultBudget tolerated_faults(const Scenario& s) {
 Exploration explore(const Scenario& scenario, const ExploreOptions& options) {
   ExploreOptions first = options;
   first.why_anew = why_anew(options);
-  return with_fitting_options(first, [&](const ExploreOptions& fitting) { return explore_once(scenario, fitting); });
+  const std::string old_search = options.file.empty() ? "" : name_for_old_search(options.file);
+  Exploration result =
+      with_fitting_options(first, [&](const ExploreOptions& fitting) { return explore_once(scenario, fitting); });
+  if (!result.why_anew.empty() && std::filesystem::exists(old_search)) result.old_search = old_search;
+  return result;
 }
 
 std::optional<double> chance_to_decide(const Scenario& scenario, std::uint32_t rounds,

@@ -123,6 +123,7 @@ struct Exploration : SearchResult {
   bool is_found_by_run = false;
   bool has_shifted_timers = false;  ///< a wait can change the order in which the timers of a process fire
   bool rests_on_trust = false;      ///< see rests_on_trust()
+  std::string old_search{};         ///< where the saved search is now, if this one has begun anew and has moved it
 
   /// "ok", "violated", "inconclusive", "not promised" or "not exercised", for a property in `judged`.
   std::string_view verdict_on(const std::string& check) const;

@@ -94,6 +94,13 @@ std::string why_anew(const SearchOptions& options) {
   return head && !options.trusts_file ? why_not_believed(*head, options) : "";
 }
 
+std::string name_for_old_search(const std::string& file) {
+  std::string name = file + ".old";
+  for (int number = 2; std::filesystem::exists(std::filesystem::symlink_status(name)); ++number)
+    name = file + ".old" + std::to_string(number);
+  return name;
+}
+
 bool rests_on_trust(const SearchOptions& options) {
   const auto head = options.begins_anew ? std::nullopt : saved_head_of(options.file);
   if (!head) return false;

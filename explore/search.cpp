@@ -235,6 +235,7 @@ class Search : Visited {
     result.memory = std::max(result.memory, memory());
     if (options_.file.empty()) return std::move(result);
     if (end == SearchEnd::Memory || end == SearchEnd::Asked || end == SearchEnd::Depth) save_search();
+    else if (has_old_file_) set_old_file_aside();
     else std::filesystem::remove(options_.file);
     return std::move(result);
   }
@@ -263,8 +264,14 @@ class Search : Visited {
   // ---- the file
   bool is_behind_file() const { return expanded < expanded_in_old_file_; }
 
+  void set_old_file_aside() {
+    std::filesystem::rename(options_.file, name_for_old_search(options_.file));
+    has_old_file_ = false;
+  }
+
   void save_search() {
     if (is_behind_file()) return;
+    if (has_old_file_) set_old_file_aside();
     const Clock::time_point began = Clock::now();
     write_saved_search(options_, rests_on_trust_, [this](SavedFile& file) {
       save(file);
@@ -280,7 +287,8 @@ class Search : Visited {
     if (options_.file.empty()) return false;
     if (const OutputFile trial(options_.file); trial.problem())  // now, and not after hours
       throw std::runtime_error(*trial.problem());
-    if (options_.begins_anew || !std::filesystem::exists(options_.file)) return false;
+    has_old_file_ = std::filesystem::exists(options_.file);
+    if (options_.begins_anew || !has_old_file_) return false;
     SavedFile file(options_.file, "rb");
     const SavedHead head = read_saved_head(file);
     if (head.has_checksum()) check_checksum(file);
@@ -294,6 +302,7 @@ class Search : Visited {
     rests_on_trust_ = rests_on_trust(options_);
     if (rests_on_trust_) file.check(space_.survives([this] { load_file(); }), "a process crashes in one of its states");
     load_file();
+    has_old_file_ = false;
     is_in_file_ = true;
     return true;
   }
@@ -320,6 +329,7 @@ class Search : Visited {
   const SearchOptions& options_;
   Expander expander_;
   std::uint32_t expanded_in_old_file_ = 0;  // the search comes at least as far
+  bool has_old_file_ = false;               // the file has a search from which this one has not gone on
   bool rests_on_trust_ = false;
   bool is_in_file_ = false;  // the file has an earlier state of this search
   Clock::time_point next_save_;

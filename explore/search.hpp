@@ -113,7 +113,7 @@ struct SearchOptions {
   /// std::runtime_error if the file is damaged, or belongs to a search with another `identity`.
   std::string file{};
   std::string identity{};
-  bool begins_anew = false;    ///< does not go on from `file`, and replaces it
+  bool begins_anew = false;    ///< does not go on from `file`
   std::uint64_t programs = 0;  ///< a hash of the code that the states depend on, besides the executable file
   /// The time from one save to the next. It is longer if saving would take more than a twentieth of the time. 0: after
   /// each batch of states.
@@ -126,6 +126,9 @@ std::optional<std::string> saved_identity(const std::string& file);
 /// Why the search will not take the states of its `file`. It follows "because" in a sentence. Empty if it will, or if
 /// there is no such file.
 std::string why_anew(const SearchOptions&);
+/// The name that a file gets in place of being replaced or removed by a search that has begun anew: the first free one
+/// of FILE.old, FILE.old2 and so on.
+std::string name_for_old_search(const std::string& file);
 /// Will the search take states that some search has taken only because of `trusts_file`?
 bool rests_on_trust(const SearchOptions&);
 

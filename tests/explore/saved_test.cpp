@@ -25,9 +25,9 @@ std::string go_on_from(bool is_trusted, const std::string& name, const std::stri
   options.faults.crashes = timers ? 0 : 1;
   options.most_timers = timers;
   const Exploration whole = explore(s, options);
-  options.file = own_search_file();
-  std::filesystem::copy_file("tests/explore/saved/" + name + ".search", options.file,
-                             std::filesystem::copy_options::overwrite_existing);
+  const testing::Folder folder;
+  const std::string saved = testing::read("tests/explore/saved/" + name + ".search");
+  options.file = folder.write("search", saved);
   options.identity = saved_identity(options.file).value();
   options.trusts_file = is_trusted;
   const Exploration e = explore(s, options);
@@ -35,6 +35,7 @@ std::string go_on_from(bool is_trusted, const std::string& name, const std::stri
   testing::check_sound(e);
   CHECK(e.states == whole.states);
   CHECK_FALSE(std::filesystem::remove(options.file));
+  CHECK((testing::read(e.old_search) == (e.why_anew.empty() ? "" : saved)));
   return e.why_anew;
 }
 
@@ -83,7 +84,11 @@ TEST_CASE_METHOD(WithSavedTree, "a saved search goes on only with its own build 
   SECTION("another program") {
     options.programs = 1;
     CHECK_THAT(why_anew(options), Catch::Contains("a program of the scenario has changed"));
+    const std::string saved = testing::read(options.file), older = folder.write("search.old", "older");
+    options.save_every = {};
     CHECK(finish() == 2999);
+    CHECK((testing::read(folder / "search.old2") == saved));
+    CHECK(testing::read(older) == "older");
   }
   SECTION("another program that the user trusts, of which later files know") {
     options.programs = 1;

@@ -153,6 +153,7 @@ std::vector<std::string> limits_of(const ExploreOptions& options, const Explorat
   if (!e.why_anew.empty())
     all.push_back("The search began anew, because " + e.why_anew + "." +
                   (options.trusts_file ? "" : " With --trust, a search goes on from such a file."));
+  if (!e.old_search.empty()) all.push_back("The saved search is kept as " + e.old_search + ".");
   if (e.rests_on_trust)
     all.push_back("The result rests on a saved search that is not proven to be whole and of this program (--trust).");
   if (e.has_new_numbers)
@@ -323,6 +324,7 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
     for (const ExploredEvent& event : e.events)
       if (is_worth_telling(event)) out["events"].push_back(sentence(event));
   }
+  if (!e.old_search.empty()) out["old_search"] = e.old_search;
   if (e.rests_on_trust) out["rests_on_trust"] = true;
   return json_document(out);
 }
