@@ -45,15 +45,32 @@ std::string_view foreign_format(std::string_view start) {
   return {};
 }
 
+bool is_plain_ascii(char c) { return (c >= ' ' && c <= '~') || c == '\n' || c == '\r' || c == '\t'; }
+
+/// Does the line begin with eight characters that show another encoding? Two shells that append to one
+/// log make such a file, and the lines of one of them would be skipped as noise.
+bool changes_encoding(std::string_view line, TextEncoding encoding) {
+  for (const std::string_view mark : {"\xef\xbb\xbf", "\xff\xfe", "\xfe\xff"})
+    if (line.starts_with(mark)) line.remove_prefix(mark.size());
+  constexpr std::size_t enough = 16;
+  const auto has_pairs = [&](bool is_first_plain, bool is_second_plain) {
+    for (std::size_t i = 0; i < enough; ++i)
+      if ((i % 2 == 0 ? is_first_plain : is_second_plain) ? !is_plain_ascii(line[i]) : line[i] != '\0') return false;
+    return true;
+  };
+  return line.size() >= enough && ((encoding != TextEncoding::Utf8 && has_pairs(true, true)) ||
+                                   (encoding != TextEncoding::Utf16LittleEndian && has_pairs(true, false)) ||
+                                   (encoding != TextEncoding::Utf16BigEndian && has_pairs(false, true)));
+}
+
 /// Without a byte order mark, UTF-16 shows by its characters of ASCII: every second byte of them is NUL.
 TextEncoding encoding_of(std::string_view start) {
   if (start.starts_with("\xff\xfe")) return TextEncoding::Utf16LittleEndian;
   if (start.starts_with("\xfe\xff")) return TextEncoding::Utf16BigEndian;
-  const auto is_plain = [](char c) { return (c >= ' ' && c <= '~') || c == '\n' || c == '\r' || c == '\t'; };
   std::size_t little = 0, big = 0;
   for (std::size_t i = 0; i + 1 < start.size(); i += 2) {
-    little += is_plain(start[i]) && start[i + 1] == '\0';
-    big += start[i] == '\0' && is_plain(start[i + 1]);
+    little += is_plain_ascii(start[i]) && start[i + 1] == '\0';
+    big += start[i] == '\0' && is_plain_ascii(start[i + 1]);
   }
   if (little > big && 4 * little > start.size()) return TextEncoding::Utf16LittleEndian;
   if (big > little && 4 * big > start.size()) return TextEncoding::Utf16BigEndian;
@@ -76,11 +93,14 @@ class TextDecoder {
     if (!encoding_) begin(piece);
     rest_ += piece;
     std::string_view bytes = rest_;
-    constexpr std::size_t longest_character = 4;
-    while (!problem_ && bytes.size() >= (is_last ? 1 : longest_character))
-      bytes.remove_prefix(encoding_ == TextEncoding::Utf8 ? take_utf8(bytes, out) : take_utf16(bytes, out));
+    constexpr std::size_t lookahead = 32;  // enough for a character, and for changes_encoding()
+    while (!problem_ && bytes.size() >= (is_last ? 1 : lookahead)) {
+      if ((column_ == 1 || returns_ > 0) && changes_encoding(bytes, *encoding_))
+        refuse("found a file that has parts in several encodings, such as UTF-8 and UTF-16; save all of it as UTF-8");
+      else bytes.remove_prefix(encoding_ == TextEncoding::Utf8 ? take_utf8(bytes, out) : take_utf16(bytes, out));
+    }
     rest_.erase(0, rest_.size() - bytes.size());
-    if (is_last) end_lines(out);
+    if (is_last || problem_) end_lines(out);
   }
 
   void refuse(std::string message) { problem_ = {line_ + returns_, returns_ > 0 ? 1 : column_, std::move(message)}; }
@@ -163,7 +183,7 @@ class TextDecoder {
 
   StrayBytes stray_;
   std::optional<TextEncoding> encoding_;
-  std::string rest_;         // the bytes of a character that the next piece may complete
+  std::string rest_;         // the bytes at the end of a piece, which are decoded with the next one
   std::size_t returns_ = 0;  // CRs of which it is not yet known whether LF follows
   std::size_t line_ = 1, column_ = 1;
   std::optional<TextProblem> problem_;

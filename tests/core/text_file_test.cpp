@@ -72,6 +72,17 @@ TEST_CASE("Bytes that are no text are refused with the place and the cause") {
   }
 }
 
+TEST_CASE("A file that two shells have written in their encodings is refused") {
+  const std::string line = "0 :invoke :write 1\r\n";
+  const std::string parts[] = {line, testing::as_utf16(line, false), testing::as_utf16("\ufeff" + line, true)};
+  for (const std::string& first : parts)
+    for (const std::string& second : parts)
+      for (const std::string& bytes : {first + second + second + second, first + first + first + second}) {
+        const std::string read = decoded_both_ways(bytes, StrayBytes::Keep);
+        CHECK((read.find("parts in several encodings") != std::string::npos) == (first != second));
+      }
+}
+
 TEST_CASE("A log keeps the bytes that it quotes") {
   CHECK(decoded_both_ways("caf\xe9 \x1b[0m\r\n\0\0\0\0 end\xc3"s, StrayBytes::Keep) ==
         "caf\xe9 \x1b[0m\n\0\0\0\0 end\xc3"s);
@@ -87,4 +98,12 @@ TEST_CASE("A stream gives the text before a problem first") {
   CHECK(line == "two");
   CHECK(std::getline(stream, line).fail());
   CHECK(stream.problem().value().line == 3);
+}
+
+TEST_CASE("a stream has the line of its problem, also if the encoding changes behind a CR") {
+  std::istringstream bytes("a\r\xff\xfex\0y\0z\0x\0y\0z\0x\0y\0z\0"s + std::string(100'000, 'b'));
+  TextStream text(bytes, StrayBytes::Refuse);
+  CHECK(std::string(std::istreambuf_iterator<char>(text), {}) == "a\n");
+  CHECK(text.problem().value_or(TextProblem{}).line == 2);
+  CHECK_THAT(text.problem().value_or(TextProblem{}).message, Catch::Contains("several encodings"));
 }
