@@ -26,6 +26,8 @@ def scripts_may_write_json_twice(place):
     for _ in range(2):
         place.works(["run", STORE, "--history", "clients.json", "--trace", "trace.json"])
         place.works(["export", "trace.json", "--format", "perfetto", "--out", "perfetto.json"])
+    (place / "result.json").write_bytes(place.works(["run", GOOD, "--json"]).out)
+    place.works(["export", TRACE, "--format", "perfetto", "--out", "result.json"])
     place.works(["run", GOOD, "--trace", "/dev/null", "--series", "/dev/null"])
 
 
