@@ -9,19 +9,24 @@
 namespace faultline::history {
 namespace bank_workload {
 
-/// The keys of JSON are texts. So a read has the account "3" where a transfer has 3.
-Value account_of(const Value& key) {
+/// The keys of JSON are texts. So a read has the account "3" where a transfer has 3. Some drivers quote balances too.
+Value unquoted(const Value& key) {
   const auto* text = key.as<std::string>();
   const auto number = text ? number_value(*text) : std::nullopt;
   return number && to_text(*number) == *text ? *number : key;
 }
 
-/// Calls see(account, balance). A list has the balances of the accounts 0, 1, ... and nil has none.
+/// Calls see(account, balance). A list has rows [account balance], or the balances of the accounts 0, 1 and so on.
+/// nil has none.
 void each_balance(const Value& answer, const auto& see) {
   if (const auto* entries = answer.as<Entries>())
-    for (std::size_t i = 0; i < entries->size(); i += 2) see(account_of((*entries)[i]), (*entries)[i + 1]);
-  if (const auto* list = answer.as<Value::List>())
-    for (std::size_t i = 0; i < list->size(); ++i) see(Value(i), (*list)[i]);
+    for (std::size_t i = 0; i < entries->size(); i += 2) see(unquoted((*entries)[i]), unquoted((*entries)[i + 1]));
+  const auto* list = answer.as<Value::List>();
+  for (std::size_t i = 0; list && i < list->size(); ++i) {
+    const auto* row = (*list)[i].as<Value::List>();
+    if (row && row->size() == 2) see(unquoted(row->front()), unquoted(row->back()));
+    else see(Value(i), unquoted((*list)[i]));
+  }
 }
 
 /// Nothing if a balance or the sum is no whole number of 64 bits.
@@ -64,6 +69,10 @@ class Books {
     const bool inspects = with_balances > 0 && (!rules_.allows_negative || rules_.accounts);
     if (compares || inspects) result_.judged += reads_.size();
   }
+  /// Whether two reads differ.
+  bool has_changed() const {
+    return std::ranges::any_of(reads_, [&](std::size_t read) { return answer(read) != answer(reads_.front()); });
+  }
   const std::optional<std::int64_t>& total() const { return total_; }
 
  private:
@@ -83,14 +92,14 @@ class Books {
   }
   void find_accounts(const std::vector<std::size_t>& operations) {
     if (rules_.accounts) {
-      for (const Value& account : *rules_.accounts) accounts_.insert(account_of(account));
+      for (const Value& account : *rules_.accounts) accounts_.insert(unquoted(account));
       return;
     }
     for (auto read = reads_.begin(); read != reads_.end() && accounts_.empty(); ++read)
       each_balance(answer(*read), [&](const Value& account, const Value&) { accounts_.insert(account); });
     for (const std::size_t i : operations)
       if (const auto order = transfer_order(history_.operations[i].argument))
-        accounts_.insert({account_of(order->from), account_of(order->to)});
+        accounts_.insert({unquoted(order->from), unquoted(order->to)});
   }
 
   /// Blames a read for its first error, in the order of Jepsen. Returns whether it has a balance.
@@ -134,11 +143,17 @@ class Books {
 void judge_bank(const History& history, const OperationsByKey& by_key, const BankRules& rules,
                 WorkloadVerdict& result) {
   std::set<std::int64_t> totals;
+  bool has_changed = false;
   for (const auto& [_, operations] : by_key) {
     bank_workload::Books books(history, operations, rules, result);
     books.judge();
+    has_changed = has_changed || books.has_changed();
     if (books.total()) totals.insert(*books.total());
   }
+  if (!has_changed && result.judged > 0 && result.breaches.empty())
+    result.notes.emplace_back("No two reads differ, so the history does not show that any money has moved.");
+  if (!rules.accounts && std::ranges::count(result.breaches, "unexpected-account", &Breach::kind) > 0)
+    result.notes.emplace_back("No accounts were given. So they are those of the first read and of the transfers.");
   if (rules.total || totals.empty()) return;
   const std::string total = totals.size() == 1 ? std::to_string(*totals.begin()) + "," : "for each key";
   result.notes.push_back("No total was given. So it is " + total + " the sum that most reads have.");

@@ -23,6 +23,7 @@ struct Member {
 
 struct Counts {
   std::uint64_t stale = 0, unread = 0;
+  std::uint64_t behind = 0;  ///< of the stale ones: those that the last read of some client lacks
 };
 
 class Replicas {
@@ -43,7 +44,14 @@ class Replicas {
       if (!member.first_add) member.first_add = &o;
       if (o.outcome == Outcome::Returned) witness(member, o);
     }
+    std::map<std::uint64_t, std::uint32_t> last_of;  // by client
+    for (std::uint32_t place = 0; place < reads_.size(); ++place) last_of[read_at(place).client] = place;
+    for (const auto& [_, place] : last_of) last_of_clients_.push_back(place);
+    std::ranges::sort(last_of_clients_);
     for (const auto& [element, member] : members_) judge_element(element, member);
+    const auto is_final = [&](std::size_t i) { return history_.operations[i].is_final; };
+    if (finals_.empty() && std::ranges::any_of(operations, is_final))
+      result_.why = "undecided: no final read returned, so the history does not show that the nodes converge";
   }
 
  private:
@@ -109,7 +117,11 @@ class Replicas {
     const auto later_with_it = member.reads.end() - std::ranges::lower_bound(member.reads, first_later);
     if (lacks(last)) lacking("lost", " is lost: ", "last", last);
     else if (final_read != finals_.end()) lacking("diverged", " has not reached all: ", "final", *final_read);
-    else if (later_with_it < std::ssize(reads_) - first_later) ++counts_.stale;
+    else if (later_with_it < std::ssize(reads_) - first_later) {
+      ++counts_.stale;
+      const auto later = std::ranges::lower_bound(last_of_clients_, first_later);
+      if (finals_.empty() && std::any_of(later, last_of_clients_.end(), lacks)) ++counts_.behind;
+    }
   }
 
   const History& history_;
@@ -117,8 +129,8 @@ class Replicas {
   Counts& counts_;
   std::map<Value, Member> members_;
   std::set<const Member*> duplicated_;
-  std::vector<std::size_t> reads_;     // that returned, by invocation
-  std::vector<std::uint32_t> finals_;  // places in reads_
+  std::vector<std::size_t> reads_;                       // that returned, by invocation
+  std::vector<std::uint32_t> finals_, last_of_clients_;  // places in reads_
 };
 
 }  // namespace set_workload
@@ -128,6 +140,9 @@ void judge_converging_set(const History& history, const OperationsByKey& by_key,
   for (const auto& [_, operations] : by_key) set_workload::Replicas(history, result, counts).judge(operations);
   if (counts.stale > 0)
     result.notes.push_back("Elements that a stale read lacks, which is allowed: " + std::to_string(counts.stale) + ".");
+  if (counts.behind > 0)
+    result.notes.push_back("Elements that the last read of some client lacks: " + std::to_string(counts.behind) +
+                           ". No read has :final? true, so it is unknown whether its node ever got them.");
   if (counts.unread > 0)
     result.notes.push_back("Elements that were added too late for any read: " + std::to_string(counts.unread) + ".");
 }

@@ -27,8 +27,10 @@ constexpr Row bank{"bank", "bank", of_bank, "no read has a wrong total or balanc
 constexpr Row set_full{"set-full", Set::name, of_set_full, none_lost, none_to_lose};
 constexpr Row broadcasts{"broadcast", Set::name, of_broadcast, none_lost, none_to_lose};
 constexpr Row counter_bounds{"counter-bounds", Counter::name, Counter::functions, "each read is within its bounds",
-                             "no read returned"};
-constexpr const Row* with_own_name[] = {&set_full, &broadcasts, &counter_bounds};
+                             "no read returned, or no add took effect"};
+constexpr Row pn_counter{"pn-counter", Counter::name, Counter::functions, "each final read is a possible sum",
+                         "no read with :final? true returned, or no add took effect"};
+constexpr const Row* with_own_name[] = {&set_full, &broadcasts, &counter_bounds, &pn_counter};
 
 const Row* named(std::string_view name) {
   if (find_model(name)) return nullptr;  // a program has made a model of its own known by this name
@@ -67,6 +69,7 @@ WorkloadVerdict judge(const Row& row, const History& history, const BankRules& r
   }
   if (&row == &bank) judge_bank(history, by_key, rules, result);
   else if (&row == &counter_bounds) judge_counter_bounds(history, by_key, result);
+  else if (&row == &pn_counter) judge_final_counts(history, by_key, result);
   else judge_converging_set(history, by_key, result);
   std::ranges::stable_sort(result.breaches, {}, &Breach::read);
   if (!result.breaches.empty()) {

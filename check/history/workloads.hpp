@@ -3,8 +3,9 @@
 //     bank                  each read of all accounts has the same total, and no negative balance
 //     set-full, broadcast   a read may be stale, but the set loses no element
 //     counter-bounds        a read lies between the sum of the adds that are done and of those that have begun
+//     pn-counter            a final read has all adds that are done, and some of those without answer
 //
-// Each judge takes time N log N in the size of the history, and judges each key by itself.
+// Each key is judged by itself, in time N log N. Only pn-counter takes longer, if the possible sums have many gaps.
 #pragma once
 #include <optional>
 #include <string>
@@ -69,6 +70,7 @@ using OperationsByKey = std::map<Value, std::vector<std::size_t>>;
 void judge_bank(const History&, const OperationsByKey&, const BankRules&, WorkloadVerdict&);
 void judge_converging_set(const History&, const OperationsByKey&, WorkloadVerdict&);
 void judge_counter_bounds(const History&, const OperationsByKey&, WorkloadVerdict&);
+void judge_final_counts(const History&, const OperationsByKey&, WorkloadVerdict&);
 /// The text of a value, cut to the length that fits into a sentence.
 std::string brief_text(const Value&);
 

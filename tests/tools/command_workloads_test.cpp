@@ -29,6 +29,10 @@ std::string judged(const std::string& text, const std::string& options) {
   return std::to_string(ran.code) + (printed.starts_with(file) ? printed.substr(file.size()) : " " + printed);
 }
 
+std::string final_read(const std::string& value, const std::string& end = "ok") {
+  return event(2, "invoke", "read", "nil, :final? true") + event(2, end, "read", value + ", :final? true");
+}
+
 const std::string moves = does("transfer", "{:from 0, :to 1, :amount 7}"), even = reads("{0 30, 1 30}");
 
 TEST_CASE("each read of a bank has the same total, and the read that differs from the others is named") {
@@ -44,6 +48,24 @@ TEST_CASE("each read of a bank has the same total, and the read that differs fro
   CHECK_THAT(judged(even + reads("{0 60}") + reads("{0 30.0, 1 30N}"), "bank"), StartsWith("0: ok"));
 }
 
+TEST_CASE("the balances of a bank may be rows or stand in quotes, and reads that never change get a note") {
+  CHECK_THAT(judged(even + reads("[[1 35] [0 25]]") + reads(R"({0 "20", 1 "40"})"), "bank"),
+             StartsWith("0: ok") && !Contains("No two reads differ"));
+  CHECK_THAT(judged(even + reads(R"([[1 "35"] [0 24]])"), "bank"), Contains("sums to 59, not 60"));
+  CHECK_THAT(judged(even + moves + even, "bank"), StartsWith("0: ok") && Contains("No two reads differ"));
+}
+
+TEST_CASE("a counter that converges is judged by its final reads") {
+  const std::string adds = does("add", "5") + does("add", "-2", "info") + reads("0");
+  for (const char* sum : {"3", "5"}) CHECK_THAT(judged(adds + final_read(sum), "pn-counter"), StartsWith("0: ok"));
+  CHECK_THAT(judged(adds + final_read("4"), "pn-counter"), StartsWith("1") && Contains("only other sums from 3 to 5"));
+  for (const char* model : {"counter", "counter-bounds"})
+    CHECK_THAT(judged(adds + final_read("5"), model), StartsWith("1") && Contains("pn-counter"));
+  std::string many;
+  for (int bit = 1; bit < 40; ++bit) many += does("add", std::to_string(std::int64_t{1} << bit), "info");
+  CHECK_THAT(judged(many + final_read("2"), "pn-counter"), StartsWith("3") && Contains("too many different sums"));
+}
+
 TEST_CASE("a bank has no negative balance unless it is allowed, and no unexpected account") {
   const std::string overdrawn = even + reads("{0 61, 1 -1}");
   CHECK_THAT(judged(overdrawn, "bank"), StartsWith("1") && Contains("has a negative balance in the account 1"));
@@ -57,13 +79,16 @@ TEST_CASE("a bank has no negative balance unless it is allowed, and no unexpecte
 }
 
 TEST_CASE("a workload in which nothing could have failed is not ok") {
-  const std::pair<std::string, std::string> cases[] = {{moves, "bank"},
-                                                       {moves + reads("{}") + reads("nil"), "bank"},
-                                                       {moves + even, "bank --allow-negative-balances"},
-                                                       {does("add", "1"), "set-full"},
-                                                       {reads("[]") + does("broadcast", "1"), "set"},
-                                                       {does("broadcast", "1", "info") + reads("[]"), "broadcast"},
-                                                       {does("add", "1"), "counter-bounds"}};
+  const std::pair<std::string, std::string> cases[] = {
+      {moves, "bank"},
+      {moves + reads("{}") + reads("nil"), "bank"},
+      {moves + even, "bank --allow-negative-balances"},
+      {does("add", "1"), "set-full"},
+      {does("add", "1", "fail") + does("add", "1", "info") + reads("0"), "counter-bounds"},
+      {does("add", "1") + reads("1"), "pn-counter"},
+      {reads("[]") + does("broadcast", "1"), "set"},
+      {does("broadcast", "1", "info") + reads("[]"), "broadcast"},
+      {does("add", "1"), "counter-bounds"}};
   for (const auto& [text, options] : cases)
     CHECK_THAT(judged(text, options), StartsWith("3: inconclusive: not exercised"));
   const std::string most = "9223372036854775807";
@@ -102,9 +127,12 @@ TEST_CASE("a set that converges may have stale reads, but loses and invents no e
     CHECK_THAT(judged(sent + reads("[5 6 5]"), model), Contains("5 is duplicated"));
     CHECK_THAT(judged(sent + reads("5") + reads("[5 6]"), model), Contains("is no list of elements: 5"));
     CHECK_THAT(judged(sent + reads("[5 6]"), model + std::string(" --initial '[4]'")), Contains("4 is lost"));
-    const std::string behind =
-        event(2, "invoke", "read", "nil, :final? true") + event(2, "ok", "read", "[5], :final? true");
-    CHECK_THAT(judged(sent + behind + reads("[5 6]"), model), StartsWith("1: violated: 6 has not reached all"));
+    CHECK_THAT(judged(sent + final_read("[5]") + reads("[5 6]"), model),
+               StartsWith("1: violated: 6 has not reached all"));
+    CHECK_THAT(judged(sent + reads("[5 6]") + final_read("nil", "fail"), model),
+               StartsWith("3") && Contains("no final read"));
+    CHECK_THAT(judged(sent + event(2, "invoke", "read", "nil") + event(2, "ok", "read", "[5]") + reads("[5 6]"), model),
+               StartsWith("0") && Contains("the last read of some client lacks: 1."));
   }
 }
 

@@ -18,7 +18,7 @@ History drawn(std::uint64_t seed, const auto& argument, const auto& answer) {
     const auto operation = std::exchange(open[client], std::nullopt);
     if (!operation) {
       open[client] = draws.below(2) == 0 ? h.invoke(client, "add", argument(h, draws)) : h.invoke(client, "read");
-      h.operations.back().is_final = draws.below(8) == 0;
+      h.operations.back().is_final = h.operations.back().function == "read" && draws.below(8) == 0;
       continue;
     }
     const auto fate = draws.below(10);
@@ -50,7 +50,30 @@ Verdict set_by_definition(const History& h) {
       if (is_known) verdict = Verdict::Ok;
     }
   }
-  return verdict;
+  const bool lacks_finals =
+      any([](auto& o) { return o.is_final; }) && !any([](auto& o) { return o.is_final && is_read(o); });
+  return lacks_finals ? Verdict::Inconclusive : verdict;
+}
+
+bool has_counted(const History& h) {
+  return std::ranges::any_of(h.operations,
+                             [](auto& o) { return o.outcome == Outcome::Returned && o.result != Value(0); });
+}
+
+Verdict finals_by_definition(const History& h) {
+  const auto is_final = [](const Operation& o) { return is_read(o) && o.is_final; };
+  const auto first = std::ranges::find_if(h.operations, is_final);
+  if (first == h.operations.end()) return Verdict::Inconclusive;
+  std::set<Value> sums{Value(0)};
+  for (const Operation& add : h.operations) {
+    if (!is_add(add)) continue;
+    std::set<Value> next = add.precedes(*first) ? std::set<Value>() : sums;
+    for (const Value& sum : sums) next.insert(*sum.as<std::int64_t>() + *add.argument.as<std::int64_t>());
+    sums = std::move(next);
+  }
+  for (const Operation& read : h.operations)
+    if (is_final(read) && !sums.contains(read.result)) return Verdict::Violated;
+  return has_counted(h) ? Verdict::Ok : Verdict::Inconclusive;
 }
 
 Verdict counter_by_definition(const History& h) {
@@ -65,7 +88,7 @@ Verdict counter_by_definition(const History& h) {
       if (add.precedes(read) || amount > 0) most += amount;
     }
     if (read.result < Value(least) || read.result > Value(most)) return Verdict::Violated;
-    verdict = Verdict::Ok;
+    if (has_counted(h)) verdict = Verdict::Ok;
   }
   return verdict;
 }
@@ -73,7 +96,7 @@ Verdict counter_by_definition(const History& h) {
 void compare(const char* name, Verdict (*definition)(const History&), const auto& argument, const auto& answer) {
   const history::Model model = *file_model(name);
   std::map<Verdict, int> seen;
-  for (std::uint64_t seed = 0; seed < 3000; ++seed) {
+  for (std::uint64_t seed = 0; seed < 6000; ++seed) {
     INFO(seed);
     const History h = drawn(seed, argument, answer);
     const Verdict verdict = judge_workload(h, model)->verdict;
@@ -99,7 +122,7 @@ TEST_CASE("a set that converges is judged as its definition says") {
   workloads_test::compare("set-full", workloads_test::set_by_definition, element, answer);
 }
 
-TEST_CASE("the bounds of a counter are judged as their definition says") {
+TEST_CASE("the bounds and the final reads of a counter are judged as their definitions say") {
   const auto amount = [](const History&, Draws& draws) { return Value(static_cast<std::int64_t>(draws.below(7)) - 2); };
   const auto answer = [](const History& h, Draws& draws) {
     std::int64_t sum = 0;
@@ -108,6 +131,7 @@ TEST_CASE("the bounds of a counter are judged as their definition says") {
     return Value(sum);
   };
   workloads_test::compare("counter-bounds", workloads_test::counter_by_definition, amount, answer);
+  workloads_test::compare("pn-counter", workloads_test::finals_by_definition, amount, answer);
 }
 
 TEST_CASE("a set with many elements and many short reads takes no step for each pair of them") {
