@@ -203,6 +203,9 @@ TEST_CASE("each limit on runs and searches is the one that the program declares"
       {"CPU hours of a run of a sweep", number_in_source("tools/run/sweep.cpp", "limits.time = std::chrono::hours(")},
       {"records that `report` adds to a cut trace",
        number_in_source("tools/command/report.cpp", "most_records_after_cut = ")},
+      {"ranges of possible sums of a `pn-counter`",
+       number_in_source("check/history/counter_workload.cpp", "most_ranges = ")},
+      {"steps to find these sums", number_in_source("check/history/counter_workload.cpp", "most_steps = ")},
       {"runs that `serve` keeps", tools::RunServer::most_kept}};
   const auto limits = limits_on_page("Runs and searches");
   CHECK(limits.size() == declared.size());
