@@ -1,6 +1,7 @@
 #include "check/history/etcd_model.hpp"
 
 #include <limits>
+#include <tuple>
 
 namespace faultline::history {
 namespace {
@@ -51,10 +52,27 @@ bool meets_condition(const EtcdStore& store, const Value& condition) {
   return expected == (etcd_part(condition, 0) == Value("version") ? at->second.version : at->second.revision);
 }
 
+bool meets_conditions(const EtcdStore& store, const Value& transaction) {
+  return std::ranges::all_of(etcd_parts(etcd_part(transaction, 0)),
+                             [&](const Value& condition) { return meets_condition(store, condition); });
+}
+
+std::int64_t told_revision(const Value& result) {
+  return etcd_number(result.as<Value::List>() ? etcd_part(result, 0) : result);
+}
+
+/// The keys and values that a transaction may put.
+std::set<std::pair<Value, Value>> possible_puts(const Operation& o) {
+  std::set<std::pair<Value, Value>> puts;
+  for (const std::size_t branch : {1U, 2U})
+    for (const Value& step : etcd_parts(etcd_part(o.argument, branch)))
+      if (etcd_part(step, 0) == Value("put")) puts.emplace(etcd_part(step, 1), etcd_part(step, 2));
+  return puts;
+}
+
 /// All changes of a transaction have one new revision.
 Value run_transaction(EtcdStore& store, const Value& transaction, bool with_versions) {
-  const bool succeeds = std::ranges::all_of(etcd_parts(etcd_part(transaction, 0)),
-                                            [&](const Value& condition) { return meets_condition(store, condition); });
+  const bool succeeds = meets_conditions(store, transaction);
   const std::int64_t next = store.revision + 1;
   Value::List results;
   for (const Value& step : etcd_parts(etcd_part(transaction, succeeds ? 1 : 2))) {
@@ -77,7 +95,88 @@ Value run_transaction(EtcdStore& store, const Value& transaction, bool with_vers
   return Value::List{store.revision, succeeds, std::move(results)};
 }
 
+Value revoke_lease(EtcdStore& store, std::int64_t lease) {
+  store.leases.erase(lease);
+  if (std::erase_if(store.keys, [&](const auto& entry) { return entry.second.lease == lease; }) > 0) ++store.revision;
+  return store.revision;
+}
+
+/// What the answers of a history say about its revisions.
+struct ToldRevisions {
+  std::int64_t latest = 0;
+  std::set<std::int64_t> answered;                           ///< made by a transaction that has an answer
+  std::set<std::tuple<Value, Value, std::int64_t>> entries;  ///< key, value and revision that somebody read
+
+  void add(const Operation& o) {
+    const std::int64_t revision = told_revision(o.result);
+    latest = std::max(latest, revision);
+    add_entries(o.result);
+    if (o.function != "transaction") return;
+    const auto& steps = etcd_parts(etcd_part(o.argument, etcd_part(o.result, 1) == Value(true) ? 1 : 2));
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+      const bool puts = etcd_part(steps[i], 0) == Value("put") && etcd_number(etcd_part(steps[i], 3)) == 0;
+      if (puts || etcd_part(etcd_part(o.result, 2), i) == Value(1)) answered.insert(revision);
+    }
+  }
+  void add_entries(const Value& part) {
+    if (etcd_part(part, 0).as<std::string>())
+      entries.emplace(etcd_part(part, 0), etcd_part(part, 1), etcd_number(etcd_part(part, 2)));
+    else
+      for (const Value& inner : etcd_parts(part)) add_entries(inner);
+  }
+  /// The ranges of revisions of which nobody knows what made them.
+  Value::List gaps() const {
+    std::set<std::int64_t> known = answered;
+    for (const auto& entry : entries) known.insert(std::get<2>(entry));
+    known.insert(latest);
+    Value::List ranges;
+    std::int64_t last = 1;
+    for (const std::int64_t revision : known) {
+      if (revision <= last || revision > latest) continue;
+      const std::int64_t end = revision == latest && !answered.contains(latest) ? revision : revision - 1;
+      if (end > last) ranges.emplace_back(Value::List{last + 1, end});
+      last = revision;
+    }
+    return ranges;
+  }
+  /// The revisions at which somebody read this key with this value, as ranges.
+  Value::List ranges_of(const Value& key, const Value& value) const {
+    Value::List ranges;
+    for (auto at = entries.lower_bound({key, value, 0}); at != entries.end(); ++at) {
+      const auto& [read_key, read_value, revision] = *at;
+      if (read_key != key || read_value != value) break;
+      if (!answered.contains(revision)) ranges.emplace_back(Value::List{revision, revision});
+    }
+    return ranges;
+  }
+};
+
 }  // namespace
+
+void narrow_unanswered_requests(History& history) {
+  ToldRevisions told;
+  std::map<std::pair<Value, Value>, std::size_t> writers;
+  for (const Operation& o : history.operations) {
+    if (o.outcome == Outcome::Returned) told.add(o);
+    for (const auto& put : possible_puts(o)) ++writers[put];
+  }
+  const Value::List gaps = told.gaps();
+  std::size_t room = 1'000'000;  // for ranges, because each operation has a copy
+  for (Operation& o : history.operations) {
+    if (o.outcome != Outcome::Unknown || o.function != "transaction") continue;
+    Value::List ranges;
+    bool was_read = false;  // then it made the revision of what was read
+    for (const auto& put : possible_puts(o)) {
+      const Value::List read = told.ranges_of(put.first, put.second);
+      ranges.insert(ranges.end(), read.begin(), read.end());
+      was_read = was_read || (!read.empty() && writers[put] == 1);
+    }
+    if (!was_read) ranges.insert(ranges.end(), gaps.begin(), gaps.end());
+    if (ranges.size() > room) return;
+    room -= ranges.size();
+    o.result = std::move(ranges);
+  }
+}
 
 bool EtcdStore::start(const Value& first, const Value&) {
   revision = etcd_number(first);
@@ -90,13 +189,23 @@ std::optional<Value> EtcdStore::apply(const Operation& o) {
   if (o.function == "transaction") return run_transaction(*this, o.argument, with_versions);
   const std::int64_t lease = etcd_number(o.argument);
   if (lease == 0) return Value(revision);  // a grant without answer, whose lease nobody knows
-  if (o.function == "grant") {
-    leases.insert(lease);
-    return Value(revision);
-  }
-  leases.erase(lease);
-  if (std::erase_if(keys, [&](const auto& entry) { return entry.second.lease == lease; }) > 0) ++revision;
+  if (o.function == "revoke") return revoke_lease(*this, lease);
+  leases.insert(lease);
   return Value(revision);
+}
+
+bool EtcdStore::is_worth_trying(const Operation& o) const {
+  if (o.outcome == Outcome::Returned) {
+    const std::int64_t told = told_revision(o.result);
+    return told == revision || (told == revision + 1 && o.function != "range");
+  }
+  if (o.function != "transaction") return true;
+  const auto has_next = [&](const Value& range) {
+    return etcd_number(etcd_part(range, 0)) <= revision + 1 && revision < etcd_number(etcd_part(range, 1));
+  };
+  if (!o.result.nil() && std::ranges::none_of(etcd_parts(o.result), has_next)) return false;
+  return std::ranges::any_of(etcd_parts(etcd_part(o.argument, meets_conditions(*this, o.argument) ? 1 : 2)),
+                             [](const Value& step) { return etcd_part(step, 0) != Value("range"); });
 }
 
 }  // namespace faultline::history

@@ -31,6 +31,12 @@ struct EtcdStore {
   bool start(const Value&, const Value&);
   auto operator<=>(const EtcdStore&) const = default;
   std::optional<Value> apply(const Operation&);
+  bool is_worth_trying(const Operation&) const;
 };
+
+/// Spares the search most orders of the operations without answer. No two changes have one revision, so the answers
+/// tell which revisions are left for these operations. Each gets them as its `result`, in ranges [first last], and the
+/// search lets it make no other. This changes no verdict.
+void narrow_unanswered_requests(History&);
 
 }  // namespace faultline::history

@@ -5,6 +5,7 @@
 
 #include "check/history/etcd_model.hpp"
 #include "check/history/event_order.hpp"
+#include "check/history/models.hpp"
 #include "check/history/timed_operations.hpp"
 #include "sim/scenario/json_text.hpp"
 
@@ -18,18 +19,21 @@ constexpr std::uint64_t has_name_bit = std::uint64_t{1} << 63;
 /// The members of an event that count. Null: it has none.
 struct EventMembers {
   edn::Form *process = nullptr, *type = nullptr, *f = nullptr, *key = nullptr, *value = nullptr, *time = nullptr,
-            *index = nullptr, *is_final = nullptr;
+            *index = nullptr, *is_final = nullptr, *stamp = nullptr;
 };
 
 EventMembers members_of_event(edn::Form& map) {
   constexpr std::pair<std::string_view, edn::Form * EventMembers::*> names[] = {
-      {"process", &EventMembers::process}, {"type", &EventMembers::type},      {"f", &EventMembers::f},
-      {"key", &EventMembers::key},         {"value", &EventMembers::value},    {"time", &EventMembers::time},
-      {"index", &EventMembers::index},     {"final?", &EventMembers::is_final}};
+      {"process", &EventMembers::process}, {"type", &EventMembers::type},       {"f", &EventMembers::f},
+      {"key", &EventMembers::key},         {"value", &EventMembers::value},     {"time", &EventMembers::time},
+      {"index", &EventMembers::index},     {"final?", &EventMembers::is_final}, {"timestamp", &EventMembers::stamp},
+      {"ts", &EventMembers::stamp},        {"timens", &EventMembers::stamp},    {"timeus", &EventMembers::stamp},
+      {"timems", &EventMembers::stamp}};
   EventMembers members;
   for (std::size_t i = 0; i + 1 < map.items.size(); i += 2)
     for (const auto& [name, member] : names) {
-      if (map.items[i].text != name) continue;
+      if (!is_spelling_of(name, map.items[i].text)) continue;
+      if (members.*member && member == &EventMembers::stamp) continue;
       if (members.*member) throw UnfitRecord(map.items[i], "found " + std::string(name) + " twice in one event");
       members.*member = &map.items[i + 1];
     }
@@ -90,6 +94,10 @@ void EventSource::read(TextWindow& window, Format format) {
       findings_.complain(window.place(wrong.offset), wrong.what());
     }
   }
+  if (unanswered_ > 0)
+    findings_.note(
+        "operations with an Error or without Return may take effect at any later time, or never; there are " +
+        std::to_string(unanswered_));
   number_named_clients();
   survey_values();
 }
@@ -101,9 +109,9 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   event.type = word_of_member(members.type, "type");
   const bool is_stranger = members.process && is_name(*members.process) && !number_in_quotes(*members.process) &&
                            !named_.contains(members.process->text);
-  if (is_stranger && event.type == "info") return findings_.skip("its process has a name and has invoked nothing");
+  event.function = is_stranger && event.type == "info" ? "" : word_of_member(members.f, "f");
+  if (is_stranger && skips_stranger(*members.process, event, members.value)) return;
   event.client = client_of(members.process);
-  event.function = word_of_member(members.f, "f");
   event.at = time_of_member(members.time);
   if (event.type.empty()) throw UnfitRecord(record.map, "found an event without type (invoke, ok, fail or info)");
   if (are_timed_operations_) throw UnfitRecord(record.map, "found an event among operations with Call and Return");
@@ -112,12 +120,56 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   if (members.key) event.key = std::move(*members.key);
   if (members.value) event.value = std::move(*members.value);
   event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;
-  if (members.index && members.index->kind == edn::Kind::Number && event.at == Moment::untimed) {
-    if (members.index->number < last_index_ && !store_.entries.empty() && !index_goes_back_)
-      index_goes_back_ = event.place;
-    last_index_ = members.index->number;
-  }
+  follow_index(members.index, event);
+  follow_stamp(members.stamp, event);
   keep(event);
+}
+
+/// A process with a name becomes a client with its first event that may be a client's. Others inject faults.
+bool EventSource::skips_stranger(const edn::Form& process, const RawEvent& event, const edn::Form* value) {
+  if (event.type == "info") {
+    findings_.skip("its process has a name and has invoked nothing");
+    return true;
+  }
+  const bool may_be_steps = value && !value->items.empty() && !value->items[0].items.empty();
+  if (model_ && !event.function.empty() && !may_be_steps && !model_->find(event.function) &&
+      !find_function(event.function)) {
+    bystanders_.insert(process.text);
+    findings_.skip("its process has a name and calls only functions that no model has");
+    return true;
+  }
+  if (bystanders_.erase(process.text) > 0)
+    findings_.complain(event.place, "found the client " + shown(process) +
+                                        ", which has also called a function that a " + std::string(model_->name) +
+                                        " does not have");
+  return false;
+}
+
+void EventSource::follow_index(const edn::Form* index, const RawEvent& event) {
+  const auto number = !index                           ? std::nullopt
+                      : index->kind == edn::Kind::Text ? number_in_quotes(*index)
+                                                       : whole_number(*index);
+  const bool is_first = store_.entries.empty();
+  does_index_ascend_ = does_index_ascend_ && number && (is_first || *number > last_index_);
+  if (!number) return;
+  if (*number < last_index_ && !is_first && event.at <= store_.entries.back().at && !index_goes_back_)
+    index_goes_back_ = event.place;
+  last_index_ = *number;
+}
+
+/// A time under another name has no known unit and no known clock, so it can only raise a doubt.
+void EventSource::follow_stamp(const edn::Form* stamp, const RawEvent& event) {
+  if (!stamp || event.at != Moment::untimed) return;
+  const auto number = stamp->kind == edn::Kind::Text ? number_in_quotes(*stamp) : whole_number(*stamp);
+  Value now = number ? Value(*number) : Value(stamp->text);
+  if (stamp->kind != edn::Kind::Text) {  // the whole part, and the digits of the fraction
+    const std::size_t point = std::min(stamp->text.find('.'), stamp->text.size());
+    std::int64_t whole = number.value_or(0);
+    if (!number) std::from_chars(stamp->text.data(), stamp->text.data() + point, whole);
+    now = Value::List{whole, number ? "" : stamp->text.substr(point)};
+  }
+  if (last_stamp_ && now < *last_stamp_ && !index_goes_back_) index_goes_back_ = event.place;
+  last_stamp_ = std::move(now);
 }
 
 void EventSource::read_operation(const Record& record, const TextWindow& window) {
@@ -137,6 +189,7 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
                  .key = std::move(operation->key),
                  .value = std::move(operation->argument)};
   keep(event);
+  unanswered_ += !operation->result;
   event.type = operation->result ? "ok" : "info";
   event.at = operation->result ? operation->returned : operation->call;
   event.value = std::move(operation->result).value_or(edn::Form());
@@ -184,7 +237,15 @@ std::string EventSource::name_of(std::uint64_t client) const {
   return std::to_string(client);
 }
 
+std::optional<Value> EventSource::initial() const {
+  if (!initial_) return std::nullopt;
+  auto value = values_.value_of(*initial_);
+  return value.index() == 0 ? std::optional(std::get<0>(std::move(value))) : std::nullopt;
+}
+
 void EventSource::survey_values() {
+  if (initial_) values_.collect(*initial_);
+  if (initial_) values_.find_clashes(*initial_);
   for (std::size_t i = 0; values_.needs_second_pass() && i < store_.entries.size(); ++i) {
     const RawEvent event = store_.at(i);
     if (event.key) values_.find_clashes(*event.key);
@@ -199,10 +260,18 @@ bool EventSource::arrange(std::optional<EventOrder> wish) {
     return false;
   }
   if (!are_timed_operations_) {
-    if (index_goes_back_ && !wish)
+    const bool does_time_go_back = !std::ranges::is_sorted(store_.entries, {}, &StoredEvent::at);
+    if (index_goes_back_ && !wish && !does_time_go_back && !does_index_ascend_)
       findings_.complain(*index_goes_back_,
-                         "found an index below that of the event before, and no time; sort the lines, or judge them "
-                         "as they stand with --order lines");
+                         "found an index below that of the event before, or an earlier time stamp, and no time that "
+                         "orders them; sort the lines, or judge them as they stand with --order lines");
+    // Jepsen numbers its events in their true order. Its threads read the clock a moment earlier or later.
+    if (!wish && does_index_ascend_) {
+      if (does_time_go_back)
+        findings_.note(
+            "a time goes back, but the index ascends, so the lines give the order; --order times sorts them");
+      return false;
+    }
     return order_events(store_, wish, findings_);
   }
   if (wish == EventOrder::Lines)

@@ -1,6 +1,7 @@
 // event_source.hpp: the events of the clients in a stream, in the order in which they happened.
 #pragma once
 #include <map>
+#include <set>
 #include <span>
 
 #include "check/history/event_store.hpp"
@@ -16,6 +17,8 @@ class EventSource {
   /// Without a model it reads only events, and no operations with call and return times.
   EventSource(const Model*, Findings&);
 
+  /// Takes the initial value in EDN, before the events are read.
+  void start_with(std::string_view initial) { initial_ = edn::Reader(initial).next(); }
   void read(TextWindow&, Format);
   /// Orders the events after reading. Returns whether the order of some events with equal times is a guess.
   bool arrange(std::optional<EventOrder> wish);
@@ -24,6 +27,7 @@ class EventSource {
   Event at(std::size_t entry) const;
   /// The same, for the last time.
   Event take(std::size_t entry);
+  std::optional<Value> initial() const;
   bool are_timed_operations() const { return are_timed_operations_; }
   /// As the text has it: a number, or a name in quotes.
   std::string name_of(std::uint64_t client) const;
@@ -31,6 +35,9 @@ class EventSource {
  private:
   void read_event(Record&, const TextWindow&);
   void read_operation(const Record&, const TextWindow&);
+  bool skips_stranger(const edn::Form& process, const RawEvent&, const edn::Form* value);
+  void follow_index(const edn::Form* index, const RawEvent&);
+  void follow_stamp(const edn::Form* stamp, const RawEvent&);
   std::uint64_t client_of(const edn::Form* process);
   void keep(const RawEvent&);
   void number_named_clients();
@@ -44,8 +51,13 @@ class EventSource {
   bool are_timed_operations_ = false, is_past_limit_ = false;
   std::map<std::string, std::uint64_t> named_;  // in the order of their first events, from 0
   std::uint64_t first_named_ = 0;               // the number behind those of the other clients
+  std::set<std::string> bystanders_;            // names that were skipped for their functions
+  std::optional<edn::Form> initial_;
   std::int64_t last_index_ = 0;
-  std::optional<TextPlace> index_goes_back_;
+  std::optional<Value> last_stamp_;
+  std::size_t unanswered_ = 0;                // of the operations with call and return times
+  bool does_index_ascend_ = true;             // each event has one, above that of the event before
+  std::optional<TextPlace> index_goes_back_;  // or a time stamp
 };
 
 }  // namespace faultline::history

@@ -65,6 +65,7 @@ void FormValues::collect(const edn::Form& form) {
 
 void FormValues::find_clashes(const edn::Form& form) {
   if (form.kind == edn::Kind::Text && keywords_.contains(form.text)) clashing_.insert(form.text);
+  while (form.kind == edn::Kind::Text && form.text.starts_with(keyword_mark_)) keyword_mark_ += keyword_mark_;
   if (form.kind == edn::Kind::List && !sets_.empty() && !do_sets_clash_) {
     const auto value = FormValues().value_of(form);
     do_sets_clash_ = value.index() == 0 && sets_.contains(std::get<0>(value));
@@ -77,7 +78,7 @@ std::vector<std::string> FormValues::notes() const {
   if (!clashing_.empty()) {
     const std::string word = json_text::shorten(*clashing_.begin(), 40);
     notes.push_back("the keyword :" + word + " and the text " + to_text(Value(word)) +
-                    " are different values; the keyword is shown as " + to_text(Value(":" + word)));
+                    " are different values; the keyword is shown as " + to_text(Value(keyword_mark_ + word)));
   }
   if (do_sets_clash_)
     notes.emplace_back(
@@ -97,7 +98,7 @@ std::variant<Value, std::string> FormValues::value_of(const edn::Form& form) con
     case Kind::Text:
       return Value(form.text);
     case Kind::Keyword:
-      return Value(clashing_.contains(form.text) ? ":" + form.text : form.text);
+      return Value(clashing_.contains(form.text) ? keyword_mark_ + form.text : form.text);
     case Kind::Other:
       return value_of_atom(form.text);
     case Kind::List:

@@ -33,6 +33,7 @@ class FormValues {
   bool are_sets_values_, do_sets_clash_ = false;
   std::set<std::string> keywords_, clashing_;
   std::set<Value> sets_;
+  std::string keyword_mark_ = ":";  // more colons than any text begins with
 };
 
 }  // namespace faultline::history

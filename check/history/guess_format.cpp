@@ -23,7 +23,11 @@ std::optional<Format> format_of_start(std::string_view text) {
   for (std::size_t at = behind_json_blanks(text, 0); at < text.size(); at = behind_json_blanks(text, at + 1)) {
     const char c = text[at];
     if (c == '{') return format_of_key(text.substr(at + 1));
-    if (c == ';' || (c == '#' && !text.substr(at).starts_with("# "))) return Format::Edn;
+    if (c == ';' || (c == '#' && text.find_first_of(" #0123456789", at + 1) == at + 1)) {  // a comment
+      at = std::min(text.find('\n', at), text.size() - 1);
+      continue;
+    }
+    if (c == '#') return Format::Edn;
     if (c != '[' && c != '(') {
       const auto event = find_log_event(text.substr(at, text.find('\n', at) - at));  // [0 :invoke :read nil]
       return is_in_list && event && !event->has_prefix ? std::optional(Format::Edn) : std::nullopt;
@@ -56,6 +60,7 @@ std::optional<Format> guess_format(std::string_view text, std::string_view file)
     return data && follows_event ? *data : Format::EtcdLog;
   }
   if (data) return data;
+  if (start.starts_with(';')) return Format::Edn;
   if (start.find(" jepsen.") != start.npos) return Format::EtcdLog;  // whose events come later
   if (const std::size_t brace = start.find('{'); brace != start.npos)
     if (const auto format = format_of_key(start.substr(brace + 1))) return format;

@@ -26,7 +26,7 @@ std::optional<LogEvent> log_event_at(std::string_view line, std::size_t at, bool
   const std::string_view type = next_log_word(line, at), f = next_log_word(line, at);
   if (type.empty() || process == ":type" || process.find_first_of("{[(;") != process.npos) return std::nullopt;
   const bool is_number = process.find_first_not_of("0123456789") == process.npos;
-  if (is_number && (type[0] == ':' || type[0] == '"' || f.starts_with(':'))) return event;
+  if (is_number && (type[0] == ':' || (type[0] == '"' && has_prefix) || f.starts_with(':'))) return event;
   const bool is_type = std::ranges::find(log_types, type) != std::end(log_types);
   if (is_type && (f.starts_with(':') || f == "nil")) return event;
   return std::nullopt;
@@ -42,6 +42,15 @@ std::optional<LogEvent> log_event_by_tabs(std::string_view line) {
   return std::nullopt;
 }
 
+/// Whether the marker behind this prefix is part of a message, such as of "WARN jepsen.core - see jepsen.util - ".
+bool has_other_logger(std::string_view prefix) {
+  for (std::size_t at = prefix.find("jepsen."); at != prefix.rfind("jepsen."); at = prefix.find("jepsen.", at + 1)) {
+    std::size_t end = at;
+    if (next_log_word(prefix, end).ends_with(':') || next_log_word(prefix, end) == "-") return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 std::size_t behind_log_marker(std::string_view text) {
@@ -52,14 +61,16 @@ std::size_t behind_log_marker(std::string_view text) {
 }
 
 std::optional<LogEvent> find_log_event(std::string_view line) {
+  std::size_t at = 0;
+  const std::string_view first = next_log_word(line, at);
+  if (first.starts_with('#') || first.starts_with(';') || first.starts_with("//")) return std::nullopt;
   if (const auto bare = log_event_at(line, 0, false)) return bare;
   const std::size_t marker = behind_log_marker(line);
   const auto event = marker != line.npos ? log_event_at(line, marker, true) : log_event_by_tabs(line);
   if (!event) return std::nullopt;
   const std::string_view prefix = line.substr(0, event->begin);
-  const bool is_quoted = prefix.find('"') != prefix.npos || prefix.find("{:") != prefix.npos;
-  const bool has_two_loggers = prefix.find("jepsen.") != prefix.rfind("jepsen.");
-  if (is_quoted || (has_two_loggers && line[event->end] != '\t')) return std::nullopt;
+  const bool is_quoted = std::ranges::count(prefix, '"') % 2 == 1 || prefix.find("{:") != prefix.npos;
+  if (is_quoted || (line[event->end] != '\t' && has_other_logger(prefix))) return std::nullopt;
   return event;
 }
 

@@ -22,6 +22,8 @@
 //     static std::vector<Value> touches(const Operation&);       // the keys of its objects; else that of the operation
 //     static bool observes(const Operation&);                    // its answer depends on the state; else what returns
 //                                                                // a value or success does
+//     bool is_worth_trying(const Operation&) const;              // false spares the search a copy of the state: it
+//                                                                // cannot happen here, or has no answer and no effect
 //     static constexpr bool by_client = true;                    // it matters which client asks
 //     static std::string_view wanted(std::string_view function, const Value& argument);
 //                                                                // what the function takes, if `Takes` allows the
@@ -169,8 +171,10 @@ template <class M> class StatesOf final : public States {
   StatesOf(std::vector<const Operation*> kinds, M first) : kinds_(std::move(kinds)) { number(std::move(first)); }
 
   std::uint32_t next(std::uint32_t state, std::uint32_t kind) override {
-    M after = *states_[state];
     const Operation& o = *kinds_[kind];
+    if constexpr (requires { states_[state]->is_worth_trying(o); })
+      if (!states_[state]->is_worth_trying(o)) return none;
+    M after = *states_[state];
     const std::optional<Value> response = after.apply(o);
     if (!response || (o.outcome == Outcome::Returned && *response != o.result)) return none;
     return number(std::move(after));

@@ -5,6 +5,7 @@
 #include <set>
 #include <sstream>
 
+#include "check/history/etcd_model.hpp"
 #include "check/history/event_source.hpp"
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -178,6 +179,11 @@ class Assembly {
       return complain_of_order(event, "found " + event.type + " of " + json_text::shorten(event.function, 40) +
                                           "; process " + source_.name_of(open->first) + " had invoked " + asked +
                                           " in line " + std::to_string(line_of(operation)));
+    const Value& key = history_.operations[operation].key;
+    if (event.type == "ok" && event.key && !event.key->nil() && !key.nil() && *event.key != key)
+      return complain_of_order(event, "found ok for the key " + json_text::shorten(to_text(*event.key), 40) +
+                                          "; line " + std::to_string(line_of(operation)) + " had asked for " +
+                                          json_text::shorten(to_text(key), 40));
     open_.erase(open);
     answer(operation, event);
   }
@@ -297,6 +303,7 @@ std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, co
   const auto format = options.format ? options.format : guess_format(window.rest(), file);
   Findings findings;
   EventSource source(&model, findings);
+  if (options.initial) source.start_with(*options.initial);
   if (format) source.read(window, *format);
   if (auto wrong = text.problem())
     return std::vector<Problem>{{file, wrong->line, wrong->column, "", std::move(wrong->message)}};
@@ -308,6 +315,8 @@ std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, co
   reading.has_guessed_ties = source.arrange(options.order);
   reading.history = Assembly(source, findings, model, options.fail).assemble();
   if (!findings.complaints.empty()) return problems_of(std::move(findings.complaints), file);
+  reading.history.initial = source.initial();
+  if (model.name == EtcdStore::name) narrow_unanswered_requests(reading.history);
   reading.remarks = std::move(findings.remarks);
   return reading;
 }

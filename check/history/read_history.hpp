@@ -17,6 +17,7 @@ struct ReadingOptions {
   std::optional<Format> format{};
   std::optional<Fail> fail{};
   std::optional<EventOrder> order{};
+  std::optional<std::string> initial{};  ///< in EDN; History::initial gets it, spelt as the values of the history are
 };
 
 /// What a user must know beside the verdict.

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "check/history/models.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {
@@ -32,16 +33,17 @@ std::size_t behind_json_comment(std::string_view text, std::size_t at) {
   return end == text.npos ? at : end + 2;
 }
 
-/// The length of the word NaN or Infinity at the start, or 0. They are no JSON, but Python writes them.
-std::size_t non_finite_length(std::string_view text) {
+/// The length of what json_text refuses at the start, or 0. Python writes NaN and Infinity, and etcd has keys with NUL.
+std::size_t extension_length(std::string_view text) {
   if (text.starts_with("NaN")) return 3;
+  if (text.starts_with("\\u0000")) return 6;
   return text.starts_with("Infinity") ? 8 : 0;
 }
 
 struct JsonExtent {
   std::size_t end;                        ///< of the object; of its first line if it has no end
   bool is_cut;                            ///< more text may give another end
-  std::vector<std::size_t> non_finite{};  ///< offsets
+  std::vector<std::size_t> extensions{};  ///< offsets
 };
 
 JsonExtent extent_of_json(std::string_view text, std::size_t begin) {
@@ -50,13 +52,14 @@ JsonExtent extent_of_json(std::string_view text, std::size_t begin) {
     return JsonExtent{std::min(end, text.size()), is_cut || end == text.npos};
   };
   if (begin == text.size() || text[begin] != '{') return first_line(text.substr(begin).starts_with("/*"));
-  std::vector<std::size_t> non_finite;
+  std::vector<std::size_t> extensions;
   std::size_t depth = 0;
   bool in_text = false;
   for (std::size_t at = begin; at < text.size(); ++at) {
     const char c = text[at];
     if (in_text) {
       if (c == '\n') return first_line(false);  // no text of JSON goes on in the next line
+      if (c == '\\' && extension_length(text.substr(at)) > 0) extensions.push_back(at);
       if (c == '\\') ++at;
       in_text = c != '"';
     } else if (c == '/') {
@@ -65,8 +68,8 @@ JsonExtent extent_of_json(std::string_view text, std::size_t begin) {
       at = std::max(at, end - 1);
     } else if (c == '"') in_text = true;
     else if (c == '{' || c == '[') ++depth;
-    else if ((c == '}' || c == ']') && --depth == 0) return {at + 1, false, std::move(non_finite)};
-    else if ((c == 'N' || c == 'I') && non_finite_length(text.substr(at)) > 0) non_finite.push_back(at);
+    else if ((c == '}' || c == ']') && --depth == 0) return {at + 1, false, std::move(extensions)};
+    else if ((c == 'N' || c == 'I') && extension_length(text.substr(at)) > 0) extensions.push_back(at);
   }
   return first_line(true);
 }
@@ -80,7 +83,8 @@ edn::Form form_of_json(json_text::Value json, std::string_view text, std::size_t
     form.number = json.truth();
   } else if (json.is(JsonType::String)) {
     form.kind = edn::Kind::Text;
-    form.text = json.string();
+    const std::string_view spelling = text.substr(form.offset, json.text().size());
+    form.text = spelling == json.text() ? json.string() : edn::Reader(spelling).next().value().text;
   } else if (json.is(JsonType::Number)) {
     const std::string_view spelling = text.substr(form.offset, json.text().size());
     const auto [end, error] = std::from_chars(spelling.data(), spelling.data() + spelling.size(), form.number);
@@ -96,6 +100,23 @@ edn::Form form_of_json(json_text::Value json, std::string_view text, std::size_t
     }
   }
   return form;
+}
+
+/// Whether a line that is no event would be one with plain spaces.
+bool hides_event(std::string_view line) {
+  constexpr std::string_view no_break_space = "\u00a0";
+  if (line.find(no_break_space) == line.npos) return false;
+  std::string plain(line);
+  for (std::size_t at = plain.find(no_break_space); at != plain.npos; at = plain.find(no_break_space, at))
+    plain[at] = plain[at + 1] = ' ';
+  return find_log_event(plain).has_value();
+}
+
+/// The date and time in the prefix of a line, such as 2024-01-06 15:07:52,664. Empty if it has none.
+std::string_view stamp_of(std::string_view prefix) {
+  const std::size_t begin = std::min(prefix.find_first_of("0123456789"), prefix.size());
+  const std::string_view stamp = prefix.substr(begin, prefix.find_first_not_of("0123456789-/:., T", begin) - begin);
+  return std::ranges::count(stamp, ':') == 2 ? stamp.substr(0, stamp.find_last_of("0123456789") + 1) : "";
 }
 
 }  // namespace
@@ -193,17 +214,17 @@ std::optional<Record> RecordReader::read_json() {
   const JsonExtent extent = extent_of_json(text, begin);
   if (extent.is_cut && window_.grow()) return std::nullopt;
   used_ = extent.end;
-  if (begin < text.size()) return read_json_object(begin, extent.non_finite);
+  if (begin < text.size()) return read_json_object(begin, extent.extensions);
   has_ended_ = true;
   if (is_in_array_) complain(begin, "found the end, allowed is the ] of the array");
   return std::nullopt;
 }
 
-std::optional<Record> RecordReader::read_json_object(std::size_t begin, const std::vector<std::size_t>& non_finite) {
+std::optional<Record> RecordReader::read_json_object(std::size_t begin, const std::vector<std::size_t>& extensions) {
   const std::string_view text = window_.rest();
   std::string json(text.substr(begin, used_ - begin));
-  for (const std::size_t at : non_finite) {  // digits of the same length keep the places, and `text` keeps the word
-    const std::size_t length = non_finite_length(text.substr(at));
+  for (const std::size_t at : extensions) {  // digits of the same length keep the places, and `text` keeps the word
+    const std::size_t length = extension_length(text.substr(at));
     json.replace(at - begin, length, length, '1');
   }
   const auto parsed = json_text::parse(json);
@@ -229,13 +250,26 @@ std::optional<Record> RecordReader::read_log_line() {
   used_ = line.size() + 1;
   const std::optional<LogEvent> event = find_log_event(line);
   if (!event) {
+    if (hides_event(line)) return complain(0, "found an event with a no-break space (U+00A0); write a plain space");
     findings_.remarks.skipped_lines += line.find_first_not_of(" \t") != line.npos;
     return std::nullopt;
   }
   if (!std::exchange(has_log_event_, true)) is_logger_ = event->has_prefix;
+  follow_stamp(line.substr(0, event->begin));
   if (event->has_prefix || !is_logger_) return read_log_event(line, *event);
   findings_.skip("it lacks the prefix of this log, as the events that Jepsen's analysis repeats do");
   return std::nullopt;
+}
+
+/// The stamps of a log are too coarse to sort by, and threads print them a moment late.
+void RecordReader::follow_stamp(std::string_view prefix) {
+  const std::string_view stamp = stamp_of(prefix);
+  if (stamp.empty() || does_stamp_go_back_) return;
+  does_stamp_go_back_ = stamp < stamp_;
+  stamp_ = stamp;
+  if (does_stamp_go_back_)
+    findings_.note("the time stamp goes back in line " + std::to_string(window_.place(0).line) +
+                   ", but the lines of a log give the order; if several logs were joined, sort their lines first");
 }
 
 std::optional<Record> RecordReader::read_log_event(std::string_view line, const LogEvent& event) {
@@ -253,8 +287,14 @@ std::optional<Record> RecordReader::read_log_event(std::string_view line, const 
   if (has_stray_bytes(line.find('\0') == line.npos ? line.substr(0, reader.offset()) : line)) return std::nullopt;
   if (reader.trouble()) return complain(reader.trouble()->offset, reader.trouble()->message);
   if (parts.size() < 3) return complain(event.begin, "found an event without f, its function");
+  const Function* f = parts.size() == 3 && parts[1].text == "ok" ? find_function(parts[2].text) : nullptr;
+  if (f && f->returns == Returns::Value && line.size() == window_.rest().size())
+    return complain(line.size(), "found the end of the file before the value; is the last line cut?");
   const std::size_t error = line.find_first_not_of(" \t", reader.offset());
-  const bool has_error = error != line.npos && line[error] != '\x1b';  // a colour of the console is no error
+  // A comment and a colour of the console are no error.
+  const bool has_error = error != line.npos && line[error] != '\x1b' && line[error] != ';' && line[error] != '#';
+  if (has_error && line[error - 1] != '\t' && (parts[1].text == "invoke" || parts[1].text == "ok"))
+    return complain(error, "found more behind the value; a value is one form of EDN, such as 1.5, \"a b\" or [:x 1]");
   return Record{event_of_list(std::move(parts), event.begin),
                 event.has_prefix && !has_error ? usual_fail(Format::EtcdLog) : Fail::Absent};
 }

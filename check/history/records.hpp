@@ -46,9 +46,11 @@ class RecordReader {
   // Each of these reads one piece of the text, which may be no record.
   std::optional<Record> read_edn();
   std::optional<Record> read_json();
-  std::optional<Record> read_json_object(std::size_t begin, const std::vector<std::size_t>& non_finite);
+  std::optional<Record> read_json_object(std::size_t begin, const std::vector<std::size_t>& extensions);
   std::optional<Record> read_log_line();
   std::optional<Record> read_log_event(std::string_view line, const LogEvent&);
+
+  void follow_stamp(std::string_view prefix);
 
   std::nullopt_t complain(std::size_t offset, std::string message);
   /// Complains of the first byte that no text has.
@@ -60,7 +62,9 @@ class RecordReader {
   std::size_t used_ = 0;  // bytes of the last piece
   bool has_ended_ = false;
   edn::Reader edn_{{}, 0, true};
-  bool is_in_array_ = false;                        // of JSON
+  bool is_in_array_ = false;  // of JSON
+  std::string stamp_;         // the time in the prefix of the last event of a log
+  bool does_stamp_go_back_ = false;
   bool has_log_event_ = false, is_logger_ = false;  // the second: the first event had the prefix of a logger
 };
 

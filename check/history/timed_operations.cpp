@@ -14,13 +14,6 @@ using MemberNames = std::initializer_list<std::string_view>;
 
 char lower_case(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
-bool is_spelling_of(std::string_view name, std::string_view spelling) {
-  std::size_t at = 0;
-  for (const char c : spelling)
-    if (c != '_' && c != '-' && (at == name.size() || name[at++] != lower_case(c))) return false;
-  return at == name.size();
-}
-
 bool has_one_of(MemberNames names, const edn::Form& key) {
   return std::ranges::any_of(names, [&](std::string_view name) { return is_spelling_of(name, key.text); });
 }
@@ -39,6 +32,16 @@ std::optional<bool> truth_of_member(const edn::Form& map, MemberNames names) {
   if (member->kind != edn::Kind::Boolean)
     throw UnfitRecord(*member, "found " + shown(*member) + "; allowed are true and false");
   return member->number != 0;
+}
+
+/// Go's encoding/json writes most errors as {}.
+bool tells_of_error(const edn::Form& map) {
+  if (truth_of_member(map, {"unknown"}) == true) return true;
+  const edn::Form* error = member_named(map, {"err", "error"});
+  if (!error) return false;
+  if (error->kind == edn::Kind::Boolean || error->kind == edn::Kind::Number) return error->number != 0;
+  return error->kind == edn::Kind::Map || !error->items.empty() ||
+         !has_one_of({"", "ok", "nil", "<nil>", "null", "none", "success"}, *error);
 }
 
 std::int64_t clock_value(const edn::Form& form) {
@@ -94,10 +97,9 @@ std::optional<edn::Form> result_of_output(const edn::Form& output, const Functio
     is_wrapped = is_wrapped || has_one_of(known, output.items[i]);
   if (is_wrapped) {
     allow_only(output, known, "Output", "Value, Ok, Exists, Unknown and Error");
-    if (truth_of_member(output, {"unknown"}) == true) return std::nullopt;
     const edn::Form* error = member_named(output, {"err", "error"});
     if (error && error->text == "ErrNoKey" && f.pure) return edn::Form();
-    if (error && (error->kind != edn::Kind::Text || (!error->text.empty() && error->text != "OK"))) return std::nullopt;
+    if (tells_of_error(output)) return std::nullopt;
   }
   if (f.returns == Returns::Success) {
     const edn::Form* success = is_wrapped ? member_named(output, {"swapped"}) : &output;
@@ -130,6 +132,8 @@ TimedOperation read_plain_operation(const edn::Form& record, const edn::Form& in
   TimedOperation operation{.function = function_of_op(*op, model, findings)};
   const Function* f = model.find(operation.function);
   if (const edn::Form* key = member_named(input, {"key"})) operation.key = *key;
+  if (const edn::Form* beside = &input != &record ? member_named(record, {"key", "value"}) : nullptr)
+    throw UnfitRecord(*beside, "found a Key or Value beside Input; it belongs into Input, or a result into Output");
   operation.argument = argument_of_input(input, f);
   if (!has_returned || !f) return operation;
   const edn::Form* output = member_named(record, {"output", "result"});
@@ -146,23 +150,26 @@ TimedOperation read_plain_operation(const edn::Form& record, const edn::Form& in
 
 /// The type of event with which a record says how its operation ended. Empty if it has none.
 std::string_view ending_of(const edn::Form& record) {
+  std::string_view ending;
   for (std::size_t i = 0; i < record.items.size(); i += 2) {
-    const bool is_type = record.items[i].text == "type";
+    const bool is_type = is_spelling_of("type", record.items[i].text);
     if (!is_type && !has_one_of({"status", "outcome"}, record.items[i])) continue;
     for (const std::string_view type : {"invoke", "ok", "fail", "info"})
-      if (is_spelling_of(type, record.items[i + 1].text)) return type;
-    if (!is_type) return "other";
+      if (is_spelling_of(type, record.items[i + 1].text)) ending = type;
+    if (is_type && !ending.empty() && ending != "other") break;
+    if (!is_type && ending.empty()) ending = "other";
   }
-  return "";
-}
-
-bool tells_of_error(const edn::Form& record) {
-  const edn::Form* error = member_named(record, {"err", "error"});
-  return (error && (!error->text.empty() || !error->items.empty() || error->number != 0)) ||
-         truth_of_member(record, {"unknown"}) == true;
+  return ending;
 }
 
 }  // namespace
+
+bool is_spelling_of(std::string_view name, std::string_view spelling) {
+  std::size_t at = 0;
+  for (const char c : spelling)
+    if (c != '_' && c != '-' && (at == name.size() || name[at++] != lower_case(c))) return false;
+  return at == name.size();
+}
 
 const edn::Form* member_named(const edn::Form& map, MemberNames names) {
   const edn::Form* found = nullptr;
@@ -199,7 +206,7 @@ const edn::Form* client_member(const edn::Form& record) {
 
 std::optional<TimedOperation> read_timed_operation(const edn::Form& record, const Model& model, Findings& findings) {
   const std::int64_t call = clock_value(*member_named(record, {"call", "calltime"}));
-  const edn::Form* end = member_named(record, {"return", "returntime"});
+  const edn::Form* end = member_named(record, {"return", "returned", "returntime"});
   const std::int64_t returned = end ? clock_value(*end) : call;
   const std::string_view ending = ending_of(record);
   if (ending == "other") throw UnfitRecord(record, "found a status that is not known; allowed are ok, fail and info");

@@ -38,6 +38,8 @@ bool is_etcd_request(const edn::Form& input);
 std::optional<TimedOperation> read_etcd_operation(const edn::Form& input, const edn::Form* output, const Model&,
                                                   Findings&);
 
+/// Whether `spelling` is this name, but for case, _ and -.
+bool is_spelling_of(std::string_view name, std::string_view spelling);
 /// The member with one of the names, which are in lower case and without _ and -. Null if it is missing or nil.
 const edn::Form* member_named(const edn::Form& map, std::initializer_list<std::string_view> names);
 std::optional<std::int64_t> whole_number(const edn::Form&);

@@ -271,14 +271,14 @@ class HistoryCheck final : public Command {
 };
 
 int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& console) {
-  const Wish wish{
-      .model = file_model(arguments.model),
-      .reading = {format_named(arguments.format), fail_named(arguments.fail), event_order_named(arguments.order)},
-      .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
-      .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
-      .bank = {.total = edn_option<std::int64_t>(arguments.total),
-               .accounts = edn_option<Value::List>(arguments.accounts),
-               .allows_negative = arguments.allows_negative}};
+  const Wish wish{.model = file_model(arguments.model),
+                  .reading = {format_named(arguments.format), fail_named(arguments.fail),
+                              event_order_named(arguments.order), arguments.initial},
+                  .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
+                  .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
+                  .bank = {.total = edn_option<std::int64_t>(arguments.total),
+                           .accounts = edn_option<Value::List>(arguments.accounts),
+                           .allows_negative = arguments.allows_negative}};
   if (const auto wrong = unfit(arguments, wish)) {
     complain(*wrong, console);
     return bad_input;
@@ -287,16 +287,14 @@ int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& co
   ordered_json all = ordered_json::array();
   bool refused = false, violated = false, open = false;
   for (const std::string& file : arguments.files) {
-    auto read_one = read_history_file(file, *wish.model, wish.reading);
+    const auto read_one = read_history_file(file, *wish.model, wish.reading);
     if (const auto* problems = std::get_if<1>(&read_one)) {
       refused = true;
       if (arguments.json) all.push_back(problems_json(file, *problems));
       else print_problems(*problems, console);
       continue;
     }
-    auto& reading = std::get<Reading>(read_one);
-    reading.history.initial = wish.initial;
-    const auto verdict = check_one(file, reading, wish, arguments, all, console);
+    const auto verdict = check_one(file, std::get<Reading>(read_one), wish, arguments, all, console);
     if (!verdict) return bad_input;
     violated = violated || verdict == Verdict::Violated;
     open = open || verdict == Verdict::Inconclusive;

@@ -267,6 +267,31 @@ TEST_CASE("a history may be longer than the limit of one event, and an endless e
              Contains("h:1:1: found an event or a line of more than 64 MiB"));
 }
 
+TEST_CASE("an index that ascends gives the order, although a time goes back") {
+  const std::string text = edn_event("0", "invoke", "write", "1", ":index 0 :time 1") +
+                           edn_event("0", "ok", "write", "1", ":index 1 :time 5") +
+                           edn_event("1", "invoke", "read", "nil", ":index 2 :time 4") +
+                           edn_event("1", "ok", "read", "nil", ":index 3 :time 6");
+  CHECK(verdict_on(text) == Verdict::Violated);
+  CHECK_THAT(reading_of(text).remarks.notes.at(0), Contains("the index ascends"));
+  CHECK(verdict_on(text, "register", {.order = EventOrder::Times}) == Verdict::Ok);
+}
+
+TEST_CASE("a keyword that is also a text keeps its meaning as the initial value, and equals no other text") {
+  const std::string both = edn_between("0", "read", ":a", 1, 2) + edn_between("0", "write", "\"a\"", 3, 4);
+  CHECK(verdict_on(both, "register", {.initial = ":a"}) == Verdict::Ok);
+  CHECK(verdict_on(both, "register", {.initial = "\"a\""}) == Verdict::Violated);
+  CHECK(verdict_on(edn_between("0", "write", "\":a\"", -1, -1) + both) == Verdict::Violated);
+}
+
+TEST_CASE("a process with a name that only injects faults is skipped, but no part of a client is") {
+  const std::string faults = edn_between(":watcher", "start-partition", "nil", 1, 2);
+  CHECK(operations_in(faults + edn_write_then_read("1", "1")) == write_and_read_of_one);
+  CHECK(reading_of(faults).remarks.skipped.begin()->second == 2);
+  CHECK_THAT(problem_of(faults + edn_between(":watcher", "read", "1", 3, 4)),
+             Contains("h:3:1: found the client \"watcher\""));
+}
+
 TEST_CASE("an operation is final if its invocation or its answer says so") {
   const History h = reading_of(edn_write_then_read("1", "1", ":final? true")).history;
   CHECK_FALSE(h.operations[0].is_final);

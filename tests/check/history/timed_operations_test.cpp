@@ -107,6 +107,9 @@ TEST_CASE("the model of etcd judges values, revisions, versions and ranges") {
   const auto list = [&](int count) {
     return timed(2, etcd_range("a", "c", 1), 5, etcd_range_done(3, etcd_entry("a", "1", 2), count), 6);
   };
+  const std::string behind_b =
+      timed(2, etcd_range("b\\u0000", "d"), 5, etcd_range_done(3, etcd_entry("c", "3", 3), 1), 6);
+  CHECK(verdict_on(three + behind_b, "etcd") == Verdict::Ok);
   CHECK(verdict_on(three + list(2), "etcd") == Verdict::Ok);
   CHECK(verdict_on(three + list(3), "etcd") == Verdict::Violated);
 }
@@ -134,6 +137,21 @@ TEST_CASE("the model of etcd judges conditions, deletes, leases and requests tha
                        timed(2, etcd_range("a"), 3, etcd_range_done(1, "", 0), 4) +
                        timed(2, etcd_range("a"), 5, etcd_range_done(2, etcd_entry("a", "1", 2), 1), 6),
                    "etcd") == Verdict::Ok);
+}
+
+TEST_CASE("many requests of etcd that timed out do not make the search long") {
+  std::string text;
+  for (int i = 0; i < 40; ++i)
+    text += timed(10 + i, etcd_txn(etcd_put("k" + std::to_string(i), "v")), 0, R"({"Error": "timeout"})", 1);
+  text += timed(1, etcd_txn(etcd_put("a", "1")), 2, etcd_txn_done(4), 3);  // two of them came first
+  const auto judged = [&](int revision) {
+    const std::string entries = etcd_entry("k31", "v", 3) + "," + etcd_entry("k7", "v", revision);
+    const Reading reading =
+        reading_of(text + timed(1, etcd_range("k", "l"), 4, etcd_range_done(4, entries, 2), 5), "etcd");
+    return linearizable(reading.history, *find_model("etcd"), {.steps = 1'000'000}).verdict;
+  };
+  CHECK(judged(2) == Verdict::Ok);
+  CHECK(judged(4) == Verdict::Violated);
 }
 
 TEST_CASE("a long value of etcd equals its hash") {

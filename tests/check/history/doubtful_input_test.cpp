@@ -1,0 +1,69 @@
+// Histories that could be misread: each is read rightly, or refused with its cause.
+#include "tests/check/history/reading.hpp"
+
+namespace faultline::history::testing {
+using Catch::Matchers::Contains;
+
+TEST_CASE("the Error of an operation means the same in its Output and beside it") {
+  const auto outcome = [](const std::string& members) {
+    const std::string text = R"({"Input": {"Op": "put", "Value": 1}, "Call": 1, "Return": 2, )" + members + "}";
+    return reading_of(text).history.operations.at(0).outcome;
+  };
+  for (const std::string error : {"false", "0", "null", "\"\"", "\"ok\"", "\"<nil>\"", "true", "5", "{}", "\"late\""}) {
+    INFO(error);
+    const bool is_error = error == "true" || error == "5" || error == "{}" || error == "\"late\"";
+    CHECK((outcome(R"("Error": )" + error) == Outcome::Unknown) == is_error);
+    CHECK((outcome(R"("Output": {"Err": )" + error + "}") == Outcome::Unknown) == is_error);
+  }
+  CHECK_THAT(reading_of(R"({"op": "get", "call": 1})").remarks.notes.at(0), Contains("without Return"));
+  CHECK_THAT(problem_of(R"({"Input": {"Op": "get"}, "Key": "x", "Call": 1})"), Contains("beside Input"));
+}
+
+TEST_CASE("a line of a log is not read in part") {
+  for (const std::string value : {":x 1", "1,5", "two words"})
+    CHECK_THAT(problem_of("0 :invoke :write " + value + "\n"), Contains("found more behind the value"));
+  CHECK_THAT(problem_of("0 :invoke :read nil\n0 :ok :read"), Contains("is the last line cut?"));
+  const std::string first = "0 :invoke :read nil\n";
+  CHECK_THAT(problem_of(first + "0\u00a0:ok\u00a0:read\u00a01\n"), Contains("h:2:1:") && Contains("no-break space"));
+}
+
+TEST_CASE("comments of a log are no events, and its prefix may have quotes and other names") {
+  for (const std::string comment : {"# ", "; ", "// ", "#"})
+    CHECK(operations_in(comment + "1 :invoke :write 2\n0 :invoke :read nil ; why\n500 \"Error\"\n") ==
+          "0 read() -> ?; ");
+  for (const std::string prefix : {"INFO [jepsen.worker-0] ", "store/jepsen.log:INFO ", "time=\"now\" level=INFO "})
+    CHECK(operations_in(prefix + "jepsen.util - 0 :invoke :read nil\n") == "0 read() -> ?; ");
+  CHECK(operations_in("jepsen.util - 0 :invoke :read nil\nWARN jepsen.core - see jepsen.util - 0 :ok :read 1\n") ==
+        "0 read() -> ?; ");
+}
+
+TEST_CASE("nothing that tells the order goes back without a word") {
+  const auto two = [](const std::string& first, const std::string& second) {
+    return "{:process 0 :type :invoke :f :read " + first + "}\n{:process 1 :type :invoke :f :read " + second + "}\n";
+  };
+  using Pair = std::pair<const char*, const char*>;
+  for (const auto& [late, early] : {Pair{":timestamp 10", ":timestamp 9"},
+                                    {":ts 10.25", ":ts 9.5"},
+                                    {":time_ns 2", ":time_ns 1"},
+                                    {":ts \"2024-01-02\"", ":ts \"2024-01-01\""},
+                                    {":index \"10\"", ":index \"9\""},
+                                    {":index 2 :time 0", ":index 1 :time 0"}}) {
+    INFO(late);
+    CHECK_THAT(problem_of(two(late, early)), Contains("h:2:1: found an index below"));
+    CHECK(problem_of(two(early, late)) == "it was read");
+  }
+  CHECK(operations_in(two(":Time 2", ":Time 1")) == "1 read() -> ?; 0 read() -> ?; ");
+  CHECK_THAT(reading_of("INFO [2024-01-06 15:07:53,001] jepsen.util 0 :invoke :read nil\n"
+                        "INFO [2024-01-06 15:07:52,664] jepsen.util 1 :invoke :read nil\n")
+                 .remarks.notes.at(0),
+             Contains("the time stamp goes back in line 2"));
+}
+
+TEST_CASE("the members of an event count in any case, and its answer is for its key") {
+  CHECK(operations_in(R"({"Type": "invoke", "F": "write", "Key": "x", "Value": 1})") == R"(0 write("x", 1) -> ?; )");
+  CHECK(operations_in("{:status 200 :call \"GET\" :type :invoke :f :read}") == "0 read() -> ?; ");
+  CHECK_THAT(problem_of("[0 :invoke :read [:x nil]]\n[0 :ok :read [:y 1]]"),
+             Contains("h:2:1: found ok for the key \"y\"; line 1 had asked for \"x\""));
+}
+
+}  // namespace faultline::history::testing
