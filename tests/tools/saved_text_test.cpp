@@ -73,8 +73,6 @@ TEST_CASE("a number keeps its exact value when files merge") {
   folder.write("base.json", clean_scenario_text);
   const auto read = load(folder.write("top.json", R"({"extends": "base.json", "seed": 9007199254740993.0})"));
   CHECK(std::get<Loaded>(read).scenario.seed == 9007199254740993U);
-  const auto lossy = load(folder.write("top.json", R"({"extends": "base.json", "network": {"loss": 5e-2}})"));
-  CHECK_THAT(std::get<Loaded>(lossy).text, Contains(R"({"loss": 0.05})"));  // as in the hashes of stored sweeps
   CHECK_THAT(problems_as_text(load(folder.write("top.json", R"({"extends": "base.json", "seed": 1e999})"))),
              Catch::StartsWith("top.json:1:34: /seed: found 1e999, which is outside"));
 }

@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <span>
 
 #include "sim/core/characters.hpp"
-#include "sim/core/whole_number.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
@@ -23,30 +21,11 @@ namespace {
 using json_text::Document;
 using json_text::JsonType;
 
-/// Returns the value as JSON. A number gets its shortest form, such as 0.05 for 5e-2, because stored sweeps have a hash
-/// of the merged text. It stays as it was written if that form would be another whole number.
-std::string with_shortest_numbers(json_text::Value value) {
-  if (value.is(JsonType::Number)) {
-    const auto number = nlohmann::json::parse(value.text(), nullptr, false);
-    const bool is_same = number.is_number() && whole_digits(number.dump()) == whole_digits(value.text());
-    return is_same ? number.dump() : std::string(value.text());
-  }
-  const bool is_object = value.is(JsonType::Object);
-  if (!is_object && !value.is(JsonType::Array)) return std::string(value.text());
-  std::string all;
-  for (const json_text::Value child : value.children()) {
-    if (!all.empty()) all += ',';
-    if (is_object) all.append(child.key().text()) += ':';
-    all += with_shortest_numbers(child);
-  }
-  return is_object ? "{" + all + "}" : "[" + all + "]";
-}
-
-/// Applies `layers` to each other, the base first. They are the values that the files have at `pointer`. Returns JSON,
-/// or nothing if the value is removed.
+/// Applies `layers` to each other, the base first. They are the values that the files have at `pointer`. Returns JSON
+/// in which each number is as it was written, or nothing if the value is removed.
 std::optional<std::string> merge_layers(std::span<const json_text::Value> layers, const std::string& pointer) {
   if (layers.back().is(JsonType::Null)) return {};
-  if (!layers.back().is(JsonType::Object)) return with_shortest_numbers(layers.back());
+  if (!layers.back().is(JsonType::Object)) return json_text::compact(layers.back());
   std::size_t first = layers.size() - 1;  // what is no object replaces all layers before it
   while (first > 0 && layers[first - 1].is(JsonType::Object)) --first;
   std::vector<std::string> keys;
