@@ -167,7 +167,7 @@ Variation variation_from(std::string_view text) {
            why;
   };
   require(equals != text.npos && equals > 0, wrong(""));
-  require(text.find_first_of("\r\n") == text.npos, wrong(", which has a line break"));
+  require(text.find('\n') == text.npos, wrong(", which has a line break"));
   Variation variation{std::string(text.substr(0, equals)), split(text.substr(equals + 1), ',')};
   const std::vector<std::string> settings = split(variation.path, '+');
   require(std::ranges::find(settings, "seed") == settings.end(), "--vary does not take the seed; use --seeds");
