@@ -1,6 +1,7 @@
 #include "tools/command_line/options.hpp"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <charconv>
 
 #include "sim/core/json.hpp"
@@ -112,14 +113,18 @@ void Options::read() const {
 void Options::keep_paths(std::function<std::vector<std::string>()> paths) {
   const Argument& value = declared_.back().value;
   const bool is_path = value.kind == Argument::Kind::File || value.kind == Argument::Kind::Folder;
-  if (is_path && !value.words) paths_.emplace_back(declared_.size() - 1, std::move(paths));
+  if (is_path) paths_.emplace_back(declared_.size() - 1, std::move(paths));
 }
 
 std::vector<NamedFile> Options::files() const {
   std::vector<NamedFile> files;
-  for (const auto& [index, paths] : paths_)
+  for (const auto& [index, paths] : paths_) {
+    const Argument& value = declared_[index].value;
+    const Argument::Words words = value.words ? value.words() : Argument::Words{};
     for (const std::string& path : paths())
-      if (!path.empty()) files.push_back({declared_[index].name, path, declared_[index].value.writes});
+      if (!path.empty() && std::ranges::count(words, path) == 0)
+        files.push_back({declared_[index].name, path, value.writes});
+  }
   return files;
 }
 

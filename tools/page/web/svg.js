@@ -3,10 +3,11 @@
 const STYLES = ["fillStyle", "strokeStyle", "lineWidth", "lineCap", "lineJoin", "globalAlpha", "font", "textAlign"];
 
 const short = (x) => String(Math.round(x * 10) / 10);
-/** XML allows no control characters, no halves of a character, and neither U+FFFE nor U+FFFF. */
-const escaped = (text) => text.replace(/[\p{Cc}\p{Bidi_Control}]/gu, " ")
-    .replace(/[\p{Cs}\ufffe\uffff]/gu, "\ufffd")
-    .replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
+/** Replaces what XML does not allow: control characters, halves of a character, U+FFFE and U+FFFF. */
+function escaped(text) {
+  const allowed = text.replace(/[\p{Cc}\p{Bidi_Control}]/gu, " ").replace(/[\p{Cs}\ufffe\uffff]/gu, "\ufffd");
+  return allowed.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
+}
 
 /** ` name="value"` for each attribute that differs from what SVG takes without it. */
 function attributes(values) {
