@@ -40,7 +40,8 @@ struct Events {
 /// Where the first event of a Jepsen log begins, behind a marker such as "jepsen.util - "; npos if there is none.
 std::size_t behind_log_marker(std::string_view text);
 
-/// Reads all events of a text. Gives up after 20 complaints.
+/// Reads all events of a text, in the order of its lines. Gives up after 20 complaints. It is for programs that use the
+/// library; read_history() needs less memory.
 Events read_events(std::string_view text, Format);
 
 /// The value that a user wrote in EDN: 0, nil, "text", [1 2]. Nothing if it is no such value.
