@@ -11,6 +11,7 @@
 #include <map>
 #include <mutex>
 #include <stdexcept>
+#include <tuple>
 #include <utility>
 
 #include "nodes/wasm/go.hpp"
@@ -19,6 +20,7 @@
 #include "sim/core/confinement.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/lack_of_memory.hpp"
+#include "sim/core/output_file.hpp"
 
 namespace faultline::nodes {
 namespace {
@@ -141,9 +143,9 @@ class Compiled final : public Program {
     check(w.wasmtime_module_new(engine(), reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size(), &module_));
     wasm_byte_vec_t code{};
     check(w.wasmtime_module_serialize(module_, &code));
-    const fs::path part = kept.string() + "." + std::to_string(getpid());
-    std::ofstream(part, std::ios::binary).write(code.data, static_cast<std::streamsize>(code.size));
-    fs::rename(part, kept, none);  // a cache that cannot be written only costs time
+    OutputFile file(kept.string());
+    file.write({code.data, code.size});
+    std::ignore = file.commit();  // a cache that cannot be written only costs time
     w.wasm_byte_vec_delete(&code);
   }
   void link();

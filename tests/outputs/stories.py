@@ -57,13 +57,16 @@ def a_refused_export_leaves_the_old_file(place):
 
 
 def a_killed_run_leaves_its_trace_and_the_old_one(place):
-    place.write("long.json", '{"processes": 5, "protocol": "LogStateMachine", "until": "100000s"}')
+    place.write("long.json", '{"processes": 5, "protocol": "LogStateMachine", "until": "3000s"}')
+
+    def bytes_in_folder():
+        return sum(file.stat().st_size for file in place.folder.iterdir())
     old = None
     for name in ("long.trace", "long.trace.partial"):
-        file = place / name
+        file, before = place / name, bytes_in_folder()
         with subprocess.Popen([*place.start, "run", "long.json", "--trace", "long.trace", "--quiet"],
                               cwd=place.folder) as run:
-            while run.poll() is None and not (file.exists() and file.stat().st_size > 100_000):
+            while run.poll() is None and bytes_in_folder() < before + 100_000:
                 time.sleep(0.005)
             run.kill()
         ran = place.call(["export", name])

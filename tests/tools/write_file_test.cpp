@@ -11,7 +11,8 @@ namespace faultline::tools {
 
 TEST_CASE("a file that may be written but not replaced gets the output") {
   constexpr uid_t nobody_user = 65534;
-  const mode_t mode_of_folder = GENERATE(0555U, 01777U);  // only its owner may replace a file in a sticky folder
+  // Only its owner may replace a file in a sticky folder, and only root can make a file that the child does not own.
+  const mode_t mode_of_folder = GENERATE(take(geteuid() == 0 ? 2 : 1, values({0555U, 01777U})));
   const testing::Folder folder;
   const std::string file = folder.write("report", "an earlier and longer report");
   chmod(file.c_str(), 0666);
