@@ -110,11 +110,14 @@ bool Transport::poll(const Handler& handler) {
   for (std::size_t frames = 0; frames < max_frames; ++frames) {
     int has_arrived = 0;
     MPI_Status status;
-    if (MPI_Test(&receives_[next_receive_], &has_arrived, &status) != MPI_SUCCESS) acknowledge_deaths(size_);
+    const bool has_failed = MPI_Test(&receives_[next_receive_], &has_arrived, &status) != MPI_SUCCESS;
+    if (has_failed) acknowledge_deaths(size_);
     if (!has_arrived) return frames > 0;
-    int size = 0;
-    MPI_Get_count(&status, MPI_BYTE, &size);
-    receive(status.MPI_SOURCE, {buffers_[next_receive_].data(), static_cast<std::size_t>(size)}, handler);
+    if (!has_failed) {  // or else the sender has died, and the status means nothing
+      int size = 0;
+      MPI_Get_count(&status, MPI_BYTE, &size);
+      receive(status.MPI_SOURCE, {buffers_[next_receive_].data(), static_cast<std::size_t>(size)}, handler);
+    }
     MPI_Start(&receives_[next_receive_]);
     next_receive_ = (next_receive_ + 1) % posted_receives;
   }
