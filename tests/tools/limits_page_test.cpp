@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <map>
+#include <set>
 #include <sstream>
 
 #include "check/history/linearizable.hpp"
@@ -151,16 +152,20 @@ std::uint64_t number_in_source(const std::string& file, const std::string& words
 
 }  // namespace
 
-TEST_CASE("each limit on input is where the page says, and its refusal needs little memory", "[no_sanitize]") {
+TEST_CASE("each limit on input is where the page says, and its refusal needs little time and memory", "[no_sanitize]") {
   const Folder folder;
   const auto limits = limits_on_page("Input");
   const auto trials = limit_trials(folder);
   CHECK(limits.size() == trials.size());
+  // All other refusals must come within a second of CPU time. For these, the time depends on the speed of the build.
+  const std::set<std::string> large_inputs{
+      "size of a scenario",      "values and keys of a scenario", "processes in all lists of a scenario",
+      "operations of a history", "size of an event of a history", "parts of an event of a history"};
   for (const auto& [what, most] : limits) {
     INFO(what);
     REQUIRE(trials.contains(what));
     const LimitTrial& trial = trials.at(what);
-    const Ran beyond = call_within(1000, trial.arguments(most + 1));
+    const Ran beyond = call_within(1000, trial.arguments(most + 1), large_inputs.contains(what) ? 20 : 1);
     CHECK(beyond.code == 2);
     CHECK_THAT(beyond.out + beyond.err, Contains(trial.refusal));
     if (!trial.tries_limit_itself) continue;

@@ -42,11 +42,11 @@ inline int main_with(const std::string& program, std::vector<std::string> words)
   return tools::main(static_cast<int>(argv.size()), argv.data());
 }
 
-/// call() under `ulimit -v`, with which no build with sanitizers starts. A command that does not end is killed after
-/// 20 s of CPU time.
-inline Ran call_within(std::uint64_t mebibytes, const std::string& arguments) {
+/// call() under `ulimit -v`, with which no build with sanitizers starts. The command is killed when it has used its CPU
+/// time.
+inline Ran call_within(std::uint64_t mebibytes, const std::string& arguments, rlim_t cpu_seconds = 20) {
   return in_fork([&] {
-    const rlimit memory{mebibytes << 20, mebibytes << 20}, seconds{20, 20};
+    const rlimit memory{mebibytes << 20, mebibytes << 20}, seconds{cpu_seconds, cpu_seconds};
     setrlimit(RLIMIT_AS, &memory);
     setrlimit(RLIMIT_CPU, &seconds);
     const std::string line = std::string("exec " FAULTLINE_BINARY " ") + arguments;

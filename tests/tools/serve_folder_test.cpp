@@ -30,11 +30,13 @@ TEST_CASE("serve refuses requests that make no sense, and goes on") {
   folder.write("small.json", served_scenario);
   folder.write("base.json", served_scenario);
   Served served(folder / "");
-  CHECK_THAT(served.post(deeply_nested()), StartsWith("HTTP/1.1 400") && Contains("64"));
-  CHECK_THAT(served.post(order_with_text(deeply_nested())), StartsWith("HTTP/1.1 422") && Contains("64"));
-  for (const std::string& body : {std::string(), std::string("\xff\0\1", 3), std::string("[]"), std::string("7"),
-                                  std::string(R"({"file": 7, "text": [], "seed": {}})")})
-    CHECK_THAT(served.post(body), StartsWith("HTTP/1.1 40"));
+  CHECK_THAT(served.post(deeply_nested()), StartsWith("HTTP/1.1 400") && Contains("more than 64 lists"));
+  CHECK_THAT(served.post(order_with_text(deeply_nested())),
+             StartsWith("HTTP/1.1 422") && Contains("more than 64 lists"));
+  for (const std::string& body : {std::string(), std::string("\xff\0\1", 3)})
+    CHECK_THAT(served.post(body), StartsWith("HTTP/1.1 400"));
+  for (const char* body : {"[]", "7", R"({"file": 7, "text": [], "seed": {}})"})
+    CHECK_THAT(served.post(body), StartsWith("HTTP/1.1 404") && Contains("There is no scenario"));
   CHECK_THAT(served.post(order_with_text(R"({"extends": "base.json", "workload": [{"every": "1ns"}]})")),
              StartsWith("HTTP/1.1 422") && Contains("requests are due in one second"));
   CHECK_THAT(Served::response_on(served.open("\1\2 no HTTP\r\n\r\n")), StartsWith("HTTP/1.1 400"));

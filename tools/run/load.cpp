@@ -173,7 +173,9 @@ std::variant<std::string, Problem> read_file(const std::string& file) {
   while (in) {
     in.read(piece, sizeof piece);
     text.append(piece, static_cast<std::size_t>(in.gcount()));
-    if (text.size() > most_bytes) return unreadable(file_name(file), "it is over 64 MiB, which is the limit");
+    if (text.size() > most_bytes)
+      return unreadable(file_name(file),
+                        "it is over 64 MiB, which is the limit for any file; a scenario may have 16 MiB");
   }
   if (in.bad()) return unreadable(file_name(file), std::strerror(errno));
   return text;
