@@ -63,8 +63,8 @@ TEST_CASE_METHOD(WithSweepFile, "a sweep goes on with a file that an editor has 
     CHECK((read(out) == form(whole)));
   }
   const std::string added = whole.substr(first.size());
-  for (const std::string& text :
-       {replaced(first, "([^,\n]+)", "\"$1\""), first + "\n", replaced(first, ",0,", ",0.0,")}) {
+  for (const std::string& text : {replaced(first, "([^,\n]+)", "\"$1\""), first + "\n", replaced(first, "\n", ",\n"),
+                                  "# mine\n" + first + "# a, b\n", replaced(first, ",0,", ",0.0,")}) {
     CHECK_THAT(go_on(text).out, Contains("4 of these runs are in"));
     CHECK(read(out) == text + added);
   }
@@ -80,6 +80,9 @@ TEST_CASE_METHOD(WithSweepFile, "a sweep refuses a file that was changed, names 
       {replaced(first, "\n0,2,ok", "\n0,2,violated"), "line 3 was changed"},
       {replaced(first, ",24,", ",25,"), "do not fit its checksum"},
       {replaced(first, ",ok,", ",ok,mine,"), "line 2 is no result of a sweep: it has"},
+      {first + "my note", "line 6 is no result of a sweep"},
+      {replaced(first, ",(checksum|[0-9a-f]{16})\n", "\n"), R"(it has none, and the sweep has "checksum")"},
+      {"# mine\n", "it has comments and no header"},
       {first + "0,my notes", "line 6 is no result of a sweep"},
       {first + std::string(tools::longest_sweep_line + 1, 'x'), "line 6 is longer than 1 MiB"}};
   for (const auto& [text, cause] : cases) {
@@ -183,6 +186,20 @@ TEST_CASE("a sweep of 2^53 seeds starts at once, and keeps only its first rows")
   CHECK(results.tallies().at(0).verdicts.at("ok") >= 50);
   REQUIRE(results.sorted_rows().size() == 10);
   CHECK(results.sorted_rows().back().seed == 10);
+}
+
+TEST_CASE("a program that keeps its own rows goes on from them, and reads its own lines") {
+  const tools::Sweep sweep = sweep_of_small(3);
+  std::vector<tools::SweepRow> rows{{.combination = 0, .seed = 2, .verdict = "mine"}};
+  tools::run_sweep(sweep, rows, {});
+  REQUIRE(rows.size() == 3);
+  CHECK(rows[1].verdict == "mine");
+  const std::string line = tools::csv_line(sweep, rows[2]);
+  CHECK(tools::row_in(sweep, tools::csv_cells(line.substr(0, line.size() - 1))).value().digest == rows[2].digest);
+  const auto file = std::get<tools::SweepFile>(tools::read_sweep_file(sweep, tools::csv_header(sweep) + line + "1,o"));
+  REQUIRE(file.rows.size() == 1);
+  CHECK(file.rows[0].seed == 3);
+  CHECK(file.whole_bytes == tools::csv_header(sweep).size() + line.size());
 }
 
 TEST_CASE("a set of runs has the numbers that were inserted, in any order") {

@@ -47,6 +47,7 @@ class SweepReader {
     }
     if (const auto problem = text.problem()) return "line " + std::to_string(problem->line) + ": " + problem->message;
     if (!text.eof()) return line_name() + " is longer than 1 MiB, so it is no result of a sweep";
+    if (file.columns == 0 && has_comment_) return "it has comments and no header, so it is no result of a sweep";
     if (file.columns == 0) file.whole_bytes = 0;
     return {};
   }
@@ -66,12 +67,19 @@ class SweepReader {
   }
 
   Refusal read_header(std::string_view line, bool has_break) {
-    const Cells names = csv_cells(line), wanted = columns_.header();
+    if (line.starts_with('#')) {
+      has_comment_ = true;
+      return {};
+    }
+    Cells names = csv_cells(line);
+    while (names.size() > 1 && names.back().empty()) names.pop_back();
+    const Cells wanted = columns_.header();
     if (!has_break && csv_line_of(wanted).starts_with(line)) return {};  // it was cut off
     const auto [name, wanted_name] = std::ranges::mismatch(names, wanted);
-    if (name == names.end() && names.size() > scenario_) {
+    const bool is_old = names.size() == scenario_ + 1 || names.size() == program_;
+    if (name == names.end() && (is_old || wanted_name == wanted.end())) {
       file.columns = names.size();
-      file.has_old_columns = names.size() < wanted.size();
+      file.has_old_columns = is_old;
       if (!has_break) file.whole_bytes = file.end.size;
       return {};
     }
@@ -88,7 +96,12 @@ class SweepReader {
 
   /// Can these be the first cells of a line whose end was never written?
   bool is_cut_off(const Cells& cells) const {
-    if (cells.size() > seed_ && cells[seed_].find_first_not_of("0123456789") != std::string::npos) return false;
+    const auto begins = [&](const auto& known) {
+      return std::equal(cells.begin(), cells.end() - 1, known.first.begin()) &&
+             known.first[cells.size() - 1].starts_with(cells.back());
+    };
+    if (cells.size() <= seed_) return std::ranges::any_of(by_settings_, begins);
+    if (cells[seed_].find_first_not_of("0123456789") != std::string::npos) return false;
     const std::size_t last_hash = file.has_old_columns ? scenario_ : columns_.size() - 1;
     return cells.size() < file.columns || (cells.size() == last_hash + 1 && cells.back().size() < sweep_hash_digits);
   }
@@ -97,6 +110,8 @@ class SweepReader {
     Cells cells = csv_cells(line);
     if (!has_break && is_cut_off(cells)) return {};
     if (!has_break) file.whole_bytes = file.end.size;
+    while (cells.size() > file.columns && cells.back().empty()) cells.pop_back();
+    if (line.starts_with('#') && cells.size() < file.columns) return {};  // a setting may begin with # too
     if (cells.size() != file.columns)
       return line_name() + " is no result of a sweep: it has " + counted(cells.size(), "cell") +
              ", and the header has " + std::to_string(file.columns);
@@ -154,6 +169,7 @@ class SweepReader {
                     program_ = columns_.place_of(Has::Program);
   std::map<Cells, std::size_t> by_settings_;
   std::map<std::string, std::size_t> by_id_;
+  bool has_comment_ = false;
   std::uint64_t number_ = 1;  // of the line
 };
 

@@ -40,7 +40,7 @@ struct SweepFile {
   std::uint64_t of_other_text = 0;
 };
 /// Reads what an earlier call has written. Returns a sentence if the text has other columns, lines of the same
-/// settings with another scenario, or a line that was changed.
+/// settings with another scenario, or a line that was changed. A file with old columns gives `unproven` and no `rows`.
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep&, std::string_view text);
 /// The same for a file of any size. It gives each result to `take`, and keeps no `rows`. The stream must be able to
 /// seek. The lines of the program `trusted` are results too.
