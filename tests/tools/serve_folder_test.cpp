@@ -75,6 +75,8 @@ TEST_CASE("serve lists and refuses files that are no scenarios, and reads text a
     CHECK_THAT(served.post(order_with_text("{\"extends\": \"" + name + ".json\"}")), StartsWith("HTTP/1.1 422"));
   }
   CHECK_THAT(served.post(R"({"file": "wide.json"})"), StartsWith("HTTP/1.1 200"));
+  folder.write("caf\xe9.json", served_scenario);
+  CHECK_THAT(served.post("{\"file\": \"caf\\ufffd.json\"}"), StartsWith("HTTP/1.1 200"));
   CHECK(served.end() == 0);
 }
 

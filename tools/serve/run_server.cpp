@@ -187,8 +187,11 @@ void RunServer::start(const std::string& order, HttpServer::Respond respond) {
   Started run{.file = field("file"), .text = field("text"), .seed = field("seed"), .respond = std::move(respond)};
   const auto refuse = [&run](unsigned status, const std::string& sentence) { run.respond(refusal(status, sentence)); };
   const auto known = files();
-  if (std::ranges::find(known, run.file) == known.end())
-    return refuse(404, "There is no scenario " + run.file + " in the folder " + folder_ + ".");
+  // A name that is no UTF-8 comes back as the list has shown it.
+  const std::string asked = text_of(run.file);
+  const auto named = std::ranges::find_if(known, [&](const std::string& name) { return text_of(name) == asked; });
+  if (named == known.end()) return refuse(404, "There is no scenario " + run.file + " in the folder " + folder_ + ".");
+  run.file = *named;
   if (!run.seed.empty() && !number_from(run.seed))
     return refuse(422, "Found the seed \"" + run.seed + "\". A seed is a whole number, such as 7.");
   if (started_.size() >= parallel_)
