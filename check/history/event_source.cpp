@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 #include "check/history/etcd_model.hpp"
 #include "check/history/event_order.hpp"
@@ -28,16 +29,32 @@ EventMembers members_of_event(edn::Form& map) {
       {"key", &EventMembers::key},         {"value", &EventMembers::value},     {"time", &EventMembers::time},
       {"index", &EventMembers::index},     {"final?", &EventMembers::is_final}, {"timestamp", &EventMembers::stamp},
       {"ts", &EventMembers::stamp},        {"timens", &EventMembers::stamp},    {"timeus", &EventMembers::stamp},
-      {"timems", &EventMembers::stamp}};
-  EventMembers members;
+      {"timems", &EventMembers::stamp},    {"timenanos", &EventMembers::stamp}, {"walltime", &EventMembers::stamp},
+      {"@timestamp", &EventMembers::stamp}};
+  EventMembers members, others;  // the second: in other spellings, which count where the exact one is missing
   for (std::size_t i = 0; i + 1 < map.items.size(); i += 2)
     for (const auto& [name, member] : names) {
       if (!is_spelling_of(name, map.items[i].text)) continue;
-      if (members.*member && member == &EventMembers::stamp) continue;
-      if (members.*member) throw UnfitRecord(map.items[i], "found " + std::string(name) + " twice in one event");
-      members.*member = &map.items[i + 1];
+      edn::Form& form = map.items[i + 1];
+      if (map.items[i].text != name || member == &EventMembers::stamp) {
+        const bool is_other_time = member == &EventMembers::time && form.kind != edn::Kind::Number;
+        others.*(is_other_time ? &EventMembers::stamp : member) = &form;
+      } else if (std::exchange(members.*member, &form)) {
+        throw UnfitRecord(map.items[i], "found " + std::string(name) + " twice in one event");
+      }
+      break;
     }
+  for (const auto& [name, member] : names)
+    if (!(members.*member)) members.*member = others.*member;
   return members;
+}
+
+bool looks_like_fault(std::string_view process, std::string_view function) {
+  constexpr std::string_view words[] = {"nemesis", "fault", "partition", "heal",  "kill",
+                                        "crash",   "start", "stop",      "pause", "resume"};
+  return std::ranges::any_of(words, [&](std::string_view word) {
+    return process.find(word) != process.npos || function.find(word) != function.npos;
+  });
 }
 
 /// A number that stands in quotes, as it would stand without them.
@@ -113,6 +130,9 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   if (is_stranger && skips_stranger(*members.process, event, members.value)) return;
   event.client = client_of(members.process);
   event.at = time_of_member(members.time);
+  const auto is_list_of_maps = [](const edn::Form& f) { return !f.items.empty() && f.items[0].kind == edn::Kind::Map; };
+  if (event.type.empty() && !members.f && std::ranges::any_of(record.map.items, is_list_of_maps))
+    throw UnfitRecord(record.map, "found a list of events inside of a map or an object; give only the list");
   if (event.type.empty()) throw UnfitRecord(record.map, "found an event without type (invoke, ok, fail or info)");
   if (are_timed_operations_) throw UnfitRecord(record.map, "found an event among operations with Call and Return");
   if (model_ && model_->name == EtcdStore::name)
@@ -134,8 +154,12 @@ bool EventSource::skips_stranger(const edn::Form& process, const RawEvent& event
   const bool may_be_steps = value && !value->items.empty() && !value->items[0].items.empty();
   if (model_ && !event.function.empty() && !may_be_steps && !model_->find(event.function) &&
       !find_function(event.function)) {
+    if (!looks_like_fault(process.text, event.function))
+      throw UnfitRecord(process, "found the process " + shown(process) + ", which may be a client, with the function " +
+                                     to_text(Value(json_text::shorten(event.function, 40))) + ", which a " +
+                                     std::string(model_->name) + " does not have; if it is no client, name it nemesis");
     bystanders_.insert(process.text);
-    findings_.skip("its process has a name and calls only functions that no model has");
+    findings_.skip("its process has a name and only injects faults");
     return true;
   }
   if (bystanders_.erase(process.text) > 0)
@@ -151,7 +175,9 @@ void EventSource::follow_index(const edn::Form* index, const RawEvent& event) {
                                                        : whole_number(*index);
   const bool is_first = store_.entries.empty();
   does_index_ascend_ = does_index_ascend_ && number && (is_first || *number > last_index_);
-  if (!number) return;
+  // What only answers have is a number of the database, such as an index of its log.
+  has_index_ = has_index_ || (number && event.type == "invoke");
+  if (!number || !has_index_) return;
   if (*number < last_index_ && !is_first && event.at <= store_.entries.back().at && !index_goes_back_)
     index_goes_back_ = event.place;
   last_index_ = *number;
@@ -159,7 +185,7 @@ void EventSource::follow_index(const edn::Form* index, const RawEvent& event) {
 
 /// A time under another name has no known unit and no known clock, so it can only raise a doubt.
 void EventSource::follow_stamp(const edn::Form* stamp, const RawEvent& event) {
-  if (!stamp || event.at != Moment::untimed) return;
+  if (!stamp || event.at != Moment::untimed || (!last_stamp_ && event.type != "invoke")) return;
   const auto number = stamp->kind == edn::Kind::Text ? number_in_quotes(*stamp) : whole_number(*stamp);
   Value now = number ? Value(*number) : Value(stamp->text);
   if (stamp->kind != edn::Kind::Text) {  // the whole part, and the digits of the fraction
@@ -267,7 +293,7 @@ bool EventSource::arrange(std::optional<EventOrder> wish) {
                          "orders them; sort the lines, or judge them as they stand with --order lines");
     // Jepsen numbers its events in their true order. Its threads read the clock a moment earlier or later.
     if (!wish && does_index_ascend_) {
-      if (does_time_go_back)
+      if (does_time_go_back || index_goes_back_)
         findings_.note(
             "a time goes back, but the index ascends, so the lines give the order; --order times sorts them");
       return false;

@@ -54,6 +54,7 @@ class EventSource {
   std::set<std::string> bystanders_;            // names that were skipped for their functions
   std::optional<edn::Form> initial_;
   std::int64_t last_index_ = 0;
+  bool has_index_ = false;  // an invocation had one
   std::optional<Value> last_stamp_;
   std::size_t unanswered_ = 0;                // of the operations with call and return times
   bool does_index_ascend_ = true;             // each event has one, above that of the event before

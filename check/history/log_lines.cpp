@@ -27,6 +27,7 @@ std::optional<LogEvent> log_event_at(std::string_view line, std::size_t at, bool
   if (type.empty() || process == ":type" || process.find_first_of("{[(;") != process.npos) return std::nullopt;
   const bool is_number = process.find_first_not_of("0123456789") == process.npos;
   if (is_number && (type[0] == ':' || (type[0] == '"' && has_prefix) || f.starts_with(':'))) return event;
+  if (is_number && (type == "invoke" || type == "ok" || type == "fail" || type == "info") && !f.empty()) return event;
   const bool is_type = std::ranges::find(log_types, type) != std::end(log_types);
   if (is_type && (f.starts_with(':') || f == "nil")) return event;
   return std::nullopt;
@@ -63,13 +64,17 @@ std::size_t behind_log_marker(std::string_view text) {
 std::optional<LogEvent> find_log_event(std::string_view line) {
   std::size_t at = 0;
   const std::string_view first = next_log_word(line, at);
-  if (first.starts_with('#') || first.starts_with(';') || first.starts_with("//")) return std::nullopt;
+  const bool is_step_number = first.size() > 1 && first.find_first_not_of("0123456789", 1) == first.npos &&
+                              !next_log_word(line, at).starts_with(':');  // docker build begins each line with #12
+  if ((first.starts_with('#') && !is_step_number) || first.starts_with(';') || first.starts_with("//"))
+    return std::nullopt;
   if (const auto bare = log_event_at(line, 0, false)) return bare;
   const std::size_t marker = behind_log_marker(line);
   const auto event = marker != line.npos ? log_event_at(line, marker, true) : log_event_by_tabs(line);
   if (!event) return std::nullopt;
   const std::string_view prefix = line.substr(0, event->begin);
-  const bool is_quoted = std::ranges::count(prefix, '"') % 2 == 1 || prefix.find("{:") != prefix.npos;
+  const bool is_quoted =
+      std::ranges::count(prefix, '"') % 2 == 1 || std::ranges::count(prefix, '{') > std::ranges::count(prefix, '}');
   if (is_quoted || (line[event->end] != '\t' && has_other_logger(prefix))) return std::nullopt;
   return event;
 }

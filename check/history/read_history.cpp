@@ -180,7 +180,7 @@ class Assembly {
                                           "; process " + source_.name_of(open->first) + " had invoked " + asked +
                                           " in line " + std::to_string(line_of(operation)));
     const Value& key = history_.operations[operation].key;
-    if (event.type == "ok" && event.key && !event.key->nil() && !key.nil() && *event.key != key)
+    if (event.type == "ok" && event.key && !event.key->nil() && *event.key != key)
       return complain_of_order(event, "found ok for the key " + json_text::shorten(to_text(*event.key), 40) +
                                           "; line " + std::to_string(line_of(operation)) + " had asked for " +
                                           json_text::shorten(to_text(key), 40));

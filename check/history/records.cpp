@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "check/history/models.hpp"
+#include "sim/core/characters.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {
@@ -102,13 +103,23 @@ edn::Form form_of_json(json_text::Value json, std::string_view text, std::size_t
   return form;
 }
 
-/// Whether a line that is no event would be one with plain spaces.
-bool hides_event(std::string_view line) {
-  constexpr std::string_view no_break_space = "\u00a0";
-  if (line.find(no_break_space) == line.npos) return false;
+/// Puts blanks in the place of the colour codes of a console, so that all offsets stay.
+std::string without_colours(std::string_view line) {
   std::string plain(line);
-  for (std::size_t at = plain.find(no_break_space); at != plain.npos; at = plain.find(no_break_space, at))
-    plain[at] = plain[at + 1] = ' ';
+  for (std::size_t at = plain.find("\x1b["); at != plain.npos; at = plain.find("\x1b[", at + 1)) {
+    const std::size_t end = plain.find_first_not_of("0123456789;", at + 2);
+    if (end != plain.npos && (plain[end] == 'm' || plain[end] == 'K'))
+      plain.replace(at, end + 1 - at, end + 1 - at, ' ');
+  }
+  return plain;
+}
+
+/// Whether a line that is no event would be one with plain spaces in the place of commas and unusual characters.
+bool hides_event(std::string_view line) {
+  if ((line.find(":invoke") == line.npos && line.find(":ok") == line.npos) || line.find(":type") != line.npos)
+    return false;
+  std::string plain(line);
+  std::ranges::replace_if(plain, [](unsigned char c) { return c == ',' || c >= 0x80; }, ' ');
   return find_log_event(plain).has_value();
 }
 
@@ -246,16 +257,19 @@ std::optional<Record> RecordReader::read_log_line() {
   if (has_ended_ && !has_log_event_ && window_.place(0).offset > 0)
     findings_.complain({},
                        "no line is an event of such a log; one looks like \"INFO  jepsen.util - 0 :invoke :write 1\"");
-  const std::string_view line = window_.rest().substr(0, end);
+  const std::string line = without_colours(window_.rest().substr(0, end));
   used_ = line.size() + 1;
   const std::optional<LogEvent> event = find_log_event(line);
   if (!event) {
-    if (hides_event(line)) return complain(0, "found an event with a no-break space (U+00A0); write a plain space");
+    if (hides_event(line))
+      return complain(0, "found an event whose parts are not set off by spaces or tabs" + lookalike_hint(line));
+    if (has_log_event_ && !is_logger_ && line.starts_with("{:") && line.find(":type :") != line.npos)
+      return complain(0, "found an event of EDN among the lines of a history.txt; use one format for all events");
     findings_.remarks.skipped_lines += line.find_first_not_of(" \t") != line.npos;
     return std::nullopt;
   }
   if (!std::exchange(has_log_event_, true)) is_logger_ = event->has_prefix;
-  follow_stamp(line.substr(0, event->begin));
+  follow_stamp(std::string_view(line).substr(0, event->begin));
   if (event->has_prefix || !is_logger_) return read_log_event(line, *event);
   findings_.skip("it lacks the prefix of this log, as the events that Jepsen's analysis repeats do");
   return std::nullopt;
@@ -291,9 +305,10 @@ std::optional<Record> RecordReader::read_log_event(std::string_view line, const 
   if (f && f->returns == Returns::Value && line.size() == window_.rest().size())
     return complain(line.size(), "found the end of the file before the value; is the last line cut?");
   const std::size_t error = line.find_first_not_of(" \t", reader.offset());
-  // A comment and a colour of the console are no error.
-  const bool has_error = error != line.npos && line[error] != '\x1b' && line[error] != ';' && line[error] != '#';
-  if (has_error && line[error - 1] != '\t' && (parts[1].text == "invoke" || parts[1].text == "ok"))
+  // A comment is no error.
+  const bool has_error = error != line.npos && line[error] != ';' && line[error] != '#';
+  const bool has_tab = line.find('\t', reader.offset()) < error;
+  if (has_error && (parts[1].text == "invoke" || (parts[1].text == "ok" && !has_tab)))
     return complain(error, "found more behind the value; a value is one form of EDN, such as 1.5, \"a b\" or [:x 1]");
   return Record{event_of_list(std::move(parts), event.begin),
                 event.has_prefix && !has_error ? usual_fail(Format::EtcdLog) : Fail::Absent};

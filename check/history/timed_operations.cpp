@@ -41,7 +41,7 @@ bool tells_of_error(const edn::Form& map) {
   if (!error) return false;
   if (error->kind == edn::Kind::Boolean || error->kind == edn::Kind::Number) return error->number != 0;
   return error->kind == edn::Kind::Map || !error->items.empty() ||
-         !has_one_of({"", "ok", "nil", "<nil>", "null", "none", "success"}, *error);
+         !has_one_of({"", "ok", "nil", "<nil>", "null", "none", "success", "noerror", "0", "false"}, *error);
 }
 
 std::int64_t clock_value(const edn::Form& form) {
@@ -90,7 +90,7 @@ edn::Form argument_of_input(const edn::Form& input, const Function* f) {
 }
 
 /// Returns nothing if the output says that the client does not know the outcome.
-std::optional<edn::Form> result_of_output(const edn::Form& output, const Function& f, bool is_numbered) {
+std::optional<edn::Form> result_of_output(const edn::Form& output, const Function& f, bool is_numbered_register) {
   const MemberNames known = {"value", "ok", "swapped", "exists", "found", "unknown", "err", "error"};
   bool is_wrapped = output.kind == edn::Kind::Map && (output.items.empty() || f.returns != Returns::Value);
   for (std::size_t i = 0; output.kind == edn::Kind::Map && i < output.items.size(); i += 2)
@@ -108,10 +108,13 @@ std::optional<edn::Form> result_of_output(const edn::Form& output, const Functio
       throw UnfitRecord(output, "the Output of " + std::string(f.name) + " is true or false, or has that in Ok");
     return *success;
   }
+  if (f.returns == Returns::Nothing && output.kind == edn::Kind::Boolean && output.number == 0)
+    throw UnfitRecord(output, "found the Output false for " + std::string(f.name) +
+                                  ", which cannot be refused; write the type fail or info");
   if (!is_wrapped) return output;
   const std::optional<bool> exists = truth_of_member(output, {"exists", "found"});
   // Go writes false for a member that nobody has set. Porcupine's model of a register sets Ok only for cas.
-  if (truth_of_member(output, {"ok"}) == false && !is_numbered)
+  if (truth_of_member(output, {"ok"}) == false && !is_numbered_register)
     throw UnfitRecord(output, "found Ok: false for " + std::string(f.name) +
                                   ", which may mean a missing key or an error; write Exists: false or Unknown: true");
   const edn::Form* value = member_named(output, {"value"});
@@ -129,12 +132,22 @@ TimedOperation read_plain_operation(const edn::Form& record, const edn::Form& in
                {"op", "operation", "f", "function", "type", "kind", "key", "value", "arg1", "arg2", "from", "to", "old",
                 "new", "expected", "clientid", "requestid"},
                "Input", "Op, Key, Value, and From and To for cas");
+  allow_only(record, {"clientid",   "client",  "process",  "call",      "calltime", "return", "returned",
+                      "returntime", "input",   "output",   "result",    "err",      "error",  "unknown",
+                      "status",     "outcome", "ok",       "success",   "exists",   "found",  "op",
+                      "operation",  "f",       "function", "type",      "kind",     "key",    "value",
+                      "arg1",       "arg2",    "from",     "to",        "old",      "new",    "expected",
+                      "metadata",   "id",      "opid",     "requestid", "index",    "node",   "comment"},
+             "an operation", "ClientId, Input, Call, Output, Return, and Metadata for anything else");
   TimedOperation operation{.function = function_of_op(*op, model, findings)};
   const Function* f = model.find(operation.function);
   if (const edn::Form* key = member_named(input, {"key"})) operation.key = *key;
   if (const edn::Form* beside = &input != &record ? member_named(record, {"key", "value"}) : nullptr)
     throw UnfitRecord(*beside, "found a Key or Value beside Input; it belongs into Input, or a result into Output");
   operation.argument = argument_of_input(input, f);
+  if (op->kind == edn::Kind::Number && op->number == 0 && &input != &record &&
+      (operation.argument.number != 0 || !operation.argument.text.empty()))
+    throw UnfitRecord(input, "found the Op 0, which is a read, with a value; write the name of the function");
   if (!has_returned || !f) return operation;
   const edn::Form* output = member_named(record, {"output", "result"});
   if (!output && &input == &record && f->returns == Returns::Value) output = member_named(record, {"value"});
@@ -144,7 +157,9 @@ TimedOperation read_plain_operation(const edn::Form& record, const edn::Form& in
                       "found Ok: false, which may mean that the operation failed or that nobody knows; "
                       "write the type fail or info");
   const edn::Form nothing{.offset = record.offset};
-  operation.result = result_of_output(output ? *output : nothing, *f, op->kind == edn::Kind::Number);
+  operation.result =
+      result_of_output(output ? *output : nothing, *f, op->kind == edn::Kind::Number && !model.find("get"));
+  if (truth_of_member(record, {"exists", "found"}) == false && f->returns == Returns::Value) operation.result.emplace();
   return operation;
 }
 
@@ -165,6 +180,7 @@ std::string_view ending_of(const edn::Form& record) {
 }  // namespace
 
 bool is_spelling_of(std::string_view name, std::string_view spelling) {
+  if (spelling.starts_with('_')) return false;  // as the members that a database adds
   std::size_t at = 0;
   for (const char c : spelling)
     if (c != '_' && c != '-' && (at == name.size() || name[at++] != lower_case(c))) return false;

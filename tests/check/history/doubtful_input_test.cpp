@@ -37,6 +37,37 @@ TEST_CASE("comments of a log are no events, and its prefix may have quotes and o
         "0 read() -> ?; ");
 }
 
+TEST_CASE("no event of a log is lost among its other lines") {
+  const std::string first = "0\t:invoke\t:read\tnil\n";
+  for (const std::string line : {"\x1b[32m0\t:ok\x1b[0m\t:read\t1\x1b[m", "0 ok read 1",
+                                 "{:a 1}INFO jepsen.util - 0 :ok :read 1", "#12 3.4 INFO jepsen.util - 0 :ok :read 1"})
+    CHECK(operations_in(first + line + "\n") == "0 read() -> 1; ");
+  for (const std::string line :
+       {"0\u2003:ok\u2003:read\u20031", "0,:ok,:read,1", "{:process 0 :type :ok :f :read :value 1}"})
+    CHECK_THAT(problem_of(first + line + "\n"), Contains("h:2:1: found an event"));
+  CHECK_THAT(problem_of("0\t:invoke\t:write\t:x\t1\n"), Contains("found more behind the value"));
+}
+
+TEST_CASE("an operation whose meaning is doubtful is refused") {
+  const std::string times = R"({"Call": 1, "Return": 2, )";
+  CHECK_THAT(problem_of(times + R"("Input": {"Op": "get"}, "Out": 1})"), Contains("found the member \"Out\""));
+  CHECK_THAT(problem_of(times + R"("Input": {"Op": 0, "Value": 1}})"),
+             Contains("the Op 0, which is a read, with a value"));
+  CHECK_THAT(problem_of(times + R"("op": "acquire", "output": false})", "mutex"), Contains("cannot be refused"));
+  CHECK(operations_in(times + R"("op": "read", "value": 0, "exists": false})") == "0 read() -> nil; ");
+  CHECK_THAT(problem_of("[:b :invoke :delete nil]", "register", {.format = Format::Edn}), Contains("may be a client"));
+  CHECK_THAT(problem_of(R"({"history": [{"type": "invoke"}]})"), Contains("give only the list"));
+}
+
+TEST_CASE("what a database adds to an event changes nothing") {
+  CHECK(operations_in(R"({"process": 0, "type": "invoke", "f": "read", "_key": "a", "Type": 1, "Time": "noon"}
+                         {"process": 0, "type": "ok", "f": "read", "value": 1, "index": 9, "ts": 9}
+                         {"process": 0, "type": "invoke", "f": "read"}
+                         {"process": 0, "type": "ok", "f": "read", "value": 1, "index": 3, "ts": 3})") ==
+        "0 read() -> 1; 0 read() -> 1; ");
+  CHECK_THAT(problem_of("{:type :invoke :f :read}{:type :ok :f :read :key 1}"), Contains("found ok for the key 1"));
+}
+
 TEST_CASE("nothing that tells the order goes back without a word") {
   const auto two = [](const std::string& first, const std::string& second) {
     return "{:process 0 :type :invoke :f :read " + first + "}\n{:process 1 :type :invoke :f :read " + second + "}\n";
