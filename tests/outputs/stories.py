@@ -7,7 +7,7 @@ import subprocess
 import time
 import xml.dom.minidom
 
-from place import GOOD, HISTORY, NAME, STORE, TEXT, TRACE, expect, expect_text
+from place import GOOD, HISTORY, LARGE, NAME, STORE, TEXT, TRACE, expect, expect_text
 from trials import LOST, OLD, expect_form
 
 
@@ -18,8 +18,22 @@ def a_forgotten_name_eats_no_input(place):
     place.refuses(["run", "--junit", "unfinished.json", GOOD], LOST)
     shutil.copy(place / HISTORY, place / "first.jsonl")
     place.refuses(["history", "check", "--model", "register", "--svg", "first.jsonl", HISTORY], LOST)
+    place.write("first.edn", "; a comment")
+    place.refuses(["history", "check", "--model", "register", "--svg", "first.edn", HISTORY], LOST)
+    place.write("unfinished.json", '// a comment\n{"processes": ')
+    place.refuses(["run", "--trace", "unfinished.json", GOOD], LOST)
     shutil.copy(place / TRACE, place / "first.trace")
-    place.refuses(["report", "--out", "first.trace", TRACE], LOST)
+    for command in ("report", "export"):
+        place.refuses([command, "--out", "first.trace", TRACE], LOST)
+
+
+def results_and_scripts_are_not_replaced(place):
+    place.works(["sweep", GOOD, "--seeds", "1..1", "--jobs", "1", "--out", "runs.csv"])
+    place.works(["explore", LARGE, "--no-reductions", "--threads", "1", "--memory", "1", "--save", "search"])
+    place.write("node.py", "print()")
+    for name in ("runs.csv", "search", "node.py"):
+        place.refuses(["run", GOOD, "--series", name], LOST)
+        place.refuses(["export", TRACE, "--format", "scenario", "--out", name], LOST)
 
 
 def scripts_may_write_json_twice(place):
@@ -34,7 +48,7 @@ def scripts_may_write_json_twice(place):
 def a_folder_and_a_default_name_are_guarded(place):
     (place / "all").mkdir()
     shutil.copy(place / "base.json", place / "all/a.json")
-    place.write("all/b.json", "no scenario yet")
+    place.write("all/b.json", "")
     place.refuses(["report", "all", "--out", "all/b.json"], "is read, and " + LOST)
     place.refuses(["run", "all", "--junit", "all/b.json"], "is read, and " + LOST)
     (place / "base.html").symlink_to("base.json")
@@ -42,7 +56,7 @@ def a_folder_and_a_default_name_are_guarded(place):
 
 
 def a_script_is_an_input(place):
-    place.write("node.py", "print()")
+    place.write("node.py", "")  # so that only the scenario shows what it is
     place.write("script.json", '{"processes": 1, "protocol": {"maelstrom": "node.py", "workload": "echo"}}')
     place.refuses(["run", "base.json", "script.json", "--junit", "node.py"], "is read, and " + LOST)
 
@@ -138,6 +152,7 @@ def the_log_of_a_program_stays_text(place):
 
 
 SIMULATOR = [a_forgotten_name_eats_no_input, scripts_may_write_json_twice, a_folder_and_a_default_name_are_guarded,
+             results_and_scripts_are_not_replaced,
              a_script_is_an_input, a_refused_export_leaves_the_old_file,
              a_killed_run_leaves_its_trace_and_the_old_one, messages_show_text, a_terminal_gets_only_our_colours]
 PROGRAMS = [the_log_of_a_program_stays_text]

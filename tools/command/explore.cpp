@@ -90,7 +90,7 @@ class Explore final : public Command {
     options.option("--threads", Argument::number(1, 256), threads_,
                    "Threads that search; the result does not depend on it. Default: one for each processor");
     options.option(
-        "--save", Argument::output("FILE"), save_,
+        "--save", Argument::output("FILE", Writes::Resumed), save_,
         "Keep the search in this file: from time to time, if it is interrupted, and if the memory is full. The same "
         "command then goes on from there, or begins anew if this program or one of the scenario has changed");
     options.flag("--trust", trust_,

@@ -301,7 +301,7 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
                  "Look only for violations of this property; may come many times");
   options.option("--out", Argument::output("DIR", Writes::Failures), arguments.out,
                  "The folder for the scenarios of failures; existing files are never overwritten. Default: failures");
-  options.option("--junit", Argument::output("FILE"), arguments.junit,
+  options.option("--junit", Argument::output("FILE", Writes::Markup), arguments.junit,
                  "Write a JUnit report for build servers to this file");
   options.flag("--keep-going", arguments.keep_going, "Do not stop at the first failure");
   add_json_flag(options, arguments.json);

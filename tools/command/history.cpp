@@ -252,7 +252,7 @@ class HistoryCheck final : public Command {
     options.option("--accounts", Argument::text("LIST"), arguments_.accounts,
                    "The accounts of a bank, such as '[0 1 2]'; default: those of the first read and of the transfers");
     options.flag("--allow-negative-balances", arguments_.allows_negative, "A balance of a bank may be negative");
-    options.option("--svg", Argument::output("OUT"), arguments_.svg, "Draw the history to this file");
+    options.option("--svg", Argument::output("OUT", Writes::Markup), arguments_.svg, "Draw the history to this file");
     options.option("--steps", Argument::number(1), arguments_.steps,
                    "Give up after so many steps for a file; default: 200000000");
     options.option("--timeout", Argument::time(), arguments_.timeout,

@@ -81,7 +81,7 @@ class Report final : public Command {
     options.argument(Argument::file("FILE"), files_,
                      "A scenario, a trace, or a folder of recordings; - for a scenario on the standard input. Or "
                      "several of them, or folders of scenarios");
-    options.option("--out", Argument::output("OUT"), out_,
+    options.option("--out", Argument::output("OUT", Writes::Markup), out_,
                    "Write the page to this file. Default: the name of FILE with .html, in this folder");
     options.option("--seed", Argument::number(), seed_, "Use this seed instead of the scenario's");
     add_set_option(options, sets_);
@@ -136,7 +136,7 @@ int Report::run(Console& console) {
   std::string out = out_;
   if (out.empty()) out = (first == "-" ? "run" : std::filesystem::weakly_canonical(first).stem().string()) + ".html";
   const std::vector<std::string> files = past == files_.end() ? scenario_files(files_, console) : files_;
-  note_output({"--out", out, Writes::File});
+  note_output({"--out", out, Writes::Markup});
   std::vector<std::string> scenarios = files;
   std::erase_if(scenarios, is_past);
   if (files.size() > 1) note_scenarios(scenarios, sets_);

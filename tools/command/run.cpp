@@ -248,7 +248,7 @@ class Run final : public Command {
                    "Write what clients saw to this file: .edn, .jsonl or .log for `faultline history check`, or .svg");
     options.option("--series", Argument::output("OUT"), run_.series,
                    "Write requests, answers, failures, latencies and messages over time to this file, as CSV");
-    options.option("--junit", Argument::output("OUT"), run_.junit,
+    options.option("--junit", Argument::output("OUT", Writes::Markup), run_.junit,
                    "Write a JUnit report for build servers to this file, with a test for each scenario");
     options.flag("--regression", run_.regression,
                  "For saved failures: a file that expects a violation fails as long as anything is violated, and "

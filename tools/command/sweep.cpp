@@ -84,11 +84,12 @@ class SweepCommand final : public Command {
                    "A value for the table and the plot, such as messages, or the type of a message to count, such as "
                    "Rumour; may come many times. `describe` explains each value. Default: the first three that differ "
                    "between runs");
-    options.option("--out", Argument::output("FILE"), out_,
+    options.option("--out", Argument::output("FILE", Writes::Resumed), out_,
                    "Append a line for each run to this CSV file, from which an interrupted sweep resumes");
     options.flag("--trust", trust_,
                  "Take the lines of --out as results even if another build or an earlier release has written them");
-    options.option("--plot", Argument::output("FILE"), plot_, "Draw medians and quartiles to this SVG file");
+    options.option("--plot", Argument::output("FILE", Writes::Markup), plot_,
+                   "Draw medians and quartiles to this SVG file");
     options.option("--jobs", Argument::number(1, 1024), jobs_,
                    "Processes that run at one time; the results do not depend on it. Default: one for each core");
   }

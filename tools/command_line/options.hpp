@@ -29,7 +29,9 @@ inline void require(bool condition, const std::string& sentence) {
 /// What a command writes to the place that an option names. tools/run/output_guard.hpp protects what is there.
 enum class Writes : std::uint8_t {
   Nothing,
-  File,        ///< a report, a picture, a trace and so on
+  File,        ///< a trace, a table and so on
+  Markup,      ///< XML, SVG or HTML
+  Resumed,     ///< the command goes on with what is there, or refuses it
   History,     ///< may be JSON, as the scenario is
   Scenario,    ///< may replace a scenario; write it with write_scenario_file()
   Failures,    ///< a folder, which may not exist yet; write to it with save_failure()

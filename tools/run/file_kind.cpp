@@ -36,12 +36,22 @@ std::optional<std::string> old_text_of(const std::string& file) {
 
 FileKind kind_of_file(const std::string& file) {
   using namespace std::string_view_literals;
-  const std::string beginning = beginning_of_file(file, 8);
-  if (beginning == "FAULTREC") return FileKind::Recording;
-  if (beginning.starts_with("\0asm"sv)) return FileKind::Program;
+  const std::string beginning = beginning_of_file(file, 4096);
+  if (beginning.empty()) return FileKind::Other;
+  if (beginning.starts_with("FAULTREC")) return FileKind::Recording;
+  const auto begins_with = [&](std::string_view letters) { return beginning.starts_with(letters); };
+  if (begins_with("\0asm"sv) || begins_with("\177ELF") || begins_with("#!") || file.ends_with(".py"))
+    return FileKind::Program;
+  const std::string first_line = beginning.substr(0, beginning.find('\n'));
+  constexpr std::size_t size_of_length = 8;  // a saved search begins with the length of its name
+  if (beginning.find("Faultline search ") == size_of_length ||
+      first_line.find("seed,verdict,expected,digest") != first_line.npos)
+    return FileKind::Results;
   const std::string text = old_text_of(file).value_or("");
   const auto parsed = json_text::parse(text);
   const auto* document = std::get_if<json_text::Document>(&parsed);
+  // None of our outputs begins with a comment, so this is a scenario with a mistake.
+  if (!document && text.starts_with('/') && file.ends_with(".json")) return FileKind::Scenario;
   if (!document || !document->root().is(json_text::JsonType::Object)) return FileKind::Other;
   const json_text::Value root = document->root();
   if (!root.find("protocol") && !root.find("extends")) return FileKind::Other;

@@ -9,7 +9,8 @@ namespace faultline::tools {
 enum class FileKind : std::uint8_t {
   Other,  ///< also if there is no such file
   Recording,
-  Program,  ///< in WebAssembly
+  Program,  ///< in WebAssembly, native, or a script
+  Results,  ///< a saved search, or the CSV file of a sweep
   Scenario,
   SavedFailure,  ///< a scenario that expects a violation
 };

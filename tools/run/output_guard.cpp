@@ -66,6 +66,13 @@ bool looks_like_named_input(const GuardedOutput& output) {
   });
 }
 
+/// Has the file neither the beginning nor the ending of XML, SVG or HTML? A name without an ending tells nothing.
+bool is_no_markup(const std::string& file) {
+  const std::string ending = fs::path(file).extension().string();
+  if (first_byte_of(file).value_or('<') == '<' || ending.empty()) return false;
+  return ending != ".xml" && ending != ".svg" && ending != ".html" && ending != ".htm";
+}
+
 /// What the file is, if the output must not replace it.
 std::optional<std::string> what_would_be_lost(const GuardedOutput& output) {
   const fs::path folder = output.place->parent_path();
@@ -74,9 +81,11 @@ std::optional<std::string> what_would_be_lost(const GuardedOutput& output) {
   if (is_written_by_rank(*output.place) && (has_recordings(folder) || is_for_recordings(folder)))
     return "belongs to a recording";
   if (kind == FileKind::Program) return "is a program";
+  if (kind == FileKind::Results && output.writes != Writes::Resumed) return "has the results of a sweep or a search";
   if (output.writes == Writes::Scenario) return {};
   if (kind == FileKind::SavedFailure) return "is a saved failure";
   if (kind == FileKind::Scenario) return "is a scenario";
+  if (output.writes == Writes::Markup && is_no_markup(output.path)) return "is no XML, SVG or HTML";
   if (output.writes != Writes::History && looks_like_named_input(output)) return "looks like the inputs";
   return {};
 }
