@@ -172,6 +172,7 @@ void Frontier::pop(std::string& out) {
 }
 
 void Frontier::write_out(Block& block) {
+  if (block.on_disk) return;
   if (!file_) file_ = {std::tmpfile(), [](std::FILE* f) { return f ? std::fclose(f) : 0; }};
   if (!file_) return;  // then they stay in memory
   const long place =

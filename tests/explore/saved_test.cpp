@@ -128,6 +128,24 @@ TEST_CASE_METHOD(WithSavedTree, "a saved search with a flipped bit, a cut or mor
   check_refusal(whole + '\0');
 }
 
+TEST_CASE("no state that waits is lost if the last ones were loaded to the disk") {
+  const testing::Folder folder;
+  const auto state = [](int number) { return std::to_string(number) + std::string(20'000, 'x'); };
+  Frontier saved(0), loaded(0);
+  for (int i = 0; i < 20; ++i) saved.push(state(i));
+  SavedFile out(folder / "f", "wb");
+  saved.save(out);
+  out.close();
+  SavedFile in(folder / "f", "rb");
+  loaded.load(in);
+  loaded.push(state(20));
+  for (int i = 0; i <= 20; ++i) {
+    std::string first;
+    loaded.pop(first);
+    CHECK((first == state(i)));
+  }
+}
+
 TEST_CASE_METHOD(WithSavedTree, "a search is saved from time to time, so one that is killed loses little") {
   options.save_every = {};
   std::string at_kill;
