@@ -18,6 +18,7 @@
 #include "tools/report/sweep_report.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/output_guard.hpp"
+#include "tools/run/programs.hpp"
 #include "tools/run/sweep_output.hpp"
 #include "tools/run/sweep_results.hpp"
 #include "tools/run/values.hpp"
@@ -96,7 +97,7 @@ class SweepCommand final : public Command {
 
   int run(Console&) override;
 
-  void print_resumed(const SweepResults&, const Console&) const;
+  void print_resumed(const Sweep&, const SweepResults&, const Console&) const;
   void make_runs(const Sweep&, SweepResults&, const Console&);
   int report(const Sweep&, SweepResults&, const Console&) const;
 
@@ -109,7 +110,7 @@ class SweepCommand final : public Command {
   std::uint64_t without_memory_ = 0;   // runs
 };
 
-void SweepCommand::print_resumed(const SweepResults& results, const Console& console) const {
+void SweepCommand::print_resumed(const Sweep& sweep, const SweepResults& results, const Console& console) const {
   const SweepFile& file = output_->before();
   const std::uint64_t known = file.has_old_columns ? file.unproven.size() : results.runs().size();
   if (known > 0) console.out << grouped(known) << " of these runs are in " << out_ << " already\n";
@@ -123,7 +124,7 @@ void SweepCommand::print_resumed(const SweepResults& results, const Console& con
                    "values leave out what never arrived. So its runs are made again for the table, and its lines stay\n"
                    "as they are, even if they differ. Write to another file to get all values anew. With --trust, its\n"
                    "lines are taken as results.\n";
-  else if (file.unproven.size() > 0)
+  else if (file.unproven.size() > 0 && known < sweep.runs())
     console.out << out_ << " has lines of another build or another program for " << grouped(file.unproven.size())
                 << " of these runs.\nThey stay in the file, with another value in the column program. They are results "
                    "only with --trust.\n";
@@ -149,7 +150,13 @@ void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Co
       const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
       console.show_progress(progress_text(made, sweep.runs() - done.size(), took.count()));
     };
-  make_missing_runs(sweep, done, options);
+  try {
+    make_missing_runs(sweep, done, options);
+  } catch (const std::runtime_error& error) {
+    const auto has_changed = [](const Combination& c) { return hash_of_programs(c.loaded.scenario) != c.programs; };
+    require(std::ranges::none_of(sweep.combinations, has_changed), error.what());
+    throw;
+  }
   console.show_progress("");
 }
 
@@ -210,7 +217,7 @@ int SweepCommand::run(Console& console) {
   console.out << console.paint(Style::Bold, title_text(sweep.combinations.front().loaded)) << ": "
               << counted(sweep.combinations.size(), "combination") << " with seeds " << first << " to " << last
               << std::endl;
-  if (output_) print_resumed(results, console);
+  if (output_) print_resumed(sweep, results, console);
   Interrupt interrupt;
   make_runs(sweep, results, console);
   const int code = report(sweep, results, console);
