@@ -191,6 +191,10 @@ Recording decode_recording(std::string_view bytes, const std::string& name) {
     is_finished = std::holds_alternative<Finished>(entry);
     recording.entries.push_back(std::move(entry));
   }
+  if (is_finished && !are_zeros(bytes.substr(at))) {
+    recording.cut_short = "'" + name + "' ends at byte " + std::to_string(at) + ": other bytes follow its last entry";
+    recording.is_damaged = true;
+  }
   if (recording.head.ranks == 0)
     return no_recording("its first entry does not name the run" +
                         (recording.is_damaged ? ", because " + *recording.cut_short : ""));

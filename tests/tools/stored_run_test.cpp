@@ -286,6 +286,20 @@ TEST_CASE("a damaged recording is named with the place and the cause, and each c
   CHECK_THAT(exported.out, Contains(R"("kind":"Deliver")") && Contains(R"("whole":false)"));
 }
 
+TEST_CASE("a recording is damaged if it lacks the end of a rank that has ended, or has more after its end") {
+  const Folder folder;
+  const std::string recordings = write_other_recordings(folder, [](Recording& r) {
+    if (r.head.rank == 1) r.entries.pop_back();
+  });
+  CHECK_THAT(call("replay " + recordings).err, Contains("the process was killed") && !Contains("damaged"));
+  folder.write("r/rank-1.json", "{}");
+  const Ran cut = call("replay " + recordings);
+  CHECK(cut.code == 2);
+  CHECK_THAT(cut.err, Contains("although rank-1.json says that the rank has ended"));
+  folder.write("r/rank-0.recording", testing::read(recordings + "/rank-0.recording") + "more");
+  CHECK_THAT(call("replay " + recordings).err, Contains("other bytes follow its last entry"));
+}
+
 TEST_CASE("an export beside the recordings may be written again") {
   const Folder folder;
   const std::string recordings = write_other_recordings(folder, [](Recording&) {});

@@ -29,7 +29,15 @@ std::variant<std::vector<Recording>, std::string> read_recordings(const std::fil
     return "there is no recording in \"" + folder.string() + "\": allowed is a folder that `faultline-mpi run FILE " +
            "--record FOLDER` has made";
   for (std::uint32_t rank = 0; rank == 0 || rank < all[0].head.ranks; ++rank) {
-    Recording& r = all.emplace_back(read_recording(folder / ("rank-" + std::to_string(rank) + ".recording")));
+    const std::string name = "rank-" + std::to_string(rank);
+    std::error_code none;
+    const bool has_ended = std::filesystem::exists(folder / (name + ".json"), none);  // it is written last
+    Recording& r = all.emplace_back(read_recording(folder / (name + ".recording")));
+    if (has_ended && r.cut_short && !r.is_damaged) {
+      r.cut_short = r.cut_short->substr(0, r.cut_short->rfind(": ")) + ": its last entry is missing, although " + name +
+                    ".json says that the rank has ended (remove that file if an earlier run has left it)";
+      r.is_damaged = true;
+    }
     if (r.problem) return *r.problem;
     const auto& [first, head] = std::pair(all[0].head, r.head);
     if (head.rank != rank || head.ranks != first.ranks || head.scenario != first.scenario || head.seed != first.seed)
