@@ -19,7 +19,7 @@ Value unquoted(const Value& key) {
 /// Calls see(account, balance). A list has rows [account balance], or the balances of the accounts 0, 1 and so on.
 /// nil has none.
 void each_balance(const Value& answer, const auto& see) {
-  if (const auto* entries = answer.as<Entries>())
+  if (const auto* entries = answer.entries())
     for (std::size_t i = 0; i < entries->size(); i += 2) see(unquoted((*entries)[i]), unquoted((*entries)[i + 1]));
   const auto* list = answer.as<Value::List>();
   for (std::size_t i = 0; list && i < list->size(); ++i) {
@@ -32,7 +32,7 @@ void each_balance(const Value& answer, const auto& see) {
 /// Nothing if a balance or the sum is no whole number of 64 bits.
 std::optional<std::int64_t> sum_of(const Value& answer) {
   std::int64_t sum = 0;
-  bool is_exact = answer.nil() || answer.as<Entries>() || answer.as<Value::List>();
+  bool is_exact = answer.nil() || answer.entries() || answer.as<Value::List>();
   each_balance(answer, [&](const Value&, const Value& balance) {
     const auto* amount = balance.as<std::int64_t>();
     is_exact = is_exact && amount && !__builtin_add_overflow(sum, *amount, &sum);
@@ -40,12 +40,8 @@ std::optional<std::int64_t> sum_of(const Value& answer) {
   return is_exact ? std::optional(sum) : std::nullopt;
 }
 
-bool is_number(const Value& v) {
-  return v.as<std::int64_t>() || (v.as<Numeral>() && !v.as<Numeral>()->starts_with('#'));
-}
-bool is_negative(const Value& v) {
-  return v.as<Numeral>() ? v.as<Numeral>()->starts_with('-') : *v.as<std::int64_t>() < 0;
-}
+bool is_number(const Value& v) { return v.as<std::int64_t>() || (v.numeral() && !v.numeral()->starts_with('#')); }
+bool is_negative(const Value& v) { return v.numeral() ? v.numeral()->starts_with('-') : *v.as<std::int64_t>() < 0; }
 
 class Books {
  public:

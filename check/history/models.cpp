@@ -81,7 +81,7 @@ std::optional<Value> KeyValue::apply(const Operation& o) {
     const auto& pair = *o.argument.as<Value::List>();
     return value == pair[0] ? (value = pair[1], Value(true)) : Value(false);
   }
-  auto* text = std::get_if<std::string>(&value.is);
+  auto* text = value.numeral() ? nullptr : std::get_if<std::string>(&value.is);
   if (!text) return std::nullopt;  // nothing can be appended to a number
   *text += *o.argument.as<std::string>();
   return Value();
@@ -144,8 +144,8 @@ std::uint64_t detail::footprint(const Value& v) {
   if (auto text = v.as<std::string>()) sum += text->size();
   if (auto list = v.as<Value::List>())
     for (const Value& item : *list) sum += footprint(item);
-  if (auto numeral = v.as<Numeral>()) sum += numeral->size();
-  if (auto entries = v.as<Entries>())
+  if (auto numeral = v.numeral()) sum += numeral->size();
+  if (auto entries = v.entries())
     for (const Value& item : *entries) sum += footprint(item);
   return sum;
 }

@@ -81,7 +81,7 @@ Form form_of(const Event& event, const Function& f) {
   return Form::Plain;
 }
 void take_apart(Event& event) {
-  auto* pair = std::get_if<Value::List>(&event.value.is);
+  auto* pair = event.value.entries() ? nullptr : std::get_if<Value::List>(&event.value.is);
   if (!pair || pair->size() != 2) return;  // :timed-out, for example
   event.key = std::move((*pair)[0]);
   Value value = std::move((*pair)[1]);

@@ -29,8 +29,8 @@ std::string take_sign(std::string_view& text) {
 
 Value spelled(std::string spelling) {
   if (const auto number = whole<std::int64_t>(spelling)) return *number;
-  Value value;
-  value.is = Numeral{std::move(spelling)};
+  Value value(std::move(spelling));
+  value.form = Value::Form::Numeral;
   return value;
 }
 
@@ -89,20 +89,21 @@ std::strong_ordering Value::operator<=>(const Value& o) const {
   const auto by_items = [](const List& a, const List& b) {
     return std::lexicographical_compare_three_way(a.begin(), a.end(), b.begin(), b.end());
   };
+  if (form != o.form) return form <=> o.form;
   if (const auto kinds = is.index() <=> o.is.index(); kinds != 0) return kinds;
   if (auto truth = as<bool>()) return *truth <=> *o.as<bool>();
   if (auto number = as<std::int64_t>()) return *number <=> *o.as<std::int64_t>();
   if (auto text = as<std::string>()) return *text <=> *o.as<std::string>();
   if (auto list = as<List>()) return by_items(*list, *o.as<List>());
-  if (auto numeral = as<Numeral>()) return numeral->compare(*o.as<Numeral>()) <=> 0;
-  if (auto entries = as<Entries>()) return by_items(*entries, *o.as<Entries>());
+  if (numeral()) return *numeral() <=> *o.numeral();
+  if (entries()) return by_items(*entries(), *o.entries());
   return std::strong_ordering::equal;
 }
 
 const Value* Value::find(const Value& key) const {
-  const auto* entries = as<Entries>();
-  for (std::size_t i = 0; entries && i < entries->size(); i += 2)
-    if ((*entries)[i] == key) return &(*entries)[i + 1];
+  const List* flat = entries();
+  for (std::size_t i = 0; flat && i < flat->size(); i += 2)
+    if ((*flat)[i] == key) return &(*flat)[i + 1];
   return nullptr;
 }
 
@@ -110,13 +111,13 @@ std::string to_text(const Value& value) {
   if (value.nil()) return "nil";
   if (auto truth = value.as<bool>()) return *truth ? "true" : "false";
   if (auto number = value.as<std::int64_t>()) return std::to_string(*number);
-  if (auto numeral = value.as<Numeral>()) return *numeral;
+  if (auto numeral = value.numeral()) return *numeral;
   std::string out;
   if (auto text = value.as<std::string>()) {
     json::quote(out, *text);
     return out;
   }
-  if (auto entries = value.as<Entries>()) {
+  if (auto entries = value.entries()) {
     for (std::size_t i = 0; i < entries->size(); i += 2)
       out += (i == 0 ? "" : ", ") + to_text((*entries)[i]) + " " + to_text((*entries)[i + 1]);
     return "{" + out + "}";
@@ -138,14 +139,14 @@ std::optional<Value> number_value(std::string_view spelling) {
 
 Value map_value(std::vector<std::pair<Value, Value>> entries) {
   std::sort(entries.begin(), entries.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-  Entries flat;
+  Value::List flat;
   flat.reserve(2 * entries.size());
   for (auto& [key, value] : entries) {
     flat.push_back(std::move(key));
     flat.push_back(std::move(value));
   }
-  Value map;
-  map.is = std::move(flat);
+  Value map(std::move(flat));
+  map.form = Value::Form::Map;
   return map;
 }
 

@@ -12,17 +12,12 @@
 
 namespace faultline::history {
 
-struct Value;
-
-// These two derive from a text and a list, so that a visitor of Value::is needs no case of its own for them.
-/// A number that is no std::int64_t, in the one spelling that number_value() gives it: 1.5, 1e100, 1/3, ##NaN.
-struct Numeral : std::string {};
-/// Key, value, key, value, in the order of the keys. map_value() makes one.
-struct Entries : std::vector<Value> {};
-
 struct Value {
   using List = std::vector<Value>;
-  std::variant<std::monostate, bool, std::int64_t, std::string, List, Numeral, Entries> is;
+  std::variant<std::monostate, bool, std::int64_t, std::string, List> is;
+  /// A text may stand for a number, and a list for a map.
+  enum class Form : std::uint8_t { Plain, Numeral, Map };
+  Form form = Form::Plain;
 
   Value() = default;  ///< nothing, "nil"
   template <std::integral T> Value(T v) {
@@ -35,7 +30,11 @@ struct Value {
   Value(List items) : is(std::move(items)) {}
 
   bool nil() const { return is.index() == 0; }
-  template <class T> const T* as() const { return std::get_if<T>(&is); }
+  template <class T> const T* as() const { return form == Form::Plain ? std::get_if<T>(&is) : nullptr; }
+  /// A number that is no std::int64_t, in the one spelling that number_value() gives it: 1.5, 1e100, 1/3, ##NaN.
+  const std::string* numeral() const { return form == Form::Numeral ? std::get_if<std::string>(&is) : nullptr; }
+  /// A map: key, value, key, value, in the order of the keys. map_value() makes one.
+  const List* entries() const { return form == Form::Map ? std::get_if<List>(&is) : nullptr; }
   /// The value of a key in a map. Null if it has none, or if this is no map.
   const Value* find(const Value& key) const;
 

@@ -49,7 +49,7 @@ const Row* of_history(const History& history, const Model& model, const BankRule
   const auto has = [&](std::string_view function) {
     return std::ranges::find(history.operations, function, &Operation::function) != history.operations.end();
   };
-  const auto takes_map = [](const Operation& o) { return o.argument.as<Entries>() != nullptr; };
+  const auto takes_map = [](const Operation& o) { return o.argument.entries() != nullptr; };
   if (model.name == Set::name && has(broadcast.name)) return &broadcasts;
   if (model.name != bank.name) return named(model.name);
   const bool is_jepsens = has(read.name) || (!has("audit") && std::ranges::any_of(history.operations, takes_map));

@@ -45,9 +45,9 @@ std::vector<Line> lines_of(const History& history, Format format) {
 
 std::string json_text_of(const Value& value) {
   if (value.nil()) return "null";
-  if (const auto* numeral = value.as<Numeral>(); numeral && numeral->find_first_of("#/") != std::string::npos)
+  if (const auto* numeral = value.numeral(); numeral && numeral->find_first_of("#/") != std::string::npos)
     throw std::invalid_argument("JSON has no number " + to_text(value));
-  if (const auto* entries = value.as<Entries>()) {
+  if (const auto* entries = value.entries()) {
     std::string members;
     for (std::size_t i = 0; i < entries->size(); i += 2) {
       const Value& key = (*entries)[i];
