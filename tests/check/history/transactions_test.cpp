@@ -265,7 +265,7 @@ TEST_CASE("a hundred thousand transactions are judged in linear time") {
   for (std::int64_t i = 0; i < 100'000; ++i) {
     const Value key = i / 20, written = Value::List{"append", key, i};  // a list gets twenty elements
     Value::List asked{written}, told{written};
-    lists[key].push_back(i);
+    lists[key].emplace_back(i);
     const Value other = draws.below(static_cast<std::uint64_t>(i / 20 + 1));
     asked.push_back(Value::List{"r", other, {}});
     told.push_back(Value::List{"r", other, lists[other]});
