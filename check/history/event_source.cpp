@@ -194,6 +194,7 @@ void EventSource::follow_stamp(const edn::Form* stamp, const RawEvent& event) {
     if (!number) std::from_chars(stamp->text.data(), stamp->text.data() + point, whole);
     now = Value::List{whole, number ? "" : stamp->text.substr(point)};
   }
+  if (last_stamp_ && now.is.index() != last_stamp_->is.index()) return;  // of another clock
   if (last_stamp_ && now < *last_stamp_ && !index_goes_back_) index_goes_back_ = event.place;
   last_stamp_ = std::move(now);
 }
