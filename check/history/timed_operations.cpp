@@ -182,8 +182,11 @@ std::string_view ending_of(const edn::Form& record) {
 bool is_spelling_of(std::string_view name, std::string_view spelling) {
   if (spelling.starts_with('_')) return false;  // as the members that a database adds
   std::size_t at = 0;
-  for (const char c : spelling)
-    if (c != '_' && c != '-' && (at == name.size() || name[at++] != lower_case(c))) return false;
+  for (const char c : spelling) {
+    if (c == '_' || c == '-') continue;
+    if (at == name.size() || name[at] != lower_case(c)) return false;
+    ++at;
+  }
   return at == name.size();
 }
 

@@ -2,6 +2,7 @@
 //
 // Code that catches std::exception must let std::bad_alloc pass.
 #pragma once
+#include <memory>
 #include <new>
 #include <optional>
 #include <stdexcept>
@@ -13,11 +14,11 @@ namespace faultline {
 /// A std::bad_alloc that knows more, such as "the system killed its process".
 class LackOfMemory : public std::bad_alloc {
  public:
-  explicit LackOfMemory(const std::string& detail) : detail_(detail) {}
-  const char* what() const noexcept override { return detail_.what(); }
+  explicit LackOfMemory(const std::string& detail) : detail_(std::make_shared<const std::string>(detail)) {}
+  const char* what() const noexcept override { return detail_->c_str(); }
 
  private:
-  std::runtime_error detail_;  // its copies do not throw
+  std::shared_ptr<const std::string> detail_;  // its copies do not throw
 };
 
 /// "no verdict, because there is not enough memory: " and the detail, if there is one.

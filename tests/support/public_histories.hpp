@@ -12,7 +12,7 @@ namespace faultline::testing {
 /// what is skipped where it is absent.
 inline std::optional<std::filesystem::path> public_histories(const std::string& part) {
   const char* shared = std::getenv("FAULTLINE_SHARED");
-  const auto folder = std::filesystem::path(shared ? shared : "../shared") / "data/histories";
+  auto folder = std::filesystem::path(shared ? shared : "../shared") / "data/histories";
   if (std::filesystem::exists(folder / part)) return folder;
   std::printf("skipped: the public histories in %s are absent\n", (folder / part).c_str());
   return std::nullopt;
