@@ -49,6 +49,18 @@ EventMembers members_of_event(edn::Form& map) {
   return members;
 }
 
+/// The names of the members that have a single value and do not count.
+std::set<std::string> unused_members(const edn::Form& map, const EventMembers& m) {
+  const edn::Form* const used[] = {m.process, m.type, m.f, m.key, m.value, m.time, m.index, m.is_final, m.stamp};
+  std::set<std::string> names;
+  for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
+    const edn::Form& form = map.items[i + 1];
+    if (form.kind != edn::Kind::Nil && form.items.empty() && std::ranges::count(used, &form) == 0)
+      names.insert(map.items[i].text);
+  }
+  return names;
+}
+
 bool looks_like_fault(std::string_view process, std::string_view function) {
   constexpr std::string_view words[] = {"nemesis", "fault", "partition", "heal",  "kill",
                                         "crash",   "start", "stop",      "pause", "resume"};
@@ -115,8 +127,18 @@ void EventSource::read(TextWindow& window, Format format) {
     findings_.note(
         "operations with an Error or without Return may take effect at any later time, or never; there are " +
         std::to_string(unanswered_));
+  note_unused_members();
   number_named_clients();
   survey_values();
+}
+
+/// A key or a time under another name changes the verdict, and nothing shows which member is meant so.
+void EventSource::note_unused_members() {
+  if (!always_unused_ || always_unused_->empty()) return;
+  std::string names;
+  for (const std::string& name : *always_unused_) names += (names.empty() ? "" : ", ") + name;
+  findings_.note("each invocation has members that are not used: " + json_text::shorten(names, 80) +
+                 "; a key must be in key, and a time in time");
 }
 
 void EventSource::read_event(Record& record, const TextWindow& window) {
@@ -137,6 +159,11 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   if (are_timed_operations_) throw UnfitRecord(record.map, "found an event among operations with Call and Return");
   if (model_ && model_->name == EtcdStore::name)
     throw UnfitRecord(record.map, "found an event; the model etcd reads the reports of etcd's robustness tests");
+  if (event.type == "invoke" && (!always_unused_ || !always_unused_->empty())) {
+    const std::set<std::string> unused = unused_members(record.map, members);
+    if (!always_unused_) always_unused_ = unused;
+    std::erase_if(*always_unused_, [&](const std::string& name) { return !unused.contains(name); });
+  }
   if (members.key) event.key = std::move(*members.key);
   if (members.value) event.value = std::move(*members.value);
   event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;

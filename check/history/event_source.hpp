@@ -40,6 +40,7 @@ class EventSource {
   void follow_stamp(const edn::Form* stamp, const RawEvent&);
   std::uint64_t client_of(const edn::Form* process);
   void keep(const RawEvent&);
+  void note_unused_members();
   void number_named_clients();
   void survey_values();
 
@@ -56,9 +57,10 @@ class EventSource {
   std::int64_t last_index_ = 0;
   bool has_index_ = false;  // an invocation had one
   std::optional<Value> last_stamp_;
-  std::size_t unanswered_ = 0;                // of the operations with call and return times
-  bool does_index_ascend_ = true;             // each event has one, above that of the event before
-  std::optional<TextPlace> index_goes_back_;  // or a time stamp
+  std::optional<std::set<std::string>> always_unused_;  // members of all invocations so far
+  std::size_t unanswered_ = 0;                          // of the operations with call and return times
+  bool does_index_ascend_ = true;                       // each event has one, above that of the event before
+  std::optional<TextPlace> index_goes_back_;            // or a time stamp
 };
 
 }  // namespace faultline::history

@@ -121,10 +121,27 @@ class Assembly {
       if (keyed) take_apart(event);
       add(event);
     }
+    note_keys_that_look_alike();
     return std::move(history_);
   }
 
  private:
+  void note_keys_that_look_alike() {
+    std::set<std::string_view> texts;
+    for (const Operation& o : history_.operations)
+      if (const auto* text = o.key.as<std::string>()) texts.insert(*text);
+    const auto number = std::ranges::find_if(history_.operations, [&](const Operation& o) {
+      return !texts.empty() && o.key.as<std::int64_t>() && texts.contains(to_text(o.key));
+    });
+    if (number == history_.operations.end()) return;
+    findings_.note("the number " + to_text(number->key) + " and the same digits in quotes are two keys");
+  }
+  /// Some tools answer a write with what was written, and others with a number of the database.
+  void note_other_value(const Operation& o, const Event& answer) {
+    const bool is_of_same_kind = answer.value.is.index() == o.argument.is.index();
+    if (o.function != "write" || !is_of_same_kind || answer.value == o.argument) return;
+    findings_.note("an ok of a write has another value than its invocation; the value of the invocation counts");
+  }
   void complain(const Event& event, std::string message) {
     refused_.insert(client_of(event));
     findings_.complain({event.offset, event.line, event.column}, std::move(message));
@@ -243,6 +260,7 @@ class Assembly {
         return history_.returns(operation, false, moment_of(event));
       return history_.fails(operation, moment_of(event));
     }
+    note_other_value(history_.operations[operation], event);
     if (f.returns == Returns::Nothing) event.value = {};
     else if (f.returns == Returns::Success && !event.value.as<bool>()) event.value = true;
     else if (event.unreadable) return complain_of_value(event);

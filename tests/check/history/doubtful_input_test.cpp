@@ -97,4 +97,18 @@ TEST_CASE("the members of an event count in any case, and its answer is for its 
              Contains("h:2:1: found ok for the key \"y\"; line 1 had asked for \"x\""));
 }
 
+TEST_CASE("what may be meant otherwise than it is read gets a note") {
+  const auto notes = [](const std::string& write, const std::string& answer, const std::string& read) {
+    const std::string text = "{:process 0 :type :invoke :f :write :value 1 " + write + "}" +
+                             "{:process 0 :type :ok :f :write :value " + answer + "}" +
+                             "{:process 0 :type :invoke :f :read " + read + "}";
+    return reading_of(text).remarks.notes;
+  };
+  CHECK(notes(":key 1 :retry 2", "1", ":key 1").empty());
+  CHECK(notes("", ":done", "").empty());
+  CHECK_THAT(notes(":k 1 :t 5 :retry 2", "1", ":k 2 :t 3").at(0), Contains("members that are not used: k, t;"));
+  CHECK_THAT(notes(":key 1", "1", ":key \"1\"").at(0), Contains("the number 1 and the same digits in quotes"));
+  CHECK_THAT(notes("", "2", "").at(0), Contains("the value of the invocation counts"));
+}
+
 }  // namespace faultline::history::testing
