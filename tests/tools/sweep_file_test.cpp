@@ -83,12 +83,21 @@ TEST_CASE_METHOD(WithSweepFile, "a sweep refuses a file that was changed, names 
       {first + "my note", "line 6 is no result of a sweep"},
       {replaced(first, ",(checksum|[0-9a-f]{16})\n", "\n"), R"(it has none, and the sweep has "checksum")"},
       {"# mine\n", "it has comments and no header"},
+      {first + "0,3,my notes", "line 6 is no result of a sweep"},
       {first + "0,my notes", "line 6 is no result of a sweep"},
       {first + std::string(tools::longest_sweep_line + 1, 'x'), "line 6 is longer than 1 MiB"}};
   for (const auto& [text, cause] : cases) {
     const Ran ran = go_on(text);
     CHECK(ran.code == 2);
     CHECK_THAT(ran.err, Contains(cause));
+    CHECK((read(out) == text));
+  }
+}
+
+TEST_CASE_METHOD(WithSweepFile, "no other output replaces the file of a sweep, however it was saved") {
+  for (const std::string& text : {"# mine\n" + first, as_utf16(first, false), replaced(first, "([^,\n]+)", "\"$1\"")}) {
+    const Ran ran = call("run scenarios/small.json --series " + folder.write("runs.csv", text));
+    CHECK_THAT(ran.err, Contains("has the results of a sweep"));
     CHECK((read(out) == text));
   }
 }

@@ -24,6 +24,7 @@
 #include "tools/report/report.hpp"
 #include "tools/run/fuzz_target.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/trace/text.hpp"
@@ -54,10 +55,12 @@ class FuzzRun {
   int run() {
     Interrupt interrupt;
     say_what();
+    const std::uint64_t programs = hash_of_its_programs();
     report_ = arguments_.campaign(target_, options());
     console_.show_progress("");
     bool written = true;
     write_down_new(report_);
+    require(hash_of_its_programs() == programs, "a program has changed during the campaign, so there is no verdict");
     const auto began = std::chrono::steady_clock::now();
     for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], drafts_[i]) && written;
     shrinking_ = std::chrono::steady_clock::now() - began;
@@ -71,6 +74,7 @@ class FuzzRun {
   }
 
  private:
+  std::uint64_t hash_of_its_programs() const { return target_.scenario ? hash_of_programs(*target_.scenario) : 0; }
   std::uint64_t runs() const { return arguments_.runs.value_or(10'000); }  // without --for
   /// Options in which only the seeds are set.
   FuzzOptions seeds() const {

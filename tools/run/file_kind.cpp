@@ -18,6 +18,14 @@ std::string beginning_of_file(const std::string& file, std::size_t most) {
   return bytes;
 }
 
+/// Also behind comments, in quotes and in UTF-16, because a sweep goes on from such a file.
+bool has_header_of_sweep(std::string beginning) {
+  auto text = decode_text(beginning, StrayBytes::Keep);
+  if (auto* decoded = std::get_if<std::string>(&text)) beginning = std::move(*decoded);
+  std::erase(beginning, '"');
+  return beginning.find("seed,verdict,expected,digest") != beginning.npos;
+}
+
 }  // namespace
 
 std::optional<char> first_byte_of(const std::string& file) {
@@ -42,11 +50,8 @@ FileKind kind_of_file(const std::string& file) {
   const auto begins_with = [&](std::string_view letters) { return beginning.starts_with(letters); };
   if (begins_with("\0asm"sv) || begins_with("\177ELF") || begins_with("#!") || file.ends_with(".py"))
     return FileKind::Program;
-  const std::string first_line = beginning.substr(0, beginning.find('\n'));
   constexpr std::size_t size_of_length = 8;  // a saved search begins with the length of its name
-  if (beginning.find("Faultline search ") == size_of_length ||
-      first_line.find("seed,verdict,expected,digest") != first_line.npos)
-    return FileKind::Results;
+  if (beginning.find("Faultline search ") == size_of_length || has_header_of_sweep(beginning)) return FileKind::Results;
   const std::string text = old_text_of(file).value_or("");
   const auto parsed = json_text::parse(text);
   const auto* document = std::get_if<json_text::Document>(&parsed);

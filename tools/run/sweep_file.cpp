@@ -102,6 +102,7 @@ class SweepReader {
     };
     if (cells.size() <= seed_) return std::ranges::any_of(by_settings_, begins);
     if (cells[seed_].find_first_not_of("0123456789") != std::string::npos) return false;
+    if (cells.size() > seed_ + 1 && cells[seed_ + 1].find(' ') != std::string::npos) return false;  // no verdict
     const std::size_t last_hash = file.has_old_columns ? scenario_ : columns_.size() - 1;
     return cells.size() < file.columns || (cells.size() == last_hash + 1 && cells.back().size() < sweep_hash_digits);
   }
