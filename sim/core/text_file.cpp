@@ -7,15 +7,10 @@
 #include "sim/core/characters.hpp"
 
 namespace faultline {
-
-enum class TextEncoding { Utf8, Utf16LittleEndian, Utf16BigEndian, Binary };
-
 namespace {
 
 using namespace std::string_view_literals;
 
-/// Bytes are decoded in pieces of this size. The first piece shows the encoding.
-constexpr std::size_t text_piece_bytes = std::size_t{1} << 16;
 constexpr char32_t byte_order_mark = 0xfeff;
 
 /// Says what the file is, if its first bytes show that it is no text that we read. Empty otherwise.
@@ -63,8 +58,10 @@ bool changes_encoding(std::string_view line, TextEncoding encoding) {
                                    (encoding != TextEncoding::Utf16BigEndian && has_pairs(false, true)));
 }
 
+}  // namespace
+
 /// Without a byte order mark, UTF-16 shows by its characters of ASCII: every second byte of them is NUL.
-TextEncoding encoding_of(std::string_view start) {
+TextEncoding encoding_of_text(std::string_view start) {
   if (start.starts_with("\xff\xfe")) return TextEncoding::Utf16LittleEndian;
   if (start.starts_with("\xfe\xff")) return TextEncoding::Utf16BigEndian;
   std::size_t little = 0, big = 0;
@@ -80,8 +77,6 @@ TextEncoding encoding_of(std::string_view start) {
   const bool is_binary = start.find('\0') != std::string_view::npos && controls > 2 && 50 * controls > start.size();
   return is_binary ? TextEncoding::Binary : TextEncoding::Utf8;
 }
-
-}  // namespace
 
 class TextDecoder {
  public:
@@ -108,7 +103,7 @@ class TextDecoder {
 
  private:
   void begin(std::string_view start) {
-    encoding_ = encoding_of(start);
+    encoding_ = encoding_of_text(start);
     if (const std::string_view what = foreign_format(start); !what.empty()) refuse("found " + std::string(what));
     else if (encoding_ == TextEncoding::Binary) refuse("found a binary file, where text is expected");
   }

@@ -5,6 +5,7 @@
 // file.
 #pragma once
 #include <cstddef>
+#include <cstdint>
 #include <istream>
 #include <memory>
 #include <optional>
@@ -25,6 +26,13 @@ enum class StrayBytes {
   Refuse,  ///< for files that people write
   Keep,    ///< for files that quote other programs, such as logs; replacing the bytes would make different values equal
 };
+
+enum class TextEncoding : std::uint8_t { Utf8, Utf16LittleEndian, Utf16BigEndian, Binary };
+
+/// Bytes are decoded in pieces of this size.
+inline constexpr std::size_t text_piece_bytes = std::size_t{1} << 16;
+/// `start` is the first piece of a file.
+TextEncoding encoding_of_text(std::string_view start);
 
 /// Returns the text of these bytes. Such a text is returned as it is.
 std::variant<std::string, TextProblem> decode_text(std::string_view bytes, StrayBytes = StrayBytes::Refuse);

@@ -14,13 +14,6 @@ std::string bytes_between(std::istream& in, std::uint64_t begin, std::uint64_t e
   return bytes;
 }
 
-TextEnd::Encoding encoding_of_start(std::string_view two) {
-  if (two.size() < 2 || (two[0] == '\0' && two[1] == '\0')) return TextEnd::Encoding::Utf8;
-  if (two == "\xff\xfe" || two[1] == '\0') return TextEnd::Encoding::Utf16LittleEndian;
-  if (two == "\xfe\xff" || two[0] == '\0') return TextEnd::Encoding::Utf16BigEndian;
-  return TextEnd::Encoding::Utf8;
-}
-
 void append_utf16(std::string& bytes, char32_t code, bool is_big_endian) {
   const auto append = [&](char32_t unit) {
     const char high = static_cast<char>(unit >> 8), low = static_cast<char>(unit & 0xff);
@@ -39,11 +32,11 @@ std::string TextEnd::encode(std::string_view text) const {
     if (c == '\n') lines += line_break;
     else lines += c;
   }
-  if (encoding == Encoding::Utf8) return lines;
+  if (encoding == TextEncoding::Utf8 || encoding == TextEncoding::Binary) return lines;
   std::string bytes;
   for (std::string_view rest = lines; !rest.empty();) {
     const Utf8Character c = first_character(rest).value_or(Utf8Character{0xfffd, 1});
-    append_utf16(bytes, c.code, encoding == Encoding::Utf16BigEndian);
+    append_utf16(bytes, c.code, encoding == TextEncoding::Utf16BigEndian);
     rest.remove_prefix(c.size);
   }
   return bytes;
@@ -52,7 +45,7 @@ std::string TextEnd::encode(std::string_view text) const {
 TextEnd end_of_text(std::istream& bytes) {
   TextEnd end;
   end.size = static_cast<std::uint64_t>(std::max<std::streamoff>(bytes.seekg(0, std::ios::end).tellg(), 0));
-  end.encoding = encoding_of_start(bytes_between(bytes, 0, std::min<std::uint64_t>(end.size, 2)));
+  end.encoding = encoding_of_text(bytes_between(bytes, 0, std::min<std::uint64_t>(end.size, text_piece_bytes)));
   const std::string lf = end.encode("\n"), cr = end.encode("\r");
   const std::size_t unit = lf.size();
   constexpr std::uint64_t piece = 1 << 16;

@@ -5,11 +5,12 @@
 #include <string>
 #include <string_view>
 
+#include "sim/core/text_file.hpp"
+
 namespace faultline::tools {
 
 struct TextEnd {
-  enum class Encoding : std::uint8_t { Utf8, Utf16LittleEndian, Utf16BigEndian };
-  Encoding encoding = Encoding::Utf8;
+  TextEncoding encoding = TextEncoding::Utf8;
   std::string line_break = "\n";  ///< the last one: LF, CRLF or CR
   std::uint64_t whole_bytes = 0;  ///< up to the end of the last line break
   std::uint64_t size = 0;         ///< in bytes
@@ -18,8 +19,7 @@ struct TextEnd {
   std::string encode(std::string_view text) const;
 };
 
-/// The text must begin with a byte order mark or a character of ASCII. The stream must be able to seek, and is at its
-/// beginning afterwards.
+/// The stream must be able to seek, and is at its beginning afterwards.
 TextEnd end_of_text(std::istream& bytes);
 
 }  // namespace faultline::tools
