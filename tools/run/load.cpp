@@ -10,7 +10,6 @@
 #include <iostream>
 
 #include "check/measure/judge_limits.hpp"
-#include "nodes/native_program.hpp"
 #include "sim/core/characters.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/engine/workload.hpp"
@@ -22,10 +21,10 @@
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/extend.hpp"
 #include "tools/run/output_guard.hpp"
-#include "tools/run/programs.hpp"
 #include "tools/run/rate_limits.hpp"
 #include "tools/run/read_text.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/run/scenario_inputs.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -183,36 +182,10 @@ std::variant<std::string, Problem> read_file(const std::string& file) {
 
 std::string file_name(const std::string& file) { return file == "-" ? "<stdin>" : file; }
 
-/// A program is named relative to the folder of the scenario file, to the present folder, or to the folder above the
-/// file, because `faultline fuzz` writes scenarios to a folder of their own. Ranks make the name absolute, for replays.
-static void find_programs(Scenario& s, const std::string& file) {
-  const std::filesystem::path folder = std::filesystem::path(file).parent_path();
-  const auto find = [&](std::map<std::string, std::string>& parameters) {
-    for (auto& [name, value] : parameters) {
-      const auto json = json::parse(value);
-      const auto* const program = json && name.ends_with(".program") ? std::get_if<std::string>(&json->is) : nullptr;
-      if (!program) continue;
-      std::error_code none;
-      const bool is_recorded = nodes::native_programs().mode == nodes::NativePrograms::Mode::Run;
-      if (is_confined()) value = json_text::quote((folder / *program).string());  // names the place if none is found
-      for (const std::filesystem::path& base : {folder, std::filesystem::path(), folder / ".."}) {
-        const std::filesystem::path path =
-            is_recorded ? std::filesystem::absolute(base / *program, none) : base / *program;
-        if (why_forbidden(path.string()) || !std::filesystem::is_regular_file(path, none)) continue;
-        value = json_text::quote(path.lexically_normal().string());
-        break;
-      }
-    }
-  };
-  find(s.protocol.parameters);
-  for (ProtocolException& e : s.protocol.except) find(e.parameters);
-}
-
 static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, const std::string& file) {
   PartlyRead read = read_partly(text, file);
   std::vector<Problem> problems = std::move(read.problems);
   find_programs(read.scenario, file);
-  for (const std::string& program : program_files(read.scenario)) note_input(program);
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
   if (problems.empty()) return loaded;

@@ -5,10 +5,10 @@
 #include <optional>
 
 #include "sim/core/output_file.hpp"
-#include "tools/run/checker_guard.hpp"
 #include "tools/run/file_kind.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/load_recordings.hpp"
+#include "tools/run/scenario_inputs.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -161,12 +161,7 @@ void resume_output(const std::string& file) {
 
 void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets) {
   if (!guarded_files || guarded_files->outputs.empty()) return;
-  for (const std::string& file : files) {
-    note_input(file);
-    std::error_code none;
-    const bool can_be_read_twice = file != "-" && fs::is_regular_file(file, none);
-    if (can_be_read_twice) try_to_load(file, [&] { return load(file, sets); });
-  }
+  for (const std::string& file : files) note_inputs_of_scenario(file, sets);
 }
 
 bool is_output(const std::string& file) {
