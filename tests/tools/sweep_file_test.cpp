@@ -94,6 +94,36 @@ TEST_CASE_METHOD(WithSweepFile, "a sweep refuses a file that was changed, names 
   }
 }
 
+TEST_CASE_METHOD(WithSweepFile, "a last line without a line break is dropped only if a sweep has written it") {
+  const std::string added = whole.substr(first.size());
+  for (const std::string line : {"0", "1", "0,42", "mine,7", "0,3,mine", "0,3,ok,yes,12ab"}) {
+    CHECK_THAT(go_on(first + line).out, Contains("stays as a comment"));
+    CHECK(read(out) == first + "# " + line + "\n" + added);
+    CHECK_THAT(go_on(read(out)).out, Contains("6 of these runs are in") && !Contains("comment"));
+  }
+  CHECK(go_on(as_utf16(first + "0", true)).code == 0);
+  CHECK((read(out) == as_utf16(first + "# 0\n" + added, true)));
+  CHECK(go_on(first + "0" + std::string(999, '\0')).code == 0);
+  CHECK(read(out) == first + "# 0\n" + added);
+  CHECK_THAT(go_on(first + added.substr(0, 40)).out, !Contains("comment"));
+  CHECK(read(out) == whole);
+
+  const std::string seeds_alone = "sweep scenarios/small.json --seeds 1..1 --jobs 1 --out " + (folder / "seeds.csv");
+  REQUIRE(call(seeds_alone).code == 0);
+  const std::string before = read(folder / "seeds.csv");
+  folder.write("seeds.csv", before + "42");
+  CHECK(call(seeds_alone).code == 0);
+  CHECK(read(folder / "seeds.csv") == before + "# 42\n");
+}
+
+TEST_CASE_METHOD(WithSweepFile, "a sweep appends in the encoding in which it reads, also without a byte order mark") {
+  CHECK(go_on(as_utf16(first, false).substr(2)).code == 0);
+  CHECK((read(out) == as_utf16(whole, false).substr(2)));
+  const std::string zero("#\0 is no UTF-16\n", 16);
+  CHECK(go_on(zero + first).code == 0);
+  CHECK((read(out) == zero + whole));
+}
+
 TEST_CASE_METHOD(WithSweepFile, "no other output replaces the file of a sweep, however it was saved") {
   for (const std::string& text : {"# mine\n" + first, as_utf16(first, false), replaced(first, "([^,\n]+)", "\"$1\"")}) {
     const Ran ran = call("run scenarios/small.json --series " + folder.write("runs.csv", text));
@@ -123,6 +153,9 @@ TEST_CASE_METHOD(WithSweepFile, "the lines of another build are no results, and 
   CHECK(std::ranges::count(both, '\n') == 1 + 6 + 6);
   CHECK_THAT(go_on(both).out, Contains("6 of these runs are in") && Contains("3 ok"));
   CHECK(read(out) == both);
+  CHECK_THAT(go_on(both, "1..4").out, Contains("6 of these runs are in") && !Contains("another build"));
+  CHECK_THAT(go_on(first + both.substr(whole.size())).out,
+             Contains("4 of these runs are in") && Contains("another program for 2 other runs"));
   const std::string of_other = whole.substr(0, whole.find('\n') + 1) + both.substr(whole.size());
   CHECK_THAT(go_on(of_other, "1..3 --trust").out, Contains("the table rests on 6 lines") && Contains("3 ok"));
   CHECK(read(out) == of_other);

@@ -55,12 +55,12 @@ class FuzzRun {
   int run() {
     Interrupt interrupt;
     say_what();
-    const std::uint64_t programs = hash_of_its_programs();
+    const std::uint64_t programs = target_.scenario ? hash_of_programs(*target_.scenario) : 0;
     report_ = arguments_.campaign(target_, options());
     console_.show_progress("");
     bool written = true;
     write_down_new(report_);
-    require(hash_of_its_programs() == programs, "a program has changed during the campaign, so there is no verdict");
+    if (target_.scenario) check_programs(*target_.scenario, programs);
     const auto began = std::chrono::steady_clock::now();
     for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], drafts_[i]) && written;
     shrinking_ = std::chrono::steady_clock::now() - began;
@@ -74,7 +74,6 @@ class FuzzRun {
   }
 
  private:
-  std::uint64_t hash_of_its_programs() const { return target_.scenario ? hash_of_programs(*target_.scenario) : 0; }
   std::uint64_t runs() const { return arguments_.runs.value_or(10'000); }  // without --for
   /// Options in which only the seeds are set.
   FuzzOptions seeds() const {

@@ -97,7 +97,7 @@ class SweepCommand final : public Command {
 
   int run(Console&) override;
 
-  void print_resumed(const Sweep&, const SweepResults&, const Console&) const;
+  void print_resumed(const SweepResults&, const Console&) const;
   void make_runs(const Sweep&, SweepResults&, const Console&);
   int report(const Sweep&, SweepResults&, const Console&) const;
 
@@ -110,7 +110,7 @@ class SweepCommand final : public Command {
   std::uint64_t without_memory_ = 0;   // runs
 };
 
-void SweepCommand::print_resumed(const Sweep& sweep, const SweepResults& results, const Console& console) const {
+void SweepCommand::print_resumed(const SweepResults& results, const Console& console) const {
   const SweepFile& file = output_->before();
   const std::uint64_t known = file.has_old_columns ? file.unproven.size() : results.runs().size();
   if (known > 0) console.out << grouped(known) << " of these runs are in " << out_ << " already\n";
@@ -124,10 +124,13 @@ void SweepCommand::print_resumed(const Sweep& sweep, const SweepResults& results
                    "values leave out what never arrived. So its runs are made again for the table, and its lines stay\n"
                    "as they are, even if they differ. Write to another file to get all values anew. With --trust, its\n"
                    "lines are taken as results.\n";
-  else if (file.unproven.size() > 0 && known < sweep.runs())
-    console.out << out_ << " has lines of another build or another program for " << grouped(file.unproven.size())
-                << " of these runs.\nThey stay in the file, with another value in the column program. They are results "
+  else if (const std::uint64_t others = file.unproven.count_missing_in(results.runs()); others > 0)
+    console.out << out_ << " has lines of another build or another program for "
+                << (known > 0 ? counted(others, "other run") : grouped(others) + " of these runs")
+                << ".\nThey stay in the file, with another value in the column program. They are results "
                    "only with --trust.\n";
+  if (!file.doubtful_end.empty())
+    console.out << "the last line of " << out_ << " is no whole result, so it stays as a comment\n";
   if (file.of_other_text > 0)
     console.out << "warning: " << out_ << " has " << counted(file.of_other_text, "line")
                 << " of another text of the scenario.\nNew lines differ from them in the column scenario.\n";
@@ -152,9 +155,8 @@ void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Co
     };
   try {
     make_missing_runs(sweep, done, options);
-  } catch (const std::runtime_error& error) {
-    const auto has_changed = [](const Combination& c) { return hash_of_programs(c.loaded.scenario) != c.programs; };
-    require(std::ranges::none_of(sweep.combinations, has_changed), error.what());
+  } catch (const std::runtime_error&) {  // the exception of a worker has lost its type
+    for (const Combination& c : sweep.combinations) check_programs(c.loaded.scenario, c.programs);
     throw;
   }
   console.show_progress("");
@@ -217,7 +219,7 @@ int SweepCommand::run(Console& console) {
   console.out << console.paint(Style::Bold, title_text(sweep.combinations.front().loaded)) << ": "
               << counted(sweep.combinations.size(), "combination") << " with seeds " << first << " to " << last
               << std::endl;
-  if (output_) print_resumed(sweep, results, console);
+  if (output_) print_resumed(results, console);
   Interrupt interrupt;
   make_runs(sweep, results, console);
   const int code = report(sweep, results, console);

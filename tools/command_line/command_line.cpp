@@ -9,6 +9,7 @@
 #include "tools/command_line/help.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/run/output_guard.hpp"
+#include "tools/run/programs.hpp"
 
 namespace faultline::tools {
 
@@ -220,6 +221,9 @@ int CommandLine::run(int argc, char** argv, Console& console) {
   }
   try {
     return parse_and_run(argc, words.data(), console);
+  } catch (const ProgramChanged& change) {
+    complain(change.what(), console);
+    return bad_input;
   } catch (const Misuse& misuse) {
     complain(misuse.sentence, console);
     const auto commands = app_->get_subcommands();

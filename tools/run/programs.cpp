@@ -4,7 +4,6 @@
 #include <map>
 #include <mutex>
 #include <optional>
-#include <stdexcept>
 
 #include "nodes/wasm/interpreter.hpp"
 #include "sim/core/build_id.hpp"
@@ -61,7 +60,8 @@ std::uint64_t hash_of_programs(const Scenario& s) {
 
 void check_programs(const Scenario& s, std::uint64_t hash) {
   if (hash_of_programs(s) == hash) return;
-  throw std::runtime_error("a program of the scenario has changed while it ran: " + enumerate(program_files(s)));
+  throw ProgramChanged("a program of the scenario has changed while it ran, so there is no verdict: " +
+                       enumerate(program_files(s)));
 }
 
 }  // namespace faultline::tools

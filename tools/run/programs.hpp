@@ -1,6 +1,7 @@
 // programs.hpp: the programs of other languages that a scenario names.
 #pragma once
 #include <cstdint>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -15,7 +16,12 @@ std::vector<std::string> program_files(const Scenario&);
 /// Returns a hash of the bytes of these files. A file is read again only if its time or its size has changed.
 std::uint64_t hash_of_programs(const Scenario&);
 
-/// Throws std::runtime_error if hash_of_programs() is not `hash` any more. The engine loads a program again when it
+/// The command line reports it with exit code 2.
+struct ProgramChanged : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+/// Throws ProgramChanged if hash_of_programs() is not `hash` any more. The engine loads a program again when it
 /// changes, so results would then be of two programs.
 void check_programs(const Scenario&, std::uint64_t hash);
 

@@ -31,6 +31,13 @@ class RunSet {
   }
   bool contains(std::uint64_t number) const { return first_missing(number) != number; }
   std::uint64_t size() const { return size_; }
+  /// How many of these numbers the other set lacks.
+  std::uint64_t count_missing_in(const RunSet& other) const {
+    std::uint64_t count = 0;
+    for (const auto& [begin, end] : ends_)
+      for (auto number = other.first_missing(begin); number < end; number = other.first_missing(number + 1)) ++count;
+    return count;
+  }
   std::size_t count_ranges() const { return ends_.size(); }
 
  private:

@@ -104,12 +104,22 @@ class SweepReader {
     if (cells[seed_].find_first_not_of("0123456789") != std::string::npos) return false;
     if (cells.size() > seed_ + 1 && cells[seed_ + 1].find(' ') != std::string::npos) return false;  // no verdict
     const std::size_t last_hash = file.has_old_columns ? scenario_ : columns_.size() - 1;
-    return cells.size() < file.columns || (cells.size() == last_hash + 1 && cells.back().size() < sweep_hash_digits);
+    if (cells.size() < file.columns) return true;
+    return cells.size() == last_hash + 1 && cells.back().size() < sweep_hash_digits && has_digest(cells);
+  }
+
+  bool has_digest(const Cells& cells) const {
+    const std::size_t place = columns_.place_of(Has::Digest);
+    return cells.size() > place && cells[place].size() == sweep_hash_digits &&
+           cells[place].find_first_not_of("0123456789abcdef") == std::string::npos;
   }
 
   Refusal read_line(std::string_view line, bool has_break) {
     Cells cells = csv_cells(line);
-    if (!has_break && is_cut_off(cells)) return {};
+    if (!has_break && is_cut_off(cells)) {
+      if (!has_digest(cells)) file.doubtful_end = line;
+      return {};
+    }
     if (!has_break) file.whole_bytes = file.end.size;
     while (cells.size() > file.columns && cells.back().empty()) cells.pop_back();
     if (line.starts_with('#') && cells.size() < file.columns) return {};  // a setting may begin with # too

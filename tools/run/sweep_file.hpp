@@ -38,6 +38,8 @@ struct SweepFile {
   std::string other_program{};  ///< of the last such line; empty in a file with old columns
   /// Lines of the same settings with another text of the scenario, in a file with old columns. They are left alone.
   std::uint64_t of_other_text = 0;
+  /// The text after `whole_bytes`, if it has no digest of a run. Then a user may have written it, so it must be kept.
+  std::string doubtful_end{};
 };
 /// Reads what an earlier call has written. Returns a sentence if the text has other columns, lines of the same
 /// settings with another scenario, or a line that was changed. A file with old columns gives `unproven` and no `rows`.

@@ -19,7 +19,8 @@ SweepOutput::SweepOutput(const Sweep& sweep, std::string path, const std::functi
     before_ = read(take, {});
     whole_bytes_ = before_.whole_bytes;
     needs_line_break_ = before_.whole_bytes > before_.end.whole_bytes;
-    if (before_.whole_bytes < before_.end.size) std::filesystem::resize_file(path_, before_.whole_bytes, error);
+    if (!before_.doubtful_end.empty()) keep_doubtful_end();
+    if (whole_bytes_ < before_.end.size) std::filesystem::resize_file(path_, whole_bytes_, error);
     require(!error, path_ + " cannot be written: " + error.message());
   }
   out_.open(path_, std::ios::binary | std::ios::app);
@@ -38,6 +39,15 @@ SweepFile SweepOutput::read(const std::function<void(SweepRow)>& take,
   if (const auto* wrong = std::get_if<std::string>(&file))
     throw Misuse{"--out " + path_ + " cannot go on: " + *wrong + ". Write to another file"};
   return std::get<SweepFile>(std::move(file));
+}
+
+void SweepOutput::keep_doubtful_end() {
+  const std::string& line = before_.doubtful_end;
+  const std::string bytes = before_.end.encode((line.starts_with('#') ? "" : "# ") + line + "\n");
+  std::fstream file(path_, std::ios::binary | std::ios::in | std::ios::out);
+  if (!(file.seekp(static_cast<std::streamoff>(whole_bytes_)) << bytes << std::flush))
+    throw Misuse{path_ + " cannot be written: " + std::strerror(errno) + ". Its last line was \"" + line + '"'};
+  whole_bytes_ += bytes.size();
 }
 
 void SweepOutput::trust(const std::function<void(SweepRow)>& take) {

@@ -24,6 +24,8 @@ class SweepOutput {
 
  private:
   SweepFile read(const std::function<void(SweepRow)>& take, const std::optional<std::string>& trusted) const;
+  /// Makes a comment of SweepFile::doubtful_end.
+  void keep_doubtful_end();
   /// Writes all of the text or nothing.
   void write(std::string_view text);
 
