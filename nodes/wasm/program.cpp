@@ -1,6 +1,5 @@
 #include "nodes/wasm/program.hpp"
 
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -16,6 +15,7 @@
 
 #include "nodes/wasm/go.hpp"
 #include "nodes/wasm/interpreter.hpp"
+#include "nodes/wasm/program_memory.hpp"
 #include "nodes/wasm/wasmtime.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/core/hash.hpp"
@@ -33,6 +33,8 @@ constexpr std::string_view wasi = "wasi_snapshot_preview1";
 constexpr std::uint64_t most_instructions = 2'000'000'000, most_instructions_at_start = 20'000'000'000;
 constexpr std::int64_t most_memory = std::int64_t{1} << 30;
 constexpr std::uintmax_t most_program_bytes = 256 << 20;
+constexpr const char* reserves_addresses =
+    "the engine for WebAssembly reserves 4 GiB of addresses for each process, which `ulimit -v` counts";
 
 /// Throws LackOfMemory if the error is no matter of the program.
 std::string text_of(wasmtime_error_t* error) {
@@ -43,9 +45,7 @@ std::string text_of(wasmtime_error_t* error) {
   w.wasm_byte_vec_delete(&message);
   w.wasmtime_error_delete(error);
   if (tells_of_refused_memory(text))
-    throw LackOfMemory(
-        "the engine for WebAssembly reserves 4 GiB of addresses for each process, which `ulimit -v` counts (" +
-        text.substr(0, text.find('\n')) + ")");
+    throw LackOfMemory(reserves_addresses + (" (" + text.substr(0, text.find('\n')) + ")"));
   return text;
 }
 void check(wasmtime_error_t* error) {
@@ -94,6 +94,7 @@ wasm_engine_t* engine() {
     w.wasmtime_config_cranelift_nan_canonicalization_set(config, true);
     // A campaign forks, and a forked process does not have the threads that would compile.
     w.wasmtime_config_parallel_compilation_set(config, false);
+    provide_memories(config, most_memory);
     return w.wasm_engine_new_with_config(config);
   }();
   keep_trap_handlers();  // each process of a run asks for the engine when it starts
@@ -132,8 +133,9 @@ class Compiled final : public Program {
   /// Takes the code from the cache, or compiles the program and adds it there.
   void compile(const std::string& bytes) {
     const Wasmtime& w = wasmtime();
+    // The number at the end changes with the settings of the engine, because code is only for one set of them.
     const fs::path kept =
-        fs::path(cache_folder()) / (std::to_string(hash_of(bytes)) + "-" + wasmtime_version + ".code");
+        fs::path(cache_folder()) / (std::to_string(hash_of(bytes)) + "-" + wasmtime_version + "-2.code");
     std::error_code none;
     if (fs::exists(kept, none)) {
       wasmtime_error_t* const error = w.wasmtime_module_deserialize_file(engine(), kept.c_str(), &module_);
@@ -167,7 +169,6 @@ class Running final : public Instance {
     system.arguments.insert(system.arguments.end(), arguments.begin(), arguments.end());
     // Go waits for input and timers at once only if its input does not block from the start.
     system.has_poller = system.has_root = program_->is_go;
-    w_.wasmtime_store_limiter(store_, most_memory, -1, -1, -1, -1);
   }
   Running(const Running&) = delete;
   ~Running() override {
@@ -182,7 +183,8 @@ class Running final : public Instance {
       call_ = w_.wasmtime_instance_pre_instantiate_async(program_->linked, context_, &instance_, &trap_, &error_);
     if (!is_in_main_ && finish_call()) call_main();
     if (is_in_main_ && finish_call()) ended = why_ended();
-    if (lacks_memory_ || (!ended.empty() && may_have_failed_to_grow())) throw std::bad_alloc();
+    if (lacks_memory_) throw std::bad_alloc();
+    if (!ended.empty()) throw_if_refused();
   }
 
   /// A system call that returns at once.
@@ -242,26 +244,29 @@ class Running final : public Instance {
     }
   }
 
-  /// The engine does not tell us if the system refuses to let the memory of a program grow. So this tries whether there
-  /// is room: for all that the program may have if its last words are about memory, and else for a little.
-  bool may_have_failed_to_grow() const {
-    const bool has_complained =
-        system.log.find("memory") != std::string::npos || system.log.find("Memory") != std::string::npos;
-    const std::size_t used = memory_ ? w_.wasmtime_memory_data_size(context_, &*memory_) : 0, little = 16 << 20;
-    const std::size_t room = has_complained ? std::max(static_cast<std::size_t>(most_memory) - used, little) : little;
-    void* const tried = mmap(nullptr, room, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-    if (tried != MAP_FAILED) munmap(tried, room);
-    return tried == MAP_FAILED;
+  /// A program may go on after a refusal of memory. But if it ever ends, the refusal may be the cause.
+  void throw_if_refused() const {
+    if (refusal_ == MemoryRefusal::OverLimit)
+      throw LackOfMemory("a program has asked for more than 1 GiB, which is its limit, and has ended");
+    if (refusal_ == MemoryRefusal::BySystem)
+      throw LackOfMemory("the system has refused memory to a program, and the program has ended");
+    if (refusal_ == MemoryRefusal::NoAddresses) throw LackOfMemory(reserves_addresses);
   }
 
   /// Returns false if the program waits.
   bool finish_call() {
-    if (!w_.wasmtime_call_future_poll(call_)) return false;
+    const bool has_finished = w_.wasmtime_call_future_poll(call_);
+    if (const MemoryRefusal refusal = take_memory_refusal(); refusal != MemoryRefusal::None) refusal_ = refusal;
+    if (!has_finished) return false;
     w_.wasmtime_call_future_delete(std::exchange(call_, nullptr));
     return true;
   }
   void call_main() {
-    check(std::exchange(error_, nullptr));  // such as too little memory for another process
+    if (error_ && refusal_ != MemoryRefusal::None) {
+      w_.wasmtime_error_delete(std::exchange(error_, nullptr));
+      throw_if_refused();
+    }
+    check(std::exchange(error_, nullptr));
     wasmtime_extern_t item{};
     const auto has = [&](std::string_view name, std::uint8_t kind) {
       return w_.wasmtime_instance_export_get(context_, &instance_, name.data(), name.size(), &item) &&
@@ -294,6 +299,7 @@ class Running final : public Instance {
   std::optional<wasmtime_memory_t> memory_;
   wasmtime_func_t entry_{};
   bool has_started_ = false, is_in_main_ = false, lacks_memory_ = false;
+  MemoryRefusal refusal_ = MemoryRefusal::None;
   wasmtime_call_future_t* call_ = nullptr;  // makes the instance, and later calls its main function
   wasm_trap_t* trap_ = nullptr;             // how this call ended
   wasmtime_error_t* error_ = nullptr;

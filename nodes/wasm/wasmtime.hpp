@@ -16,6 +16,7 @@ inline constexpr const char* wasmtime_version = "50.0.1";
 struct wasm_config_t;
 struct wasm_engine_t;
 struct wasm_functype_t;
+struct wasm_memorytype_t;
 struct wasm_trap_t;
 struct wasm_valtype_t;
 struct wasmtime_call_future_t;
@@ -77,6 +78,18 @@ struct wasmtime_async_continuation_t {
   void* env;
   void (*finalizer)(void*);
 };
+struct wasmtime_linear_memory_t {
+  void* env;
+  std::uint8_t* (*get_memory)(void* env, std::size_t* size, std::size_t* capacity);
+  wasmtime_error_t* (*grow_memory)(void* env, std::size_t size);
+  void (*finalizer)(void*);
+};
+struct wasmtime_memory_creator_t {
+  void* env;
+  wasmtime_error_t* (*new_memory)(void* env, const wasm_memorytype_t*, std::size_t minimum, std::size_t maximum,
+                                  std::size_t reserved, std::size_t guard, wasmtime_linear_memory_t*);
+  void (*finalizer)(void*);
+};
 using wasmtime_unchecked_callback_t = wasm_trap_t* (*)(void* env, wasmtime_caller_t*, wasmtime_val_raw_t* values,
                                                        std::size_t count);
 using wasmtime_async_callback_t = void (*)(void* env, wasmtime_caller_t*, const wasmtime_val_t* arguments,
@@ -96,6 +109,7 @@ using wasmtime_async_callback_t = void (*)(void* env, wasmtime_caller_t*, const 
   F(void, wasm_trap_delete, (wasm_trap_t*)) \
   F(wasm_trap_t*, wasmtime_trap_new, (const char*, std::size_t)) \
   F(bool, wasmtime_trap_code, (const wasm_trap_t*, std::uint8_t*)) \
+  F(wasmtime_error_t*, wasmtime_error_new, (const char*)) \
   F(void, wasmtime_error_message, (const wasmtime_error_t*, wasm_byte_vec_t*)) \
   F(void, wasmtime_error_delete, (wasmtime_error_t*)) \
   F(void, wasmtime_config_consume_fuel_set, (wasm_config_t*, bool)) \
@@ -103,13 +117,13 @@ using wasmtime_async_callback_t = void (*)(void* env, wasmtime_caller_t*, const 
   F(void, wasmtime_config_wasm_relaxed_simd_set, (wasm_config_t*, bool)) \
   F(void, wasmtime_config_cranelift_nan_canonicalization_set, (wasm_config_t*, bool)) \
   F(void, wasmtime_config_parallel_compilation_set, (wasm_config_t*, bool)) \
+  F(void, wasmtime_config_memory_init_cow_set, (wasm_config_t*, bool)) \
+  F(void, wasmtime_config_host_memory_creator_set, (wasm_config_t*, wasmtime_memory_creator_t*)) \
   F(wasmtime_error_t*, wasmtime_module_new, (wasm_engine_t*, const std::uint8_t*, std::size_t, wasmtime_module_t**)) \
   F(wasmtime_error_t*, wasmtime_module_serialize, (const wasmtime_module_t*, wasm_byte_vec_t*)) \
   F(wasmtime_error_t*, wasmtime_module_deserialize_file, (wasm_engine_t*, const char*, wasmtime_module_t**)) \
   F(wasmtime_store_t*, wasmtime_store_new, (wasm_engine_t*, void* data, void (*finalizer)(void*))) \
   F(wasmtime_context_t*, wasmtime_store_context, (wasmtime_store_t*)) \
-  F(void, wasmtime_store_limiter, (wasmtime_store_t*, std::int64_t memory, std::int64_t, std::int64_t, std::int64_t, \
-                                   std::int64_t)) \
   F(void, wasmtime_store_delete, (wasmtime_store_t*)) \
   F(void*, wasmtime_context_get_data, (const wasmtime_context_t*)) \
   F(wasmtime_error_t*, wasmtime_context_set_fuel, (wasmtime_context_t*, std::uint64_t)) \
