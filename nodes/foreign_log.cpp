@@ -4,8 +4,7 @@
 //
 // The program sees commands as bytes. This module passes them to the leader, and orders reads like commands. So the
 // program needs neither, and has no snapshots.
-#include <cstring>
-
+#include "nodes/effect_frames.hpp"
 #include "nodes/faultline.h"
 #include "nodes/node_program.hpp"
 #include "protocols/replication/ports.hpp"
@@ -78,13 +77,13 @@ struct ForeignLog {
   }
   void carry_out(Context& log, const std::string& output) {
     std::string& frames = node.unfinished += output;
-    for (fl_frame effect; frames.size() >= sizeof effect && !node.has_ended;) {
-      std::memcpy(&effect, frames.data(), sizeof effect);
-      if (effect.kind < FL_SEND || effect.kind > FL_LEADER)
+    while (!node.has_ended) {
+      const nodes::EffectFrame frame = nodes::first_effect_frame(frames);
+      if (frame.is == nodes::EffectFrame::Is::Unfinished) return;
+      if (frame.is == nodes::EffectFrame::Is::Garbage)
         return node.end(log, "it wrote to its standard output, which belongs to faultline.h", true);
-      if (frames.size() - sizeof effect < effect.size) return;
-      carry_out(log, effect, frames.substr(sizeof effect, effect.size));
-      frames.erase(0, sizeof effect + effect.size);
+      carry_out(log, frame.head, std::string(frame.bytes));
+      frames.erase(0, frame.size());
     }
   }
   void carry_out(Context& log, const fl_frame& effect, const std::string& bytes) {

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <fstream>
 #include <iostream>
+#include <set>
 
 #include "tests/fuzz/targets.hpp"
 
@@ -15,9 +16,12 @@ void list_targets(std::ostream& out) {
   for (const Target& target : faultline::fuzz::targets()) out << target.name << '\n';
 }
 
+/// Writes each sample only once, because libFuzzer runs all files of a corpus before it looks at its time limit.
 void write_corpus(const Target& target, const std::string& folder) {
+  std::set<std::string> written;
   for (std::uint64_t seed = 0; seed < 300; ++seed)
-    std::ofstream(folder + "/seed-" + std::to_string(seed), std::ios::binary) << sample_of(target, seed).bytes;
+    if (const auto [bytes, is_new] = written.insert(sample_of(target, seed).bytes); is_new)
+      std::ofstream(folder + "/seed-" + std::to_string(seed), std::ios::binary) << *bytes;
 }
 
 }  // namespace

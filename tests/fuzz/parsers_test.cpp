@@ -1,5 +1,6 @@
 // Properties that each parser of targets.hpp has. `test_parsers -c NAME` tries one of them.
 #include <catch2/catch.hpp>
+#include <filesystem>
 #include <sstream>
 
 #include "sim/core/json.hpp"
@@ -78,6 +79,12 @@ TEST_CASE("a changed input gives a result or a problem with its place") {
   for (const Target& target : targets()) {
     DYNAMIC_SECTION(target.name) { check_mutations(target); }
   }
+}
+
+TEST_CASE("no file of an earlier input is left for the next one") {
+  const Target target = old_search_target();
+  REQUIRE(target.read(sample_of(target, 0).bytes));
+  CHECK(std::filesystem::is_empty(std::filesystem::path(fresh_file()).parent_path()));
 }
 
 TEST_CASE("a problem outside of its text does not count as located") {

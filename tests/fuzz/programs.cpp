@@ -1,5 +1,6 @@
-// The targets for programs of other languages: our reader of WebAssembly, and the lines that a program writes.
+// The targets for programs of other languages: our reader of WebAssembly, and the lines and frames that they write.
 // Wasmtime parses and checks the code itself. engine_test.cpp gives it changed programs.
+#include "nodes/effect_frames.hpp"
 #include "nodes/json_line.hpp"
 #include "nodes/wasm/go.hpp"
 #include "tests/fuzz/random_text.hpp"
@@ -76,8 +77,43 @@ Sample sample_message(Draws& draws) {
   return {text, text};
 }
 
+// ---- frames -------------------------------------------------------------------------------------
+
+std::string meaning_of_frame(const fl_frame& head, std::string_view bytes) {
+  return std::to_string(head.kind) + ' ' + std::to_string(head.process) + ' ' + std::to_string(head.number) + ' ' +
+         std::string(bytes) + '\n';
+}
+
+Meaning read_frames(std::string_view output) {
+  using Is = nodes::EffectFrame::Is;
+  std::string frames;
+  while (true) {
+    const nodes::EffectFrame frame = nodes::first_effect_frame(output);
+    if (frame.is == Is::Garbage) return {};
+    if (frame.is == Is::Unfinished) return frames;
+    expect(frame.bytes.size() == frame.head.size && frame.size() <= output.size(), "a frame has a wrong size");
+    expect(nodes::first_effect_frame(output.substr(0, frame.size() - 1)).is == Is::Unfinished,
+           "a frame does not wait for its last byte");
+    frames += meaning_of_frame(frame.head, frame.bytes);
+    output.remove_prefix(frame.size());
+  }
+}
+
+Sample sample_frames(Draws& draws) {
+  Sample sample;
+  for (auto left = 1 + draws.below(4); left > 0; --left) {
+    const std::string bytes = random_bytes(draws, 40);
+    const fl_frame head{static_cast<std::uint32_t>(FL_SEND + draws.below(FL_LEADER - FL_SEND + 1)),
+                        static_cast<std::int32_t>(draws.below(7)) - 1, draws.next(), bytes.size()};
+    sample.bytes.append(reinterpret_cast<const char*>(&head), sizeof head).append(bytes);
+    sample.meaning += meaning_of_frame(head, bytes);
+  }
+  return sample;
+}
+
 }  // namespace
 
+Target frames_target() { return {"frames", read_frames, sample_frames}; }
 Target wasm_target() { return {"wasm", read_wasm, sample_wasm}; }
 Target message_target() { return {"message", read_message, sample_message}; }
 

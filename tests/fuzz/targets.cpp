@@ -19,7 +19,7 @@ const std::vector<Target>& targets() {
       wire_target(),  process_target(),     text_target(),         scenario_target(),   assignment_target(),
       edn_target(),   edn_history_target(), json_history_target(), log_target(),        operations_target(),
       trace_target(), recording_target(),   search_target(),       old_search_target(), sweep_target(),
-      wasm_target(),  message_target()};
+      wasm_target(),  message_target(),     frames_target(),       model_target(),      patch_target()};
   return all;
 }
 
@@ -61,7 +61,9 @@ std::size_t take_choice(std::string_view& bytes, std::size_t count) {
 
 std::string fresh_file() {
   std::string file = folder_of_inputs() / input_name;
-  std::filesystem::remove(file);
+  // A search keeps its old files, and tries all their names to find a free one.
+  for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::path(file).parent_path()))
+    std::filesystem::remove(entry);
   return file;
 }
 

@@ -44,6 +44,8 @@ Target process_target();
 Target text_target();
 Target scenario_target();
 Target assignment_target();
+Target model_target();
+Target patch_target();
 Target edn_target();
 Target edn_history_target();
 Target json_history_target();
@@ -56,6 +58,7 @@ Target old_search_target();
 Target sweep_target();
 Target wasm_target();
 Target message_target();
+Target frames_target();
 
 /// The name that the targets give to their input, and that a refusal must mention.
 inline constexpr const char* input_name = "input";
@@ -70,7 +73,7 @@ void expect_located(std::string_view text, const std::vector<Problem>&);
 /// Removes the first byte, and returns it as a number below `count`. Targets choose with it, for example a model.
 std::size_t take_choice(std::string_view& bytes, std::size_t count);
 
-/// The path of a file that does not exist, for parsers and writers that take only files. Each call removes the file.
+/// The path of a file that does not exist, for parsers and writers that take only files. Each call empties its folder.
 std::string fresh_file();
 /// The same path, with these bytes in the file.
 std::string file_with(std::string_view bytes);
