@@ -9,23 +9,29 @@
 namespace faultline::history {
 namespace bank_workload {
 
-/// The keys of JSON are texts. So a read has the account "3" where a transfer has 3. Some drivers quote balances too.
+/// The keys of JSON are texts. So a read has the account "3" where a transfer has 3.
 Value unquoted(const Value& key) {
   const auto* text = key.as<std::string>();
   const auto number = text ? number_value(*text) : std::nullopt;
   return number && to_text(*number) == *text ? *number : key;
 }
 
+/// Drivers quote decimal numbers, as in "45.00".
+Value amount_of(const Value& balance) {
+  const auto* text = balance.as<std::string>();
+  return (text ? number_value(*text) : std::nullopt).value_or(balance);
+}
+
 /// Calls see(account, balance). A list has rows [account balance], or the balances of the accounts 0, 1 and so on.
 /// nil has none.
 void each_balance(const Value& answer, const auto& see) {
   if (const auto* entries = answer.entries())
-    for (std::size_t i = 0; i < entries->size(); i += 2) see(unquoted((*entries)[i]), unquoted((*entries)[i + 1]));
+    for (std::size_t i = 0; i < entries->size(); i += 2) see(unquoted((*entries)[i]), amount_of((*entries)[i + 1]));
   const auto* list = answer.as<Value::List>();
   for (std::size_t i = 0; list && i < list->size(); ++i) {
     const auto* row = (*list)[i].as<Value::List>();
-    if (row && row->size() == 2) see(unquoted(row->front()), unquoted(row->back()));
-    else see(Value(i), unquoted((*list)[i]));
+    if (row && row->size() == 2) see(unquoted(row->front()), amount_of(row->back()));
+    else see(Value(i), amount_of((*list)[i]));
   }
 }
 
@@ -41,6 +47,10 @@ std::optional<std::int64_t> sum_of(const Value& answer) {
 }
 
 bool is_number(const Value& v) { return v.as<std::int64_t>() || (v.numeral() && !v.numeral()->starts_with('#')); }
+/// Such as "$45" or "45,0".
+bool may_be_number(const Value& v) {
+  return is_number(v) || (v.as<std::string>() && v.as<std::string>()->find_first_of("0123456789") != std::string::npos);
+}
 bool is_negative(const Value& v) { return v.numeral() ? v.numeral()->starts_with('-') : *v.as<std::int64_t>() < 0; }
 
 class Books {
@@ -106,7 +116,7 @@ class Books {
     each_balance(told, [&](const Value& account, const Value& balance) {
       has_balance = true;
       if (!unknown && !accounts_.contains(account)) unknown = account;
-      if (!unreadable && !is_number(balance)) unreadable = account;
+      if (!unreadable && !may_be_number(balance)) unreadable = account;
       if (!overdrawn && !rules_.allows_negative && is_number(balance) && is_negative(balance)) overdrawn = account;
     });
     const auto blame = [&](std::string_view kind, const std::string& what) {

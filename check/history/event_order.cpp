@@ -15,6 +15,8 @@ namespace {
 struct TimeSurvey {
   std::optional<std::size_t> goes_back, own_goes_back, untimed;
   bool are_lines_a_history = true;  ///< each client has one operation at a time
+  /// As in logs that were joined, the time goes back only where a new client begins, and no operation spans that place.
+  bool are_logs_joined = true;
 };
 
 /// Also gives an info without time that of the event before it, because the place of an info decides nothing.
@@ -22,10 +24,12 @@ TimeSurvey survey_times(std::vector<StoredEvent>& events) {
   struct Last {
     Time at = Moment::untimed;
     bool is_open = false;
+    std::size_t steps_back = 0;  // of all lines, up to its last one
   };
   TimeSurvey survey;
   std::map<std::uint64_t, Last> clients;
-  Time latest = Moment::untimed;
+  Time latest = Moment::untimed, previous = Moment::untimed;
+  std::size_t steps_back = 0;
   for (std::size_t i = 0; i < events.size(); ++i) {
     StoredEvent& event = events[i];
     Last& last = clients[event.client];
@@ -42,6 +46,12 @@ TimeSurvey survey_times(std::vector<StoredEvent>& events) {
     }
     if (event.at < latest && !survey.goes_back) survey.goes_back = i;
     if (event.at < last.at && has_client && !survey.own_goes_back) survey.own_goes_back = i;
+    const bool steps = event.at < previous;
+    steps_back += steps;
+    if (invokes ? steps && has_client && last.at != Moment::untimed : last.steps_back != steps_back)
+      survey.are_logs_joined = false;
+    last.steps_back = steps_back;
+    previous = event.at;
     last.at = event.at;
     latest = std::max(latest, event.at);
   }
@@ -81,28 +91,28 @@ bool sort_by_time(std::vector<StoredEvent>& events) {
 
 }  // namespace
 
-bool order_events(EventStore& store, std::optional<EventOrder> wish, Findings& findings) {
-  if (wish == EventOrder::Lines) return false;
+Sorting order_events(EventStore& store, std::optional<EventOrder> wish, Findings& findings) {
+  if (wish == EventOrder::Lines) return {};
   const TimeSurvey survey = survey_times(store.entries);
-  if (!wish && !survey.goes_back) return false;
+  if (!wish && !survey.goes_back) return {};
   const std::string line = survey.goes_back ? std::to_string(store.at(*survey.goes_back).place.line) : "";
   if (survey.untimed) {
     const std::string why = wish ? "--order times needs one" : "the time goes back in line " + line;
     findings.complain(store.at(*survey.untimed).place,
                       "found an event without time, but " + why +
                           "; give each event a time, or judge by the order of the lines with --order lines");
-    return false;
+    return {};
   }
   if (!wish && survey.own_goes_back && survey.are_lines_a_history) {
     findings.complain(store.at(*survey.own_goes_back).place,
                       "found a time before that of the last event of the same process, so its clock or the order of "
                       "the lines is wrong; --order lines or --order times says which to trust");
-    return false;
+    return {};
   }
   if (!wish)
     findings.note("the events are sorted by time, because it goes back in line " + line +
                   "; if the clients have no common clock, use --order lines");
-  return sort_by_time(store.entries);
+  return {sort_by_time(store.entries), !wish && survey.are_lines_a_history && !survey.are_logs_joined};
 }
 
 void order_operations(EventStore& store, std::uint64_t first_free, Findings& findings) {

@@ -4,8 +4,8 @@
 #include <charconv>
 #include <utility>
 
+#include "check/history/error_words.hpp"
 #include "check/history/etcd_model.hpp"
-#include "check/history/event_order.hpp"
 #include "check/history/models.hpp"
 #include "check/history/timed_operations.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -17,48 +17,12 @@ constexpr std::size_t max_operations = 1'000'000;
 /// Marks a client with a name while the numbers of the others are not all known.
 constexpr std::uint64_t has_name_bit = std::uint64_t{1} << 63;
 
-/// The members of an event that count. Null: it has none.
-struct EventMembers {
-  edn::Form *process = nullptr, *type = nullptr, *f = nullptr, *key = nullptr, *value = nullptr, *time = nullptr,
-            *index = nullptr, *is_final = nullptr, *stamp = nullptr;
-};
+bool names_member(const std::optional<std::string>& field) { return field && *field != no_field; }
 
-EventMembers members_of_event(edn::Form& map) {
-  constexpr std::pair<std::string_view, edn::Form * EventMembers::*> names[] = {
-      {"process", &EventMembers::process}, {"type", &EventMembers::type},       {"f", &EventMembers::f},
-      {"key", &EventMembers::key},         {"value", &EventMembers::value},     {"time", &EventMembers::time},
-      {"index", &EventMembers::index},     {"final?", &EventMembers::is_final}, {"timestamp", &EventMembers::stamp},
-      {"ts", &EventMembers::stamp},        {"timens", &EventMembers::stamp},    {"timeus", &EventMembers::stamp},
-      {"timems", &EventMembers::stamp},    {"timenanos", &EventMembers::stamp}, {"walltime", &EventMembers::stamp},
-      {"@timestamp", &EventMembers::stamp}};
-  EventMembers members, others;  // the second: in other spellings, which count where the exact one is missing
-  for (std::size_t i = 0; i + 1 < map.items.size(); i += 2)
-    for (const auto& [name, member] : names) {
-      if (!is_spelling_of(name, map.items[i].text)) continue;
-      edn::Form& form = map.items[i + 1];
-      if (map.items[i].text != name || member == &EventMembers::stamp) {
-        const bool is_other_time = member == &EventMembers::time && form.kind != edn::Kind::Number;
-        others.*(is_other_time ? &EventMembers::stamp : member) = &form;
-      } else if (std::exchange(members.*member, &form)) {
-        throw UnfitRecord(map.items[i], "found " + std::string(name) + " twice in one event");
-      }
-      break;
-    }
-  for (const auto& [name, member] : names)
-    if (!(members.*member)) members.*member = others.*member;
-  return members;
-}
-
-/// The names of the members that have a single value and do not count.
-std::set<std::string> unused_members(const edn::Form& map, const EventMembers& m) {
-  const edn::Form* const used[] = {m.process, m.type, m.f, m.key, m.value, m.time, m.index, m.is_final, m.stamp};
-  std::set<std::string> names;
-  for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
-    const edn::Form& form = map.items[i + 1];
-    if (form.kind != edn::Kind::Nil && form.items.empty() && std::ranges::count(used, &form) == 0)
-      names.insert(map.items[i].text);
-  }
-  return names;
+void require_member(const std::optional<std::string>& field, const edn::Form* member, const edn::Form& event) {
+  if (names_member(field) && !member)
+    throw UnfitRecord(event, "found an event without the member " + json_text::shorten(*field, 40) +
+                                 ", which --key-field or --time-field names");
 }
 
 bool looks_like_fault(std::string_view process, std::string_view function) {
@@ -104,10 +68,13 @@ Time time_of_member(const edn::Form* form) {
 
 }  // namespace
 
-EventSource::EventSource(const Model* model, Findings& findings)
+EventSource::EventSource(const Model* model, Findings& findings, ReadingOptions options)
     : model_(model),
       findings_(findings),
-      values_(model && !model->find("add") && !model->find("broadcast")) {}
+      options_(std::move(options)),
+      values_(model && !model->find("add") && !model->find("broadcast")) {
+  if (options_.initial) initial_ = edn::Reader(*options_.initial).next();
+}
 
 void EventSource::read(TextWindow& window, Format format) {
   RecordReader records(window, format, findings_);
@@ -123,6 +90,10 @@ void EventSource::read(TextWindow& window, Format format) {
       findings_.complain(window.place(wrong.offset), wrong.what());
     }
   }
+  if (is_past_limit_) return;
+  cut_value_ = records.cut_value();
+  rank_chosen_times();
+  refuse_error_outputs();
   if (unanswered_ > 0)
     findings_.note(
         "operations with an Error or without Return may take effect at any later time, or never; there are " +
@@ -132,17 +103,50 @@ void EventSource::read(TextWindow& window, Format format) {
   survey_values();
 }
 
-/// A key or a time under another name changes the verdict, and nothing shows which member is meant so.
 void EventSource::note_unused_members() {
-  if (!always_unused_ || always_unused_->empty()) return;
-  std::string names;
-  for (const std::string& name : *always_unused_) names += (names.empty() ? "" : ", ") + name;
+  const std::string names = unused_.names();
+  if (names.empty() || (options_.key_field && options_.time_field)) return;
   findings_.note("each invocation has members that are not used: " + json_text::shorten(names, 80) +
-                 "; a key must be in key, and a time in time");
+                 "; --key-field and --time-field name a key and a time");
+}
+
+void EventSource::add_doubts(std::span<const EventNumbers> events, Sorting sorting, Reading& reading) const {
+  if (!options_.key_field) unused_.doubt_keys(events, reading);
+  if (!options_.time_field && !options_.order && !does_index_ascend_) unused_.doubt_times(events, reading);
+  if (sorting.may_be_skewed) doubt_sorting(events, reading);
+  if (cut_value_) doubt_last_value(*cut_value_, *model_, reading, findings_);
+}
+
+Time EventSource::chosen_time(const edn::Form* time) {
+  if (!time || time->kind == edn::Kind::Nil) return Moment::untimed;
+  const std::optional<Stamp> stamp = stamp_of_member(*time);
+  if (!stamp)
+    throw UnfitRecord(*time,
+                      "a time is a number from 0, or a date such as 2024-01-06T15:07:52Z, found " + shown(*time));
+  chosen_times_.resize(store_.entries.size() + 1);
+  chosen_times_.back() = *stamp;
+  return Time(Duration(stamp->whole));
+}
+
+/// The unit of times with fractions is not known. So each event gets the rank of its time.
+void EventSource::rank_chosen_times() {
+  if (std::ranges::all_of(chosen_times_, [](const Stamp& stamp) { return stamp.fraction == 0; })) return;
+  std::vector<Stamp> sorted = chosen_times_;
+  std::ranges::sort(sorted);
+  for (StoredEvent& event : store_.entries)
+    if (event.at != Moment::untimed)
+      event.at = Time(Duration(std::ranges::lower_bound(sorted, chosen_times_[event.number]) - sorted.begin()));
+}
+
+/// An Output such as "timeout" is a value only if an operation has written such a text.
+void EventSource::refuse_error_outputs() {
+  if (initial_) written_words_.insert(error_word_in(*initial_));
+  for (const auto& [word, complaint] : error_outputs_)
+    if (!written_words_.contains(word) && !findings_.is_full()) findings_.complaints.push_back(complaint);
 }
 
 void EventSource::read_event(Record& record, const TextWindow& window) {
-  const EventMembers members = members_of_event(record.map);
+  const EventMembers members = members_of_event(record.map, options_);
   if (is_nemesis(members.process)) return findings_.skip(nemesis_skipped);
   RawEvent event{.place = window.place(record.map.offset), .fail = record.fail};
   event.type = word_of_member(members.type, "type");
@@ -151,7 +155,7 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   event.function = is_stranger && event.type == "info" ? "" : word_of_member(members.f, "f");
   if (is_stranger && skips_stranger(*members.process, event, members.value)) return;
   event.client = client_of(members.process);
-  event.at = time_of_member(members.time);
+  event.at = options_.time_field ? chosen_time(members.time) : time_of_member(members.time);
   const auto is_list_of_maps = [](const edn::Form& f) { return !f.items.empty() && f.items[0].kind == edn::Kind::Map; };
   if (event.type.empty() && !members.f && std::ranges::any_of(record.map.items, is_list_of_maps))
     throw UnfitRecord(record.map, "found a list of events inside of a map or an object; give only the list");
@@ -159,17 +163,15 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   if (are_timed_operations_) throw UnfitRecord(record.map, "found an event among operations with Call and Return");
   if (model_ && model_->name == EtcdStore::name)
     throw UnfitRecord(record.map, "found an event; the model etcd reads the reports of etcd's robustness tests");
-  if (event.type == "invoke" && (!always_unused_ || !always_unused_->empty())) {
-    const std::set<std::string> unused = unused_members(record.map, members);
-    if (!always_unused_) always_unused_ = unused;
-    std::erase_if(*always_unused_, [&](const std::string& name) { return !unused.contains(name); });
-  }
+  if (event.type == "invoke") require_member(options_.key_field, members.key, record.map);
+  if (event.type != "info") require_member(options_.time_field, members.time, record.map);
   if (members.key) event.key = std::move(*members.key);
   if (members.value) event.value = std::move(*members.value);
   event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;
   follow_index(members.index, event);
   follow_stamp(members.stamp, event);
   keep(event);
+  if (!is_past_limit_) unused_.add(record.map, members, store_.entries.back());
 }
 
 /// A process with a name becomes a client with its first event that may be a client's. Others inject faults.
@@ -230,6 +232,8 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
   if (!are_timed_operations_ && !store_.entries.empty())
     throw UnfitRecord(record.map, "found an operation with Call and Return among events");
   are_timed_operations_ = true;
+  if (options_.key_field || options_.time_field)
+    throw UnfitRecord(record.map, "found an operation with Call and Return; leave out --key-field and --time-field");
   if (is_nemesis(client_member(record.map))) return findings_.skip(nemesis_skipped);
   std::optional<TimedOperation> operation = read_timed_operation(record.map, *model_, findings_);
   if (!operation) return;
@@ -242,6 +246,14 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
                  .function = std::move(operation->function),
                  .key = std::move(operation->key),
                  .value = std::move(operation->argument)};
+  written_words_.insert(error_word_in(event.value));
+  for (const edn::Form& part : event.value.items) written_words_.insert(error_word_in(part));
+  if (operation->result && !operation->error_word.empty() && !error_outputs_.contains(operation->error_word)) {
+    const TextPlace place = window.place(operation->result->offset);
+    const std::string message = "found the Output " + shown(*operation->result) +
+                                R"(, which may be a value or an error; write {"Value": ...} or {"Error": ...})";
+    error_outputs_[operation->error_word] = {place.offset, message, place.line, place.column};
+  }
   keep(event);
   unanswered_ += !operation->result;
   event.type = operation->result ? "ok" : "info";
@@ -308,23 +320,25 @@ void EventSource::survey_values() {
   for (const std::string& note : values_.notes()) findings_.note(note);
 }
 
-bool EventSource::arrange(std::optional<EventOrder> wish) {
+Sorting EventSource::arrange() {
+  const std::optional<EventOrder> wish = options_.order;
   if (is_past_limit_) {
     store_.entries.clear();  // nothing else is worth the time
-    return false;
+    return {};
   }
   if (!are_timed_operations_) {
     const bool does_time_go_back = !std::ranges::is_sorted(store_.entries, {}, &StoredEvent::at);
     if (index_goes_back_ && !wish && !does_time_go_back && !does_index_ascend_)
       findings_.complain(*index_goes_back_,
                          "found an index below that of the event before, or an earlier time stamp, and no time that "
-                         "orders them; sort the lines, or judge them as they stand with --order lines");
+                         "orders them; name the time with --time-field, sort the lines, or judge them as they stand "
+                         "with --order lines");
     // Jepsen numbers its events in their true order. Its threads read the clock a moment earlier or later.
     if (!wish && does_index_ascend_) {
       if (does_time_go_back || index_goes_back_)
         findings_.note(
             "a time goes back, but the index ascends, so the lines give the order; --order times sorts them");
-      return false;
+      return {};
     }
     return order_events(store_, wish, findings_);
   }
@@ -332,7 +346,7 @@ bool EventSource::arrange(std::optional<EventOrder> wish) {
     findings_.complain({}, "found operations with Call and Return, which only their times order; leave out --order");
   if (model_->by_client) return order_events(store_, EventOrder::Times, findings_);
   order_operations(store_, first_named_ + named_.size(), findings_);
-  return false;
+  return {};
 }
 
 Event EventSource::at(std::size_t entry) const {

@@ -4,6 +4,8 @@
 #include <set>
 #include <span>
 
+#include "check/history/doubts.hpp"
+#include "check/history/event_order.hpp"
 #include "check/history/event_store.hpp"
 #include "check/history/form_values.hpp"
 #include "check/history/records.hpp"
@@ -15,13 +17,13 @@ inline constexpr std::string_view nemesis_skipped = "the nemesis is no client";
 class EventSource {
  public:
   /// Without a model it reads only events, and no operations with call and return times.
-  EventSource(const Model*, Findings&);
+  EventSource(const Model*, Findings&, ReadingOptions = {});
 
-  /// Takes the initial value in EDN, before the events are read.
-  void start_with(std::string_view initial) { initial_ = edn::Reader(initial).next(); }
   void read(TextWindow&, Format);
-  /// Orders the events after reading. Returns whether the order of some events with equal times is a guess.
-  bool arrange(std::optional<EventOrder> wish);
+  /// Orders the events after reading.
+  Sorting arrange();
+  /// Adds the other histories that the text may mean. `events` has an entry for each operation.
+  void add_doubts(std::span<const EventNumbers> events, Sorting, Reading&) const;
 
   std::span<const StoredEvent> entries() const { return store_.entries; }
   Event at(std::size_t entry) const;
@@ -40,12 +42,16 @@ class EventSource {
   void follow_stamp(const edn::Form* stamp, const RawEvent&);
   std::uint64_t client_of(const edn::Form* process);
   void keep(const RawEvent&);
+  Time chosen_time(const edn::Form* time);
+  void rank_chosen_times();
+  void refuse_error_outputs();
   void note_unused_members();
   void number_named_clients();
   void survey_values();
 
   const Model* model_;
   Findings& findings_;
+  ReadingOptions options_;
   EventStore store_;
   FormValues values_;
   std::size_t invocations_ = 0;
@@ -57,10 +63,14 @@ class EventSource {
   std::int64_t last_index_ = 0;
   bool has_index_ = false;  // an invocation had one
   std::optional<Value> last_stamp_;
-  std::optional<std::set<std::string>> always_unused_;  // members of all invocations so far
-  std::size_t unanswered_ = 0;                          // of the operations with call and return times
-  bool does_index_ascend_ = true;                       // each event has one, above that of the event before
-  std::optional<TextPlace> index_goes_back_;            // or a time stamp
+  UnusedMembers unused_;
+  std::vector<Stamp> chosen_times_;  // of ReadingOptions::time_field, by the number of the event
+  std::optional<CutValue> cut_value_;
+  std::map<std::string_view, Complaint> error_outputs_;  // the first Output with each word of an error
+  std::set<std::string_view> written_words_;             // such words in arguments
+  std::size_t unanswered_ = 0;                           // of the operations with call and return times
+  bool does_index_ascend_ = true;                        // each event has one, above that of the event before
+  std::optional<TextPlace> index_goes_back_;             // or a time stamp
 };
 
 }  // namespace faultline::history

@@ -79,7 +79,7 @@ void EventStore::add(const RawEvent& event) {
                          : event.type == "info" ? EventRole::Info
                                                 : EventRole::Answer;
   entries.push_back({event.at, event.client, static_cast<std::uint32_t>(chunks_.size() - 1),
-                     static_cast<std::uint32_t>(chunk.bytes.size()), role});
+                     static_cast<std::uint32_t>(chunk.bytes.size()), role, static_cast<std::uint32_t>(entries.size())});
   chunk.bytes += packed_;
   ++chunk.events;
 }

@@ -35,6 +35,7 @@ struct StoredEvent {
   std::uint64_t client;
   std::uint32_t chunk, offset;  ///< of its other members; they grow in the order of the text
   EventRole role;
+  std::uint32_t number;  ///< in the order of the text, from 0
 };
 
 class EventStore {

@@ -101,7 +101,7 @@ class Assembly {
       if (takes_steps(f.takes)) transaction_ = &f;
   }
 
-  History assemble() && {
+  History assemble() {
     const auto entries = source_.entries();
     const auto invocations = std::ranges::count(entries, EventRole::Invocation, &StoredEvent::role);
     history_.operations.reserve(static_cast<std::size_t>(invocations));
@@ -113,17 +113,22 @@ class Assembly {
       Event event = named(source_.at(i));
       event.client = i;
       event.type = "invoke";
+      number_ = entries[i].number;
       add(event);
     }
     for (std::size_t i = 0; i < entries.size() && !findings_.is_full(); ++i) {
       Event event = named(source_.take(i));
       if (has_only_answers) event.client = i;
       if (keyed) take_apart(event);
+      number_ = entries[i].number;
       add(event);
     }
     note_keys_that_look_alike();
+    if (has_only_answers) events_.clear();
     return std::move(history_);
   }
+  /// Of each operation. Empty if the text has no invocations.
+  const std::vector<EventNumbers>& events() const { return events_; }
 
  private:
   void note_keys_that_look_alike() {
@@ -243,6 +248,7 @@ class Assembly {
     history_.invoke(client, std::move(event.function), std::move(event.value), event.key.value_or(Value()),
                     moment_of(event));
     history_.operations.back().is_final = event.is_final;
+    events_.push_back({number_, number_});
   }
   void complain_of_value(Event& event) { complain(event, std::move(event.unreadable->message)); }
   std::uint64_t free_client() const {
@@ -253,6 +259,7 @@ class Assembly {
   }
   void answer(std::size_t operation, Event& event) {
     const Function& f = *model_.find(history_.operations[operation].function);
+    events_[operation].answer = number_;
     if (event.is_final) history_.operations[operation].is_final = true;
     if (event.type == "info" || (event.type == "fail" && event.value == Value("timed-out"))) return;
     if (event.type == "fail") {
@@ -285,6 +292,8 @@ class Assembly {
   const Function* transaction_ = nullptr;  // the function that takes steps, if the model has one
   bool are_named_ = false;                 // the events have a process field
   History history_;
+  std::vector<EventNumbers> events_;
+  std::uint32_t number_ = 0;                   // of the event that is being added
   std::map<std::uint64_t, std::size_t> open_;  // by client
   bool is_whole_;                              // no event of the text was unreadable
   std::set<std::uint64_t> refused_{};          // clients with an event that was refused
@@ -320,8 +329,7 @@ std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, co
   window.grow();
   const auto format = options.format ? options.format : guess_format(window.rest(), file);
   Findings findings;
-  EventSource source(&model, findings);
-  if (options.initial) source.start_with(*options.initial);
+  EventSource source(&model, findings, options);
   if (format) source.read(window, *format);
   if (auto wrong = text.problem())
     return std::vector<Problem>{{file, wrong->line, wrong->column, "", std::move(wrong->message)}};
@@ -330,10 +338,13 @@ std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, co
                                  "looks like no history: found neither lines of a Jepsen log nor "
                                  "maps of EDN nor objects of JSON; --format tells which it is"}};
   Reading reading;
-  reading.has_guessed_ties = source.arrange(options.order);
-  reading.history = Assembly(source, findings, model, options.fail).assemble();
-  if (!findings.complaints.empty()) return problems_of(std::move(findings.complaints), file);
+  const Sorting sorting = source.arrange();
+  reading.has_guessed_ties = sorting.has_guessed_ties;
+  Assembly assembly(source, findings, model, options.fail);
+  reading.history = assembly.assemble();
   reading.history.initial = source.initial();
+  if (findings.complaints.empty()) source.add_doubts(assembly.events(), sorting, reading);
+  if (!findings.complaints.empty()) return problems_of(std::move(findings.complaints), file);
   if (model.name == EtcdStore::name) narrow_unanswered_requests(reading.history);
   reading.remarks = std::move(findings.remarks);
   return reading;

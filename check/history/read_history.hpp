@@ -1,5 +1,6 @@
 // read_history.hpp: reads a history from a stream, in any format of formats.hpp, and tells what it did not judge.
 #pragma once
+#include <functional>
 #include <iosfwd>
 #include <map>
 
@@ -12,12 +13,16 @@ enum class EventOrder : std::uint8_t { Lines, Times };
 inline constexpr std::string_view event_order_names[] = {"lines", "times"};
 std::optional<EventOrder> event_order_named(std::string_view);
 
+/// Says that no member of the events is the key, or the time.
+inline constexpr std::string_view no_field = "none";
+
 /// What is not set follows from the text.
 struct ReadingOptions {
   std::optional<Format> format{};
   std::optional<Fail> fail{};
   std::optional<EventOrder> order{};
   std::optional<std::string> initial{};  ///< in EDN; History::initial gets it, spelt as the values of the history are
+  std::optional<std::string> key_field{}, time_field{};  ///< names of members of the events, or no_field
 };
 
 /// What a user must know beside the verdict.
@@ -27,12 +32,19 @@ struct Remarks {
   std::vector<std::string> notes{};                             ///< such as that the events were sorted
 };
 
+/// Another history that the text may mean.
+struct Doubt {
+  std::string question;                 ///< such as "whether the member k is the key; say ..."
+  std::function<void(History&)> apply;  ///< makes it of a copy of the history that was read
+};
+
 struct Reading {
   History history{};
   Remarks remarks{};
   /// The events were sorted, and the order of some with equal times is a guess. A violation is then certain only if
   /// with_open_ties(history) has one too.
   bool has_guessed_ties = false;
+  std::vector<Doubt> doubts{};  ///< a verdict is certain only if all these histories have it too
 };
 
 /// Returns the history, or at most 20 problems. `bytes` has any encoding of sim/core/text_file.hpp, and any length.

@@ -130,6 +130,24 @@ std::string_view stamp_of(std::string_view prefix) {
   return std::ranges::count(stamp, ':') == 2 ? stamp.substr(0, stamp.find_last_of("0123456789") + 1) : "";
 }
 
+/// Whether the column behind the value of an ok may be the result. Jepsen writes only an error there.
+bool may_be_result(std::string_view column, const edn::Form& value, bool has_prefix) {
+  edn::Reader reader(column);
+  const std::optional<edn::Form> form = reader.next();
+  if (!form) return false;
+  const bool is_alone = column.find_first_not_of(" \t", reader.offset()) == column.npos;
+  if (form->kind == edn::Kind::Nil || form->kind == edn::Kind::Boolean || number_value(form->text) ||
+      form->kind == edn::Kind::Number)
+    return is_alone || !has_prefix;
+  return is_alone && !has_prefix && (value.kind != edn::Kind::Nil || form->kind != edn::Kind::Keyword);
+}
+
+/// Whether a value is the start of a word that has a meaning of its own.
+bool is_start_of_word(std::string_view spelling, bool has_failed) {
+  const auto begins = [&](std::string_view word) { return word != spelling && word.starts_with(spelling); };
+  return begins("nil") || begins("true") || begins("false") || begins("-1") || (has_failed && begins(":timed-out"));
+}
+
 }  // namespace
 
 void Findings::complain(TextPlace place, std::string message) {
@@ -257,15 +275,17 @@ std::optional<Record> RecordReader::read_log_line() {
   if (has_ended_ && !has_log_event_ && window_.place(0).offset > 0)
     findings_.complain({},
                        "no line is an event of such a log; one looks like \"INFO  jepsen.util - 0 :invoke :write 1\"");
-  const std::string line = without_colours(window_.rest().substr(0, end));
+  std::string line = without_colours(window_.rest().substr(0, end));
   used_ = line.size() + 1;
+  const bool is_blank = line.find_first_not_of(" \t") == line.npos;
+  remove_comments(line);
   const std::optional<LogEvent> event = find_log_event(line);
   if (!event) {
     if (hides_event(line))
       return complain(0, "found an event whose parts are not set off by spaces or tabs" + lookalike_hint(line));
     if (has_log_event_ && !is_logger_ && line.starts_with("{:") && line.find(":type :") != line.npos)
       return complain(0, "found an event of EDN among the lines of a history.txt; use one format for all events");
-    findings_.remarks.skipped_lines += line.find_first_not_of(" \t") != line.npos;
+    findings_.remarks.skipped_lines += !is_blank;
     return std::nullopt;
   }
   if (!std::exchange(has_log_event_, true)) is_logger_ = event->has_prefix;
@@ -273,6 +293,14 @@ std::optional<Record> RecordReader::read_log_line() {
   if (event->has_prefix || !is_logger_) return read_log_event(line, *event);
   findings_.skip("it lacks the prefix of this log, as the events that Jepsen's analysis repeats do");
   return std::nullopt;
+}
+
+void RecordReader::remove_comments(std::string& line) {
+  comments_.blank_out(line);
+  if (const auto start = comments_.opened_at()) comment_place_ = window_.place(*start);
+  if (has_ended_ && comments_.is_open()) findings_.complain(comment_place_, "found /* without its */");
+  if (comments_.has_stray_end())
+    complain(line.rfind("*/"), "found */ of a comment that begins inside of another line; begin a line with its /*");
 }
 
 /// The stamps of a log are too coarse to sort by, and threads print them a moment late.
@@ -304,12 +332,27 @@ std::optional<Record> RecordReader::read_log_event(std::string_view line, const 
   const Function* f = parts.size() == 3 && parts[1].text == "ok" ? find_function(parts[2].text) : nullptr;
   if (f && f->returns == Returns::Value && line.size() == window_.rest().size())
     return complain(line.size(), "found the end of the file before the value; is the last line cut?");
+  if (parts.size() == 4 && reader.offset() == window_.rest().size()) {
+    const std::string_view spelling = line.substr(parts[3].offset);
+    if (is_start_of_word(spelling, parts[1].text == "fail"))
+      return complain(parts[3].offset, "found the end of the file inside of the value; is the last line cut?");
+    cut_value_ = {window_.place(parts[3].offset), std::string(spelling)};
+  }
   const std::size_t error = line.find_first_not_of(" \t", reader.offset());
-  // A comment is no error.
-  const bool has_error = error != line.npos && line[error] != ';' && line[error] != '#';
+  const std::string_view column = line.substr(std::min(error, line.size()));
+  const bool is_comment =
+      column.starts_with(';') || column.starts_with("//") || (column.starts_with('#') && !column.starts_with("#{"));
+  const bool has_error = !column.empty() && !is_comment;
   const bool has_tab = line.find('\t', reader.offset()) < error;
   if (has_error && (parts[1].text == "invoke" || (parts[1].text == "ok" && !has_tab)))
     return complain(error, "found more behind the value; a value is one form of EDN, such as 1.5, \"a b\" or [:x 1]");
+  if (has_error && parts[1].text == "ok" && may_be_result(column, parts.back(), event.has_prefix)) {
+    const Function* answered = find_function(parts[2].text);
+    if (!answered || answered->returns != Returns::Nothing)
+      return complain(error,
+                      "found a fifth column behind an ok, which may be the result, a key or a time; remove the column, "
+                      "and write a key with its value as [:x 1]");
+  }
   return Record{event_of_list(std::move(parts), event.begin),
                 event.has_prefix && !has_error ? usual_fail(Format::EtcdLog) : Fail::Absent};
 }

@@ -7,6 +7,7 @@
 
 #include "check/history/edn.hpp"
 #include "check/history/events.hpp"
+#include "check/history/log_comments.hpp"
 #include "check/history/log_lines.hpp"
 #include "check/history/read_history.hpp"
 #include "check/history/text_window.hpp"
@@ -27,6 +28,12 @@ struct Findings {
   void note(std::string_view);
 };
 
+/// A value of a log behind which the file ends, so that it may be only the start of one.
+struct CutValue {
+  TextPlace place;
+  std::string spelling;
+};
+
 struct Record {
   edn::Form map;  ///< its offsets count in the rest of the window, until the next record is read
   Fail fail = Fail::Absent;
@@ -41,6 +48,7 @@ class RecordReader {
 
   /// Nothing at the end, and when the reader gives up. It complains of what is no record, and goes on if it can.
   std::optional<Record> next();
+  const std::optional<CutValue>& cut_value() const { return cut_value_; }
 
  private:
   // Each of these reads one piece of the text, which may be no record.
@@ -50,6 +58,7 @@ class RecordReader {
   std::optional<Record> read_log_line();
   std::optional<Record> read_log_event(std::string_view line, const LogEvent&);
 
+  void remove_comments(std::string& line);
   void follow_stamp(std::string_view prefix);
 
   std::nullopt_t complain(std::size_t offset, std::string message);
@@ -66,6 +75,9 @@ class RecordReader {
   std::string stamp_;         // the time in the prefix of the last event of a log
   bool does_stamp_go_back_ = false;
   bool has_log_event_ = false, is_logger_ = false;  // the second: the first event had the prefix of a logger
+  LogComments comments_;
+  TextPlace comment_place_;  // of the comment that is open
+  std::optional<CutValue> cut_value_;
 };
 
 /// The offset behind the blanks, commas and comments of JSON that begin at `at`.

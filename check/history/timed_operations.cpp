@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "check/history/error_words.hpp"
 #include "check/history/etcd_model.hpp"
 #include "check/history/form_values.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -34,14 +35,10 @@ std::optional<bool> truth_of_member(const edn::Form& map, MemberNames names) {
   return member->number != 0;
 }
 
-/// Go's encoding/json writes most errors as {}.
 bool tells_of_error(const edn::Form& map) {
   if (truth_of_member(map, {"unknown"}) == true) return true;
   const edn::Form* error = member_named(map, {"err", "error"});
-  if (!error) return false;
-  if (error->kind == edn::Kind::Boolean || error->kind == edn::Kind::Number) return error->number != 0;
-  return error->kind == edn::Kind::Map || !error->items.empty() ||
-         !has_one_of({"", "ok", "nil", "<nil>", "null", "none", "success", "noerror", "0", "false"}, *error);
+  return error && is_error_value(*error);
 }
 
 std::int64_t clock_value(const edn::Form& form) {
@@ -156,11 +153,26 @@ TimedOperation read_plain_operation(const edn::Form& record, const edn::Form& in
     throw UnfitRecord(record,
                       "found Ok: false, which may mean that the operation failed or that nobody knows; "
                       "write the type fail or info");
+  if (output && f->returns != Returns::Value && is_timeout_text(*output) && output->text != operation.argument.text)
+    return operation;
+  if (output && output != member_named(record, {"value"})) operation.error_word = error_word_in(*output);
   const edn::Form nothing{.offset = record.offset};
   operation.result =
       result_of_output(output ? *output : nothing, *f, op->kind == edn::Kind::Number && !model.find("get"));
   if (truth_of_member(record, {"exists", "found"}) == false && f->returns == Returns::Value) operation.result.emplace();
   return operation;
+}
+
+/// Go writes 0 for a Return that nobody has set. Then nobody has set the Output either.
+bool is_unset_return(const edn::Form& record, const edn::Form& end, std::int64_t call) {
+  if (clock_value(end) != 0 || call < 0) return false;
+  const edn::Form* output = member_named(record, {"output", "result"});
+  if (output && output->kind == edn::Kind::Map && tells_of_error(*output)) return true;
+  if (output && !is_unset_value(*output)) return false;
+  if (call > 0) return true;
+  throw UnfitRecord(end,
+                    "found the Return 0 for the Call 0, which may mean that the operation never returned; write -1 "
+                    "for that, or else add 1 to all times");
 }
 
 /// The type of event with which a record says how its operation ended. Empty if it has none.
@@ -214,6 +226,10 @@ std::string shown(const edn::Form& form) {
 }
 
 bool is_timed_operation(const edn::Form& record, bool is_among_events) {
+  const auto may_be_call = [](const edn::Form& form) {
+    return !form.text.empty() && (lower_case(form.text[0]) == 'c' || form.text[0] == '-');
+  };
+  if (std::ranges::none_of(record.items, may_be_call)) return false;  // which is cheap, and decides for most events
   const std::string_view ending = ending_of(record);
   if (ending == "invoke" || (is_among_events && !ending.empty())) return false;
   return member_named(record, {"call", "calltime"}) != nullptr;
@@ -234,7 +250,8 @@ std::optional<TimedOperation> read_timed_operation(const edn::Form& record, cons
     return std::nullopt;
   }
   const bool has_returned = end && ending != "info" && !tells_of_error(record) &&
-                            returned != std::numeric_limits<std::int64_t>::max() && (returned != -1 || call < 0);
+                            returned != std::numeric_limits<std::int64_t>::max() && (returned != -1 || call < 0) &&
+                            (ending == "ok" || !is_unset_return(record, *end, call));
   if (has_returned && returned < call)
     throw UnfitRecord(*end, "found the Return " + shown(*end) + " before the Call " + std::to_string(call));
 

@@ -45,6 +45,7 @@ struct HistoryArguments {
   std::optional<std::uint64_t> steps;          ///< search limit for each file; nothing: the default of SearchLimits
   std::optional<Duration> timeout;             ///< of real time, for each file
   std::optional<std::string> total, accounts;  ///< of a bank, in EDN
+  std::optional<std::string> key_field, time_field;
   bool allows_negative = false;
   bool json = false;
 };
@@ -73,6 +74,24 @@ template <class Judge> auto despite_ties(const Reading& reading, Judge judge) {
   open.judged = result.judged;
   open.why = "the verdict depends on the order of events with equal times; record finer times";
   return open;
+}
+
+/// A verdict counts only if each other history that the file may mean has it too.
+template <class Judge> auto despite_doubts(const Reading& reading, Judge judge) {
+  auto result = despite_ties(reading, judge);
+  if (result.verdict == Verdict::Inconclusive) return result;
+  for (const Doubt& doubt : reading.doubts) {
+    History other = reading.history;
+    doubt.apply(other);
+    const auto second = judge(other);
+    if (second.verdict == result.verdict) continue;
+    decltype(result) open;
+    open.judged = std::max<std::uint64_t>({result.judged, second.judged, 1});
+    open.why = (second.verdict == Verdict::Inconclusive ? "the verdict may depend on " : "the verdict depends on ") +
+               doubt.question;
+    return open;
+  }
+  return result;
 }
 
 /// Calls `judge` with the limits that the options set.
@@ -173,7 +192,7 @@ std::optional<Verdict> check_one(const std::string& file, const Reading& reading
   if (const auto first = judge_workload(history, *wish.model, wish.bank)) {
     require(arguments.svg.empty(),
             "--svg draws an order of operations; the workload " + std::string(first->workload) + " has none");
-    WorkloadVerdict w = despite_ties(reading, [&](const History& h) {
+    WorkloadVerdict w = despite_doubts(reading, [&](const History& h) {
       return &h == &history ? *first : *judge_workload(h, *wish.model, wish.bank);
     });
     w.workload = first->workload;
@@ -182,7 +201,7 @@ std::optional<Verdict> check_one(const std::string& file, const Reading& reading
     return w.verdict;
   }
   if (is_transactional(*wish.model)) {
-    const Isolated i = despite_ties(reading, [&](const History& h) {
+    const Isolated i = despite_doubts(reading, [&](const History& h) {
       return within_limits(arguments,
                            [&](const SearchLimits& limits) { return isolated(h, *wish.model, wish.level, limits); });
     });
@@ -190,7 +209,7 @@ std::optional<Verdict> check_one(const std::string& file, const Reading& reading
     else tell(history_text(i, wish.level), i.verdict);
     return i.verdict;
   }
-  const Linearizability l = despite_ties(reading, [&](const History& h) { return judge(h, *wish.model, arguments); });
+  const Linearizability l = despite_doubts(reading, [&](const History& h) { return judge(h, *wish.model, arguments); });
   if (arguments.json) add(history_json(file, history, l));
   else tell(history_text(history, *wish.model, l), l.verdict);
   if (!arguments.svg.empty())
@@ -236,6 +255,10 @@ class HistoryCheck final : public Command {
         Argument::word("ORDER", [] { return Argument::Words(begin(event_order_names), end(event_order_names)); }),
         arguments_.order,
         "What says which event came first: lines or times; default: the lines, unless a time goes back");
+    options.option("--key-field", Argument::text("NAME"), arguments_.key_field,
+                   "The member of the events that has the key, or none; default: key");
+    options.option("--time-field", Argument::text("NAME"), arguments_.time_field,
+                   "The member of the events that has the time, or none; default: time");
     options.option("--initial", Argument::text("VALUE"), arguments_.initial,
                    "What the object, or each key, holds at first: 0, nil, [1 2], '\"text\"'; default: depends on the "
                    "model");
@@ -271,14 +294,15 @@ class HistoryCheck final : public Command {
 };
 
 int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& console) {
-  const Wish wish{.model = file_model(arguments.model),
-                  .reading = {format_named(arguments.format), fail_named(arguments.fail),
-                              event_order_named(arguments.order), arguments.initial},
-                  .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
-                  .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
-                  .bank = {.total = edn_option<std::int64_t>(arguments.total),
-                           .accounts = edn_option<Value::List>(arguments.accounts),
-                           .allows_negative = arguments.allows_negative}};
+  const Wish wish{
+      .model = file_model(arguments.model),
+      .reading = {format_named(arguments.format), fail_named(arguments.fail), event_order_named(arguments.order),
+                  arguments.initial, arguments.key_field, arguments.time_field},
+      .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
+      .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
+      .bank = {.total = edn_option<std::int64_t>(arguments.total),
+               .accounts = edn_option<Value::List>(arguments.accounts),
+               .allows_negative = arguments.allows_negative}};
   if (const auto wrong = unfit(arguments, wish)) {
     complain(*wrong, console);
     return bad_input;

@@ -19,6 +19,47 @@ TEST_CASE("the Error of an operation means the same in its Output and beside it"
   CHECK_THAT(problem_of(R"({"Input": {"Op": "get"}, "Key": "x", "Call": 1})"), Contains("beside Input"));
 }
 
+TEST_CASE("an operation has an answer unless its record says that it has none") {
+  const auto put = [](const std::string& members) {
+    return R"({"Input": {"Op": "put", "Value": "a"}, )" + members + "}";
+  };
+  const std::string times = R"("Call": 1, "Return": 2, )";
+  for (const std::string error :
+       {R"({"Code": 0})", R"({"Code": "OK", "Message": ""})", R"("No error")", "null", "0.0"}) {
+    CHECK(operations_in(put(times + R"("Err": )" + error)) == R"(0 write("a"); )");
+    CHECK(operations_in(put(times + R"("Output": {"Err": )" + error + "}")) == R"(0 write("a"); )");
+  }
+  for (const std::string& members : {times + R"("Err": {"Code": 14})", times + R"("Output": "timed out")",
+                                     std::string(R"("Call": 1, "Return": 0, "Output": {"Value": ""})")})
+    CHECK(operations_in(put(members)) == R"(0 write("a") -> ?; )");
+  CHECK_THAT(problem_of(put(times + R"("Err": {"Code": 0, "Message": "late"})")), Contains("found the code 0"));
+  CHECK_THAT(problem_of(put(R"("Call": 0, "Return": 0)")), Contains("found the Return 0 for the Call 0"));
+  CHECK_THAT(problem_of(put(R"("Call": 1, "Return": 0, "Output": "ok")")), Contains("before the Call 1"));
+
+  const std::string get = R"({"Op": "get", "Call": 3, "Return": 4, "Output": )";
+  CHECK_THAT(problem_of(get + R"("timeout"})"), Contains("h:1:49: found the Output \"timeout\", which may be a value"));
+  CHECK_THAT(problem_of(put(times + R"("Output": "ErrWrongLeader")")), Contains("may be a value or an error"));
+  CHECK(operations_in(get + R"({"Value": "timeout"}})") == R"(0 read() -> "timeout"; )");
+  CHECK(verdict_on(get + R"("timeout"} {"Op": "put", "Value": "timeout", "Call": 1, "Return": 2})") == Verdict::Ok);
+}
+
+TEST_CASE("events between /* and */ in a log do not count") {
+  const std::string call = "0 :invoke :read nil", hidden = "0 :ok :read 2", answer = "0 :ok :read 1\n";
+  for (const std::string& start : {call + "\n/*\n" + hidden + "\n*/\n", call + " /* old:\n" + hidden + " */ ",
+                                   call + "\n/* INFO jepsen.util - " + hidden + " */\n", call + "\nrm /tmp/* /*\n"})
+    CHECK(operations_in(start + answer) == "0 read() -> 1; ");
+  CHECK(operations_in("0 :invoke :write \"a /* b\"\n") == R"(0 write("a /* b") -> ?; )");
+  CHECK_THAT(problem_of(call + "\n /*\n" + answer), Contains("h:2:2: found /* without its */"));
+  CHECK_THAT(problem_of(call + "\nold /*\n" + answer + "*/\n"), Contains("h:4:1: found */ of a comment"));
+}
+
+TEST_CASE("a fifth column behind an ok is an error of Jepsen, or is refused") {
+  const std::string start = "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t";
+  for (const std::string columns : {":x\t1", "1\t1700000000", ":x\t:a", "0\t#{1}", "nil\t\"a\""})
+    CHECK_THAT(problem_of(start + columns + "\n"), Contains("h:2:") && Contains("found a fifth column"));
+  CHECK(operations_in(start + "nil\t:not-found\n") == "0 read() -> nil; ");
+}
+
 TEST_CASE("a line of a log is not read in part") {
   for (const std::string value : {":x 1", "1,5", "two words"})
     CHECK_THAT(problem_of("0 :invoke :write " + value + "\n"), Contains("found more behind the value"));

@@ -1,0 +1,49 @@
+// doubts.hpp: finds the other histories that a text may mean, where only its author knows which one is right.
+#pragma once
+#include <map>
+#include <span>
+
+#include "check/history/event_members.hpp"
+#include "check/history/event_store.hpp"
+#include "check/history/records.hpp"
+
+namespace faultline::history {
+
+/// The numbers of the two events of an operation, in the order of the text.
+struct EventNumbers {
+  std::uint32_t invocation = 0, answer = 0;
+};
+
+/// Follows the members that each invocation has and that do not count, because one may be meant as the key or the time.
+class UnusedMembers {
+ public:
+  /// Takes the events in the order of the text.
+  void add(const edn::Form& map, const EventMembers&, const StoredEvent&);
+  /// Such as "k, t". Empty if there are none.
+  std::string names() const;
+  /// `events` has an entry for each operation of the history.
+  void doubt_keys(std::span<const EventNumbers> events, Reading&) const;
+  void doubt_times(std::span<const EventNumbers> events, Reading&) const;
+
+ private:
+  struct Column {
+    bool may_be_key = false, may_be_time = false;
+    bool has_single_values = true;
+    std::uint32_t last_event = 0;
+    std::vector<std::int64_t> hashes{};  ///< by the number of the event
+    std::vector<Stamp> stamps{};         ///< the same
+
+    void add(const edn::Form&, const StoredEvent&);
+  };
+  std::map<std::string, Column, std::less<>> columns_;
+  bool has_invocation_ = false;
+};
+
+/// For a history that was sorted by time, although its lines may be in the true order.
+void doubt_sorting(std::span<const EventNumbers> events, Reading&);
+
+/// For a log that ends in the value of its last answer, whose spelling is `cut`. Complains if it may be the start of
+/// too many values to try them all.
+void doubt_last_value(const CutValue& cut, const Model&, Reading&, Findings&);
+
+}  // namespace faultline::history

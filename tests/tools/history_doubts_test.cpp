@@ -1,0 +1,120 @@
+// `history check` gives no verdict that depends on a guess about the meaning of a file.
+#include <catch2/catch.hpp>
+
+#include "tests/tools/command.hpp"
+
+using namespace faultline::command;
+using Catch::Matchers::Contains;
+
+namespace {
+
+/// `operation` is such as ":f :read :value 1".
+std::string event_with(int process, const std::string& type, const std::string& operation, const std::string& more) {
+  return "{:process " + std::to_string(process) + " :type :" + type + " " + operation + " " + more + "}\n";
+}
+std::string write_with(int process, int value, const std::string& at_call, const std::string& at_answer = "") {
+  const std::string operation = ":f :write :value " + std::to_string(value);
+  return event_with(process, "invoke", operation, at_call) + event_with(process, "ok", operation, at_answer);
+}
+std::string read_with(int process, int value, const std::string& at_call, const std::string& at_answer = "") {
+  return event_with(process, "invoke", ":f :read", at_call) +
+         event_with(process, "ok", ":f :read :value " + std::to_string(value), at_answer);
+}
+
+Ran check_text(const std::string& text, const std::string& options = "", const std::string& model = "register") {
+  const Folder folder;
+  return call("history check " + folder.write("history", text) + " --model " + model + " " + options);
+}
+
+void check_open(const std::string& text, const std::string& question, const std::string& model = "register") {
+  const Ran ran = check_text(text, "", model);
+  INFO(text);
+  CHECK(ran.code == 3);
+  CHECK_THAT(ran.out, Contains(question));
+}
+
+}  // namespace
+
+TEST_CASE("history check gives no verdict that another key would change") {
+  const auto three = [](const std::string& name, int read) {
+    return write_with(0, 1, ":" + name + " :x") + write_with(0, 2, ":" + name + " :y") +
+           read_with(1, read, ":" + name + " :x");
+  };
+  for (const std::string name : {"k", "objectId", "planet"}) {
+    check_open(three(name, 1), "say --key-field " + name + " or --key-field none");
+    check_open(three(name, 2), "whether the member " + name + " is the key");
+  }
+  CHECK(check_text(three("k", 1), "--key-field k").code == 0);
+  CHECK(check_text(three("k", 2), "--key-field k").code == 1);
+  CHECK(check_text(three("k", 1), "--key-field none").code == 1);
+  CHECK(check_text(three("k", 3)).code == 1);
+  CHECK_THAT(check_text(three("k", 1), "--key-field q").err, Contains(":1:1: found an event without the member q"));
+  check_open(write_with(0, 1, ":reg 1") + read_with(1, 1, ":reg 2"), "--key-field reg");
+
+  for (const std::string name : {"node", "debug", "client-id", "retryCount"}) {
+    CHECK(check_text(three(name, 1)).code == 1);
+    CHECK(check_text(three(name, 2)).code == 0);
+  }
+  CHECK(check_text(write_with(0, 1, ":id 1") + read_with(1, 1, ":id 2")).code == 0);
+}
+
+TEST_CASE("history check gives no verdict that another time would change") {
+  for (const std::string start : {"", "1.", "\"2024-01-06T15:07:52."}) {
+    const auto at = [&](int time) { return ":t " + start + std::to_string(time) + (start.size() > 2 ? "Z\"" : ""); };
+    const std::string before = write_with(0, 1, at(1), at(2)) + read_with(2, 1, at(5), at(6));
+    const std::string stale = before + write_with(1, 2, at(3), at(4));
+    check_open(stale, "say --time-field t or --time-field none");
+    CHECK(check_text(stale, "--time-field t").code == 1);
+    CHECK(check_text(stale, "--time-field none").code == 0);
+    CHECK(check_text(stale, "--order lines").code == 0);
+    CHECK(check_text(before + write_with(1, 1, at(3), at(4))).code == 0);
+  }
+  const std::string zones = read_with(1, 1, R"(:t "2024-01-06T10:00:03Z")", R"(:t "2024-01-06T05:00:04-05:00")") +
+                            write_with(0, 1, R"(:t "2024-01-06T11:00:01+01:00")", R"(:t "2024-01-06 10:00:02")");
+  CHECK(check_text(zones, "--time-field t").code == 0);
+  CHECK_THAT(check_text(write_with(0, 1, ":t :noon"), "--time-field t").err, Contains("a time is a number from 0"));
+}
+
+TEST_CASE("history check asks for the order if clocks may be skewed, and sorts logs that were joined") {
+  const std::string first = write_with(0, 1, ":time 100", ":time 110"),
+                    third = write_with(0, 2, ":time 140", ":time 150");
+  const std::string second = read_with(1, 1, ":time 20", ":time 30"), fourth = read_with(1, 2, ":time 60", ":time 70");
+  const std::string skewed = first + second + third + fourth;
+  check_open(skewed, "say --order times if the clients have a common clock, or else --order lines");
+  CHECK(check_text(skewed, "--order lines").code == 0);
+  CHECK(check_text(skewed, "--order times").code == 1);
+  CHECK(check_text(first + third + second + fourth).code == 1);
+  CHECK(check_text(first + second + third + read_with(1, 3, ":time 60", ":time 70")).code == 1);
+  check_open(event_with(0, "invoke", ":f :write :value 1", ":time 100") + second +
+                 event_with(0, "ok", ":f :write :value 1", ":time 110"),
+             "whether the lines or the times give the order");
+}
+
+TEST_CASE("history check gives no verdict that the rest of a cut value would change") {
+  const auto log = [](const std::string& f, const std::string& first, const std::string& second,
+                      const std::string& end) {
+    const auto both = [&](const std::string& v) {
+      return "0 :invoke " + f + " " + v + "\n0 :ok " + f + " " + v + "\n";
+    };
+    return both(first) + both(second) + "1 :invoke :read nil\n1 :ok :read " + end;
+  };
+  const std::string question = "at the end of the file, in line 6, is cut; add a line break";
+  check_open(log(":write", "5", "123", "12"), question);
+  check_open(log(":write", "123", "12", "12"), question);
+  check_open(log(":write", ":a", ":abc", ":ab"), question);
+  check_open(log(":add", "100", "23", "12"), question, "counter");
+  CHECK(check_text(log(":write", "5", "123", "12\n")).code == 1);
+  CHECK(check_text(log(":write", "5", "123", "123")).code == 0);
+  CHECK(check_text(log(":write", "5", "123", "5")).code == 1);
+  CHECK_THAT(check_text(log(":write", "5", "123", "ni")).err, Contains(":6:13: found the end of the file inside"));
+}
+
+TEST_CASE("a balance in quotes is the number that it spells") {
+  const auto code = [](const std::string& balance) {
+    const auto read = [](const std::string& b) { return "0 :invoke :read nil\n0 :ok :read {0 55, 1 " + b + "}\n"; };
+    return check_text(read("45") + read(balance), "--total-amount 100", "bank").code;
+  };
+  for (const std::string balance : {"45.0", "\"45.0\"", "\"45.00\"", "\"4.5e1\""}) CHECK(code(balance) == 0);
+  for (const std::string balance : {"46.0", "\"46.0\"", "nil"}) CHECK(code(balance) == 1);
+  CHECK(code("\"$45\"") == 3);
+}
