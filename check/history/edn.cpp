@@ -14,8 +14,8 @@ constexpr std::size_t max_parts = 1'100'000;  // the last read of a set has an e
 
 bool blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == ','; }
 bool ends_word(char c) {
-  return blank(c) || static_cast<unsigned char>(c) < 0x20 || c == 0x7f ||
-         std::string_view("()[]{}\";").find(c) != std::string_view::npos;
+  const bool is_bracket = c == '(' || c == ')' || c == '[' || c == ']' || c == '{' || c == '}';
+  return blank(c) || static_cast<unsigned char>(c) < 0x20 || c == 0x7f || is_bracket || c == '"' || c == ';';
 }
 
 /// The code of the escape \uXXXX with which the text begins.
