@@ -13,7 +13,6 @@
 #include "sim/engine/network.hpp"
 #include "sim/engine/repetitions.hpp"
 #include "sim/engine/scheduler.hpp"
-#include "sim/engine/short_timers.hpp"
 #include "sim/fault/fault_site.hpp"
 #include "sim/process/deployment.hpp"
 
@@ -190,7 +189,6 @@ class ProcessRunner {
   std::string indication_;          // buffer for the bytes of an indication
   SmallBytes<84> last_long_bytes_;  // the last long message; all receivers of a broadcast share its bytes
   std::uint64_t envelopes_ = 0;     // the number of messages sent to processes that run elsewhere
-  ShortTimerWatch short_timers_;
 };
 
 }  // namespace faultline

@@ -77,8 +77,6 @@ void ProcessRunner::set_timer(SimulatedProcess& p, const Step& step, const Effec
                                            .body = wire.body});
   const bool is_extension = now > engine_.scenario.until;
   if (!is_extension || engine_.facts.has_losses_since_disturbance()) engine_.facts.note_timer(e.after);
-  if (e.after < shortest_free_period && e.after > Duration{})
-    short_timers_.note(engine_, e.module->algorithm().name, e.after);
   const Duration never = scheduler.end() - now + Duration(1);
   const Time due = now + std::min(p.clock.global(e.after), never);
   const Key key = timers_.of(index(p.id), hash_of(bytes), static_cast<std::uint64_t>(due.time_since_epoch().count()));

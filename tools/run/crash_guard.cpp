@@ -6,7 +6,6 @@
 
 #include "check/checker_error.hpp"
 #include "faults/rehearsal.hpp"
-#include "sim/engine/short_timers.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
@@ -75,9 +74,6 @@ int guarded(const Console& console, bool at_once, const std::function<int(bool)>
     return give_up(own_failure, crash.what(), console, trouble);
   } catch (const CheckerError& error) {
     return give_up(own_failure, error.what(), console, trouble);
-  } catch (const std::exception& error) {
-    if (!tells_of_too_many_timers(error.what())) throw;
-    return give_up(bad_input, error.what(), console, trouble);
   }
 }
 

@@ -5,7 +5,6 @@
 
 #include "sim/core/json.hpp"
 #include "sim/core/units.hpp"
-#include "sim/engine/short_timers.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/run/regression.hpp"
 
@@ -15,6 +14,8 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::uint64_t most_requests_a_second = 1 << 24;  // as many as events may wait at one time
+constexpr std::uint64_t most_short_timers = 500'000'000;
+constexpr Duration shortest_free_period = 1us;
 
 /// How many requests of one client are due in the first second of the line. Estimates the mean of a distribution from
 /// samples.

@@ -7,7 +7,6 @@
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
-#include "sim/engine/short_timers.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
@@ -28,10 +27,6 @@ int run_and_report(int argc, char** argv, Console& console) {
     if (const auto lack = lack_of_memory_in(e)) {
       complain(*lack, console);
       return open_question;
-    }
-    if (tells_of_too_many_timers(e.what())) {
-      complain(e.what(), console);
-      return bad_input;
     }
     if (tells_of_unknown_property(e.what()) || tells_of_checker_error(e.what())) {
       complain(e.what(), console);
