@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "check/program_lacks_memory.hpp"
 #include "faults/coverage.hpp"
 #include "faults/process_end.hpp"
 #include "sim/core/codec.hpp"
@@ -163,7 +164,8 @@ class Campaign {
       outcome = codec::decode<RunOutcome>(answer.text).value();
     } else if (is_refused_by_system(answer) || (answer.has_passed_limit && !options_.judges_memory)) {
       if (report_.without_memory++ == 0)
-        report_.lack_of_memory = "in run " + std::to_string(run + 1) + ", " + answer.text;
+        report_.lack_of_memory = "in run " + std::to_string(run + 1) + ", " + answer.text +
+                                 (answer.has_passed_limit ? how_to_judge_memory : "");
     } else {
       outcome.failures = {failure_of(answer)};
       outcome.judged = 1;

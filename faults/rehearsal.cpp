@@ -11,6 +11,7 @@
 #include <fstream>
 #include <thread>
 
+#include "check/program_lacks_memory.hpp"
 #include "faults/process_end.hpp"
 #include "sim/core/lack_of_memory.hpp"
 
@@ -20,6 +21,7 @@ namespace {
 struct RehearsalProgress {
   HandlerWatch::Counts counts;
   std::atomic<bool> is_done = false;
+  std::atomic<bool> has_passed_limit = false;  // of the memory of a program, in the last call
 };
 
 std::uint64_t resident_memory(pid_t process) {
@@ -116,6 +118,10 @@ std::optional<Rehearsal::Crash> Rehearsal::try_in_fork(const std::function<void(
     try {
       work();
       progress->is_done = true;
+    } catch (const ProgramLacksMemory& e) {
+      dprintf(output, "\n%s\n", e.cause());
+      progress->has_passed_limit = options_.judges_memory && e.has_passed_limit();
+      progress->is_done = !progress->has_passed_limit;
     } catch (const std::exception&) {
       progress->is_done = true;  // the parent gets the same exception when it does the work
     }
@@ -136,6 +142,7 @@ std::optional<Rehearsal::Crash> Rehearsal::try_in_fork(const std::function<void(
   const auto lack = lack_of_memory_at_end(status, output);
   close(output);
   if (progress->is_done || is_stopped()) return std::nullopt;
+  if (progress->has_passed_limit) return Crash{.call = progress->counts.calls.load(), .how = said};
   if (lack && excess.empty()) throw LackOfMemory(*lack);
   status = status_as_meant(status);
   const std::uint64_t running = progress->counts.running;

@@ -24,6 +24,8 @@ struct RehearsalOptions {
   WorkLimits limits{};                      ///< for one call of a handler
   /// Is called in place of the first call that crashes, and must throw. Empty: each such call throws HandlerCrash.
   std::function<void(ProcessId, const std::string& text)> at_first_crash{};
+  /// Is it a crash if a WebAssembly program ends after it has passed its limit of memory?
+  bool judges_memory = false;
 };
 
 class Rehearsal final : private HandlerWatch {

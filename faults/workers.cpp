@@ -18,6 +18,7 @@
 #include <stdexcept>
 #include <system_error>
 
+#include "check/program_lacks_memory.hpp"
 #include "faults/process_end.hpp"
 #include "sim/core/lack_of_memory.hpp"
 
@@ -27,6 +28,7 @@ namespace {
 constexpr std::size_t most_waiting = 32;  // tasks that a worker may have
 constexpr int exit_out_of_memory = 77;    // exit code of a worker that has reached its limit of memory
 constexpr int exit_refused_memory = 78;   // of one that got less than this limit from the system
+constexpr int exit_program_limit = 79;    // of one in which a program has reached a limit of ours
 constexpr char worked = 0, threw = 1;     // first byte of an answer
 
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
@@ -155,6 +157,9 @@ void Workers::serve(int socket, int errors) {
     std::string frame;
     try {
       frame = framed(worked + work_(task));
+    } catch (const ProgramLacksMemory& e) {
+      dprintf(errors, "\n%s\n", e.cause());
+      _exit(e.has_passed_limit() ? exit_program_limit : is_own_limit ? exit_out_of_memory : exit_refused_memory);
     } catch (const LackOfMemory& e) {
       dprintf(errors, "\n%s\n", e.what());
       _exit(exit_refused_memory);
@@ -258,6 +263,11 @@ std::optional<Answer> Workers::end(Worker& w, bool hung) {
     answer.how = Answer::How::Hung;
     answer.code = "hung";
     answer.text = "a step did not end within " + std::to_string(limits_.time.count() / 1000) + " s of CPU time";
+  } else if (WIFEXITED(status) && WEXITSTATUS(status) == exit_program_limit) {
+    answer.how = Answer::How::OutOfMemory;
+    answer.code = "out-of-memory";
+    answer.text = said;
+    answer.has_passed_limit = true;
   } else if (lack || (WIFEXITED(status) && WEXITSTATUS(status) == exit_out_of_memory)) {
     answer.how = Answer::How::OutOfMemory;
     answer.code = "out-of-memory";

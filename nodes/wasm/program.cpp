@@ -6,18 +6,16 @@
 #include <array>
 #include <csignal>
 #include <filesystem>
-#include <fstream>
 #include <map>
-#include <mutex>
 #include <stdexcept>
 #include <tuple>
 #include <utility>
 
+#include "check/program_lacks_memory.hpp"
 #include "nodes/wasm/go.hpp"
-#include "nodes/wasm/interpreter.hpp"
+#include "nodes/wasm/loaded_programs.hpp"
 #include "nodes/wasm/program_memory.hpp"
 #include "nodes/wasm/wasmtime.hpp"
-#include "sim/core/confinement.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/output_file.hpp"
@@ -32,7 +30,6 @@ constexpr std::string_view wasi = "wasi_snapshot_preview1";
 /// that of Python, needs more to start.
 constexpr std::uint64_t most_instructions = 2'000'000'000, most_instructions_at_start = 20'000'000'000;
 constexpr std::int64_t most_memory = std::int64_t{1} << 30;
-constexpr std::uintmax_t most_program_bytes = 256 << 20;
 constexpr const char* reserves_addresses =
     "the engine for WebAssembly reserves 4 GiB of addresses for each process, which `ulimit -v` counts";
 
@@ -246,10 +243,11 @@ class Running final : public Instance {
 
   /// A program may go on after a refusal of memory. But if it ever ends, the refusal may be the cause.
   void throw_if_refused() const {
+    const std::string end = ended.empty() ? "it could not start" : ended;
     if (refusal_ == MemoryRefusal::OverLimit)
-      throw LackOfMemory("a program has asked for more than 1 GiB, which is its limit, and has ended");
+      throw ProgramLacksMemory("a program has asked for more than its limit of 1 GiB, and then " + end, true);
     if (refusal_ == MemoryRefusal::BySystem)
-      throw LackOfMemory("the system has refused memory to a program, and the program has ended");
+      throw ProgramLacksMemory("the system has refused memory to a program, and then " + end, false);
     if (refusal_ == MemoryRefusal::NoAddresses) throw LackOfMemory(reserves_addresses);
   }
 
@@ -338,51 +336,11 @@ void Compiled::link() {
   check(w.wasmtime_linker_instantiate_pre(linker, module_, &linked));
 }
 
-std::string read_program(const std::string& file) {
-  if (const auto why = why_forbidden(file)) throw std::runtime_error(file + " cannot be read: " + *why);
-  std::error_code none;
-  if (!fs::is_regular_file(file, none)) throw std::runtime_error("there is no program " + file);
-  if (fs::file_size(file, none) > most_program_bytes)
-    throw std::runtime_error(file + " is over 256 MiB, which is the limit for a program");
-  std::ifstream in(file, std::ios::binary);
-  std::string bytes((std::istreambuf_iterator<char>(in)), {});
-  if (!in && bytes.empty()) throw std::runtime_error("there is no program " + file);
-  return bytes;
-}
-
-/// A script in Python is an argument of its interpreter.
-std::shared_ptr<const Program> compile_file(const std::string& file) {
-  using Words = std::vector<std::string>;
-  const std::string bytes = read_program(file);
-  const auto interpreter = interpreter_of(file);
-  if (!interpreter) return std::make_shared<Compiled>(file, bytes, Words{"node"});
-  const std::string& python = *interpreter;
-  if (!why_forbidden(python) && !fs::exists(python))
-    throw std::runtime_error(file + " needs the interpreter " + python + "; docs/any_language.md says where to get it");
-  return std::make_shared<Compiled>(python, read_program(python), Words{"python", "-u", "-c", bytes});
-}
-
 }  // namespace
 
-std::shared_ptr<const Program> Program::load(const std::string& file) {
-  struct Known {
-    fs::file_time_type changed;
-    std::uintmax_t size;
-    std::shared_ptr<const Program> program;
-  };
-  static std::mutex mutex;  // runs with other seeds may load it at the same time
-  static std::map<std::string, Known> known;
-  const std::lock_guard lock(mutex);
-  std::error_code none;
-  const auto changed = fs::last_write_time(file, none);
-  const auto size = fs::file_size(file, none);
-  Known& entry = known[file];
-  if (!entry.program || entry.changed != changed || entry.size != size || why_forbidden(file)) {
-    fs::create_directories(cache_folder(), none);
-    entry = {changed, size, nullptr};
-    entry.program = compile_file(file);
-  }
-  return entry.program;
+std::shared_ptr<const Program> compile_program(const std::string& file, const std::string& bytes,
+                                               std::vector<std::string> arguments) {
+  return std::make_shared<Compiled>(file, bytes, std::move(arguments));
 }
 
 std::unique_ptr<Instance> Instance::make(std::shared_ptr<const Program> program, Draws random,

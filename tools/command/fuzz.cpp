@@ -2,6 +2,7 @@
 #include "tools/command/fuzz.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <ostream>
 #include <thread>
@@ -59,8 +60,8 @@ class FuzzRun {
     report_ = arguments_.campaign(target_, options());
     console_.show_progress("");
     bool written = true;
+    refuse_changed_programs(programs);
     write_down_new(report_);
-    if (target_.scenario) check_programs(*target_.scenario, programs);
     const auto began = std::chrono::steady_clock::now();
     for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], drafts_[i]) && written;
     shrinking_ = std::chrono::steady_clock::now() - began;
@@ -130,6 +131,17 @@ class FuzzRun {
     while (drafts_.size() < all.bugs.size()) {
       const Bug& bug = all.bugs[drafts_.size()];
       drafts_.push_back(save(bug, target_.make(bug.recipe), ""));
+    }
+  }
+  /// If a program has changed, the drafts of this campaign are removed, because they name the file of the new program.
+  void refuse_changed_programs(std::uint64_t hash) const {
+    try {
+      if (target_.scenario) check_programs(*target_.scenario, hash);
+    } catch (const ProgramChanged&) {
+      std::error_code none;
+      for (const SavedScenario& draft : drafts_)
+        if (draft.is_new) std::filesystem::remove(draft.file, none);
+      throw;
     }
   }
   /// Makes the scenario smaller, and writes it in the place of its draft. Returns false if it could not be written.

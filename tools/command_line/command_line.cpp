@@ -2,9 +2,11 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
+#include <optional>
 #include <set>
 #include <span>
 
+#include "nodes/wasm/loaded_programs.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/help.hpp"
 #include "tools/command_line/problems.hpp"
@@ -194,6 +196,8 @@ int CommandLine::parse_and_run(int argc, char** argv, Console& console) {
     refuse_empty_values(*entry->app);
     entry->options->read();
     const OutputGuard guard(entry->options->files());
+    std::optional<nodes::KeptPrograms> programs;
+    if (entry->help.name != "serve") programs.emplace();  // each request is for the program as it is then
     return entry->command->run(console);
   }
   const auto groups = app_->get_subcommands();  // a group without a command, or none

@@ -23,6 +23,9 @@ const char* const irregular_crash =
     "the program crashed, but not when it made the same run again; a handler may use memory that is not its own, which "
     "a build with -fsanitize=address finds";
 
+/// Only a file that may be a saved MEMORY gets a verdict if its program passes the limit.
+RehearsalOptions rehearsal_options() { return {.stop = &Interrupt::asked(), .judges_memory = wants_rehearsals}; }
+
 void flush_all(const Console& console) {
   console.out.flush();
   console.err.flush();
@@ -90,8 +93,7 @@ std::optional<std::string> guarded(const std::function<void()>& work) {
 
 std::optional<std::string> rehearsed(const std::function<void()>& work, const std::function<void()>& silent_work) {
   std::optional<Rehearsal> rehearsal;
-  if (is_rehearsing())
-    rehearsal.emplace(silent_work ? silent_work : work, RehearsalOptions{.stop = &Interrupt::asked()});
+  if (is_rehearsing()) rehearsal.emplace(silent_work ? silent_work : work, rehearsal_options());
   has_seen_crash = has_seen_crash || (rehearsal && rehearsal->has_found_crash());
   work();
   if (!rehearsal || !rehearsal->thrown()) return {};
@@ -103,7 +105,7 @@ RunResult run_guarded(const Loaded& loaded, const ScenarioRunOptions& options) {
   ScenarioRunOptions silent;  // calls the same handlers, and writes no file
   silent.seed = options.seed;
   const auto run_silently = [&] { run_scenario(loaded, silent); };
-  const RehearsalOptions how{.stop = &Interrupt::asked()};
+  const RehearsalOptions how = rehearsal_options();
   if (program_has_crashed && options.explain) {  // the crash may be in a run with other parameters, which is no failure
     silent.measure = silent.explain = true;
     has_seen_crash = Rehearsal(run_silently, how).has_found_crash() || has_seen_crash;

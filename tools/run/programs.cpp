@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "nodes/wasm/interpreter.hpp"
+#include "nodes/wasm/loaded_programs.hpp"
 #include "sim/core/build_id.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/json.hpp"
@@ -33,6 +34,11 @@ std::uint64_t hash_of_program(const std::string& file) {
   return *entry.hash;
 }
 
+[[noreturn]] void throw_program_changed(const Scenario& s) {
+  throw ProgramChanged("a program of the scenario has changed while it ran, so there is no verdict: " +
+                       enumerate(program_files(s)));
+}
+
 }  // namespace
 
 std::vector<std::string> program_files(const Scenario& s) {
@@ -54,14 +60,15 @@ std::vector<std::string> program_files(const Scenario& s) {
 
 std::uint64_t hash_of_programs(const Scenario& s) {
   std::string hashes;
-  for (const std::string& file : program_files(s)) hashes += std::to_string(hash_of_program(file)) + ' ';
+  for (const std::string& file : program_files(s)) {
+    hashes += std::to_string(hash_of_program(file)) + ' ';
+    if (nodes::is_kept_but_replaced(file)) throw_program_changed(s);
+  }
   return hash_of(hashes);
 }
 
 void check_programs(const Scenario& s, std::uint64_t hash) {
-  if (hash_of_programs(s) == hash) return;
-  throw ProgramChanged("a program of the scenario has changed while it ran, so there is no verdict: " +
-                       enumerate(program_files(s)));
+  if (hash_of_programs(s) != hash) throw_program_changed(s);
 }
 
 }  // namespace faultline::tools

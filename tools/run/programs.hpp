@@ -14,6 +14,7 @@ namespace faultline::tools {
 std::vector<std::string> program_files(const Scenario&);
 
 /// Returns a hash of the bytes of these files. A file is read again only if its time or its size has changed.
+/// Throws ProgramChanged if a file is no longer the program that the command runs.
 std::uint64_t hash_of_programs(const Scenario&);
 
 /// The command line reports it with exit code 2.
@@ -21,8 +22,8 @@ struct ProgramChanged : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// Throws ProgramChanged if hash_of_programs() is not `hash` any more. The engine loads a program again when it
-/// changes, so results would then be of two programs.
+/// Throws ProgramChanged if hash_of_programs() is not `hash` any more. What a command saves names the files,
+/// so it would then be taken for a result of another program.
 void check_programs(const Scenario&, std::uint64_t hash);
 
 }  // namespace faultline::tools
