@@ -47,9 +47,12 @@ std::optional<std::int64_t> sum_of(const Value& answer) {
 }
 
 bool is_number(const Value& v) { return v.as<std::int64_t>() || (v.numeral() && !v.numeral()->starts_with('#')); }
-/// Such as "$45" or "45,0".
+/// Such as "$45", "45 EUR" or "45,0".
 bool may_be_number(const Value& v) {
-  return is_number(v) || (v.as<std::string>() && v.as<std::string>()->find_first_of("0123456789") != std::string::npos);
+  const auto* text = v.as<std::string>();
+  const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
+  if (!text) return is_number(v);
+  return text->find_first_of("0123456789") != std::string::npos && std::ranges::count_if(*text, is_letter) <= 3;
 }
 bool is_negative(const Value& v) { return v.numeral() ? v.numeral()->starts_with('-') : *v.as<std::int64_t>() < 0; }
 

@@ -2,47 +2,48 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <set>
 #include <tuple>
 
 #include "check/history/form_values.hpp"
-#include "check/history/timed_operations.hpp"
+#include "check/history/member_names.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {
 namespace {
 
-/// A name that ends in one of these words is that of an object, such as k, reg or objectId.
-constexpr std::string_view words_of_keys =
-    " k key keys reg register obj object item entity resource path file var variable cell slot row doc document record "
-    "account addr address location name queue topic lock counter set table bucket partition shard pk ";
-/// These tell who ran an operation, where and how. So they are neither its key nor its time.
-constexpr std::string_view words_of_circumstances =
-    " node host hostname server replica peer leader primary coordinator endpoint url ip port src dest region zone dc "
-    "datacenter client process thread worker session conn connection pid tid user index seq sequence op operation req "
-    "request msg message trace span uuid txn tx error err exception debug status code reason note comment log level "
-    "test run phase retry retries attempt attempts try tries latency duration lag rate timeout term epoch ballot "
-    "version revision rev consistency isolation mode size bytes count ";
+constexpr std::int64_t hash_of_no_member = std::numeric_limits<std::int64_t>::min();
+/// Limits the memory for members that the first invocation lacks.
+constexpr std::size_t most_late_columns = 64;
 
-/// The last word of a name in lower case, without an id or a name behind it: "node" of "db/nodeId".
-std::string main_word_of(std::string_view name) {
-  std::vector<std::string> words;
-  bool is_in_word = false, follows_small = false;
-  for (const char c : name) {
-    const bool is_small = c >= 'a' && c <= 'z', is_capital = c >= 'A' && c <= 'Z';
-    if ((is_small || is_capital) && (!is_in_word || (is_capital && follows_small))) words.emplace_back();
-    if (is_small || is_capital) words.back() += is_small ? c : static_cast<char>(c - 'A' + 'a');
-    is_in_word = is_small || is_capital;
-    follows_small = is_small;
+/// Appends the numbers in a form of any shape, so that the texts of two times sort as the times do.
+void append_sortable(std::string& out, const edn::Form& form) {
+  constexpr std::string_view digits = "0123456789";
+  const std::string text = form.kind == edn::Kind::Number ? std::to_string(form.number) : form.text;
+  for (std::size_t at = text.find_first_of(digits); at != text.npos; at = text.find_first_of(digits, at)) {
+    const std::size_t end = std::min(text.find_first_not_of(digits, at), text.size());
+    const bool is_fraction = at > 0 && (text[at - 1] == '.' || text[at - 1] == ',');
+    out += is_fraction ? '!' : static_cast<char>('A' + std::min<std::size_t>(end - at, 25));
+    out += text.substr(at, end - at) + ' ';
+    at = end;
   }
-  if (words.size() > 1 && std::string_view(" id name no num ").find(" " + words.back() + " ") != std::string::npos)
-    words.pop_back();
-  return words.empty() ? "" : words.back();
+  for (const edn::Form& item : form.items) append_sortable(out, item);
 }
 
-bool is_named_by(std::string_view words, std::string_view name) {
-  return words.find(" " + main_word_of(name) + " ") != words.npos;
+/// Whether operations with the same `part`, such as their client, have the same key.
+template <class T> bool follows_from(T Operation::* part, const History& history, std::span<const std::int64_t> keys) {
+  std::map<T, std::int64_t> first;
+  for (std::size_t i = 0; i < keys.size(); ++i)
+    if (first.try_emplace(history.operations[i].*part, keys[i]).first->second != keys[i]) return false;
+  return true;
+}
+
+/// `role` is "key" or "time".
+std::string question_of_member(const std::string& name, const std::string& role) {
+  const std::string member = json_text::shorten(name, 40), option = "--" + role + "-field ";
+  return "whether the member " + member + " is the " + role + "; say " + option + member + " or " + option + "none";
 }
 
 std::int64_t hash_of_member(const edn::Form& form) {
@@ -69,17 +70,59 @@ void order_by_other_times(History& history, const std::vector<OtherTimes>& times
   std::ranges::sort(history.operations, {}, [](const Operation& o) { return o.invoked.order; });
 }
 
+Doubt doubt_of_order(std::string question, std::vector<OtherTimes> times) {
+  return {Doubt::Topic::Order, std::move(question),
+          [times = std::move(times)](History& history) { order_by_other_times(history, times); }};
+}
+
 /// Adds the doubt if the times are possible: no operation returns before its call, and one takes time.
-void doubt_order(std::vector<OtherTimes> times, std::string question, Reading& reading) {
+bool doubt_order(std::vector<OtherTimes> times, std::string question, Reading& reading) {
   bool takes_time = false;
   for (std::size_t i = 0; i < times.size(); ++i) {
     if (reading.history.operations[i].outcome == Outcome::Unknown) continue;
-    if (times[i].answer < times[i].call) return;
+    if (times[i].answer < times[i].call) return false;
     takes_time = takes_time || times[i].call < times[i].answer;
   }
-  if (!takes_time) return;
-  reading.doubts.push_back(
-      {std::move(question), [times = std::move(times)](History& history) { order_by_other_times(history, times); }});
+  if (takes_time) reading.doubts.push_back(doubt_of_order(std::move(question), std::move(times)));
+  return takes_time;
+}
+
+/// For a member with a time in each invocation and answer. Returns whether it has added the doubt.
+bool doubt_stamps(std::span<const Stamp> stamps, std::span<const EventNumbers> events, const std::string& question,
+                  Reading& reading) {
+  std::vector<OtherTimes> times;
+  std::vector<std::pair<std::uint64_t, Stamp>> by_order;
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    const Operation& o = reading.history.operations[i];
+    times.push_back({stamps[events[i].invocation], {}});
+    by_order.emplace_back(o.invoked.order, times.back().call);
+    if (o.outcome == Outcome::Unknown) continue;
+    times.back().answer = stamps[events[i].answer];
+    by_order.emplace_back(o.returned.order, times.back().answer);
+  }
+  std::ranges::sort(by_order);
+  const bool agrees_with_lines = std::ranges::is_sorted(by_order, {}, &std::pair<std::uint64_t, Stamp>::second);
+  const auto is_like_first = [&](const OtherTimes& t) { return t.call == times.front().call; };
+  if (agrees_with_lines || std::ranges::all_of(times, is_like_first)) return false;
+  return doubt_order(std::move(times), question, reading);
+}
+
+/// For joined logs of which only the starts of operations are known. An operation returned between its start and the
+/// next start of its client, so this tries both ends.
+void doubt_starts(const std::vector<std::string>& starts, const std::string& question, Reading& reading) {
+  const std::vector<Operation>& operations = reading.history.operations;
+  if (starts.size() != operations.size() || std::ranges::is_sorted(starts)) return;
+  std::vector<std::string_view> sorted(starts.begin(), starts.end());
+  std::ranges::sort(sorted);
+  const auto rank = [&](std::size_t i) { return 2 * (std::ranges::lower_bound(sorted, starts[i]) - sorted.begin()); };
+  std::vector<OtherTimes> shortest, longest;
+  for (std::size_t i = 0; i < starts.size(); ++i) {
+    const bool has_next = i + 1 < starts.size() && operations[i + 1].client == operations[i].client;
+    shortest.push_back({{rank(i)}, {rank(i)}});
+    longest.push_back({{rank(i)}, {has_next ? rank(i + 1) - 1 : std::numeric_limits<std::int64_t>::max()}});
+  }
+  reading.doubts.push_back(doubt_of_order(question, std::move(shortest)));
+  reading.doubts.push_back(doubt_of_order(question, std::move(longest)));
 }
 
 /// Collects the values in `value` whose spelling in a log is longer than `start` and begins with it.
@@ -104,13 +147,19 @@ bool can_count_further(const History& history, std::int64_t read) {
 
 }  // namespace
 
-void UnusedMembers::Column::add(const edn::Form& form, const StoredEvent& event) {
+void UnusedMembers::Column::add(const edn::Form& form, const StoredEvent& event, bool is_of_new_client) {
   last_event = event.number;
   if (event.role == EventRole::Invocation) {
     has_single_values = has_single_values && form.items.empty();
     may_be_key = may_be_key && form.kind != edn::Kind::Boolean && form.kind != edn::Kind::Map;
+    if (may_be_start) {
+      std::string start;
+      append_sortable(start, form);
+      may_be_start = !start.empty() && (is_of_new_client || starts.empty() || starts.back() < start);
+      starts.push_back(std::move(start));
+    }
     if (may_be_key) {
-      hashes.resize(event.number + 1);
+      hashes.resize(event.number + 1, hash_of_no_member);
       hashes.back() = hash_of_member(form);
     }
   }
@@ -124,26 +173,38 @@ void UnusedMembers::Column::add(const edn::Form& form, const StoredEvent& event)
 void UnusedMembers::add(const edn::Form& map, const EventMembers& used, const StoredEvent& event) {
   const bool invokes = event.role == EventRole::Invocation;
   const bool is_first = invokes && !std::exchange(has_invocation_, true);
-  if (!is_first && columns_.empty()) return;
+  if (are_grouped_ && std::exchange(client_, event.client) != event.client)
+    are_grouped_ = clients_.insert(event.client).second;
+  const bool is_of_new_client = invokes && std::exchange(invoker_, event.client) != event.client;
   for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
     const std::string& name = map.items[i].text;
     const edn::Form& form = map.items[i + 1];
     if (form.kind == edn::Kind::Nil || used.has(form)) continue;
     if (is_first) {
-      const bool is_open = !is_named_by(words_of_circumstances, name);
-      columns_[name] = {.may_be_key = is_open && !used.key, .may_be_time = is_open && event.at == Moment::untimed};
+      const bool is_open = hint_of_name(name) != NameHint::Circumstance;
+      const bool may_be_time = hint_of_name(name) == NameHint::None && event.at == Moment::untimed;
+      columns_[name] = {.may_be_key = is_open && !used.key, .may_be_time = may_be_time, .may_be_start = may_be_time};
+      columns_[name].is_named_as_key = hint_of_name(name) == NameHint::Key;
+    } else if (invokes && !used.key && columns_.size() < most_late_columns && !columns_.contains(name) &&
+               hint_of_name(name) == NameHint::Key) {
+      columns_[name] = {.may_be_key = true, .is_in_all = false, .is_named_as_key = true};
     }
-    if (const auto column = columns_.find(name); column != columns_.end()) column->second.add(form, event);
+    if (const auto column = columns_.find(name); column != columns_.end())
+      column->second.add(form, event, is_of_new_client);
   }
-  if (invokes) std::erase_if(columns_, [&](const auto& column) { return column.second.last_event != event.number; });
-  for (auto& [_, column] : columns_)
+  for (auto& [_, column] : columns_) {
     if (event.role == EventRole::Answer && column.last_event != event.number) column.may_be_time = false;
+    if (!are_grouped_) column.may_be_start = false;
+    if (invokes && column.last_event != event.number) column.is_in_all = false;
+  }
+  std::erase_if(columns_,
+                [](const auto& column) { return !column.second.is_in_all && !column.second.is_named_as_key; });
 }
 
 std::string UnusedMembers::names() const {
   std::string names;
   for (const auto& [name, column] : columns_)
-    if (column.has_single_values) names += (names.empty() ? "" : ", ") + name;
+    if (column.has_single_values && column.is_in_all) names += (names.empty() ? "" : ", ") + name;
   return names;
 }
 
@@ -156,41 +217,26 @@ void UnusedMembers::doubt_keys(std::span<const EventNumbers> events, Reading& re
     if (!column.may_be_key || (column.may_be_time && std::ranges::any_of(events, advances))) continue;
     std::vector<std::int64_t> keys;
     keys.reserve(events.size());
-    for (const EventNumbers& numbers : events) keys.push_back(column.hashes.at(numbers.invocation));
+    for (const EventNumbers& numbers : events)
+      keys.push_back(numbers.invocation < column.hashes.size() ? column.hashes[numbers.invocation] : hash_of_no_member);
     const std::size_t different = std::set(keys.begin(), keys.end()).size();
+    const bool is_named_so = column.is_named_as_key;
     // What differs in all operations is their number, their time or the like.
-    if (different < 2 || (different == keys.size() && !is_named_by(words_of_keys, name))) continue;
-    const std::string shown_name = json_text::shorten(name, 40);
-    reading.doubts.push_back(
-        {"whether the member " + shown_name + " is the key; say --key-field " + shown_name + " or --key-field none",
-         [keys = std::move(keys)](History& history) {
-           for (std::size_t i = 0; i < keys.size(); ++i) history.operations[i].key = keys[i];
-         }});
+    const bool is_unlike_key = different == keys.size() || follows_from(&Operation::function, reading.history, keys);
+    if (different < 2 || (is_unlike_key && !is_named_so)) continue;
+    const bool is_of_client = !is_named_so && follows_from(&Operation::client, reading.history, keys);
+    const auto apply = [keys = std::move(keys)](History& history) {
+      for (std::size_t i = 0; i < keys.size(); ++i) history.operations[i].key = keys[i];
+    };
+    reading.doubts.push_back({Doubt::Topic::Key, question_of_member(name, "key"), apply, is_of_client});
   }
 }
 
 void UnusedMembers::doubt_times(std::span<const EventNumbers> events, Reading& reading) const {
   for (const auto& [name, column] : columns_) {
-    if (!column.may_be_time) continue;
-    std::vector<OtherTimes> times;
-    std::vector<std::pair<std::uint64_t, Stamp>> by_order;
-    for (std::size_t i = 0; i < events.size(); ++i) {
-      const Operation& o = reading.history.operations[i];
-      times.push_back({column.stamps.at(events[i].invocation), {}});
-      by_order.emplace_back(o.invoked.order, times.back().call);
-      if (o.outcome == Outcome::Unknown) continue;
-      times.back().answer = column.stamps.at(events[i].answer);
-      by_order.emplace_back(o.returned.order, times.back().answer);
-    }
-    std::ranges::sort(by_order);
-    const bool agrees_with_lines = std::ranges::is_sorted(by_order, {}, &std::pair<std::uint64_t, Stamp>::second);
-    const auto is_like_first = [&](const OtherTimes& t) { return t.call == times.front().call; };
-    if (agrees_with_lines || std::ranges::all_of(times, is_like_first)) continue;
-    const std::string shown_name = json_text::shorten(name, 40);
-    doubt_order(
-        std::move(times),
-        "whether the member " + shown_name + " is the time; say --time-field " + shown_name + " or --time-field none",
-        reading);
+    const std::string question = question_of_member(name, "time");
+    if (column.may_be_time && doubt_stamps(column.stamps, events, question, reading)) continue;
+    if (column.may_be_start) doubt_starts(column.starts, question, reading);
   }
 }
 
@@ -225,13 +271,14 @@ void doubt_last_value(const CutValue& cut, const Model& model, Reading& reading,
       return findings.complain(cut.place, "found " + value + ", which may be the start of many others" + remedy);
   }
   for (const Value& whole : longer)
-    reading.doubts.push_back({question, [=](History& history) { history.operations[index].result = whole; }});
+    reading.doubts.push_back(
+        {Doubt::Topic::Value, question, [=](History& history) { history.operations[index].result = whole; }});
 
   // A counter returns numbers that no operation names.
   const auto* number = last->result.as<std::int64_t>();
   const bool counts = std::ranges::any_of(model.functions, [](const Function& f) { return f.takes == Takes::Number; });
   if (!number || !counts || !can_count_further(reading.history, *number)) return;
-  reading.doubts.push_back({question, [=](History& history) {
+  reading.doubts.push_back({Doubt::Topic::Value, question, [=](History& history) {
                               Operation& o = history.operations[index];
                               o.outcome = Outcome::Unknown;
                               o.result = {};

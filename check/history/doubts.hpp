@@ -1,6 +1,7 @@
 // doubts.hpp: finds the other histories that a text may mean, where only its author knows which one is right.
 #pragma once
 #include <map>
+#include <set>
 #include <span>
 
 #include "check/history/event_members.hpp"
@@ -28,15 +29,22 @@ class UnusedMembers {
  private:
   struct Column {
     bool may_be_key = false, may_be_time = false;
-    bool has_single_values = true;
+    bool may_be_start = false;  ///< of the operation: it ascends in the invocations of each client
+    bool has_single_values = true, is_in_all = true;
+    bool is_named_as_key = false;  ///< then some invocations may lack it
     std::uint32_t last_event = 0;
     std::vector<std::int64_t> hashes{};  ///< by the number of the event
     std::vector<Stamp> stamps{};         ///< the same
+    std::vector<std::string> starts{};   ///< of the invocations, in a spelling that sorts as their numbers do
 
-    void add(const edn::Form&, const StoredEvent&);
+    void add(const edn::Form&, const StoredEvent&, bool is_of_new_client);
   };
   std::map<std::string, Column, std::less<>> columns_;
   bool has_invocation_ = false;
+  std::uint64_t client_ = no_client;   // of the last event
+  std::uint64_t invoker_ = no_client;  // of the last invocation
+  std::set<std::uint64_t> clients_;
+  bool are_grouped_ = true;  // the lines of each client stand together
 };
 
 /// For a history that was sorted by time, although its lines may be in the true order.

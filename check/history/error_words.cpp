@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/history/timed_operations.hpp"
+#include "sim/core/hash.hpp"
 
 namespace faultline::history {
 namespace {
@@ -18,23 +18,44 @@ std::string bare_letters(std::string_view text) {
 }
 
 bool says_no_error(std::string_view text) {
-  constexpr std::string_view words[] = {
-      "ok",      "okay",  "200ok", "statusok", "errok",    "nil",        "null",      "none", "errnone", "0",
-      "success", "false", "noerr", "noerror",  "noerrors", "successful", "succeeded", "done", "na",      "undefined"};
+  constexpr std::string_view words[] = {"ok",         "okay",      "200ok", "http200", "http200ok", "0x0",
+                                        "statusok",   "errok",     "nil",   "null",    "none",      "errnone",
+                                        "0",          "success",   "false", "noerr",   "noerror",   "noerrors",
+                                        "successful", "succeeded", "done",  "na",      "undefined"};
   return text.empty() || text == "-" || std::ranges::find(words, bare_letters(text)) != std::end(words);
+}
+
+/// The word for which a text may be the message of an error, such as "refused". Empty if it has none.
+std::string_view error_word_in(const edn::Form& form) {
+  constexpr std::string_view parts[] = {"timeout", "timedout", "deadline",    "error",         "exception",
+                                        "fail",    "unknown",  "unavailable", "unreachable",   "refused",
+                                        "cancel",  "abort",    "connection",  "indeterminate", "notfound",
+                                        "nokey",   "leader",   "noresponse",  "noreply"};
+  if (form.text.empty() || says_no_error(form.text)) return {};
+  const std::string bare = bare_letters(form.text);
+  for (const std::string_view part : parts)
+    if (bare.find(part) != bare.npos) return part;
+  if (bare.starts_with("err")) return "err";
+  return bare == "eof" ? "eof" : "";
 }
 
 }  // namespace
 
 bool is_error_value(const edn::Form& error) {
   if (error.kind == edn::Kind::Boolean) return error.number != 0;
+  if (whole_number(error) == 200 || error.text == "200")
+    throw UnfitRecord(error,
+                      "found the error 200, which may be the status of a success; write null for no error, "
+                      "and a text for an error");
   if (const auto number = whole_number(error)) return *number != 0;
-  if (error.kind != edn::Kind::Map) return !error.items.empty() || !says_no_error(error.text);
+  if (error.kind != edn::Kind::Map)
+    return std::ranges::any_of(error.items, is_error_value) || !says_no_error(error.text);
   bool has_error = error.items.empty();  // Go's encoding/json writes most errors as {}
   for (std::size_t i = 1; i < error.items.size(); i += 2) has_error = has_error || is_error_value(error.items[i]);
   for (std::size_t i = 0; has_error && i < error.items.size(); i += 2) {
     const edn::Form& code = error.items[i + 1];
-    if (is_spelling_of("code", error.items[i].text) && code.kind != edn::Kind::Nil && !is_error_value(code))
+    const bool is_code = is_spelling_of("code", error.items[i].text) || is_spelling_of("status", error.items[i].text);
+    if (is_code && code.kind != edn::Kind::Nil && !is_error_value(code))
       throw UnfitRecord(code, "found the code " + shown(code) +
                                   ", which means no error, beside members that tell of one; write null for no error, "
                                   "and a text for an error");
@@ -54,17 +75,32 @@ bool is_timeout_text(const edn::Form& form) {
   return bare == "timeout" || bare == "timedout";
 }
 
-std::string_view error_word_in(const edn::Form& form) {
-  constexpr std::string_view parts[] = {"timeout", "timedout", "deadline",    "error",         "exception",
-                                        "fail",    "unknown",  "unavailable", "unreachable",   "refused",
-                                        "cancel",  "abort",    "connection",  "indeterminate", "notfound",
-                                        "nokey",   "leader",   "noresponse",  "noreply"};
-  if (form.text.empty() || says_no_error(form.text)) return {};
-  const std::string bare = bare_letters(form.text);
-  for (const std::string_view part : parts)
-    if (bare.find(part) != bare.npos) return part;
-  if (bare.starts_with("err")) return "err";
-  return bare == "eof" ? "eof" : "";
+void ErrorOutputs::add_written(const edn::Form& form) {
+  for (const edn::Form& item : form.items) add_written(item);
+  if (form.text.empty()) return;
+  written_.insert(hash_of(form.text));
+  written_.insert(hash_of(error_word_in(form)));
+}
+
+void ErrorOutputs::add_output(const TimedOperation& operation, const Model& model, const TextWindow& window) {
+  if (!operation.result || !operation.has_bare_text || says_no_error(operation.result->text)) return;
+  // A write may return the value before it. That of an append is a text that no single operation has written.
+  const bool is_write = model.find(operation.function)->returns == Returns::Nothing && operation.function != "append";
+  const std::string_view sign = is_write ? std::string_view(operation.result->text) : error_word_in(*operation.result);
+  const std::uint64_t hash = hash_of(sign);
+  if (sign.empty() || written_.contains(hash) || outputs_.contains(hash)) return;
+  const TextPlace place = window.place(operation.result->offset);
+  const std::string message = "found the Output " + shown(*operation.result) +
+                              R"(, which may be a value or an error; write {"Value": ...} or {"Error": ...})";
+  outputs_[hash] = {place.offset, message, place.line, place.column};
+}
+
+void ErrorOutputs::complain(Findings& findings) const {
+  std::vector<Complaint> all;
+  for (const auto& [hash, complaint] : outputs_)
+    if (!written_.contains(hash)) all.push_back(complaint);
+  std::ranges::sort(all, {}, &Complaint::offset);
+  for (std::size_t i = 0; i < all.size() && !findings.is_full(); ++i) findings.complaints.push_back(all[i]);
 }
 
 }  // namespace faultline::history

@@ -1,8 +1,9 @@
 // error_words.hpp: how programs say that an operation with call and return times had an error, or had none.
 #pragma once
-#include <string_view>
+#include <map>
+#include <set>
 
-#include "check/history/edn.hpp"
+#include "check/history/timed_operations.hpp"
 
 namespace faultline::history {
 
@@ -12,8 +13,19 @@ bool is_error_value(const edn::Form&);
 bool is_unset_value(const edn::Form&);
 /// Whether it is the text "timeout", in any spelling.
 bool is_timeout_text(const edn::Form&);
-/// The word for which a text may be the message of an error, such as "refused". Empty if it has none. The view stays
-/// valid.
-std::string_view error_word_in(const edn::Form&);
+
+/// Finds the texts in Output that may be errors. Such a text is a value only if an operation has written it.
+class ErrorOutputs {
+ public:
+  /// Takes an argument or the initial value.
+  void add_written(const edn::Form&);
+  void add_output(const TimedOperation&, const Model&, const TextWindow&);
+  void complain(Findings&) const;
+
+ private:
+  // Both have hashes: of a whole text, or of a word such as "refused" that it contains.
+  std::set<std::uint64_t> written_;
+  std::map<std::uint64_t, Complaint> outputs_;
+};
 
 }  // namespace faultline::history

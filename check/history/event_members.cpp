@@ -43,6 +43,14 @@ std::optional<Stamp> stamp_of_decimal(std::string_view text) {
   return whole ? std::optional(Stamp{*whole, number_of_digits(digits).value()}) : std::nullopt;
 }
 
+/// Brings the dates of Python and Go, such as "2024-01-06 15:07:52,664" and "... +0100 CET", to the form of ISO 8601.
+std::string iso_spelling_of(std::string date) {
+  std::ranges::replace(date, ',', '.');
+  const std::size_t blank = date.find(' ', 19);
+  if (blank == date.npos || date.find_first_of("+-", blank) != blank + 1) return date;
+  return date.substr(0, blank) + date.substr(blank + 1, date.find(' ', blank + 1) - blank - 1);
+}
+
 /// In seconds since 1970.
 std::optional<Stamp> stamp_of_date(std::string_view text) {
   if (text.size() < 19 || text[4] != '-' || text[7] != '-' || text[13] != ':' || text[16] != ':') return std::nullopt;
@@ -101,10 +109,10 @@ EventMembers members_of_event(edn::Form& map, const ReadingOptions& options) {
 }
 
 std::optional<Stamp> stamp_of_member(const edn::Form& form) {
-  if (form.kind == edn::Kind::Number) return form.number >= 0 ? std::optional(Stamp{form.number}) : std::nullopt;
+  if (form.kind == edn::Kind::Number && Time(Duration(form.number)) != Moment::untimed) return Stamp{form.number};
   if (form.kind != edn::Kind::Other && form.kind != edn::Kind::Text) return std::nullopt;
   const std::optional<Value> number = number_value(form.text);
-  return number ? stamp_of_decimal(to_text(*number)) : stamp_of_date(form.text);
+  return number ? stamp_of_decimal(to_text(*number)) : stamp_of_date(iso_spelling_of(form.text));
 }
 
 }  // namespace faultline::history

@@ -25,7 +25,7 @@ struct Stamp {
   auto operator<=>(const Stamp&) const = default;
 };
 
-/// Reads a number from 0, with or without quotes, and a date such as "2024-01-06T15:07:52.664+01:00".
+/// Reads a number, with or without quotes, and a date such as "2024-01-06T15:07:52.664+01:00".
 std::optional<Stamp> stamp_of_member(const edn::Form&);
 
 }  // namespace faultline::history

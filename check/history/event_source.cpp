@@ -4,7 +4,6 @@
 #include <charconv>
 #include <utility>
 
-#include "check/history/error_words.hpp"
 #include "check/history/etcd_model.hpp"
 #include "check/history/models.hpp"
 #include "check/history/timed_operations.hpp"
@@ -16,14 +15,6 @@ namespace {
 constexpr std::size_t max_operations = 1'000'000;
 /// Marks a client with a name while the numbers of the others are not all known.
 constexpr std::uint64_t has_name_bit = std::uint64_t{1} << 63;
-
-bool names_member(const std::optional<std::string>& field) { return field && *field != no_field; }
-
-void require_member(const std::optional<std::string>& field, const edn::Form* member, const edn::Form& event) {
-  if (names_member(field) && !member)
-    throw UnfitRecord(event, "found an event without the member " + json_text::shorten(*field, 40) +
-                                 ", which --key-field or --time-field names");
-}
 
 bool looks_like_fault(std::string_view process, std::string_view function) {
   constexpr std::string_view words[] = {"nemesis", "fault", "partition", "heal",  "kill",
@@ -62,7 +53,9 @@ Time time_of_member(const edn::Form* form) {
   const auto number = form->kind == edn::Kind::Text ? number_in_quotes(*form) : whole_number(*form);
   if (number == -1) return Moment::untimed;  // as Jepsen writes a history without times
   if (!number || *number < 0)
-    throw UnfitRecord(*form, "time is a whole number of nanoseconds from 0, found " + shown(*form));
+    throw UnfitRecord(*form,
+                      "time is a whole number of nanoseconds from 0, found " + shown(*form) +
+                          (!number && stamp_of_member(*form) ? "; --time-field time takes fractions and dates" : ""));
   return Time(Duration(*number));
 }
 
@@ -93,7 +86,8 @@ void EventSource::read(TextWindow& window, Format format) {
   if (is_past_limit_) return;
   cut_value_ = records.cut_value();
   rank_chosen_times();
-  refuse_error_outputs();
+  if (initial_) error_outputs_.add_written(*initial_);
+  error_outputs_.complain(findings_);
   if (unanswered_ > 0)
     findings_.note(
         "operations with an Error or without Return may take effect at any later time, or never; there are " +
@@ -121,8 +115,7 @@ Time EventSource::chosen_time(const edn::Form* time) {
   if (!time || time->kind == edn::Kind::Nil) return Moment::untimed;
   const std::optional<Stamp> stamp = stamp_of_member(*time);
   if (!stamp)
-    throw UnfitRecord(*time,
-                      "a time is a number from 0, or a date such as 2024-01-06T15:07:52Z, found " + shown(*time));
+    throw UnfitRecord(*time, "a time is a number, or a date such as 2024-01-06T15:07:52Z, found " + shown(*time));
   chosen_times_.resize(store_.entries.size() + 1);
   chosen_times_.back() = *stamp;
   return Time(Duration(stamp->whole));
@@ -138,11 +131,17 @@ void EventSource::rank_chosen_times() {
       event.at = Time(Duration(std::ranges::lower_bound(sorted, chosen_times_[event.number]) - sorted.begin()));
 }
 
-/// An Output such as "timeout" is a value only if an operation has written such a text.
-void EventSource::refuse_error_outputs() {
-  if (initial_) written_words_.insert(error_word_in(*initial_));
-  for (const auto& [word, complaint] : error_outputs_)
-    if (!written_words_.contains(word) && !findings_.is_full()) findings_.complaints.push_back(complaint);
+/// Complains only of the first event that lacks one, because the name is more likely wrong than the events.
+bool EventSource::has_chosen_members(const EventMembers& members, const RawEvent& event) {
+  const bool lacks_key = options_.key_field && options_.key_field != no_field && event.type == "invoke" && !members.key;
+  const bool lacks_time =
+      options_.time_field && options_.time_field != no_field && event.type != "info" && !members.time;
+  if (!lacks_key && !lacks_time) return true;
+  const std::string name = json_text::shorten(lacks_key ? *options_.key_field : *options_.time_field, 40);
+  if (!std::exchange(lacks_chosen_member_, true))
+    findings_.complain(event.place, "found an event without the member " + name + ", which " +
+                                        (lacks_key ? "--key-field" : "--time-field") + " names");
+  return false;
 }
 
 void EventSource::read_event(Record& record, const TextWindow& window) {
@@ -163,8 +162,7 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   if (are_timed_operations_) throw UnfitRecord(record.map, "found an event among operations with Call and Return");
   if (model_ && model_->name == EtcdStore::name)
     throw UnfitRecord(record.map, "found an event; the model etcd reads the reports of etcd's robustness tests");
-  if (event.type == "invoke") require_member(options_.key_field, members.key, record.map);
-  if (event.type != "info") require_member(options_.time_field, members.time, record.map);
+  if (!has_chosen_members(members, event)) return;
   if (members.key) event.key = std::move(*members.key);
   if (members.value) event.value = std::move(*members.value);
   event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;
@@ -224,7 +222,10 @@ void EventSource::follow_stamp(const edn::Form* stamp, const RawEvent& event) {
     now = Value::List{whole, number ? "" : stamp->text.substr(point)};
   }
   if (last_stamp_ && now.is.index() != last_stamp_->is.index()) return;  // of another clock
-  if (last_stamp_ && now < *last_stamp_ && !index_goes_back_) index_goes_back_ = event.place;
+  if (last_stamp_ && now < *last_stamp_ && !index_goes_back_) {
+    index_goes_back_ = event.place;
+    stamp_name_ = std::prev(stamp)->text;  // in a map, the name stands before the value
+  }
   last_stamp_ = std::move(now);
 }
 
@@ -246,14 +247,8 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
                  .function = std::move(operation->function),
                  .key = std::move(operation->key),
                  .value = std::move(operation->argument)};
-  written_words_.insert(error_word_in(event.value));
-  for (const edn::Form& part : event.value.items) written_words_.insert(error_word_in(part));
-  if (operation->result && !operation->error_word.empty() && !error_outputs_.contains(operation->error_word)) {
-    const TextPlace place = window.place(operation->result->offset);
-    const std::string message = "found the Output " + shown(*operation->result) +
-                                R"(, which may be a value or an error; write {"Value": ...} or {"Error": ...})";
-    error_outputs_[operation->error_word] = {place.offset, message, place.line, place.column};
-  }
+  error_outputs_.add_written(event.value);
+  error_outputs_.add_output(*operation, *model_, window);
   keep(event);
   unanswered_ += !operation->result;
   event.type = operation->result ? "ok" : "info";
@@ -328,11 +323,13 @@ Sorting EventSource::arrange() {
   }
   if (!are_timed_operations_) {
     const bool does_time_go_back = !std::ranges::is_sorted(store_.entries, {}, &StoredEvent::at);
+    const std::string doubt =
+        stamp_name_.empty()
+            ? "an index below that of the event before, and no time that orders them; "
+            : "a " + stamp_name_ + " below that of the event before; say --time-field " + stamp_name_ + ", ";
     if (index_goes_back_ && !wish && !does_time_go_back && !does_index_ascend_)
       findings_.complain(*index_goes_back_,
-                         "found an index below that of the event before, or an earlier time stamp, and no time that "
-                         "orders them; name the time with --time-field, sort the lines, or judge them as they stand "
-                         "with --order lines");
+                         "found " + doubt + "sort the lines, or judge them as they stand with --order lines");
     // Jepsen numbers its events in their true order. Its threads read the clock a moment earlier or later.
     if (!wish && does_index_ascend_) {
       if (does_time_go_back || index_goes_back_)

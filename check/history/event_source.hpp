@@ -5,6 +5,7 @@
 #include <span>
 
 #include "check/history/doubts.hpp"
+#include "check/history/error_words.hpp"
 #include "check/history/event_order.hpp"
 #include "check/history/event_store.hpp"
 #include "check/history/form_values.hpp"
@@ -44,7 +45,7 @@ class EventSource {
   void keep(const RawEvent&);
   Time chosen_time(const edn::Form* time);
   void rank_chosen_times();
-  void refuse_error_outputs();
+  bool has_chosen_members(const EventMembers&, const RawEvent&);
   void note_unused_members();
   void number_named_clients();
   void survey_values();
@@ -66,11 +67,12 @@ class EventSource {
   UnusedMembers unused_;
   std::vector<Stamp> chosen_times_;  // of ReadingOptions::time_field, by the number of the event
   std::optional<CutValue> cut_value_;
-  std::map<std::string_view, Complaint> error_outputs_;  // the first Output with each word of an error
-  std::set<std::string_view> written_words_;             // such words in arguments
-  std::size_t unanswered_ = 0;                           // of the operations with call and return times
-  bool does_index_ascend_ = true;                        // each event has one, above that of the event before
-  std::optional<TextPlace> index_goes_back_;             // or a time stamp
+  bool lacks_chosen_member_ = false;
+  ErrorOutputs error_outputs_;
+  std::string stamp_name_;                    // of the member that has gone back, if that is no index
+  std::size_t unanswered_ = 0;                // of the operations with call and return times
+  bool does_index_ascend_ = true;             // each event has one, above that of the event before
+  std::optional<TextPlace> index_goes_back_;  // or a time stamp
 };
 
 }  // namespace faultline::history

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "check/history/log_lines.hpp"
-
 namespace faultline::history {
 
 std::size_t LogComments::find_start(const std::string& line, std::size_t from) {
@@ -16,8 +14,6 @@ std::size_t LogComments::find_start(const std::string& line, std::size_t from) {
     const bool begins_word = at == 0 || line[at - 1] == ' ' || line[at - 1] == '\t';
     if (is_in_text || !begins_word || line.compare(at, 2, "/*") != 0) continue;
     if (at == first || line.find("*/", at + 2) != line.npos) return at;
-    const std::string_view before = std::string_view(line).substr(0, at);
-    if (before.find(';') == before.npos && find_log_event(before)) return at;
     has_stray_start_ = true;
     break;
   }

@@ -1,7 +1,7 @@
 // log_comments.hpp: removes the comments between /* and */ from the lines of a log.
 //
 // Other lines of a log may have these signs too, as in "rm /tmp/*". So a comment that goes on in the next line must
-// begin at the start of a line, or behind an event.
+// begin at the start of a line.
 #pragma once
 #include <cstddef>
 #include <optional>

@@ -34,8 +34,12 @@ struct Remarks {
 
 /// Another history that the text may mean.
 struct Doubt {
+  /// Doubts of different topics may hold together. They are applied in this order.
+  enum class Topic : std::uint8_t { Key, Value, Order };
+  Topic topic;
   std::string question;                 ///< such as "whether the member k is the key; say ..."
   std::function<void(History&)> apply;  ///< makes it of a copy of the history that was read
+  bool spares_ok = false;               ///< it is so unlikely that it counts only against a violation
 };
 
 struct Reading {

@@ -139,7 +139,7 @@ bool may_be_result(std::string_view column, const edn::Form& value, bool has_pre
   if (form->kind == edn::Kind::Nil || form->kind == edn::Kind::Boolean || number_value(form->text) ||
       form->kind == edn::Kind::Number)
     return is_alone || !has_prefix;
-  return is_alone && !has_prefix && (value.kind != edn::Kind::Nil || form->kind != edn::Kind::Keyword);
+  return is_alone && !has_prefix && (value.kind == edn::Kind::Keyword || form->kind != edn::Kind::Keyword);
 }
 
 /// Whether a value is the start of a word that has a meaning of its own.

@@ -155,7 +155,8 @@ TimedOperation read_plain_operation(const edn::Form& record, const edn::Form& in
                       "write the type fail or info");
   if (output && f->returns != Returns::Value && is_timeout_text(*output) && output->text != operation.argument.text)
     return operation;
-  if (output && output != member_named(record, {"value"})) operation.error_word = error_word_in(*output);
+  if (output && output != member_named(record, {"value"}))
+    operation.has_bare_text = !output->text.empty() && output->kind != edn::Kind::Other;
   const edn::Form nothing{.offset = record.offset};
   operation.result =
       result_of_output(output ? *output : nothing, *f, op->kind == edn::Kind::Number && !model.find("get"));

@@ -24,7 +24,7 @@ struct TimedOperation {
   std::optional<edn::Form> key{};
   edn::Form argument{};
   std::optional<edn::Form> result{};  ///< nothing: the client got no answer
-  std::string_view error_word{};      ///< of an Output that is only a text, and may be the message of an error
+  bool has_bare_text = false;         ///< its Output is only a text, which may be the message of an error
 };
 
 /// `is_among_events`: then a type such as ok makes it an event, whatever else it has.

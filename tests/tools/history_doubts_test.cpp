@@ -40,7 +40,7 @@ TEST_CASE("history check gives no verdict that another key would change") {
     return write_with(0, 1, ":" + name + " :x") + write_with(0, 2, ":" + name + " :y") +
            read_with(1, read, ":" + name + " :x");
   };
-  for (const std::string name : {"k", "objectId", "planet"}) {
+  for (const std::string name : {"k", "objectId", "planet", "user_id", "url"}) {
     check_open(three(name, 1), "say --key-field " + name + " or --key-field none");
     check_open(three(name, 2), "whether the member " + name + " is the key");
   }
@@ -50,8 +50,9 @@ TEST_CASE("history check gives no verdict that another key would change") {
   CHECK(check_text(three("k", 3)).code == 1);
   CHECK_THAT(check_text(three("k", 1), "--key-field q").err, Contains(":1:1: found an event without the member q"));
   check_open(write_with(0, 1, ":reg 1") + read_with(1, 1, ":reg 2"), "--key-field reg");
+  check_open(write_with(0, 1, "") + read_with(1, 1, ":k 0"), "--key-field k");
 
-  for (const std::string name : {"node", "debug", "client-id", "retryCount"}) {
+  for (const std::string name : {"node", "debug", "client-id", "retryCount", "latency_ms"}) {
     CHECK(check_text(three(name, 1)).code == 1);
     CHECK(check_text(three(name, 2)).code == 0);
   }
@@ -71,8 +72,32 @@ TEST_CASE("history check gives no verdict that another time would change") {
   }
   const std::string zones = read_with(1, 1, R"(:t "2024-01-06T10:00:03Z")", R"(:t "2024-01-06T05:00:04-05:00")") +
                             write_with(0, 1, R"(:t "2024-01-06T11:00:01+01:00")", R"(:t "2024-01-06 10:00:02")");
+  CHECK(check_text(write_with(0, 1, R"(:t "2024-01-06 11:00:01.5 +0100 CET")", R"(:t "2024-01-06 10:00:02,5")") +
+                       read_with(1, 1, ":t -9", ":t -8"),
+                   "--time-field t")
+            .code == 1);
   CHECK(check_text(zones, "--time-field t").code == 0);
-  CHECK_THAT(check_text(write_with(0, 1, ":t :noon"), "--time-field t").err, Contains("a time is a number from 0"));
+  CHECK_THAT(check_text(write_with(0, 1, ":t :noon"), "--time-field t").err, Contains("a time is a number, or a date"));
+}
+
+TEST_CASE("history check tries a key and a time together, and a time of any form in joined logs") {
+  const auto at = [](const std::string& key, int time) { return ":k :" + key + " :t " + std::to_string(time); };
+  check_open(write_with(0, 1, at("x", 10), at("x", 11)) + read_with(1, 1, at("x", 50), at("x", 51)) +
+                 write_with(2, 2, at("x", 20), at("x", 21)) + write_with(3, 1, at("y", 30), at("y", 31)),
+             "and on whether the member t is the time");
+  using Pair = std::pair<std::string, std::string>;
+  for (const auto& [start, end] : {Pair{":epoch ", ""}, {":at \"12:00:", ",5\""}, {":at {:seconds ", "}"}})
+    check_open(write_with(0, 1, start + "9" + end) + read_with(1, 1, start + "50" + end) +
+                   write_with(2, 2, start + "20" + end),
+               "is the time; say --time-field");
+}
+
+TEST_CASE("a member that only repeats the function or the client does not spoil an ok") {
+  CHECK(check_text(write_with(0, 1, ":verb :put") + write_with(1, 2, ":verb :put") + read_with(1, 2, ":verb :get"))
+            .code == 0);
+  const std::string start = write_with(0, 1, ":own :a") + write_with(1, 2, ":own :b");
+  CHECK(check_text(start + read_with(0, 2, ":own :a")).code == 0);
+  check_open(start + read_with(0, 1, ":own :a"), "whether the member own is the key");
 }
 
 TEST_CASE("history check asks for the order if clocks may be skewed, and sorts logs that were joined") {
@@ -115,6 +140,6 @@ TEST_CASE("a balance in quotes is the number that it spells") {
     return check_text(read("45") + read(balance), "--total-amount 100", "bank").code;
   };
   for (const std::string balance : {"45.0", "\"45.0\"", "\"45.00\"", "\"4.5e1\""}) CHECK(code(balance) == 0);
-  for (const std::string balance : {"46.0", "\"46.0\"", "nil"}) CHECK(code(balance) == 1);
+  for (const std::string balance : {"46.0", "\"46.0\"", "nil", "\"error 500\""}) CHECK(code(balance) == 1);
   CHECK(code("\"$45\"") == 3);
 }

@@ -76,43 +76,79 @@ template <class Judge> auto despite_ties(const Reading& reading, Judge judge) {
   return open;
 }
 
+/// What is left of --steps and --timeout for all judgements of one file.
+class FileBudget {
+ public:
+  explicit FileBudget(const HistoryArguments& arguments)
+      : steps_(arguments.steps.value_or(SearchLimits().steps)),
+        timeout_(arguments.timeout) {}
+
+  bool is_late() const { return timeout_ && Clock::now() - begin_ >= *timeout_; }
+  /// Calls `judge` with the limits that are left.
+  template <class Judge> auto spend(Judge judge) {
+    bool late = false;
+    const auto stop = [&] {
+      late = is_late();
+      return late || Interrupt::asked();
+    };
+    auto result = judge(SearchLimits{.steps = steps_, .stop = stop});
+    steps_ -= std::min(result.steps, steps_ - 1);
+    if (result.verdict == Verdict::Inconclusive && late) result.why = "it takes longer than the --timeout";
+    return result;
+  }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  std::uint64_t steps_;
+  std::optional<Duration> timeout_;
+  Clock::time_point begin_ = Clock::now();
+};
+
+/// Each doubt alone, and then those of different topics together. Nothing if there are too many to try.
+std::optional<std::vector<std::vector<const Doubt*>>> combinations_of_doubts(const Reading& reading) {
+  constexpr std::size_t most_tried = 1000;
+  std::vector<std::vector<const Doubt*>> all(1);
+  for (std::size_t i = 0; i < all.size() && all.size() <= most_tried; ++i)
+    for (const Doubt& doubt : reading.doubts) {
+      std::vector<const Doubt*> more = all[i];
+      if (!more.empty() && more.back()->topic >= doubt.topic) continue;
+      more.push_back(&doubt);
+      all.push_back(std::move(more));
+    }
+  if (all.size() > most_tried) return std::nullopt;
+  all.erase(all.begin());
+  return all;
+}
+
 /// A verdict counts only if each other history that the file may mean has it too.
-template <class Judge> auto despite_doubts(const Reading& reading, Judge judge) {
+template <class Judge> auto despite_doubts(const Reading& reading, const FileBudget& budget, Judge judge) {
   auto result = despite_ties(reading, judge);
   if (result.verdict == Verdict::Inconclusive) return result;
-  for (const Doubt& doubt : reading.doubts) {
+  const auto open = [&](Verdict second, const std::string& question) {
+    decltype(result) undecided;
+    undecided.judged = std::max<std::uint64_t>(result.judged, 1);
+    undecided.why =
+        (second == Verdict::Inconclusive ? "the verdict may depend on " : "the verdict depends on ") + question;
+    return undecided;
+  };
+  const auto combinations = combinations_of_doubts(reading);
+  if (!combinations) return open(Verdict::Inconclusive, reading.doubts.front().question);
+  for (const std::vector<const Doubt*>& doubts : *combinations) {
+    if (result.verdict == Verdict::Ok && std::ranges::any_of(doubts, &Doubt::spares_ok)) continue;
     History other = reading.history;
-    doubt.apply(other);
-    const auto second = judge(other);
-    if (second.verdict == result.verdict) continue;
-    decltype(result) open;
-    open.judged = std::max<std::uint64_t>({result.judged, second.judged, 1});
-    open.why = (second.verdict == Verdict::Inconclusive ? "the verdict may depend on " : "the verdict depends on ") +
-               doubt.question;
-    return open;
+    std::string question;
+    for (const Doubt* doubt : doubts) {
+      doubt->apply(other);
+      question += (question.empty() ? "" : "\nand on ") + doubt->question;
+    }
+    const Verdict second = budget.is_late() || Interrupt::asked() ? Verdict::Inconclusive : judge(other).verdict;
+    if (second != result.verdict) return open(second, question);
   }
   return result;
 }
 
-/// Calls `judge` with the limits that the options set.
-template <class Judge> auto within_limits(const HistoryArguments& arguments, Judge judge) {
-  using Clock = std::chrono::steady_clock;
-  const Clock::time_point begin = Clock::now();
-  SearchLimits limits;
-  limits.steps = arguments.steps.value_or(limits.steps);
-  bool late = false;
-  limits.stop = [&] {
-    late = arguments.timeout && Clock::now() - begin >= *arguments.timeout;
-    return late || Interrupt::asked();
-  };
-  auto result = judge(limits);
-  if (result.verdict == Verdict::Inconclusive && late) result.why = "it takes longer than the --timeout";
-  return result;
-}
-
-Linearizability judge(const History& history, const Model& model, const HistoryArguments& arguments) {
-  Linearizability l =
-      within_limits(arguments, [&](const SearchLimits& limits) { return linearizable(history, model, limits); });
+Linearizability judge(const History& history, const Model& model, FileBudget& budget) {
+  Linearizability l = budget.spend([&](const SearchLimits& limits) { return linearizable(history, model, limits); });
   // A refused cas is an answer that can be wrong. But an object that only refuses has shown nothing.
   const auto succeeded = [&](const Operation& o) {
     return o.outcome == history::Outcome::Returned &&
@@ -182,6 +218,7 @@ std::optional<std::string> unfit(const HistoryArguments& arguments, const Wish& 
 std::optional<Verdict> check_one(const std::string& file, const Reading& reading, const Wish& wish,
                                  const HistoryArguments& arguments, ordered_json& all, Console& console) {
   const History& history = reading.history;
+  FileBudget budget(arguments);
   const auto add = [&](ordered_json json) {
     json.update(history_json(reading.remarks));
     all.push_back(std::move(json));
@@ -192,7 +229,7 @@ std::optional<Verdict> check_one(const std::string& file, const Reading& reading
   if (const auto first = judge_workload(history, *wish.model, wish.bank)) {
     require(arguments.svg.empty(),
             "--svg draws an order of operations; the workload " + std::string(first->workload) + " has none");
-    WorkloadVerdict w = despite_doubts(reading, [&](const History& h) {
+    WorkloadVerdict w = despite_doubts(reading, budget, [&](const History& h) {
       return &h == &history ? *first : *judge_workload(h, *wish.model, wish.bank);
     });
     w.workload = first->workload;
@@ -201,15 +238,15 @@ std::optional<Verdict> check_one(const std::string& file, const Reading& reading
     return w.verdict;
   }
   if (is_transactional(*wish.model)) {
-    const Isolated i = despite_doubts(reading, [&](const History& h) {
-      return within_limits(arguments,
-                           [&](const SearchLimits& limits) { return isolated(h, *wish.model, wish.level, limits); });
+    const Isolated i = despite_doubts(reading, budget, [&](const History& h) {
+      return budget.spend([&](const SearchLimits& limits) { return isolated(h, *wish.model, wish.level, limits); });
     });
     if (arguments.json) add(history_json(file, i));
     else tell(history_text(i, wish.level), i.verdict);
     return i.verdict;
   }
-  const Linearizability l = despite_doubts(reading, [&](const History& h) { return judge(h, *wish.model, arguments); });
+  const Linearizability l =
+      despite_doubts(reading, budget, [&](const History& h) { return judge(h, *wish.model, budget); });
   if (arguments.json) add(history_json(file, history, l));
   else tell(history_text(history, *wish.model, l), l.verdict);
   if (!arguments.svg.empty())

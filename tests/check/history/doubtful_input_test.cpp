@@ -25,7 +25,7 @@ TEST_CASE("an operation has an answer unless its record says that it has none") 
   };
   const std::string times = R"("Call": 1, "Return": 2, )";
   for (const std::string error :
-       {R"({"Code": 0})", R"({"Code": "OK", "Message": ""})", R"("No error")", "null", "0.0"}) {
+       {R"({"Code": 0})", R"({"Code": "OK", "Message": ""})", R"("No error")", "null", "0.0", "[null]"}) {
     CHECK(operations_in(put(times + R"("Err": )" + error)) == R"(0 write("a"); )");
     CHECK(operations_in(put(times + R"("Output": {"Err": )" + error + "}")) == R"(0 write("a"); )");
   }
@@ -33,6 +33,10 @@ TEST_CASE("an operation has an answer unless its record says that it has none") 
                                      std::string(R"("Call": 1, "Return": 0, "Output": {"Value": ""})")})
     CHECK(operations_in(put(members)) == R"(0 write("a") -> ?; )");
   CHECK_THAT(problem_of(put(times + R"("Err": {"Code": 0, "Message": "late"})")), Contains("found the code 0"));
+  for (const std::string error : {"200", R"({"code": 200})", R"({"status": "ok", "retries": 1})"})
+    CHECK_THAT(problem_of(put(times + R"("Err": )" + error)), Contains("write null for no error"));
+  CHECK_THAT(problem_of(put(times + R"("Output": "broken pipe")")), Contains("may be a value or an error"));
+  CHECK(operations_in(put(times + R"("Output": "a")")) == R"(0 write("a"); )");
   CHECK_THAT(problem_of(put(R"("Call": 0, "Return": 0)")), Contains("found the Return 0 for the Call 0"));
   CHECK_THAT(problem_of(put(R"("Call": 1, "Return": 0, "Output": "ok")")), Contains("before the Call 1"));
 
@@ -45,10 +49,12 @@ TEST_CASE("an operation has an answer unless its record says that it has none") 
 
 TEST_CASE("events between /* and */ in a log do not count") {
   const std::string call = "0 :invoke :read nil", hidden = "0 :ok :read 2", answer = "0 :ok :read 1\n";
-  for (const std::string& start : {call + "\n/*\n" + hidden + "\n*/\n", call + " /* old:\n" + hidden + " */ ",
+  for (const std::string& start : {call + "\n/*\n" + hidden + "\n*/\n", call + " /* old */\n/*" + hidden + "\n*/ ",
                                    call + "\n/* INFO jepsen.util - " + hidden + " */\n", call + "\nrm /tmp/* /*\n"})
     CHECK(operations_in(start + answer) == "0 read() -> 1; ");
   CHECK(operations_in("0 :invoke :write \"a /* b\"\n") == R"(0 write("a /* b") -> ?; )");
+  CHECK(operations_in(call + "\n0 :fail :read nil 404 for /*\n" + call + "\n" + answer + "Accept: */*\n") ==
+        "0 read() failed; 0 read() -> 1; ");
   CHECK_THAT(problem_of(call + "\n /*\n" + answer), Contains("h:2:2: found /* without its */"));
   CHECK_THAT(problem_of(call + "\nold /*\n" + answer + "*/\n"), Contains("h:4:1: found */ of a comment"));
 }
@@ -58,6 +64,7 @@ TEST_CASE("a fifth column behind an ok is an error of Jepsen, or is refused") {
   for (const std::string columns : {":x\t1", "1\t1700000000", ":x\t:a", "0\t#{1}", "nil\t\"a\""})
     CHECK_THAT(problem_of(start + columns + "\n"), Contains("h:2:") && Contains("found a fifth column"));
   CHECK(operations_in(start + "nil\t:not-found\n") == "0 read() -> nil; ");
+  CHECK(operations_in(start + "1\t:retried\n") == "0 read() -> 1; ");
 }
 
 TEST_CASE("a line of a log is not read in part") {
@@ -121,7 +128,9 @@ TEST_CASE("nothing that tells the order goes back without a word") {
                                     {":index \"10\"", ":index \"9\""},
                                     {":index 2 :time 0", ":index 1 :time 0"}}) {
     INFO(late);
-    CHECK_THAT(problem_of(two(late, early)), Contains("h:2:1: found an index below"));
+    const std::string name = std::string(late).substr(1, std::string(late).find(' ') - 1);
+    CHECK_THAT(problem_of(two(late, early)),
+               Contains("h:2:1: found " + (name == "index" ? "an index" : "a " + name) + " below"));
     CHECK(problem_of(two(early, late)) == "it was read");
   }
   CHECK(operations_in(two(":Time 2", ":Time 1")) == "1 read() -> ?; 0 read() -> ?; ");
