@@ -2,7 +2,6 @@
 #include "tools/command/fuzz.hpp"
 
 #include <algorithm>
-#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <ostream>
 #include <thread>
@@ -60,8 +59,8 @@ class FuzzRun {
     report_ = arguments_.campaign(target_, options());
     console_.show_progress("");
     bool written = true;
-    refuse_changed_programs(programs);
     write_down_new(report_);
+    refuse_changed_programs(programs);
     const auto began = std::chrono::steady_clock::now();
     for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], drafts_[i]) && written;
     shrinking_ = std::chrono::steady_clock::now() - began;
@@ -133,15 +132,15 @@ class FuzzRun {
       drafts_.push_back(save(bug, target_.make(bug.recipe), ""));
     }
   }
-  /// If a program has changed, the drafts of this campaign are removed, because they name the file of the new program.
+  /// If a program has changed, the error names the failures that were saved, because they may not show with it.
   void refuse_changed_programs(std::uint64_t hash) const {
     try {
       if (target_.scenario) check_programs(*target_.scenario, hash);
-    } catch (const ProgramChanged&) {
-      std::error_code none;
+    } catch (const ProgramChanged& changed) {
+      std::string message = changed.what();
       for (const SavedScenario& draft : drafts_)
-        if (draft.is_new) std::filesystem::remove(draft.file, none);
-      throw;
+        if (!draft.file.empty()) message += "\n  " + draft.file + " has a failure of the earlier program";
+      throw ProgramChanged(message);
     }
   }
   /// Makes the scenario smaller, and writes it in the place of its draft. Returns false if it could not be written.
