@@ -238,6 +238,8 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
   if (is_nemesis(client_member(record.map))) return findings_.skip(nemesis_skipped);
   std::optional<TimedOperation> operation = read_timed_operation(record.map, *model_, findings_);
   if (!operation) return;
+  error_outputs_.add_written(operation->argument);
+  error_outputs_.add_output(*operation, *model_, window);
   const std::uint64_t client = client_of(client_member(record.map));
   if (client == no_client) first_named_ = std::max<std::uint64_t>(first_named_, 1);
   RawEvent event{.place = window.place(record.map.offset),
@@ -247,8 +249,6 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
                  .function = std::move(operation->function),
                  .key = std::move(operation->key),
                  .value = std::move(operation->argument)};
-  error_outputs_.add_written(event.value);
-  error_outputs_.add_output(*operation, *model_, window);
   keep(event);
   unanswered_ += !operation->result;
   event.type = operation->result ? "ok" : "info";
