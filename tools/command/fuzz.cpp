@@ -64,6 +64,7 @@ class FuzzRun {
     const auto began = std::chrono::steady_clock::now();
     for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], drafts_[i]) && written;
     shrinking_ = std::chrono::steady_clock::now() - began;
+    refuse_changed_programs(programs);
     if (arguments_.json) print_json();
     else print();
     if (report_.without_memory > 0) complain(no_verdict_for_memory(report_.lack_of_memory), console_);

@@ -14,6 +14,7 @@
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/trace/text.hpp"
 
@@ -69,6 +70,7 @@ int Shrink::run(Console& console) {
   }
   const Loaded& loaded = std::get<Loaded>(read);
   if (has_schedule(loaded.scenario, console)) return bad_input;
+  const std::uint64_t programs = hash_of_programs(loaded.scenario);
   TrialOptions wanted;
   wanted.properties = properties_.empty() ? expected_violations(loaded.scenario) : properties_;
   const Trial trial = try_in_worker(loaded.scenario, wanted);
@@ -93,6 +95,7 @@ int Shrink::run(Console& console) {
     };
   const Shrunk shrunk = shrink(loaded.scenario, trial.failures.front(), how);
   console.show_progress("");
+  check_programs(loaded.scenario, programs);
   const std::string text = to_json(with_story(shrunk, loaded.scenario.protocol.algorithm));
   if (out_.empty()) {
     console.out << text;
