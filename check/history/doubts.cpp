@@ -40,6 +40,54 @@ template <class T> bool follows_from(T Operation::* part, const History& history
   return true;
 }
 
+/// Whether several reads return what was last written under another key, and not under their own.
+bool are_keys_crossed(const History& history, std::span<const std::int64_t> keys) {
+  constexpr int enough = 3;
+  std::map<Value, std::int64_t> key_of_value;
+  std::map<std::int64_t, Value> value_of_key;
+  int crossings = 0;
+  for (std::size_t i = 0; i < keys.size() && crossings < enough; ++i) {
+    const Operation& o = history.operations[i];
+    if (o.outcome == Outcome::Failed || (o.function == "cas" && o.result == Value(false))) continue;
+    if (o.argument.nil()) {
+      crossings +=
+          key_of_value.contains(o.result) && key_of_value[o.result] != keys[i] && value_of_key[keys[i]] != o.result;
+      continue;
+    }
+    const auto* pair = o.function == "cas" ? o.argument.as<Value::List>() : nullptr;
+    const Value& written = pair ? pair->back() : o.argument;
+    if (!written.nil()) key_of_value[written] = keys[i];
+    value_of_key[keys[i]] = written;
+  }
+  return crossings == enough;
+}
+
+/// The members that do not count, and those of the maps among them under names such as "meta.ts".
+struct UnusedMember {
+  std::string name;
+  const edn::Form* form;
+  bool is_inner = false;
+};
+std::vector<UnusedMember> unused_members_of(const edn::Form& map, const EventMembers& used) {
+  std::vector<UnusedMember> members;
+  for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
+    const edn::Form& form = map.items[i + 1];
+    if (form.kind == edn::Kind::Nil || used.has(form)) continue;
+    members.push_back({map.items[i].text, &form});
+    for (std::size_t j = 0; form.kind == edn::Kind::Map && j + 1 < form.items.size(); j += 2)
+      if (form.items[j + 1].kind != edn::Kind::Nil)
+        members.push_back({map.items[i].text + "." + form.items[j].text, &form.items[j + 1], true});
+  }
+  return members;
+}
+
+/// For a member that --time-field cannot read.
+std::string question_of_odd_time(const std::string& name) {
+  return "whether the member " + json_text::shorten(name, 40) +
+         " is the time; say --time-field none if it is not, or else give each invocation and answer a whole number "
+         "in the member time";
+}
+
 /// `role` is "key" or "time".
 std::string question_of_member(const std::string& name, const std::string& role) {
   const std::string member = json_text::shorten(name, 40), option = "--" + role + "-field ";
@@ -149,6 +197,13 @@ bool can_count_further(const History& history, std::int64_t read) {
 
 void UnusedMembers::Column::add(const edn::Form& form, const StoredEvent& event, bool is_of_new_client) {
   last_event = event.number;
+  if (may_be_start && !is_in_all) {  // only answers have it; `starts` has the time before, or an empty text
+    std::string time;
+    append_sortable(time, form);
+    may_be_start = event.role != EventRole::Invocation && starts.back() < time;
+    starts.back() = std::move(time);
+    return;
+  }
   if (event.role == EventRole::Invocation) {
     has_single_values = has_single_values && form.items.empty();
     may_be_key = may_be_key && form.kind != edn::Kind::Boolean && form.kind != edn::Kind::Map;
@@ -176,29 +231,31 @@ void UnusedMembers::add(const edn::Form& map, const EventMembers& used, const St
   if (are_grouped_ && std::exchange(client_, event.client) != event.client)
     are_grouped_ = clients_.insert(event.client).second;
   const bool is_of_new_client = invokes && std::exchange(invoker_, event.client) != event.client;
-  for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
-    const std::string& name = map.items[i].text;
-    const edn::Form& form = map.items[i + 1];
-    if (form.kind == edn::Kind::Nil || used.has(form)) continue;
+  for (const auto& [name, form, is_inner] : unused_members_of(map, used)) {
     if (is_first) {
-      const bool is_open = hint_of_name(name) != NameHint::Circumstance;
+      const bool is_open = !is_inner && hint_of_name(name) != NameHint::Circumstance;
       const bool may_be_time = hint_of_name(name) == NameHint::None && event.at == Moment::untimed;
       columns_[name] = {.may_be_key = is_open && !used.key, .may_be_time = may_be_time, .may_be_start = may_be_time};
-      columns_[name].is_named_as_key = hint_of_name(name) == NameHint::Key;
-    } else if (invokes && !used.key && columns_.size() < most_late_columns && !columns_.contains(name) &&
+      columns_[name].is_named_as_key = !is_inner && hint_of_name(name) == NameHint::Key;
+    } else if (event.number == 1 && !invokes && event.at == Moment::untimed && hint_of_name(name) == NameHint::None) {
+      columns_.try_emplace(name, Column{.may_be_start = true, .is_in_all = false, .starts = {""}});
+    } else if (invokes && !is_inner && !used.key && columns_.size() < most_late_columns && !columns_.contains(name) &&
                hint_of_name(name) == NameHint::Key) {
       columns_[name] = {.may_be_key = true, .is_in_all = false, .is_named_as_key = true};
     }
     if (const auto column = columns_.find(name); column != columns_.end())
-      column->second.add(form, event, is_of_new_client);
+      column->second.add(*form, event, is_of_new_client);
   }
   for (auto& [_, column] : columns_) {
     if (event.role == EventRole::Answer && column.last_event != event.number) column.may_be_time = false;
     if (!are_grouped_) column.may_be_start = false;
-    if (invokes && column.last_event != event.number) column.is_in_all = false;
+    if (!invokes || column.last_event == event.number) continue;
+    if (std::exchange(column.is_in_all, false)) column.may_be_start = false;
+    if (column.may_be_start) column.starts.push_back(is_of_new_client ? "" : column.starts.back());
   }
-  std::erase_if(columns_,
-                [](const auto& column) { return !column.second.is_in_all && !column.second.is_named_as_key; });
+  std::erase_if(columns_, [](const auto& column) {
+    return !column.second.is_in_all && !column.second.is_named_as_key && !column.second.may_be_start;
+  });
 }
 
 std::string UnusedMembers::names() const {
@@ -225,16 +282,17 @@ void UnusedMembers::doubt_keys(std::span<const EventNumbers> events, Reading& re
     const bool is_unlike_key = different == keys.size() || follows_from(&Operation::function, reading.history, keys);
     if (different < 2 || (is_unlike_key && !is_named_so)) continue;
     const bool is_of_client = !is_named_so && follows_from(&Operation::client, reading.history, keys);
+    const bool spares_ok = is_of_client || are_keys_crossed(reading.history, keys);
     const auto apply = [keys = std::move(keys)](History& history) {
       for (std::size_t i = 0; i < keys.size(); ++i) history.operations[i].key = keys[i];
     };
-    reading.doubts.push_back({Doubt::Topic::Key, question_of_member(name, "key"), apply, is_of_client});
+    reading.doubts.push_back({Doubt::Topic::Key, question_of_member(name, "key"), apply, spares_ok});
   }
 }
 
 void UnusedMembers::doubt_times(std::span<const EventNumbers> events, Reading& reading) const {
   for (const auto& [name, column] : columns_) {
-    const std::string question = question_of_member(name, "time");
+    const std::string question = column.may_be_time ? question_of_member(name, "time") : question_of_odd_time(name);
     if (column.may_be_time && doubt_stamps(column.stamps, events, question, reading)) continue;
     if (column.may_be_start) doubt_starts(column.starts, question, reading);
   }

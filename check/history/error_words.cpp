@@ -39,14 +39,31 @@ std::string_view error_word_in(const edn::Form& form) {
   return bare == "eof" ? "eof" : "";
 }
 
+/// Whether it is, or contains, what a protocol answers to a success: 201, "204 No Content", "code = OK", "errno 0".
+bool may_tell_of_success(const edn::Form& form) {
+  for (std::size_t i = 0; form.kind == edn::Kind::Map && i + 1 < form.items.size(); i += 2)
+    if (form.items[i + 1].kind == edn::Kind::Boolean && form.items[i + 1].number != 0 &&
+        says_no_error(form.items[i].text))
+      return true;
+  if (const auto number = whole_number(form)) return *number / 100 == 2;
+  if (says_no_error(form.text)) return false;
+  const std::string& text = form.text;
+  const bool has_status = text[0] == '2' && std::min(text.find_first_not_of("0123456789"), text.size()) == 3 &&
+                          (text.size() == 3 || text[3] == ' ');
+  const std::string padded = " " + text + " ", bare = bare_letters(text);
+  const bool has_ok = padded.find(" OK ") != padded.npos || text.ends_with(".OK") || text.ends_with("_OK");
+  const bool has_zero = text.ends_with(" 0") && std::ranges::count(text, ' ') == 1;
+  return has_status || has_ok || has_zero || bare == "stored" || bare == "created" || bare == "written";
+}
+
 }  // namespace
 
 bool is_error_value(const edn::Form& error) {
   if (error.kind == edn::Kind::Boolean) return error.number != 0;
-  if (whole_number(error) == 200 || error.text == "200")
-    throw UnfitRecord(error,
-                      "found the error 200, which may be the status of a success; write null for no error, "
-                      "and a text for an error");
+  if (may_tell_of_success(error))
+    throw UnfitRecord(error, "found the error " + shown(error) +
+                                 ", which may be the status of a success; write null for no error, "
+                                 "and a text for an error");
   if (const auto number = whole_number(error)) return *number != 0;
   if (error.kind != edn::Kind::Map)
     return std::ranges::any_of(error.items, is_error_value) || !says_no_error(error.text);

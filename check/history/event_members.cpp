@@ -23,6 +23,11 @@ constexpr EventMemberName event_member_names[] = {
 edn::Form* chosen_member(edn::Form& map, const std::string& name) {
   for (std::size_t i = 0; name != no_field && i + 1 < map.items.size(); i += 2)
     if (map.items[i].text == name || ":" + map.items[i].text == name) return &map.items[i + 1];
+  for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {  // meta.ts is the member ts of the member meta
+    const std::string start = (name.starts_with(':') ? ":" : "") + map.items[i].text + ".";
+    if (map.items[i + 1].kind == edn::Kind::Map && name.starts_with(start))
+      return chosen_member(map.items[i + 1], name.substr(start.size()));
+  }
   return nullptr;
 }
 

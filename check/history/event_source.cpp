@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "check/history/error_words.hpp"
 #include "check/history/etcd_model.hpp"
 #include "check/history/models.hpp"
 #include "check/history/timed_operations.hpp"
@@ -57,6 +58,27 @@ Time time_of_member(const edn::Form* form) {
                       "time is a whole number of nanoseconds from 0, found " + shown(*form) +
                           (!number && stamp_of_member(*form) ? "; --time-field time takes fractions and dates" : ""));
   return Time(Duration(*number));
+}
+
+void remove_errors(edn::Form& map) {
+  for (std::size_t i = 0; map.kind == edn::Kind::Map && i + 1 < map.items.size(); i += 2) {
+    const std::string& name = map.items[i].text;
+    if (is_spelling_of("err", name) || is_spelling_of("error", name)) map.items[i + 1] = {};
+    if (is_spelling_of("output", name) || is_spelling_of("result", name)) remove_errors(map.items[i + 1]);
+  }
+}
+
+/// [Return result] of a read that has a result beside its Error, or else nil.
+edn::Form answer_despite_error(edn::Form record, const Model& model) try {
+  remove_errors(record);
+  Findings ignored;
+  const auto read = read_timed_operation(record, model, ignored);
+  const Function* f = read && read->result && model.name != EtcdStore::name ? model.find(read->function) : nullptr;
+  if (!f || f->returns != Returns::Value || is_unset_value(*read->result)) return {};
+  const edn::Form time{.kind = edn::Kind::Number, .number = read->returned.time_since_epoch().count()};
+  return {.kind = edn::Kind::List, .items = {time, *read->result}};
+} catch (const UnfitRecord&) {
+  return {};  // it can only be read as an error
 }
 
 }  // namespace
@@ -115,7 +137,8 @@ Time EventSource::chosen_time(const edn::Form* time) {
   if (!time || time->kind == edn::Kind::Nil) return Moment::untimed;
   const std::optional<Stamp> stamp = stamp_of_member(*time);
   if (!stamp)
-    throw UnfitRecord(*time, "a time is a number, or a date such as 2024-01-06T15:07:52Z, found " + shown(*time));
+    throw UnfitRecord(*time, "a time is a number, or a date such as 2024-01-06T15:07:52Z, found " + shown(*time) +
+                                 "; write it so, or sort the lines and say --order lines instead");
   chosen_times_.resize(store_.entries.size() + 1);
   chosen_times_.back() = *stamp;
   return Time(Duration(stamp->whole));
@@ -140,7 +163,8 @@ bool EventSource::has_chosen_members(const EventMembers& members, const RawEvent
   const std::string name = json_text::shorten(lacks_key ? *options_.key_field : *options_.time_field, 40);
   if (!std::exchange(lacks_chosen_member_, true))
     findings_.complain(event.place, "found an event without the member " + name + ", which " +
-                                        (lacks_key ? "--key-field" : "--time-field") + " names");
+                                        (lacks_key ? "--key-field" : "--time-field") +
+                                        " names; add it to the events, or leave out the option");
   return false;
 }
 
@@ -253,7 +277,7 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
   unanswered_ += !operation->result;
   event.type = operation->result ? "ok" : "info";
   event.at = operation->result ? operation->returned : operation->call;
-  event.value = std::move(operation->result).value_or(edn::Form());
+  event.value = operation->result ? std::move(*operation->result) : answer_despite_error(record.map, *model_);
   event.key.reset();
   keep(event);
 }
@@ -323,10 +347,12 @@ Sorting EventSource::arrange() {
   }
   if (!are_timed_operations_) {
     const bool does_time_go_back = !std::ranges::is_sorted(store_.entries, {}, &StoredEvent::at);
-    const std::string doubt =
-        stamp_name_.empty()
-            ? "an index below that of the event before, and no time that orders them; "
-            : "a " + stamp_name_ + " below that of the event before; say --time-field " + stamp_name_ + ", ";
+    const auto* text = last_stamp_ ? last_stamp_->as<std::string>() : nullptr;
+    const bool is_readable = !text || stamp_of_member({.kind = edn::Kind::Text, .text = *text});
+    const std::string doubt = stamp_name_.empty()
+                                  ? "an index below that of the event before, and no time that orders them; "
+                                  : "a " + stamp_name_ + " below that of the event before; " +
+                                        (is_readable ? "say --time-field " + stamp_name_ + ", " : "");
     if (index_goes_back_ && !wish && !does_time_go_back && !does_index_ascend_)
       findings_.complain(*index_goes_back_,
                          "found " + doubt + "sort the lines, or judge them as they stand with --order lines");

@@ -5,6 +5,7 @@
 #include <set>
 #include <sstream>
 
+#include "check/history/error_words.hpp"
 #include "check/history/etcd_model.hpp"
 #include "check/history/event_source.hpp"
 #include "sim/core/text_file.hpp"
@@ -88,6 +89,15 @@ void take_apart(Event& event) {
   event.value = std::move(value);
 }
 
+bool is_odd_output(const Function& f, const Value& output) try {
+  if (f.returns != Returns::Nothing) return false;
+  if (const auto* number = output.as<std::int64_t>()) return *number < 0 || (*number >= 400 && *number < 600);
+  const auto* text = output.as<std::string>();
+  return text && f.name != "append" && is_error_value({.kind = edn::Kind::Text, .text = *text});
+} catch (const UnfitRecord&) {
+  return false;  // the status of a success
+}
+
 /// Makes a history of events, or collects what is wrong with them.
 class Assembly {
  public:
@@ -129,6 +139,26 @@ class Assembly {
   }
   /// Of each operation. Empty if the text has no invocations.
   const std::vector<EventNumbers>& events() const { return events_; }
+  /// Of operations with call and return times whose Output may tell of a success as well as of an error.
+  void doubt_outputs(Reading& reading) {
+    for (const Operation& o : reading.history.operations) odd_writes_.erase(o.argument);
+    if (reading.history.initial) odd_writes_.erase(*reading.history.initial);
+    const auto unanswer = [writes = odd_writes_](History& h) {
+      for (const auto& [_, i] : writes) h.operations[i].outcome = Outcome::Unknown, h.operations[i].returned = {};
+    };
+    const auto answer_reads = [reads = odd_reads_](History& h) {
+      for (const auto& [i, told] : reads) h.returns(i, told[1], at(Time(Duration(*told[0].as<std::int64_t>()))));
+      h = with_open_ties(std::move(h));
+    };
+    const auto ask = [&](const std::string& what, std::size_t i, const char* remedy, const auto& apply) {
+      const std::string place = to_text(reading.history.operations[i].invoked);
+      reading.doubts.push_back({Doubt::Topic::Value, "whether " + what + ", as in " + place + remedy, apply});
+    };
+    if (!odd_writes_.empty())
+      ask("the Output of a write is an error", odd_writes_.begin()->second, "; write an Error or {}", unanswer);
+    if (!odd_reads_.empty())
+      ask("a read with an Error and a value succeeded", odd_reads_.begin()->first, "; remove one", answer_reads);
+  }
 
  private:
   void note_keys_that_look_alike() {
@@ -261,6 +291,9 @@ class Assembly {
     const Function& f = *model_.find(history_.operations[operation].function);
     events_[operation].answer = number_;
     if (event.is_final) history_.operations[operation].is_final = true;
+    const auto* told = source_.are_timed_operations() ? event.value.as<Value::List>() : nullptr;
+    if (event.type == "info" && told) odd_reads_.emplace(operation, *told);
+    if (source_.are_timed_operations() && is_odd_output(f, event.value)) odd_writes_.emplace(event.value, operation);
     if (event.type == "info" || (event.type == "fail" && event.value == Value("timed-out"))) return;
     if (event.type == "fail") {
       if (f.returns == Returns::Success && fail_.value_or(event.fail) == Fail::Refused)
@@ -293,10 +326,12 @@ class Assembly {
   bool are_named_ = false;                 // the events have a process field
   History history_;
   std::vector<EventNumbers> events_;
-  std::uint32_t number_ = 0;                   // of the event that is being added
-  std::map<std::uint64_t, std::size_t> open_;  // by client
-  bool is_whole_;                              // no event of the text was unreadable
-  std::set<std::uint64_t> refused_{};          // clients with an event that was refused
+  std::map<std::size_t, Value::List> odd_reads_;  // the Return and the result beside an Error
+  std::multimap<Value, std::size_t> odd_writes_;  // by an Output that may be an error
+  std::uint32_t number_ = 0;                      // of the event that is being added
+  std::map<std::uint64_t, std::size_t> open_;     // by client
+  bool is_whole_;                                 // no event of the text was unreadable
+  std::set<std::uint64_t> refused_{};             // clients with an event that was refused
 };
 
 template <class E, std::size_t N> std::optional<E> named(const std::string_view (&names)[N], std::string_view name) {
@@ -344,6 +379,7 @@ std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, co
   reading.history = assembly.assemble();
   reading.history.initial = source.initial();
   if (findings.complaints.empty()) source.add_doubts(assembly.events(), sorting, reading);
+  assembly.doubt_outputs(reading);
   if (!findings.complaints.empty()) return problems_of(std::move(findings.complaints), file);
   if (model.name == EtcdStore::name) narrow_unanswered_requests(reading.history);
   reading.remarks = std::move(findings.remarks);

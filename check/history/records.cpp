@@ -142,6 +142,14 @@ bool may_be_result(std::string_view column, const edn::Form& value, bool has_pre
   return is_alone && !has_prefix && (value.kind == edn::Kind::Keyword || form->kind != edn::Kind::Keyword);
 }
 
+constexpr std::string_view comment_skipped = "it stands in a comment";
+
+/// Whether the */ at `close` ends its line, or is the first word of it.
+bool is_clear_end_of_comment(std::string_view line, std::size_t close) {
+  const std::size_t next = line.find_first_not_of(" \t", close + 2);
+  return next == line.npos || (next > close + 2 && line.find_first_not_of(" \t") == close);
+}
+
 /// Whether a value is the start of a word that has a meaning of its own.
 bool is_start_of_word(std::string_view spelling, bool has_failed) {
   const auto begins = [&](std::string_view word) { return word != spelling && word.starts_with(spelling); };
@@ -278,6 +286,13 @@ std::optional<Record> RecordReader::read_log_line() {
   std::string line = without_colours(window_.rest().substr(0, end));
   used_ = line.size() + 1;
   const bool is_blank = line.find_first_not_of(" \t") == line.npos;
+  const std::size_t close = comments_.is_open() ? line.find("*/") : 0;
+  const bool is_hidden = find_log_event(std::string_view(line).substr(0, close)).has_value();
+  if (is_hidden) findings_.skip(comment_skipped);
+  if (comments_.is_open() && close != line.npos && findings_.remarks.skipped.contains(comment_skipped) &&
+      (is_hidden || !is_clear_end_of_comment(line, close)))
+    complain(close, "found */ inside of a line, which may end a comment with events that begins in line " +
+                        std::to_string(comment_place_.line) + "; give it a line of its own, or remove the /*");
   remove_comments(line);
   const std::optional<LogEvent> event = find_log_event(line);
   if (!event) {
@@ -285,7 +300,7 @@ std::optional<Record> RecordReader::read_log_line() {
       return complain(0, "found an event whose parts are not set off by spaces or tabs" + lookalike_hint(line));
     if (has_log_event_ && !is_logger_ && line.starts_with("{:") && line.find(":type :") != line.npos)
       return complain(0, "found an event of EDN among the lines of a history.txt; use one format for all events");
-    findings_.remarks.skipped_lines += !is_blank;
+    findings_.remarks.skipped_lines += !is_blank && !is_hidden;
     return std::nullopt;
   }
   if (!std::exchange(has_log_event_, true)) is_logger_ = event->has_prefix;

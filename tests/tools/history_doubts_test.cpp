@@ -100,6 +100,49 @@ TEST_CASE("a member that only repeats the function or the client does not spoil 
   check_open(start + read_with(0, 1, ":own :a"), "whether the member own is the key");
 }
 
+TEST_CASE("a member is no key if several reads return what was written under its other values") {
+  std::string text;
+  for (int value = 1; value <= 3; ++value) {
+    if (value == 3) check_open(text, "whether the member endpoint is the key");
+    text += write_with(0, value, ":endpoint " + std::to_string(value % 2)) +
+            read_with(0, value, ":endpoint " + std::to_string(1 - value % 2));
+  }
+  CHECK(check_text(text).code == 0);
+  CHECK(check_text(text + read_with(0, 2, ":endpoint 0")).code == 1);
+}
+
+TEST_CASE("history check finds a time in a map and in answers, and gives advice that can be followed") {
+  const auto at = [](int time) {
+    return ":meta {:id " + std::to_string(time % 3) + " :ts " + std::to_string(time) + "}";
+  };
+  const std::string inner =
+      write_with(0, 1, at(1), at(2)) + read_with(2, 1, at(6), at(7)) + write_with(1, 2, at(4), at(5));
+  check_open(inner, "is the time");
+  CHECK(check_text(inner, "--time-field meta.ts").code == 1);
+  const std::string ends =
+      write_with(0, 1, "", ":end 1") + read_with(2, 1, "", ":end 5") + write_with(1, 2, "", ":end 3");
+  check_open(ends, "end is the time; say --time-field none if it is not");
+  CHECK(check_text(ends, "--time-field none").code == 0);
+  CHECK_THAT(check_text(write_with(0, 1, R"(:ts "12:00:02")") + write_with(1, 1, R"(:ts "12:00:01")")).err,
+             Contains("before; sort the lines"));
+}
+
+TEST_CASE("history check gives no verdict that depends on whether an Output is an error") {
+  const auto text = [](const std::string& of_write, const std::string& of_read) {
+    return R"({"Op": "write", "Value": 1, "Call": 1, "Return": 2} {"Op": "read", "Call": 3, "Return": 4, "Output": 1})"
+           R"({"Op": "write", "Value": 2, "Call": 5, "Return": 6, "Output": )" +
+           of_write + R"(} {"Op": "read", "Call": 7, "Return": 8, "Output": )" + of_read + "}";
+  };
+  check_open(text("{}", R"({"Err": "HIT", "Value": 1})"), "a read with an Error and a value");
+  for (const std::string read : {R"({"Err": "HIT", "Value": 2})", R"({"Err": "late", "Value": 0})"})
+    CHECK(check_text(text("{}", read)).code == 0);
+  for (const std::string output : {"503", "-1", R"({"Value": "broken pipe"})"}) {
+    check_open(text(output, "1"), "the Output of a write is an error");
+    CHECK(check_text(text(output, "2")).code == 0);
+  }
+  for (const std::string output : {"200", "1", R"({"Value": "OK"})"}) CHECK(check_text(text(output, "1")).code == 1);
+}
+
 TEST_CASE("history check asks for the order if clocks may be skewed, and sorts logs that were joined") {
   const std::string first = write_with(0, 1, ":time 100", ":time 110"),
                     third = write_with(0, 2, ":time 140", ":time 150");

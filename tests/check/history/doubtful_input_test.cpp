@@ -33,7 +33,8 @@ TEST_CASE("an operation has an answer unless its record says that it has none") 
                                      std::string(R"("Call": 1, "Return": 0, "Output": {"Value": ""})")})
     CHECK(operations_in(put(members)) == R"(0 write("a") -> ?; )");
   CHECK_THAT(problem_of(put(times + R"("Err": {"Code": 0, "Message": "late"})")), Contains("found the code 0"));
-  for (const std::string error : {"200", R"({"code": 200})", R"({"status": "ok", "retries": 1})"})
+  for (const std::string error : {"200", "201", R"("204 No Content")", R"("codes.OK")", R"("errno 0")", R"("STORED")",
+                                  R"({"ok": true})", R"({"code": 200})", R"({"status": "ok", "retries": 1})"})
     CHECK_THAT(problem_of(put(times + R"("Err": )" + error)), Contains("write null for no error"));
   CHECK_THAT(problem_of(put(times + R"("Output": "broken pipe")")), Contains("may be a value or an error"));
   CHECK(operations_in(put(times + R"("Output": "a")")) == R"(0 write("a"); )");
@@ -56,6 +57,9 @@ TEST_CASE("events between /* and */ in a log do not count") {
   CHECK(operations_in(call + "\n0 :fail :read nil 404 for /*\n" + call + "\n" + answer + "Accept: */*\n") ==
         "0 read() failed; 0 read() -> 1; ");
   CHECK_THAT(problem_of(call + "\n /*\n" + answer), Contains("h:2:2: found /* without its */"));
+  for (const std::string end : {"Accept: */*\n", "0 :fail :read nil */*\n", "0 :fail :read nil */\n"})
+    CHECK_THAT(problem_of(call + "\n/* cut\n" + answer + end), Contains("comment with events that begins in line 2"));
+  CHECK(operations_in(call + "\n/* cut\nAccept: */*\n" + answer) == "0 read() -> 1; ");
   CHECK_THAT(problem_of(call + "\nold /*\n" + answer + "*/\n"), Contains("h:4:1: found */ of a comment"));
 }
 
