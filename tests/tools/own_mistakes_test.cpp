@@ -110,7 +110,7 @@ TEST_CASE("a handler that ends the program is reported as a crash, however it do
   CHECK(ran.code == 1);
   CHECK_THAT(ran.err, Contains("process 1 at 0s") && names_it);
   CHECK_THAT(read(folder / "j.xml"), Contains(R"(tests="2" failures="1" errors="0")"));
-  CHECK(call_clumsy({"run", file, "--seeds", "1..2", "--jobs", "2"}).code == 1);
+  CHECK(call_clumsy({"run", file, "--seeds", "1..8", "--jobs", "8"}).code == 1);
   CHECK(call_clumsy({"report", file, "--out", folder / "s.html"}).code == 1);
   const Ran search = call_clumsy({"explore", file});
   CHECK(search.code == 3);

@@ -112,7 +112,9 @@ WatchedCommand::~WatchedCommand() { watched_process = 0; }
 bool can_start_standby() { return watched_process == getpid() && guarded_process != getpid(); }
 
 WatchedThread::WatchedThread() {
-  std::atexit(before_own_end);  // once for each thread, because each registration stops only one caller of exit()
+  // Once for each thread, because each registration stops only one caller of exit() or quick_exit().
+  std::atexit(before_own_end);
+  std::at_quick_exit(before_own_end);
   stack_t stack{};
   sigaltstack(nullptr, &stack);
   if (!(stack.ss_flags & SS_DISABLE)) return;
