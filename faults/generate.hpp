@@ -32,6 +32,7 @@ struct GenerateOptions {
   std::optional<CustomModel> custom{};
   bool swarm = false;       ///< some kinds of faults are off, and others are frequent
   bool priorities = false;  ///< each process has a constant delay, which changes a few times
+  bool aimed = false;       ///< also draws what only the strategy `aimed` draws, such as lies with earlier values
 };
 
 /// Returns a random scenario, which depends only on the arguments. It names the processes, the time and the duration of
