@@ -76,12 +76,24 @@ struct RunCounts {
   void add(const RunCounts& other);  ///< of another part of the same run
 };
 
+/// What became of a FaultTrigger.
+struct TriggerReport {
+  std::uint64_t needed = 0;                   ///< FaultTrigger::nth; 0 if the fault has no such trigger
+  std::uint64_t seen = 0;                     ///< the events that counted
+  Time at{};                                  ///< of the last one
+  ProcessId process = nobody, peer = nobody;  ///< of the last one
+  bool has_fired() const { return needed > 0 && seen == needed; }
+  bool is_missed() const { return seen < needed; }
+};
+
 /// The effect of one line of the plan.
 struct FaultReport {
   std::string fault;  ///< the fault as JSON, with the processes that its targets were
   bool began = false;
   std::uint64_t effects = 0;  ///< how often it changed something
   std::string what;           ///< the unit of `effects`, such as "messages cut" or "processes crashed"
+  std::optional<Time> began_at{}, ended_at{};
+  TriggerReport when{}, until{};  ///< of Fault::when and Fault::until
 };
 
 }  // namespace faultline

@@ -1,5 +1,8 @@
 #include "sim/fault/fault.hpp"
 
+#include <algorithm>
+#include <set>
+
 namespace faultline {
 
 /// For both functions below, whose faults differ in `const`.
@@ -38,6 +41,33 @@ const FaultAbout& about(const Fault& fault) {
 }
 std::string sentence(const Fault& fault) {
   return std::visit([](const auto& f) { return f.sentence(); }, fault.what);
+}
+std::string sentence_with_events(const Fault& fault) {
+  std::string text = sentence(fault);
+  if (fault.when) text += " " + in_words(*fault.when);
+  if (fault.until) text += "; this ends " + in_words(*fault.until);
+  return text;
+}
+
+Time latest_beginning(const Fault& fault, Time end) {
+  if (!fault.when) return fault.at;
+  return std::min(end, fault.when->latest.value_or(end) + fault.when->delay);
+}
+
+void remove_orphans(std::vector<Fault>& plan) {
+  std::set<std::string> names;
+  const auto is_orphan = [&](const std::optional<FaultTrigger>& trigger) {
+    if (!trigger) return false;
+    if (is_event_of_fault(trigger->event) && !names.contains(trigger->what)) return true;
+    return !trigger->after.empty() && !names.contains(trigger->after);
+  };
+  for (bool has_changed = true; has_changed;) {
+    names.clear();
+    for (const Fault& fault : plan) names.insert(fault.name);
+    has_changed = std::erase_if(plan, [&](const Fault& fault) { return is_orphan(fault.when); }) > 0;
+  }
+  for (Fault& fault : plan)
+    if (is_orphan(fault.until)) fault.until.reset();
 }
 
 }  // namespace faultline

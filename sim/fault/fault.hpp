@@ -3,17 +3,23 @@
 #pragma once
 #include <functional>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/fault/field.hpp"
 #include "sim/fault/kinds.hpp"
+#include "sim/fault/trigger.hpp"
 
 namespace faultline {
 
 struct Fault {
-  Time at{};
+  Time at{};                      ///< it begins then; with `when`, events count from then on
   std::optional<Duration> lasts;  ///< then its effect ends; without, it lasts until the run ends
   CompiledOnce<AnyFault> what;
+  std::optional<FaultTrigger> when{};   ///< it begins at this event, if the event comes
+  std::optional<FaultTrigger> until{};  ///< it ends at this event, or after `lasts` if that is earlier
+  std::string name{};                   ///< by which triggers refer to it; no other line of the plan has this name
   bool operator==(const Fault&) const = default;
 };
 
@@ -34,5 +40,14 @@ std::vector<Target>* groups_of(Fault&);
 const FaultAbout& about(const Fault&);
 /// What the fault does, such as "process 2 crashes".
 std::string sentence(const Fault&);
+/// The same with its events, such as "process 2 crashes when process 2 stores".
+std::string sentence_with_events(const Fault&);
+
+inline bool has_trigger(const Fault& fault) { return fault.when || fault.until; }
+/// The latest time at which the fault can begin, in a scenario that ends at `end`.
+Time latest_beginning(const Fault&, Time end);
+/// Removes each line that waits for a line that the plan does not have, and then those that wait for it. If only its
+/// end waits, the line stays and loses `until`. Call this after lines were removed.
+void remove_orphans(std::vector<Fault>& plan);
 
 }  // namespace faultline

@@ -1,8 +1,12 @@
 #include "sim/fault/sentence.hpp"
 
+#include "sim/fault/trigger.hpp"
+
 namespace faultline {
 
 std::string in_words(const Target& target) {
+  if (const auto role = event_role_of(target))
+    return role == EventRole::Process ? "that process" : role == EventRole::Peer ? "its peer" : "the other processes";
   if (auto* random = std::get_if<RandomTarget>(&target)) return std::to_string(random->count) + " of the processes";
   if (auto* role = std::get_if<RoleTarget>(&target)) return (is_follower(target) ? "a " : "the ") + role->role;
   if (auto* group = std::get_if<GroupTarget>(&target)) return "the processes of " + group->group;
@@ -18,7 +22,7 @@ std::string in_words(const Target& target) {
 static bool is_one(const Target& target) {
   if (const auto* list = std::get_if<std::vector<ProcessId>>(&target)) return list->size() == 1;
   if (const auto* random = std::get_if<RandomTarget>(&target)) return random->count == 1;
-  return std::holds_alternative<RoleTarget>(target);
+  return std::holds_alternative<RoleTarget>(target) && event_role_of(target) != EventRole::Others;
 }
 
 std::string does(const Target& target, const std::string& one, const std::string& several) {
