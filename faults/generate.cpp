@@ -39,6 +39,13 @@ Chaos allowed_in(const Layer& root) {
   return all;
 }
 
+CustomModel maelstrom_model() { return {.lost = true, .only = {"partition", "majority-ring"}}; }
+
+bool is_allowed(const Fault& fault, const GenerateOptions& options) {
+  if (!options.custom || options.custom->only.empty()) return true;
+  return std::ranges::count(options.custom->only, about(fault).name) > 0;
+}
+
 Scenario random_scenario(const Algorithm& algorithm, std::uint64_t seed, const GenerateOptions& options) {
   return Generator(algorithm, seed, options).scenario();
 }

@@ -21,7 +21,10 @@ struct CustomModel {
   std::uint32_t crashes = 0;        ///< the largest number of processes that crash and never restart
   bool restarts = false;            ///< any number of processes crash and restart
   bool late = false, lost = false;  ///< as in Chaos
+  std::vector<std::string> only{};  ///< the names of the only kinds of fault that are drawn; empty: no such limit
 };
+/// The faults that Maelstrom makes: partitions. No process fails, and no message arrives twice.
+CustomModel maelstrom_model();
 
 /// Can `user` build on `part`, which provides one of its ports? Some algorithms need more than the port promises.
 bool can_serve(const Algorithm& part, const Algorithm& user);
@@ -34,6 +37,8 @@ struct GenerateOptions {
   bool priorities = false;  ///< each process has a constant delay, which changes a few times
   bool aimed = false;       ///< also draws what only the strategy `aimed` draws, such as lies with earlier values
 };
+/// Returns false if the model names its kinds of fault (CustomModel::only), and this fault has another kind.
+bool is_allowed(const Fault&, const GenerateOptions&);
 
 /// Returns a random scenario, which depends only on the arguments. It names the processes, the time and the duration of
 /// each fault, and the algorithms of all ports. All faults begin and end in the first quarter of the run, but losses

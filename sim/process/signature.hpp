@@ -41,7 +41,7 @@ template <class T> struct Authenticated {
   Signature mac{};
 
   void edit(Editor& editor) {
-    if (!editor.may_change(sender)) return;
+    if (!editor.may_change_for(sender, receiver)) return;
     const std::string before = codec::encode(value);
     faultline::edit(editor, value);
     editor.sign(sender, receiver, type_of<T>.id, before, codec::encode(value), mac.bytes);

@@ -16,6 +16,13 @@ enum class Says : std::uint8_t {
   Random,   ///< the message with one random value
   Old,      ///< an earlier message to the same process
   Forged,   ///< the message in the name of another process
+  Stale,    ///< the message with a struct that the liar has sent or received earlier, such as an old certificate
+};
+
+/// What a process that lies makes of the messages that it receives.
+enum class LiarHears : std::uint8_t {
+  Truth,  ///< the message itself
+  Stale,  ///< the message with the struct that the liar knew when the fault began
 };
 
 struct LieFault {
@@ -25,6 +32,8 @@ struct LieFault {
   std::uint64_t first = 1, count = 0;  ///< on each link, the `first` such message and so many; count 0: all that follow
   Says says = Says::Truth;
   Duration late{};  ///< so much later than usual
+  LiarHears hears{};
+  std::string value{};  ///< the name of the struct that is stale; empty: any
   bool operator==(const LieFault&) const = default;
 
   static constexpr FaultAbout about{
@@ -56,12 +65,27 @@ struct LieFault {
         {.about = "What they send. \"nothing\": no message. \"other\": the message with other texts and flags. A text "
                   "x becomes x', and x' becomes x, so several liars tell the same story. \"random\": the message with "
                   "one random value. \"old\": an earlier message. \"forged\": the message with a false sender: it "
-                  "names a random other process wherever it named the liar, also as a signer. Default: \"truth\".",
+                  "names a random other process wherever it named the liar, also as a signer. \"stale\": the "
+                  "message with a value that the liar has sent or received earlier, in place of one of the same type. "
+                  "Its signatures stay valid. Default: \"truth\".",
          .is_change = true});
     field("late", &LieFault::late, {.about = "They send so much later than usual.", .is_change = true});
+    field("hears", &LieFault::hears,
+          {.about = "What they make of the messages of all others. \"stale\": in place of each \"value\" they hear the "
+                    "last one that they knew when the fault began, or else the first one. So they act on an old "
+                    "certificate, and all their messages agree with it. Default: \"truth\".",
+           .is_change = true});
+    field("value", &LieFault::value,
+          {.about = "The type of the values that are stale: the name of a message or of a struct in it, such as "
+                    "\"Certificate\". \"hears\" needs it. Default: a random one in each message."});
   }
 
   std::string sentence() const {
+    if (hears == LiarHears::Truth) return sentence_of_sending();
+    const std::string acts = does(target, "acts", "act") + " on an old " + value + " in place of each new one";
+    return says == Says::Truth && late == Duration{} ? acts : acts + ", and " + sentence_of_sending();
+  }
+  std::string sentence_of_sending() const {
     const std::string whom = to == Target() ? "the others" : in_words(to);
     const std::string what = type.empty() ? "message" : type;
     std::string text;
@@ -81,6 +105,9 @@ struct LieFault {
         break;
       case Says::Forged:
         text = "a false sender in each " + what;
+        break;
+      case Says::Stale:
+        text = "an old " + (value.empty() ? "value" : value) + " in each " + what;
         break;
     }
     text = does(target, "sends", "send") + " " + text + " to " + whom;
