@@ -1,14 +1,10 @@
 // A lock service: one process at a time has the lock. This file has the port, its checker, two algorithms, a test, and
 // a program with every command of `faultline`. docs/tutorial.md explains it.
+#include <faultline/checker.hpp>
+#include <faultline/main.hpp>
+#include <faultline/protocol.hpp>
+#include <faultline/testing.hpp>
 #include <iostream>
-
-#include "check/tally_of.hpp"
-#include "protocols/catalog.hpp"
-#include "protocols/detectors/ports.hpp"
-#include "protocols/links/ports.hpp"
-#include "sim/process/algorithm.hpp"
-#include "sim/process/world.hpp"
-#include "tools/cli.hpp"
 
 using namespace faultline;
 using namespace std::chrono_literals;

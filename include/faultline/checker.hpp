@@ -1,0 +1,4 @@
+// checker.hpp: all that a checker of a port needs. See docs/api.md.
+#pragma once
+#include "check/progress.hpp"
+#include "check/tally_of.hpp"
