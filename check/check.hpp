@@ -56,6 +56,7 @@ struct Finding {
   std::string text{};                     ///< for people: why the verdict is not Ok
   std::optional<std::uint64_t> record{};  ///< position in the trace of the violation, or of a request without an answer
   bool needs_time = false;                ///< it is inconclusive, and only a longer run can decide it
+  std::string mark{};                     ///< if ALWAYS or UNREACHABLE is violated: the name of the mark
 };
 
 /// The results of a checker: how often each property was judged, and its first violation.

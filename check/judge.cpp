@@ -4,6 +4,7 @@
 
 #include "check/assumptions.hpp"
 #include "check/checker_error.hpp"
+#include "check/mark_findings.hpp"
 #include "check/progress.hpp"
 
 namespace faultline {
@@ -251,6 +252,10 @@ void Judge::observe(const Observation& o) {
   }
 }
 
+void Judge::observe_mark(const MarkObservation& o) {
+  if (!deployment_.is_liar(o.process)) marks_.add(o);
+}
+
 void Judge::report(Place& place, const StatusChange& change) {
   place.each([&](Checker& checker) {
     if (change.up) checker.restart(change.process, change.at);
@@ -371,6 +376,7 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
   }
   if (!was_asked_ && !deployment_.main()->root().algorithm->port->request_infos.empty()) excuse_idle(all);
   progress_->judge(all, run);
+  add_mark_findings(marks_, run, all);
   all.push_back(readable(run));
   return all;
 }

@@ -36,6 +36,7 @@ class Judge final : public Observer {
   bool wants_layers() const { return places_.size() > 1 || depth_ == Depth::All || reports_; }
 
   void observe(const Observation&) override;
+  void observe_mark(const MarkObservation&) override;
   void crash(ProcessId, Time) override;
   void restart(ProcessId, Time) override;
 
@@ -49,6 +50,7 @@ class Judge final : public Observer {
   std::vector<Finding> finish(const RunFacts&);
   /// The history of the clients of the outermost module, if its checker keeps one. It lives as long as the judge.
   std::optional<ClientHistory> history() const;
+  const MarkCounts& marks() const { return marks_; }  ///< of the processes that do not lie
 
  private:
   enum class Level : std::uint8_t { Outermost, Service, Inner };
@@ -93,6 +95,7 @@ class Judge final : public Observer {
   const Depth depth_;
   std::uint64_t most_search_ = RunFacts{}.most_search;
   Memberships memberships_;
+  MarkCounts marks_;
   std::shared_ptr<ServiceProgress> progress_;                // of the outermost module
   bool was_asked_ = false;                                   // a client made a request
   bool reports_ = false;                                     // an algorithm of the stack reports to its checker

@@ -18,6 +18,8 @@ template <class Run> JudgedRun judge_ended(const Run& run, Judge& judge, bool pl
   result.counts = run.counts();
   result.facts = run.facts();
   result.digest = run.digest();
+  result.marks = judge.marks();
+  result.fault_effects = run.fault_effects();
   if (plan) {
     result.faults = run.faults();
     result.plan = run.resolved();
@@ -162,6 +164,7 @@ class ReplayJudge final : public Observer {
     judge_.observe(o);
     if (!o.request && !o.module->parent()) last_indication_ = o.at;
   }
+  void observe_mark(const MarkObservation& o) override { judge_.observe_mark(o); }
   void crash(ProcessId p, Time at) override { judge_.crash(p, at); }
   void restart(ProcessId p, Time at) override { judge_.restart(p, at); }
 
@@ -195,6 +198,10 @@ class JudgeAndSink final : public Observer {
     judge_.observe(o);
     sink_->observe(o);
   }
+  void observe_mark(const MarkObservation& o) override {
+    judge_.observe_mark(o);
+    sink_->observe_mark(o);
+  }
   void crash(ProcessId p, Time at) override {
     judge_.crash(p, at);
     sink_->crash(p, at);
@@ -220,7 +227,8 @@ JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const Judg
                        .layers = judge.wants_layers(),
                        .check_determinism = options.check_determinism,
                        .most_events = options.most_events,
-                       .clocks_run = options.clocks_run};
+                       .clocks_run = options.clocks_run,
+                       .sent_types = options.sent_types};
   JudgedRun result = with_run(scenario, deployment, how, [&](auto& run) {
     if (options.before)
       for (const Simulator* part : parts_of(run)) options.before(*part);

@@ -33,6 +33,7 @@ struct JudgedRunOptions {
   std::function<void(const Simulator&)> after_event{};  ///< called after every event, but not if there is a schedule
   std::function<void(const Judge&)> after{};            ///< called when the run has been judged
   bool clocks_run = false;                              ///< see RunOptions
+  SentTypes* sent_types = nullptr;                      ///< see RunOptions
 };
 
 struct JudgedRun {
@@ -45,7 +46,9 @@ struct JudgedRun {
   std::vector<FaultReport> faults;
   std::vector<Fault> plan;  ///< as resolved
   std::uint64_t digest = 0;
-  std::optional<Time> went_on_until;  ///< the end of the extension, if there was one
+  std::optional<Time> went_on_until;           ///< the end of the extension, if there was one
+  MarkCounts marks{};                          ///< of the processes that do not lie
+  std::vector<std::uint64_t> fault_effects{};  ///< by line of the plan; also without JudgedRunOptions::plan
 };
 
 /// Runs the scenario with its own seed. Throws std::invalid_argument if it does not fit its protocol.

@@ -23,6 +23,7 @@ struct RunOutcome {
   std::vector<Failure> failures;  ///< at most the first one
   std::uint64_t judged = 0, digest = 0, events = 0, messages = 0;
   std::vector<std::uint32_t> features;  ///< of the coverage
+  TriedByRun tried{};
 };
 
 std::string work(const FuzzTarget& target, const std::vector<std::string>& properties, std::string_view bytes) {
@@ -31,6 +32,8 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   Coverage coverage;
   TrialOptions options;
   options.properties = properties;
+  options.tried = true;
+  if (target.scenario) options.own_plan = target.scenario->faults;
   if (task->with_coverage) {
     options.sink = &coverage;
     options.after_event = [&](const Simulator& run) { coverage.see_state(run); };
@@ -41,6 +44,7 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   if (target.outside)  // a broken assumption may break the services below, which is no failure
     std::erase_if(trial.failures, [](const Failure& f) { return !f.module.empty(); });
   RunOutcome outcome{trial.failures, trial.judged, trial.digest, trial.counts.events, trial.counts.sent, {}};
+  outcome.tried = std::move(trial.tried);
   if (outcome.failures.size() > 1) outcome.failures.resize(1);
   outcome.features.assign(coverage.features().begin(), coverage.features().end());
   return codec::encode(outcome);
@@ -162,6 +166,7 @@ class Campaign {
     RunOutcome outcome;
     if (answer.how == Answer::How::Done) {
       outcome = codec::decode<RunOutcome>(answer.text).value();
+      report_.tried.add(outcome.tried);
     } else if (is_refused_by_system(answer) || (answer.has_passed_limit && !options_.judges_memory)) {
       if (report_.without_memory++ == 0)
         report_.lack_of_memory = "in run " + std::to_string(run + 1) + ", " + answer.text +

@@ -55,6 +55,7 @@ struct FuzzReport {
   double seconds = 0;
   std::uint64_t without_memory = 0;  ///< runs that have no verdict, because there was too little memory
   std::string lack_of_memory{};      ///< about the first of them, such as "in run 3, it needed more than ..."
+  TriedByCampaign tried{};           ///< by the runs that did not end their workers
 };
 
 struct FuzzOptions {

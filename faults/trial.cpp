@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/mark_findings.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {
@@ -12,7 +13,7 @@ Failure failure_of(const Finding& f) {
   const std::string outside = has(f.broken_assumptions, Needs::Honest) ? "-with-too-many-liars" : "";
   return {.module = place_without_keys(f.module),
           .check = f.check,
-          .code = f.violation ? f.violation->code + outside : "",
+          .code = f.violation ? (f.mark.empty() ? f.violation->code : f.mark) + outside : "",
           .text = f.text,
           .liveness = f.kind == PropertyKind::Liveness,
           .record = f.record.value_or(0)};
@@ -48,6 +49,7 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
   for (const Finding& finding : run.findings) {
     if (!is_wanted(finding.check, options)) continue;
     if (has_served && !finding.port.empty()) trial.judged += finding.judged;
+    if (is_check_of_marks(finding.check) && !options.properties.empty()) trial.judged += finding.judged;
     if (finding.verdict != Verdict::Violated) continue;
     if (finding.kind == PropertyKind::Liveness && !options.liveness) continue;
     trial.failures.push_back(failure_of(finding));
@@ -88,15 +90,20 @@ bool ends_process(const Failure& f) { return f.check == "CRASH" || f.check == "H
 
 Trial try_scenario(const Scenario& scenario, const TrialOptions& options) {
   constexpr std::uint64_t most_search = 200'000;  // less than usual, because a campaign judges thousands of runs
-  const JudgedRun run = judged_run(scenario, deploy(scenario),
+  const Deployment deployment = deploy(scenario);
+  SentTypes sent;
+  const JudgedRun run = judged_run(scenario, deployment,
                                    {.go_on = options.liveness ? GoOn::IfViolated : GoOn::Never,
                                     .most_search = most_search,
                                     .most_events = options.most_events,
                                     .plan = options.plan,
                                     .sink = options.sink,
                                     .stop = options.stop,
-                                    .after_event = options.after_event});
-  return trial_of(run, scenario, options);
+                                    .after_event = options.after_event,
+                                    .sent_types = options.tried ? &sent : nullptr});
+  Trial trial = trial_of(run, scenario, options);
+  if (options.tried) trial.tried = tried_by(scenario, options.own_plan, deployment, run, sent);
+  return trial;
 }
 
 }  // namespace faultline

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "check/judged_run.hpp"
+#include "faults/tried.hpp"
 
 namespace faultline {
 
@@ -11,7 +12,7 @@ namespace faultline {
 struct Failure {
   std::string module;  ///< its place without the keys of instances, such as "ConsensusTotalOrder.consensus[]"
   std::string check;   ///< "AGREE"; or, for the whole run, FAILURE (a handler failed), CRASH, HANG or MEMORY
-  std::string code;    ///< how it failed, such as "decided-twice" (Violation::code) or "signal-6"
+  std::string code;    ///< how it failed, such as "decided-twice" (Violation::code) or "signal-6", or a mark's name
   std::string text{};  ///< a sentence for people
   bool liveness = false;
   std::uint64_t record = 0;  ///< its position in the trace; 0 if it has none
@@ -35,6 +36,8 @@ struct TrialOptions {
   Sink* sink = nullptr;
   std::function<void(const Simulator&)> after_event{};  ///< called after every event, but not if there is a schedule
   const std::atomic<bool>* stop = nullptr;
+  bool tried = false;                 ///< fill in `tried`
+  std::span<const Fault> own_plan{};  ///< for TriedByRun::own_lines
 };
 
 struct Trial {
@@ -50,6 +53,7 @@ struct Trial {
   Time end{};
   std::vector<Fault> plan{};     ///< as resolved
   std::vector<bool> had_effect;  ///< by line of the plan
+  TriedByRun tried{};
 };
 
 /// Runs the scenario with its own seed. Throws std::invalid_argument if the scenario does not fit its protocol.

@@ -36,6 +36,12 @@ class FaultInjector {
   void note_restart(ProcessId);
 
   std::vector<FaultReport> reports() const;
+  /// FaultReport::effects of each line.
+  std::vector<std::uint64_t> effects() const {
+    std::vector<std::uint64_t> all(lines_.size());
+    for (std::size_t i = 0; i < all.size(); ++i) all[i] = lines_[i].effects;
+    return all;
+  }
   /// The plan of the scenario, in which each target is replaced by the processes that it was. A line that hit no
   /// process does not change.
   std::vector<Fault> resolved_plan() const;

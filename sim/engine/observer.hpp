@@ -1,6 +1,7 @@
 // observer.hpp: interfaces for code that follows a run, such as checkers and trace files.
 #pragma once
 #include "sim/engine/record.hpp"
+#include "sim/process/mark_counts.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline {
@@ -25,6 +26,8 @@ class Observer {
   virtual void observe(const Observation&) = 0;
   virtual void crash(ProcessId, Time) {}
   virtual void restart(ProcessId, Time) {}
+  /// A handler has evaluated a mark, such as `ctx.always`. This is called at once, also if the step then fails.
+  virtual void observe_mark(const MarkObservation&) {}
 };
 
 /// Gets the records of a run, in order. The memory that a record points to is valid only during the call.

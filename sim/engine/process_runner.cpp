@@ -13,7 +13,8 @@ ProcessRunner::ProcessRunner(Engine& engine)
       timers_(engine.scenario.seed, stream("tie")),
       common_(engine.scenario.seed, stream("common")),
       has_twins_(engine.deployment.has_twins()),
-      members_(engine.deployment.members(engine.scenario.processes.count)) {
+      members_(engine.deployment.members(engine.scenario.processes.count)),
+      marks_(engine.scheduler, engine.options.observer) {
   const Scenario& s = engine.scenario;
   const Key random_key(s.seed, stream("process")), fate_key(s.seed, stream("message"));
   processes_.reserve(engine.ids.size());
@@ -173,9 +174,11 @@ void ProcessRunner::handle_waiting(SimulatedProcess& p) {
 
 // ---- one step -----------------------------------------------------------------------------------
 
-std::unique_ptr<Step> ProcessRunner::make_step() const {
+std::unique_ptr<Step> ProcessRunner::make_step() {
   auto step = std::make_unique<Step>();
   step->common_key = common_;
+  step->marks = &marks_;
+  step->sent_types = engine_.options.sent_types;
   step->signatures = &engine_.signatures;
   step->layers = engine_.options.layers && engine_.options.observer;
   // A broadcast causes a few local events for each process, so large systems need a higher limit.
@@ -208,6 +211,7 @@ template <class Action> void ProcessRunner::take_step(SimulatedProcess& p, Recor
       Process& copy = check_->copy_of(p.id, p.process);
       action(p.process, *step_);
       const auto second = make_step();
+      second->marks = nullptr;  // they count once
       prepare(*second, p);
       action(copy, *second);
       check_->compare(p.id, p.process, *step_, *second);

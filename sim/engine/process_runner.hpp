@@ -10,6 +10,7 @@
 #include "sim/engine/determinism_check.hpp"
 #include "sim/engine/disk.hpp"
 #include "sim/engine/environment.hpp"
+#include "sim/engine/mark_relay.hpp"
 #include "sim/engine/network.hpp"
 #include "sim/engine/repetitions.hpp"
 #include "sim/engine/scheduler.hpp"
@@ -150,7 +151,7 @@ class ProcessRunner {
   void handle_waiting(SimulatedProcess&);
 
   // ---- steps
-  std::unique_ptr<Step> make_step() const;
+  std::unique_ptr<Step> make_step();
   void prepare(Step&, const SimulatedProcess&) const;
   template <class Action> void take_step(SimulatedProcess&, RecordId cause, const Action&);
   void recover(SimulatedProcess&, RecordId cause);
@@ -181,6 +182,7 @@ class ProcessRunner {
   const Key timers_, common_;
   const bool has_twins_;         // does a process exist twice?
   const std::uint32_t members_;  // number of members of the main protocol; they see no other processes
+  MarkRelay marks_;
   std::vector<SimulatedProcess> processes_;
   bool storage_takes_time_ = false;          // true also if the scenario has faults of disks
   std::unique_ptr<DeterminismCheck> check_;  // null without RunOptions::check_determinism

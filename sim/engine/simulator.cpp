@@ -165,6 +165,7 @@ void Simulator::each_held_request(const std::function<void(const Record&)>& visi
 const std::string& Simulator::failure() const { return engine_->failure; }
 const FailureCode& Simulator::failure_code() const { return engine_->failure_code; }
 std::vector<FaultReport> Simulator::faults() const { return engine_->faults.reports(); }
+std::vector<std::uint64_t> Simulator::fault_effects() const { return engine_->faults.effects(); }
 std::vector<Fault> Simulator::resolved() const { return engine_->faults.resolved_plan(); }
 std::optional<Duration> Simulator::synchrony_bound() const { return engine_->processes.synchrony_bound(); }
 

@@ -38,7 +38,8 @@ struct RunOptions {
   ProcessId only = nobody;             ///< with an environment: the only process that runs here
   /// The run appends each request to this list.
   std::vector<WorkloadRequest>* requests = nullptr;
-  bool clocks_run = false;  ///< also during the events of a schedule (event_order.hpp)
+  bool clocks_run = false;          ///< also during the events of a schedule (event_order.hpp)
+  SentTypes* sent_types = nullptr;  ///< gets the type of each message that a module sends
 };
 
 struct Engine;
@@ -74,6 +75,8 @@ class Simulator {
   const std::string& failure() const;
   const FailureCode& failure_code() const;
   std::vector<FaultReport> faults() const;
+  /// FaultReport::effects of each line of the plan. It is much faster than faults().
+  std::vector<std::uint64_t> fault_effects() const;
   /// The plan of the scenario, in which each target is replaced by the processes that it was. A line that hit no
   /// process does not change. The scenario with this plan gives the same run.
   std::vector<Fault> resolved() const;

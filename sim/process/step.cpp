@@ -102,6 +102,7 @@ void Step::add_event(Effect::Kind kind, const Module& module, const Type& type, 
 void Step::throw_too_many_bytes() { throw std::length_error("a step sends over 4 GiB"); }
 
 void Step::send(const Module& from, ProcessId to, std::uint32_t type, std::string_view body) {
+  if (sent_types) sent_types->add(type);
   codec::Filler{add_message(Effect::Kind::Send, from, type, body.size())}.raw(body.data(), body.size());
   effects.back().to = to;
 }
@@ -122,6 +123,11 @@ void Step::note(const Module& from, std::string_view text) {
   Effect& e = add(Effect::Kind::Note, from);
   e.offset = offset;
   e.size = static_cast<std::uint32_t>(text.size());
+}
+
+void Step::mark(const Module& from, const MarkSite& site, MarkOutcome outcome) {
+  if (is_violation(site.kind, outcome)) note(from, describe_broken_mark(site.kind, site.name));
+  if (marks) marks->see_mark(self, site, outcome);
 }
 
 void Step::add_unreadable(const Module& at, std::string_view why) {

@@ -12,6 +12,8 @@
 #include "sim/core/arena.hpp"
 #include "sim/core/random.hpp"
 #include "sim/core/types.hpp"
+#include "sim/process/mark.hpp"
+#include "sim/process/sent_types.hpp"
 #include "sim/process/signature.hpp"
 #include "sim/process/signature_scheme.hpp"
 
@@ -191,6 +193,8 @@ class Step {
   std::size_t limit = 1'000'000;                ///< a step with more local events throws std::runtime_error
   /// The sum of the offset and the jumps of the clock. `now` minus this is the time of a monotonic clock.
   Duration clock_set_by{};
+  MarkWatcher* marks = nullptr;     ///< gets each mark that a handler evaluates; may be null
+  SentTypes* sent_types = nullptr;  ///< gets the type of each message that a module sends; may be null
 
   // ---- result
   Buffer<Effect> effects;
@@ -220,12 +224,14 @@ class Step {
 
   // ---- for Context, which describes these functions
   template <class E> void request(Module& target, Module& from, E event) {
+    if (sent_types) note_payloads(event);
     const auto* e = arena_.make(std::move(event));
     if (layers) add_event(Effect::Kind::LayerRequest, target, type_of<E>, e);
     push(target, LocalEvent::Request, &from, &type_of<E>, e);
   }
   template <class E> void indicate(Module& from, E event) { indicate(from, type_of<E>, arena_.make(std::move(event))); }
   template <class M> void send(const Module& from, ProcessId to, const M& message) {
+    if (sent_types) sent_types->add(type_of<M>.id);
     codec::Filler out{add_message(Effect::Kind::Send, from, type_of<M>.id, codec::size(message))};
     effects.back().to = to;
     codec::put(out, message);
@@ -240,6 +246,8 @@ class Step {
     if (layers) add_event(Effect::Kind::LayerIndication, from, type_of<E>, arena_.make(std::move(event)));
   }
   void note(const Module& from, std::string_view text);
+  /// Tells `marks` about the mark. If it is violated, this also adds a note.
+  void mark(const Module& from, const MarkSite&, MarkOutcome);
   std::uint64_t random(std::uint64_t n);
   std::uint64_t common_random(const Module& at, std::uint64_t n);
   std::string sign(const Module& at, std::uint32_t type, std::string_view value) const;
@@ -286,6 +294,12 @@ class Step {
     ++handled;
     dispatch(event);
   }
+  template <class E> void note_payloads(const E& request) {
+    if constexpr (reflect::Aggregate<E>)
+      reflect::for_each(request, [this]<class F>(const F& field) { note_payload(field); });
+  }
+  void note_payload(const Payload& payload) { sent_types->add(payload.type()); }
+  template <class F> void note_payload(const F& /*other_field*/) {}
   void run();                                                   // all events of the queue
   void dispatch(const LocalEvent&);                             // calls the handler
   void dispatch_input(Module&, bool is_message);                // calls the handler for `incoming_`

@@ -12,7 +12,8 @@
 //     CHECK(world.indications<ReliableBroadcast::Deliver>(ProcessId{2}).size() == 1);
 //
 // Each step runs on the process and on a copy of it. If the two differ, the algorithm is not deterministic and the
-// World throws std::logic_error. It also throws if a process cannot read a message.
+// World throws std::logic_error. It also throws if a process cannot read a message, or violates a mark such as
+// `ctx.always`.
 #pragma once
 #include <algorithm>
 #include <deque>
@@ -21,6 +22,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/process/mark_counts.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline {
@@ -51,6 +53,7 @@ class World {
 
   std::vector<Event> events;
   std::uint64_t messages = 0;  ///< that were sent, including those of a process to itself
+  MarkCounts marks;            ///< such as `marks.times_true("a snapshot is installed")`
 
   /// The indications of type `Indication` at process `p`, in their order.
   template <class Indication> std::vector<Indication> indications(ProcessId p) const {
@@ -125,6 +128,18 @@ class World {
   bool run(std::size_t most = 100'000);
 
  private:
+  /// Counts the marks of one step.
+  struct MarksOfStep final : MarkWatcher {
+    explicit MarksOfStep(World& of) : world(of) {}
+    void see_mark(ProcessId self, const MarkSite& site, MarkOutcome outcome) override {
+      world.marks.add({world.now_, world.step_number_, self, &site, outcome});
+      if (broken.empty() && is_violation(site.kind, outcome))
+        broken = describe_broken_mark(site.kind, site.name) + " at " + json::to_text(world.now_.time_since_epoch());
+    }
+    World& world;
+    std::string broken;  // the first violation
+  };
+
   static std::string wire_of(const std::string& path, std::uint32_t type, const std::string& message);
   void handle(const Waiting&);
   void take_out_and_handle(std::size_t position);
@@ -135,11 +150,15 @@ class World {
     Step copy_step;
     prepare(step_, p);
     prepare(copy_step, p);
+    MarksOfStep watcher(*this);
+    step_.marks = &watcher;
     handler(processes_[index(p)], step_);
+    step_.marks = nullptr;
     handler(copy, copy_step);
     if (!(processes_[index(p)] == copy)) fail(p, "the same step gave two states");
     if (effects_of(step_) != effects_of(copy_step)) fail(p, "the same step had two sets of effects");
     carry_out_effects(p);
+    if (!watcher.broken.empty()) fail(p, watcher.broken);
   }
   void prepare(Step&, ProcessId) const;
   static std::string encoded(const Effect&);

@@ -25,6 +25,13 @@ void MergedRun::Part::observe(const Observation& own) {
   run_.options_.observer->observe(o);
 }
 
+void MergedRun::Part::observe_mark(const MarkObservation& own) {
+  MarkObservation o = own;
+  o.at = run_.now_;
+  o.record = positions_.at(own.record);
+  run_.options_.observer->observe_mark(o);
+}
+
 void MergedRun::Part::send(Envelope&& envelope) {
   const auto id = id_of(envelope);
   const auto number_on_link = ++link_counts_[envelope.to];
@@ -123,6 +130,12 @@ std::vector<FaultReport> MergedRun::faults() const {
       all[i].effects = is_heal ? std::max(all[i].effects, reports[i].effects) : all[i].effects + reports[i].effects;
     }
   }
+  return all;
+}
+
+std::vector<std::uint64_t> MergedRun::fault_effects() const {
+  std::vector<std::uint64_t> all;
+  for (const FaultReport& report : faults()) all.push_back(report.effects);
   return all;
 }
 

@@ -27,6 +27,7 @@ class MergedRun {
   RunCounts counts() const;
   RunFacts facts() const;
   std::vector<FaultReport> faults() const;
+  std::vector<std::uint64_t> fault_effects() const;
   std::vector<Fault> resolved() const;
   std::uint32_t processes() const { return static_cast<std::uint32_t>(simulators_.size()); }
   const Process& process(ProcessId p) const { return simulators_[index(p)]->process(p); }
@@ -80,11 +81,13 @@ class MergedRun::Part : public Environment, public Sink, public Observer {
                    .most_events = run.options_.most_events,
                    .extension = run.options_.extension,
                    .environment = this,
-                   .only = p}) {}
+                   .only = p,
+                   .sent_types = run.options_.sent_types}) {}
 
   // ---- Sink and Observer: pass on what the process does to the merged run
   void add(const Record&) final;
   void observe(const Observation&) final;
+  void observe_mark(const MarkObservation&) final;
   void crash(ProcessId p, Time) final { run_.options_.observer->crash(p, run_.now_); }
   void restart(ProcessId p, Time) final { run_.options_.observer->restart(p, run_.now_); }
 

@@ -1,0 +1,62 @@
+#include "check/mark_findings.hpp"
+
+#include <algorithm>
+
+#include "check/assumptions.hpp"
+
+namespace faultline {
+namespace {
+
+Finding finding_of_count(const MarkCount& count, const MarkCount::Broken& first, const RunFacts& run) {
+  const std::string what = describe_broken_mark(count.kind, count.name);
+  Violation violation{"broken-mark", "{} in {} at {}", {what, first.process, first.at}};
+  Finding f = finding_of_broken_mark(count.kind, count.name, violation.sentence());
+  if (count.site) f.text += " (" + std::string(count.site->file) + ":" + std::to_string(count.site->line) + ")";
+  f.violation = std::move(violation);
+  f.judged = count.times_true + count.times_false;
+  f.record = first.record;
+  if (run.liars > run.tolerated_liars) {
+    f.broken_assumptions = Needs::Honest;
+    f.text += "; this is outside the model, because " + why_not(run, Needs::Honest);
+  }
+  return f;
+}
+
+}  // namespace
+
+std::string_view check_of(MarkKind kind) {
+  if (kind == MarkKind::Sometimes) return "";
+  return kind == MarkKind::Always ? "ALWAYS" : "UNREACHABLE";
+}
+
+bool is_check_of_marks(std::string_view check) {
+  return check == check_of(MarkKind::Always) || check == check_of(MarkKind::Unreachable);
+}
+
+Finding finding_of_broken_mark(MarkKind kind, std::string_view name, std::string text) {
+  return {.check = std::string(check_of(kind)),
+          .kind = PropertyKind::Safety,
+          .verdict = Verdict::Violated,
+          .judged = 1,
+          .text = std::move(text),
+          .mark = std::string(name)};
+}
+
+void add_mark_findings(const MarkCounts& marks, const RunFacts& run, std::vector<Finding>& findings) {
+  std::vector<Finding> broken;
+  std::uint64_t held = 0;
+  for (const MarkCount& count : marks.all()) {
+    if (count.kind == MarkKind::Always) held += count.times_true;
+    if (count.first_broken) broken.push_back(finding_of_count(count, *count.first_broken, run));
+  }
+  std::ranges::stable_sort(broken, {}, &Finding::record);
+  const std::string always(check_of(MarkKind::Always));
+  if (held > 0 && std::ranges::find(broken, always, &Finding::check) == broken.end())
+    findings.push_back({.check = always, .kind = PropertyKind::Safety, .verdict = Verdict::Ok, .judged = held});
+  for (Finding& f : broken) {  // several lines may have the same mark
+    const auto is_same = [&](const Finding& other) { return other.check == f.check && other.mark == f.mark; };
+    if (std::ranges::none_of(findings, is_same)) findings.push_back(std::move(f));
+  }
+}
+
+}  // namespace faultline
