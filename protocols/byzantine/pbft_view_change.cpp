@@ -33,6 +33,7 @@ void Pbft::share_requests(Context& log) {
 }
 
 void Pbft::change_view(Context& log, View to) {
+  log.sometimes<"a view change fails, and the next one begins">(changing);
   share_requests(log);  // the others may stay in the old view
   view = to;
   changing = true;
@@ -95,6 +96,8 @@ void Pbft::begin_view(Context& log, View to, const std::vector<Signed<Report>>& 
       if (!is_new && at->second.proposal.view < c.proposal.view) at->second = c;
     }
   }
+  log.sometimes<"a new view takes over a prepared request">(!proven.empty());
+  log.sometimes<"a new view brings a later checkpoint">(latest.checkpoint.index > stable.checkpoint.index);
   view = to;
   changing = false;
   trusted = primary(log, to);

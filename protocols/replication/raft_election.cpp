@@ -105,6 +105,7 @@ void Raft::count_votes(Context& ctx) {
 // ---- leaders and followers
 
 void Raft::become_leader(Context& ctx) {
+  ctx.sometimes<"a new leader has entries that it does not know to be committed">(log.last() > commit_index);
   election.role = Role::Leader;
   election.leader = ctx.self();
   election.votes.clear();
@@ -121,6 +122,7 @@ void Raft::become_leader(Context& ctx) {
 
 /// A server that sees a higher term adopts it and becomes a follower (5.1).
 void Raft::become_follower(Context& ctx, std::uint64_t term, std::optional<ProcessId> leader) {
+  ctx.sometimes<"a leader steps down">(is_leader());
   if (term > current_term()) promise = Promise{term, {}};
   if (is_leader()) wait_again(ctx), leading = {};
   election.role = Role::Follower;

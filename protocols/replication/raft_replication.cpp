@@ -74,12 +74,14 @@ void Raft::on(Context& ctx, ProcessId from, const AppendEntries& m) {
 
 /// Tells the leader where to continue (5.3): at the end of this log, or at the first entry of the conflicting term.
 void Raft::refuse(Context& ctx, ProcessId to, const AppendEntries& m) {
+  ctx.sometimes<"a follower refuses entries, because its log has another term">(m.prev_log_index <= log.last());
   if (m.prev_log_index > log.last()) return ctx.send(to, Appended{m.term, m.round, false, log.last() + 1, 0});
   const auto term = term_at(m.prev_log_index);
   ctx.send(to, Appended{m.term, m.round, false, last_of_term(term - 1) + 1, term});
 }
 
 void Raft::cut_after(Context& ctx, std::uint64_t index) {
+  ctx.sometimes<"a log is cut">(index < log.last());
   if (index == log.last()) return;
   log.cut_after(index);
   while (configurations.size() > 1 && configurations.back().index > index) configurations.pop_back();
@@ -89,6 +91,7 @@ void Raft::cut_after(Context& ctx, std::uint64_t index) {
 void Raft::on(Context& ctx, ProcessId from, const InstallSnapshot& m) {
   if (!hear_leader(ctx, from, m.term)) return;
   const Snapshot& s = m.snapshot;
+  ctx.sometimes<"a snapshot is installed">(s.index > commit_index);
   if (s.index > commit_index) {
     install(ctx, s);
     commit_index = s.index;
