@@ -1,10 +1,11 @@
 #include "sim/engine/lies.hpp"
 
 #include <algorithm>
-#include <memory>
 
+#include "sim/engine/lie_editor.hpp"
 #include "sim/process/algorithm_info.hpp"
 #include "sim/process/step.hpp"
+#include "sim/scenario/deploy.hpp"
 
 namespace faultline {
 namespace {
@@ -23,61 +24,6 @@ const std::set<std::uint32_t>& protocol_messages() {
   }();
   return all;
 }
-
-/// Changes a value whose type is known only at run time. Returns its new bytes, or nothing if they cannot be read.
-std::optional<std::string> edited(std::uint32_t id, std::string_view bytes, Editor& editor) {
-  const Type* const type = find_type(id);
-  if (!type) return {};
-  const auto free = [type](void* place) { ::operator delete(place, std::align_val_t(type->alignment)); };
-  const std::unique_ptr<void, decltype(free)> place(::operator new(type->size, std::align_val_t(type->alignment)),
-                                                    free);
-  if (!type->decode(bytes, place.get())) return {};
-  type->edit(place.get(), editor);
-  std::string after(type->encoded_size(place.get()), '\0');
-  type->encode(place.get(), after.data());
-  if (type->destroy) type->destroy(place.get());
-  return after;
-}
-
-/// The parts of an editor that all lies have in common.
-class LieEditor : public Editor {
- public:
-  LieEditor(const Deployment& deployment, const SignatureScheme& signatures, std::string_view path)
-      : deployment_(deployment),
-        signatures_(signatures),
-        path_(path) {}
-  virtual ~LieEditor() = default;
-
-  void payload(Payload& message) override {
-    if (message.empty()) return;
-    if (const auto after = edited(message.type(), message.bytes(), *this)) message = Payload(message.type(), *after);
-  }
-  void sign(ProcessId& signer, std::optional<ProcessId> receiver, std::uint32_t type, std::string_view before,
-            std::string_view after, std::string& signature) override {
-    const ProcessId true_signer = std::exchange(signer, claimed(signer));
-    if ((before == after && signer == true_signer) || !is_liar(signer)) return;
-    const auto make = [&](ProcessId by, const std::string& text) {
-      return receiver ? signatures_.mac(by, *receiver, text) : signatures_.sign(by, text);
-    };
-    // A module above the one that sends may have signed the value. The old signature shows which module it was.
-    for (std::size_t size = 0; size <= path_.size(); ++size) {
-      const std::string_view place = path_.substr(0, size);
-      if (signature != make(true_signer, signed_text(place, type, before))) continue;
-      signature = make(signer, signed_text(place, type, after));
-      return;
-    }
-  }
-
- protected:
-  bool is_liar(ProcessId p) const { return deployment_.is_liar(p); }
-  /// The process that the lie names as the signer.
-  virtual ProcessId claimed(ProcessId signer) const { return signer; }
-
- private:
-  const Deployment& deployment_;
-  const SignatureScheme& signatures_;
-  const std::string_view path_;
-};
 
 /// Changes all texts and flags, and undoes the change if it is applied twice. Numbers change only in values of clients
 /// that have neither texts nor flags. The numbers of a protocol, such as rounds, stay as they are, because nobody would
@@ -165,20 +111,6 @@ class FalseSender final : public LieEditor {
   const ProcessId liar_, victim_;
 };
 
-/// Is it a message of a link or of a transport? These only carry the messages of protocols.
-bool is_envelope(std::uint32_t type) {
-  static const std::set<std::uint32_t> all = [] {
-    std::set<std::uint32_t> ids;
-    for (const char* name : {"FairLossLink", "StubbornLink", "PerfectLink", "FifoLink", "LoggedPerfectLink",
-                             "AuthenticatedLink", "Transport"})
-      for (const Algorithm* algorithm : catalog().algorithms())
-        for (const Type* message : algorithm->messages)
-          if (algorithm->port->name == name) ids.insert(message->id);
-    return ids;
-  }();
-  return all.contains(type);
-}
-
 /// Puts one of the last messages of the protocol into the new envelope, because a link would drop an old envelope.
 class OldMessage final : public LieEditor {
  public:
@@ -205,20 +137,20 @@ class OldMessage final : public LieEditor {
   Draws& draws_;
 };
 
-std::string with_body(const Wire& wire, std::string_view body) {
-  std::string bytes(Wire::length_of(wire.path.size()) + wire.path.size() + sizeof wire.type + body.size(), '\0');
-  codec::Filler out{bytes.data()};
-  out.varint(wire.path.size());
-  out.raw(wire.path.data(), wire.path.size());
-  out.raw(reinterpret_cast<const char*>(&wire.type), sizeof wire.type);
-  out.raw(body.data(), body.size());
-  return bytes;
-}
-
 }  // namespace
+
+void Lies::prepare(const Scenario& s) {
+  seed_ = s.seed;
+  for (const Fault& fault : s.faults) {
+    const auto* lie = std::get_if<LieFault>(&fault.what);
+    if (!lie || (lie->says != Says::Stale && lie->hears != LiarHears::Stale)) continue;
+    for (ProcessId p : named_processes(s, lie->target).value_or(std::vector<ProcessId>())) memory_.watch(p, lie->value);
+  }
+}
 
 void Lies::begin(std::size_t line, const LieFault& f) {
   rules_.push_back({line, f, MessageFilter(f.target, f.to, f.type)});
+  if (f.hears == LiarHears::Stale) rules_.back().known = memory_.newest();
 }
 void Lies::end(std::size_t line) {
   std::erase_if(rules_, [&](const Rule& rule) { return rule.line == line; });
@@ -248,6 +180,7 @@ std::string Lies::changed(Rule& rule, const Message& m, bool is_hit, Draws& draw
     const ProcessId victim{static_cast<std::uint32_t>((index(liar) + 1 + draws.below(processes_ - 1)) % processes_)};
     FalseSender(other, liar, victim).payload(message);
   }
+  if (says == Says::Stale) memory_.put_earlier(other, m.from, rule.fault.value, Key(seed_, stream("stale")), message);
   if (says == Says::Random) {
     RandomValue all(other, processes_, RandomValue::none, draws);
     all.payload(message);
@@ -260,7 +193,33 @@ std::string Lies::changed(Rule& rule, const Message& m, bool is_hit, Draws& draw
   return with_body(wire, message.bytes());
 }
 
+void Lies::remember(ProcessId p, std::string_view bytes) {
+  Wire wire;
+  if (!memory_.is_watched(p) || !wire.read(bytes)) return;
+  memory_.add(p, Payload(wire.type, wire.body));
+}
+
+std::optional<Lie> Lies::hear(ProcessId from, ProcessId liar, std::string_view bytes) {
+  Wire wire;
+  if (from == liar || !wire.read(bytes)) return {};
+  remember(liar, bytes);
+  Lie lie;
+  Payload message(wire.type, wire.body);
+  const OtherValues common(deployment_, signatures_, wire.path);
+  for (Rule& rule : rules_) {
+    if (rule.fault.hears != LiarHears::Stale || !covers(rule.filter.from, liar)) continue;
+    const Payload before = message;
+    put_known_values(common, liar, rule.fault.value, rule.known, message);
+    if (message != before) lie.lines.push_back(rule.line);
+  }
+  if (lie.lines.empty()) return {};
+  misled_.insert(liar);
+  lie.bytes = with_body(wire, message.bytes());
+  return lie;
+}
+
 std::optional<Lie> Lies::tell(const Message& truth, Key key) {
+  remember(truth.from, truth.bytes);
   Lie lie;
   Message m = truth;
   Draws draws(key.of(static_cast<std::uint64_t>(stream("lie"))));

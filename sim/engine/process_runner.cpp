@@ -158,7 +158,23 @@ void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
   }
   const RecordId cause = engine_.scheduler.record(delivery);
   const ProcessId from = has_twins_ ? engine_.deployment.identity(e.from) : e.from;
+  if (engine_.lies.listens(p.id)) return receive_as_liar(p, cause, from, e);
   take_step(p, cause, [&](Process& process, Step& step) { receive_watched(process, step, from, e.bytes); });
+}
+
+/// The trace has the true message, and a note if the liar has acted on another one.
+void ProcessRunner::receive_as_liar(SimulatedProcess& p, RecordId cause, ProcessId from, const Event& e) {
+  const std::optional<Lie> heard = engine_.lies.hear(e.from, p.id, e.bytes);
+  const std::string_view bytes = heard ? std::string_view(heard->bytes) : std::string_view(e.bytes);
+  take_step(p, cause, [&](Process& process, Step& step) { receive_watched(process, step, from, bytes); });
+  if (!heard) return;
+  for (std::size_t line : heard->lines) engine_.faults.count_effect(line);
+  if (!p.up || engine_.ended) return;
+  engine_.scheduler.record({.at = engine_.scheduler.now(),
+                            .cause = cause,
+                            .kind = Kind::Note,
+                            .process = p.id,
+                            .body = "lies: it has acted on an old value in place of one in this message"});
 }
 
 /// Handles the events that wait, until there are none, or until the process is busy, paused or down.
@@ -219,6 +235,9 @@ template <class Action> void ProcessRunner::take_step(SimulatedProcess& p, Recor
   } catch (const std::bad_alloc&) {
     throw;  // it depends on the machine, so it is no event of the run
   } catch (const std::exception& e) {
+    // No algorithm has to survive false messages of honest processes, and a liar may crash.
+    if (engine_.lies.was_misled(p.id) && !dynamic_cast<const NondeterminismError*>(&e))
+      return crash(p.id, id, std::string("it has acted on its own lie, and failed: ") + e.what());
     return engine_.fail(p.id, id, e);
   }
   finish_step(p, cause);

@@ -148,6 +148,7 @@ class ProcessRunner {
   std::optional<DropReason> dropped_on_arrival(const SimulatedProcess&, const Event&);
   void drop_on_arrival(const Event&, DropReason);
   void execute(SimulatedProcess&, Event&, Time waiting_since);
+  void receive_as_liar(SimulatedProcess&, RecordId cause, ProcessId from, const Event&);
   void handle_waiting(SimulatedProcess&);
 
   // ---- steps

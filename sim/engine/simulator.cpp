@@ -33,6 +33,7 @@ Engine::Engine(const Scenario& s, Deployment d, RunOptions o)
       order(s.schedule.events.empty() ? nullptr : std::make_unique<EventOrder>(*this)) {
   network.adapt_to_transports(deployment);
   network.set_services(process_of_services(s));
+  lies.prepare(s);
 }
 
 void Engine::end(EndReason reason) {
