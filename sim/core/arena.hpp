@@ -66,7 +66,7 @@ class Arena {
 
   /// Goes on to the next chunk that has at least `bytes` bytes, or makes one. Smaller chunks are not used until
   /// reset().
-  void next_chunk(std::size_t bytes) {
+  [[gnu::noinline]] void next_chunk(std::size_t bytes) {
     while (current_ < chunks_.size() && chunks_[current_].size < bytes) ++current_;
     if (current_ == chunks_.size()) {
       const std::size_t size = std::max(bytes, chunk_bytes);

@@ -16,6 +16,19 @@ template <class Word> std::uint64_t word(const char* at) {
   return w;
 }
 
+/// The same as memcpy, but faster for the few bytes of a usual message. The addresses may be null if `size` is 0.
+inline void copy_bytes(char* to, const char* from, std::size_t size) {
+  const auto copy_ends = [&](std::size_t each) {
+    std::memcpy(to, from, each);
+    std::memcpy(to + size - each, from + size - each, each);
+  };
+  if (size > 16) std::memcpy(to, from, size);
+  else if (size >= 8) copy_ends(8);
+  else if (size >= 4) copy_ends(4);
+  else if (size >= 2) copy_ends(2);
+  else if (size == 1) *to = *from;
+}
+
 /// The first and the last bytes of a text. Two texts of the same length, of at most 16 bytes, are equal if their Ends
 /// are equal.
 struct Ends {

@@ -7,18 +7,17 @@
 #include <stdexcept>
 #include <string_view>
 
+#include "sim/core/short_text.hpp"
+
 namespace faultline {
 
 /// Up to N bytes are in the object itself. More bytes, at most 4 GiB, are on the heap, and all copies share them. The
 /// count of the copies is atomic, so they may be on different threads.
 template <std::uint32_t N> class SmallBytes {
  public:
-  /// Clears only a part of the memory, because compilers warn if nothing is cleared. With `= default`, `SmallBytes{}`
-  /// would clear all N bytes, which takes longer.
-  SmallBytes() { std::memset(inline_, 0, sizeof(Shared*)); }
-  explicit SmallBytes(std::string_view bytes) {
-    if (!bytes.empty()) std::memcpy(allocate(bytes.size()), bytes.data(), bytes.size());
-  }
+  /// Clears all N bytes, because a copy reads all of them.
+  SmallBytes() { std::memset(inline_, 0, N); }
+  explicit SmallBytes(std::string_view bytes) : SmallBytes() { fill(bytes); }
   SmallBytes(const SmallBytes& other) noexcept {
     copy_members(other);
     if (is_long()) shared()->owners.fetch_add(1, std::memory_order_relaxed);
@@ -40,7 +39,7 @@ template <std::uint32_t N> class SmallBytes {
   void assign(std::string_view bytes) {
     release();
     size_ = 0;
-    if (!bytes.empty()) std::memcpy(allocate(bytes.size()), bytes.data(), bytes.size());
+    fill(bytes);
   }
 
   std::uint32_t size() const { return size_; }
@@ -48,12 +47,9 @@ template <std::uint32_t N> class SmallBytes {
 
   /// Makes room for `size` bytes. The caller must write them at once. The object must be empty before.
   char* allocate(std::size_t size) {
-    if (size > 0xffff'ffffu) throw std::length_error("a message is over 4 GiB");
-    auto* block = size > N ? new (::operator new(sizeof(Shared) + size)) Shared : nullptr;
-    size_ = static_cast<std::uint32_t>(size);  // after the allocation, because that may throw
-    if (!block) return inline_;
-    std::memcpy(inline_, &block, sizeof block);
-    return block->bytes();
+    if (size > N) return allocate_long(size);
+    size_ = static_cast<std::uint32_t>(size);
+    return inline_;
   }
 
  private:
@@ -68,14 +64,26 @@ template <std::uint32_t N> class SmallBytes {
     std::memcpy(&block, inline_, sizeof block);
     return block;
   }
+  void fill(std::string_view bytes) { copy_bytes(allocate(bytes.size()), bytes.data(), bytes.size()); }
+  // The functions for long bytes are not inline, so that the other functions are small enough to be inlined.
+  [[gnu::noinline]] char* allocate_long(std::size_t size) {
+    if (size > 0xffff'ffffu) throw std::length_error("a message is over 4 GiB");
+    auto* block = new (::operator new(sizeof(Shared) + size)) Shared;
+    size_ = static_cast<std::uint32_t>(size);  // after the allocation, because that may throw
+    std::memcpy(inline_, &block, sizeof block);
+    return block->bytes();
+  }
   void release() noexcept {
-    if (!is_long() || shared()->owners.fetch_sub(1, std::memory_order_acq_rel) > 1) return;
+    if (is_long()) release_long();
+  }
+  [[gnu::noinline]] void release_long() noexcept {
+    if (shared()->owners.fetch_sub(1, std::memory_order_acq_rel) > 1) return;
     shared()->~Shared();
     ::operator delete(shared());
   }
   void copy_members(const SmallBytes& o) noexcept {
     size_ = o.size_;
-    std::memcpy(inline_, o.inline_, o.is_long() ? sizeof(Shared*) : o.size_);
+    std::memcpy(inline_, o.inline_, N);  // a fixed size takes a few instructions and no branch
   }
 
   std::uint32_t size_ = 0;

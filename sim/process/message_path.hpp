@@ -48,12 +48,17 @@ inline void Process::receive(Step& step, ProcessId from, std::string_view wire) 
   handle_input(step, true, wire);
 }
 
+inline Module* Process::find_receiver(std::string_view path, Step& step, bool& readable) {
+  if (!last_receiver_ || last_receiver_->path() != path) last_receiver_ = find(path, this, &step, readable);
+  return last_receiver_;
+}
+
 inline void Process::handle_input(Step& step, bool is_message, std::string_view bytes) {
   begin(step);
   if (step.incoming_.read(bytes)) {
     const auto path = step.incoming_.path;
     bool readable = true;
-    Module* target = path.empty() ? root_.get() : find(path, this, &step, readable);
+    Module* target = path.empty() ? root_.get() : find_receiver(path, step, readable);
     if (target && step.queue_.empty()) {
       ++step.handled;
       step.dispatch_input(*target, is_message);

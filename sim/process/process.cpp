@@ -19,6 +19,7 @@ Process::Process(const Process& other)
 }
 
 void Process::make_all() {
+  last_receiver_ = nullptr;
   services_.clear();
   for (const auto& [port, layer] : stack_->services()) services_.emplace(port, Slot(*layer));
   root_ = Slot(stack_->root());
@@ -54,6 +55,7 @@ void Process::listen(Module& service, Module& user) {
 
 void Process::mark_retired(Module& module) {
   module.retired_ = true;
+  last_receiver_ = nullptr;
   for (auto& [_, service] : services_)
     if (auto& users = service.get()->users_) std::erase(*users, &module);
   module.each([this](Module& sub) { mark_retired(sub); });

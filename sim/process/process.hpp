@@ -57,6 +57,7 @@ class Process {
   void mark_retired(Module&);  ///< it and the modules below it get no more indications from shared modules
   /// If `entry` is not null, the path may also lead to an entry of a journal. `entry` becomes the key of the entry.
   Module* find(std::string_view path, Process* maker, Step*, bool& readable, std::string_view* entry = nullptr) const;
+  Module* find_receiver(std::string_view path, Step&, bool& readable);  ///< find() for a message or a timer
   void handle_input(Step&, bool is_message, std::string_view wire);
   void begin(Step& step) { step.process_ = this; }
   void finish(Step& step) {  ///< runs the local events, then stores the stable fields that have changed
@@ -68,8 +69,9 @@ class Process {
   void use_transport(Step&);  ///< gives the messages of the step to the transport, which sends messages of its own
   void receive_carried(Step&, const void* delivered);  ///< a message that the transport has delivered
 
-  Slot root_;                // a step touches only this member and the next one
-  std::uint64_t draws_ = 0;  // the number of random numbers that it has drawn
+  Slot root_;                        // a step touches only this member and the next two
+  Module* last_receiver_ = nullptr;  // saves the search for the module of the next message; null if there is none
+  std::uint64_t draws_ = 0;          // the number of random numbers that it has drawn
   std::shared_ptr<const Stack> stack_;
   std::map<std::uint32_t, Slot> services_;  // the shared modules, by port
 };

@@ -130,18 +130,18 @@ class EventArena {
   EventArena(const EventArena&) = delete;
   EventArena& operator=(const EventArena&) = delete;
 
-  template <class E> const E* make(E&& event) {
+  template <class E> const std::remove_cvref_t<E>* make(E&& event) {
     using T = std::remove_cvref_t<E>;
     check_size<T>();
     auto* place = new (memory_.allocate(sizeof(T), alignof(T))) T(std::forward<E>(event));
-    if constexpr (!std::is_trivially_destructible_v<T>) destructors_.push_back({type_of<T>.destroy, place});
+    if constexpr (!std::is_trivially_destructible_v<T>) destructors_.add({type_of<T>.destroy, place});
     return place;
   }
   /// Returns the event that the bytes encode, or null if they are no event of that type.
   const void* decode(const Type& type, std::string_view bytes) {
     void* const place = memory_.allocate(type.size, type.alignment);
     if (!type.decode(bytes, place)) return nullptr;
-    if (type.destroy) destructors_.push_back({type.destroy, place});
+    if (type.destroy) destructors_.add({type.destroy, place});
     return place;
   }
   void reset() {
@@ -155,11 +155,11 @@ class EventArena {
     void* object;
   };
   void destroy_all() {
-    for (auto at = destructors_.rbegin(); at != destructors_.rend(); ++at) at->destroy(at->object);
+    for (auto i = destructors_.size(); i-- > 0;) destructors_[i].destroy(destructors_[i].object);
     destructors_.clear();
   }
   Arena memory_;
-  std::vector<Destructor> destructors_;
+  Buffer<Destructor> destructors_;
 };
 
 /// Chooses the random numbers of a step. A search of all schedules uses it to try every number.
@@ -223,13 +223,16 @@ class Step {
   Step(Step&&) = delete;
 
   // ---- for Context, which describes these functions
-  template <class E> void request(Module& target, Module& from, E event) {
-    if (sent_types) note_payloads(event);
-    const auto* e = arena_.make(std::move(event));
-    if (layers) add_event(Effect::Kind::LayerRequest, target, type_of<E>, e);
-    push(target, LocalEvent::Request, &from, &type_of<E>, e);
+  template <class E> void request(Module& target, Module& from, E&& event) {
+    const Type& type = type_of<std::remove_cvref_t<E>>;
+    const auto* e = arena_.make(std::forward<E>(event));
+    if (sent_types) note_payloads(*e);
+    if (layers) add_event(Effect::Kind::LayerRequest, target, type, e);
+    push(target, LocalEvent::Request, &from, &type, e);
   }
-  template <class E> void indicate(Module& from, E event) { indicate(from, type_of<E>, arena_.make(std::move(event))); }
+  template <class E> void indicate(Module& from, E&& event) {
+    indicate(from, type_of<std::remove_cvref_t<E>>, arena_.make(std::forward<E>(event)));
+  }
   template <class M> void send(const Module& from, ProcessId to, const M& message) {
     if (sent_types) sent_types->add(type_of<M>.id);
     codec::Filler out{add_message(Effect::Kind::Send, from, type_of<M>.id, codec::size(message))};
