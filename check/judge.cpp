@@ -109,6 +109,7 @@ void Judge::add(const Stack& stack, const Layer& layer, const std::string& path,
                 needs,
                 make_checker(algorithm.port->name),
                 algorithm.properties.empty() ? nullptr : make_checker(algorithm.name)};
+    if (may_forget_) allow_forgetting(place);
     for (const StatusChange& change : status_changes_) report(place, change);
     places_.emplace(key, std::move(place));
     reports_ = reports_ || !algorithm.reports.empty();
@@ -187,26 +188,20 @@ void Judge::join_family(Place& place, const Module& module, const std::string& n
   place.checker.reset();
 }
 
-/// Compares byte by byte, because paths are so short that a call of memcmp takes longer.
-static bool is_same(std::string_view a, std::string_view b) {
-  if (a.size() != b.size()) return false;
-  for (std::size_t i = 0; i < a.size(); ++i)
-    if (a[i] != b[i]) return false;
-  return true;
+Judge::Place* Judge::find(const Module& module) {
+  const std::uint64_t path = module.path_start();
+  const std::size_t size = module.path().size();
+  Recent& recent = recent_[(path * draw_step >> 32) % recent_.size()];
+  if (recent.place && recent.path == path && recent.size == size) return recent.place;
+  Place* const place = find_by_path(module);
+  if (size <= sizeof path && deployment_.is_uniform()) recent = {path, size, place};
+  return place;
 }
 
-Judge::Place* Judge::find(const Module& module) {
-  auto& recent = recent_[reinterpret_cast<std::uintptr_t>(&module) / 64 % recent_.size()];
-  const bool is_uniform = deployment_.is_uniform();
-  if (recent && is_uniform && is_same(recent->first, module.path())) return &recent->second;
-  auto at = is_uniform ? places_.find(module.path()) : places_.find(key_of(module));
-  if (at == places_.end()) {
-    if (depth_ != Depth::All) return nullptr;
-    add_instance(module);
-    at = places_.find(module.path());
-  }
-  recent = &*at;
-  return &at->second;
+Judge::Place* Judge::find_by_path(const Module& module) {
+  const auto at = deployment_.is_uniform() ? places_.find(module.path()) : places_.find(key_of(module));
+  if (at != places_.end()) return &at->second;
+  return depth_ == Depth::All ? &add_instance(module) : nullptr;
 }
 
 /// Remembers the delay bound of a failure detector. It can change only with an event of the detector.

@@ -43,6 +43,13 @@ class Judge final : public Observer {
   /// Limits the search for an order of the clients' operations. A step takes about 10 ns.
   void limit_search(std::uint64_t steps) { most_search_ = steps; }
 
+  /// Lets checkers forget messages that should never come again, so that their memory does not grow with the run
+  /// (forgetful.hpp). Must be called before the first event.
+  void allow_forgetting();
+  /// Did a checker need something that it had forgotten? No violation is lost then, but its property and its text may
+  /// be wrong. A judge that forgets nothing gives the exact findings. Call this after finish().
+  bool has_forgotten_too_much() const;
+
   /// Returns all findings: first of the outermost module, then of the shared services, then of the inner modules. The
   /// last one is READABLE, a property of the whole run. A property without a checker is inconclusive. A single instance
   /// never violates a liveness property, because a process may have retired it early. Must be called once. Throws
@@ -70,6 +77,12 @@ class Judge final : public Observer {
         if (c) action(*c);
     }
   };
+  /// The place of a module with a path of at most eight bytes.
+  struct Recent {
+    std::uint64_t path = 0;
+    std::size_t size = 0;
+    Place* place = nullptr;
+  };
   /// A crash, or a restart.
   struct StatusChange {
     ProcessId process;
@@ -83,8 +96,10 @@ class Judge final : public Observer {
   RunFacts facts_for(const Place&, const RunFacts&) const;
   void add(const Stack&, const Layer&, const std::string& path, std::string name, Level, bool may_retire = false);
   Place* find(const Module&);
+  Place* find_by_path(const Module&);
   Place& add_instance(const Module&);
   void join_family(Place&, const Module&, const std::string& name);
+  static void allow_forgetting(Place&);
   static void report(Place&, const StatusChange&);
   static std::vector<Finding> findings(Place&, const RunFacts&);
   void note_bound(const Observation&);
@@ -101,7 +116,8 @@ class Judge final : public Observer {
   bool reports_ = false;                                     // an algorithm of the stack reports to its checker
   using Places = std::map<std::string, Place, std::less<>>;  // by key_of; never removed
   Places places_;
-  std::array<Places::value_type*, 32> recent_{};                // a cache, by address of the module
+  std::array<Recent, 32> recent_{};  // a cache, by a hash of the path
+  bool may_forget_ = false;
   std::vector<StatusChange> status_changes_;                    // so far, for instances that are added later
   std::vector<std::vector<std::pair<Time, Duration>>> bounds_;  // by process: the bound of its detector, and since when
 };
