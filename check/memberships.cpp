@@ -4,6 +4,7 @@
 
 #include "protocols/replication/members.hpp"
 #include "protocols/replication/ports.hpp"
+#include "sim/process/declared.hpp"
 
 namespace faultline {
 
@@ -11,12 +12,14 @@ void Memberships::see(const Observation& o) {
   auto& waiting = asked_[index(o.process)];
   if (auto* e = o.as<ReplicatedStateMachine::Execute>()) {
     waiting.reset();
-    auto change = e->command.as<ChangeMembers>();
-    if (!change) return;
-    std::ranges::sort(change->members);
-    change->members.erase(std::ranges::unique(change->members).begin(), change->members.end());
+    const bool is_change =
+        e->command.is<ChangeMembers>() || catalog().meaning_of(e->command.type()) == EventMeaning::ChangesMembers;
+    if (!is_change) return;
+    auto members = first_field_of<std::vector<ProcessId>>(e->command.bytes());
+    std::ranges::sort(members);
+    members.erase(std::ranges::unique(members).begin(), members.end());
     waiting = changes_.size();
-    changes_.push_back({std::move(change->members), o.at});
+    changes_.push_back({std::move(members), o.at});
   } else if (waiting && o.as<ReplicatedStateMachine::Output>()) {
     changes_[*waiting].answered = o.at;
     waiting.reset();

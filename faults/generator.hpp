@@ -95,7 +95,6 @@ class Generator {
     bool clients_leave = false;
   };
   void choose_swarm();
-  bool has_lease() const;
   bool has(Habit habit) const { return swarm_.habits >> static_cast<unsigned>(habit) & 1; }
   bool may(Habit habit) { return options_.swarm && has(habit) && half(); }
   static std::vector<DrawnKind> all_drawn_kinds();
@@ -149,8 +148,9 @@ class Generator {
   std::string draw_message_type();
   Fault late_message(Time, Duration late);
   HoldFault draw_held_message();
+  const RequestInfo* request_for_commands() const;
   void request_log_commands();
-  void request_log_command(std::string_view command, Time, const std::vector<ProcessId>&);
+  void request_log_command(EventMeaning, Time, const std::vector<ProcessId>&);
   std::vector<ProcessId> other_members();
   std::vector<std::vector<ProcessId>> groups() const;
   bool may_be_faulty(const std::set<ProcessId>&) const;

@@ -4,6 +4,7 @@
 
 #include "check/judge.hpp"
 #include "faults/generator.hpp"
+#include "sim/process/declared.hpp"
 
 namespace faultline {
 using namespace std::chrono_literals;
@@ -80,7 +81,8 @@ void Generator::choose_swarm() {
 std::vector<Generator::DrawnKind> Generator::kinds_that_break(Breaks assumption) const {
   std::vector<DrawnKind> kinds = swarm_.kinds;
   std::erase_if(kinds, [&](const DrawnKind& kind) {
-    const bool is_clock = kind.breaks == Breaks::Clocks && assumption == Breaks::Timing && !has_lease();
+    const bool is_clock =
+        kind.breaks == Breaks::Clocks && assumption == Breaks::Timing && !stack_relies_on_clocks(*stack_);
     return kind.breaks != assumption && !is_clock;
   });
   return kinds;
@@ -162,8 +164,8 @@ void Generator::add_crashes() {
                                     : tolerated_by(stack_->root(), std::min(count_targets(), s_.processes.members()));
   auto count = faulty.size() >= most ? 0 : below(most - faulty.size() + 1);
   if (!has(Habit::CrashForGood)) count = 0;
-  // A store of objects takes none while one of its holders is down, so such a run has little to judge.
-  if (stack_->root().algorithm->port->name == "ObjectStore" && !options_.swarm && below(4) > 0) count = 0;
+  // If a service stops while one process is down, such a run has little to judge.
+  if (stack_->root().algorithm->port->traits.needs_all_up && !options_.swarm && below(4) > 0) count = 0;
   auto victims = shuffled_processes();
   std::erase_if(victims, [&](ProcessId p) { return faulty.contains(p); });
   std::vector<ProcessId> crashing, others;  // if a process may not crash, the next one may crash instead

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "faults/generator.hpp"
+#include "sim/process/declared.hpp"
 
 namespace faultline {
 
@@ -46,7 +47,8 @@ void Generator::choose_leader_changes() {
 void Generator::request_leader_changes() {
   choose_leader_changes();
   for (std::size_t i = 0; i < leader_changes_.size(); ++i)
-    if (below(4) > 0) request_log_command("TransferLeadership", leader_changes_[i], {rivals_[i % rivals_.size()]});
+    if (below(4) > 0)
+      request_log_command(EventMeaning::ChangesLeader, leader_changes_[i], {rivals_[i % rivals_.size()]});
   std::vector<std::string> reads;
   for (const Algorithm* algorithm : algorithms_of(stack_->root()))
     for (const CommandInfo& command : algorithm->commands)
@@ -55,7 +57,7 @@ void Generator::request_leader_changes() {
     const bool is_before = below(4) == 0, by_cut_off = half();
     const Time first = is_before ? Time{part_of(active_)} : cut_off_.at + part_of(shortened(2 * unit_, 5));
     Work work;
-    work.request = "Execute";
+    work.request = name_of_request(*request_for_commands());
     work.by = {by_cut_off ? cut_off_.process : any_process()};
     if (!reads.empty() && by_cut_off) work.commands.mix.emplace(reads[below(reads.size())], 1);
     limit_keys(work, 1);
@@ -172,27 +174,38 @@ std::vector<ProcessId> Generator::other_members() {
   return members_;
 }
 
-/// Adds a request for this command, if a log of the stack has it. `about` are the new members, or the new leader.
-void Generator::request_log_command(std::string_view command, Time at, const std::vector<ProcessId>& about) {
-  const bool is_known = std::ranges::any_of(algorithms_of(stack_->root()), [&](const Algorithm* algorithm) {
-    return std::ranges::any_of(algorithm->commands, [&](const CommandInfo& c) { return c.type->name == command; });
-  });
-  if (!is_known) return;
-  const std::string field =
-      command == "ChangeMembers" ? "\"members\":" + json::encode(about) : "\"to\":" + json::encode(about.front());
+/// The request with which clients execute commands. Null if the port has none, or if neither the port nor a command of
+/// the outermost algorithm says that commands concern leaders and members.
+const RequestInfo* Generator::request_for_commands() const {
+  const Algorithm& root = *stack_->root().algorithm;
+  const auto has_meaning = [](const CommandInfo& command) { return command.means != EventMeaning::None; };
+  if (!root.port->traits.executes_commands && std::ranges::none_of(root.commands, has_meaning)) return nullptr;
+  const auto request = std::ranges::find_if(root.port->request_infos, &RequestInfo::has_payload);
+  return request == root.port->request_infos.end() ? nullptr : &*request;
+}
+
+/// Adds a request for the command with this meaning, if the stack has one. `about` are the new members, or the new
+/// leader.
+void Generator::request_log_command(EventMeaning means, Time at, const std::vector<ProcessId>& about) {
+  const CommandInfo* const command = find_command_that(means, *stack_);
+  const RequestInfo* const request = request_for_commands();
+  if (!command || !request) return;
+  const std::string name(command->type->name.substr(command->type->name.rfind(':') + 1));
+  const std::string value = means == EventMeaning::ChangesMembers ? json::encode(about) : json::encode(about.front());
   Work work;
-  work.request = "Execute";
+  work.request = name_of_request(*request);
   work.by = {any_process()};
   work.at = std::min(at, Time{active_});
-  work.fields.emplace("command", "{\"" + std::string(command) + "\":{" + field + "}}");
+  work.fields.emplace(request->payload_field,
+                      "{\"" + name + "\":{\"" + std::string(command->first_field) + "\":" + value + "}}");
   s_.workload.push_back(work);
 }
 
 /// Clients change the members and the leader.
 void Generator::request_log_commands() {
   for (auto n = 1 + below(shortened_count(8) + 1); n > 0; --n) {
-    if (half()) request_log_command("ChangeMembers", draw_time(), other_members());
-    else request_log_command("TransferLeadership", draw_time(), {any_process()});
+    if (half()) request_log_command(EventMeaning::ChangesMembers, draw_time(), other_members());
+    else request_log_command(EventMeaning::ChangesLeader, draw_time(), {any_process()});
   }
 }
 

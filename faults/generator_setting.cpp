@@ -7,6 +7,7 @@
 #include "faults/generator.hpp"
 #include "faults/services.hpp"
 #include "sim/engine/simulator.hpp"
+#include "sim/process/declared.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {
@@ -44,14 +45,14 @@ std::vector<const Algorithm*> roots_for(const Algorithm& algorithm, bool directl
 
 /// Does it build on links that repeat every message for ever?
 bool is_noisy(const Algorithm& algorithm) {
-  return std::ranges::any_of(algorithm.parts, [](const PartInfo& p) { return p.port->name == "StubbornLink"; });
+  return std::ranges::any_of(algorithm.parts, [](const PartInfo& p) { return p.port->traits.repeats_for_ever; });
 }
 
 /// Chooses a random algorithm for each port that the algorithm needs, directly or through others. Noisy links are rare
 /// below a log and below an algorithm for liars, because these send many messages.
 void choose_parts(const Algorithm& algorithm, Draws& draws, std::map<std::string, std::string>& uses,
                   bool is_busy = false) {
-  is_busy = is_busy || algorithm.port->name == "ReplicatedLog" || algorithm.about.model == Model::FailArbitrary;
+  is_busy = is_busy || algorithm.port->traits.sends_much || algorithm.about.model == Model::FailArbitrary;
   for (const PartInfo& part : algorithm.parts) {
     if (uses.contains(std::string(part.port->name))) continue;
     auto providing = catalog().providing(*part.port);
@@ -70,12 +71,13 @@ bool can_serve(const Algorithm& part, const Algorithm& user) {
   // If processes may lie, they believe only one writer, which is process 0. Algorithms that use registers have many.
   const bool has_fixed_writer =
       part.about.model == Model::FailArbitrary && std::ranges::any_of(part.port->request_infos, &RequestInfo::by_first);
-  // Against a third of liars, a process decides the value of the coin. So the others must see the same coin.
-  const bool needs_same_coin =
-      user.about.model == Model::FailArbitrary && user.about.liars == "(N - 1) / 3" && part.name == "LocalCoin";
+  constexpr std::int64_t many = 1'000;  // processes, so that rounding hides no difference between two formulas
+  const auto too_many = part.about.unfit_for_liars.at(many);
+  const bool is_unfit =
+      too_many && user.about.model == Model::FailArbitrary && user.about.liars.at(many).value_or(0) >= *too_many;
   // The Byzantine generals always wait for their last round, which takes most of a random run.
   const bool waits_for_rounds = part.about.model == Model::FailArbitrary && has(part.about.needs, Needs::Synchrony);
-  return !has_fixed_writer && !needs_same_coin && !waits_for_rounds;
+  return !has_fixed_writer && !is_unfit && !waits_for_rounds;
 }
 
 std::vector<const Algorithm*> algorithms_of(const Layer& layer) {
@@ -137,9 +139,9 @@ void Generator::analyze_stack() {
   chaos_ = allowed_in(stack_->root());
   if (options_.custom) chaos_ = {options_.custom->late, options_.custom->lost, true};
   longest_delay_ = chaos_.late ? unit_ / 4 : bound();
-  has_leader_ = std::ranges::any_of(algorithms_of(stack_->root()), [](const Algorithm* algorithm) {
-    const auto port = algorithm->port->name;
-    return port == "ReplicatedLog" || port == "EventualLeaderDetector" || port == "LeaderElection";
+  has_leader_ = std::ranges::any_of(algorithms_of(stack_->root()), [&](const Algorithm* algorithm) {
+    const bool is_spared = algorithm->about.has_leader_only_if_aimed && !options_.aimed;
+    return algorithm->port->traits.has_leader || (algorithm->hooks.leader && !is_spared);
   });
   choose_swarm();
 }
@@ -222,52 +224,23 @@ void Generator::choose_stack(const Algorithm& algorithm) {
     throw std::invalid_argument(std::string(algorithm.name) + ": no stack has it" +
                                 (problems.empty() ? "" : ": " + problems.front().message));
 }
-/// Values for the parameters of logs and services. All of them are safe. Some make snapshots and leases frequent, which
-/// otherwise take many commands or a long time.
-struct Variation {
-  std::string_view parameter;
-  std::vector<const char*> values;
-};
-static const Variation variations[] = {{"batch", {"1", "2", "64"}},
-                                       {"pre_vote", {"true", "false"}},
-                                       {"check_quorum", {"true", "true", "false"}},
-                                       {"lease", {"\"0s\"", "\"140ms\""}},
-                                       {"patience", {"0", "0", "0", "2"}},
-                                       {"snapshot_every", {"0", "1", "3", "10", "10"}},
-                                       {"snapshot_stagger", {"0", "0", "1", "2"}},
-                                       {"sloppy", {"true", "false"}}};
-/// Parameters that name processes with a role in a log. An empty list means all processes.
-static constexpr std::string_view roles[] = {"members", "acceptors", "proposers"};
-
+/// Gives the parameters values that their algorithms have declared as worth trying.
 void Generator::choose_parameters() {
   auto& parameters = s_.protocol.parameters;
   for (const Algorithm* algorithm : algorithms_of(stack_->root())) {
-    const auto port = algorithm->port->name;
-    if (port != "ReplicatedLog" && port != "ReplicatedStateMachine" && port != "EventuallyConsistentStore") continue;
-    const auto has = [&](std::string_view name) {
-      return std::ranges::count(algorithm->parameters, name, &ParameterInfo::field) > 0;
-    };
-    const std::string prefix = std::string(algorithm->name) + ".";
-    for (const auto& [name, values] : variations)
-      if (has(name)) parameters[prefix + std::string(name)] = values[below(values.size())];
-    if (is_for_liars(stack_->root())) parameters.erase(prefix + "patience");  // a liar can outlast any client
-    // These logs change the view only after several time-outs. With a short one, a run has many views.
-    if (algorithm->about.model == Model::FailArbitrary && has("timeout") && half())
-      parameters[prefix + "timeout"] = "\"20ms\"";
-    for (std::string_view name : roles)
-      if (has(name) && below(8) == 0)
-        parameters[prefix + std::string(name)] = json::encode(some_processes(s_.processes.count));
+    for (const ParameterTraits& traits : traits_of_parameters(*algorithm)) {
+      if (traits.is_only_for_liars && algorithm->about.model != Model::FailArbitrary) continue;
+      const std::string name = std::string(algorithm->name) + "." + std::string(traits.name);
+      if (!traits.tries.empty()) {
+        const std::string_view value = *(traits.tries.begin() + below(traits.tries.size()));
+        if (!value.empty()) parameters[name] = tried_value_as_json(value);
+      } else if (traits.role == ParameterRole::Group && below(8) == 0) {
+        parameters[name] = json::encode(some_processes(s_.processes.count));
+      }
+      if (traits.is_never_for_liars && is_for_liars(stack_->root())) parameters.erase(name);
+    }
   }
   stack_ = Stack::make({s_.protocol.algorithm, s_.protocol.uses, parameters});
-}
-/// Does a leader use a lease? Then no clock may run much faster than another.
-bool Generator::has_lease() const {
-  return std::ranges::any_of(s_.protocol.parameters, [](const auto& parameter) {
-    if (!parameter.first.ends_with(".lease")) return false;
-    const auto value = json::parse(parameter.second);
-    const auto* text = value ? std::get_if<std::string>(&value->is) : nullptr;
-    return text && json::duration_from(*text).value_or(Duration{}) > Duration{};
-  });
 }
 /// May the ports below have any algorithms? If an assumption is broken, they have the default ones, because the
 /// predictions of theory.cpp are for these. The exception is `Stop`: links that lose their numbers in a crash may hide

@@ -1,7 +1,6 @@
 // Draws what the clients of a random scenario request.
 #include <algorithm>
 
-#include "check/goals.hpp"
 #include "faults/generator.hpp"
 
 namespace faultline {
@@ -10,8 +9,9 @@ namespace faultline {
 void Generator::workload() {
   const PortInfo& port = *stack_->root().algorithm->port;
   if (port.request_infos.empty()) return;
-  const bool is_replicated = port.name == "ReplicatedStateMachine";
-  if (is_replicated && swarm_.theme == Theme::ChangeLeaders && below(4) > 0) request_leader_changes();
+  const bool is_replicated = request_for_commands() != nullptr && port.usage != Usage::Once;
+  const bool changes_leaders = swarm_.theme == Theme::ChangeLeaders && port.usage == Usage::Sequential;
+  if (is_replicated && changes_leaders && below(4) > 0) request_leader_changes();
   else switch (port.usage) {
       case Usage::Once:
         request_once(port);
@@ -24,7 +24,7 @@ void Generator::workload() {
         request_freely(port);
         break;
     }
-  if (port.name == "Transport" && !s_.workload.empty() &&
+  if (port.traits.has_window && !s_.workload.empty() &&
       below(4) == 0) {  // more messages at once than the first window of 10 holds
     Work burst = s_.workload[below(s_.workload.size())];
     burst.start = burst.first();
@@ -54,8 +54,10 @@ void Generator::request_once(const PortInfo& port) {
     work.to = named;
     work.at = std::min(from + part_of(window), Time{active_});
     if (!request.flag.empty() && votes < 3) work.fields.emplace(request.flag, votes < 2 ? "true" : "false");
-    if (promises(port.properties, "CSVAL") && votes < 3)  // this property is about equal proposals
-      work.fields.emplace("value", votes < 2 || half() ? "\"attack\"" : "\"retreat\"");
+    if (const auto& rivals = port.traits.rival_values; !rivals.empty() && request.has_payload && votes < 3) {
+      const std::string value(votes < 2 || half() ? *rivals.begin() : *(rivals.end() - 1));
+      work.fields.emplace(request.payload_field, json::encode(value));
+    }
     s_.workload.push_back(work);
   }
 }

@@ -76,6 +76,7 @@ struct NodeReport {
 
 /// The program of a process.
 struct NodeProgram {
+  static constexpr bool runs_program = true;  ///< see Algorithm::runs_program
   using Answers = std::vector<json::Object>;
 
   nodes::RunningProgram running;

@@ -46,7 +46,8 @@ template <class ConsensusPort> struct ByzantineLeaderDriven {
       .outside = {{.without = {Assumption::Stop}, .breaks = "CINT"}},
       .summary = strong
                      ? "Runs one epoch after the other. A leader cannot get a value decided that only liars proposed."
-                     : "Runs one epoch after the other, and complains about a leader that takes too long."};
+                     : "Runs one epoch after the other, and complains about a leader that takes too long.",
+      .has_leader_only_if_aimed = true};
 
   using Timestamp = std::uint64_t;
   using Messages = types<ByzantineEpochs::Decided>;

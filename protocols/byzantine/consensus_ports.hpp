@@ -122,6 +122,7 @@ struct ByzantineConsensus {
   using Requests = types<Propose>;
   using Indications = types<Decide>;
   static constexpr Usage usage = Usage::Once;
+  static constexpr PortTraits traits{.rival_values = {"attack", "retreat"}};
   static constexpr std::string_view source = "CGR Module 5.11";
   static constexpr std::string_view summary =
       "All correct processes decide the same: the proposal of an honest process, or no value.";

@@ -43,7 +43,9 @@ struct HotStuff {
       .needs = Needs::Gst | Needs::Tolerated,
       .summary =
           "Replicas vote for a chain of blocks, and talk only to the leader. Three certified blocks of one view "
-          "commit the first of them."};
+          "commit the first of them.",
+      // The view changes only after several time-outs. With a short one, a run has many views.
+      .parameters = {{.name = "timeout", .tries = {"20ms", ""}}}};
 
   using Request = Signed<LogRequests::Request>;
   struct Rank {

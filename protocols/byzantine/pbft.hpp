@@ -23,7 +23,9 @@ struct Pbft {
       .needs = Needs::Gst | Needs::Tolerated,
       .summary =
           "A primary orders the commands, and three phases of messages make its order final. If it lies or is "
-          "slow, the next process becomes the primary."};
+          "slow, the next process becomes the primary.",
+      // The view changes only after several time-outs. With a short one, a run has many views.
+      .parameters = {{.name = "timeout", .tries = {"20ms", ""}}}};
 
   using View = std::uint64_t;
   using Index = std::uint64_t;  // of the log

@@ -32,6 +32,7 @@ struct AuthenticatedLink {
   };
   using Requests = types<Send>;
   using Indications = types<Deliver>;
+  static constexpr PortTraits traits{.carries_messages = true};
   static constexpr std::string_view source = "CGR Module 2.5";
   static constexpr std::string_view summary = "Perfect links on which no process can pretend to be another one.";
   static constexpr std::string_view by_default = "AuthenticatedPerfectLink";

@@ -11,15 +11,18 @@ namespace faultline {
 
 struct LocalCoin {
   using Port = CommonCoin;
-  static constexpr About about{.title = "Local Coin",
-                               .source = "Ben-Or, PODC 1983",
-                               .model = Model::FailSilent,
-                               .tolerates = "N",
-                               .liars = "N",
-                               .messages = "0",
-                               .steps = "0",
-                               .needs = Needs::Luck,
-                               .summary = "Every process tosses its own coin. The values of two processes may differ."};
+  static constexpr About about{
+      .title = "Local Coin",
+      .source = "Ben-Or, PODC 1983",
+      .model = Model::FailSilent,
+      .tolerates = "N",
+      .liars = "N",
+      .messages = "0",
+      .steps = "0",
+      .needs = Needs::Luck,
+      .summary = "Every process tosses its own coin. The values of two processes may differ.",
+      // Against so many liars, a process decides the value of the coin. So all must see the same.
+      .unfit_for_liars = "(N - 1) / 3"};
 
   void on(Context& coin, const CommonCoin::Release& e) {
     coin.trigger(CommonCoin::Output{coin.random(std::max<std::uint64_t>(e.domain, 1))});

@@ -17,6 +17,7 @@ inline constexpr std::string_view uniform_agreement =
 /// Randomized algorithms report this when a round begins. Rounds count from 1.
 struct Round {
   std::uint64_t number;
+  static constexpr EventTraits traits{.means = EventMeaning::BeginsRound};
 };
 }  // namespace consensus
 
@@ -271,9 +272,11 @@ struct RandomizedBinaryConsensus {
 struct CommonCoin {
   struct Release {
     std::uint64_t domain = 2;
+    static constexpr EventTraits traits{.means = EventMeaning::ReleasesCoin};
   };
   struct Output {
     std::uint64_t value;
+    static constexpr EventTraits traits{.means = EventMeaning::ShowsCoin};
   };
   using Requests = types<Release>;
   using Indications = types<Output>;

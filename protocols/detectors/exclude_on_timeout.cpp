@@ -27,7 +27,8 @@ struct ExcludeOnTimeout {
                                .needs = Needs::Synchrony,
                                .summary =
                                    "Sends a heartbeat request to every process in each period. A process that does not "
-                                   "reply in time has crashed."};
+                                   "reply in time has crashed.",
+                               .detects_by_heartbeats = true};
 
   struct HeartbeatRequest {};
   struct HeartbeatReply {};

@@ -28,6 +28,7 @@ struct LeaderElection {
   };
   using Requests = types<>;
   using Indications = types<Leader>;
+  static constexpr PortTraits traits{.has_leader = true};
   static constexpr std::string_view source = "CGR Module 2.7";
   static constexpr std::string_view summary =
       "Elects one leader at a time. A new leader is elected only after the old leader has crashed.";
@@ -64,6 +65,7 @@ struct EventualLeaderDetector {
   };
   using Requests = types<>;
   using Indications = types<Trust>;
+  static constexpr PortTraits traits{.has_leader = true};
   static constexpr std::string_view source = "CGR Module 2.9";
   static constexpr std::string_view summary =
       "Eventually all correct processes trust the same correct process. Before, there may be several leaders.";

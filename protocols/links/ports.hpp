@@ -17,6 +17,7 @@ struct FairLossLink {
   };
   using Requests = types<Send>;
   using Indications = types<Deliver>;
+  static constexpr PortTraits traits{.carries_messages = true};
   static constexpr std::string_view source = "CGR Module 2.1";
   static constexpr std::string_view summary =
       "Links that may lose and duplicate messages. A message that is sent again and again arrives.";
@@ -36,6 +37,7 @@ struct StubbornLink {
   };
   using Requests = types<Send>;
   using Indications = types<Deliver>;
+  static constexpr PortTraits traits{.carries_messages = true, .repeats_for_ever = true};
   static constexpr std::string_view source = "CGR Module 2.2";
   static constexpr std::string_view summary = "Links that deliver each message again and again.";
   static constexpr std::string_view by_default = "RetransmitForever";
@@ -57,6 +59,7 @@ struct PerfectLink {
   };
   using Requests = types<Send>;
   using Indications = types<Deliver>;
+  static constexpr PortTraits traits{.carries_messages = true, .on_reliable_network = "DirectLink"};
   static constexpr std::string_view source = "CGR Module 2.3";
   static constexpr std::string_view summary = "Links that deliver each message exactly once.";
   static constexpr std::string_view by_default = "RetransmitUntilAcknowledged";
@@ -78,6 +81,7 @@ struct LoggedPerfectLink {
   };
   using Requests = types<Send>;
   using Indications = types<Deliver>;
+  static constexpr PortTraits traits{.carries_messages = true};
   static constexpr std::string_view source = "CGR Module 2.4";
   static constexpr std::string_view summary =
       "Links that deliver each message exactly once, also to a process that restarts.";
@@ -99,6 +103,7 @@ struct FifoLink {
   };
   using Requests = types<Send>;
   using Indications = types<Deliver>;
+  static constexpr PortTraits traits{.carries_messages = true};
   static constexpr std::string_view source = "CGR chapter 2, exercises";
   static constexpr std::string_view summary =
       "Perfect links that deliver messages in the order in which they were sent.";

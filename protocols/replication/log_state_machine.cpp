@@ -36,7 +36,11 @@ struct LogStateMachine {
       .liars = "N",
       .messages = "",
       .steps = "",
-      .summary = "Executes the commands that a replicated log commits, each command once. Reads do not enter the log."};
+      .summary = "Executes the commands that a replicated log commits, each command once. Reads do not enter the log.",
+      // A liar can outlast the patience of any client.
+      .parameters = {{.name = "patience", .tries = {"0", "0", "0", "2"}, .is_never_for_liars = true},
+                     {.name = "snapshot_every", .tries = {"0", "1", "3", "10", "10"}},
+                     {.name = "snapshot_stagger", .tries = {"0", "0", "1", "2"}}}};
 
   using Messages = types<ClientRequest, SignedSubmission>;
   struct Retry {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "protocols/replication/session.hpp"
+#include "sim/process/algorithm_info.hpp"
 
 namespace faultline {
 
@@ -15,6 +16,7 @@ namespace faultline {
 struct ChangeMembers {
   std::vector<ProcessId> members;
   static constexpr bool by_hand = true;
+  static constexpr EventTraits traits{.means = EventMeaning::ChangesMembers};
   /// Returns an empty string if this command is valid, and otherwise a description of valid values.
   std::string allowed() const {
     const bool differ = std::set(members.begin(), members.end()).size() == members.size();
@@ -27,10 +29,14 @@ struct ChangeMembers {
 struct TransferLeadership {
   ProcessId to;
   static constexpr bool by_hand = true;
+  static constexpr EventTraits traits{.means = EventMeaning::ChangesLeader};
 };
 
+/// A log may also have commands of its own with these meanings.
 inline bool is_for_log(const Payload& command) {
-  return command.is<ChangeMembers>() || command.is<TransferLeadership>();
+  if (command.is<ChangeMembers>() || command.is<TransferLeadership>()) return true;
+  const EventMeaning means = catalog().meaning_of(command.type());
+  return means == EventMeaning::ChangesMembers || means == EventMeaning::ChangesLeader;
 }
 /// Returns the command in a log entry if it is for the log itself, and an empty payload if it is for the state machine.
 /// A client may have submitted it, or it may be in the log without a Submission.

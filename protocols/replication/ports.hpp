@@ -5,6 +5,7 @@
 // other processes. The service connects them: it answers the client of its process, gives snapshots to the log, and
 // restores the state machine from snapshots.
 #pragma once
+#include "protocols/replication/usual_parameters.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline {
@@ -23,6 +24,7 @@ struct ReplicatedStateMachine {
   using Requests = types<Execute>;
   using Indications = types<Output, Unknown>;
   static constexpr Usage usage = Usage::Sequential;
+  static constexpr PortTraits traits{.executes_commands = true, .usual_parameters = usual_parameters_of_replication};
   static constexpr std::string_view source = "Schneider, ACM Computing Surveys 22(4), 1990";
   static constexpr std::string_view summary = "A service that continues to work although some of its servers fail.";
   static constexpr std::string_view by_default = "LogStateMachine";
@@ -65,6 +67,8 @@ struct ReplicatedLog {
   using Requests = types<Append, Read, Compact>;
   using Indications = types<Commit, Restore, Readable>;
   static constexpr Usage usage = Usage::Inner;
+  static constexpr PortTraits traits{
+      .has_leader = true, .sends_much = true, .usual_parameters = usual_parameters_of_replication};
   static constexpr std::string_view source = "Ongaro and Ousterhout, USENIX ATC 2014; Lamport, Paxos Made Simple, 2001";
   static constexpr std::string_view summary = "A log with the same commands at the same indices at every process.";
   static constexpr std::string_view by_default = "Raft";

@@ -56,7 +56,12 @@ struct Raft {
       .needs = Needs::Gst | Needs::Majority | Needs::Recovery,
       .summary =
           "A majority elects a leader for a term. The leader orders all commands and replicates its log to the other "
-          "processes."};
+          "processes.",
+      .parameters = {{.name = "batch", .tries = {"1", "2", "64"}},
+                     {.name = "pre_vote", .tries = {"true", "false"}},
+                     {.name = "check_quorum", .tries = {"true", "true", "false"}},
+                     {.name = "lease", .tries = {"0s", "140ms"}, .relies_on_clocks = true},
+                     {.name = "members", .role = ParameterRole::Group}}};
   static constexpr Property properties[] = {  // figure 3
       {"RAFT1", "RAFT-ELECTION", PropertyKind::Safety, "At most one leader is elected in a term."},
       {"RAFT2", "RAFT-APPEND", PropertyKind::Safety, "A leader never overwrites or deletes entries of its log."},

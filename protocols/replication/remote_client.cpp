@@ -35,7 +35,11 @@ struct RemoteClient {
                                .tolerates = "N",
                                .messages = "",
                                .steps = "",
-                               .summary = "Sends its commands to a server, and to the next one if there is no answer."};
+                               .summary = "Sends its commands to a server, and to the next one if there is no answer.",
+                               .parameters = {{.name = "answers", .role = ParameterRole::EqualAnswers},
+                                              {.name = "nearest", .role = ParameterRole::NearestFirst},
+                                              {.name = "servers", .role = ParameterRole::Servers},
+                                              {.name = "preferred", .role = ParameterRole::PreferredServers}}};
 
   using Messages = types<ClientResponse>;
   struct Retry {

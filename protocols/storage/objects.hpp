@@ -27,6 +27,7 @@ struct ObjectStore {
   using Requests = types<Store, Fetch>;
   using Indications = types<Stored, Fetched, Lost, Unavailable>;
   static constexpr Usage usage = Usage::Sequential;
+  static constexpr PortTraits traits{.needs_all_up = true};
   static constexpr std::string_view source = "after Patterson, Gibson and Katz, SIGMOD 1988";
   static constexpr std::string_view summary =
       "Keeps objects at several processes, so that they survive the loss of some disks.";

@@ -1,6 +1,7 @@
 // The port of a key-value store that gives up consistency rather than answers.
 #pragma once
 #include "protocols/replication/commands.hpp"
+#include "protocols/replication/usual_parameters.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline {
@@ -26,6 +27,7 @@ struct EventuallyConsistentStore {
   using Requests = types<Execute>;
   using Indications = types<Output, Unavailable>;
   static constexpr Usage usage = Usage::Sequential;
+  static constexpr PortTraits traits{.usual_parameters = usual_parameters_of_replication};
   static constexpr std::string_view source = "DeCandia et al., SOSP 2007; Vogels, CACM 2009";
   static constexpr std::string_view summary =
       "A key-value store that answers although processes cannot reach each other. Its copies become equal later.";

@@ -38,7 +38,8 @@ struct QuorumStore {
                                .needs = Needs::Fair | Needs::Recovery,
                                .summary =
                                    "Keeps each key at some processes, and waits for a quorum of them. With sloppy "
-                                   "quorums, other processes stand in for those that do not answer."};
+                                   "quorums, other processes stand in for those that do not answer.",
+                               .parameters = {{.name = "sloppy", .tries = {"true", "false"}}}};
   static constexpr Property properties[] = {
       {"QS1", "FRESH", PropertyKind::Safety,
        "If all quorums overlap, a get returns every text whose put ended before the get began, or a text that has "

@@ -56,6 +56,7 @@ std::span<const RequestInfo> request_infos(const RequestTable* const* tables) {
       const auto kind = table.fields[i].kind;
       if (kind == RequestField::Flag && info.flag.empty()) info.flag = table.names[i];
       if (kind == RequestField::Item) info.has_payload = true;
+      if (kind == RequestField::Item && info.payload_field.empty()) info.payload_field = table.names[i];
       if (kind == RequestField::Process) info.process_fields.push_back(table.names[i]);
     }
     infos.push_back(std::move(info));

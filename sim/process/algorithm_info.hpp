@@ -8,6 +8,7 @@
 #include "sim/core/distribution.hpp"
 #include "sim/process/formula.hpp"
 #include "sim/process/processes_in.hpp"
+#include "sim/process/traits.hpp"
 #include "sim/process/type.hpp"
 
 namespace faultline {
@@ -58,7 +59,7 @@ enum class Assumption : std::uint8_t {
 };
 
 /// What happens to an algorithm when an assumption of its model is broken. An algorithm lists only those cases that the
-/// general rules (faults/theory.cpp) predict wrongly.
+/// general rules (check/broken_properties.cpp) predict wrongly.
 struct BrokenModel {
   ShortList<Assumption, 3> without{};  ///< the cases are alike for these assumptions
   std::string_view breaks{};           ///< the safety property that is violated, such as "CAGR"; empty: none is
@@ -86,6 +87,15 @@ struct About {
   /// It sends a window of messages at once, and takes another order of their arrival for losses. The network then keeps
   /// the order of the messages of a link that arrive at the same time.
   bool sends_windows = false;
+  ShortList<ParameterTraits, 12> parameters{};  ///< values worth trying, and what they mean; drawn in this order
+  AlgorithmHooks hooks{};                       ///< it does not compile if one of these is missing or misspelt
+  bool relies_on_clocks = false;                ///< it is safe only if no clock runs much faster than another
+  /// It is a perfect failure detector that exchanges heartbeats in each period. `explore` then delivers these at once,
+  /// and counts the periods.
+  bool detects_by_heartbeats = false;
+  /// Only the strategy `aimed` attacks its leader(), so that the other strategies keep their runs.
+  bool has_leader_only_if_aimed = false;
+  Formula unfit_for_liars{};  ///< no random stack has it below a fail-arbitrary algorithm that tolerates so many liars
 };
 
 enum class PropertyKind : std::uint8_t { Safety, Liveness };
@@ -128,18 +138,26 @@ struct RequestInfo {
   std::string_view flag;                         ///< its first field of type bool; empty: it has none
   bool has_payload;                              ///< it has a field of type Payload
   std::vector<std::string_view> process_fields;  ///< its fields of type ProcessId
+  std::string_view payload_field{};              ///< its first field of type Payload; empty: it has none
 };
 
 /// A kind of command that a state machine takes, or a log.
 struct CommandInfo {
   const Type* type;
-  /// Returns a random command. Fields called `key`, `from` and `to` are keys. Numbers are 0 to 4, so that two commands
-  /// often have the same. Other texts are `unique`, but the field `expected` is empty.
+  /// Returns a random command. Its EventTraits say which texts are keys or empty, and other texts are `unique`. Numbers
+  /// are 0 to 4, so that two commands often have the same.
   Payload (*draw)(Draws&, const Keys&, std::string_view unique);
   std::optional<Payload> (*from_json)(const json::Value& fields, std::string& allowed);
   bool by_hand;                   ///< never drawn, only asked for by name (a change of the members)
   bool has_key, has_text;         ///< it has a key, a text that is drawn
   RenameInJson rename = nullptr;  ///< changes the processes that it names
+  EventMeaning means = EventMeaning::None;
+  std::string_view first_field{};  ///< the name of the field that `means` is about
+};
+
+struct DeclaredEvent {
+  const Type* type;
+  EventMeaning means;
 };
 
 struct PortInfo {
@@ -155,6 +173,7 @@ struct PortInfo {
   bool is_judged_by_process = false;
   /// The indications that end the wait of a client, if the port lists its `Answers`. Empty: each indication does.
   std::span<const Type* const> answers{};
+  PortTraits traits{};
 
   /// Does an indication of the type with this id answer a request?
   bool is_answer(std::uint32_t indication) const {
@@ -228,6 +247,9 @@ struct Algorithm {
   /// The algorithm that it is a remote client of. It then takes no part in the protocol, and provides the same port
   /// over the network. Empty for all other algorithms.
   std::string_view client_of = {};
+  AlgorithmHooks hooks = {};  ///< those that it has, whether About::hooks names them or not
+  bool runs_program = false;  ///< one of its fields runs a program, whose file only a scenario can name
+  std::span<const DeclaredEvent> events = {};  ///< its requests, indications, commands and reports that have a meaning
 };
 
 /// The description of algorithm M. algorithm.hpp defines it, and each algorithm's .cpp instantiates it.
@@ -247,10 +269,13 @@ class Catalog {
   const Algorithm* client_of(const Algorithm& server) const;
   /// In order of name, with remote clients and with the algorithms that run a program.
   std::vector<const Algorithm*> all_algorithms() const;
+  /// What the type with this id has declared, if a known algorithm has it.
+  EventMeaning meaning_of(std::uint32_t type) const;
 
  private:
   std::map<std::string_view, const Algorithm*> algorithms_;
   std::map<std::string_view, const PortInfo*> ports_;
+  std::vector<DeclaredEvent> events_;
 };
 Catalog& catalog();
 /// Makes algorithms known: know<MyBroadcast, MyDetector>().

@@ -3,7 +3,7 @@
 
 #include "sim/core/words.hpp"
 #include "sim/process/algorithm_info.hpp"
-#include "sim/process/runs_program.hpp"
+#include "sim/process/declared.hpp"
 
 namespace faultline {
 
@@ -45,6 +45,7 @@ std::string_view name_of(Model m) {
 }
 
 void Catalog::add(const Algorithm& a) {
+  detail::check_tried_values(a);
   auto [at, is_new] = algorithms_.emplace(a.name, &a);
   if (!is_new && at->second != &a) throw std::logic_error("two algorithms are called " + std::string(a.name));
   ports_.emplace(a.port->name, a.port);
@@ -58,6 +59,14 @@ void Catalog::add(const Algorithm& a) {
   know_all(a.port->indications);
   know_all(a.reports);
   for (const CommandInfo& command : a.commands) know_type(*command.type);
+  for (const DeclaredEvent& event : a.events)
+    if (meaning_of(event.type->id) == EventMeaning::None) events_.push_back(event);
+}
+
+EventMeaning Catalog::meaning_of(std::uint32_t type) const {
+  for (const DeclaredEvent& event : events_)
+    if (event.type->id == type) return event.means;
+  return EventMeaning::None;
 }
 
 const Algorithm* Catalog::algorithm(std::string_view name) const {
@@ -69,10 +78,10 @@ const PortInfo* Catalog::port(std::string_view name) const {
   return at == ports_.end() ? nullptr : at->second;
 }
 /// May a random scenario or a default choose the algorithm? A remote client needs its server, and an algorithm that
-/// runs a `program` needs a file that only a scenario can name. A port without requests and indications is only for
+/// runs a program needs a file that only a scenario can name. A port without requests and indications is only for
 /// such programs.
 static bool may_be_chosen(const Algorithm& a) {
-  return a.client_of.empty() && !runs_program(a) && !(a.port->requests.empty() && a.port->indications.empty());
+  return a.client_of.empty() && !a.runs_program && !(a.port->requests.empty() && a.port->indications.empty());
 }
 std::vector<const Algorithm*> Catalog::algorithms() const {
   std::vector<const Algorithm*> all;

@@ -9,6 +9,7 @@
 #include "sim/core/words.hpp"
 #include "sim/process/default_algorithm.hpp"
 #include "sim/process/meant_stack.hpp"
+#include "sim/process/transport.hpp"
 
 namespace faultline {
 namespace {
@@ -185,9 +186,10 @@ struct Resolver {
 
   /// Any stack may have a transport, but none has to.
   void resolve_transport() {
-    const PortInfo* const port = catalog().port("Transport");
-    if (!port || !choice.uses.contains("Transport") || used.contains("Transport")) return;
-    const Algorithm* const transport = chosen(*port, "Transport");
+    const std::string name(reflect::type_name<Transport>());
+    const PortInfo* const port = catalog().port(name);
+    if (!port || !choice.uses.contains(name) || used.contains(name)) return;
+    const Algorithm* const transport = chosen(*port, name);
     if (!transport) return;
     stack.transport_ = layer(*transport);
     stack.services_.emplace(port->id, stack.transport_);

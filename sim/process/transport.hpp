@@ -38,6 +38,7 @@ struct Transport {
   using Requests = types<Send>;
   using Indications = types<Deliver, Disconnected>;
   using Answers = types<Deliver>;
+  static constexpr PortTraits traits{.carries_messages = true, .has_window = true};
   static constexpr std::string_view source = "RFC 9293 and RFC 9000";
   static constexpr std::string_view summary =
       "Connections with streams of messages. Any protocol can use one instead of the bare network.";

@@ -1,0 +1,166 @@
+// algorithm_spelling.hpp: finds the optional members of algorithms, ports and events, and refuses misspelt ones. This
+// is a part of algorithm.hpp.
+//
+// C++ cannot list the functions and the static members of a struct. So there are two checks. A hook that About::hooks
+// names must be there. And if an optional member is missing, no member of its type may have one of its usual
+// misspellings as its name. These are no names that a helper could have on purpose, such as `current_leader`.
+#pragma once
+#include <algorithm>
+
+#include "sim/process/algorithm_checks.hpp"
+
+namespace faultline::detail {
+
+template <class M> inline constexpr AlgorithmHooks hooks_of{.upon = requires(M & m, Context& ctx){m.upon(ctx);
+}
+, .leader = requires(const M& m) { m.leader(); }, .leader_term = requires(const M& m) { m.leader_term(); },
+    .voting_members = requires(const M& m) { m.voting_members(); },
+    .problem = requires(const M& m) { m.problem(std::uint32_t{}); },
+    .synchrony_bound = requires(const M& m) { m.synchrony_bound(); }
+}
+;
+
+/// The member `traits` of T if it has the type Traits, and otherwise the defaults.
+template <class Traits, class T> consteval Traits declared_traits() {
+  if constexpr (requires {
+                  { &T::traits } -> std::same_as<const Traits*>;
+                })
+    return T::traits;
+  else return Traits{};
+}
+template <class E> inline constexpr EventTraits event_traits = declared_traits<EventTraits, E>();
+
+template <class List> inline constexpr bool is_list_of_types = false;
+template <class... T> inline constexpr bool is_list_of_types<types<T...>> = true;
+
+// Each of these macros says whether the struct T has a member `name` of a certain kind.
+// NOLINTBEGIN(bugprone-macro-parentheses): the arguments are names and types
+// clang-format off
+#define FAULTLINE_IS_HOOK(name, R) requires(const T& t) { { t.name() } -> std::convertible_to<R>; }
+#define FAULTLINE_IS_UPON(name, R) requires(T& t, Context& ctx) { { t.name(ctx) } -> std::same_as<R>; }
+#define FAULTLINE_IS_PROBLEM(name, R) requires(const T& t) { { t.name(std::uint32_t{}) } -> std::same_as<R>; }
+#define FAULTLINE_IS_CONSTANT(name, R) requires { { &T::name } -> std::same_as<const R*>; }
+#define FAULTLINE_IS_ARRAY(name, R) requires { { T::name[0] } -> std::same_as<const R&>; }
+#define FAULTLINE_IS_LIST(name, R) requires { requires is_list_of_types<typename T::name>; }
+#define FAULTLINE_REFUSE(IS, R, right, wrong) \
+  static_assert(!(IS(wrong, R)), "`" #wrong "` has no effect: did you mean `" #right "`?")
+/// If T has no member `right`, it may have none with the other names.
+#define FAULTLINE_SPELL(IS, R, right, a, b, c, d, e, f)                     \
+  if constexpr (!(IS(right, R))) {                                          \
+    FAULTLINE_REFUSE(IS, R, right, a); FAULTLINE_REFUSE(IS, R, right, b);   \
+    FAULTLINE_REFUSE(IS, R, right, c); FAULTLINE_REFUSE(IS, R, right, d);   \
+    FAULTLINE_REFUSE(IS, R, right, e); FAULTLINE_REFUSE(IS, R, right, f);   \
+  }
+
+template <class T> consteval void check_spelling_of_hooks() {
+  using Leader = std::optional<ProcessId>;
+  using Problem = std::optional<std::string>;
+  using Members = std::vector<VotingMembers>;
+  using Bound = std::optional<Duration>;
+  FAULTLINE_SPELL(FAULTLINE_IS_UPON, bool, upon, Upon, uppon, upn, opon, uopn, upno)
+  FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Leader, leader, leadr, laeder, leder, lader, leaer, leadre)
+  FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Leader, leader, leeder, leadder, leaderr, elader, ledaer, leaedr)
+  FAULTLINE_SPELL(FAULTLINE_IS_HOOK, std::uint64_t, leader_term,
+                  leaderterm, leader_trem, leader_tem, leader_terms, leadr_term, laeder_term)
+  FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Members, voting_members,
+                  voting_member, votingMembers, VotingMembers, votingmembers, voting_membres, voteing_members)
+  FAULTLINE_SPELL(FAULTLINE_IS_PROBLEM, Problem, problem, problems, probelm, problme, porblem, problm, probem)
+  FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Bound, synchrony_bound,
+                  synchrony_bounds, synchronyBound, synchronybound, syncrony_bound, synchony_bound, synchrony_bond)
+}
+template <class T> consteval void check_spelling_of_lists() {
+  FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Messages, Message, messages, Mesages, Messsages, Messges, Massages)
+  FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Timers, Timer, timers, Timres, Timmers, Tiemrs, Timrs)
+  FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Commands, Command, commands, Comands, Commmands, Commnads, Commads)
+  FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Reports, Report, reports, Reprots, Repots, Repports, Reportes)
+  FAULTLINE_SPELL(FAULTLINE_IS_ARRAY, Property, properties,
+                  property, Properties, propertys, proprties, properites, propeties)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, std::string_view, client_of,
+                  clientof, clientOf, clients_of, client_off, cleint_of, clinet_of)
+}
+template <class T> consteval void check_spelling_of_port() {
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, PortTraits, traits, trait, Traits, triats, trats, tratis, port_traits)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, Usage, usage, usages, useage, usgae, usag, uasge, usge)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, std::string_view, by_default,
+                  bydefault, byDefault, by_defualt, by_defaults, by_defaut, by_deafult)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, is_judged_by_process, judged_by_process, is_judged_by_processes,
+                  is_judged_by_proces, is_juged_by_process, is_judge_by_process, isJudgedByProcess)
+  FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Answers, Answer, answers, Anwsers, Awnsers, Ansers, Answeres)
+}
+template <class T> consteval void check_spelling_of_event() {
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, EventTraits, traits, trait, Traits, triats, trats, tratis, event_traits)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, read_only, readonly, readOnly, read_olny, read_onyl, raed_only, red_only)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, by_hand, byhand, byHand, by_hands, by_hnad, by_had, by_hadn)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, by_first, byfirst, byFirst, by_frist, by_fist, by_firts, by_fisrt)
+}
+// clang-format on
+// NOLINTEND(bugprone-macro-parentheses)
+#undef FAULTLINE_IS_HOOK
+#undef FAULTLINE_IS_UPON
+#undef FAULTLINE_IS_PROBLEM
+#undef FAULTLINE_IS_CONSTANT
+#undef FAULTLINE_IS_ARRAY
+#undef FAULTLINE_IS_LIST
+#undef FAULTLINE_REFUSE
+#undef FAULTLINE_SPELL
+
+/// Has T a field of that name? Bit I of `fields` says whether field I counts.
+template <class T> consteval bool is_field_among(std::string_view name, unsigned fields) {
+  for (std::size_t i = 0; i < fields_in<T>; ++i)
+    if ((fields >> i & 1) != 0 && reflect::field_names<T>[i] == name) return true;
+  return false;
+}
+template <class M> consteval bool names_only_parameters() {
+  bool all = true;
+  for (const ParameterTraits& traits : M::about.parameters)
+    all = all && is_field_among<M>(traits.name, fields_of_kind<M, ParamField>);
+  return all;
+}
+template <class E, class List> consteval bool names_only_fields(const List& names, const List& by_default) {
+  bool all = true;
+  for (const std::string_view name : names) all = all && is_field_among<E>(name, ~0U);
+  return all || std::equal(names.begin(), names.end(), by_default.begin(), by_default.end());
+}
+template <class E, class F> consteval bool begins_with_field() {
+  if constexpr (fields_in<E> == 0) return false;
+  else return std::is_same_v<Field<E, 0>, F>;
+}
+
+template <class E> consteval void check_event() {
+  check_spelling_of_event<E>();
+  if constexpr (requires { E::traits; }) {
+    constexpr const EventTraits& traits = event_traits<E>;
+    static_assert(names_only_fields<E>(traits.keys, EventTraits{}.keys) &&
+                      names_only_fields<E>(traits.left_empty, EventTraits{}.left_empty),
+                  "EventTraits name a field that the command does not have");
+    using First =
+        std::conditional_t<traits.means == EventMeaning::ChangesMembers, std::vector<ProcessId>,
+                           std::conditional_t<traits.means == EventMeaning::ChangesLeader, ProcessId, std::uint64_t>>;
+    static_assert(traits.means == EventMeaning::None || begins_with_field<E, First>(),
+                  "the first field has another type than its EventMeaning needs");
+  }
+}
+template <class... E> consteval void check_events(types<E...>) { (check_event<E>(), ...); }
+
+/// Is the About of M a constant? Only then can the compiler check it.
+template <class M>
+concept HasConstantAbout = requires { typename std::bool_constant<M::about.hooks.upon>; };
+
+template <class M> consteval void check_declarations() {
+  check_spelling_of_hooks<M>();
+  check_spelling_of_lists<M>();
+  if constexpr (HasConstantAbout<M>) {
+    constexpr AlgorithmHooks named = M::about.hooks, found = hooks_of<M>;
+    static_assert(!named.upon || found.upon, "About::hooks names a missing `bool upon(Context&)`");
+    static_assert(!named.leader || found.leader, "About::hooks names a missing `leader() const`");
+    static_assert(!named.leader_term || found.leader_term, "About::hooks names a missing `leader_term() const`");
+    static_assert(!named.voting_members || found.voting_members,
+                  "About::hooks names a missing `voting_members() const`");
+    static_assert(!named.problem || found.problem, "About::hooks names a missing `problem(std::uint32_t) const`");
+    static_assert(!named.synchrony_bound || found.synchrony_bound,
+                  "About::hooks names a missing `synchrony_bound() const`");
+    static_assert(names_only_parameters<M>(), "About::parameters names a field that is no Param of the algorithm");
+  }
+}
+
+}  // namespace faultline::detail
