@@ -11,6 +11,7 @@
 #include "sim/engine/process_runner.hpp"
 #include "sim/engine/scheduler.hpp"
 #include "sim/engine/simulator.hpp"
+#include "sim/engine/trigger_watcher.hpp"
 
 namespace faultline {
 
@@ -35,6 +36,8 @@ struct Engine {
   std::optional<EndReason> ended;
   std::string failure;  ///< the message of the exception that ended the run
   FailureCode failure_code;
+
+  const std::unique_ptr<TriggerWatcher> triggers;  ///< null if no fault waits for an event
 
   Scheduler scheduler;  ///< time, events, records
   FactCollector facts;  ///< for the judge

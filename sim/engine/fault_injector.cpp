@@ -19,10 +19,13 @@ std::vector<Target*> targets_of(Fault& fault) {
 }
 
 /// Does a target of the fault depend on the states of all processes?
-bool depends_on_status(Fault& fault) {
-  return std::ranges::any_of(targets_of(fault), [](const Target* t) {
-    return std::holds_alternative<RandomTarget>(*t) || std::holds_alternative<RoleTarget>(*t);
+bool depends_on_status(const Fault& fault) {
+  bool depends = false;
+  for_each_target(fault, [&](const Target& t, std::string_view) {
+    const bool is_role = std::holds_alternative<RoleTarget>(t) && !event_role_of(t);
+    depends = depends || is_role || std::holds_alternative<RandomTarget>(t);
   });
+  return depends;
 }
 
 /// The process that most processes hold for the leader.
@@ -57,6 +60,7 @@ template <class F> constexpr bool hits_network = requires(F f) { f.from; } || re
 
 FaultInjector::FaultInjector(Engine& engine) : engine_(engine), lines_(engine.scenario.faults.size()) {
   for (std::uint32_t i = 0; i < lines_.size(); ++i) {
+    if (engine.triggers && (engine.scenario.faults[i].when || !engine.triggers->is_here(i))) continue;
     const Time at = engine.scenario.faults[i].at;
     engine.scheduler.schedule(at, order::of(order::fault_begins, i), EventKind::FaultBegins).line = i;
   }
@@ -67,7 +71,9 @@ std::vector<FaultReport> FaultInjector::reports() const {
   for (std::size_t i = 0; i < lines_.size(); ++i) {
     const Line& line = lines_[i];
     const Fault& shown = line.resolved ? *line.resolved : engine_.scenario.faults[i];
-    all.push_back({to_json(shown), line.resolved.has_value(), line.effects, std::string(about(shown).counts)});
+    all.push_back({to_json(shown), line.resolved.has_value(), line.effects, std::string(about(shown).counts),
+                   line.began_at, line.ended_at});
+    if (engine_.triggers) engine_.triggers->add_to_report(i, all.back());
   }
   return all;
 }
@@ -99,6 +105,8 @@ std::vector<ProcessId> FaultInjector::resolve_target(std::size_t line, std::size
                                                      const std::set<ProcessId>& taken) const {
   const Scenario& s = engine_.scenario;
   if (auto named = named_processes(s, target)) return std::move(*named);
+  if (const auto role = event_role_of(target))
+    return engine_.triggers ? engine_.triggers->processes_of(line, *role) : std::vector<ProcessId>{};
   if (std::holds_alternative<RoleTarget>(target) && !is_follower(target)) {
     const auto leader = find_leader(statuses);
     return leader ? std::vector{*leader} : std::vector<ProcessId>{};
@@ -160,14 +168,18 @@ std::vector<ProcessId> FaultInjector::hit_processes(const Fault& fault) const {
 
 // ---- the beginning and the end of a line --------------------------------------------------------
 
-void FaultInjector::begin(std::size_t line) {
-  Fault fault = engine_.scenario.faults[line];
-  if (!depends_on_status(fault)) return begin(resolve(line, {}));
-  if (Environment* const environment = engine_.options.environment)
-    return environment->request_status(line, engine_.processes.status(engine_.options.only));
+ResolvedTargets FaultInjector::resolve_now(std::size_t line) const {
   std::vector<ProcessStatus> statuses;
-  for (ProcessId p : engine_.ids) statuses.push_back(engine_.processes.status(p));
-  begin(resolve(line, statuses));
+  if (depends_on_status(engine_.scenario.faults[line]))
+    for (ProcessId p : engine_.ids) statuses.push_back(engine_.processes.status(p));
+  return resolve(line, statuses);
+}
+
+void FaultInjector::begin(std::size_t line) {
+  Environment* const environment = engine_.options.environment;
+  if (environment && depends_on_status(engine_.scenario.faults[line]))
+    return environment->request_status(line, engine_.processes.status(engine_.options.only));
+  begin(resolve_now(line));
 }
 
 void FaultInjector::begin(const ResolvedTargets& resolved) {
@@ -179,8 +191,10 @@ void FaultInjector::begin(const ResolvedTargets& resolved) {
   for (std::size_t number = 0; Target * target : targets_of(fault)) *target = resolved.targets[number++];
   lines_[i].resolved = fault;
   lines_[i].in_force = true;
+  lines_[i].began_at = now;
+  const RecordId event = engine_.triggers ? engine_.triggers->cause_of_beginning(i) : no_cause;
   const RecordId cause = engine_.scheduler.record(
-      {.at = now, .kind = Kind::Fault, .process = nobody, .number = i, .body = to_json(fault)});
+      {.at = now, .cause = event, .kind = Kind::Fault, .process = nobody, .number = i, .body = to_json(fault)});
   engine_.facts.note_disturbance(now);
   if (fault.lasts) {
     const auto order = order::of(order::fault_ends, i);
@@ -194,6 +208,7 @@ void FaultInjector::begin(const ResolvedTargets& resolved) {
         if constexpr (requires { F::ends_cuts; }) {
           for (std::size_t ended : engine_.network.end_cuts()) {
             lines_[ended].in_force = false;
+            lines_[ended].ended_at = now;
             count_effect(i);
             engine_.scheduler.record(
                 {.at = now, .cause = cause, .kind = Kind::Heal, .process = nobody, .number = ended});
@@ -215,7 +230,10 @@ void FaultInjector::begin(const ResolvedTargets& resolved) {
 void FaultInjector::end(std::size_t i) {
   if (!lines_[i].in_force) return;
   const Time now = engine_.scheduler.now();
-  const RecordId cause = engine_.scheduler.record({.at = now, .kind = Kind::Heal, .process = nobody, .number = i});
+  const RecordId event = engine_.triggers ? engine_.triggers->cause_of_end(i) : no_cause;
+  const RecordId cause =
+      engine_.scheduler.record({.at = now, .cause = event, .kind = Kind::Heal, .process = nobody, .number = i});
+  lines_[i].ended_at = now;
   engine_.facts.note_disturbance(now);
   lines_[i].in_force = false;
   const Fault& fault = *lines_[i].resolved;

@@ -15,7 +15,7 @@ struct Engine;
 
 class FaultInjector {
  public:
-  /// Schedules all lines.
+  /// Schedules all lines that wait for no event.
   explicit FaultInjector(Engine&);
 
   /// Begins a line that is due. Resolves its targets first. If that needs processes that run elsewhere, this only asks
@@ -27,6 +27,10 @@ class FaultInjector {
 
   /// Returns the processes that a line hits. It depends only on the arguments and the scenario.
   ResolvedTargets resolve(std::size_t line, std::span<const ProcessStatus>) const;
+  /// The same with the statuses that the processes have now. With an environment, the line must not depend on them.
+  ResolvedTargets resolve_now(std::size_t line) const;
+  /// The line must have begun.
+  const Fault& resolved_line(std::size_t line) const { return *lines_[line].resolved; }
 
   /// Counts that a fault has changed something. Does nothing without a line.
   void count_effect(FaultLine line, std::uint64_t times = 1) {
@@ -51,6 +55,7 @@ class FaultInjector {
     std::optional<Fault> resolved;  ///< the fault with resolved targets; nothing before it has begun
     bool in_force = false;
     std::uint64_t effects = 0;
+    std::optional<Time> began_at, ended_at;
   };
   class Site;
 

@@ -141,7 +141,7 @@ void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
     ++engine_.facts.counts.timers;
     const RecordId cause =
         engine_.scheduler.record({.at = now, .cause = {p.id, e.number}, .kind = Kind::Fire, .process = p.id});
-    return take_step(p, cause, [&](Process& process, Step& step) { process.wake(step, e.bytes); });
+    return take_step(p, cause, [&](Process& process, Step& step) { process.wake(step, e.bytes); }, &e);
   }
   ++engine_.facts.counts.delivered;
   // A liar may send as late as it likes, so its delays say nothing about the network.
@@ -159,7 +159,7 @@ void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
   const RecordId cause = engine_.scheduler.record(delivery);
   const ProcessId from = has_twins_ ? engine_.deployment.identity(e.from) : e.from;
   if (engine_.lies.listens(p.id)) return receive_as_liar(p, cause, from, e);
-  take_step(p, cause, [&](Process& process, Step& step) { receive_watched(process, step, from, e.bytes); });
+  take_step(p, cause, [&](Process& process, Step& step) { receive_watched(process, step, from, e.bytes); }, &e);
 }
 
 /// The trace has the true message, and a note if the liar has acted on another one.
@@ -215,8 +215,9 @@ void ProcessRunner::prepare(Step& step, const SimulatedProcess& p) const {
 }
 
 /// Runs one step of a process. `action` calls the function of Process for the event. `id` is the record of the event,
-/// which must be the last record of the trace.
-template <class Action> void ProcessRunner::take_step(SimulatedProcess& p, RecordId id, const Action& action) {
+/// which must be the last record of the trace. `input` is the event if it is a message or a timer.
+template <class Action>
+void ProcessRunner::take_step(SimulatedProcess& p, RecordId id, const Action& action, const Event* input) {
   const Cause cause{id, engine_.scheduler.records() - 1};
   prepare(*step_, p);
   if (p.extras) engine_.faults.count_effect(p.extras->condition.clock_changed_by);
@@ -240,7 +241,8 @@ template <class Action> void ProcessRunner::take_step(SimulatedProcess& p, Recor
       return crash(p.id, id, std::string("it has acted on its own lie, and failed: ") + e.what());
     return engine_.fail(p.id, id, e);
   }
-  finish_step(p, cause);
+  if (engine_.triggers) return finish_watched_step(p, cause, input);
+  if (is_step_over_now(p, cause)) release_effects(p, *step_, cause);
 }
 
 void ProcessRunner::request(ProcessId id, RecordId cause, const RequestInfo& request, std::string_view bytes) {
@@ -251,8 +253,9 @@ void ProcessRunner::recover(SimulatedProcess& p, RecordId cause) {
   take_step(p, cause, [](Process& process, Step& step) { process.recover(step); });
 }
 
-/// Releases the effects of a step at once, or later if the step takes time.
-void ProcessRunner::finish_step(SimulatedProcess& p, const Cause& cause) {
+/// Returns true if the caller must release the effects of the step. A step that takes time keeps them for later, and a
+/// store that fails crashes the process.
+bool ProcessRunner::is_step_over_now(SimulatedProcess& p, const Cause& cause) {
   engine_.facts.counts.refused += step_->refused;
   if (engine_.order) engine_.order->numbers(p.id).end_step();
   Duration takes = engine_.scenario.processes.step;
@@ -263,10 +266,14 @@ void ProcessRunner::finish_step(SimulatedProcess& p, const Cause& cause) {
   if (step_->stores && storage_takes_time_) {
     std::string failure;
     takes += time_to_store(p, *step_, failure);
-    if (!failure.empty()) return crash(p.id, cause.id, failure);
+    if (!failure.empty()) {
+      crash(p.id, cause.id, failure);
+      return false;
+    }
   }
-  if (takes > Duration{}) keep_unfinished(p, cause, takes);
-  else release_effects(p, *step_, cause);
+  if (takes == Duration{}) return true;
+  keep_unfinished(p, cause, takes);
+  return false;
 }
 
 void ProcessRunner::keep_unfinished(SimulatedProcess& p, const Cause& cause, Duration takes) {
@@ -294,7 +301,12 @@ void ProcessRunner::end_unfinished(SimulatedProcess& p) {
   }
   p.busy = p.is_late = false;
   auto step = std::move(p.extras->unfinished);
-  release_effects(p, *step, p.extras->unfinished_cause);
+  if (engine_.triggers) {
+    release_watched_effects(p, *step, p.extras->unfinished_cause);
+    engine_.triggers->end_step();
+  } else {
+    release_effects(p, *step, p.extras->unfinished_cause);
+  }
   step->reset();
   spare_steps_.push_back(std::move(step));
   handle_waiting(p);

@@ -154,12 +154,14 @@ class ProcessRunner {
   // ---- steps
   std::unique_ptr<Step> make_step();
   void prepare(Step&, const SimulatedProcess&) const;
-  template <class Action> void take_step(SimulatedProcess&, RecordId cause, const Action&);
+  template <class Action>
+  void take_step(SimulatedProcess&, RecordId cause, const Action&, const Event* input = nullptr);
   void recover(SimulatedProcess&, RecordId cause);
-  void finish_step(SimulatedProcess&, const Cause&);
+  bool is_step_over_now(SimulatedProcess&, const Cause&);
   void keep_unfinished(SimulatedProcess&, const Cause&, Duration takes);
   void end_unfinished(SimulatedProcess&);
   void release_effects(SimulatedProcess&, const Step&, const Cause&);
+  void carry_out(SimulatedProcess&, const Step&, std::span<const Effect>, const Cause&);
   void indicate(SimulatedProcess&, const Effect&, RecordId cause);
   void set_timer(SimulatedProcess&, const Step&, const Effect&, RecordId cause);
   void send(SimulatedProcess&, const Step&, const Effect&, RecordId cause);
@@ -167,6 +169,10 @@ class ProcessRunner {
   void record_drop(const Message&, DropReason);
   void transmit(const Message&, const Fate::Copy&);
   void schedule_arrival(const Message&, Duration after, std::uint64_t order, bool corrupted);
+
+  // ---- if faults wait for events (watched_steps.cpp)
+  void finish_watched_step(SimulatedProcess&, const Cause&, const Event* input);
+  void release_watched_effects(SimulatedProcess&, const Step&, const Cause&);
 
   // ---- storage (storage.cpp)
   Duration time_to_store(SimulatedProcess&, const Step&, std::string& failure);

@@ -8,10 +8,15 @@ namespace faultline {
 /// Stores first, because a message may rely on data that must survive a crash. Then carries out the other effects.
 void ProcessRunner::release_effects(SimulatedProcess& p, const Step& step, const Cause& cause) {
   if (step.stores && !store(p, step, cause.id)) return crash(p.id, cause.id, "its disk gave an input/output error");
+  carry_out(p, step, step.effects, cause);
+}
+
+void ProcessRunner::carry_out(SimulatedProcess& p, const Step& step, std::span<const Effect> effects,
+                              const Cause& cause) {
   const Time now = engine_.scheduler.now();
   std::uint64_t sends_left = engine_.order ? engine_.order->most_sends().value_or(~0ull) : ~0ull;
   if (sends_left == 0) return;
-  for (const Effect& e : step.effects) {
+  for (const Effect& e : effects) {
     switch (e.kind) {
       case Effect::Kind::Send:
         send(p, step, e, cause.id);

@@ -20,7 +20,7 @@ constexpr std::array<EventWords, 12> event_words{{
     {"answers", "answers its client", "answers its client with "},
     {"stores", "stores", ""},
     {"timer", "fires a timer", "fires the timer "},
-    {"logs", "logs a text", "logs "},
+    {"logs", "logs a line", ""},
     {"leads", "becomes the leader", ""},
     {"crashes", "crashes", ""},
     {"restarts", "restarts", ""},
@@ -49,8 +49,8 @@ std::string event_in_words(const FaultTrigger& trigger) {
   const EventWords& words = event_words[static_cast<std::size_t>(trigger.event)];
   if (is_event_of_fault(trigger.event)) return "the fault \"" + trigger.what + "\" " + std::string(words.without_what);
   std::string text = any_one_of(trigger.process) + " ";
-  const std::string what = trigger.event == TriggerEvent::Logs ? "\"" + trigger.what + "\"" : trigger.what;
-  text += trigger.what.empty() ? std::string(words.without_what) : std::string(words.before_what) + what;
+  text += trigger.what.empty() ? std::string(words.without_what) : std::string(words.before_what) + trigger.what;
+  if (!trigger.text.empty()) text += " with \"" + trigger.text + "\"";
   if (!means_all_processes(trigger.peer))
     text += (trigger.event == TriggerEvent::Sends ? " to " : " from ") + any_one_of(trigger.peer);
   return text;

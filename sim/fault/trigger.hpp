@@ -18,7 +18,7 @@ enum class TriggerEvent : std::uint8_t {
   Sends,     ///< a message to another process, which is the peer
   Receives,  ///< a message from another process, which is the peer
   Request,   ///< the process gets a request of its client
-  Answers,   ///< the outermost module indicates something to its client
+  Answers,   ///< the outermost module answers its client; with a type, any indication of that type
   Stores,    ///< a step has changed the stable storage
   Timer,     ///< a timer fires
   Logs,      ///< a module leaves a note in the trace
@@ -32,7 +32,7 @@ enum class TriggerEvent : std::uint8_t {
 struct FaultTrigger {
   TriggerEvent event{};
   /// Which events count; empty: all. Sends, Receives, Request, Answers, Timer: the name of a type, as in DropFault.
-  /// Logs: a part of the text. Begins, Ends: the `name` of a fault, which is required. The other events have none.
+  /// Begins, Ends: the `name` of a fault, which is required. The other events have none.
   std::string what{};
   /// The processes whose events count, and for Sends and Receives their peers. No RandomTarget. The "leader" is a
   /// process that holds itself for the leader, and a "follower" is a member that does not. An event_target() refers to
@@ -42,6 +42,7 @@ struct FaultTrigger {
   Duration delay{};              ///< between the event and the beginning or the end of the fault
   std::optional<Time> latest{};  ///< later events do not count; nor do events after the end of the scenario
   std::string after{};           ///< events count only after the fault with this `name` has begun
+  std::string text{};            ///< Logs, and the events with a type: only those whose content has this text
   bool operator==(const FaultTrigger&) const = default;
 };
 
@@ -65,6 +66,7 @@ constexpr bool is_event_of_fault(TriggerEvent e) { return e == TriggerEvent::Beg
 constexpr bool has_type(TriggerEvent e) {
   return has_peer(e) || e == TriggerEvent::Request || e == TriggerEvent::Answers || e == TriggerEvent::Timer;
 }
+constexpr bool has_content(TriggerEvent e) { return has_type(e) || e == TriggerEvent::Logs; }
 
 /// "3ms after process 1 sends a Vote for the 2nd time", or "when ..." without a delay.
 std::string in_words(const FaultTrigger&);

@@ -70,6 +70,7 @@ void ScenarioReader::scenario(Value root) {
       if (!request.empty() || out_.workload.empty()) out_.workload.push_back(work);
     }
   }
+  check_triggers_of(root);
   add_repetitions();
 }
 

@@ -59,7 +59,7 @@ template <class T> ScenarioReader::Read ScenarioReader::fault_field(T& out, cons
 template <class F> void ScenarioReader::fault_of_kind(Value v, Fault& out) {
   const std::string kind(F::about.name);
   F& fault = out.what.emplace<F>();
-  Members members{{"at", moment_before_end(out.at), required}, {"fault", [](Value) {}}};
+  Members members{{"at", moment_before_end(out.at), !v.find("when")}, {"fault", [](Value) {}}};
   std::vector<std::string> changes;  // the keys of which the fault needs one
   F::fields([&]<class T>(std::string_view name, T F::* field, const FieldRule& rule) {
     const std::size_t first = members.size();
@@ -69,6 +69,9 @@ template <class F> void ScenarioReader::fault_of_kind(Value v, Fault& out) {
       for (std::size_t i = first; i < members.size(); ++i) changes.emplace_back(members[i].key);
   });
   if (F::about.lasts) members.push_back({"for", optional(out.lasts, &ScenarioReader::positive)});
+  members.push_back({"when", trigger(out.when)});
+  if (F::about.lasts) members.push_back({"until", trigger(out.until)});
+  members.push_back({"name", name_of_fault(out.name)});
   std::optional<Duration> every;
   std::optional<std::uint64_t> times;
   members.push_back({"every", optional(every, &ScenarioReader::positive)});
@@ -102,6 +105,8 @@ void ScenarioReader::repeat(Value v, const Fault& fault, std::optional<Duration>
                             std::optional<std::uint64_t> times) {
   if (!every)
     return problem(v.find("times")->key(), "found \"times\" without \"every\", which says how long after each other");
+  if (!fault.name.empty())
+    return problem(v.find("name")->key(), "found a \"name\" for a fault with \"every\", but a name means one fault");
   if (out_.until <= fault.at) return;  // "until" is wrong or missing, which another problem says
   const auto fit = static_cast<std::uint64_t>((out_.until - fault.at - Duration{1}) / *every);
   const std::uint64_t more = times ? *times - 1 : fit;
@@ -114,9 +119,14 @@ void ScenarioReader::repeat(Value v, const Fault& fault, std::optional<Duration>
 
 void ScenarioReader::add_repetitions() {
   for (const Repetition& r : repetitions_) {
-    Fault next = out_.faults[r.fault];
+    Fault& first = out_.faults[r.fault];
+    // Each repetition has its own period. Otherwise one late event would begin all of them at once.
+    if (first.when && !first.when->latest) first.when->latest = first.at + r.every - Duration{1};
+    Fault next = first;
     for (std::uint64_t i = 0; i < r.more; ++i) {
       next.at += r.every;
+      for (auto* trigger : {&next.when, &next.until})
+        if (*trigger && (*trigger)->latest) *(*trigger)->latest += r.every;
       out_.faults.push_back(next);
     }
   }
@@ -126,7 +136,8 @@ void ScenarioReader::check_one_process(Value v, const Target& target, std::strin
   const auto* list = std::get_if<std::vector<ProcessId>>(&target);
   const auto* random = std::get_if<RandomTarget>(&target);
   const auto* group = std::get_if<GroupTarget>(&target);
-  if ((list && list->size() != 1) || (random && random->count != 1) || (group && named(group->group)->size() != 1))
+  if ((list && list->size() != 1) || (random && random->count != 1) || (group && named(group->group)->size() != 1) ||
+      event_role_of(target) == EventRole::Others)
     wrong(v, ", but a " + std::string(kind) + " is one process");
 }
 

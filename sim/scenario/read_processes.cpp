@@ -216,6 +216,11 @@ ScenarioReader::Read ScenarioReader::target(Target& out) {
       const auto* group = named(s);
       if (group && group != &remote_clients_) return void(out = GroupTarget{s});
       if (s == RoleTarget::follower) return void(out = RoleTarget{s});  // a file may have a group of this name
+      if (event_role_of(RoleTarget{s})) return void(out = RoleTarget{s});
+      if (s.starts_with("event")) {
+        const std::vector<std::string> roles{"event.process", "event.peer", "event.others"};
+        return wrong(v, "; an event names " + enumerate(roles) + did_you_mean(s, roles));
+      }
     } else if (!v.is(JsonType::Number) && !v.is(JsonType::Array)) {
       return wrong(v, whom);
     }

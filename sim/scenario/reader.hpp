@@ -147,6 +147,13 @@ class ScenarioReader {
   void check_one_process(Value v, const Target&, std::string_view kind);
   void check_groups(Value v, const std::vector<Target>& groups, std::string_view kind);
 
+  // ---- read_triggers.cpp
+  Read trigger(std::optional<FaultTrigger>& out);
+  Read name_of_fault(std::string& out);
+  bool trigger_event(Value v, TriggerEvent& out);
+  /// Checks what needs the whole plan and the schedule. Call it before add_repetitions().
+  void check_triggers_of(Value root);
+
   // ---- read_schedule.cpp
   Read schedule(Schedule& out);
   void meaning(Value v, ScheduledFault& out);

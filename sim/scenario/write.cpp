@@ -64,7 +64,7 @@ struct WriteTarget {
     return r.count == 1 ? "\"random\"" : Object().put("random", whole(r.count)).text();
   }
   std::string operator()(const RoleTarget& r) const {
-    return r.role == "leader" ? "\"leader\"" : Object().put("role", quote(r.role)).text();
+    return r.role == "leader" || event_role_of(r) ? quote(r.role) : Object().put("role", quote(r.role)).text();
   }
   std::string operator()(const GroupTarget& g) const { return quote(g.group); }
 };
@@ -266,9 +266,25 @@ std::string fault_field(E value) {
   return word(value);
 }
 
+std::string fault_trigger(const FaultTrigger& t) {
+  return Object()
+      .put("event", quote(name_of(t.event)))
+      .put(is_event_of_fault(t.event) ? "fault" : "type", t.what, std::string{}, quote)
+      .put("text", t.text, std::string{}, quote)
+      .put("process", t.process, Target{}, target)
+      .put("peer", t.peer, Target{}, target)
+      .put("nth", t.nth, std::uint64_t{1}, whole<std::uint64_t>)
+      .put("after", t.after, std::string{}, quote)
+      .put("latest", t.latest, time)
+      .put("delay", t.delay, Duration{}, duration)
+      .text();
+}
+
 std::string fault(const Fault& f) {
   Object o;
-  o.put("at", time(f.at));
+  o.put("name", f.name, std::string{}, quote);
+  if (!f.when || f.at != Time{}) o.put("at", time(f.at));
+  o.put("when", f.when, fault_trigger);
   std::visit(
       [&]<class F>(const F& what) {
         o.put("fault", quote(F::about.name));
@@ -278,7 +294,7 @@ std::string fault(const Fault& f) {
         });
       },
       f.what);
-  return o.put("for", f.lasts, duration).text();
+  return o.put("for", f.lasts, duration).put("until", f.until, fault_trigger).text();
 }
 
 }  // namespace

@@ -1,0 +1,265 @@
+#include "sim/engine/trigger_watcher.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <utility>
+
+#include "sim/engine/engine.hpp"
+#include "sim/process/type_names.hpp"
+#include "sim/scenario/check_triggers.hpp"
+
+namespace faultline {
+namespace {
+
+std::optional<std::size_t> find_named_line(const std::vector<Fault>& plan, const std::string& name) {
+  if (name.empty()) return std::nullopt;
+  return static_cast<std::size_t>(std::ranges::find(plan, name, &Fault::name) - plan.begin());
+}
+
+template <class... Kinds> bool is_fault_of_kind(const Fault& fault) {
+  return (std::holds_alternative<Kinds>(fault.what) || ...);
+}
+
+}  // namespace
+
+std::unique_ptr<TriggerWatcher> TriggerWatcher::make(Engine& engine) {
+  if (std::ranges::none_of(engine.scenario.faults, has_trigger)) return nullptr;
+  std::vector<TriggerProblem> problems = check_triggers(engine.scenario);
+  if (problems.empty() && engine.options.environment != nullptr) problems = check_triggers_on_ranks(engine.scenario);
+  if (!problems.empty()) throw ScenarioError(problems.front().pointer(), problems.front().message);
+  return std::make_unique<TriggerWatcher>(engine);
+}
+
+TriggerWatcher::TriggerWatcher(Engine& engine) : engine_(engine), lines_(engine.scenario.faults.size()) {
+  for (std::size_t i = 0; i < lines_.size(); ++i) {
+    const Fault& fault = engine.scenario.faults[i];
+    if (has_trigger(fault) && engine.options.environment != nullptr)
+      lines_[i].is_here = find_only_site(engine.scenario, fault) == engine.options.only;
+    if (fault.when) watch(lines_[i].when, i, *fault.when, false);
+    if (fault.until) watch(lines_[i].until, i, *fault.until, true);
+  }
+  if (!waiting_for(TriggerEvent::Leads).empty()) is_leading_.resize(engine.scenario.processes.count);
+}
+
+void TriggerWatcher::watch(Watch& added, std::size_t line, const FaultTrigger& trigger, bool is_end) {
+  const std::vector<Fault>& plan = engine_.scenario.faults;
+  added = {.trigger = &trigger, .line = line, .is_end = is_end, .after = find_named_line(plan, trigger.after)};
+  added.report.needed = trigger.nth;
+  if (is_event_of_fault(trigger.event)) added.other = find_named_line(plan, trigger.what);
+  else if (!trigger.what.empty()) added.types = types_named(trigger.what);
+  if (lines_[line].is_here) waiting_for(trigger.event).push_back(&added);
+}
+
+// ---- events -------------------------------------------------------------------------------------
+
+void TriggerWatcher::add(const Record& r) {
+  if (engine_.options.sink != nullptr) engine_.options.sink->add(r);
+  const auto as = [&r](TriggerEvent event) { return Seen{event, r.id(), r.process, r.peer, r.type, r.body}; };
+  switch (r.kind) {
+    case Kind::Start:
+      input_.reset();
+      break;
+    case Kind::Deliver:
+      input_ = as(TriggerEvent::Receives);
+      break;
+    case Kind::Fire:
+      input_ = as(TriggerEvent::Timer);
+      break;
+    case Kind::Request:
+      input_ = as(TriggerEvent::Request);  // its bytes live until its step ends
+      break;
+    case Kind::Restart:
+      input_ = as(TriggerEvent::Restarts);
+      break;
+    case Kind::Store:
+      last_store_ = r.id();
+      break;
+    case Kind::Send:
+      return see(as(TriggerEvent::Sends));
+    case Kind::Indication:
+      return see(as(TriggerEvent::Answers));
+    case Kind::Note:
+      return see(as(TriggerEvent::Logs));
+    case Kind::Crash:
+      last_store_ = no_cause;  // a real disk may have refused it
+      if (!is_leading_.empty()) is_leading_[index(r.process)] = false;
+      crashing_ = r.process;
+      see(as(TriggerEvent::Crashes));
+      crashing_ = nobody;
+      break;
+    case Kind::Fault:
+    case Kind::Heal:
+      return see_fault(r);
+    default:
+      break;
+  }
+}
+
+void TriggerWatcher::see_input(const Event* input) {
+  if (!input_) return;
+  if (input != nullptr) input_->content = input->bytes;  // the record has no body; the id of the type is in these bytes
+  see(*input_);
+}
+
+void TriggerWatcher::see_stored(ProcessId p, RecordId cause) {
+  if (const RecordId store = std::exchange(last_store_, no_cause); store.process == p)
+    see({TriggerEvent::Stores, store, p});
+  if (waiting_for(TriggerEvent::Leads).empty() || is_cut_short(p)) return;
+  const bool was_leading = is_leading_[index(p)];
+  is_leading_[index(p)] = holds_itself_for_leader(p);
+  if (is_leading_[index(p)] && !was_leading) see({TriggerEvent::Leads, cause, p});
+}
+
+void TriggerWatcher::see_fault(const Record& r) {
+  const auto number = static_cast<std::size_t>(r.number);
+  const bool begins = r.kind == Kind::Fault;
+  Line& line = lines_[number];
+  if (begins && line.when.trigger == nullptr) {
+    std::vector<ProcessId> firsts;
+    for_each_target(engine_.faults.resolved_line(number), [&](const Target& target, std::string_view) {
+      firsts.push_back(resolved(target).empty() ? ProcessId{0} : resolved(target).front());
+    });
+    firsts.resize(2, nobody);
+    line.process = firsts[0];
+    line.peer = firsts[1];
+  }
+  (begins ? line.has_begun : line.has_ended) = true;
+  see({begins ? TriggerEvent::Begins : TriggerEvent::Ends, r.id(), line.process, line.peer, 0, {}, number});
+}
+
+/// Counts first and fires afterwards, so that an event does not count for a fault that waits for what it begins.
+void TriggerWatcher::see(const Seen& seen) {
+  std::vector<Watch*>& waiting = waiting_for(seen.event);
+  if (waiting.empty()) return;
+  if (has_peer(seen.event) && (seen.peer == seen.process || index(seen.peer) >= engine_.ids.size())) return;
+  const Time now = engine_.scheduler.now();
+  const auto is_too_late = [&](const Watch* watched) {
+    return now > engine_.scenario.until || now > watched->trigger->latest.value_or(now);
+  };
+  std::vector<Watch*> firing;
+  bool is_one_over = false;
+  for (Watch* watched : waiting) {
+    if (is_too_late(watched)) {
+      is_one_over = true;
+    } else if (counts(*watched, seen)) {
+      watched->report = {watched->report.needed, watched->report.seen + 1, now, seen.process, seen.peer};
+      if (watched->report.has_fired()) firing.push_back(watched);
+    }
+  }
+  if (is_one_over || !firing.empty())
+    std::erase_if(waiting, [&](const Watch* watched) { return is_too_late(watched) || watched->report.has_fired(); });
+  for (Watch* watched : firing) fire(*watched, seen);
+}
+
+// ---- which events count -------------------------------------------------------------------------
+
+bool TriggerWatcher::counts(const Watch& watched, const Seen& seen) const {
+  const Line& line = lines_[watched.line];
+  if (engine_.scheduler.now() < engine_.scenario.faults[watched.line].at) return false;
+  if (watched.is_end && (!line.has_begun || line.has_ended)) return false;
+  if (watched.after && !lines_[*watched.after].has_begun) return false;
+  if (watched.other) return watched.other == seen.line;
+  return is_among(watched, watched.trigger->process, seen.process) &&
+         (!has_peer(seen.event) || is_among(watched, watched.trigger->peer, seen.peer)) &&
+         has_right_content(watched, seen);
+}
+
+/// A value may carry another value, with the id of its type before it. So this also searches the content for the id.
+bool TriggerWatcher::has_right_content(const Watch& watched, const Seen& seen) const {
+  if (seen.content.find(watched.trigger->text) == std::string_view::npos) return false;
+  if (watched.trigger->what.empty())
+    return seen.event != TriggerEvent::Answers ||
+           engine_.deployment.of(seen.process)->root().algorithm->port->is_answer(seen.type);
+  return std::ranges::any_of(watched.types, [&](std::uint32_t type) {
+    std::array<char, sizeof type> id{};
+    std::memcpy(id.data(), &type, sizeof type);
+    return type == seen.type || seen.content.find(std::string_view(id.data(), id.size())) != std::string_view::npos;
+  });
+}
+
+bool TriggerWatcher::is_among(const Watch& watched, const Target& target, ProcessId p) const {
+  if (const auto* list = std::get_if<std::vector<ProcessId>>(&target)) return covers(*list, p);
+  if (const auto* group = std::get_if<GroupTarget>(&target)) {
+    const Scenario& s = engine_.scenario;
+    for (const auto* groups : {&s.processes.groups, &s.network.regions})
+      if (const auto named = groups->find(group->group); named != groups->end())
+        return std::ranges::count(named->second, p) > 0;
+    return false;
+  }
+  if (const auto role = event_role_of(target)) {
+    const Line& base = lines_[watched.is_end ? watched.line : watched.after.value_or(watched.line)];
+    if (role == EventRole::Others) return p != base.process && engine_.deployment.takes_part(p);
+    return p == (role == EventRole::Process ? base.process : base.peer);
+  }
+  return engine_.deployment.takes_part(p) && holds_itself_for_leader(p) != is_follower(target);
+}
+
+/// A process that is down leads only in the moment of its crash.
+bool TriggerWatcher::holds_itself_for_leader(ProcessId p) const {
+  return (engine_.processes.is_up(p) || p == crashing_) &&
+         engine_.processes.process(p).leader() == engine_.deployment.identity(p);
+}
+
+// ---- when a trigger fires -----------------------------------------------------------------------
+
+void TriggerWatcher::fire(Watch& watched, const Seen& seen) {
+  watched.cause = seen.record;
+  const std::size_t line = watched.line;
+  const Time due = engine_.scheduler.now() + watched.trigger->delay;
+  const auto schedule = [&](order::Rank rank, EventKind kind) {
+    engine_.scheduler.schedule(due, order::of(rank, line), kind).line = static_cast<std::uint32_t>(line);
+  };
+  if (watched.is_end) return schedule(order::fault_ends, EventKind::FaultEnds);
+  lines_[line].process = seen.process;
+  lines_[line].peer = seen.peer;
+  if (due > engine_.scenario.until) return;  // the judge relies on it that no fault begins while a run goes on
+  // A restart and a resume run steps, and steps cannot be nested. A replay must know the message of its event.
+  const bool must_wait = is_fault_of_kind<RestartFault, ResumeFault, ReplayFault>(engine_.scenario.faults[line]);
+  const bool is_in_step = !is_event_of_fault(seen.event) && seen.event != TriggerEvent::Crashes;
+  if (is_in_step && !must_wait && watched.trigger->delay == Duration{}) begin_in_step(line);
+  else schedule(order::fault_begins, EventKind::FaultBegins);
+}
+
+void TriggerWatcher::begin_in_step(std::size_t line) {
+  ResolvedTargets targets = engine_.faults.resolve_now(line);
+  if (is_fault_of_kind<CrashFault, PauseFault>(engine_.scenario.faults[line])) stops_.push_back(std::move(targets));
+  else engine_.faults.begin(targets);
+}
+
+bool TriggerWatcher::is_cut_short(ProcessId p) const {
+  return std::ranges::any_of(stops_, [&](const ResolvedTargets& stop) {
+    return stop.hits && is_fault_of_kind<CrashFault>(engine_.scenario.faults[stop.line]) &&
+           covers(stop.targets.front(), p);
+  });
+}
+
+void TriggerWatcher::end_step() {
+  if (stops_.empty()) return;
+  for (const ResolvedTargets& stop : std::exchange(stops_, {}))
+    if (!engine_.ended) engine_.faults.begin(stop);
+}
+
+// ---- results ------------------------------------------------------------------------------------
+
+std::vector<ProcessId> TriggerWatcher::processes_of(std::size_t line, EventRole role) const {
+  const ProcessId named = role == EventRole::Peer ? lines_[line].peer : lines_[line].process;
+  if (named == nobody) return {};
+  if (role != EventRole::Others) return {named};
+  std::vector<ProcessId> others;
+  for (const ProcessId p : engine_.ids)
+    if (p != named && engine_.deployment.takes_part(p)) others.push_back(p);
+  return others;
+}
+
+RecordId TriggerWatcher::cause_of_end(std::size_t line) const {
+  const Watch& until = lines_[line].until;
+  const bool is_due = until.report.has_fired() && until.report.at + until.trigger->delay <= engine_.scheduler.now();
+  return is_due ? until.cause : no_cause;
+}
+
+void TriggerWatcher::add_to_report(std::size_t line, FaultReport& report) const {
+  report.when = lines_[line].when.report;
+  report.until = lines_[line].until.report;
+}
+
+}  // namespace faultline

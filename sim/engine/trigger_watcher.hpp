@@ -1,0 +1,94 @@
+// trigger_watcher.hpp: waits for the events at which faults begin and end (sim/fault/trigger.hpp).
+//
+// It sees most events as records, because it stands between the scheduler and the sink of the run. watched_steps.cpp
+// tells it the others. A run without triggers has no watcher.
+#pragma once
+#include <array>
+#include <memory>
+#include <vector>
+
+#include "sim/engine/environment.hpp"
+#include "sim/engine/facts.hpp"
+#include "sim/engine/scheduler.hpp"
+
+namespace faultline {
+
+struct Engine;
+
+class TriggerWatcher final : public Sink {
+ public:
+  /// Returns null if no fault of the scenario has a trigger. Throws ScenarioError if a trigger means nothing. It reads
+  /// only the scenario and the options of the engine.
+  static std::unique_ptr<TriggerWatcher> make(Engine&);
+  explicit TriggerWatcher(Engine&);
+
+  void add(const Record&) override;
+
+  // ---- a step
+  /// The handlers have run for the input that was recorded last. `input` is its message or timer, or null.
+  void see_input(const Event* input);
+  /// The stores of the step are on the disk, and its other effects follow.
+  void see_stored(ProcessId, RecordId cause);
+  /// Does a fault crash the process at an event of this step, so that the rest of the step is lost?
+  bool is_cut_short(ProcessId) const;
+  /// Begins the crashes and pauses of this step.
+  void end_step();
+
+  // ---- a line of the plan
+  /// Does the line act in this simulator? A line with a trigger acts at one rank only.
+  bool is_here(std::size_t line) const { return lines_[line].is_here; }
+  std::vector<ProcessId> processes_of(std::size_t line, EventRole) const;
+  /// The event at which the line begins, or `no_cause`.
+  RecordId cause_of_beginning(std::size_t line) const { return lines_[line].when.cause; }
+  /// The event at which the line ends now, or `no_cause` if its time is over before that.
+  RecordId cause_of_end(std::size_t line) const;
+  void add_to_report(std::size_t line, FaultReport&) const;
+
+ private:
+  /// One event of the run.
+  struct Seen {
+    TriggerEvent event{};
+    RecordId record;
+    ProcessId process = nobody, peer = nobody;
+    std::uint32_t type = 0;
+    std::string_view content{};
+    std::size_t line = 0;  ///< Begins, Ends
+  };
+  /// One trigger of the plan.
+  struct Watch {
+    const FaultTrigger* trigger = nullptr;
+    std::size_t line = 0;
+    bool is_end = false;
+    std::optional<std::size_t> after{}, other{};  ///< the lines that `after` and `what` name
+    std::vector<std::uint32_t> types{};
+    TriggerReport report{};
+    RecordId cause{};  ///< the event at which it has fired
+  };
+  struct Line {
+    Watch when, until;
+    bool is_here = true, has_begun = false, has_ended = false;
+    ProcessId process = nobody, peer = nobody;  ///< what its event names
+  };
+
+  void watch(Watch&, std::size_t line, const FaultTrigger&, bool is_end);
+  std::vector<Watch*>& waiting_for(TriggerEvent event) { return waiting_[static_cast<std::size_t>(event)]; }
+  void see_fault(const Record&);
+  void see(const Seen&);
+  bool counts(const Watch&, const Seen&) const;
+  bool has_right_content(const Watch&, const Seen&) const;
+  bool is_among(const Watch&, const Target&, ProcessId) const;
+  bool holds_itself_for_leader(ProcessId) const;
+  void fire(Watch&, const Seen&);
+  void begin_in_step(std::size_t line);
+
+  Engine& engine_;
+  std::vector<Line> lines_;
+  std::array<std::vector<Watch*>, static_cast<std::size_t>(TriggerEvent::Ends) + 1> waiting_;  // by event
+  std::optional<Seen> input_;           // of the step that runs; nothing for the first step of a process
+  RecordId last_store_;                 // since the last call of see_stored()
+  ProcessId crashing_ = nobody;         // while its crash is the event
+  std::vector<bool> is_leading_;        // by process; empty if no trigger waits for a leader
+  std::vector<ResolvedTargets> stops_;  // the crashes and pauses that begin at the end of this step
+};
+
+}  // namespace faultline
