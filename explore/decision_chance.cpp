@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "protocols/consensus/ports.hpp"
 #include "sim/core/hash.hpp"
+#include "sim/process/declared.hpp"
 
 namespace faultline {
 
@@ -31,8 +31,8 @@ std::optional<double> DecisionChance::known_end(std::uint32_t history) {
   for (std::uint32_t number : states_.histories().events(history)) {
     const SeenEvent& e = states_.histories().event(number);
     if (e.kind != SeenEvent::Kind::Indication || e.module != 0) continue;
-    if (e.type != &type_of<consensus::Round>) decided.insert(e.process);
-    else if (codec::decode<consensus::Round>(e.bytes)->number > rounds_ && !decided.contains(e.process)) return 0;
+    if (catalog().meaning_of(e.type->id) != EventMeaning::BeginsRound) decided.insert(e.process);
+    else if (first_field_of<std::uint64_t>(e.bytes) > rounds_ && !decided.contains(e.process)) return 0;
   }
   return decided.size() == states_.processes() ? std::optional(1.0) : std::nullopt;
 }

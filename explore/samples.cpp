@@ -3,15 +3,18 @@
 #include <algorithm>
 
 #include "explore/step_choices.hpp"
-#include "protocols/consensus/ports.hpp"
+#include "sim/process/declared.hpp"
 
 namespace faultline {
 
 void SampledNumbers::see(const Type& type, const void* event) {
-  if (&type == &type_of<CommonCoin::Release>)
-    coin_domain = std::max({coin_domain, static_cast<const CommonCoin::Release*>(event)->domain, std::uint64_t{1}});
-  else if (&type == &type_of<CommonCoin::Output>)
-    coin_values.insert(static_cast<const CommonCoin::Output*>(event)->value);
+  const EventMeaning means = catalog().meaning_of(type.id);
+  if (means != EventMeaning::ReleasesCoin && means != EventMeaning::ShowsCoin) return;
+  std::string bytes(type.encoded_size(event), '\0');
+  type.encode(event, bytes.data());
+  const auto number = first_field_of<std::uint64_t>(bytes);
+  if (means == EventMeaning::ShowsCoin) coin_values.insert(number);
+  else coin_domain = std::max({coin_domain, number, std::uint64_t{1}});
 }
 
 std::uint64_t SampledNumbers::uncovered() const {

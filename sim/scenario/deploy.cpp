@@ -5,7 +5,9 @@
 #include <optional>
 #include <stdexcept>
 
+#include "sim/process/declared.hpp"
 #include "sim/process/meant_stack.hpp"
+#include "sim/process/transport.hpp"
 #include "sim/scenario/maelstrom.hpp"
 #include "sim/scenario/near_servers.hpp"
 
@@ -60,9 +62,17 @@ std::optional<std::int64_t> answers_against_liars(const Stack* servers, std::uin
   return {};
 }
 
+/// The key in `parameters` of the parameter with that role. Empty if the algorithm has none.
+std::string key_with_role(const Choice& choice, ParameterRole role) {
+  const Algorithm* const algorithm = catalog().algorithm(choice.algorithm);
+  const std::string_view field = algorithm ? parameter_with_role(*algorithm, role) : std::string_view();
+  return field.empty() ? "" : choice.algorithm + "." + std::string(field);
+}
+
 /// Gives a remote client its default number of answers. Returns a problem if the scenario sets an impossible number.
 std::optional<ChoiceProblem> choose_answers(Choice& client, const Stack* servers, std::uint32_t count) {
-  const std::string key = client.algorithm + ".answers";
+  const std::string key = key_with_role(client, ParameterRole::EqualAnswers);
+  if (key.empty()) return {};
   const auto against_liars = answers_against_liars(servers, count);
   if (against_liars) client.parameters.emplace(key, std::to_string(*against_liars));
   if (!client.parameters.contains(key)) return {};
@@ -79,13 +89,14 @@ std::optional<ChoiceProblem> choose_answers(Choice& client, const Stack* servers
 
 /// Does the remote client get a list of `servers` with the nearest first? Only if the scenario leaves that choice open.
 bool wants_near_servers(const Scenario& s, const Algorithm& algorithm, const Choice& client) {
-  const auto has_default = [&](std::string_view field) {
+  const auto has_default = [&](ParameterRole role) {
+    const std::string_view field = parameter_with_role(algorithm, role);
     const auto parameter = std::ranges::find(algorithm.parameters, field, &ParameterInfo::field);
     if (parameter == algorithm.parameters.end()) return false;
     const auto given = client.parameters.find(client.algorithm + "." + std::string(field));
     return given == client.parameters.end() || given->second == parameter->by_default();
   };
-  return !s.network.regions.empty() && has_default("nearest") && has_default("servers");
+  return !s.network.regions.empty() && has_default(ParameterRole::NearestFirst) && has_default(ParameterRole::Servers);
 }
 
 /// Calls `make` with the choice of all processes, of the remote clients, and of each exception.
@@ -102,7 +113,8 @@ Deployment deploy_with(const Scenario& s, std::vector<ChoiceProblem>& problems, 
     choice.parameters.insert(of_clients.begin(), of_clients.end());
     if (const auto problem = choose_answers(choice, deployment.main().get(), processes.members()))
       problems.push_back({place + problem->where, problem->message});
-    if (const auto transport = p.uses.find("Transport"); transport != p.uses.end()) choice.uses.insert(*transport);
+    const auto transport = p.uses.find(std::string(reflect::type_name<Transport>()));
+    if (transport != p.uses.end()) choice.uses.insert(*transport);
     const std::shared_ptr<const Stack> stack = make(choice, place);
     for (ProcessId process : clients) deployment.set(process, stack);
     if (problems.size() > before || !wants_near_servers(s, *client, choice)) return;
@@ -112,8 +124,9 @@ Deployment deploy_with(const Scenario& s, std::vector<ChoiceProblem>& problems, 
     for (ProcessId process : clients) {
       const auto [at, is_new] = stacks.try_emplace(near.of(process));
       if (is_new) {
-        choice.parameters[choice.algorithm + ".servers"] = json::encode(at->first.servers);
-        choice.parameters[choice.algorithm + ".preferred"] = std::to_string(at->first.nearest);
+        choice.parameters[key_with_role(choice, ParameterRole::Servers)] = json::encode(at->first.servers);
+        if (const auto key = key_with_role(choice, ParameterRole::PreferredServers); !key.empty())
+          choice.parameters[key] = std::to_string(at->first.nearest);
         at->second = make(choice, place);
       }
       deployment.set(process, at->second);

@@ -2,6 +2,7 @@
 // This means an algorithm of nodes/ with the program as its parameter.
 #pragma once
 #include <array>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -14,18 +15,9 @@ struct MaelstromWorkload {
   bool has_services = false;
   std::array<std::string_view, 4> requests{};  ///< of its port, if there are several kinds
 };
-inline constexpr std::string_view maelstrom_services = "MaelstromServices";
-inline constexpr std::array<MaelstromWorkload, 10> maelstrom_workloads = {
-    {{"echo", "MaelstromEcho"},
-     {"unique-ids", "MaelstromUniqueIds", true},
-     {"broadcast", "MaelstromBroadcast"},
-     {"g-set", "MaelstromGSet"},
-     {"g-counter", "MaelstromGCounter", true},
-     {"pn-counter", "MaelstromPnCounter", true},
-     {"lin-kv", "MaelstromLinKv", true},
-     {"kafka", "MaelstromKafka", true, {"Send", "Poll", "Commit", "Resume"}},
-     {"txn-rw-register", "MaelstromTxnRwRegister", true},
-     {"txn-list-append", "MaelstromTxnListAppend", true}}};
+// nodes/workload_names.cpp defines these, because nodes/ has the algorithms.
+extern const std::span<const MaelstromWorkload> maelstrom_workloads;
+extern const std::string_view maelstrom_services;  ///< the algorithm of the process that runs the services
 
 /// Returns null if there is no such workload.
 inline const MaelstromWorkload* find_workload(std::string_view name_or_algorithm) {
@@ -34,6 +26,6 @@ inline const MaelstromWorkload* find_workload(std::string_view name_or_algorithm
   return nullptr;
 }
 /// The parameter that has the program of that algorithm.
-inline std::string program_parameter(std::string_view algorithm) { return std::string(algorithm) + ".program"; }
+std::string program_parameter(std::string_view algorithm);
 
 }  // namespace faultline
