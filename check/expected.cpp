@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/judge.hpp"
+#include "check/mark_findings.hpp"
 #include "check/progress.hpp"
 
 namespace faultline {
@@ -73,6 +74,9 @@ std::vector<std::string> surprises(const Expect& expect, std::span<const Finding
     const auto meant = find_named(name, findings);
     if (meant.empty() && name == progress_property.check) {  // this finding exists only if there is no progress
       if (should != Verdict::Ok) all.push_back(differs(name, Verdict::Ok, should));
+    } else if (meant.empty() && is_check_of_marks(name)) {  // no `always` was evaluated, or no `unreachable` reached
+      const Verdict is = name == check_of(MarkKind::Always) ? Verdict::Inconclusive : Verdict::Ok;
+      if (should != is) all.push_back(differs(name, is, should));
     } else if (meant.empty()) all.push_back("no module has a property " + name);
     else if (auto is = worst(meant); is != should) all.push_back(differs(name, is, should));
     named.insert(named.end(), meant.begin(), meant.end());
@@ -113,6 +117,7 @@ std::set<std::string> property_names(const Deployment& deployment) {
   for (const auto& [_, layer] : deployment.main()->layers())  // instances exist only during a run
     for (const Property& property : layer.algorithm->port->properties) names.emplace(property.check);
   names.emplace(progress_property.check);
+  for (const MarkKind kind : {MarkKind::Always, MarkKind::Unreachable}) names.emplace(check_of(kind));
   return names;
 }
 

@@ -25,6 +25,7 @@ std::string_view name_of(Verdict);
 ///                      modules that have one
 ///   Module.CHECK       the property of that module, such as "EagerReliableBroadcast.beb.VALALL"
 /// PROGRESS is inconclusive if a finding of the outermost module says "no progress", and else ok.
+/// ALWAYS is inconclusive if no such mark was evaluated. UNREACHABLE is ok if no such mark was reached.
 /// If `expect.verdict` is "violated", the other properties do not matter. Otherwise, the other properties of the
 /// outermost module must have this verdict, and no property of another module may be violated. If the verdict is "ok",
 /// some of them may be not exercised. If a named property is violated, then VALUE, DURABLE, VISIBLE of stores, SPREAD

@@ -38,8 +38,9 @@ Deployment deploy_for_search(const Scenario& s) {
 void confirm(Exploration& e) {
   Scenario& s = *e.scenario;
   const JudgedRun run = judged_run(s, deploy(s));
-  const auto same = std::ranges::find_if(
-      run.findings, [&](const Finding& f) { return f.check == e.violation->check && f.verdict == Verdict::Violated; });
+  const auto same = std::ranges::find_if(run.findings, [&](const Finding& f) {
+    return f.check == e.violation->check && f.mark == e.violation->mark && f.verdict == Verdict::Violated;
+  });
   e.is_confirmed = same != run.findings.end();
   if (e.is_confirmed) e.violation->text = same->text;  // it has the times of this run
   s.expect = e.is_confirmed ? expect_violation(deploy(s), e.violation->module, e.violation->check)
@@ -51,7 +52,9 @@ void confirm(Exploration& e) {
 void check_coincidence(const Counterexample& way, const Finding& violation, const ExploreOptions& options) {
   if (options.has_new_numbers) return;
   const std::optional<Scenario> s = way.without_coincidence();
-  const auto is_same = [&](const Finding& f) { return f.check == violation.check && f.verdict == Verdict::Violated; };
+  const auto is_same = [&](const Finding& f) {
+    return f.check == violation.check && f.mark == violation.mark && f.verdict == Verdict::Violated;
+  };
   if (s && std::ranges::none_of(judged_run(*s, deploy(*s)).findings, is_same)) throw NeedsNewNumbers{};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/judge.hpp"
+#include "check/mark_findings.hpp"
 #include "check/progress.hpp"
 
 namespace faultline {
@@ -148,6 +149,7 @@ void Histories::show(const History& history, std::uint32_t module, Checker& chec
   for (std::uint32_t number : history.events) {
     at += std::chrono::milliseconds(1);
     const auto& [e, value] = events_[number];
+    if (e.kind >= SeenEvent::Kind::Problem) continue;  // it is for no checker
     const Observation o{at,     ++record, e.process, modules_[e.module].module, e.kind == SeenEvent::Kind::Request,
                         e.type, value,    at};
     if (e.kind == SeenEvent::Kind::Crash || e.kind == SeenEvent::Kind::Restart) {
@@ -162,11 +164,19 @@ void Histories::show(const History& history, std::uint32_t module, Checker& chec
   }
 }
 
+/// The violation, if the event is one by itself.
+static std::optional<Finding> finding_of_event(const SeenEvent& e) {
+  if (e.kind == SeenEvent::Kind::Problem)
+    return Finding{.check = "READABLE", .verdict = Verdict::Violated, .text = e.bytes};
+  if (e.kind != SeenEvent::Kind::BrokenAlways && e.kind != SeenEvent::Kind::BrokenUnreachable) return {};
+  const MarkKind kind = e.kind == SeenEvent::Kind::BrokenAlways ? MarkKind::Always : MarkKind::Unreachable;
+  return finding_of_broken_mark(kind, e.bytes, describe_broken_mark(kind, e.bytes) + " in " + text_of(e.process));
+}
+
 /// Returns the first property that new checkers find broken, or null.
 std::unique_ptr<Finding> Histories::judge(const History& history, std::optional<End> end) {
   for (std::uint32_t number : history.events)
-    if (const SeenEvent& e = event(number); e.kind == SeenEvent::Kind::Problem)
-      return std::make_unique<Finding>(Finding{.check = "READABLE", .verdict = Verdict::Violated, .text = e.bytes});
+    if (auto found = finding_of_event(event(number))) return std::make_unique<Finding>(std::move(*found));
   const RunFacts facts = facts_of(history, end);
   const Needs of_all = Needs::Honest | (may_recover(stack_->root()) ? Needs::None : Needs::Stop);
   for (std::uint32_t module = 0; module < modules_.size(); ++module) {

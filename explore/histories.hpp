@@ -27,7 +27,9 @@ struct SeenEvent {
     Indication,  ///< or a report of the algorithm
     Crash,
     Restart,
-    Problem,  ///< the process could not handle an event; `bytes` is the reason
+    Problem,            ///< the process could not handle an event; `bytes` is the reason
+    BrokenAlways,       ///< `bytes` is the name of the mark
+    BrokenUnreachable,  ///< likewise
   };
   Kind kind;
   ProcessId process;
@@ -42,7 +44,9 @@ struct SavedIsWrong {
 };
 /// An event in the file of a search: its kind, process, type, bytes and module.
 using SavedEvent = std::tuple<std::uint8_t, ProcessId, std::uint32_t, std::string, std::uint32_t>;
-inline bool is_kind_of_event(std::uint8_t kind) { return kind <= static_cast<std::uint8_t>(SeenEvent::Kind::Problem); }
+inline bool is_kind_of_event(std::uint8_t kind) {
+  return kind <= static_cast<std::uint8_t>(SeenEvent::Kind::BrokenUnreachable);
+}
 /// The events of a history, and how it was judged. It was not broken, because the search would have ended.
 using SavedHistory = std::tuple<std::vector<std::uint32_t>, bool, std::vector<std::pair<bool, bool>>>;
 

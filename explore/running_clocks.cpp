@@ -32,8 +32,9 @@ bool has_with_running_clocks(const Finding& violation, Scenario s, const Deploym
   s.until = std::max(least, rehearsal.now());
   const JudgedRun run = judged_run(s, deployment, {.clocks_run = true});
   if (violation.check == "READABLE" && run.failure_code.kind == FailureKind::Exception) return true;
-  return std::ranges::any_of(
-      run.findings, [&](const Finding& f) { return f.check == violation.check && f.verdict == Verdict::Violated; });
+  return std::ranges::any_of(run.findings, [&](const Finding& f) {
+    return f.check == violation.check && f.mark == violation.mark && f.verdict == Verdict::Violated;
+  });
 }
 
 }  // namespace

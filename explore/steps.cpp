@@ -169,13 +169,14 @@ Outcome Steps::take(std::uint32_t state, const Input& input, Duration wait, Choi
   s.now += wait;
   try {
     run(process, before, input, s.now, choices);
+    if (broken_mark_.first) see(outcome, *broken_mark_.first);
     for (const Effect& e : step_.effects) carry_out(s, e, outcome);
     note_timers(before, input, s);
     if (!keeps_clocks_) check_times(before, input, choices, process);
   } catch (const std::bad_alloc&) {
     throw;  // no problem of the algorithm
   } catch (const std::exception& e) {
-    see(outcome, {SeenEvent::Kind::Problem, s.id, nullptr, e.what()});
+    see(outcome, broken_mark_.first.value_or(SeenEvent{SeenEvent::Kind::Problem, s.id, nullptr, e.what()}));
   }
   if (keeps_clocks_) s.process = process.bytes();
   else s.process = process.bytes({std::exchange(s.now, {}).time_since_epoch().count()});
@@ -215,6 +216,12 @@ void Steps::note_input(LocalState& s, const Input& input, Outcome& outcome) {
   }
 }
 
+void Steps::BrokenMarkOfStep::see_mark(ProcessId self, const MarkSite& site, MarkOutcome outcome) {
+  if (first || !is_violation(site.kind, outcome)) return;
+  const auto kind = site.kind == MarkKind::Always ? SeenEvent::Kind::BrokenAlways : SeenEvent::Kind::BrokenUnreachable;
+  first = SeenEvent{kind, self, nullptr, std::string(site.name)};
+}
+
 /// Runs the handlers. Their effects are in `step_` afterwards.
 void Steps::run(Process& process, const LocalState& before, const Input& input, Time now, Choices& choices) {
   choices.rewind();
@@ -226,6 +233,8 @@ void Steps::run(Process& process, const LocalState& before, const Input& input, 
   step_.chooser = &choices;
   step_.signatures = &signatures_;
   step_.layers = true;
+  step_.marks = &broken_mark_;
+  broken_mark_.first.reset();
   switch (input.kind) {
     case Input::Kind::Start:
       return process.start(step_);
@@ -250,9 +259,9 @@ void Steps::run(Process& process, const LocalState& before, const Input& input, 
   }
 }
 
-/// The bytes of the messages, timers and indications of the last step.
+/// The bytes of the messages, timers and indications of the last step, and the mark that it has violated.
 std::string Steps::outputs() const {
-  std::string all;
+  std::string all = broken_mark_.first ? broken_mark_.first->bytes : "";
   for (const Effect& e : step_.effects) {
     if (e.kind == Effect::Kind::Send || e.kind == Effect::Kind::SetTimer) all += step_.text(e);
     if (e.kind == Effect::Kind::SetTimer) all += codec::encode(e.after);

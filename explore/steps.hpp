@@ -146,6 +146,11 @@ class Steps {
 
  private:
   class Choices;
+  /// Keeps the first mark that a step violates.
+  struct BrokenMarkOfStep final : MarkWatcher {
+    void see_mark(ProcessId self, const MarkSite&, MarkOutcome) override;
+    std::optional<SeenEvent> first;
+  };
   struct Coin {
     std::string place;
     std::uint64_t result;
@@ -187,6 +192,7 @@ class Steps {
   Histories& histories_;
   std::vector<ProcessId> ids_;
   Step step_;
+  BrokenMarkOfStep broken_mark_;
   std::string received_;  // the message of the step
   // The last process with its state, because a copy is faster than decoding.
   std::optional<std::pair<std::uint32_t, Process>> last_process_;

@@ -34,7 +34,7 @@ Failure run_failure(std::string code, std::string text) {
 /// length, and a run with many messages reaches the limit of events although its time passes.
 bool is_only_too_long(const JudgedRun& run, const Scenario& s) {
   const auto stack = deploy(s).main();
-  const auto is_stubborn = [](const auto& layer) { return layer.second.algorithm->port->name == "StubbornLink"; };
+  const auto is_stubborn = [](const auto& layer) { return layer.second.algorithm->port->traits.repeats_for_ever; };
   return std::ranges::any_of(stack->layers(), is_stubborn) && run.facts.end - Time{} >= (s.until - Time{}) / 10;
 }
 
@@ -43,6 +43,7 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
   trial.interrupted = run.ended == EndReason::Interrupted;
   trial.failure_code = run.failure_code;
   for (const auto& name : options.properties) trial.judged += std::ranges::count(checks_of_any_run, name);
+  if (std::ranges::count(options.properties, check_of(MarkKind::Unreachable)) > 0) ++trial.judged;
   // A service that does nothing violates no safety property, so such a run proves nothing.
   const bool has_served = std::ranges::none_of(
       run.findings, [](const Finding& f) { return f.module.empty() && f.reason == Reason::NoProgress; });
@@ -84,7 +85,10 @@ std::string place_without_keys(std::string_view module) {
   return place;
 }
 
-std::string name_of(const Failure& f) { return f.module.empty() ? f.check : f.module + ": " + f.check; }
+std::string name_of(const Failure& f) {
+  if (is_check_of_marks(f.check)) return f.check + " \"" + f.code + '"';
+  return f.module.empty() ? f.check : f.module + ": " + f.check;
+}
 
 bool ends_process(const Failure& f) { return f.check == "CRASH" || f.check == "HANG" || f.check == "MEMORY"; }
 

@@ -67,4 +67,10 @@ static inline void fl_commit(uint64_t index, const void* bytes, size_t size) {
 /* Names the leader, or -1 if none is known. Commands are then passed to it, and faults can have it as their target. */
 static inline void fl_leader(int32_t process, uint64_t term) { fl_write(FL_LEADER, process, term, NULL, 0); }
 
+/* Marks (docs/fuzzing.md). The name is a string literal. */
+#define FL_MARK(text, condition) fputs((condition) ? text " true\n" : text " false\n", stderr)
+#define FL_ALWAYS(condition, name) FL_MARK("faultline-mark always [" name "]", condition)
+#define FL_SOMETIMES(condition, name) FL_MARK("faultline-mark sometimes [" name "]", condition)
+#define FL_UNREACHABLE(name) fputs("faultline-mark unreachable [" name "]\n", stderr)
+
 #endif

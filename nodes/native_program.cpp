@@ -88,9 +88,19 @@ class ChildProcess final : public NativeInstance {
     if (end.si_pid != 0)
       said.ended = (end.si_code == CLD_EXITED ? "it ended with exit code " : "it ended by signal ") +
                    std::to_string(end.si_status);
+    keep_unfinished_line(said);
     if (!said.output.empty() || !said.log.empty() || !said.ended.empty())
       recording_ << codec::encode(said) << std::flush;
     return said;
+  }
+  /// The program may write a line of its log in pieces. A mark (mark_line.hpp) must not be cut.
+  void keep_unfinished_line(NativeOutput& said) {
+    constexpr std::size_t longest = 1 << 16;
+    said.log.insert(0, std::exchange(unfinished_log_, {}));
+    const std::size_t finished = said.log.rfind('\n') + 1;
+    if (!said.ended.empty() || said.log.size() - finished > longest) return;
+    unfinished_log_ = said.log.substr(finished);
+    said.log.resize(finished);
   }
   static std::string read_from(int pipe) {
     char bytes[1 << 16];  // the capacity of a pipe
@@ -100,6 +110,7 @@ class ChildProcess final : public NativeInstance {
   std::ofstream recording_;
   pid_t child_;
   int input_, output_, log_;
+  std::string unfinished_log_;
 };
 
 class RecordedChild final : public NativeInstance {

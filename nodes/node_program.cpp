@@ -7,6 +7,7 @@
 #include <charconv>
 #include <sstream>
 
+#include "nodes/mark_line.hpp"
 #include "nodes/native_program.hpp"
 #include "sim/core/safe_text.hpp"
 #include "sim/process/process.hpp"
@@ -50,6 +51,7 @@ std::string last_words(std::string_view log) {
   std::string words;
   bool is_panic = false;
   each_line(log, [&](std::string_view line) {
+    if (nodes::is_mark_line(line)) return;
     if (!is_panic) words = line;
     else if (words.ends_with(':')) words.append(" ").append(line);
     is_panic = is_panic || line.starts_with("panic") || line.starts_with("fatal error") ||
@@ -122,8 +124,15 @@ NodeProgram::Answers NodeProgram::hear_request(Context& ctx, const std::string& 
 }
 
 std::string NodeProgram::react(Context& ctx, const nodes::Reaction& reaction) {
-  const std::string rest = each_line(reaction.log, [&](std::string_view line) { ctx.note(line); });
-  if (!rest.empty()) ctx.note(rest);
+  const auto see = [&](std::string_view line) {
+    if (!nodes::is_mark_line(line)) return ctx.note(line);
+    const auto read = nodes::read_mark_line(line);
+    if (const auto* mark = std::get_if<nodes::MarkLine>(&read))
+      ctx.step().mark(ctx.module(), mark->site, mark->outcome);
+    else if (!has_ended) end(ctx, "it wrote a mark that " + std::get<std::string>(read) + ": " + shortened(line), true);
+  };
+  const std::string rest = each_line(reaction.log, see);
+  if (!rest.empty()) see(rest);
   if (!reaction.ended.empty()) end(ctx, reaction.ended + last_words(reaction.log), false);
   else if (reaction.wakes && (!wakes || *reaction.wakes < *wakes)) {
     wakes = reaction.wakes;

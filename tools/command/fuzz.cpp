@@ -2,7 +2,6 @@
 #include "tools/command/fuzz.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <ostream>
 #include <thread>
 
@@ -19,11 +18,12 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
-#include "tools/report/json_version.hpp"
+#include "tools/report/fuzz_report.hpp"
 #include "tools/report/junit.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/fuzz_target.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/program_marks.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -32,17 +32,9 @@
 namespace faultline::tools {
 namespace {
 
-using nlohmann::ordered_json;
 using std::chrono::milliseconds;
 
 const std::vector<std::string> known_models = {"inside", "outside"};
-
-/// A bug and its scenario, made small.
-struct Kept {
-  Bug bug;
-  Shrunk shrunk;
-  std::string file;  ///< empty: it could not be written
-};
 
 class FuzzRun {
  public:
@@ -50,26 +42,29 @@ class FuzzRun {
       : arguments_(arguments),
         target_(target),
         console_(console),
-        title_(target.algorithm ? std::string(target.algorithm->name) : target.scenario->name) {}
+        title_(target.algorithm ? std::string(target.algorithm->name) : target.scenario->name),
+        campaign_{arguments.target, arguments.model, arguments.strategy, seeds()} {}
 
   int run() {
     Interrupt interrupt;
     say_what();
     const std::uint64_t programs = target_.scenario ? hash_of_programs(*target_.scenario) : 0;
-    report_ = arguments_.campaign(target_, options());
+    FuzzReport& report = campaign_.report;
+    report = arguments_.campaign(target_, options());
     console_.show_progress("");
     bool written = true;
-    write_down_new(report_);
+    write_down_new(report);
     refuse_changed_programs(programs);
     const auto began = std::chrono::steady_clock::now();
-    for (std::size_t i = 0; i < report_.bugs.size(); ++i) written = keep(report_.bugs[i], drafts_[i]) && written;
-    shrinking_ = std::chrono::steady_clock::now() - began;
+    for (std::size_t i = 0; i < report.bugs.size(); ++i) written = keep(report.bugs[i], drafts_[i]) && written;
+    campaign_.shrinking_seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
     refuse_changed_programs(programs);
-    if (arguments_.json) print_json();
-    else print();
-    if (report_.without_memory > 0) complain(no_verdict_for_memory(report_.lack_of_memory), console_);
-    const bool is_open = report_.interrupted || report_.idle == report_.runs || report_.without_memory > 0;
-    const ExitCode code = !report_.bugs.empty() ? not_expected : is_open ? open_question : as_expected;
+    summarize_what_was_tried();
+    if (arguments_.json) console_.out << campaign_json(campaign_) << '\n';
+    else print_campaign(campaign_, console_);
+    if (report.without_memory > 0) complain(no_verdict_for_memory(report.lack_of_memory), console_);
+    const bool is_open = report.interrupted || report.idle == report.runs || report.without_memory > 0;
+    const ExitCode code = !report.bugs.empty() ? not_expected : is_open ? open_question : as_expected;
     if (!arguments_.junit.empty()) written = write_or_complain(arguments_.junit, junit(code), console_) && written;
     return written ? code : bad_input;
   }
@@ -150,7 +145,7 @@ class FuzzRun {
     console_.show_progress("makes " + name_of(bug.failure) + " smaller");
     ShrinkOptions how;
     how.stop = &Interrupt::asked();
-    Kept& kept = kept_.emplace_back(Kept{bug, shrink(target_.make(bug.recipe), bug.failure, how), {}});
+    KeptBug& kept = campaign_.kept.emplace_back(KeptBug{bug, shrink(target_.make(bug.recipe), bug.failure, how), {}});
     console_.show_progress("");
     if (draft.problem) return false;
     const SavedScenario saved = save(bug, with_story(kept.shrunk, title_), draft.is_new ? draft.file : "");
@@ -158,88 +153,24 @@ class FuzzRun {
     return !saved.problem;
   }
 
-  void print() const {
-    for (const Kept& k : kept_) {
-      console_.out << '\n'
-                   << console_.paint(Style::Bad, name_of(k.bug.failure)) << " in " << counted(k.bug.times, "run")
-                   << ", first in run " << grouped(k.bug.first) << '\n';
-      for (const std::string& line : wrapped(readable(k.shrunk.failure.text), console_.width - 2))
-        console_.out << "  " << line << '\n';
-      console_.out << "  " << size_text(k.shrunk) << '\n';
-      if (k.file.empty()) continue;
-      console_.out << "  " << console_.paint(Style::Bold, console_.command_for(k.file)) << '\n';
+  void summarize_what_was_tried() {
+    std::span<const Fault> plan;
+    if (target_.scenario) {
+      add_marks_of_programs(*target_.scenario, campaign_.report.tried);
+      plan = target_.scenario->faults;
     }
-    console_.out << '\n'
-                 << counted(report_.runs, "run") << ", " << grouped(report_.messages) << " messages, "
-                 << grouped(report_.events) << " events" << (report_.interrupted ? ", then interrupted" : "") << '\n';
-    const double rate = report_.seconds > 0 ? static_cast<double>(report_.runs) / report_.seconds : 0;
-    console_.out << "took " << approximate(report_.seconds) << ", " << grouped(static_cast<std::uint64_t>(rate))
-                 << " runs a second"
-                 << (kept_.empty() ? "" : "; making failures smaller took " + approximate(shrinking_.count())) << '\n';
-    if (report_.idle > 0)
-      console_.out << console_.paint(Style::Doubt, "warning: ") << "in " << counted(report_.idle, "run")
-                   << " no property could have been violated, or the service made no progress\n";
-    if (report_.interrupted && report_.runs > 0)
-      console_.out << "the same command with --seeds-from " << seed_of_run(seeds(), report_.runs)
-                   << " goes on from here\n";
-    if (report_.without_memory > 0)
-      console_.out << console_.paint(Style::Doubt, "no verdict") << " for " << counted(report_.without_memory, "run")
-                   << '\n';
-    if (!kept_.empty()) console_.out << console_.paint(Style::Bad, counted(kept_.size(), "failure")) << '\n';
-    else if (report_.without_memory == 0) console_.out << console_.paint(Style::Good, "no failure") << '\n';
+    campaign_.tried = summarize_tried(campaign_.report.tried, plan);
   }
-
-  void print_json() const {
-    ordered_json all;
-    all["version"] = json_output_version;
-    all["target"] = arguments_.target, all["model"] = arguments_.model, all["strategy"] = arguments_.strategy;
-    all["seed"] = seeds().seed, all["runs"] = report_.runs, all["interrupted"] = report_.interrupted;
-    all["events"] = report_.events, all["messages"] = report_.messages;
-    all["judged"] = report_.judged, all["idle"] = report_.idle;
-    if (report_.without_memory > 0) all["without_memory"] = report_.without_memory;
-    all["digest"] = digest_text(report_.digest);
-    all["failures"] = ordered_json::array();
-    for (const Kept& k : kept_)
-      all["failures"].push_back({{"module", k.bug.failure.module},
-                                 {"check", k.bug.failure.check},
-                                 {"code", k.bug.failure.code},
-                                 {"shape", k.bug.failure.code},  // the older name of "code"
-                                 {"text", k.shrunk.failure.text},
-                                 {"first_run", k.bug.first},
-                                 {"runs", k.bug.times},
-                                 {"seconds", k.bug.seconds},
-                                 {"processes", k.shrunk.scenario.processes.count},
-                                 {"faults", k.shrunk.scenario.faults.size()},
-                                 {"requests", k.shrunk.scenario.workload.size()},
-                                 {"events", {k.shrunk.events_before, k.shrunk.events_after}},
-                                 {"trials", k.shrunk.trials},
-                                 {"file", k.file}});
-    all["real_seconds"] = report_.seconds;
-    console_.out << all.dump(2, ' ', false, ordered_json::error_handler_t::replace) << '\n';
-  }
-
   std::string junit(ExitCode code) const {
-    std::vector<TestCase> tests;
-    for (const Kept& k : kept_)
-      tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, k.shrunk.failure.text,
-                       k.file.empty() ? "" : console_.command_for(k.file)});
-    if (report_.without_memory > 0)
-      tests.push_back({"memory", open_question, 0, no_verdict_for_memory(report_.lack_of_memory), "", true});
-    if (tests.empty())
-      tests.push_back(
-          {counted(report_.runs, "run"), code, report_.seconds,
-           report_.interrupted ? "interrupted" : "no property could have been violated, or there was no progress"});
-    return junit_report("faultline fuzz " + title_, tests);
+    return junit_report("faultline fuzz " + title_, campaign_tests(campaign_, code, console_));
   }
 
   const FuzzArguments& arguments_;
   const FuzzTarget& target_;
   Console& console_;
   const std::string title_;
-  FuzzReport report_;
-  std::vector<SavedScenario> drafts_;  // by index of report_.bugs
-  std::vector<Kept> kept_;
-  std::chrono::duration<double> shrinking_{};  // real time
+  FinishedCampaign campaign_;
+  std::vector<SavedScenario> drafts_;  // by index of FuzzReport::bugs
 };
 
 class Fuzz final : public Command {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "check/mark_findings.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
@@ -32,6 +33,8 @@ std::string plain_name(const std::string& text) {
     if (std::isalnum(c) || c == '-') name += static_cast<char>(c);
     else if (!name.empty() && name.back() != '-') name += '-';
   }
+  constexpr std::size_t longest = 200;  // the name of a mark may be longer than that of a file may be
+  name.resize(std::min(name.size(), longest));
   while (name.ends_with('-')) name.pop_back();
   return name;
 }
@@ -54,7 +57,7 @@ bool may_have_property(const Algorithm& algorithm, const std::string& property) 
   const auto has = [&](std::span<const Property> all) {
     return std::ranges::count(all, property, &Property::check) > 0;
   };
-  if (std::ranges::count(checks_of_any_run, property) > 0) return true;
+  if (std::ranges::count(checks_of_any_run, property) > 0 || is_check_of_marks(property)) return true;
   std::set<const Algorithm*> seen{&algorithm};
   for (std::vector<const Algorithm*> open{&algorithm}; !open.empty();) {
     const Algorithm* const next = open.back();
@@ -70,6 +73,7 @@ bool may_have_property(const Algorithm& algorithm, const std::string& property) 
 bool are_properties(const std::vector<std::string>& names, const Console& console) {
   auto known = property_names();
   known.insert(known.end(), std::begin(checks_of_any_run), std::end(checks_of_any_run));
+  for (const MarkKind kind : {MarkKind::Always, MarkKind::Unreachable}) known.emplace_back(check_of(kind));
   for (const std::string& name : names) {
     if (std::ranges::find(known, name) != known.end()) continue;
     complain("there is no property \"" + name + "\"" + did_you_mean(name, known) +

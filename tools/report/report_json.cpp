@@ -40,6 +40,7 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
     if (f.reason != Reason::None) row["reason"] = name_of(f.reason);
     if (f.missing > 0) row["missing"] = f.missing, row["missing_since_ns"] = f.missing_since.time_since_epoch().count();
     if (f.broken_assumptions != Needs::None) row["assumptions"] = names_of(f.broken_assumptions);
+    if (!f.mark.empty()) row["mark"] = f.mark;
     if (f.violation) {
       row["code"] = f.violation->code;
       row["processes"] = ordered_json::array();

@@ -1,0 +1,98 @@
+#include "tools/report/fuzz_report.hpp"
+
+#include <ostream>
+
+#include "sim/core/lack_of_memory.hpp"
+#include "tools/report/failure.hpp"
+#include "tools/report/json_document.hpp"
+#include "tools/report/json_version.hpp"
+#include "tools/report/report.hpp"
+#include "tools/report/tried_report.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+
+void print_campaign(const FinishedCampaign& campaign, const Console& console) {
+  const FuzzReport& report = campaign.report;
+  for (const KeptBug& k : campaign.kept) {
+    console.out << '\n'
+                << console.paint(Style::Bad, name_of(k.bug.failure)) << " in " << counted(k.bug.times, "run")
+                << ", first in run " << grouped(k.bug.first) << '\n';
+    for (const std::string& line : wrapped(readable(k.shrunk.failure.text), console.width - 2))
+      console.out << "  " << line << '\n';
+    console.out << "  " << size_text(k.shrunk) << '\n';
+    if (k.file.empty()) continue;
+    console.out << "  " << console.paint(Style::Bold, console.command_for(k.file)) << '\n';
+  }
+  console.out << '\n'
+              << counted(report.runs, "run") << ", " << grouped(report.messages) << " messages, "
+              << grouped(report.events) << " events" << (report.interrupted ? ", then interrupted" : "") << '\n';
+  const double rate = report.seconds > 0 ? static_cast<double>(report.runs) / report.seconds : 0;
+  console.out << "took " << approximate(report.seconds) << ", " << grouped(static_cast<std::uint64_t>(rate))
+              << " runs a second"
+              << (campaign.kept.empty() ? ""
+                                        : "; making failures smaller took " + approximate(campaign.shrinking_seconds))
+              << '\n';
+  if (campaign.kept.empty() && report.tried.runs > 0) print_tried(campaign.tried, console);
+  if (report.idle > 0)
+    console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.idle, "run")
+                << " no property could have been violated, or the service made no progress\n";
+  if (report.interrupted && report.runs > 0)
+    console.out << "the same command with --seeds-from " << seed_of_run(campaign.seeds, report.runs)
+                << " goes on from here\n";
+  if (report.without_memory > 0)
+    console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(report.without_memory, "run")
+                << '\n';
+  if (!campaign.kept.empty())
+    console.out << console.paint(Style::Bad, counted(campaign.kept.size(), "failure")) << '\n';
+  else if (report.without_memory == 0) console.out << console.paint(Style::Good, "no failure") << '\n';
+}
+
+std::string campaign_json(const FinishedCampaign& campaign) {
+  using nlohmann::ordered_json;
+  const FuzzReport& report = campaign.report;
+  ordered_json all;
+  all["version"] = json_output_version;
+  all["target"] = campaign.target, all["model"] = campaign.model, all["strategy"] = campaign.strategy;
+  all["seed"] = campaign.seeds.seed, all["runs"] = report.runs, all["interrupted"] = report.interrupted;
+  all["events"] = report.events, all["messages"] = report.messages;
+  all["judged"] = report.judged, all["idle"] = report.idle;
+  if (report.without_memory > 0) all["without_memory"] = report.without_memory;
+  all["digest"] = digest_text(report.digest);
+  all["failures"] = ordered_json::array();
+  for (const KeptBug& k : campaign.kept)
+    all["failures"].push_back({{"module", k.bug.failure.module},
+                               {"check", k.bug.failure.check},
+                               {"code", k.bug.failure.code},
+                               {"shape", k.bug.failure.code},  // the older name of "code"
+                               {"text", k.shrunk.failure.text},
+                               {"first_run", k.bug.first},
+                               {"runs", k.bug.times},
+                               {"seconds", k.bug.seconds},
+                               {"processes", k.shrunk.scenario.processes.count},
+                               {"faults", k.shrunk.scenario.faults.size()},
+                               {"requests", k.shrunk.scenario.workload.size()},
+                               {"events", {k.shrunk.events_before, k.shrunk.events_after}},
+                               {"trials", k.shrunk.trials},
+                               {"file", k.file}});
+  all["tried"] = tried_json(campaign.tried);
+  all["real_seconds"] = report.seconds;
+  return json_document(all);
+}
+
+std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode code, const Console& console) {
+  const FuzzReport& report = campaign.report;
+  std::vector<TestCase> tests;
+  for (const KeptBug& k : campaign.kept)
+    tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, k.shrunk.failure.text,
+                     k.file.empty() ? "" : console.command_for(k.file)});
+  if (report.without_memory > 0)
+    tests.push_back({"memory", open_question, 0, no_verdict_for_memory(report.lack_of_memory), "", true});
+  if (tests.empty())
+    tests.push_back(
+        {counted(report.runs, "run"), code, report.seconds,
+         report.interrupted ? "interrupted" : "no property could have been violated, or there was no progress"});
+  return tests;
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,31 @@
+// fuzz_report.hpp: the report of `faultline fuzz`, as text, as JSON and for JUnit.
+#pragma once
+#include "faults/campaign.hpp"
+#include "faults/shrink.hpp"
+#include "faults/tried_summary.hpp"
+#include "tools/report/junit.hpp"
+
+namespace faultline::tools {
+
+/// A bug and its scenario, made small.
+struct KeptBug {
+  Bug bug;
+  Shrunk shrunk;
+  std::string file;  ///< empty: it could not be written
+};
+
+/// A campaign that has ended.
+struct FinishedCampaign {
+  std::string target, model, strategy;  ///< as the user has named them
+  FuzzOptions seeds;                    ///< only the seeds are set
+  FuzzReport report{};
+  TriedSummary tried{};
+  std::vector<KeptBug> kept{};
+  double shrinking_seconds = 0;
+};
+
+void print_campaign(const FinishedCampaign&, const Console&);
+std::string campaign_json(const FinishedCampaign&);
+std::vector<TestCase> campaign_tests(const FinishedCampaign&, ExitCode, const Console&);
+
+}  // namespace faultline::tools
