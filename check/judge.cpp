@@ -50,12 +50,17 @@ std::vector<Duration> timers(const Stack& stack) {
   }
   return all;
 }
-Duration slowest_of(const std::vector<Duration>& timers) {
-  return timers.empty() ? Duration{} : *std::ranges::max_element(timers);
-}
 }  // namespace
 
-Duration slowest_timer(const Stack& stack) { return slowest_of(timers(stack)); }
+Duration slowest_timer(const Stack& stack) {
+  const std::vector<Duration> all = timers(stack);
+  return all.empty() ? Duration{} : *std::ranges::max_element(all);
+}
+Duration quickest_timer(const Stack& stack) {
+  std::vector<Duration> all = timers(stack);
+  std::erase_if(all, [](Duration timer) { return timer <= Duration{}; });
+  return all.empty() ? Duration{} : *std::ranges::min_element(all);
+}
 
 Judge::Judge(Deployment deployment, std::uint32_t processes, Depth depth)
     : deployment_(std::move(deployment)),

@@ -21,6 +21,8 @@ std::uint32_t liars_tolerated_by(const Layer&, std::uint32_t n);
 bool may_recover(const Layer& root);
 /// The longest duration among the parameters of the stack, 0 if there is none.
 Duration slowest_timer(const Stack&);
+/// The shortest such duration above 0, or 0 if there is none.
+Duration quickest_timer(const Stack&);
 
 class Judge final : public Observer {
  public:

@@ -63,6 +63,11 @@ class Generator {
   void limit_keys(Work&, std::uint32_t keys) const;
   void request_freely(const PortInfo&);
 
+  // ---- the size of a run, only with GenerateOptions::aimed (generator_size.cpp)
+  void use_few_processes(std::uint32_t enough);
+  void keep_delays_below_timers();
+  void fill_windows(const PortInfo&);
+
   // ---- faults (generator_faults.cpp)
   /// The habits of a plan. In a swarm, the seed turns each habit on or off.
   enum class Habit : std::uint8_t {
@@ -81,6 +86,7 @@ class Generator {
     std::uint32_t least_processes;  ///< the number of processes that the scenario must have
     bool is_of_messages;            ///< does it hit single messages?
     decltype(Fault::what) (*draw)(FaultDraws&, Breaks);
+    std::string_view word;  ///< the name of the kind
   };
   enum class Theme : std::uint8_t {
     Anything,
@@ -93,6 +99,7 @@ class Generator {
     Theme theme = Theme::Anything;
     bool crashes_form_a_chain = false;
     bool clients_leave = false;
+    bool lies_are_stale = false;  ///< liars use values of earlier messages
   };
   void choose_swarm();
   bool has(Habit habit) const { return swarm_.habits >> static_cast<unsigned>(habit) & 1; }
@@ -137,6 +144,8 @@ class Generator {
   void separate_twins();
   void partition_twins();
   void add_lies_of(const std::vector<ProcessId>&);
+  void add_stale_lies();
+  void replace_first_leaders();
 
   // ---- leaders and members (generator_leaders.cpp)
   void attack_leaders();

@@ -17,7 +17,9 @@ Scenario Generator::scenario() {
 }
 
 Scenario Generator::with_faults() {
-  if (is_for_liars(stack_->root()) && !options_.without) {
+  const auto given = std::ssize(s_.faults);
+  if (is_for_liars(stack_->root()) && !options_.without && is_allowed({{}, {}, LieFault{}}, options_)) {
+    swarm_.lies_are_stale = options_.aimed && below(4) == 0;
     // Links tolerate any number of liars, but say nothing about their messages.
     const auto members = s_.processes.members(), tolerated = liars_tolerated_by(stack_->root(), members);
     const auto most = tolerated + 1 == members ? members / 3 : tolerated;
@@ -34,6 +36,8 @@ Scenario Generator::with_faults() {
   }
   if (options_.without) break_assumption(*options_.without);
   add_lies();
+  const auto is_forbidden = [&](const Fault& fault) { return !is_allowed(fault, options_); };
+  s_.faults.erase(std::remove_if(s_.faults.begin() + given, s_.faults.end(), is_forbidden), s_.faults.end());
   std::ranges::stable_sort(s_.faults, {}, &Fault::at);
   return s_;
 }
@@ -52,19 +56,21 @@ std::vector<Generator::DrawnKind> Generator::all_drawn_kinds() {
       };
       const auto name = static_cast<std::uint64_t>(stream(F::about.name));
       for (Breaks breaks : F::breaks)
-        all.push_back({breaks, name, F::about.least_processes, HitsSingleMessages<F>, draw});
+        all.push_back({breaks, name, F::about.least_processes, HitsSingleMessages<F>, draw, F::about.name});
     }
   });
   return all;
 }
 
 /// Each kind of fault is on in half of the swarms, whether the other kinds are on or off. Faults of single messages
-/// occur only in swarms.
+/// occur only in swarms. If the model names its kinds, these are always on.
 void Generator::choose_swarm() {
   swarm_.kinds = all_drawn_kinds();
   std::erase_if(swarm_.kinds, [&](const DrawnKind& kind) {
     const Key key = Key(s_.seed, stream("kinds of fault")).of(kind.name, static_cast<std::uint64_t>(kind.breaks));
-    const bool is_off = options_.swarm ? Draws(key).below(2) == 0 : kind.is_of_messages;
+    bool is_off = options_.swarm ? Draws(key).below(2) == 0 : kind.is_of_messages;
+    if (options_.custom && !options_.custom->only.empty())
+      is_off = std::ranges::count(options_.custom->only, kind.word) == 0;
     return kind.least_processes > count_targets() || (is_off && kind.breaks != Breaks::Clients);
   });
   if (!options_.swarm) return;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "faults/generator.hpp"
+#include "sim/process/struct_names.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {
@@ -14,6 +15,8 @@ namespace faultline {
 void Generator::choose_liars(std::uint32_t count) {
   liars_ = shuffled_processes();
   if (half()) std::ranges::sort(liars_);  // the first processes are the first leaders
+  // Old values matter most to a leader that follows an honest one.
+  if (swarm_.lies_are_stale && below(4) > 0) std::ranges::rotate(liars_, liars_.begin() + (liars_.size() > 1 ? 1 : 0));
   const auto& requests = stack_->root().algorithm->port->request_infos;
   if (std::ranges::any_of(requests, &RequestInfo::by_first)) std::erase(liars_, ProcessId{0});
   std::erase_if(liars_, [&](ProcessId p) { return index(p) >= s_.processes.members(); });
@@ -27,6 +30,7 @@ void Generator::choose_liars(std::uint32_t count) {
 /// The copies of processes come last, because they have the last ids.
 void Generator::add_lies() {
   if (liars_.empty()) return;
+  if (swarm_.lies_are_stale) return add_stale_lies();
   const bool have_twins = below(2) == 0 && s_.processes.clients == 0 && s_.processes.twins.empty();
   if (!have_twins) return add_lies_of(liars_);
   for (ProcessId p : liars_) add_twin(p);
@@ -93,6 +97,39 @@ void Generator::add_lies_of(const std::vector<ProcessId>& liars) {
       lie->target = together ? liars : std::vector{liars[below(liars.size())]};
     }
     s_.faults.push_back(fault);
+  }
+}
+
+/// All liars send old values of one type, or act on them. A struct that many messages have is drawn more often, because
+/// such a struct is what processes pass on as a proof.
+void Generator::add_stale_lies() {
+  const std::vector<std::string> names = names_of_sent_structs(*stack_);
+  if (names.empty()) return add_lies_of(liars_);
+  Fault fault = draw_fault_times();
+  if (half()) fault.at = {};
+  if (below(4) > 0) fault.lasts.reset();
+  LieFault lie;
+  lie.target = liars_;
+  lie.value = names[below(names.size())];
+  if (half()) lie.hears = LiarHears::Stale;
+  else {
+    lie.says = Says::Stale;
+    if (half()) lie.to = some_processes(count_targets());
+    if (below(4) == 0) lie.value.clear();
+  }
+  fault.what = lie;
+  s_.faults.push_back(fault);
+  if (has_leader_ && chaos_.late) replace_first_leaders();
+  if (below(4) == 0) add_lies_of(liars_);
+}
+
+/// Pauses the leader soon after a request, and for so long that the others choose the next one.
+void Generator::replace_first_leaders() {
+  for (auto n = below(3); n > 0 && !s_.workload.empty(); --n) {
+    const Time request = s_.workload[below(s_.workload.size())].first();
+    const Time at = std::min(request + part_of(8 * longest_delay_), Time{active_});
+    s_.faults.push_back(
+        {at, std::min(part_of(4 * unit_), Time{active_ + unit_} - at), PauseFault{RoleTarget{"leader"}}});
   }
 }
 

@@ -49,9 +49,9 @@ bool is_noisy(const Algorithm& algorithm) {
 }
 
 /// Chooses a random algorithm for each port that the algorithm needs, directly or through others. Noisy links are rare
-/// below a log and below an algorithm for liars, because these send many messages.
+/// below a log and below an algorithm for liars, because these send many messages: one of `rarely` draws keeps them.
 void choose_parts(const Algorithm& algorithm, Draws& draws, std::map<std::string, std::string>& uses,
-                  bool is_busy = false) {
+                  std::uint64_t rarely, bool is_busy = false) {
   is_busy = is_busy || algorithm.port->traits.sends_much || algorithm.about.model == Model::FailArbitrary;
   for (const PartInfo& part : algorithm.parts) {
     if (uses.contains(std::string(part.port->name))) continue;
@@ -59,9 +59,9 @@ void choose_parts(const Algorithm& algorithm, Draws& draws, std::map<std::string
     std::erase_if(providing, [&](const Algorithm* below) { return !can_serve(*below, algorithm); });
     if (providing.empty()) throw std::invalid_argument("nothing provides " + std::string(part.port->name));
     const Algorithm* chosen = providing[draws.below(providing.size())];
-    while (is_busy && is_noisy(*chosen) && draws.below(16) > 0) chosen = providing[draws.below(providing.size())];
+    while (is_busy && is_noisy(*chosen) && draws.below(rarely) > 0) chosen = providing[draws.below(providing.size())];
     uses.emplace(part.port->name, chosen->name);
-    choose_parts(*chosen, draws, uses, is_busy);
+    choose_parts(*chosen, draws, uses, rarely, is_busy);
   }
 }
 
@@ -106,6 +106,7 @@ Generator::Generator(const Algorithm& algorithm, std::uint64_t seed, const Gener
   const bool needs_more = is_for_liars(root) || (tolerated_by(root, enough - 1) == 0 && tolerated_by(root, enough) > 0);
   if (needs_more && s_.processes.count < enough && options_.most >= enough)
     s_.processes.count = enough + static_cast<std::uint32_t>(below(options_.most - enough + 1));
+  if (options_.aimed && is_for_liars(root)) use_few_processes(enough);
   unit_ = unit_of(*stack_);
   active_ = 4 * unit_;
   s_.until = Time{20 * unit_};
@@ -114,6 +115,7 @@ Generator::Generator(const Algorithm& algorithm, std::uint64_t seed, const Gener
   if (swarm_.theme == Theme::ChangeLeaders)
     s_.processes.count = std::min(std::max(s_.processes.count, 3u), options_.most);
   if (options_.swarm) choose_parameters();
+  if (options_.aimed && is_for_liars(stack_->root())) keep_delays_below_timers();
 }
 
 Generator::Generator(Scenario base, std::uint64_t seed, const GenerateOptions& options)
@@ -206,15 +208,16 @@ void Generator::choose_stack(const Algorithm& algorithm) {
   std::vector<ChoiceProblem> problems;
   const bool inner = algorithm.port->usage == Usage::Inner;
   const auto roots = roots_for(algorithm, options_.swarm && inner && half());
+  const std::uint64_t rarely = options_.aimed ? 512 : 16;         // a run on noisy links has 30 times as many messages
   for (int attempt = 0; attempt < 1'000 && !stack_; ++attempt) {  // some choices are circular
     const Algorithm& root = inner ? *roots[below(roots.size())] : algorithm;
     s_.protocol = {};
     s_.protocol.algorithm = root.name;
     if (inner) {
       s_.protocol.uses.emplace(algorithm.port->name, algorithm.name);
-      if (any_parts()) choose_parts(algorithm, draws_, s_.protocol.uses);
+      if (any_parts()) choose_parts(algorithm, draws_, s_.protocol.uses, rarely);
     }
-    if (any_parts()) choose_parts(root, draws_, s_.protocol.uses);
+    if (any_parts()) choose_parts(root, draws_, s_.protocol.uses, rarely);
     problems.clear();
     stack_ = Stack::make({s_.protocol.algorithm, s_.protocol.uses, {}}, problems);
     if (!problems.empty() || !contains(stack_->root(), algorithm)) stack_.reset();
@@ -285,7 +288,8 @@ LinkModel Generator::unreliable() {
   return m;
 }
 void Generator::network() {
-  if (chaos_.lost && (!chaos_.ends || brief_) && half()) s_.network.base = unreliable();
+  const bool may_lose = chaos_.lost && is_allowed({{}, {}, LinkFault{}}, options_);
+  if (may_lose && (!chaos_.ends || brief_) && half()) s_.network.base = unreliable();
   s_.network.base.latency = latency();
   if (below(4) == 0) s_.network.loopback = {Constant{part_of(longest_delay_ / 4)}, {}, {}};
   if (chaos_.late && below(4) == 0) s_.processes.step = part_of(unit_ / 5000);

@@ -32,6 +32,7 @@ void Generator::workload() {
     burst.count = 11 + below(30);
     s_.workload.push_back(burst);
   }
+  if (options_.aimed && port.traits.has_window) fill_windows(port);
   if (is_replicated && may(Habit::LogCommands)) request_log_commands();
   std::ranges::stable_sort(s_.workload, {}, [](const Work& work) { return work.first(); });
 }

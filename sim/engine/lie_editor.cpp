@@ -24,11 +24,10 @@ void edit_message(Editor& editor, Payload& message) {
 bool is_envelope(std::uint32_t type) {
   static const std::set<std::uint32_t> all = [] {
     std::set<std::uint32_t> ids;
-    for (const char* name : {"FairLossLink", "StubbornLink", "PerfectLink", "FifoLink", "LoggedPerfectLink",
-                             "AuthenticatedLink", "Transport"})
-      for (const Algorithm* algorithm : catalog().algorithms())
-        for (const Type* message : algorithm->messages)
-          if (algorithm->port->name == name) ids.insert(message->id);
+    for (const Algorithm* algorithm : catalog().algorithms()) {
+      if (!algorithm->port->traits.carries_messages) continue;
+      for (const Type* message : algorithm->messages) ids.insert(message->id);
+    }
     return ids;
   }();
   return all.contains(type);

@@ -1,5 +1,7 @@
 #include "sim/process/struct_names.hpp"
 
+#include <algorithm>
+
 namespace faultline {
 
 std::string_view name_of_struct(const StructType& type) {
@@ -11,10 +13,18 @@ std::string_view name_of_struct(const StructType& type) {
   return name.substr(name.rfind(':') + 1);
 }
 
-std::vector<const StructType*> structs_sent_by(const Algorithm& algorithm) {
-  std::vector<const StructType*> all;
-  for (const Type* message : algorithm.messages) message->list_structs(all);
-  return all;
+std::vector<std::string> names_of_sent_structs(const Stack& stack) {
+  std::vector<std::string> names;
+  for (const auto& [_, layer] : stack.layers()) {
+    if (layer.algorithm->port->traits.carries_messages) continue;
+    for (const Type* message : layer.algorithm->messages) {
+      std::vector<const StructType*> types;
+      message->list_structs(types);
+      for (const StructType* type : types) names.emplace_back(name_of_struct(*type));
+    }
+  }
+  std::ranges::sort(names);
+  return names;
 }
 
 }  // namespace faultline
