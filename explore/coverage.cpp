@@ -79,7 +79,8 @@ void Disturbances::add(const LinkModel& m) {
 void Disturbances::add(const LieFault& lie) {
   if (lie.late > Duration{}) stalls = true;
   if (lie.says == Says::Other) tells_other = true;
-  else if (lie.says != Says::Truth && lie.says != Says::Nothing)
+  const bool is_explored = lie.says == Says::Truth || lie.says == Says::Nothing || lie.says == Says::Other;
+  if (!is_explored || lie.hears != LiarHears::Truth)
     unknown.insert(R"(Liars told the truth, were silent, or said "other". The file has another lie.)");
 }
 

@@ -242,10 +242,15 @@ Duration rounded(Duration span, int digits) {
   return Duration{(span.count() + (span.count() < 0 ? -unit : unit) / 2) / unit * unit};
 }
 
+/// A scenario file may name a value only if it is stale.
+static void forget_unused_value(LieFault& lie) {
+  if (lie.says != Says::Stale && lie.hears != LiarHears::Stale) lie.value.clear();
+}
+
 std::vector<LieFault> simpler_lies(const Fault& fault) {
   std::vector<LieFault> all;
   const auto* lie = std::get_if<LieFault>(&fault.what);
-  if (!lie) return all;
+  if (!lie || (lie->hears != LiarHears::Truth && lie->says == Says::Truth)) return all;
   constexpr std::uint64_t most_tried = 6;
   std::vector<Says> words;  // the lies that are simpler to understand, and then this one
   for (const Says says : {Says::Nothing, Says::Other, Says::Old}) {
@@ -256,6 +261,7 @@ std::vector<LieFault> simpler_lies(const Fault& fault) {
   for (const Says says : words) {
     LieFault simpler = *lie;
     simpler.says = says;
+    forget_unused_value(simpler);
     if (lie->count != 1)
       for (simpler.first = 1, simpler.count = 1; simpler.first <= most_tried; ++simpler.first) all.push_back(simpler);
     simpler.first = lie->first;
@@ -279,6 +285,7 @@ void leave_out(Fault& fault, std::size_t number) {
         if (has_change || !needs_change) f = left;
       },
       fault.what);
+  if (auto* lie = std::get_if<LieFault>(&fault.what)) forget_unused_value(*lie);
 }
 
 }  // namespace faultline

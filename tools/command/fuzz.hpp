@@ -18,7 +18,7 @@ struct FuzzArguments {
   std::optional<Duration> time;  ///< of real time
   std::uint64_t seed = 1;
   unsigned jobs = 0;                    ///< processes; 0: one for each core
-  std::string model = "inside";         ///< or "outside", or a JSON file
+  std::string model = "inside";         ///< or "outside", "maelstrom", a JSON file; empty: as fits the target
   std::string strategy = "swarm";       ///< the name of a Strategy
   std::vector<std::string> properties;  ///< by check, such as "AGREE"; empty: all
   std::string out = "failures";         ///< folder for scenarios

@@ -28,7 +28,8 @@ std::string scenario_of_program(const FuzzArguments& arguments) {
 std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& console) {
   FuzzTarget target;
   target.outside = arguments.model == "outside";
-  if (arguments.model != "inside" && !target.outside) {
+  if (arguments.model == "maelstrom") target.custom = maelstrom_model();
+  else if (!arguments.model.empty() && arguments.model != "inside" && !target.outside) {
     std::vector<Problem> warnings;
     const auto model = read_model_file(arguments.model, warnings);
     if (const auto* wrong = std::get_if<std::vector<Problem>>(&model)) {
@@ -54,11 +55,17 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
     return std::nullopt;
   }
   target.scenario = std::get<Loaded>(read).scenario;
+  if (arguments.model.empty() && find_workload(target.scenario->protocol.algorithm)) target.custom = maelstrom_model();
   std::string& name = target.scenario->name;
   if (name.empty())
     name = arguments.target == "-" ? "scenario" : std::filesystem::path(arguments.target).stem().string();
   if (has_schedule(*target.scenario, console)) return std::nullopt;
   return target;
+}
+
+std::string name_of_model(const FuzzArguments& arguments, const FuzzTarget& target) {
+  if (!arguments.model.empty()) return arguments.model;
+  return target.custom ? "maelstrom" : "inside";
 }
 
 }  // namespace faultline::tools

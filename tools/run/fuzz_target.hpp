@@ -6,5 +6,7 @@ namespace faultline::tools {
 
 /// The algorithm or the scenario file of that name. Reports an error and returns nothing if there is none.
 std::optional<FuzzTarget> find_target(const FuzzArguments&, Console&);
+/// The model that the arguments name, or else the default for the target: "maelstrom" or "inside".
+std::string name_of_model(const FuzzArguments&, const FuzzTarget&);
 
 }  // namespace faultline::tools

@@ -13,6 +13,7 @@
 #include "sim/core/characters.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/process/struct_names.hpp"
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -45,6 +46,7 @@ class NameCheck {
     for (const ChoiceProblem& w : wrong) problem("/protocol/" + w.where, w.message);
     roles();
     message_types();
+    stale_values(deployment);
     if (!deployment.main() || loaded_.scenario.processes.count == 0) return;
     causes_ = problems_.size();
     if (workload(deployment)) limits(deployment);
@@ -92,6 +94,30 @@ class NameCheck {
           },
           loaded_.scenario.faults[i].what);
     }
+  }
+
+  void stale_values(const Deployment& deployment) {
+    for (std::size_t i = 0; i < lines_; ++i)
+      if (const auto* lie = std::get_if<LieFault>(&loaded_.scenario.faults[i].what))
+        stale_value("/faults/" + std::to_string(i), *lie, deployment);
+  }
+  void stale_value(const std::string& place, const LieFault& lie, const Deployment& deployment) {
+    const bool hears = lie.hears == LiarHears::Stale;
+    if (lie.value.empty() && !hears) return;
+    if (!hears && lie.says != Says::Stale)
+      return problem(place + "/value", R"(found "value" in a lie that neither "says" nor "hears" "stale")");
+    if (!deployment.main()) return;
+    std::vector<std::string> names;
+    for (const auto& stack : deployment.stacks())
+      for (const std::string& name : names_of_sent_structs(*stack))
+        if (std::ranges::count(names, name) == 0) names.push_back(name);
+    const std::string allowed = names.empty() ? " (this protocol sends none)" : " (values: " + enumerate(names) + ")";
+    if (lie.value.empty())
+      problem(place + "/hears", R"(found "hears" without "value", which says what is stale)" + allowed);
+    else if (std::ranges::count(names, lie.value) == 0)
+      problem(place + "/value", "found the value " + json_text::quote(lie.value) +
+                                    ", which no message of this protocol has" + did_you_mean(lie.value, names) +
+                                    allowed);
   }
 
   void expectations(const Deployment& deployment) {

@@ -22,6 +22,21 @@ std::string found_in_model(json_text::Value value) {
   return "found " + json_text::shorten(json_text::one_line(value), 40);
 }
 
+/// Returns what is wrong with a list of texts that should be kinds of fault, or nothing.
+std::optional<json_text::Trouble> check_kinds_of_model(json_text::Value list) {
+  std::vector<std::string> kinds;
+  for_each_fault_kind([&]<class F>() { kinds.emplace_back(F::about.name); });
+  const std::string allowed = " (kinds: " + enumerate(kinds) + ")";
+  if (list.size() == 0)
+    return json_text::Trouble{list.begin(), list.pointer(), "found no kind of fault; name one at least" + allowed};
+  for (const json_text::Value kind : list.children())
+    if (std::ranges::count(kinds, kind.string()) == 0)
+      return json_text::Trouble{
+          kind.begin(), kind.pointer(),
+          found_in_model(kind) + ", which is no kind of fault" + did_you_mean(kind.string(), kinds) + allowed};
+  return {};
+}
+
 /// Sets one field of the model. Returns why that is not possible, or nothing.
 std::optional<json_text::Trouble> read_model_member(json_text::Value member, CustomModel& model) {
   const auto& fields = reflect::field_names<CustomModel>;
@@ -33,7 +48,8 @@ std::optional<json_text::Trouble> read_model_member(json_text::Value member, Cus
                                   did_you_mean(key, keys) + " (keys: " + enumerate(keys) + ")"};
   const std::string text = whole_digits(member.text()).value_or(json_text::compact(member));
   std::string allowed;
-  if (json::get(json::Value{json::Object{{key, json::parse(text).value_or(json::Value{})}}}, model, allowed)) return {};
+  if (json::get(json::Value{json::Object{{key, json::parse(text).value_or(json::Value{})}}}, model, allowed))
+    return key == "only" ? check_kinds_of_model(member) : std::nullopt;
   allowed.erase(0, (key + ": ").size());
   return json_text::Trouble{member.begin(), member.pointer(),
                             found_in_model(member) + ", where " + allowed + " is expected" + lookalike_hint(text)};
