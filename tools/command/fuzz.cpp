@@ -34,7 +34,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-const std::vector<std::string> known_models = {"inside", "outside"};
+const std::vector<std::string> known_models = {"inside", "outside", "maelstrom"};
 
 class FuzzRun {
  public:
@@ -43,7 +43,7 @@ class FuzzRun {
         target_(target),
         console_(console),
         title_(target.algorithm ? std::string(target.algorithm->name) : target.scenario->name),
-        campaign_{arguments.target, arguments.model, arguments.strategy, seeds()} {}
+        campaign_{arguments.target, name_of_model(arguments, target), arguments.strategy, seeds()} {}
 
   int run() {
     Interrupt interrupt;
@@ -99,8 +99,11 @@ class FuzzRun {
     if (arguments_.time) console_.out << "runs for " << time_text(*arguments_.time);
     else console_.out << counted(runs(), "run");
     console_.out << " from seed " << seeds().seed << ", "
-                 << (target_.custom ? "model " + arguments_.model : arguments_.model + " its model") << ", "
+                 << (target_.custom ? "model " + campaign_.model : campaign_.model + " its model") << ", "
                  << arguments_.strategy << std::endl;
+    if (campaign_.model == "maelstrom")
+      console_.out << "only partitions, as in Maelstrom; --model inside adds other faults, such as repeated messages"
+                   << std::endl;
   }
   void draw(const FuzzReport& all) {
     const double rate = all.seconds > 0 ? static_cast<double>(all.runs) / all.seconds : 0;
@@ -237,8 +240,10 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
       "Instead of --seed: the runs have this seed and the next numbers. It goes on with an interrupted campaign");
   options.option("--jobs", Argument::number(1, 1024), arguments.jobs,
                  "Processes that run at one time; the results do not depend on it. Default: " + default_jobs);
+  arguments.model.clear();  // the default depends on the target
   options.option("--model", Argument::word_or_file("MODEL", [] { return known_models; }), arguments.model,
                  "inside (default): only faults that the protocol tolerates; outside: each run breaks one assumption; "
+                 "maelstrom (default for its programs): only partitions; "
                  "or a JSON file with the faults that may happen, such as "
                  "{\"crashes\": 2, \"restarts\": true, \"late\": true, \"lost\": true}");
   options.option("--strategy", Argument::one_of("NAME", strategy_names()), arguments.strategy,
@@ -260,8 +265,9 @@ void check_usage(const FuzzArguments& arguments) {
   const std::string& model = arguments.model;
   std::error_code none;
   const bool is_file = has_json_ending(model) || std::filesystem::exists(model, none);
-  require(std::ranges::find(known_models, model) != known_models.end() || is_file,
-          "--model takes inside, outside or a JSON file, found \"" + model + "\"" + did_you_mean(model, known_models));
+  require(model.empty() || std::ranges::find(known_models, model) != known_models.end() || is_file,
+          "--model takes inside, outside, maelstrom or a JSON file, found \"" + model + "\"" +
+              did_you_mean(model, known_models));
 }
 
 static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
