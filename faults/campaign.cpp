@@ -4,10 +4,13 @@
 #include <stdexcept>
 
 #include "check/program_lacks_memory.hpp"
+#include "faults/aim_search.hpp"
+#include "faults/aimer.hpp"
 #include "faults/coverage.hpp"
 #include "faults/process_end.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
+#include "sim/scenario/deploy.hpp"
 
 namespace faultline {
 namespace {
@@ -24,7 +27,12 @@ struct RunOutcome {
   std::uint64_t judged = 0, digest = 0, events = 0, messages = 0;
   std::vector<std::uint32_t> features;  ///< of the coverage
   TriedByRun tried{};
+  RunSurvey survey{};
 };
+
+std::uint64_t last_seed_of(const Recipe& recipe) {
+  return recipe.aimed->aims.empty() ? recipe.seed : recipe.aimed->aims.back().seed;
+}
 
 std::string work(const FuzzTarget& target, const std::vector<std::string>& properties, std::string_view bytes) {
   const auto task = codec::decode<RunTask>(bytes);
@@ -39,6 +47,11 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
     options.after_event = [&](const Simulator& run) { coverage.see_state(run); };
   }
   const Scenario scenario = target.make(task->recipe);
+  std::optional<Surveyor> surveyor;
+  if (task->recipe.aimed) {
+    options.sink = &surveyor.emplace(*deploy(scenario).main(), scenario.processes.count, last_seed_of(task->recipe));
+    options.after_event = [&](const Simulator& run) { surveyor->see_state(run); };
+  }
   options.liveness = target.scenario || !is_brief(scenario);
   Trial trial = try_scenario(scenario, options);
   if (target.outside)  // a broken assumption may break the services below, which is no failure
@@ -47,6 +60,8 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   outcome.tried = std::move(trial.tried);
   if (outcome.failures.size() > 1) outcome.failures.resize(1);
   outcome.features.assign(coverage.features().begin(), coverage.features().end());
+  if (surveyor) outcome.survey = surveyor->take();
+  if (!outcome.failures.empty()) outcome.survey.sightings.clear();  // its children would mostly fail in the same way
   return codec::encode(outcome);
 }
 
@@ -76,10 +91,13 @@ Failure failure_of(const Answer& answer) {
 /// Chooses the recipe of each run. Batch n uses the coverage of batches 0 to n-2, so workers never wait for batch n-1.
 class Planner {
  public:
-  explicit Planner(const FuzzOptions& options) : options_(options) {}
+  explicit Planner(const FuzzOptions& options) : options_(options) {
+    if (options.strategy == Strategy::Aimed) aimed_.emplace(options);
+  }
 
   bool needs_coverage(std::uint64_t run) const { return strategy_of(run) == Strategy::Guided; }
   Recipe recipe(std::uint64_t run) const {
+    if (aimed_) return aimed_->recipe(run);
     const std::uint64_t seed = seed_of_run(options_, run);
     Recipe fresh{seed, strategy_of(run) == Strategy::Priorities, {}};
     if (strategy_of(run) != Strategy::Guided) return fresh;
@@ -92,19 +110,21 @@ class Planner {
   }
   /// Has the coverage that this run uses been collected?
   bool may_plan(std::uint64_t run) const {
+    if (aimed_) return aimed_->has_chosen(run);
     const bool learns = options_.strategy == Strategy::Guided || options_.strategy == Strategy::Mixed;
     return learns ? run / batch < 2 + seen_ / batch : run < seen_ + most_waiting;
   }
 
   /// Adds the features of a run. Must be called in the order of runs.
-  void add_coverage(std::uint64_t run, const std::vector<std::uint32_t>& features) {
+  void add_coverage(std::uint64_t run, const RunOutcome& outcome) {
+    if (aimed_) return aimed_->learn(outcome.survey, outcome.events);
     bool is_new = false;
-    for (auto f : features) is_new = features_.insert(f).second || is_new;
+    for (auto f : outcome.features) is_new = features_.insert(f).second || is_new;
     const Recipe made = is_new ? recipe(run) : Recipe{};
     if (is_new && made.changes.size() < longest_lineage) corpus_.push_back(made);
     if (++seen_ % batch == 0) sizes_.push_back(corpus_.size());
   }
-  std::uint64_t features() const { return features_.size(); }
+  std::uint64_t features() const { return aimed_ ? aimed_->count_features() : features_.size(); }
 
  private:
   static constexpr std::uint64_t batch = 64, longest_lineage = 64;
@@ -116,6 +136,7 @@ class Planner {
   std::uint64_t known_to(std::uint64_t run) const { return run < 2 * batch ? 0 : sizes_[run / batch - 2]; }
 
   const FuzzOptions& options_;
+  std::optional<AimedSearch> aimed_;  // with it, the other members are not used
   std::vector<Recipe> corpus_;        // recipes with new features, in the order of runs
   std::vector<std::uint64_t> sizes_;  // of the corpus, after each batch
   std::set<std::uint32_t> features_;
@@ -181,7 +202,7 @@ class Campaign {
     report_.idle += outcome.judged == 0 && answer.how == Answer::How::Done;
     report_.digest = mix(report_.digest + draw_step) ^ outcome.digest;
     if (!outcome.failures.empty()) add(outcome.failures.front(), run);
-    planner_.add_coverage(run, outcome.features);
+    planner_.add_coverage(run, outcome);
     report_.features = planner_.features();
   }
   void add(const Failure& failure, std::uint64_t run) {
@@ -219,6 +240,8 @@ std::string_view name_of(Strategy strategy) {
       return "pct";
     case Strategy::Mixed:
       return "mixed";
+    case Strategy::Aimed:
+      return "aimed";
   }
   throw std::logic_error("no such strategy");
 }
@@ -243,6 +266,7 @@ Scenario FuzzTarget::make(const Recipe& recipe) const {
     const auto breakable = assumptions_of(stack->root());
     if (!breakable.empty()) options.without = breakable[recipe.seed % breakable.size()];
   }
+  if (recipe.aimed) return aimed_scenario(*this, recipe, options);
   Scenario s = scenario ? with_random_faults(*scenario, recipe.seed, options)
                         : random_scenario(*algorithm, recipe.seed, options);
   for (auto change : recipe.changes) s = changed_a_little(s, change, options);

@@ -3,6 +3,7 @@
 // The result depends on the target, the number of runs and the options, but not on `jobs`, because the outcomes are
 // counted in the order of the runs.
 #pragma once
+#include "faults/aim.hpp"
 #include "faults/generate.hpp"
 #include "faults/trial.hpp"
 #include "faults/workers.hpp"
@@ -13,16 +14,19 @@ enum class Strategy : std::uint8_t {
   Swarm,       ///< each run is drawn anew, with whole kinds of faults on or off
   Guided,      ///< runs with new coverage are changed a little, again and again
   Priorities,  ///< each run is drawn anew, with few changes of the processes' priorities ("pct")
-  Mixed,       ///< all of them in turn
+  Mixed,       ///< these three in turn
+  Aimed,       ///< faults are aimed at the rare moments of earlier runs (aim_search.hpp)
 };
-inline constexpr std::array all_strategies{Strategy::Swarm, Strategy::Guided, Strategy::Priorities, Strategy::Mixed};
-std::string_view name_of(Strategy);  ///< "swarm", "guided", "pct", "mixed"
+inline constexpr std::array all_strategies{Strategy::Swarm, Strategy::Guided, Strategy::Priorities, Strategy::Mixed,
+                                           Strategy::Aimed};
+std::string_view name_of(Strategy);  ///< "swarm", "guided", "pct", "mixed", "aimed"
 
 /// Everything that is needed to make a run again.
 struct Recipe {
   std::uint64_t seed = 0;
   bool priorities = false;
   std::vector<std::uint64_t> changes;  ///< applied one after the other
+  std::optional<AimedRecipe> aimed{};  ///< only for the strategy `aimed`
 };
 
 /// The target of a campaign: either an algorithm or a scenario.

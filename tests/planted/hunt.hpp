@@ -2,11 +2,30 @@
 #pragma once
 #include <algorithm>
 
+#include "check/check.hpp"
 #include "faults/campaign.hpp"
 #include "faults/shrink.hpp"
+#include "protocols/catalog.hpp"
 #include "tests/planted/planted.hpp"
 
 namespace faultline::planted {
+
+/// Makes a bug known for as long as it exists.
+class WithBug {
+ public:
+  explicit WithBug(const Bug& bug) {
+    know_protocols();
+    know_checkers();
+    before_ = catalog();
+    bug.know();
+  }
+  ~WithBug() { catalog() = before_; }
+  WithBug(const WithBug&) = delete;
+  WithBug& operator=(const WithBug&) = delete;
+
+ private:
+  Catalog before_;
+};
 
 struct Hunt {
   bool found = false;

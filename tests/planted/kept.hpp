@@ -6,30 +6,11 @@
 #include <filesystem>
 #include <regex>
 
-#include "check/check.hpp"
-#include "protocols/catalog.hpp"
 #include "sim/scenario/read.hpp"
-#include "tests/planted/planted.hpp"
+#include "tests/planted/hunt.hpp"
 #include "tests/support/folder.hpp"
 
 namespace faultline::planted {
-
-/// Makes a bug known for as long as it exists.
-class WithBug {
- public:
-  explicit WithBug(const Bug& bug) {
-    know_protocols();
-    know_checkers();
-    before_ = catalog();
-    bug.know();
-  }
-  ~WithBug() { catalog() = before_; }
-  WithBug(const WithBug&) = delete;
-  WithBug& operator=(const WithBug&) = delete;
-
- private:
-  Catalog before_;
-};
 
 inline std::filesystem::path kept_file(const Bug& bug) {
   return std::filesystem::path("tests/planted/scenarios") / (std::string(bug.name) + ".json");

@@ -1,105 +1,138 @@
-// measure [CAMPAIGNS|STRATEGY]...: hunts every planted bug, with each strategy in as many campaigns as the number
-// before it says, and prints tables of the bugs and of the times. Without arguments: 10, and all strategies.
-#include <iostream>
+// measure [OPTION VALUE]... [BUG|hard|easy]...: makes campaigns for planted bugs, and prints a table of their cost.
+// Without a BUG, it measures all that need no adversary. It shrinks nothing.
+//
+//   --strategy NAME  default: that of `faultline fuzz`
+//   --campaigns N    for each bug; default: 10
+//   --runs N         a campaign gives up after so many runs; default: no limit
+//   --seconds N      or after so much real time; default: 60
+//   --budget N       all campaigns of a bug together make at most so many runs; default: no limit
+//   --seed N         of the first campaign; default: 10000001
+#include <sys/resource.h>
 
-#include "tests/planted/hunt.hpp"
+#include <iomanip>
+#include <iostream>
+#include <set>
+
+#include "tests/planted/hard.hpp"
 
 using namespace faultline;
 using namespace faultline::planted;
 
 namespace {
 
-struct Row {
-  std::vector<std::uint64_t> runs;
-  std::vector<double> seconds, shrink;
-  std::vector<std::size_t> faults, processes;
-  std::vector<std::uint64_t> events;
-  std::vector<std::int64_t> percent;  // of the events that are gone
-  std::size_t missed = 0;
-  std::string check;
+constexpr std::uint64_t no_limit = std::uint64_t{1} << 40, default_runs = 10'000;
+
+struct Settings {
+  Strategy strategy = FuzzOptions{}.strategy;
+  std::map<std::string, std::uint64_t> numbers{
+      {"--campaigns", 10}, {"--runs", no_limit}, {"--seconds", 60}, {"--budget", no_limit}, {"--seed", 10'000'001}};
+  std::vector<const planted::Bug*> bugs;
 };
 
-Row measure(const planted::Bug& bug, Strategy strategy, std::uint64_t campaigns) {
-  Row row;
-  for (std::uint64_t i = 0; i < campaigns; ++i) {
-    // Seeds beyond those that the search was tuned by.
-    FuzzOptions options{
-        .seed = 10'000'001 + 1'000'000 * i, .runs = std::uint64_t{1} << 40, .time = std::chrono::seconds(60)};
-    options.strategy = strategy;
-    const Hunt hunt = hunt_for(bug, options);
-    if (!hunt.found) {
-      ++row.missed;
+void add_bugs(const std::string& word, Settings& settings) {
+  const std::size_t before = settings.bugs.size();
+  for (const planted::Bug* bug : bugs())
+    if (word == bug->name || (word == (is_hard(*bug) ? "hard" : "easy") && !needs_adversary(*bug)))
+      settings.bugs.push_back(bug);
+  if (settings.bugs.size() == before) throw std::invalid_argument("\"" + word + "\" is no planted bug and no option");
+}
+
+Settings read_settings(const std::vector<std::string>& words) {
+  Settings settings;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const std::string& word = words[i];
+    if (word != "--strategy" && !settings.numbers.contains(word)) {
+      add_bugs(word, settings);
       continue;
     }
-    const auto& shrunk = hunt.shrunk;
-    row.runs.push_back(hunt.report.runs), row.seconds.push_back(hunt.report.seconds);
-    row.shrink.push_back(hunt.shrink_seconds);
-    row.faults.push_back(shrunk.scenario.faults.size()), row.processes.push_back(shrunk.scenario.processes.count);
-    row.events.push_back(shrunk.events_after);
-    const auto before = static_cast<std::int64_t>(shrunk.events_before);
-    const auto after = static_cast<std::int64_t>(shrunk.events_after);
-    row.percent.push_back(before ? 100 - 100 * after / before : 0);
-    row.check = hunt.shrunk.failure.check;
+    if (++i == words.size()) throw std::invalid_argument(word + " needs a value");
+    const std::string& value = words[i];
+    const auto* strategy = std::ranges::find(all_strategies, value, [](Strategy s) { return name_of(s); });
+    const bool is_number = !value.empty() && value.size() < 19 && value.find_first_not_of("0123456789") == value.npos;
+    if (word == "--strategy" ? strategy == all_strategies.end() : !is_number)
+      throw std::invalid_argument(word + " does not take \"" + value + "\"");
+    if (is_number) settings.numbers[word] = std::stoull(value);
+    else settings.strategy = *strategy;
+  }
+  if (settings.bugs.empty())
+    for (const char* all : {"easy", "hard"}) add_bugs(all, settings);
+  return settings;
+}
+
+/// Of this process, and of its workers that have ended.
+double cpu_seconds() {
+  double seconds = 0;
+  for (const auto who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
+    rusage usage{};
+    getrusage(who, &usage);
+    for (const timeval& time : {usage.ru_utime, usage.ru_stime})
+      seconds += static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+  }
+  return seconds;
+}
+
+struct Row {
+  std::uint64_t campaigns = 0, found = 0, found_by_default = 0, runs = 0;
+  double seconds = 0, most_seconds = 0;
+  std::set<std::string> checks;
+
+  void add(const Row& other) {
+    campaigns += other.campaigns;
+    found += other.found;
+    found_by_default += other.found_by_default;
+    runs += other.runs;
+    seconds += other.seconds;
+    most_seconds = std::max(most_seconds, other.most_seconds);
+  }
+  void print(std::string_view name) const {
+    const std::uint64_t finds = std::max<std::uint64_t>(found, 1);
+    const char* more = found == 0 ? "> " : "";
+    std::cout << "| " << name << " | " << found << " of " << campaigns << " | " << found_by_default << " | " << more
+              << runs / finds << " | " << more << seconds / static_cast<double>(finds) << " | " << most_seconds << " |";
+    for (const std::string& check : checks) std::cout << ' ' << check;
+    std::cout << " |" << std::endl;
+  }
+};
+
+Row measure(const planted::Bug& bug, const Settings& settings) {
+  const auto& numbers = settings.numbers;
+  const WithBug planted(bug);
+  FuzzTarget target;
+  target.algorithm = catalog().algorithm(bug.name);
+  Row row;
+  while (row.campaigns < numbers.at("--campaigns") && row.runs < numbers.at("--budget")) {
+    const double before = cpu_seconds();
+    const FuzzReport report = fuzz(target, {.seed = numbers.at("--seed") + 1'000'000 * row.campaigns,
+                                            .runs = std::min(numbers.at("--runs"), numbers.at("--budget") - row.runs),
+                                            .time = std::chrono::seconds(numbers.at("--seconds")),
+                                            .strategy = settings.strategy});
+    const double seconds = cpu_seconds() - before;
+    const bool is_found = !report.bugs.empty();
+    row.add({1, is_found, is_found && report.runs <= default_runs, report.runs, seconds, seconds, {}});
+    if (is_found) row.checks.insert(report.bugs.front().failure.check);
   }
   return row;
-}
-
-template <class T> std::string both(const std::vector<T>& all) {
-  return all.empty() ? "-" : std::to_string(median(all)) + " / " + std::to_string(std::ranges::max(all));
-}
-std::string seconds(double s) {
-  const auto hundredths = static_cast<std::uint64_t>(s * 100 + 0.5);
-  return std::to_string(hundredths / 100) + "." + (hundredths % 100 < 10 ? "0" : "") + std::to_string(hundredths % 100);
-}
-std::string both_seconds(const std::vector<double>& all) {
-  return all.empty() ? "-" : seconds(median(all)) + " / " + seconds(std::ranges::max(all));
-}
-
-void print_table(Strategy strategy, std::uint64_t campaigns) {
-  std::cout << "\n## " << name_of(strategy) << ": " << campaigns << (campaigns == 1 ? " campaign" : " campaigns")
-            << " a bug\n\n"
-            << "| bug | found by | missed | runs | seconds | processes | faults | events | events gone | shrink s |\n"
-               "|---|---|---|---|---|---|---|---|---|---|\n";
-  Row all;
-  for (const planted::Bug* bug : bugs()) {
-    const Row row = measure(*bug, strategy, campaigns);
-    auto add = [](auto& to, const auto& from) { to.insert(to.end(), from.begin(), from.end()); };
-    add(all.runs, row.runs), add(all.seconds, row.seconds), add(all.shrink, row.shrink), add(all.faults, row.faults);
-    add(all.processes, row.processes), add(all.events, row.events), add(all.percent, row.percent);
-    all.missed += row.missed;
-    std::cout << "| " << bug->name << " | " << row.check << " | " << row.missed << " | " << both(row.runs) << " | "
-              << both_seconds(row.seconds) << " | " << both(row.processes) << " | " << both(row.faults) << " | "
-              << both(row.events) << " | " << (row.percent.empty() ? "-" : std::to_string(median(row.percent)) + " %")
-              << " | " << both_seconds(row.shrink) << " |" << std::endl;
-  }
-  std::cout << "| all | | " << all.missed << " | " << both(all.runs) << " | " << both_seconds(all.seconds) << " | "
-            << both(all.processes) << " | " << both(all.faults) << " | " << both(all.events) << " | "
-            << (all.percent.empty() ? "-" : std::to_string(median(all.percent)) + " %") << " | "
-            << both_seconds(all.shrink) << " |\n";
-  const auto quick = std::ranges::count_if(all.seconds, [](double s) { return s < 5; });
-  std::cout << "\nFound within 5 s: " << quick << " of " << all.seconds.size() + all.missed << " campaigns.\n";
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  std::vector<std::string_view> words(argv + 1, argv + argc);
-  std::cout << "# Planted bugs\n\n"
-               "Mistakes planted in correct algorithms (`tests/planted/bugs/`), and what it takes to find them: by\n"
-               "`faultline fuzz` with all properties on, one worker, at most 60 s for a campaign, each with seeds of\n"
-               "its own. Two numbers are the median and the worst. Made by\n`build/release/tests/planted/measure";
-  for (std::string_view word : words) std::cout << ' ' << word;
-  std::cout << "`.\n\n"
-               "| bug | in | mistake | source | breaks |\n|---|---|---|---|---|\n";
-  for (const planted::Bug* bug : bugs())
-    std::cout << "| " << bug->name << " | " << bug->algorithm << " | " << bug->mistake << " | " << bug->source << " | "
-              << bug->breaks << " |\n";
-  std::uint64_t campaigns = 10;
-  if (words.empty())
-    for (Strategy strategy : all_strategies) words.push_back(name_of(strategy));
-  for (std::string_view word : words) {
-    const auto* strategy = std::ranges::find(all_strategies, word, [](Strategy s) { return name_of(s); });
-    if (strategy != all_strategies.end()) print_table(*strategy, campaigns);
-    else campaigns = std::stoull(std::string(word));
+  Settings settings;
+  try {
+    settings = read_settings({argv + 1, argv + argc});
+  } catch (const std::invalid_argument& error) {
+    std::cerr << "measure: " << error.what() << "\n";
+    return 2;
   }
+  std::cout
+      << std::fixed << std::setprecision(2)
+      << "| bug | found | within 10,000 runs | runs for a find | CPU s for a find | longest campaign | property |\n"
+         "|---|---|---|---|---|---|---|\n";
+  Row all;
+  for (const planted::Bug* bug : settings.bugs) {
+    const Row row = measure(*bug, settings);
+    row.print(bug->name);
+    all.add(row);
+  }
+  all.print("all");
 }

@@ -1,0 +1,50 @@
+// aim.hpp: the plain values by which the strategy `aimed` describes a run. docs/fuzzing.md explains the strategy.
+#pragma once
+#include <vector>
+
+#include "sim/fault/trigger.hpp"
+
+namespace faultline {
+
+/// A kind of event for which a fault can wait, such as "a process sends a Vote".
+struct EventClass {
+  TriggerEvent event{};
+  std::uint32_t type = 0;  ///< of the message, the timer, the request or the answer; 0: it has none
+  auto operator<=>(const EventClass&) const = default;
+};
+
+/// One step of a run. A run with the same faults and requests before this step has the same step.
+struct RunMoment {
+  Time at{};
+  ProcessId process = nobody;    ///< `nobody`: the moment is no step, but only a time
+  ProcessId peer = nobody;       ///< the sender of the input, or else a receiver of a message
+  ProcessId leader = nobody;     ///< the last process that began to lead
+  EventClass input{}, output{};  ///< `output` is one of the effects of the step, or `input` if it has none
+  std::uint32_t steps = 0;       ///< of the run before this one
+  std::uint32_t fault = 0;       ///< the line of one fault that is in force, counted from 1; 0: there is none
+  Time fault_began{};
+};
+
+/// The times that a run has shown. 0 means that it has not shown this time.
+struct TimeScale {
+  Duration latency{};       ///< of a typical message
+  Duration timer{};         ///< the longest timer that made a process do something
+  Duration first_answer{};  ///< from the first request until the last kind of answer appeared
+  Time ready{};             ///< the time of that answer
+};
+
+/// One change of a scenario: faults and requests at a moment of its run, and after that moment.
+struct FaultAim {
+  std::uint64_t seed = 0;
+  RunMoment moment{};
+  TimeScale scale{};
+  std::vector<EventClass> events{};  ///< further faults wait for these
+};
+
+/// A random scenario and its changes.
+struct AimedRecipe {
+  bool is_calm = false;          ///< the random scenario has few processes and no random faults
+  std::vector<FaultAim> aims{};  ///< applied one after the other
+};
+
+}  // namespace faultline

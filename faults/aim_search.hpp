@@ -1,0 +1,55 @@
+// aim_search.hpp: chooses the runs of the strategy `aimed`.
+//
+// It keeps one moment of one run for each feature that runs have shown. Most runs go on from the moment of a rare
+// feature: they equal the earlier run until then, and have new faults and requests from then on.
+#pragma once
+#include <deque>
+#include <memory>
+
+#include "faults/aim_survey.hpp"
+#include "faults/campaign.hpp"
+
+namespace faultline {
+
+class AimedSearch {
+ public:
+  /// The options must live longer than the search.
+  explicit AimedSearch(const FuzzOptions&);
+
+  /// Has the search chosen this run? It chooses each run when it learns from a certain earlier one. So the runs do not
+  /// depend on the number of workers.
+  bool has_chosen(std::uint64_t run) const { return run < learned_ + chosen_.size(); }
+  /// The search must have chosen the run, and must not have learned from it yet.
+  const Recipe& recipe(std::uint64_t run) const { return chosen_.at(run - learned_); }
+  /// Learns from the next run. `events` is its cost.
+  void learn(const RunSurvey&, std::uint64_t events);
+  std::uint64_t count_features() const { return places_.size(); }
+
+ private:
+  struct Parent {
+    Recipe recipe;
+    std::vector<EventClass> events;
+    TimeScale scale;
+    std::uint64_t cost;
+  };
+  struct Feature {
+    std::shared_ptr<const Parent> parent;
+    RunMoment moment;
+    std::uint64_t runs = 0, children = 0;  // that had it; that went on from it
+  };
+
+  Recipe choose(std::uint64_t run);
+  Recipe calm_run(std::uint64_t seed, Draws&) const;
+  Recipe child(Feature&, Draws&) const;
+  Feature* rare_feature(Draws&);
+
+  const FuzzOptions& options_;
+  std::uint64_t learned_ = 0;
+  std::deque<Recipe> chosen_;  // from run `learned_` on
+  std::array<std::vector<Feature>, aspect_count> features_;
+  std::unordered_map<std::uint32_t, std::pair<Aspect, std::uint32_t>> places_;  // in features_
+  std::vector<EventClass> events_;                                              // of all runs
+  TimeScale scale_;                                                             // of the first run
+};
+
+}  // namespace faultline

@@ -1,0 +1,91 @@
+// aimer.hpp: makes the scenario of a run of the strategy `aimed`. Only faults/ uses this.
+#pragma once
+#include "faults/aim.hpp"
+#include "faults/campaign.hpp"
+#include "sim/process/deployment.hpp"
+
+namespace faultline {
+
+/// Returns the scenario of a recipe that is `aimed`.
+Scenario aimed_scenario(const FuzzTarget&, const Recipe&, GenerateOptions);
+
+/// Changes a scenario from a moment of its run on. The scenario stays inside its system model.
+class Aimer {
+ public:
+  /// `given` is the scenario of the user from which `s` was made, or null. Its faults and its workload never change,
+  /// and its run never becomes shorter. All arguments must live longer than the aimer.
+  Aimer(Scenario& s, const Scenario* given, const GenerateOptions&);
+  /// Removes the random faults.
+  void calm_down();
+  void apply(const FaultAim&);
+
+ private:
+  using What = decltype(Fault::what);
+
+  // ---- random values
+  std::uint64_t below(std::uint64_t n) { return draws_.below(n); }
+  bool one_in(std::uint64_t n) { return below(n) == 0; }
+  /// Above 0 and at most `span`.
+  Duration part_of(Duration span) {
+    return std::max(span / 1000 * static_cast<std::int64_t>(1 + below(1000)), Duration(1));
+  }
+  /// A part of `span`, or of a half of it, or of a quarter, and so on. There are `halvings` such spans.
+  Duration any_scale(Duration span, std::uint64_t halvings) { return part_of(span / (1 << below(halvings))); }
+  template <class T> const T& one_of(const std::vector<T>& all) { return all[below(all.size())]; }
+  ProcessId any_process() { return ProcessId{static_cast<std::uint32_t>(below(processes_))}; }
+  ProcessId other_than(ProcessId);
+  std::vector<ProcessId> some_processes(std::uint64_t count);
+  std::vector<ProcessId> one_side() { return some_processes(1 + below(std::max(processes_, 2u) - 1)); }
+
+  // ---- the parts of an aim (aimer.cpp)
+  void take_scale(const TimeScale&);
+  bool is_fixed(const Fault&) const;
+  void remove_later_faults();
+  void end_fault_in_force();
+  void choose_end(Time kept);
+
+  // ---- faults (aimer_faults.cpp)
+  void hit_moment();
+  void add_rule();
+  void add_timed_fault(Time);
+  void add_stragglers();
+  void crash_for_good(std::optional<FaultTrigger>);
+  std::optional<EventClass> draw_event();
+  std::string draw_message_type();
+  Duration draw_delay();
+  Duration draw_length();
+  std::optional<Fault> draw_fault(const Target& process, const Target& peer, const std::string& sent);
+  void add(Fault);
+
+  // ---- requests (aimer_requests.cpp)
+  enum class Asks : std::uint8_t { Anything, Reads, Writes };
+  void add_requests();
+  void move_request();
+  Work draw_request(ProcessId by, Asks);
+  ProcessId draw_client();
+  void add_single_requests();
+  void add_busy_clients();
+  void add_leader_changes();
+  void add_member_changes();
+  void add_command(const CommandInfo&, const std::string& value, ProcessId by, Time);
+  const CommandInfo* find_command(EventMeaning) const;
+
+  Scenario& s_;
+  const Scenario* const given_;
+  const GenerateOptions& options_;
+  const Deployment deployment_;
+  const std::vector<const Algorithm*> algorithms_;  // of the main stack, the outermost first
+  const std::uint32_t processes_;                   // that faults may hit
+  const Chaos chaos_;
+  const bool may_restart_;
+  const Duration slowest_timer_;
+
+  // Of the aim that is being applied:
+  Draws draws_{Key(0, stream("aim"))};
+  RunMoment moment_;
+  std::vector<EventClass> events_;
+  Duration unit_{}, latency_{};  // a time that outlasts the timers; that of a message
+  Time last_{};                  // no new fault begins later
+};
+
+}  // namespace faultline

@@ -1,0 +1,189 @@
+// Draws faults for the moments and the events of a run.
+#include <algorithm>
+#include <set>
+
+#include "check/judge.hpp"
+#include "faults/aimer.hpp"
+
+namespace faultline {
+namespace {
+
+std::string name_of_type(std::uint32_t id) {
+  const Type* type = id == 0 ? nullptr : find_type(id);
+  return type ? std::string(type->name) : "";
+}
+
+FaultTrigger trigger_for(const EventClass& event) { return {.event = event.event, .what = name_of_type(event.type)}; }
+
+}  // namespace
+
+/// Inside the step of the event, just after it, or while its messages are on their way.
+Duration Aimer::draw_delay() {
+  const auto choice = below(8);
+  return choice < 3 ? Duration{} : choice < 6 ? Duration(1) : any_scale(4 * latency_, 3);
+}
+
+/// Many faults outlast the timers. The others have any shorter length.
+Duration Aimer::draw_length() { return one_in(2) ? unit_ / 2 + any_scale(4 * unit_, 3) : any_scale(2 * unit_, 8); }
+
+std::optional<EventClass> Aimer::draw_event() {
+  const bool has_leader = std::ranges::any_of(algorithms_, [](const Algorithm* a) { return a->hooks.leader; });
+  if (has_leader && below(100) < 35) return EventClass{TriggerEvent::Leads, 0};
+  if (events_.empty()) return {};
+  return one_of(events_);
+}
+
+std::string Aimer::draw_message_type() {
+  std::vector<std::uint32_t> types;
+  for (const EventClass& event : events_)
+    if (has_peer(event.event)) types.push_back(event.type);
+  return types.empty() ? "" : name_of_type(one_of(types));
+}
+
+/// Draws a fault for an event at `process`, without its beginning. `sent` is the type of the message that the event
+/// sends, or "". Returns nothing if the system model allows no such fault.
+std::optional<Fault> Aimer::draw_fault(const Target& process, const Target& peer, const std::string& sent) {
+  const Target all = std::vector<ProcessId>{};
+  for (int attempt = 0; attempt < 16; ++attempt) {
+    Fault fault{{}, draw_length(), {}};
+    const Target victim = one_in(4) ? peer : process;
+    const Target receivers = one_in(3) ? all : one_in(2) ? peer : Target(one_side());
+    const std::string type = !sent.empty() && !one_in(4) ? sent : one_in(4) ? "" : draw_message_type();
+    const Target senders = type == sent || one_in(2) ? process : all;
+    bool is_in_model = chaos_.lost;
+    const auto choice = below(16);
+    if (choice < 3) {
+      is_in_model = may_restart_;
+      fault.what =
+          CrashFault{one_in(8) ? Target(some_processes(one_in(2) ? processes_ : 1 + below(processes_))) : victim};
+      if (!one_in(3)) fault.lasts = any_scale(latency_, 4);
+    } else if (choice < 6) fault.what = PartitionFault{{victim}};
+    else if (choice < 8) fault.what = PartitionFault{{one_side()}};
+    else if (choice < 10)
+      fault.what = one_in(4) ? CutFault{all, victim, false} : CutFault{process, receivers, one_in(2)};
+    else if (choice < 11) fault.what = DropFault{senders, receivers, type, 1, one_in(4) ? 1u : 0u};
+    else if (choice < 13) {
+      fault.what = ReplayFault{all, one_in(2) ? process : all, draw_message_type(), std::uint64_t{1} << below(6)};
+      fault.lasts.reset();
+    } else if (choice < 14) {
+      is_in_model = chaos_.late;
+      fault.what = PauseFault{victim};
+    } else {
+      is_in_model = chaos_.late;
+      fault.what = HoldFault{senders, receivers, type, 1, one_in(2) ? 1u : 0u};
+    }
+    if (!is_in_model || !is_allowed(fault, options_)) continue;
+    if (fault.lasts && one_in(4))
+      if (const auto event = draw_event()) {
+        fault.lasts = std::max(*fault.lasts, part_of(8 * unit_));
+        fault.until = trigger_for(*event);
+        fault.until->nth = 1 + below(2);
+        fault.until->delay = std::max(draw_delay(), Duration(1));
+      }
+    return fault;
+  }
+  return {};
+}
+
+void Aimer::add(Fault fault) {
+  if (is_allowed(fault, options_)) s_.faults.push_back(std::move(fault));
+}
+
+/// One or two faults begin at the input or at an effect of the step.
+void Aimer::hit_moment() {
+  if (index(moment_.process) >= processes_) return add_timed_fault(moment_.at);
+  const EventClass event = one_in(4) ? moment_.input : moment_.output;
+  FaultTrigger trigger = trigger_for(event);
+  trigger.process = std::vector{moment_.process};
+  trigger.latest = moment_.at + latency_;
+  trigger.delay = draw_delay();
+  const bool has_other_faults = chaos_.late || chaos_.lost || may_restart_;
+  if (!has_other_faults || one_in(8)) return crash_for_good(trigger);
+  ProcessId peer = one_in(3) ? moment_.leader : moment_.peer;
+  if (index(peer) >= processes_ || peer == moment_.process) peer = other_than(moment_.process);
+  const std::string sent = event.event == TriggerEvent::Sends ? trigger.what : "";
+  for (auto n = one_in(4) ? 2 : 1; n > 0; --n) {
+    auto fault = draw_fault(trigger.process, std::vector{peer}, sent);
+    if (!fault) return crash_for_good(trigger);
+    fault->at = moment_.at;
+    fault->when = trigger;
+    add(std::move(*fault));
+  }
+}
+
+/// A fault waits for a kind of event at any process. It may come again at the next such events.
+void Aimer::add_rule() {
+  const auto event = draw_event();
+  if (!event) return;
+  FaultTrigger trigger = trigger_for(*event);
+  trigger.latest = last_;
+  trigger.delay = draw_delay();
+  const bool has_own_peer = has_peer(event->event) && processes_ == s_.processes.count;
+  if (processes_ < s_.processes.count) trigger.process = some_processes(processes_);
+  const std::string sent = event->event == TriggerEvent::Sends ? trigger.what : "";
+  const Time from = moment_.at + (one_in(2) ? Duration(1) : part_of((last_ - moment_.at) / 2));
+  const bool varies = one_in(2);
+  const auto apart = event->event == TriggerEvent::Leads || one_in(2) ? 1 : 1 + below(8);
+  std::optional<Fault> fault;
+  for (auto n = 1 + below(std::uint64_t{1} << below(5)); n > 0; --n, trigger.nth += apart) {
+    if (!fault || varies) {
+      const Target peer = has_own_peer ? event_target(EventRole::Peer) : Target(std::vector{any_process()});
+      fault = draw_fault(event_target(EventRole::Process), peer, sent);
+    }
+    if (!fault) return crash_for_good({});
+    fault->at = from;
+    fault->when = trigger;
+    add(*fault);
+  }
+}
+
+void Aimer::add_timed_fault(Time at) {
+  const ProcessId p = index(moment_.leader) < processes_ && one_in(2) ? moment_.leader : any_process();
+  const Target peer = std::vector{other_than(p)};
+  auto fault = draw_fault(std::vector{p}, peer, "");
+  if (!fault) return;
+  fault->at = at;
+  add(std::move(*fault));
+}
+
+/// Some messages take longer than the timers, so they arrive in another term or round.
+void Aimer::add_stragglers() {
+  if (!chaos_.late) return;
+  LinkModel model;
+  const double rate = 1.0 / static_cast<double>(4 << below(4));
+  model.reordering = Reordering{rate, {Uniform{{}, part_of(4 * unit_)}, {}, {}}};
+  const Target all = std::vector<ProcessId>{};
+  add({moment_.at, last_ - moment_.at, LinkFault{all, all, model, false}});
+}
+
+/// Crashes a process that never restarts, if the stack tolerates one more. With a trigger, it may crash in its step.
+void Aimer::crash_for_good(std::optional<FaultTrigger> trigger) {
+  std::set<ProcessId> faulty;
+  for (std::uint32_t p = 0; p < processes_; ++p)
+    if (deployment_.is_liar(ProcessId{p})) faulty.insert(ProcessId{p});
+  for (const Fault& fault : s_.faults) {
+    const auto* crash = std::get_if<CrashFault>(&fault.what);
+    if (!crash || (fault.lasts && may_restart_)) continue;
+    const auto* named = std::get_if<std::vector<ProcessId>>(&crash->target);
+    if (!named || named->empty()) return;
+    faulty.insert(named->begin(), named->end());
+  }
+  const ProcessId victim = trigger && !one_in(4) ? moment_.process : any_process();
+  const auto most = options_.custom ? options_.custom->crashes : tolerated_by(deployment_.main()->root(), processes_);
+  if (!faulty.insert(victim).second || faulty.size() > most) return;
+  Fault crash{moment_.at, {}, CrashFault{std::vector{victim}}};
+  if (!is_allowed(crash, options_)) return;
+  if (!trigger) crash.at += any_scale(last_ - moment_.at, 6);
+  else if (one_in(2)) {
+    if (trigger->event == TriggerEvent::Sends) trigger->nth = 1 + below(std::max(processes_, 3u) - 2);
+    crash.when = trigger;
+  } else {  // its last messages reach only some processes
+    LinkModel nothing;
+    nothing.loss = 1;
+    add({moment_.at, Duration(1), LinkFault{std::vector{victim}, one_side(), nothing, false}});
+    crash.at += Duration(1);
+  }
+  add(std::move(crash));
+}
+
+}  // namespace faultline
