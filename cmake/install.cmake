@@ -32,7 +32,7 @@ configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/faultline-config.cmake.i
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/faultline-config-version.cmake
   COMPATIBILITY SameMinorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/faultline-config.cmake ${PROJECT_BINARY_DIR}/faultline-config-version.cmake
-  cmake/program.cmake DESTINATION ${package_dir} COMPONENT dev)
+  cmake/program.cmake cmake/sibling.cmake DESTINATION ${package_dir} COMPONENT dev)
 install(FILES nodes/faultline.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev)
 install(DIRECTORY examples USE_SOURCE_PERMISSIONS DESTINATION ${CMAKE_INSTALL_DATADIR}/faultline COMPONENT dev)
 
@@ -46,6 +46,12 @@ install(FILES tools/command_line/completion/faultline.bash RENAME faultline
   DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
 install(FILES tools/command_line/completion/faultline.fish
   DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
+if(TARGET faultline-mpi)  # bash and fish load a script by the name of the command
+  install(FILES tools/command_line/completion/faultline.bash RENAME faultline-mpi COMPONENT mpi
+    DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
+  install(FILES tools/command_line/completion/faultline.fish RENAME faultline-mpi.fish COMPONENT mpi
+    DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
+endif()
 foreach(folder site-functions vendor-completions)  # Debian's zsh reads the first one in /usr/local, the other in /usr
   install(FILES tools/command_line/completion/_faultline DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/${folder})
 endforeach()
@@ -72,7 +78,7 @@ set(CPACK_DEBIAN_MPI_PACKAGE_DEPENDS openmpi-bin)
 set(CPACK_DEBIAN_MPI_PACKAGE_RECOMMENDS faultline)
 set(CPACK_COMPONENT_MPI_DESCRIPTION
   "Runs a scenario of Faultline for real, with one process in each rank of an
-Open MPI job.")
+Open MPI job. Also spreads many simulated runs over the ranks.")
 set(CPACK_DEBIAN_DEV_PACKAGE_NAME faultline-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "g++, cmake, make | ninja-build, libspdlog-dev, libxxhash-dev, zlib1g-dev")
 if(SODIUM)

@@ -9,7 +9,19 @@ function(faultline_program name)
     add_executable(${name}-mpi $<TARGET_OBJECTS:${name}>)
     target_link_libraries(${name}-mpi PRIVATE faultline::mpi)
     set_target_properties(${name}-mpi PROPERTIES LINKER_LANGUAGE CXX)
+    faultline_name_sibling(${name}-mpi ${name})
   else()
     message(STATUS "${name}-mpi is not built, because Open MPI is missing (Debian's package libopenmpi-dev)")
   endif()
+endfunction()
+
+# faultline_name_sibling(RANKS SIMULATOR): tells the program RANKS which SIMULATOR the same build has made, so that each
+# of them can go on with a sweep of the other one (tools/mpi/sibling.hpp).
+function(faultline_name_sibling ranks simulator)
+  target_link_options(${simulator} PRIVATE LINKER:--build-id=sha1)
+  set(source ${CMAKE_CURRENT_BINARY_DIR}/${ranks}-sibling.cpp)
+  add_custom_command(OUTPUT ${source} DEPENDS ${simulator} VERBATIM
+    COMMAND ${CMAKE_COMMAND} -D PROGRAM=$<TARGET_FILE:${simulator}> -D SOURCE=${source}
+      -P ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/sibling.cmake)
+  target_sources(${ranks} PRIVATE ${source})
 endfunction()

@@ -22,6 +22,7 @@
 #include "tools/run/regression.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/seed_runs.hpp"
+#include "tools/run/seeds_on_ranks.hpp"
 #include "tools/run/standby.hpp"
 #include "tools/run/verify.hpp"
 #include "tools/trace/live_names.hpp"
@@ -137,18 +138,8 @@ void draw_progress(const SeedRuns& all, const Console& console) {
                         (bad > 0 ? ", " + grouped(bad) + " violated" : ""));
 }
 
-int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again, Console& console, TestCase& test) {
-  const auto [first, last] = *arguments.seeds;
-  const unsigned cores = std::max(1u, std::thread::hardware_concurrency());
-  const auto jobs =
-      static_cast<unsigned>(std::min<std::uint64_t>(arguments.jobs ? arguments.jobs : cores, last - first + 1));
-  if (!arguments.json && !arguments.quiet && !is_again)
-    console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << processes_text(loaded.scenario)
-                << ", seeds " << first << " to " << last << std::endl;
-  std::function<void(const SeedRuns&)> progress;
-  if (console.progress && !arguments.quiet) progress = [&](const SeedRuns& all) { draw_progress(all, console); };
-  const SeedRuns all = run_seeds(loaded, first, last, jobs, Interrupt::asked(), progress);
-  if (progress) console.show_progress("");
+int report_seed_runs(const RunArguments& arguments, const Loaded& loaded, const SeedRuns& all, Console& console,
+                     TestCase& test) {
   const auto command = [&](std::uint64_t seed) { return command_with_seed(arguments, seed, console); };
   test.seconds = all.real_seconds;
   test.message = printed([&](const Console& text_only) { print_seed_runs(loaded, all, command, true, text_only); });
@@ -161,9 +152,31 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again,
   return exit_code(all);
 }
 
+int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again, Console& console, TestCase& test) {
+  const auto [first, last] = *arguments.seeds;
+  const unsigned cores = std::max(1u, std::thread::hardware_concurrency());
+  const auto jobs =
+      static_cast<unsigned>(std::min<std::uint64_t>(arguments.jobs ? arguments.jobs : cores, last - first + 1));
+  if (!arguments.json && !arguments.quiet && !is_again)
+    console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << processes_text(loaded.scenario)
+                << ", seeds " << first << " to " << last << std::endl;
+  std::function<void(const SeedRuns&)> progress;
+  if (console.progress && !arguments.quiet) progress = [&](const SeedRuns& all) { draw_progress(all, console); };
+  const auto all = arguments.ranks
+                       ? run_seeds_on_ranks(*arguments.ranks, loaded, first, last, progress)
+                       : GuardedSeedRuns{run_seeds(loaded, first, last, jobs, Interrupt::asked(), progress)};
+  if (progress) console.show_progress("");
+  const int code = all.code == own_failure ? own_failure : report_seed_runs(arguments, loaded, all.runs, console, test);
+  if (all.trouble.empty()) return code;
+  test.message = all.trouble;
+  complain(all.trouble, console);
+  return all.code;
+}
+
 int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
   Interrupt interrupt;
   const auto many = [&](bool is_again) { return run_many(arguments, loaded, is_again, console, test); };
+  if (arguments.seeds && arguments.ranks) return many(false);  // each worker has its own guard
   if (arguments.seeds) return guarded(console, false, many, test.message);
   const std::uint64_t seed = arguments.seed.value_or(loaded.scenario.seed);
   const bool at_once = may_be_saved_crash(loaded.scenario);

@@ -10,6 +10,8 @@
 
 namespace faultline::tools {
 
+struct Ranks;
+
 struct RunArguments {
   std::string file;
   std::string text;  ///< of a scenario, instead of a file
@@ -21,6 +23,7 @@ struct RunArguments {
   unsigned jobs = 0;  ///< threads; 0: one for each core
   bool verify = false, json = false, brief = false, quiet = false;
   bool regression = false;  ///< a file that expects a violation fails as long as there is one
+  const Ranks* ranks{};     ///< if there are any, they make the runs of `seeds`
 };
 
 /// Runs the scenario and prints the report. Returns an ExitCode.

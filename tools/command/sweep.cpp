@@ -1,5 +1,5 @@
 // faultline sweep: runs a scenario with all combinations of some settings, and compares them.
-#include "tools/run/sweep.hpp"
+#include "tools/command/sweep.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -50,6 +50,10 @@ void explain_crash(const Sweep& sweep, const std::optional<SweepRow>& row, const
 }
 
 class SweepCommand final : public Command {
+ public:
+  explicit SweepCommand(Ranks* ranks) : ranks_(ranks) {}
+
+ private:
   CommandHelp help() const override {
     return {.name = "sweep",
             .topic = Topic::Run,
@@ -91,8 +95,9 @@ class SweepCommand final : public Command {
                  "Take the lines of --out as results even if another build or an earlier release has written them");
     options.option("--plot", Argument::output("FILE", Writes::Markup), plot_,
                    "Draw medians and quartiles to this SVG file");
-    options.option("--jobs", Argument::number(1, 1024), jobs_,
-                   "Processes that run at one time; the results do not depend on it. Default: one for each core");
+    options.option("--jobs", Argument::number(1, 1024), ranks_ ? ranks_->jobs : jobs_,
+                   std::string("Processes that run at one time") + (ranks_ ? " in each rank" : "") +
+                       "; the results do not depend on it. Default: " + (ranks_ ? "1" : "one for each core"));
   }
 
   int run(Console&) override;
@@ -101,6 +106,7 @@ class SweepCommand final : public Command {
   void make_runs(const Sweep&, SweepResults&, const Console&);
   int report(const Sweep&, SweepResults&, const Console&) const;
 
+  Ranks* const ranks_;  // null on one machine
   std::string file_, seeds_ = "1..20", out_, plot_;
   std::vector<std::string> vary_, sets_, show_;
   unsigned jobs_ = 0;
@@ -140,6 +146,7 @@ void SweepCommand::print_resumed(const SweepResults& results, const Console& con
 void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Console& console) {
   SweepOptions options;
   options.jobs = jobs_ ? jobs_ : std::max(1u, std::thread::hardware_concurrency());
+  options.ranks = ranks_;
   options.stop = &Interrupt::asked();
   options.row = [&](const SweepRow& row) {
     if (row.lacked_memory()) ++without_memory_;
@@ -204,12 +211,16 @@ int SweepCommand::run(Console& console) {
   Sweep& sweep = std::get<Sweep>(made);
   sweep.first_seed = first, sweep.last_seed = last;
   sweep.messages = std::move(messages);
+  if (ranks_) name_build(sweep, ranks_->build());
   require(sweep.seeds() <= std::numeric_limits<std::int64_t>::max() / sweep.combinations.size(),
           "these seeds and combinations are more than 2^63 runs");
   SweepResults results(sweep);
   if (!out_.empty()) {
     resume_output(out_);
-    const auto take = [&](SweepRow row) { results.add(std::move(row)); };
+    const auto take = [&](SweepRow row) {
+      results.add(std::move(row));
+      if (ranks_) ranks_->keep_alive();
+    };
     output_.emplace(sweep, out_, take);
     const std::uint64_t proven = results.runs().size();
     if (trust_) output_->trust(take);
@@ -223,12 +234,16 @@ int SweepCommand::run(Console& console) {
   Interrupt interrupt;
   make_runs(sweep, results, console);
   const int code = report(sweep, results, console);
-  explain_crash(sweep, results.first_crash(), console);
+  const auto explain = [&] { explain_crash(sweep, results.first_crash(), console); };
+  console.out.flush();
+  if (ranks_ && results.first_crash()) do_beside_rank(*ranks_, explain);
+  else explain();
   return code;
 }
 
 }  // namespace
 
-std::unique_ptr<Command> sweep_command() { return std::make_unique<SweepCommand>(); }
+std::unique_ptr<Command> sweep_command() { return std::make_unique<SweepCommand>(nullptr); }
+std::unique_ptr<Command> sweep_command_on(Ranks& ranks) { return std::make_unique<SweepCommand>(&ranks); }
 
 }  // namespace faultline::tools

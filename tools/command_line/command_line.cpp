@@ -101,7 +101,8 @@ void refuse_unknown_words(const CLI::App& app, const std::string& command) {
   throw Misuse{"there is no command \"" + group + word + "\"" + meant};
 }
 
-/// Throws Misuse if a value is empty, because `--seeds "$unset"` does not mean the same as no --seeds.
+}  // namespace
+
 void refuse_empty_values(const CLI::App& app) {
   for (const CLI::Option* option : app.get_options())
     for (const std::string& value : option->results())
@@ -109,8 +110,6 @@ void refuse_empty_values(const CLI::App& app) {
         throw Misuse{(option->get_positional() ? option->get_name(true) : option->get_name()) +
                      " needs a value, found an empty one"};
 }
-
-}  // namespace
 
 CommandLine::CommandLine() : app_(std::make_unique<CLI::App>("", "faultline")) {
   app_->description(

@@ -41,6 +41,11 @@ class CommandLine {
 /// Prints what a shell offers for the last of `words`, which follow the name of the program: one candidate a line, with
 /// a tab before its description. The line ":file" or ":folder" asks the shell to complete paths.
 void print_completions(const CommandLine&, const std::vector<std::string>& words, std::ostream&);
+/// The same for a program with other commands.
+void print_completions(const std::vector<CommandLine::Entry>&, const std::vector<std::string>& words, std::ostream&);
+
+/// Throws Misuse if a value is empty, because `--seeds "$unset"` does not mean the same as no --seeds.
+void refuse_empty_values(const CLI::App&);
 
 /// Prints the manual page in the format of man(7).
 void print_manual(const CommandLine&, std::ostream&);

@@ -9,6 +9,7 @@ namespace faultline::tools {
 namespace {
 
 using Declared = Options::Declared;
+using Entries = std::vector<CommandLine::Entry>;
 
 /// The context of the word to complete. It follows from the earlier words.
 struct Position {
@@ -24,7 +25,7 @@ const Declared* find_option(const CommandLine::Entry& command, std::string_view 
   return found == all.end() || found->is_argument ? nullptr : &*found;
 }
 
-Position find_position(const CommandLine& line, const std::vector<std::string>& words) {
+Position find_position(const Entries& entries, const std::vector<std::string>& words) {
   Position at;
   for (std::size_t i = 0; i + 1 < words.size(); ++i) {
     const std::string& word = words[i];
@@ -33,7 +34,8 @@ Position find_position(const CommandLine& line, const std::vector<std::string>& 
     } else if (!at.command) {
       if (word.starts_with('-')) continue;
       const std::string name = at.group.empty() ? word : at.group + " " + word;
-      at.command = line.find(name);
+      const auto found = std::ranges::find(entries, name, [](const auto& entry) { return entry.help.name; });
+      at.command = found == entries.end() ? nullptr : &*found;
       at.group = name;
     } else if (word.starts_with("--")) {
       const Declared* option = find_option(*at.command, word);
@@ -83,9 +85,9 @@ class Printer {
   std::ostream& out_;
 };
 
-void offer_commands(const CommandLine& line, const std::string& group, Printer& printer) {
+void offer_commands(const Entries& entries, const std::string& group, Printer& printer) {
   std::set<std::string> groups;
-  for (const auto& entry : line.entries()) {
+  for (const auto& entry : entries) {
     const std::string& name = entry.help.name;
     const auto blank = name.find(' ');
     if (!group.empty()) {
@@ -101,9 +103,13 @@ void offer_commands(const CommandLine& line, const std::string& group, Printer& 
 }  // namespace
 
 void print_completions(const CommandLine& line, const std::vector<std::string>& words, std::ostream& out) {
+  print_completions(line.entries(), words, out);
+}
+
+void print_completions(const Entries& entries, const std::vector<std::string>& words, std::ostream& out) {
   const std::string typed = words.empty() ? "" : words.back();
   Printer printer(typed, out);
-  const Position at = find_position(line, words);
+  const Position at = find_position(entries, words);
   if (at.option) return printer.offer(at.option->value);
   if (typed.starts_with('-')) {
     const auto equals = typed.find('=');
@@ -119,7 +125,7 @@ void print_completions(const CommandLine& line, const std::vector<std::string>& 
       if (!d.is_argument) printer.offer(d.name, d.text.substr(0, d.text.find_first_of(";:")));
     return;
   }
-  if (!at.command) return offer_commands(line, at.group, printer);
+  if (!at.command) return offer_commands(entries, at.group, printer);
   if (const Declared* argument = find_argument(*at.command, at.arguments)) printer.offer(argument->value);
 }
 

@@ -1,15 +1,11 @@
 #include "tools/mpi/fuzz.hpp"
 
-#include <sys/prctl.h>
-#include <unistd.h>
-
-#include <csignal>
-
 #include "mpi_backend/rank_worker_pool.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/mpi/spread.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/output_guard.hpp"
 
@@ -42,14 +38,6 @@ Workers::Work make_work(const std::string& encoded_target, FuzzTarget& target) {
   return work_of(target, received.properties);
 }
 
-/// Lets rank 0 write its report after mpirun was interrupted. mpirun kills the process group of a job after one second,
-/// which is too short. So rank 0 leaves that group, and gets SIGINT when its parent dies.
-void leave_process_group() {
-  setpgid(0, 0);
-  prctl(PR_SET_PDEATHSIG, SIGINT);  // not SIGTERM, because mpirun has sent one, and a second one kills the process
-  std::signal(SIGPIPE, SIG_IGN);
-}
-
 int fuzz_with_guard(const FuzzArguments& arguments, Console& console) {
   try {
     const OutputGuard guard(arguments.files);
@@ -73,9 +61,7 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
   if (transport.rank() != 0) {
     FuzzTarget target;
     const auto work = [&](const std::string& encoded) { return make_work(encoded, target); };
-    const std::optional<int> exit_code = mpi::serve(transport, workers, work, print_error);
-    can_finalize = exit_code.has_value();
-    return exit_code.value_or(open_question);
+    return mpi::serve(transport, workers, work, print_error, {}, can_finalize).value_or(open_question);
   }
 
   leave_process_group();
@@ -86,12 +72,13 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
     Workers own(workers, work_of(target, options.properties), options.limits);
     mpi::RankWorkerPool pool(transport, encode_target(target, options), own, workers, print_error);
     const FuzzReport report = fuzz(options, pool);
-    can_finalize = !pool.has_silent_rank() && !report.interrupted;
+    pool.end();
+    can_finalize = !report.interrupted && pool.are_all_alive();
     return report;
   };
   const int exit_code = fuzz_with_guard(on_ranks, console);
   console.out.flush();
-  mpi::shut_down(transport, exit_code);
+  mpi::shut_down(transport, exit_code, can_finalize);
   return exit_code;
 }
 

@@ -1,5 +1,5 @@
-// tools::main() of programs for ranks, such as `faultline-mpi`: runs a scenario or a campaign on the ranks of an MPI
-// job.
+// tools::main() of programs for ranks, such as `faultline-mpi`: runs a scenario for real, or many simulated runs, on
+// the ranks of an MPI job.
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -21,10 +21,15 @@
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/cli.hpp"
-#include "tools/command_line/options.hpp"
+#include "tools/command/sweep.hpp"
+#include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/mpi/fuzz.hpp"
 #include "tools/mpi/run.hpp"
+#include "tools/mpi/seeds.hpp"
+#include "tools/mpi/spread.hpp"
+#include "tools/run/output_guard.hpp"
+#include "tools/run/programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -42,95 +47,171 @@ std::optional<double> speed_from(const std::string& text) {
   return is_in_range ? std::optional(speed) : std::nullopt;
 }
 
-void declare_run(CLI::App& run, Options& outputs, RunArguments& arguments, std::string& speed) {
-  run.add_option("FILE", arguments.file, "The scenario, a JSON file")->required();
-  outputs.option("--record", Argument::output("FOLDER", Writes::Recordings), arguments.record,
-                 "Keep the recordings in this folder, for `faultline replay`. It must not have those of another run");
-  run.add_flag("--unrecorded", arguments.unrecorded,
-               "Neither record nor judge the run, to measure what recordings cost. With --record, the folder still "
-               "gets the counters of each rank");
-  run.add_flag("--real-faults", arguments.real_faults,
-               "Leave out the faults that `faultline-mpi plan FILE` lists, because tools/cluster injects them");
-  run.add_option("--speed", speed, "Simulated seconds in a real second, from 0.001x to 1000x; default: 1x")
-      ->type_name("FACTOR");
-  run.add_option("--seed", arguments.seed, "Use this seed instead of the one in the file")->type_name("N");
-  run.add_option("--set", arguments.sets, "Change a value of the scenario for this run, as in `faultline run`")
-      ->type_name("PATH=VALUE")
-      ->expected(1)
-      ->take_all();
-  outputs.option("--trace", Argument::output("OUT"), arguments.report.trace, "Write every event to this file");
-  run.add_flag("--json", arguments.report.json, "Print one JSON document instead of text");
-  run.add_flag("--quiet", arguments.report.quiet, "Print only the verdict, one line");
-}
-
-int run_command_line(int argc, char** argv, Console& console, bool& can_finalize) {
-  const std::string name = std::filesystem::path(argv[0]).filename().string();
-  CLI::App app("Runs a scenario on real machines, or a campaign on many cores: mpirun -n N " + name + " run FILE",
-               name);
-  app.set_version_flag("-V,--version", std::string("faultline-mpi ") + version(), "Prints the version and exits");
-  app.require_subcommand(1);
-  app.footer(name + " plan FILE lists the faults that tools/cluster can inject into real hosts.\n\n" +
-             "If ranks may die, give mpirun the settings for Open MPI 4 and 5:\n" +
-             "  --mca orte_allowed_exit_without_sync 1 --mca prte_allowed_exit_without_sync 1");
-
-  CLI::App& run = *app.add_subcommand("run", "Runs one process of a scenario in each rank, and judges the run");
-  RunArguments run_arguments;
-  std::string speed = "1x";
-  Options run_outputs(run);
-  declare_run(run, run_outputs, run_arguments, speed);
-
-  CLI::App& fuzz =
-      *app.add_subcommand("fuzz", "Looks for runs that violate a property, as `faultline fuzz`, on all ranks");
-  fuzz.footer("");  // instead of the footer of `app`
-  FuzzArguments fuzz_arguments;
-  Options fuzz_options(fuzz);
-  declare_fuzz(fuzz_options, fuzz_arguments, "one for each rank");
-
-  // All ranks have the same command line, so only rank 0 prints what is wrong with it.
-  std::ostream no_output(nullptr);
-  Console silent{no_output, no_output};
-  int rank = 0;
-  MPI_Comm_rank(MPI_COMM_WORLD, &rank);
-  Console& usage_console = rank == 0 ? console : silent;
-  try {
-    app.parse(argc, argv);
-    if (fuzz.parsed()) {
-      fuzz_options.read();
-      check_usage(fuzz_arguments);
-      fuzz_arguments.files = fuzz_options.files();
-    }
-    run_outputs.read();
-    run_arguments.files = run_outputs.files();
-    run_arguments.files.push_back({"FILE", run_arguments.file});
-    const auto factor = speed_from(speed);
-    require(factor.has_value(), "--speed takes a factor from 0.001x to 1000x, found \"" + speed + "\"");
-    run_arguments.speed = *factor;
-  } catch (const CLI::ParseError& e) {
-    return app.exit(e, usage_console.out, usage_console.err) ? bad_input : as_expected;
-  } catch (const Misuse& misuse) {
-    complain(misuse.sentence, usage_console);
+/// Reports an exception, and returns its exit code.
+int report_exception(const std::exception& e, const Console& console) {
+  if (const auto lack = lack_of_memory_in(e)) {
+    complain(*lack, console);
+    return open_question;
+  }
+  if (tells_of_unknown_property(e.what()) || tells_of_changed_program(e.what())) {
+    complain(e.what(), console);
     return bad_input;
   }
-  if (fuzz.parsed()) return fuzz_on_ranks(fuzz_arguments, console, can_finalize);
-  return run_on_ranks(run_arguments, console, can_finalize);
+  if (tells_of_checker_error(e.what())) complain(e.what(), console);
+  else complain(std::string("a mistake in Faultline itself: ") + e.what() + ". Please report it.", console);
+  return own_failure;
 }
+
+/// The commands that need MPI.
+class RankCommandLine {
+ public:
+  explicit RankCommandLine(const std::string& name)
+      : app_(
+            "Runs a scenario on real machines, or many simulated runs on many cores: mpirun -n N " + name + " run FILE",
+            name) {
+    app_.set_version_flag("-V,--version", std::string("faultline-mpi ") + version(), "Prints the version and exits");
+    app_.require_subcommand(1);
+    app_.footer(name + " plan FILE lists the faults that tools/cluster can inject into real hosts.\n\n" +
+                "If ranks may die, give mpirun the settings for Open MPI 4 and 5:\n" +
+                "  --mca orte_allowed_exit_without_sync 1 --mca prte_allowed_exit_without_sync 1");
+    declare_run(add("run",
+                    "Runs one process of a scenario in each rank, and judges the run. With --seeds, it spreads "
+                    "simulated runs over the ranks"));
+    declare_fuzz(add("fuzz", "Looks for runs that violate a property, as `faultline fuzz`, on all ranks"), fuzz_,
+                 "one for each rank");
+    sweep_->declare(add("sweep", "Compares settings, as `faultline sweep`, on all ranks"));
+    app_.get_subcommand("fuzz")->footer("");  // instead of the footer of `app_`
+    app_.get_subcommand("sweep")->footer("Exit codes\n" + sweep_->help().exit_codes)->get_option("FILE")->required();
+    app_.get_subcommand("run")->get_option("FILE")->required();
+  }
+
+  const std::vector<CommandLine::Entry>& entries() const { return entries_; }
+
+  int run(int argc, char** argv, Console& console, bool& can_finalize) {
+    // All ranks have the same command line, so only rank 0 prints what is wrong with it.
+    std::ostream no_output(nullptr);
+    Console silent{no_output, no_output};
+    int rank = 0;
+    MPI_Comm_rank(MPI_COMM_WORLD, &rank);
+    Console& usage_console = rank == 0 ? console : silent;
+    try {
+      app_.parse(argc, argv);
+      read();
+    } catch (const CLI::ParseError& e) {
+      return app_.exit(e, usage_console.out, usage_console.err) ? bad_input : as_expected;
+    } catch (const Misuse& misuse) {
+      complain(misuse.sentence, usage_console);
+      return bad_input;
+    }
+    if (parsed().help.name == "fuzz") return fuzz_on_ranks(fuzz_, console, can_finalize);
+    if (is_real_run()) return run_on_ranks(run_, console, can_finalize);
+    return spread_over_ranks(ranks_, [&] { return simulate(console); }, console, can_finalize);
+  }
+
+ private:
+  Options& add(const std::string& name, const std::string& summary) {
+    CLI::App* const command = app_.add_subcommand(name, summary);
+    entries_.push_back({nullptr, {.name = name, .summary = summary}, command, std::make_unique<Options>(*command)});
+    return *entries_.back().options;
+  }
+  const CommandLine::Entry& parsed() const {
+    return *std::ranges::find_if(entries_, [](const CommandLine::Entry& entry) { return entry.app->parsed(); });
+  }
+  bool has(const std::string& option) const { return parsed().app->count(option) > 0; }
+  bool is_real_run() const { return parsed().help.name == "run" && !has("--seeds"); }
+
+  void declare_run(Options& options) {
+    options.argument(Argument::file("FILE"), seeds_.paths,
+                     "The scenario, a JSON file. With --seeds, also several files and folders");
+    options.option("--record", Argument::output("FOLDER", Writes::Recordings), run_.record,
+                   "Keep the recordings in this folder, for `faultline replay`. It must not have those of another run");
+    options.flag("--unrecorded", run_.unrecorded,
+                 "Neither record nor judge the run, to measure what recordings cost. With --record, the folder still "
+                 "gets the counters of each rank");
+    options.flag("--real-faults", run_.real_faults,
+                 "Leave out the faults that `faultline-mpi plan FILE` lists, because tools/cluster injects them");
+    options.option("--speed", Argument::text("FACTOR"), speed_,
+                   "Simulated seconds in a real second, from 0.001x to 1000x; default: 1x");
+    options.option("--seed", Argument::text("N"), seed_, "Use this seed instead of the one in the file");
+    options.option("--set", Argument::text("PATH=VALUE"), run_.sets,
+                   "Change a value of the scenario for this run, as in `faultline run`");
+    options.option("--trace", Argument::output("OUT"), run_.report.trace, "Write every event to this file");
+    options.flag("--json", run_.report.json, "Print one JSON document instead of text");
+    options.flag("--quiet", run_.report.quiet, "Print only the verdict, one line");
+    options.option("--seeds", Argument::text("A..B"), seeds_.seeds,
+                   "Make no real run, but simulate one run with each seed from A to B, as `faultline run --seeds`. Any "
+                   "number of ranks will do");
+    options.option("--jobs", Argument::number(1, 1024), ranks_.jobs,
+                   "With --seeds: processes that run at one time in each rank; the results do not depend on it. "
+                   "Default: 1");
+    options.option("--junit", Argument::output("OUT", Writes::Markup), seeds_.junit,
+                   "With --seeds: write a JUnit report for build servers to this file");
+  }
+
+  /// Checks and stores the values. Throws Misuse.
+  void read() {
+    const CommandLine::Entry& command = parsed();
+    command.options->read();
+    if (command.help.name == "fuzz") {
+      check_usage(fuzz_);
+      fuzz_.files = command.options->files();
+    } else if (is_real_run()) {
+      read_real_run();
+    } else {
+      refuse_empty_values(*command.app);
+      if (command.help.name == "run") read_seeds();
+    }
+  }
+
+  void read_real_run() {
+    for (const std::string option : {"--jobs", "--junit"}) require(!has(option), option + " needs --seeds");
+    require(seeds_.paths.size() == 1, "a real run takes one scenario FILE; several files need --seeds");
+    run_.file = seeds_.paths.front();
+    run_.files = parsed().options->files();
+    if (has("--seed")) parsed().app->get_option("--seed")->results(run_.seed);
+    const auto factor = speed_from(speed_);
+    require(factor.has_value(), "--speed takes a factor from 0.001x to 1000x, found \"" + speed_ + "\"");
+    run_.speed = *factor;
+  }
+
+  void read_seeds() {
+    for (const std::string option : {"--seed", "--record", "--unrecorded", "--real-faults", "--speed", "--trace"})
+      require(!has(option), option + " is for a real run, and --seeds makes simulated runs");
+    seeds_.sets = run_.sets;
+    seeds_.json = run_.report.json;
+    seeds_.quiet = run_.report.quiet;
+  }
+
+  /// Runs `sweep` or `run --seeds` in rank 0.
+  int simulate(Console& console) {
+    try {
+      const OutputGuard guard(parsed().options->files());
+      return parsed().help.name == "sweep" ? sweep_->run(console) : run_with_seeds(seeds_, ranks_, console);
+    } catch (const Misuse& misuse) {
+      complain(misuse.sentence, console);
+      return bad_input;
+    } catch (const std::exception& e) {
+      return report_exception(e, console);
+    }
+  }
+
+  CLI::App app_;
+  std::vector<CommandLine::Entry> entries_;
+  RunArguments run_;
+  std::string speed_ = "1x", seed_;
+  SeedsArguments seeds_;
+  FuzzArguments fuzz_;
+  Ranks ranks_;
+  const std::unique_ptr<Command> sweep_ = sweep_command_on(ranks_);
+};
 
 /// Reports an exception. The rank then exits without MPI_Finalize, so that it does not wait for the other ranks.
 int run_and_report_exceptions(int argc, char** argv, Console& console, bool& can_finalize) {
   try {
-    return run_command_line(argc, argv, console, can_finalize);
+    return RankCommandLine(std::filesystem::path(argv[0]).filename().string()).run(argc, argv, console, can_finalize);
   } catch (const std::exception& e) {
     can_finalize = false;
-    if (const auto lack = lack_of_memory_in(e)) {
-      complain(*lack, console);
-      return open_question;
-    }
-    if (tells_of_unknown_property(e.what()) || tells_of_checker_error(e.what())) {
-      complain(e.what(), console);
-      return tells_of_unknown_property(e.what()) ? bad_input : own_failure;
-    }
-    complain(std::string("a mistake in Faultline itself: ") + e.what() + ". Please report it.", console);
-    return own_failure;
+    return report_exception(e, console);
   }
 }
 
@@ -176,14 +257,20 @@ std::string simulator_of(std::string program) {
 }  // namespace
 
 int main(int argc, char** argv, const std::string& called) {
-  const bool is_plan = argc > 1 && std::string_view(argv[1]) == "plan";  // this command needs no MPI
+  const std::string_view first = argc > 1 ? argv[1] : "";
+  const bool is_plan = first == "plan", is_completion = first == "--complete";  // these need no MPI
   const SharedWithForks<std::atomic<bool>> has_result;
-  if (!is_plan) continue_in_child(*has_result);
+  if (!is_plan && !is_completion) continue_in_child(*has_result);
   know_protocols();
   know_checkers();
   know_nodes();
   Console console = standard_console();
   console.program = quoted(simulator_of(called.empty() ? argv[0] : called));
+  if (is_completion) {
+    print_completions(RankCommandLine("").entries(), {argv + 2, argv + argc}, console.out);
+    console.out.flush();
+    return as_expected;
+  }
   if (is_plan && argc < 3) {
     complain("plan needs a FILE, the scenario", console);
     return bad_input;

@@ -10,6 +10,7 @@
 
 namespace faultline::tools {
 
+inline namespace real_run {  // a program also has the RunArguments of tools/command/run.hpp
 struct RunArguments {
   std::string file;  ///< the scenario
   std::vector<std::string> sets;
@@ -21,6 +22,7 @@ struct RunArguments {
   ReplayArguments report;
   std::vector<NamedFile> files{};  ///< for the OutputGuard
 };
+}  // namespace real_run
 
 /// Runs one process, and judges the run in one of the ranks. All ranks must call this, after MPI_Init. Returns the same
 /// ExitCode in all ranks. Sets `can_finalize` to false if a rank is silent, because MPI_Finalize would wait for it for

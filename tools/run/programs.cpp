@@ -34,9 +34,11 @@ std::uint64_t hash_of_program(const std::string& file) {
   return *entry.hash;
 }
 
+constexpr std::string_view program_has_changed =
+    "a program of the scenario has changed while it ran, so there is no verdict: ";
+
 [[noreturn]] void throw_program_changed(const Scenario& s) {
-  throw ProgramChanged("a program of the scenario has changed while it ran, so there is no verdict: " +
-                       enumerate(program_files(s)));
+  throw ProgramChanged(std::string(program_has_changed) + enumerate(program_files(s)));
 }
 
 }  // namespace
@@ -66,6 +68,8 @@ std::uint64_t hash_of_programs(const Scenario& s) {
   }
   return hash_of(hashes);
 }
+
+bool tells_of_changed_program(std::string_view message) { return message.find(program_has_changed) != message.npos; }
 
 void check_programs(const Scenario& s, std::uint64_t hash) {
   if (hash_of_programs(s) != hash) throw_program_changed(s);

@@ -22,6 +22,9 @@ struct ProgramChanged : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// Is it the message of a ProgramChanged? An exception of a worker has lost its type.
+bool tells_of_changed_program(std::string_view message);
+
 /// Throws ProgramChanged if hash_of_programs() is not `hash` any more. What a command saves names the files,
 /// so it would then be taken for a result of another program.
 void check_programs(const Scenario&, std::uint64_t hash);

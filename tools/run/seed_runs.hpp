@@ -47,6 +47,10 @@ struct SeedRuns {
 SeedRuns run_seeds(const Loaded&, std::uint64_t first, std::uint64_t last, unsigned jobs, const std::atomic<bool>& stop,
                    const std::function<void(const SeedRuns&)>& progress);
 
+/// Adds the runs of other seeds to `all`. The sum does not depend on the order of the parts. It leaves `first`, `last`,
+/// `interrupted` and `real_seconds` as they are.
+void add_seed_runs(const SeedRuns& part, SeedRuns& all);
+
 /// Returns the command line that repeats the run with `seed`.
 using CommandForSeed = std::function<std::string(std::uint64_t seed)>;
 

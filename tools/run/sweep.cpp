@@ -22,6 +22,7 @@
 #include "tools/command_line/options.hpp"
 #include "tools/run/extend.hpp"
 #include "tools/run/programs.hpp"
+#include "tools/run/ranks.hpp"
 #include "tools/run/sweep_columns.hpp"
 #include "tools/run/sweep_file.hpp"
 #include "tools/run/values.hpp"
@@ -112,8 +113,18 @@ SweepRow lost_run(const Sweep& sweep, const Answer& answer) {
   return row;
 }
 
-/// A sweep measures; it does not look for runs that hang. So the limits are those of the machine.
-WorkLimits wide_limits() {
+SweepRow row_of_answer(const Sweep& sweep, const SweepColumns& columns, const Answer& answer) {
+  if (answer.how != Answer::How::Done) return lost_run(sweep, answer);
+  const std::size_t end_of_line = answer.text.find('\n');
+  auto row = std::get<SweepRow>(columns.row_of(csv_cells(std::string_view(answer.text).substr(0, end_of_line))));
+  row.unmeasured = answer.text.substr(end_of_line + 1);
+  row.combination = answer.id / sweep.seeds();
+  return row;
+}
+
+}  // namespace
+
+WorkLimits limits_of_machine() {
   WorkLimits limits;
   limits.time = std::chrono::hours(1);
   limits.memory =
@@ -121,7 +132,6 @@ WorkLimits wide_limits() {
   return limits;
 }
 
-/// What a worker answers: the line of the row, and SweepRow::unmeasured.
 std::string answer_for_run(const Sweep& sweep, const SweepColumns& columns, std::uint64_t number) {
   try {
     const SweepRow row = run_one(sweep, number);
@@ -133,17 +143,6 @@ std::string answer_for_run(const Sweep& sweep, const SweepColumns& columns, std:
                              e.what());
   }
 }
-
-SweepRow row_of_answer(const Sweep& sweep, const SweepColumns& columns, const Answer& answer) {
-  if (answer.how != Answer::How::Done) return lost_run(sweep, answer);
-  const std::size_t end_of_line = answer.text.find('\n');
-  auto row = std::get<SweepRow>(columns.row_of(csv_cells(std::string_view(answer.text).substr(0, end_of_line))));
-  row.unmeasured = answer.text.substr(end_of_line + 1);
-  row.combination = answer.id / sweep.seeds();
-  return row;
-}
-
-}  // namespace
 
 std::string sweep_hash(std::string_view bytes) { return hexadecimal(XXH3_64bits(bytes.data(), bytes.size())); }
 
@@ -219,11 +218,15 @@ std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, co
     one.first_id = first_id_of(first_text, all);
     one.id = sweep_hash(id_of_scenario(one.loaded.text) + " with downtime above " + std::to_string(threshold->count()));
     one.programs = hash_of_programs(one.loaded.scenario);
-    one.program = sweep_hash(hexadecimal(build_id()) + hexadecimal(one.programs));
     require(seen.insert(one.id).second,
             "--vary: the combination " + enumerate(one.values) + " is the same scenario as another one");
   }
+  name_build(sweep, build_id());
   return sweep;
+}
+
+void name_build(Sweep& sweep, std::uint64_t build) {
+  for (Combination& one : sweep.combinations) one.program = sweep_hash(hexadecimal(build) + hexadecimal(one.programs));
 }
 
 void make_missing_runs(const Sweep& sweep, const RunSet& done, const SweepOptions& options) {
@@ -233,21 +236,24 @@ void make_missing_runs(const Sweep& sweep, const RunSet& done, const SweepOption
   const auto work = [&](std::string_view task) {
     return answer_for_run(sweep, columns, std::stoull(std::string(task)));
   };
-  Workers workers(static_cast<unsigned>(jobs), work, wide_limits());
+  const std::unique_ptr<WorkerPool> workers =
+      options.ranks ? options.ranks->start(order_for_sweep(sweep))
+                    : std::make_unique<Workers>(static_cast<unsigned>(jobs), work, limits_of_machine());
   struct Given {
     std::uint64_t number;
     std::optional<SweepRow> row;
   };
   std::deque<Given> given;  // a row waits here for those before it
-  const std::size_t most_given = 1000 * jobs;
+  const std::size_t most_given = options.ranks ? 100'000 : 1000 * jobs;
   std::uint64_t next = done.first_missing(0), busy = 0, answered = 0;
+  const auto wants_more = [&] { return options.ranks ? workers->wants_more() : busy < 2 * jobs; };
   while ((next < sweep.runs() || !given.empty()) && !(options.stop && *options.stop)) {
-    for (; next < sweep.runs() && busy < 2 * jobs && given.size() < most_given; next = done.first_missing(next + 1)) {
-      workers.give(next, std::to_string(next));
+    for (; next < sweep.runs() && wants_more() && given.size() < most_given; next = done.first_missing(next + 1)) {
+      workers->give(next, std::to_string(next));
       given.push_back({next, {}});
       ++busy;
     }
-    for (const Answer& answer : workers.wait(std::chrono::milliseconds(100))) {
+    for (const Answer& answer : workers->wait(std::chrono::milliseconds(100))) {
       std::ranges::lower_bound(given, answer.id, {}, &Given::number)->row = row_of_answer(sweep, columns, answer);
       --busy, ++answered;
     }

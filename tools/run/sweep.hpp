@@ -11,6 +11,7 @@
 #include <variant>
 #include <vector>
 
+#include "faults/workers.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/run_set.hpp"
 
@@ -62,6 +63,9 @@ inline constexpr std::size_t most_combinations = 10'000;
 std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, const std::vector<std::string>& sets,
                                                      std::vector<Variation>);
 
+/// Makes Combination::program name another build than build_id().
+void name_build(Sweep&, std::uint64_t build);
+
 /// The result of one run.
 struct SweepRow {
   std::size_t combination = 0;
@@ -79,6 +83,9 @@ struct SweepRow {
 /// By combination and seed.
 void sort_rows(std::vector<SweepRow>&);
 
+struct Ranks;
+class SweepColumns;
+
 struct SweepOptions {
   unsigned jobs = 1;  ///< processes
   const std::atomic<bool>* stop = nullptr;
@@ -86,6 +93,7 @@ struct SweepOptions {
   std::function<void(const SweepRow&)> row{};
   /// Called several times a second with the number of runs that this call has made.
   std::function<void(std::uint64_t done)> progress{};
+  const Ranks* ranks{};  ///< if there are any, they make the runs, and `jobs` has no effect
 };
 
 /// Makes the runs that `rows` does not have yet, and adds them. Sorts `rows` by combination and seed. The rows do not
@@ -94,5 +102,10 @@ void run_sweep(const Sweep&, std::vector<SweepRow>& rows, const SweepOptions&);
 /// Makes the runs whose numbers are not in `done`. It keeps no row, so its memory does not depend on the number of
 /// runs.
 void make_missing_runs(const Sweep&, const RunSet& done, const SweepOptions&);
+
+/// What a worker answers for the run with this number: the line of the row, and SweepRow::unmeasured.
+std::string answer_for_run(const Sweep&, const SweepColumns&, std::uint64_t number);
+/// A sweep measures; it does not look for runs that hang. So the limits are those of the machine.
+WorkLimits limits_of_machine();
 
 }  // namespace faultline::tools

@@ -21,4 +21,4 @@ _faultline() {
   [[ ${words[-1]-} != *=* ]] || found=("${found[@]#*=}")             # readline completes what is behind the =
   ((${#found[@]} == 0)) || COMPREPLY=("${found[@]}")
 }
-complete -F _faultline faultline
+complete -F _faultline faultline faultline-mpi

@@ -18,4 +18,4 @@ function __faultline_complete
         printf '%s\n' $found
     end
 end
-complete -c faultline -f -a '(__faultline_complete)'
+complete -c faultline -c faultline-mpi -f -a '(__faultline_complete)'
