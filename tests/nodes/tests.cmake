@@ -19,3 +19,7 @@ set_tests_properties(nodes_without_memory PROPERTIES LABELS "quick;one_build" SK
 add_test(NAME nodes_rebuilt
   COMMAND ${CMAKE_CURRENT_LIST_DIR}/needs c ${CMAKE_CURRENT_LIST_DIR}/rebuilt $<TARGET_FILE:faultline>)
 set_tests_properties(nodes_rebuilt PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)
+
+add_test(NAME nodes_marks
+  COMMAND ${CMAKE_CURRENT_LIST_DIR}/needs c ${CMAKE_CURRENT_LIST_DIR}/marks $<TARGET_FILE:faultline>)
+set_tests_properties(nodes_marks PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)

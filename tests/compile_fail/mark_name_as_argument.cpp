@@ -1,0 +1,7 @@
+// expect: the name of a mark is a template argument: ctx.sometimes<"name">(condition)
+// one error
+#include "snippet.hpp"
+
+namespace faultline {
+void grant(Context& ctx) { ctx.sometimes(true, "a wish is granted"); }
+}  // namespace faultline
