@@ -106,7 +106,7 @@ TEST_CASE("who lies must be known before the run", "[engine]") {
   const auto word = read_scenario(file + R"("target": 0, "says": "lies"}]})", "test.json");
   REQUIRE(std::holds_alternative<std::vector<Problem>>(word));
   CHECK_THAT(std::get<std::vector<Problem>>(word)[0].message,
-             Catch::Contains("truth, nothing, other, random, old or forged"));
+             Catch::Contains("truth, nothing, other, random, old, forged or stale"));
 }
 
 TEST_CASE("both copies of a process get its messages, and others take both for it", "[engine]") {

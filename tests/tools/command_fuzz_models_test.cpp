@@ -1,0 +1,41 @@
+// The models of `faultline fuzz`, and the values that a lie names.
+#include <catch2/catch.hpp>
+
+#include "tests/tools/command.hpp"
+
+using namespace faultline::command;
+using Catch::Matchers::Contains;
+
+TEST_CASE("fuzz says that the model of Maelstrom has only partitions") {
+  const Ran ran = call("fuzz EagerReliableBroadcast --runs 20 --jobs 1 --model maelstrom");
+  CHECK(ran.code == 0);
+  CHECK_THAT(ran.out, Contains("model maelstrom") && Contains("only partitions"));
+}
+
+TEST_CASE("a model may name its kinds of fault, but only those that there are") {
+  const Folder folder;
+  const auto fuzz_with = [&](const std::string& kinds) {
+    return call("fuzz BasicBroadcast --runs 20 --jobs 1 --model " +
+                folder.write("model.json", R"({"lost": true, "only": )" + kinds + "}"));
+  };
+  CHECK(fuzz_with(R"(["cut"])").code == 0);
+  const Ran misspelt = fuzz_with(R"(["cut", "partiton"])");
+  CHECK(misspelt.code == 2);
+  CHECK_THAT(misspelt.err, Contains("model.json:1:32: ") && Contains(R"(did you mean "partition"?)"));
+  CHECK_THAT(fuzz_with("[]").err, Contains("name one at least"));
+  CHECK(fuzz_with(R"("cut")").code == 2);
+}
+
+TEST_CASE("a stale lie names a value that the protocol sends") {
+  const Folder folder;
+  const auto check_lie = [&](const std::string& lie) {
+    const std::string begin = R"({"processes": 4, "protocol": "HotStuff", "until": "1s", "faults": [)";
+    return call("check " +
+                folder.write("lie.json", begin + R"({"at": 0, "fault": "lie", "target": 1, )" + lie + "}]}"));
+  };
+  CHECK(check_lie(R"("hears": "stale", "value": "Certificate")").code == 0);
+  CHECK(check_lie(R"("says": "stale")").code == 0);
+  CHECK_THAT(check_lie(R"("says": "stale", "value": "Certifcate")").err, Contains(R"(did you mean "Certificate"?)"));
+  CHECK_THAT(check_lie(R"("hears": "stale")").err, Contains(R"("hears" without "value")") && Contains("Certificate"));
+  CHECK_THAT(check_lie(R"("says": "old", "value": "Certificate")").err, Contains(R"(neither "says" nor "hears")"));
+}
