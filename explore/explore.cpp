@@ -12,7 +12,6 @@
 #include "explore/fair_cycles.hpp"
 #include "explore/running_clocks.hpp"
 #include "explore/system_states.hpp"
-#include "protocols/consensus/ports.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/deploy.hpp"
 
@@ -223,12 +222,12 @@ template <class Attempt> auto with_fitting_options(ExploreOptions options, const
 }  // namespace
 
 Scenario with_simple_links(Scenario s, const FaultBudget& faults) {
-  constexpr const char* port = "PerfectLink";
-  if (faults.losses > 0 || faults.duplicates > 0 || s.protocol.uses.contains(port)) return s;
+  if (faults.losses > 0 || faults.duplicates > 0) return s;
   const std::shared_ptr<const Stack> stack = deploy(s).main();
   for (const auto& [_, layer] : stack->layers())
     for (const PartInfo& part : layer.algorithm->parts)
-      if (part.port->name == port) s.protocol.uses[port] = "DirectLink";
+      if (const auto simple = part.port->traits.on_reliable_network; !simple.empty())
+        s.protocol.uses.emplace(part.port->name, simple);
   return s;
 }
 
@@ -260,8 +259,15 @@ std::optional<double> chance_to_decide(const Scenario& scenario, std::uint32_t r
                                        const std::function<bool(std::uint64_t)>& go_on) {
   const Scenario s = with_simple_links(scenario, {});
   const Deployment deployment = deploy(s);
-  if (std::ranges::count(deployment.main()->root().algorithm->reports, &type_of<consensus::Round>) == 0)
-    throw std::invalid_argument("--rounds needs a randomized consensus that reports its rounds, such as BenOr");
+  const auto reports_rounds = [](const Algorithm* algorithm) {
+    return std::ranges::count(algorithm->events, EventMeaning::BeginsRound, &DeclaredEvent::means) > 0;
+  };
+  if (!reports_rounds(deployment.main()->root().algorithm)) {
+    const auto all = catalog().algorithms();
+    const auto example = std::ranges::find_if(all, reports_rounds);
+    throw std::invalid_argument("--rounds needs a randomized consensus that reports its rounds" +
+                                (example == all.end() ? "" : ", such as " + std::string((*example)->name)));
+  }
   if (deployment.has_liars()) throw std::invalid_argument("--rounds needs a scenario without liars");
   ExploreOptions options;
   options.use_partial_order = false;

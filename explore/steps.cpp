@@ -6,6 +6,7 @@
 #include "explore/step_choices.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/engine/lies.hpp"
+#include "sim/process/declared.hpp"
 #include "sim/process/handler_call.hpp"
 #include "sim/process/unlisted.hpp"
 
@@ -63,9 +64,12 @@ Steps::Steps(const Scenario& s, const Deployment& deployment, const ExploreOptio
       histories_(histories) {
   for (std::uint32_t p = 0; p < deployment.members(s.processes.count); ++p) ids_.push_back(ProcessId{p});
   const Stack& stack = *deployment.main();
-  for (const auto& [port, layer] : stack.services())
-    if (layer->algorithm->name == "ExcludeOnTimeout" && stack.layer("DirectLink") && !stack.transport())
+  const auto is_direct = [](const Layer* part) { return !part || is_for_reliable_network(*part->algorithm); };
+  for (const auto& [port, layer] : stack.services()) {
+    const bool arrives_at_once = std::ranges::all_of(layer->parts, is_direct);
+    if (layer->algorithm->about.detects_by_heartbeats && arrives_at_once && !stack.transport())
       detector_ = Process::service_path(port);
+  }
 }
 
 bool Steps::is_of_detector(std::string_view bytes) const {
