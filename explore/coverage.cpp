@@ -41,6 +41,7 @@ std::uint64_t count_hit(const Target& target, const Scenario& s) {
   if (const auto* list = std::get_if<std::vector<ProcessId>>(&target))
     return list->empty() ? s.processes.count : list->size();
   if (const auto* random = std::get_if<RandomTarget>(&target)) return random->count;
+  if (event_role_of(target) == EventRole::Others) return s.processes.count - 1;
   const auto* named = std::get_if<GroupTarget>(&target);
   if (!named) return 1;
   for (const auto* groups : {&s.processes.groups, &s.network.regions})
@@ -84,10 +85,18 @@ void Disturbances::add(const LieFault& lie) {
     unknown.insert(R"(Liars told the truth, were silent, or said "other". The file has another lie.)");
 }
 
+bool comes_after_stores(TriggerEvent event) {
+  using enum TriggerEvent;
+  return event == Stores || event == Leads || event == Sends || event == Answers || event == Logs;
+}
+
 void Disturbances::add(const Fault& f, const Scenario& s) {
+  if (f.when && f.when->delay == Duration{} && is_one_of<CrashFault>(f) && comes_after_stores(f.when->event))
+    unknown.insert(
+        "A crash of the file may cut a step short and lose its answers. In the search it loses messages only.");
   if (const auto* crash = std::get_if<CrashFault>(&f.what)) {
     crashes += count_hit(crash->target, s);
-    if (f.lasts) restarts += count_hit(crash->target, s);
+    if (f.lasts || f.until) restarts += count_hit(crash->target, s);
   } else if (const auto* restart = std::get_if<RestartFault>(&f.what)) {
     restarts += count_hit(restart->target, s);
   } else if (const auto* link = std::get_if<LinkFault>(&f.what)) {

@@ -4,6 +4,7 @@
 
 #include "check/judge.hpp"
 #include "faults/generator.hpp"
+#include "faults/simpler_triggers.hpp"
 #include "sim/process/declared.hpp"
 
 namespace faultline {
@@ -324,6 +325,7 @@ Scenario Generator::changed(std::uint64_t change) {
       break;
     default:
       change_a_fault();
+      mend_triggers(s_.faults);
   }
   std::ranges::stable_sort(s_.faults, {}, &Fault::at);
   return s_;

@@ -6,7 +6,9 @@
 
 #include "check/expected.hpp"
 #include "faults/campaign.hpp"
+#include "faults/scenario_parts.hpp"
 #include "faults/services.hpp"
+#include "faults/simpler_triggers.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
@@ -99,6 +101,7 @@ class Shrinker {
   template <class Change> std::optional<Scenario> changed(const Change& change) const {
     Scenario candidate = best_;
     change(candidate);
+    mend_triggers(candidate.faults);
     return candidate == best_ ? std::nullopt : std::optional(std::move(candidate));
   }
   /// Makes the scenario plainer, but not if the run then has many more events.
@@ -121,7 +124,7 @@ class Shrinker {
   void write_out_plan() {
     if (ends_process(failure_)) return;
     const Trial trial = try_scenario(best_, {.plan = true, .liveness = false});
-    attempt([&](Scenario& s) { s.faults = trial.plan; });
+    attempt([&](Scenario& s) { s.faults = with_event_targets(trial.plan, s.faults); });
     attempt([&](Scenario& s) {  // removes all lines without an effect together
       for (std::size_t i = s.faults.size(); i-- > 0;)
         if (!trial.had_effect[i]) s.faults.erase(s.faults.begin() + static_cast<std::ptrdiff_t>(i));
@@ -158,11 +161,11 @@ class Shrinker {
     attempt_with_other_seed([](Scenario& s) { s.processes.step = {}; });
     attempt_with_other_seed([](Scenario& s) { s.network.base.reordering.reset(); });
     while (!is_over() && attempt_with_other_seed([](Scenario& s) {
-      end_at(s, std::min(s.until, Time{rounded(s.until.time_since_epoch() / 4 * 3, 2)}));
+      end_scenario_at(s, std::min(s.until, Time{rounded(s.until.time_since_epoch() / 4 * 3, 2)}));
     })) {}
   }
   template <class T> void remove_with_other_seed(std::vector<T> Scenario::* list) {
-    for (std::size_t i = (best_.*list).size(); i-- > 0 && !is_over();)
+    for (std::size_t i = (best_.*list).size(); i-- > 0 && !is_over(); i = std::min(i, (best_.*list).size()))
       attempt_with_other_seed(
           [&](Scenario& s) { (s.*list).erase((s.*list).begin() + static_cast<std::ptrdiff_t>(i)); });
   }
@@ -255,29 +258,26 @@ class Shrinker {
       for (std::size_t field = 0; field < 16; ++field) attempt([&](Scenario& s) { leave_out(s.faults[i], field); });
       shrink_targets(i);
       shorten_fault(i);
+      simplify_triggers(i);
     }
+  }
+  void simplify_triggers(std::size_t i) {
+    const auto is_kept = [&](const Fault& simpler) { return attempt([&](Scenario& s) { s.faults[i] = simpler; }); };
+    while (!is_over() && std::ranges::any_of(simpler_triggers(best_, i, !ends_process(failure_)), is_kept)) {}
   }
   /// Removes single processes from the targets of a fault.
   void shrink_targets(std::size_t i) {
     for (std::size_t which = 0;; ++which) {
-      auto* list = target(best_.faults[i], which);
+      auto* list = find_target_list(best_.faults[i], which);
       if (!list) return;
       for (std::size_t p = list->size(); p-- > 0 && list->size() > 1;) {
         attempt([&](Scenario& s) {
-          auto& members = *target(s.faults[i], which);
+          auto& members = *find_target_list(s.faults[i], which);
           members.erase(members.begin() + static_cast<std::ptrdiff_t>(p));
         });
-        list = target(best_.faults[i], which);
+        list = find_target_list(best_.faults[i], which);
       }
     }
-  }
-  /// Returns the fault's target list with that number, or null if there are fewer.
-  static std::vector<ProcessId>* target(Fault& fault, std::size_t which) {
-    std::vector<std::vector<ProcessId>*> all;
-    for_each_target(fault, [&](Target& t, std::string_view) {
-      if (auto* list = std::get_if<std::vector<ProcessId>>(&t)) all.push_back(list);
-    });
-    return which < all.size() ? all[which] : nullptr;
   }
   void shorten_fault(std::size_t i) {
     if (!best_.faults[i].lasts) return;
@@ -294,21 +294,9 @@ class Shrinker {
     std::size_t low = 0, high = round.size();  // the run still has its failure if it ends at round[high] or later
     while (low < high && !is_over()) {
       const auto middle = (low + high) / 2;
-      if (attempt([&](Scenario& s) { end_at(s, round[middle]); })) high = middle;
+      if (attempt([&](Scenario& s) { end_scenario_at(s, round[middle]); })) high = middle;
       else low = middle + 1;
     }
-  }
-
-  /// Calls `action` for the beginning of each line, and for the end of the run.
-  template <class Action> static void each_moment(Scenario& s, const Action& action) {
-    for (Fault& f : s.faults) action(f.at);
-    for (Work& w : s.workload) action(w.first());
-    action(s.until);
-  }
-  static void end_at(Scenario& s, Time until) {
-    s.until = until;
-    std::erase_if(s.faults, [&](const Fault& f) { return f.at > until; });
-    std::erase_if(s.workload, [&](const Work& w) { return w.first() > until; });
   }
 
   /// Removes idle time: moves everything after it forward by all of it, or by half of it, and so on.

@@ -23,9 +23,15 @@ bool remove_from(Target& target, ProcessId gone) {
   return !named || remove_from(*named, gone);
 }
 
-/// Returns false if the fault had no other target.
+/// Returns false if the event can no longer happen.
+bool remove_from(FaultTrigger& trigger, ProcessId gone) {
+  return remove_from(trigger.process, gone) && remove_from(trigger.peer, gone);
+}
+
+/// Returns false if the fault had no other target, or if it can no longer begin.
 bool remove_from(Fault& fault, ProcessId gone) {
-  bool is_left = true;
+  if (fault.until && !remove_from(*fault.until, gone)) fault.until.reset();
+  bool is_left = !fault.when || remove_from(*fault.when, gone);
   std::visit(
       [&]<class F>(F& f) {
         F::fields([&]<class T>(std::string_view, T F::* field, const FieldRule&) {
@@ -191,6 +197,7 @@ Scenario with_losses_named(const Scenario& s) {
     return (link && is_nothing(*link)) ||
            std::holds_alternative<DropFault>(f.what);  // its losses are among the new faults
   });
+  remove_orphans(t.faults);
   t.faults.insert(t.faults.end(), losses.faults.begin(), losses.faults.end());
   std::ranges::stable_sort(t.faults, {}, &Fault::at);
   return t;
@@ -222,6 +229,7 @@ Scenario without_process(const Scenario& s, ProcessId gone) {
   std::erase_if(t.protocol.except, [&](ProtocolException& e) { return !remove_from(e.processes, gone); });
   std::erase_if(t.workload, [&](Work& w) { return !remove_from(w, *stack, gone); });
   std::erase_if(t.faults, [&](Fault& f) { return !remove_from(f, gone); });
+  remove_orphans(t.faults);
   return t;
 }
 

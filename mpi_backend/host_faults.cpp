@@ -130,6 +130,12 @@ HostFaults host_faults(const Scenario& scenario, const Deployment& deployment) {
   std::multimap<std::int64_t, std::string> commands;
   for (std::size_t line = 0; line < scenario.faults.size(); ++line) {
     const Fault& fault = scenario.faults[line];
+    if (has_trigger(fault)) {
+      result.problem = "line " + std::to_string(line) +
+                       " of the plan waits for an event, but tools/cluster knows only times; leave out --real-faults";
+      result.simulated.push_back(fault);
+      continue;
+    }
     if (restarts_process(fault))
       result.problem = "line " + std::to_string(line) +
                        " of the plan restarts a process, but a rank that was really killed stays dead; leave out "

@@ -124,7 +124,11 @@ std::vector<FaultReport> MergedRun::faults() const {
       if (reports[i].began && !all[i].began) {
         all[i].fault = reports[i].fault;
         all[i].began = true;
+        all[i].began_at = reports[i].began_at;
+        all[i].ended_at = reports[i].ended_at;
       }
+      if (reports[i].when.seen > 0) all[i].when = reports[i].when;  // only one process counts the events of a line
+      if (reports[i].until.seen > 0) all[i].until = reports[i].until;
       // All processes count the same cuts that a heal ends. Every other effect happens at one process.
       const bool is_heal = std::holds_alternative<HealFault>(scenario_.faults[i].what);
       all[i].effects = is_heal ? std::max(all[i].effects, reports[i].effects) : all[i].effects + reports[i].effects;

@@ -88,6 +88,10 @@ std::optional<std::vector<RecordedFault>> recorded_plan(std::span<const Recordin
     const auto resolution = resolutions.find(plan.size());
     RecordedFault line{.fault = planned, .was_resolved = resolution != resolutions.end()};
     line.services = process_of_services(*scenario);
+    if (has_trigger(planned)) {
+      plan.push_back(std::move(line));  // only a replay knows its events
+      continue;
+    }
     if (line.was_resolved && resolution->second.targets->hits) {
       if (!set_recorded_targets(line.fault, *resolution->second.targets)) return {};
       line.began = resolution->second.at;

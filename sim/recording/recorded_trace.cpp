@@ -114,6 +114,10 @@ class RecordedTraceMaker {
     if (auto plan = recorded_plan(recordings_, end_)) {
       plan_ = std::move(*plan);
       plan_text = add_plan();
+      if (std::ranges::any_of(plan_, has_trigger, &RecordedFault::fault))
+        *trace_.missing +=
+            " The faults that begin or end at an event are missing too. So a message is shown as delivered even if "
+            "such a crash or pause stopped it.";
     } else {
       plan_text = faults_as_written(head.scenario);
       *trace_.missing +=

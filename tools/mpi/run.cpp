@@ -7,6 +7,7 @@
 #include "mpi_backend/host_faults.hpp"
 #include "mpi_backend/rank.hpp"
 #include "nodes/native_program.hpp"
+#include "sim/scenario/check_triggers.hpp"
 #include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
@@ -24,10 +25,14 @@ std::string make_temporary_folder() {
 }
 
 /// Reads the scenario, and refuses one with a schedule, because ranks make a schedule of their own.
+/// Also refuses a fault whose event one rank cannot see.
 std::variant<Loaded, std::vector<Problem>> load_for_ranks(const RunArguments& arguments) {
   auto read = load(arguments.file, arguments.sets);
   const auto* loaded = std::get_if<Loaded>(&read);
-  if (!loaded || loaded->scenario.schedule.empty()) return read;
+  if (!loaded) return read;
+  if (const auto unseen = check_triggers_on_ranks(loaded->scenario); !unseen.empty())
+    return std::vector{locate(loaded->text, loaded->file, unseen.front().pointer(), unseen.front().message)};
+  if (loaded->scenario.schedule.empty()) return read;
   return std::vector{locate(loaded->text, loaded->file, "/schedule",
                             "found the schedule of a recorded run, which only `faultline run` can repeat")};
 }

@@ -9,6 +9,7 @@
 #include "tools/page/faults.hpp"
 #include "tools/page/lies.hpp"
 #include "tools/page/story_lines.hpp"
+#include "tools/report/event_words.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/live_names.hpp"
@@ -103,10 +104,11 @@ class Storyteller {
       if (e.kind != Kind::Fault || e.number >= result_.plan.size()) continue;
       const Fault& fault = result_.plan[e.number];
       const std::vector<ProcessId> hit = hit_by(fault, loaded_.scenario.processes.count);
-      std::string text = capitalized(sentence(fault));
+      std::string text = capitalized(sentence_in_run(fault, result_.faults[e.number]));
       const Time planned = fault.lasts ? e.at + *fault.lasts : Time::max();
       const Time end = m_.healed.contains(e.number) ? m_.healed.at(e.number) : planned;
-      if (fault.lasts && !is_momentary(fault)) text += end > m_.end ? ", to the end" : ", for " + length(end - e.at);
+      if ((fault.lasts || fault.until) && !is_momentary(fault))
+        text += end > m_.end ? ", to the end" : ", for " + length(end - e.at);
       text += result_.faults[e.number].effects == 0 ? ". That had no effect." : ".";
       const auto leader = leader_at(e.at);
       if (leader && contains(hit, *leader) && hit.size() < loaded_.scenario.processes.count &&
@@ -141,8 +143,7 @@ class Storyteller {
         parts.push_back({"The next answer", *answer});
         parts.push_back({" after " + moment(o.from) + " came at " + moment(o.to) + "."});
       }
-      const Time at = std::max(o.from, o.fault ? result_.plan[*o.fault].at : o.from) +
-                      1us;  // the sentence stands behind that of the fault
+      const Time at = std::max(o.from, o.fault ? began(*o.fault) : o.from) + 1us;  // behind the sentence of the fault
       StoryLine& line = say(at, Tone::Clients, std::move(parts), at - o.from + 20ms, o.to - at + 20ms);
       line.event = answer_after_outage_ = answer;
       line.span = StorySpan{o.from, o.to, length(o.length()) + " without an answer"};
@@ -335,8 +336,9 @@ class Storyteller {
     return text;
   }
 
-  std::string headline_of(const Fault& fault) const {
-    const auto leader = leader_at(fault.at);
+  Time began(std::size_t line) const { return beginning_of(result_.plan[line], result_.faults[line]); }
+  std::string headline_of(const Fault& fault, Time at) const {
+    const auto leader = leader_at(at);
     if (leader && hit_by(fault, loaded_.scenario.processes.count) == std::vector{*leader}) {
       if (std::holds_alternative<CrashFault>(fault.what)) return "The leader crashed. ";
       if (std::holds_alternative<PauseFault>(fault.what)) return "The leader stood still. ";
@@ -350,7 +352,7 @@ class Storyteller {
     if (!outage_) return "";
     const auto lines = outage_->fault ? faults_at_once(m_, *outage_->fault) : std::vector<std::size_t>{};
     std::string why;
-    for (std::size_t line : lines) why += headline_of(result_.plan[line]);
+    for (std::size_t line : lines) why += headline_of(result_.plan[line], began(line));
     if (lines.size() > 2) why = counted(lines.size(), "fault") + " began at once. ";
     return why + "For " + length(outage_->length()) + " no client got an answer.";
   }

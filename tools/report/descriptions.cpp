@@ -278,9 +278,10 @@ class KeyFinder {
   }
   void visit(const ordered_json& schema, const std::string& place) {
     for (const ordered_json* form : forms(schema)) {
-      if (!form->contains("properties") || place.starts_with("faults")) continue;  // `describe KIND` explains faults
+      if (!form->contains("properties") || place.starts_with("faults.when.")) continue;
       const ordered_json required = form->value("required", ordered_json::array());
       for (const auto& [name, member] : (*form)["properties"].items()) {
+        if (place == "faults" && name != "when") continue;  // `describe KIND` explains the other keys
         const std::string path = place.empty() ? name : place + "." + name;
         const auto is_same = [&](const Key& key) { return key.place == path; };
         if (std::ranges::any_of(keys_, is_same)) continue;

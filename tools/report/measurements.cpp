@@ -12,6 +12,7 @@
 #include "sim/core/words.hpp"
 #include "tools/report/clients_report.hpp"
 #include "tools/report/detection_report.hpp"
+#include "tools/report/event_words.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
@@ -46,7 +47,8 @@ std::string cause_text(const RunResult& result, const Outage& outage) {
   std::string text;
   for (std::size_t i = 0; i < lines.size() && i < 3; ++i) text += (i > 0 ? "; " : "") + sentence(result.plan[lines[i]]);
   return (lines.size() > 1 ? ", after the faults at " : ", after the fault at ") +
-         rounded(result.plan[*outage.fault].at) + " (" + text + (lines.size() > 3 ? "; ...)" : ")");
+         rounded(beginning_of(result.plan[*outage.fault], result.faults[*outage.fault])) + " (" + text +
+         (lines.size() > 3 ? "; ...)" : ")");
 }
 
 std::string outage_text(const RunResult& result, const Outage& outage) {

@@ -6,6 +6,7 @@
 #include <ostream>
 
 #include "sim/core/units.hpp"
+#include "tools/report/event_words.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/trace/live_names.hpp"
@@ -106,7 +107,7 @@ void print_findings(const Loaded& loaded, const RunResult& result, const Console
 std::string fault_rest(const nlohmann::ordered_json& fault) {
   std::string text;
   for (const auto& [key, value] : fault.items()) {
-    if (key == "at" || key == "fault") continue;
+    if (key == "at" || key == "fault" || key == "when" || key == "until") continue;
     std::string shown = value.is_string() ? value.get<std::string>() : value.dump();
     std::erase(shown, '"');
     text += (text.empty() ? "" : ", ") + key + " " + shown;
@@ -231,15 +232,24 @@ void print_faults(const RunResult& result, const Console& console) {
   for (const FaultReport& report : result.faults) {
     const auto fault = nlohmann::ordered_json::parse(report.fault);
     const auto at = fault.find("at");
-    const std::string time = at == fault.end() ? "" : at->is_string() ? at->get<std::string>() : at->dump();
+    std::string time = at == fault.end() ? "" : at->is_string() ? at->get<std::string>() : at->dump();
+    if (fault.contains("when")) time = report.began_at ? time_text(*report.began_at) : "-";
     Table::Cell effect{report.what + ": " + grouped(report.effects)};
-    if (!report.began) effect = {"warning: never began: nobody fitted its target, or the run was over", Style::Doubt};
+    if (!report.began) effect = {"warning: never began: " + why_never_began(report), Style::Doubt};
     else if (report.effects == 0) effect = {"warning: did nothing (" + report.what + ": 0)", Style::Doubt};
     table.row({{time, Style::Plain, true}, {fault.value("fault", "")}, {fault_rest(fault)}, effect});
     if (report.began && report.effects == 0 && fault.value("fault", "") == "disk" && fault.contains("slow"))
       has_idle_slow_disk = true;
   }
   table.print(console);
+  for (std::size_t line = 0; line < result.plan.size(); ++line) {
+    const FaultReport& report = result.faults[line];
+    const std::string fault =
+        "fault " + std::to_string(line) + " (" + std::string(about(result.plan[line]).name) + ") ";
+    const Style style = report.when.is_missed() || report.until.is_missed() ? Style::Doubt : Style::Plain;
+    for (const std::string& text : triggers_in_words(result.plan[line], report))
+      print_wrapped(fault + text, style, console);
+  }
   if (has_idle_slow_disk)
     print_wrapped(
         "a slow disk multiplies the time of a store, which is 0 unless the scenario sets storage.write or "

@@ -59,9 +59,18 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
     if (l.false_pass) report["limits"].back()["false_pass"] = *l.false_pass;
   }
   report["faults"] = ordered_json::array();
-  for (const FaultReport& f : result.faults)
+  for (const FaultReport& f : result.faults) {
     report["faults"].push_back(
         {{"fault", ordered_json::parse(f.fault)}, {"began", f.began}, {"counted", f.what}, {"count", f.effects}});
+    for (const auto& [key, trigger] : {std::pair{"when", f.when}, std::pair{"until", f.until}}) {
+      if (trigger.needed == 0) continue;
+      ordered_json& event = report["faults"].back()[key] = {{"came", trigger.has_fired()}, {"events", trigger.seen}};
+      if (!trigger.has_fired()) continue;
+      event["at_ns"] = trigger.at.time_since_epoch().count();
+      if (trigger.process != nobody) event["process"] = index(trigger.process);
+      if (trigger.peer != nobody) event["peer"] = index(trigger.peer);
+    }
+  }
   report["messages"] = {{"sent", c.sent},
                         {"delivered", c.delivered},
                         {"duplicated", c.duplicated},

@@ -61,9 +61,11 @@ std::vector<std::string> link_keys() {
 }
 
 template <class F> ordered_json fault_schema() {
-  ordered_json members{{"at", explained_as("When it takes effect.", "duration")},
-                       {"fault", explained(F::about.summary, {{"const", F::about.name}})}};
-  std::vector<std::string> required{"at", "fault"}, changes;
+  ordered_json members{
+      {"at", explained_as("When it takes effect. Required without \"when\"; with it, events count from then on.",
+                          "duration")},
+      {"fault", explained(F::about.summary, {{"const", F::about.name}})}};
+  std::vector<std::string> required{"fault"}, changes;
   F::fields([&]<class T>(std::string_view name, T F::*, const FieldRule& rule) {
     std::vector<std::string> keys{std::string(name)};
     if constexpr (std::is_same_v<T, LinkModel>) {
@@ -74,6 +76,10 @@ template <class F> ordered_json fault_schema() {
     if (rule.is_change) changes.insert(changes.end(), keys.begin(), keys.end());
   });
   if (F::about.lasts) members["for"] = explained_as(F::about.afterwards, "length");
+  members["when"] = explained_as("The event at which it begins. See `faultline describe when`.", "event");
+  if (F::about.lasts)
+    members["until"] = explained_as("The event at which it ends, unless \"for\" is over before.", "event");
+  members["name"] = explained_as("The name by which the events of other faults refer to this one.", "fault_name");
   members["every"] = explained_as("The fault comes again and again, so long after each other.", "length");
   members["times"] = explained("How often it comes in all. Default: until the run ends.",
                                {{"type", "integer"}, {"minimum", 1}, {"maximum", 10'000}});

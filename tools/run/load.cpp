@@ -26,6 +26,7 @@
 #include "tools/run/read_text.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/scenario_inputs.hpp"
+#include "tools/run/trigger_names.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -46,6 +47,8 @@ class NameCheck {
     for (const ChoiceProblem& w : wrong) problem("/protocol/" + w.where, w.message);
     roles();
     message_types();
+    for (const TriggerProblem& unknown : find_unknown_trigger_names(std::span(loaded_.scenario.faults).first(lines_)))
+      problem(unknown.pointer(), unknown.message);
     stale_values(deployment);
     if (!deployment.main() || loaded_.scenario.processes.count == 0) return;
     causes_ = problems_.size();
@@ -77,7 +80,7 @@ class NameCheck {
   }
   void role(std::size_t fault, std::string_view member, const Target& target) {
     const auto* named = std::get_if<RoleTarget>(&target);
-    if (!named || named->role == "leader" || is_follower(target)) return;
+    if (!named || named->role == "leader" || is_follower(target) || event_role_of(target)) return;
     problem("/faults/" + std::to_string(fault) + "/" + std::string(member),
             "found the role \"" + named->role + "\"; the roles of processes are \"leader\" and \"follower\"");
   }

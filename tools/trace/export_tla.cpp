@@ -58,6 +58,9 @@ void require_modelled_faults(const Trace& trace) {
       throw OutsideSpecification("the network corrupts a message in record " + std::to_string(i));
     if (r.kind != Kind::Fault || !is_json(r.body)) continue;
     const Json fault = Json::parse(r.body);
+    const bool is_in_step = fault.contains("when") && !fault["when"].contains("delay") && r.cause.process != nobody;
+    if (is_in_step && fault.value("fault", "") == "crash")
+      throw OutsideSpecification("a process crashes in the middle of a step in record " + std::to_string(i));
     if (fault.value("wiped", false) || fault.value("rot", 0) > 0)
       throw OutsideSpecification("a disk loses data in record " + std::to_string(i));
   }

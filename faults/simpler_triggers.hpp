@@ -1,0 +1,20 @@
+// simpler_triggers.hpp: how shrinking changes faults that begin or end at an event.
+#pragma once
+#include <vector>
+
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline {
+
+/// Makes the triggers fit a plan whose lines were removed or moved. It may remove more lines.
+void mend_triggers(std::vector<Fault>& plan);
+
+/// Returns the resolved plan, but with the lines of `plan` that have a target such as "event.peer". Such a target says
+/// more than a number, and it stays right if the event moves to another process.
+std::vector<Fault> with_event_targets(std::vector<Fault> resolved_plan, const std::vector<Fault>& plan);
+
+/// Returns simpler forms of one line of the plan, the simplest first. Nothing if the line has no trigger and no name.
+/// If `may_run` is true, this runs the scenario to find out when the line begins.
+std::vector<Fault> simpler_triggers(const Scenario&, std::size_t line, bool may_run);
+
+}  // namespace faultline

@@ -1,0 +1,47 @@
+#include "tools/report/event_words.hpp"
+
+namespace faultline::tools {
+namespace {
+
+std::string how_often_it_came(const TriggerReport& report) {
+  if (report.seen == 0) return "never came";
+  return "came only " + std::to_string(report.seen) + " of " + std::to_string(report.needed) + " times";
+}
+
+std::string missed_in_words(const FaultTrigger& trigger, const TriggerReport& report) {
+  return in_words(trigger) + ", but that event " + how_often_it_came(report);
+}
+
+}  // namespace
+
+std::string happened_in_words(const FaultTrigger& trigger, ProcessId process, ProcessId peer) {
+  FaultTrigger happened{.event = trigger.event, .what = trigger.what, .delay = trigger.delay, .text = trigger.text};
+  if (!is_event_of_fault(trigger.event)) happened.process = std::vector{process};
+  if (has_peer(trigger.event)) happened.peer = std::vector{peer};
+  return in_words(happened);
+}
+
+std::string sentence_in_run(const Fault& fault, const FaultReport& report) {
+  if (!fault.when || !report.when.has_fired()) return sentence(fault);
+  return sentence(fault) + " " + happened_in_words(*fault.when, report.when.process, report.when.peer);
+}
+
+std::string why_never_began(const FaultReport& report) {
+  if (report.when.is_missed()) return "its event " + how_often_it_came(report.when);
+  return "nobody fitted its target, or the run was over";
+}
+
+std::vector<std::string> triggers_in_words(const Fault& fault, const FaultReport& report) {
+  std::vector<std::string> all;
+  if (fault.when && report.when.is_missed()) all.push_back("was to begin " + missed_in_words(*fault.when, report.when));
+  if (!report.began) return all;
+  if (fault.when) all.push_back("began " + happened_in_words(*fault.when, report.when.process, report.when.peer));
+  if (!fault.until) return all;
+  if (report.until.is_missed())
+    all.push_back("was to end " + missed_in_words(*fault.until, report.until) + " while it lasted");
+  else if (report.ended_at >= report.until.at + fault.until->delay)
+    all.push_back("ended " + happened_in_words(*fault.until, report.until.process, report.until.peer));
+  return all;
+}
+
+}  // namespace faultline::tools

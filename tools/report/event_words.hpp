@@ -1,0 +1,27 @@
+// event_words.hpp: says at which event of a run a fault began or ended, or that its event did not come.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "sim/engine/facts.hpp"
+
+namespace faultline::tools {
+
+/// The event as it happened: "2ms after process 1 sends Vote to process 2".
+std::string happened_in_words(const FaultTrigger&, ProcessId process, ProcessId peer);
+
+/// sentence() of a resolved fault, with the event at which it began, if it has one.
+std::string sentence_in_run(const Fault&, const FaultReport&);
+
+/// When a fault began. For a fault without an event this is the time of the plan, although a rank may be a little late.
+inline Time beginning_of(const Fault& fault, const FaultReport& report) {
+  return fault.when ? report.began_at.value_or(fault.at) : fault.at;
+}
+
+/// Why a fault did not begin, such as "its event never came".
+std::string why_never_began(const FaultReport&);
+
+/// What became of the triggers of a fault: "began when ...", "ended when ...", "was to end when ..., but ...".
+std::vector<std::string> triggers_in_words(const Fault&, const FaultReport&);
+
+}  // namespace faultline::tools
