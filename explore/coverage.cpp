@@ -122,18 +122,25 @@ void Disturbances::add(const Fault& f, const Scenario& s) {
   }
 }
 
-bool gets_simple_links(const Scenario& s, const FaultBudget& faults) {
-  return with_simple_links(s, faults).protocol != s.protocol;
+/// The algorithms that the search has chosen for links, by port, because the file names none.
+std::map<std::string, std::string> simple_links(const Scenario& s, const FaultBudget& faults) {
+  auto chosen = with_simple_links(s, faults).protocol.uses;
+  std::erase_if(chosen, [&](const auto& use) { return s.protocol.uses.contains(use.first); });
+  return chosen;
 }
 
-/// Did DirectLink carry all messages of the search, in place of perfect links that repair losses and duplicates?
+/// Did such links carry all messages of the search, in place of links that repair losses and duplicates?
 bool is_network_hidden(const Scenario& s, const FaultBudget& faults, const Steps& steps) {
-  const auto has_direct_link = [](const auto& stack) { return stack->layer("DirectLink") != nullptr; };
-  if (!gets_simple_links(s, faults) || std::ranges::any_of(deploy(s).stacks(), has_direct_link)) return false;
+  std::set<std::uint32_t> carried;
+  for (const auto& link : simple_links(s, faults)) {
+    const auto has_it_anyway = [&](const auto& stack) { return stack->layer(link.second) != nullptr; };
+    if (std::ranges::any_of(deploy(s).stacks(), has_it_anyway)) return false;
+    for (const Type* type : catalog().algorithm(link.second)->messages) carried.insert(type->id);
+  }
+  if (carried.empty()) return false;
   for (std::uint32_t message = 0; message < steps.count_messages(); ++message) {
     Wire wire;
-    const Type* const type = wire.read(steps.message(message).wire) ? find_type(wire.type) : nullptr;
-    if (!type || type->name != "DirectLink::Data") return false;
+    if (!wire.read(steps.message(message).wire) || !carried.contains(wire.type)) return false;
   }
   return true;
 }
@@ -202,7 +209,7 @@ FaultBudget faults_to_try(const Scenario& s) {
   FaultBudget budget = tolerated_faults(s);
   budget.crashes = std::max(budget.crashes, at_most_two(d.crashes));
   budget.restarts = std::max(budget.restarts, at_most_two(d.restarts));
-  if (gets_simple_links(s, budget)) return budget;
+  if (!simple_links(s, budget).empty()) return budget;
   budget.losses = d.loses;
   budget.duplicates = d.duplicates;
   return budget;
@@ -214,10 +221,10 @@ std::vector<CoverageGap> gaps_of(const Scenario& s, const ExploreOptions& option
   std::vector<CoverageGap> gaps;
   if (d.crashes > budget.crashes) gaps.push_back({tried_only(d.crashes, budget.crashes, "crashes")});
   if (d.restarts > budget.restarts) gaps.push_back({tried_only(d.restarts, budget.restarts, "restarts")});
-  if (d.restarts > 0 && gets_simple_links(s, budget))
-    gaps.push_back(
-        {"The perfect links of the file may deliver a message again after a restart. The search used "
-         "DirectLink, because the file names no algorithm for PerfectLink."});
+  if (d.restarts > 0)
+    for (const auto& [port, algorithm] : simple_links(s, budget))
+      gaps.push_back({"The perfect links of the file may deliver a message again after a restart. The search used " +
+                      algorithm + ", because the file names no algorithm for " + port + "."});
   add_network_gaps(s, d, budget, states, gaps);
   const RunFacts facts = judged_run(s, deploy(s), {.go_on = GoOn::Never, .most_events = 100'000}).facts;
   if (!facts.fair && !states.histories().liveness_properties().empty())

@@ -1,0 +1,4 @@
+const Key keys[] = {{"lease", read_lease}};
+bool a = has(algorithm.parameters,
+             "lease");  // bad: protocol-name
+const std::string b = name + ".lease";  // bad: protocol-name
