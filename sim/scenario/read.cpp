@@ -110,8 +110,12 @@ bool ScenarioReader::adds_services(Value root) {
   const auto* const known = workload && workload->is(JsonType::String) ? find_workload(workload->string()) : nullptr;
   const auto except = protocol->find("except");
   const auto asked = protocol->find("services");
-  return known && (known->has_services || (asked && asked->truth())) &&
-         (!except || except->text().find(maelstrom_services) == std::string::npos);
+  if (except && except->is(JsonType::Array))
+    for (const Value other : except->children()) {
+      const auto algorithm = other.is(JsonType::Object) ? other.find("algorithm") : std::nullopt;
+      if (algorithm && algorithm->is(JsonType::String) && algorithm->reads(maelstrom_services)) return false;
+    }
+  return known && (known->has_services || (asked && asked->truth()));
 }
 
 /// A program for Maelstrom is a parameter of the algorithm that runs it.

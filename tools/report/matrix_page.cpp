@@ -76,7 +76,8 @@ void print_matrix(std::span<const MatrixCell> cells, std::size_t rows, std::ostr
          "what theory calls *rare* needs a schedule that is hardly ever drawn: a scenario made by hand shows it.\n"
          "What is *missed* is a liveness property that was not reached: outside the model nobody has promised it.\n\n";
   print_summary(cells, rows, out);
-  out << "Made by `tools/faultline matrix`. Theory is in `faults/theory.cpp`, and beside an algorithm's code where\n"
+  out << "Made by `tools/faultline matrix`. Theory is in `check/broken_properties.cpp`, and beside an\n"
+         "algorithm's code where "
          "that rule is not all. Scenarios keep the default parts below an algorithm; processes that forget do so over\n"
          "all parts that there are. Where nothing is to break all seeds are tried; where something is, seeds from 1\n"
          "on until all of it has been seen. The last column replays it: it prints the run and its verdict.\n\n"
