@@ -2,6 +2,7 @@
 // Wasmtime parses and checks the code itself. engine_test.cpp gives it changed programs.
 #include "nodes/effect_frames.hpp"
 #include "nodes/json_line.hpp"
+#include "nodes/mark_line.hpp"
 #include "nodes/wasm/go.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
@@ -77,6 +78,27 @@ Sample sample_message(Draws& draws) {
   return {text, text};
 }
 
+// ---- marks --------------------------------------------------------------------------------------
+
+Meaning read_mark(std::string_view line) {
+  for (const MarkSite& site : nodes::find_marks_in_program(line))
+    expect(line.find('[' + std::string(site.name) + ']') != std::string_view::npos, "a mark is not in the program");
+  if (!nodes::is_mark_line(line)) return {};
+  const auto read = nodes::read_mark_line(line);
+  const auto* mark = std::get_if<nodes::MarkLine>(&read);
+  if (!mark) return {};
+  expect(!mark->site.name.empty(), "a mark has no name");
+  return std::string(name_of(mark->site.kind)) + std::string(mark->site.name) +
+         (mark->outcome == MarkOutcome::True ? "true" : "false");
+}
+
+Sample sample_mark(Draws& draws) {
+  const std::string kind = draws.below(2) == 0 ? "always" : "sometimes";
+  const std::string name = "the log has " + std::to_string(draws.next()) + " entries";
+  const std::string value = draws.below(2) == 0 ? "true" : "false";
+  return {"faultline-mark " + kind + " [" + name + "] " + value, kind + name + value};
+}
+
 // ---- frames -------------------------------------------------------------------------------------
 
 std::string meaning_of_frame(const fl_frame& head, std::string_view bytes) {
@@ -114,6 +136,7 @@ Sample sample_frames(Draws& draws) {
 }  // namespace
 
 Target frames_target() { return {"frames", read_frames, sample_frames}; }
+Target mark_target() { return {"mark", read_mark, sample_mark}; }
 Target wasm_target() { return {"wasm", read_wasm, sample_wasm}; }
 Target message_target() { return {"message", read_message, sample_message}; }
 

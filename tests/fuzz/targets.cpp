@@ -19,7 +19,8 @@ const std::vector<Target>& targets() {
       wire_target(),  process_target(),     text_target(),         scenario_target(),   assignment_target(),
       edn_target(),   edn_history_target(), json_history_target(), log_target(),        operations_target(),
       trace_target(), recording_target(),   search_target(),       old_search_target(), sweep_target(),
-      wasm_target(),  message_target(),     frames_target(),       model_target(),      patch_target()};
+      wasm_target(),  message_target(),     frames_target(),       model_target(),      patch_target(),
+      mark_target()};
   return all;
 }
 

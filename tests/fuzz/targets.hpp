@@ -59,6 +59,7 @@ Target sweep_target();
 Target wasm_target();
 Target message_target();
 Target frames_target();
+Target mark_target();
 
 /// The name that the targets give to their input, and that a refusal must mention.
 inline constexpr const char* input_name = "input";
