@@ -71,9 +71,11 @@ TEST_CASE("\"no failure\" comes with what no run has done", "[marks]") {
   CHECK_THAT(text, !Contains("/faults/0") && !Contains("another process") && Catch::EndsWith("no failure "));
 }
 
-TEST_CASE("a campaign for ALWAYS in which no such mark was evaluated proves nothing", "[marks]") {
+TEST_CASE("a campaign for marks that the protocol does not have proves nothing", "[marks]") {
   CHECK(fuzz_marked({"--jobs", "1", "--property", "ALWAYS"}).code == 0);
   CHECK(call("fuzz BasicBroadcast --runs 5 --jobs 1 --property ALWAYS").code == 3);
+  CHECK(fuzz_marked({"--jobs", "1", "--property", "UNREACHABLE"}).code == 0);
+  CHECK(call("fuzz BasicBroadcast --runs 5 --jobs 1 --property UNREACHABLE").code == 3);
 }
 
 TEST_CASE("a campaign knows the marks of Raft, also before a run reaches them", "[marks]") {

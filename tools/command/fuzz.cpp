@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "check/checker_error.hpp"
+#include "check/mark_findings.hpp"
 #include "faults/campaign.hpp"
 #include "faults/shrink.hpp"
 #include "sim/core/json.hpp"
@@ -63,7 +64,9 @@ class FuzzRun {
     if (arguments_.json) console_.out << campaign_json(campaign_) << '\n';
     else print_campaign(campaign_, console_);
     if (report.without_memory > 0) complain(no_verdict_for_memory(report.lack_of_memory), console_);
-    const bool is_open = report.interrupted || report.idle == report.runs || report.without_memory > 0;
+    const bool is_in_vain = looks_for_absent_marks();
+    if (is_in_vain) complain("the protocol has no mark `unreachable`, so no run could violate UNREACHABLE", console_);
+    const bool is_open = is_in_vain || report.interrupted || report.idle == report.runs || report.without_memory > 0;
     const ExitCode code = !report.bugs.empty() ? not_expected : is_open ? open_question : as_expected;
     if (!arguments_.junit.empty()) written = write_or_complain(arguments_.junit, junit(code), console_) && written;
     return written ? code : bad_input;
@@ -163,6 +166,10 @@ class FuzzRun {
       plan = target_.scenario->faults;
     }
     campaign_.tried = summarize_tried(campaign_.report.tried, plan);
+  }
+  bool looks_for_absent_marks() const {
+    return std::ranges::count(arguments_.properties, check_of(MarkKind::Unreachable)) > 0 &&
+           std::ranges::count(campaign_.tried.marks, MarkKind::Unreachable, &TriedSummary::MarkRow::kind) == 0;
   }
   std::string junit(ExitCode code) const {
     return junit_report("faultline fuzz " + title_, campaign_tests(campaign_, code, console_));
