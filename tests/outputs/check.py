@@ -34,8 +34,8 @@ def paths_of_simulator(program, command=()):
 
 
 def paths_of_ranks(start):
-    """This program has no completion, so its help must tell. A value that is not known here counts as a path."""
-    no_paths = {"N", "TIME", "NAME", "FACTOR", "PATH=VALUE"}
+    """Each option whose help names a path. A value that is not known here counts as a path."""
+    no_paths = {"N", "TIME", "NAME", "FACTOR", "PATH=VALUE", "PATH=VALUE,...", "A..B"}
     commands = re.findall(r"^  (\w+)  ", printed(*start, "--help").split("Subcommands:")[1], re.M)
     options = {command: printed(*start, command, "--help").split("Options:")[1].split("\n\n")[0]
                for command in commands}
@@ -48,7 +48,7 @@ def cases_of(outputs, is_on_ranks):
         for trial in trials.trials_of(output, is_on_ranks):
             yield f"{output.command} {output.option} {output.target}", trial, (output,)
     for one, other in itertools.combinations(outputs, 2):
-        if one.command == other.command and one.option != other.option:
+        if one.command == other.command and one.option != other.option and not (one.is_alone or other.is_alone):
             yield f"{one.command} {one.option} {other.option}", trials.is_no_other_output, (one, other)
 
 

@@ -14,6 +14,7 @@ class Output(NamedTuple):
     kind: str = "file"  # or scenario, resumed, failures, recordings
     further: tuple = ()  # makes a resumed file grow
     has_json: bool = False
+    is_alone: bool = False  # the command has no other output with these arguments
 
     def line(self, target=None):
         return [*self.command.split(), *self.words, self.option, target or self.target]
@@ -26,8 +27,12 @@ FUZZ_OUTPUTS = [
     Output("fuzz", "--junit", "out.xml", FUZZ, ("base.json", "model.json"), has_json=True),
     Output("fuzz", "--out", "found", FUZZ, kind="failures"),
 ]
+SWEEP_OUTPUTS = [
+    Output("sweep", "--plot", "out.svg", [*SWEEP, "--seeds", "1..2", "--show", "messages"]),
+    Output("sweep", "--out", "out.csv", SWEEP, kind="resumed", further=("--seeds", "1..21")),
+]
 
-SIMULATOR = FUZZ_OUTPUTS + [
+SIMULATOR = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [
     Output("run", "--trace", "out.trace", [BAD, "--log", "trace"], has_json=True),
     Output("run", "--series", "out.csv", [GOOD]),
     Output("run", "--history", "out.svg", [STORE]),
@@ -39,14 +44,13 @@ SIMULATOR = FUZZ_OUTPUTS + [
     Output("export", "--out", "out.json", [TRACE, "--format", "scenario"], (), kind="scenario"),
     Output("history check", "--svg", "out.svg", [HISTORY, "--model", "register"], (), has_json=True),
     Output("shrink", "--out", "out.json", [BAD], kind="scenario"),
-    Output("sweep", "--plot", "out.svg", [*SWEEP, "--seeds", "1..2", "--show", "messages"]),
-    Output("sweep", "--out", "out.csv", SWEEP, kind="resumed", further=("--seeds", "1..21")),
     Output("explore", "--save", "out.search", [LARGE, "--no-reductions", "--threads", "1", "--memory", "1"],
            kind="resumed"),
     Output("explore", "--out", "found", [BAD, "--threads", "1"], kind="failures", has_json=True),
 ]
 
-RANKS = FUZZ_OUTPUTS + [
+RANKS = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [
+    Output("run", "--junit", "out.xml", [GOOD, "--seeds", "1..2"], is_alone=True),
     Output("run", "--trace", "out.trace", [GOOD]),
     Output("run", "--record", "ranks", [GOOD], kind="recordings"),
 ]

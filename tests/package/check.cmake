@@ -21,6 +21,12 @@ endfunction()
 file(MAKE_DIRECTORY ${work}/lock)
 run(${CMAKE_COMMAND} --install ${build} --prefix ${work}/prefix)
 file(COPY ${work}/prefix/share/faultline/examples/lock DESTINATION ${work})
+# The project also gets the model of docs/verification.md.
+file(READ ${CMAKE_CURRENT_LIST_DIR}/../../docs/verification.md page)
+string(REGEX MATCH "```cpp\n([^`]*)```" page "${page}")
+file(WRITE ${work}/lock/counter.cpp "${CMAKE_MATCH_1}")
+file(APPEND ${work}/lock/CMakeLists.txt
+  "add_executable(counter counter.cpp)\ntarget_link_libraries(counter PRIVATE faultline::faultline)\n")
 set(ENV{CMAKE_PREFIX_PATH} ${work}/prefix)
 set(ENV{CMAKE_GENERATOR} Ninja)
 set(ENV{CXX} ${compiler})
@@ -36,6 +42,9 @@ foreach(header IN LISTS headers)
     message(FATAL_ERROR "${header}: ${found}")
   endif()
 endforeach()
+
+run(build/counter)
+expect("lines 2 and 2, counter 1")
 
 # The command line of the project's own program knows the project's protocol.
 run(build/lock --version)

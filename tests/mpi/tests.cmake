@@ -1,0 +1,14 @@
+# Sweeps and many seeds on ranks. The cases with dice need a user's protocol that crashes in some runs.
+if(TARGET faultline-mpi)
+  faultline_program(dice ${CMAKE_CURRENT_LIST_DIR}/dice.cpp)
+  target_compile_options(dice PRIVATE ${FAULTLINE_COLD_FLAGS})
+  function(spread_tests program)
+    foreach(case IN LISTS ARGN)
+      add_test(NAME mpi_${case} COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/spread ${case} $<TARGET_FILE:${program}-mpi>
+        $<TARGET_FILE:${program}>)
+      set_tests_properties(mpi_${case} PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 120 COST 500)
+    endforeach()
+  endfunction()
+  spread_tests(faultline sweep sweep_resumes sweep_of_other_build seeds seeds_of_files spread_misuse completion)
+  spread_tests(dice sweep_crash sweep_kill sweep_stop seeds_crash seeds_kill)
+endif()
