@@ -93,7 +93,7 @@ TEST_CASE("Unknown and missing keys are named, with the one that was probably me
        "away, bridge, clock, crash, cut, disk, drop, heal, hold, lie, link, majority-ring, partition, pause, replay, "
        "restart, resume, slow and star)"},
       {fault(R"("at": "1s", "fault": "heal", "for": "1s")"),
-       "f.json:2:42: /faults/0/for: a heal fault has no key \"for\" (keys: at, fault, every and times)"},
+       "f.json:2:42: /faults/0/for: a heal fault has no key \"for\" (keys: at, fault, when, name, every and times)"},
       {fault(R"("at": "1s", "target": 1)"),
        "f.json:2:12: /faults/0: a fault needs the key \"fault\", which says its kind: away, bridge, clock, "
        "crash, cut, disk, drop, heal, hold, lie, link, majority-ring, partition, pause, replay, restart, resume, "
@@ -205,7 +205,7 @@ TEST_CASE("A misspelt key or kind is read as what was probably meant, so that al
            "replay, "
            "restart, resume, slow and star)\n"
            "f.json:1:90: /faults/0/targets: a crash fault has no key \"targets\"; did you mean \"target\"? (keys: at, "
-           "fault, target, for, every and times)\n"
+           "fault, target, for, when, until, name, every and times)\n"
            "f.json:1:101: /faults/0/targets: found 7; there are 2 processes, ids are 0 to 1"},
   });
 }
