@@ -65,9 +65,8 @@ class EventQueue {
   /// pop().
   bool is_next_equal() const {
     const Node* const n = nodes_.data() + first_child(root);
-    const Node popped = nodes_[root] >> slot_bits;
-    return n[0] >> slot_bits == popped || n[1] >> slot_bits == popped || n[2] >> slot_bits == popped ||
-           n[3] >> slot_bits == popped;
+    const Node last_equal = nodes_[root] | (max_slots - 1);
+    return n[0] <= last_equal || n[1] <= last_equal || n[2] <= last_equal || n[3] <= last_equal;
   }
 
   std::size_t size() const { return end_ - root - (hole_ ? 1 : 0); }

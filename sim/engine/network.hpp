@@ -29,6 +29,12 @@ class SimulatedNetwork {
     fate.fault = link.fault;
     return fate;
   }
+  /// Returns the link if it does nothing but delay messages, so that Links::delay() can stand for send(). Else null.
+  const Link* plain_link(ProcessId from, ProcessId to) {
+    if (has_faults_ || keeps_ties_in_order_) return nullptr;
+    const Link& link = links_.between(from, to);
+    return link.has_only_latency ? &link : nullptr;
+  }
   /// Returns the line of the plan that cuts the link, or none. A cut also drops messages that arrive while it is in
   /// force.
   FaultLine cut_between(ProcessId from, ProcessId to) const {

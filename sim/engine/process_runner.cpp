@@ -23,6 +23,8 @@ ProcessRunner::ProcessRunner(Engine& engine)
   for (SimulatedProcess& p : processes_)
     p.knows_all =
         index(p.id) >= members_ && !engine.deployment.is_remote_client(p.id) && !engine.deployment.is_twin(p.id);
+  constexpr std::size_t few_processes = 32;
+  for (SimulatedProcess& p : processes_) p.sent_before = Repetitions(processes_.size() <= few_processes);
   const auto changes_disks = [](const Fault& fault) {
     ProcessCondition condition;
     std::visit(
@@ -115,7 +117,8 @@ bool ProcessRunner::is_due(SimulatedProcess& p, std::uint32_t slot) {
   return left <= Duration{};
 }
 
-std::optional<DropReason> ProcessRunner::dropped_on_arrival(const SimulatedProcess& p, const Event& e) {
+[[gnu::always_inline]] inline std::optional<DropReason> ProcessRunner::dropped_on_arrival(const SimulatedProcess& p,
+                                                                                          const Event& e) {
   if (const FaultLine cut = engine_.network.cut_between(e.from, e.to)) {
     engine_.faults.count_effect(cut);
     return DropReason::Cut;
@@ -202,7 +205,7 @@ std::unique_ptr<Step> ProcessRunner::make_step() {
   return step;
 }
 
-void ProcessRunner::prepare(Step& step, const SimulatedProcess& p) const {
+[[gnu::always_inline]] inline void ProcessRunner::prepare(Step& step, const SimulatedProcess& p) const {
   step.reset();
   step.self = has_twins_ ? engine_.deployment.identity(p.id) : p.id;
   step.processes = p.knows_all ? std::span(engine_.ids) : std::span(engine_.ids).first(members_);

@@ -131,11 +131,14 @@ class ProcessRunner {
       if (!extras) extras = std::make_unique<Extras>();
       return *extras;
     }
+    static std::uint64_t content_of(ProcessId to, std::string_view bytes) {
+      return hash_of(bytes) + key_step * (index(to) + 1);
+    }
     /// The key of all random numbers for one message. It depends on the sender, the receiver, the content, and how
     /// often the sender has sent the same message before. So one more message does not change the fate of any other
     /// message.
     Key message_key(ProcessId to, std::string_view bytes) {
-      const auto content = hash_of(bytes) + key_step * (index(to) + 1);
+      const auto content = content_of(to, bytes);
       return fate_key.of(content, sent_before.next(mix(content)));
     }
   };
@@ -164,10 +167,12 @@ class ProcessRunner {
   void carry_out(SimulatedProcess&, const Step&, std::span<const Effect>, const Cause&);
   void indicate(SimulatedProcess&, const Effect&, RecordId cause);
   void set_timer(SimulatedProcess&, const Step&, const Effect&, RecordId cause);
-  void send(SimulatedProcess&, const Step&, const Effect&, RecordId cause);
+  void send_with_twins(SimulatedProcess&, const Step&, const Effect&, RecordId cause);
   void send_to(ProcessId, SimulatedProcess&, const Step&, const Effect&, RecordId cause);
+  void send_disturbed(Message, Key);
   void record_drop(const Message&, DropReason);
   void transmit(const Message&, const Fate::Copy&);
+  void send_elsewhere(const Message&, Time due, std::uint64_t order, bool corrupted);
   void schedule_arrival(const Message&, Duration after, std::uint64_t order, bool corrupted);
 
   // ---- if faults wait for events (watched_steps.cpp)

@@ -12,7 +12,11 @@ void Repetitions::make_room() {
     ++epoch_;
     return;
   }
-  const auto before = std::exchange(entries_, std::vector<Entry>(std::max(fewest, 2 * entries_.size())));
+  constexpr std::size_t fewest_if_roomy = 1 << 10, most_if_roomy = 1 << 18;
+  const bool grows_fast = is_roomy_ && entries_.size() < most_if_roomy;
+  const std::size_t size =
+      grows_fast ? std::max(fewest_if_roomy, 4 * entries_.size()) : std::max(fewest, 2 * entries_.size());
+  const auto before = std::exchange(entries_, std::vector<Entry>(size));
   for (const Entry& entry : before)
     if (entry.count > 0) find(entry.fingerprint) = entry;
 }

@@ -85,15 +85,15 @@ bool Simulator::step() {
     return false;
   }
   if (engine.is_ordered()) return step_in_order();
-  const auto due = scheduler.next_due();
-  if (!due) return end(EndReason::Quiescent);
-  if (*due > scheduler.end()) {
+  if (scheduler.pending() == 0) return end(EndReason::Quiescent);
+  const Time due = scheduler.first_due();
+  if (due > scheduler.end()) {
     scheduler.set_now(scheduler.end());
     return end(EndReason::Until);
   }
   if (engine.facts.counts.events == engine.options.most_events) return end(EndReason::Limit);
   const auto slot = scheduler.take_next();
-  scheduler.set_now(*due);
+  scheduler.set_now(due);
   constexpr std::uint64_t check_every = 1 << 20;
   if (++engine.facts.counts.events % check_every == 0 && time_stands_still()) return false;
   handle(slot);
@@ -113,7 +113,7 @@ bool Simulator::step_in_order() {
   return !engine.ended;
 }
 
-void Simulator::handle(std::uint32_t slot) {
+[[gnu::always_inline]] inline void Simulator::handle(std::uint32_t slot) {
   const Event& event = engine_->scheduler.event(slot);
   if (event.kind == EventKind::FaultBegins) engine_->faults.begin(event.line);
   else if (event.kind == EventKind::FaultEnds) engine_->faults.end(event.line);

@@ -16,10 +16,14 @@ void ProcessRunner::carry_out(SimulatedProcess& p, const Step& step, std::span<c
   const Time now = engine_.scheduler.now();
   std::uint64_t sends_left = engine_.order ? engine_.order->most_sends().value_or(~0ull) : ~0ull;
   if (sends_left == 0) return;
+  if (p.sent_before.is_large())
+    for (const Effect& e : effects)
+      if (e.kind == Effect::Kind::Send) p.sent_before.prefetch(mix(p.content_of(e.to, step.text(e))));
   for (const Effect& e : effects) {
     switch (e.kind) {
       case Effect::Kind::Send:
-        send(p, step, e, cause.id);
+        if (has_twins_) send_with_twins(p, step, e, cause.id);
+        else send_to(e.to, p, step, e, cause.id);
         if (--sends_left == 0) return;
         break;
       case Effect::Kind::SetTimer:
@@ -99,8 +103,7 @@ void ProcessRunner::set_timer(SimulatedProcess& p, const Step& step, const Effec
 // ---- messages -----------------------------------------------------------------------------------
 
 /// A message to a process that exists twice goes to both copies. A message to itself stays with the copy that sends it.
-void ProcessRunner::send(SimulatedProcess& p, const Step& step, const Effect& e, RecordId cause) {
-  if (!has_twins_) return send_to(e.to, p, step, e, cause);
+void ProcessRunner::send_with_twins(SimulatedProcess& p, const Step& step, const Effect& e, RecordId cause) {
   const Deployment& deployment = engine_.deployment;
   if (deployment.identity(p.id) == e.to) return send_to(p.id, p, step, e, cause);
   send_to(e.to, p, step, e, cause);
@@ -141,8 +144,17 @@ void ProcessRunner::send_to(ProcessId to, SimulatedProcess& p, const Step& step,
                               .body = "sent to a process that does not exist"});
     return;
   }
-  Message message{p.id, to, bytes, sent.number, now};
+  const Message message{p.id, to, bytes, sent.number, now};
   const Key key = p.message_key(to, bytes);
+  const Link* const link = engine_.lies.is_idle() ? engine_.network.plain_link(p.id, to) : nullptr;
+  if (!link) return send_disturbed(message, key);
+  engine_.faults.count_effect(link->fault);
+  const Fate::Copy copy = Links::delay(*link, key);
+  schedule_arrival(message, copy.after, copy.order, false);
+}
+
+/// Sends a message that a liar may change, or that the network may do more with than to delay it.
+void ProcessRunner::send_disturbed(Message message, Key key) {
   std::optional<Lie> lie;
   if (!engine_.lies.is_idle()) lie = engine_.lies.tell(message, key);
   if (lie) {
@@ -160,7 +172,11 @@ void ProcessRunner::send_to(ProcessId to, SimulatedProcess& p, const Step& step,
   transmit(message, fate.copy[0]);
   if (fate.copies == 1) return;
   ++engine_.facts.counts.duplicated;
-  engine_.scheduler.record({.at = now, .cause = sent, .kind = Kind::Duplicate, .process = p.id, .peer = to});
+  engine_.scheduler.record({.at = message.sent,
+                            .cause = {message.from, message.record},
+                            .kind = Kind::Duplicate,
+                            .process = message.from,
+                            .peer = message.to});
   transmit(message, fate.copy[1]);
 }
 
@@ -176,19 +192,21 @@ void ProcessRunner::transmit(const Message& m, const Fate::Copy& copy) {
   schedule_arrival(changed, copy.after, copy.order, true);
 }
 
+[[gnu::noinline]] void ProcessRunner::send_elsewhere(const Message& m, Time due, std::uint64_t order, bool corrupted) {
+  engine_.options.environment->send({.from = m.from,
+                                     .to = m.to,
+                                     .number = envelopes_++,
+                                     .record = m.record,
+                                     .corrupted = corrupted,
+                                     .order = order,
+                                     .sent = m.sent,
+                                     .due = due,
+                                     .bytes = std::string(m.bytes)});
+}
+
 void ProcessRunner::schedule_arrival(const Message& m, Duration after, std::uint64_t order, bool corrupted) {
   const Time due = engine_.scheduler.now() + after;
-  if (!engine_.is_here(m.to)) {
-    return engine_.options.environment->send({.from = m.from,
-                                              .to = m.to,
-                                              .number = envelopes_++,
-                                              .record = m.record,
-                                              .corrupted = corrupted,
-                                              .order = order,
-                                              .sent = m.sent,
-                                              .due = due,
-                                              .bytes = std::string(m.bytes)});
-  }
+  if (!engine_.is_here(m.to)) return send_elsewhere(m, due, order, corrupted);
   // The delay counts even if the receiver crashes before. A liar may send as late as it likes.
   if (!engine_.deployment.is_liar(m.from)) engine_.facts.note_delay(after, m.sent);
   Event& e = engine_.scheduler.schedule(due, order, EventKind::Arrival);

@@ -20,12 +20,23 @@ Step::~Step() = default;
 
 void Step::delete_retired() { retired_.clear(); }
 
-void Step::run() {
+// The messages of errors are made in functions of their own, so that the functions of each event stay small.
+[[noreturn, gnu::noinline]] static void throw_endless_step(std::size_t limit, const Module& last) {
+  throw std::runtime_error("a step does not end: over " + std::to_string(limit) + " local events, the last one in " +
+                           std::string(last.algorithm().name));
+}
+[[noreturn, gnu::noinline]] static void throw_no_indication(const Module& from, const Type& type) {
+  throw std::logic_error(std::string(from.algorithm().name) + " triggers " + std::string(type.name) +
+                         ", which is no indication of its port");
+}
+
+[[gnu::flatten]] void Step::run() {
   for (std::size_t next = 0; next < queue_.size(); ++next) {
-    if (++handled > limit)
-      throw std::runtime_error("a step does not end: over " + std::to_string(limit) +
-                               " local events, the last one in " + std::string(queue_[next].target->algorithm().name));
-    const LocalEvent event = queue_[next];  // a copy, because the queue may grow and move while the event runs
+    if (++handled > limit) throw_endless_step(limit, *queue_[next].target);
+    // A copy, because the queue may grow and move while the event runs. It is read field by field as it was written,
+    // because a wider read has to wait until these writes have reached the cache.
+    const LocalEvent& queued = queue_[next];
+    const LocalEvent event{queued.target, queued.source, queued.type, queued.value, queued.kind};
     const bool from_retired = event.kind == LocalEvent::Indication && event.source->is_retired();
     if (!event.target->is_retired() && !from_retired) dispatch(event);
   }
@@ -74,10 +85,8 @@ void Step::dispatch(const LocalEvent& event) {
   if (m.algorithm().has_stable) stable_modules_.add(&m);
 }
 
-void Step::indicate(Module& from, const Type& type, const void* value) {
-  if (!from.indicates(type))
-    throw std::logic_error(std::string(from.algorithm().name) + " triggers " + std::string(type.name) +
-                           ", which is no indication of its port");
+[[gnu::flatten]] void Step::indicate(Module& from, const Type& type, const void* value) {
+  if (!from.indicates(type)) throw_no_indication(from, type);
   if (from.parent_) {
     if (layers) add_event(Effect::Kind::LayerIndication, from, type, value);
     push(*from.parent_, LocalEvent::Indication, &from, &type, value);
