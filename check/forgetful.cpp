@@ -10,16 +10,14 @@ void Judge::allow_forgetting() {
 }
 
 void Judge::allow_forgetting(Place& place) {
-  auto* checker = dynamic_cast<ForgetfulChecker*>(place.checker.get());
-  if (!checker) return;
-  checker->forgetting.is_allowed = true;
-  checker->forgetting.crashes_are_final = place.stack->root().algorithm->about.model != Model::FailRecovery;
+  if (auto* checker = dynamic_cast<ForgetfulChecker*>(place.checker.get()))
+    checker->forgetting.allow(place.stack->root().algorithm->about.model != Model::FailRecovery);
 }
 
 bool Judge::has_forgotten_too_much() const {
   return std::ranges::any_of(places_, [](const auto& entry) {
     const auto* checker = dynamic_cast<const ForgetfulChecker*>(entry.second.checker.get());
-    return checker && checker->forgetting.went_too_far;
+    return checker && checker->forgetting.went_too_far();
   });
 }
 

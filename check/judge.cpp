@@ -193,7 +193,7 @@ void Judge::join_family(Place& place, const Module& module, const std::string& n
   place.checker.reset();
 }
 
-Judge::Place* Judge::find(const Module& module) {
+[[gnu::always_inline]] inline Judge::Place* Judge::find(const Module& module) {
   const std::uint64_t path = module.path_start();
   const std::size_t size = module.path().size();
   Recent& recent = recent_[(path * draw_step >> 32) % recent_.size()];
@@ -203,14 +203,14 @@ Judge::Place* Judge::find(const Module& module) {
   return place;
 }
 
-Judge::Place* Judge::find_by_path(const Module& module) {
+[[gnu::noinline]] Judge::Place* Judge::find_by_path(const Module& module) {
   const auto at = deployment_.is_uniform() ? places_.find(module.path()) : places_.find(key_of(module));
   if (at != places_.end()) return &at->second;
   return depth_ == Depth::All ? &add_instance(module) : nullptr;
 }
 
 /// Remembers the delay bound of a failure detector. It can change only with an event of the detector.
-void Judge::note_bound(const Observation& o) {
+[[gnu::noinline]] void Judge::note_bound(const Observation& o) {
   const auto bound = o.module->synchrony_bound();
   if (!bound) return;
   auto& changes = bounds_[index(o.process)];

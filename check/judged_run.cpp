@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "check/assumptions.hpp"
+#include "sim/process/handler_call.hpp"
+#include "sim/process/runs_program.hpp"
 #include "sim/recording/scheduled.hpp"
 
 namespace faultline {
@@ -32,6 +34,34 @@ template <class Run> JudgedRun judge_ended(const Run& run, Judge& judge, bool pl
 
 template <class Run> void interrupt_if(const std::atomic<bool>* stop, Run& run) {
   if (stop && stop->load(std::memory_order_relaxed)) run.interrupt();
+}
+
+/// Does a second run do the same as the first? A program of another language may not, and a watch of the handlers knows
+/// only the crashes of the first run.
+bool is_repeatable(const Deployment& deployment) {
+  for (const auto& stack : deployment.stacks())
+    for (const auto& [_, layer] : stack->layers())
+      if (runs_program(*layer.algorithm)) return false;
+  return !handler_watch;
+}
+
+/// Calls `run` with a judge whose checkers may forget. If they have forgotten too much, the findings come from a second
+/// call with a judge that forgets nothing. The sink and the callbacks of the options see only the first run.
+template <class Run>
+JudgedRun with_judge(const Scenario& s, const Deployment& deployment, const JudgedRunOptions& options, const Run& run) {
+  Judge judge(deployment, s.processes.count, options.depth);
+  if (is_repeatable(deployment)) judge.allow_forgetting();
+  JudgedRun result = run(judge, options);
+  if (!judge.has_forgotten_too_much() || result.ended == EndReason::Interrupted) return result;
+  JudgedRunOptions unseen = options;
+  unseen.sink = nullptr;
+  unseen.sent_types = nullptr;
+  unseen.before = unseen.after_event = nullptr;
+  unseen.after = nullptr;
+  Judge exact(deployment, s.processes.count, options.depth);
+  JudgedRun again = run(exact, unseen);
+  if (again.ended == result.ended && again.digest == result.digest) result.findings = std::move(again.findings);
+  return result;
 }
 
 /// Can this finding change if the run goes on?
@@ -80,9 +110,12 @@ class Extension {
 
  private:
   JudgedRun run_longer(Duration beyond) const {
+    return with_judge(scenario_, deployment_, options_,
+                      [&](Judge& judge, const JudgedRunOptions& /*options*/) { return run_longer(beyond, judge); });
+  }
+  JudgedRun run_longer(Duration beyond, Judge& judge) const {
     constexpr std::uint64_t least = 200'000, most = 5'000'000;
     const std::uint64_t events = run_.counts.events;
-    Judge judge(deployment_, scenario_.processes.count, options_.depth);
     judge.limit_search(0);  // the history of the clients has been judged
     const RunOptions how{.observer = &judge,
                          .layers = judge.wants_layers(),
@@ -216,10 +249,8 @@ class JudgeAndSink final : public Observer {
   Observer* const sink_;
 };
 
-}  // namespace
-
-JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const JudgedRunOptions& options) {
-  Judge judge(deployment, scenario.processes.count, options.depth);
+JudgedRun run_to_its_end(const Scenario& scenario, const Deployment& deployment, Judge& judge,
+                         const JudgedRunOptions& options) {
   judge.limit_search(options.most_search);
   JudgeAndSink both(judge, options.sink);
   const RunOptions how{.sink = options.sink,
@@ -240,6 +271,15 @@ JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const Judg
     return judge_ended(run, judge, options.plan);
   });
   if (options.after) options.after(judge);
+  return result;
+}
+
+}  // namespace
+
+JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const JudgedRunOptions& options) {
+  JudgedRun result = with_judge(scenario, deployment, options, [&](Judge& judge, const JudgedRunOptions& own) {
+    return run_to_its_end(scenario, deployment, judge, own);
+  });
   if (options.go_on != GoOn::Never && result.ended == EndReason::Until)
     Extension(scenario, deployment, options, result).decide();
   return result;

@@ -4,6 +4,7 @@
 #pragma once
 #include <xxhash.h>
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -57,7 +58,7 @@ template <class Key> class KeyIndex {
   std::uint32_t find(const Key& key) const { return slots_.empty() ? none : slots_[place(key, mark_of(key))].number; }
   /// Returns the number of the key. A new key gets the old size() as its number.
   std::uint32_t insert(const Key& key) {
-    if (2 * (keys_.size() + 1) > slots_.size()) grow();
+    if (keys_.size() == room_) grow();
     const auto mark = mark_of(key);
     Slot& slot = slots_[place(key, mark)];
     if (slot.number == none) {
@@ -65,6 +66,11 @@ template <class Key> class KeyIndex {
       keys_.push_back(key);
     }
     return slot.number;
+  }
+  /// Removes all keys, and keeps the memory.
+  void clear() {
+    keys_.clear();
+    std::ranges::fill(slots_, Slot{});
   }
 
  private:
@@ -81,13 +87,22 @@ template <class Key> class KeyIndex {
       at = (at + 1) & (slots_.size() - 1);
     return at;
   }
-  void grow() {
-    const auto old = std::exchange(slots_, std::vector<Slot>(slots_.empty() ? 64 : 2 * slots_.size()));
-    for (const Slot& slot : old)
-      if (slot.number != none) slots_[place(keys_[slot.number], slot.mark)] = slot;
+  /// A small table grows faster and stays emptier, because in a short run collisions and growing cost more than memory.
+  [[gnu::noinline]] void grow() {
+    constexpr std::size_t small = 1 << 13;
+    const std::size_t size = slots_.empty() ? 128 : (slots_.size() < small ? 8 : 2) * slots_.size();
+    const auto old = std::exchange(slots_, std::vector<Slot>(size));
+    room_ = size / (size <= small ? 4 : 2);
+    for (const Slot& slot : old) {
+      if (slot.number == none) continue;
+      std::size_t at = slot.mark & (size - 1);
+      while (slots_[at].number != none) at = (at + 1) & (size - 1);
+      slots_[at] = slot;
+    }
   }
   std::vector<Key> keys_;
   std::vector<Slot> slots_;  // a hash table with open addressing; its size is a power of two, and at most half is used
+  std::size_t room_ = 0;     // for how many keys the table is large enough
 };
 
 }  // namespace faultline

@@ -4,12 +4,14 @@
 // A process may broadcast equal messages. The k-th delivery of such a message at a process belongs to its k-th
 // broadcast. The happens-before relation is made from broadcasts and deliveries. Memory: four bytes for each different
 // message and process. CAUSAL also needs four bytes for each message and each process that has broadcast. TO and UTO
-// need 24 bytes for each delivery, and keep all messages.
+// need 24 bytes for each delivery, and keep all messages. Without them, a long run forgets each message that all
+// processes have delivered (forgetful.hpp).
 #include <algorithm>
 
+#include "check/broadcast_table.hpp"
+#include "check/forgetful.hpp"
 #include "check/goals.hpp"
 #include "check/group_views.hpp"
-#include "check/key_index.hpp"
 #include "protocols/broadcast/ports.hpp"
 #include "protocols/gossip/ports.hpp"
 #include "protocols/ordering/ports.hpp"
@@ -19,8 +21,9 @@ namespace {
 
 class Broadcasts {
  public:
-  Broadcasts(std::uint32_t processes, std::span<const Property> properties)
-      : processes_(processes),
+  Broadcasts(std::uint32_t processes, std::span<const Property> properties, Forgetting& forgetting)
+      : forgetting_(forgetting),
+        processes_(processes),
         all_(promises(properties, "VALALL")),
         self_(promises(properties, "VALSELF")),
         agree_(promises(properties, "AGREE")),
@@ -29,37 +32,26 @@ class Broadcasts {
         causal_(promises(properties, "CAUSAL")),
         total_(promises(properties, "TO")),
         uniform_total_(promises(properties, "UTO")),
-        numbers_(processes, items_.none),
+        table_(processes),
+        numbers_(processes, table_.none),
         seen_(fifo_ || causal_ ? processes : 0),
         orders_(total_ || uniform_total_ ? processes : 0) {}
 
   void broadcast(const Observation& o, const Payload& message) {
-    const auto item = items_.insert({o.process, nobody, message});
-    if (item == entries_.size()) {
-      entries_.emplace_back();
-      delivered_.resize(delivered_.size() + processes_);
-    }
-    const auto broadcast = static_cast<std::uint32_t>(broadcasts_.size());
-    entries_[item].add(broadcast);
-    auto& own = broadcaster(o.process).broadcasts;
-    own.push_back(broadcast);
-    Broadcast& u = broadcasts_.emplace_back();
+    if (orders_.empty() && forgetting_.is_due(table_.all().size())) forget();
+    Broadcast& u = table_.add({o.process, nobody, message});
     u.message = message;
     u.at = u.last = o.at;
     u.record = o.record;
     u.origin = o.process;
-    u.item = item;
-    u.repetition = entries_[item].broadcasts;
-    u.number = static_cast<std::uint32_t>(own.size());
+    u.number = ++broadcasters_[number_of(o.process)].broadcasts;
     if (causal_) note_past(u);
   }
 
   /// Call this before deliver() if `from` lies. What a liar has broadcast shows only when others deliver it.
   void deliver_from_liar(const Observation& o, ProcessId from, const Payload& message) {
-    const auto item = items_.find({from, nobody, message});
-    const bool is_known = item != items_.none &&
-                          delivered_[std::size_t{item} * processes_ + index(o.process)] < entries_[item].broadcasts;
-    if (is_known) return;
+    const auto item = table_.find({from, nobody, message});
+    if (item != table_.none && !table_.has_all(o.process, item)) return;
     Observation broadcast = o;
     broadcast.process = from;
     this->broadcast(broadcast, message);
@@ -67,26 +59,16 @@ class Broadcasts {
 
   void deliver(const Observation& o, ProcessId from, const Payload& message) {
     ++deliveries_;
-    const auto item = items_.find({from, nobody, message});
-    if (item == items_.none)
-      return tally_.broken("NOCREATE", o.record, [&] {
-        return Violation{"delivered-but-not-broadcast",
-                         "{} delivered {} of {} at {}, which {} had not broadcast",
-                         {o.process, show(message), from, o.at, from}};
-      });
-    auto& count = delivered_[std::size_t{item} * processes_ + index(o.process)];
-    if (count == entries_[item].broadcasts)
-      return tally_.broken("NODUP", o.record, [&] {
-        return Violation{"delivered-too-often",
-                         "{} delivered {} of {} at {} once more than it was broadcast ({})",
-                         {o.process, show(message), from, o.at, count}};
-      });
-    Broadcast& u = broadcasts_[entries_[item].broadcast(count++)];
+    const auto item = table_.find({from, nobody, message});
+    if (item == table_.none) return report_creation(o, from, message);
+    if (table_.has_all(o.process, item)) return report_duplicate(o, from, message, table_.times_broadcast(item));
+    Broadcast& u = table_.deliver(o.process, item);
     u.last = o.at;
     if (fifo_ && !tally_.is_broken("FIFO")) check_fifo(o, u);
     if (causal_ && !tally_.is_broken("CAUSAL")) check_causal(o, u);
     ++u.deliveries;
-    if (!orders_.empty()) orders_[index(o.process)].push_back({static_cast<std::uint32_t>(&u - broadcasts_.data()), o});
+    if (!orders_.empty())
+      orders_[index(o.process)].push_back({static_cast<std::uint32_t>(&u - table_.all().data()), o});
     else if (u.deliveries == processes_) u.message = {};  // all processes have it, so no violation can show it
   }
 
@@ -107,19 +89,7 @@ class Broadcasts {
   }
 
  private:
-  /// One broadcast of a message.
-  struct Broadcast {
-    Payload message;    // empty when all processes have delivered it
-    Time at{}, last{};  // the time of the broadcast, and of its last delivery so far
-    std::uint64_t record = 0;
-    std::size_t past = 0;  // position in pasts_: for each broadcaster, how many of its broadcasts are in the past
-    std::uint32_t past_size = 0;
-    ProcessId origin{};
-    std::uint32_t number = 0;      // among the broadcasts of its origin, from 1
-    std::uint32_t item = 0;        // number of the message in items_
-    std::uint32_t repetition = 0;  // among the broadcasts of equal messages, from 1
-    std::uint32_t deliveries = 0;
-  };
+  using Broadcast = BroadcastTable::Broadcast;
   /// One delivery.
   struct Delivery {
     std::uint32_t broadcast;
@@ -127,32 +97,62 @@ class Broadcasts {
     std::uint64_t record;
     Delivery(std::uint32_t broadcast, const Observation& o) : broadcast(broadcast), at(o.at), record(o.record) {}
   };
-  /// All broadcasts of one message. Usually there is only one.
-  struct Entry {
-    std::uint32_t broadcasts = 0, first = 0;
-    std::vector<std::uint32_t> more{};
-    void add(std::uint32_t broadcast) {
-      if (broadcasts++ == 0) first = broadcast;
-      else more.push_back(broadcast);
-    }
-    std::uint32_t broadcast(std::uint32_t i) const { return i == 0 ? first : more[i - 1]; }
-  };
   struct Broadcaster {
-    std::vector<std::uint32_t> broadcasts;
+    ProcessId process;
+    std::uint32_t broadcasts = 0;
+    ForgottenGoals forgotten{};  // by the time of the broadcast
   };
+
+  /// Has every process delivered it, or crashed for good?
+  bool is_settled(const Broadcast& u) const {
+    for (std::uint32_t p = 0; p < processes_ && u.deliveries < processes_; ++p)
+      if (!has(ProcessId{p}, u) && !forgetting_.is_gone(ProcessId{p})) return false;
+    return true;
+  }
+  [[gnu::noinline]] void forget() {
+    const std::size_t before = table_.all().size();
+    table_.remove_if([&](const Broadcast& u) {
+      if (!is_settled(u)) return false;
+      broadcasters_[number_of(u.origin)].forgotten.add(u.at);
+      forgotten_deliveries_.add(u.last);
+      return true;
+    });
+    forgetting_.note_kept(before, table_.all().size());
+    const auto pasts = std::exchange(pasts_, {});
+    for (Broadcast& u : table_.all()) {
+      const auto past = std::span(pasts).subspan(u.past, u.past_size);
+      u.past = pasts_.size();
+      pasts_.insert(pasts_.end(), past.begin(), past.end());
+    }
+  }
+
+  [[gnu::cold]] void report_creation(const Observation& o, ProcessId from, const Payload& message) {
+    forgetting_.note_surprise();
+    tally_.broken("NOCREATE", o.record, [&] {
+      return Violation{"delivered-but-not-broadcast",
+                       "{} delivered {} of {} at {}, which {} had not broadcast",
+                       {o.process, show(message), from, o.at, from}};
+    });
+  }
+  [[gnu::cold]] void report_duplicate(const Observation& o, ProcessId from, const Payload& message,
+                                      std::uint32_t count) {
+    forgetting_.note_surprise();
+    tally_.broken("NODUP", o.record, [&] {
+      return Violation{"delivered-too-often",
+                       "{} delivered {} of {} at {} once more than it was broadcast ({})",
+                       {o.process, show(message), from, o.at, count}};
+    });
+  }
 
   std::uint32_t number_of(ProcessId origin) {
     auto& number = numbers_[index(origin)];
-    if (number == items_.none) {
+    if (number == table_.none) {
       number = static_cast<std::uint32_t>(broadcasters_.size());
-      broadcasters_.emplace_back();
+      broadcasters_.push_back({origin});
     }
     return number;
   }
-  Broadcaster& broadcaster(ProcessId origin) { return broadcasters_[number_of(origin)]; }
-  bool has(ProcessId q, const Broadcast& u) const {
-    return delivered_[std::size_t{u.item} * processes_ + index(q)] >= u.repetition;
-  }
+  bool has(ProcessId q, const Broadcast& u) const { return table_.has(q, u); }
   /// The number of messages that `q` has delivered, for each broadcaster. They are the first messages of the
   /// broadcaster, as long as no order was violated.
   std::vector<std::uint32_t>& seen(ProcessId q) {
@@ -161,8 +161,14 @@ class Broadcasts {
     return seen;
   }
 
-  /// The values of a violation in which a process has delivered `u` before `earlier`.
-  static std::vector<Detail> out_of_order(const Observation& o, const Broadcast& u, const Broadcast& earlier) {
+  /// The values of a violation in which a process has delivered `u`, and only the first `seen` messages of
+  /// `broadcaster`.
+  std::vector<Detail> out_of_order(const Observation& o, const Broadcast& u, std::uint32_t broadcaster,
+                                   std::uint32_t seen) const {
+    const auto found = std::ranges::find_if(table_.all(), [&](const Broadcast& other) {
+      return other.origin == broadcasters_[broadcaster].process && other.number == seen + 1;
+    });
+    const Broadcast& earlier = found == table_.all().end() ? u : *found;  // only if forgetting went too far
     return {o.process,      show(u.message), u.origin,  o.at, show(earlier.message),
             earlier.origin, earlier.origin,  earlier.at};
   }
@@ -174,7 +180,7 @@ class Broadcasts {
     tally_.broken("FIFO", o.record, [&] {
       return Violation{"delivered-out-of-order",
                        "{} delivered {} of {} at {} before {} of {}, which {} had broadcast at {}",
-                       out_of_order(o, u, broadcasts_[broadcasters_[origin].broadcasts[next]])};
+                       out_of_order(o, u, origin, next)};
     });
   }
 
@@ -194,7 +200,7 @@ class Broadcasts {
         return Violation{
             "delivered-before-its-past",
             "{} delivered {} of {} at {} before {} of {}, which {} had broadcast at {} and which is in its past",
-            out_of_order(o, u, broadcasts_[broadcasters_[b].broadcasts[seen[b]]])};
+            out_of_order(o, u, b, seen[b])};
       });
     }
     ++seen[number_of(u.origin)];
@@ -205,7 +211,9 @@ class Broadcasts {
   }
   void judge_validity(const RunFacts& run) {
     Goals goals(tally_, run, "VALALL");
-    for (const Broadcast& u : broadcasts_) {
+    for (const Broadcaster& b : broadcasters_)
+      if (was_always_up(run, b.process)) b.forgotten.add_to(goals, correct_.size());
+    for (const Broadcast& u : table_.all()) {
       if (!was_always_up(run, u.origin)) continue;
       for (ProcessId q : correct_) goals.add(u.at, has(q, u), u.record, [&] { return missed(q, u); });
     }
@@ -213,7 +221,9 @@ class Broadcasts {
   }
   void judge_own(const RunFacts& run) {
     Goals goals(tally_, run, "VALSELF");
-    for (const Broadcast& u : broadcasts_)
+    for (const Broadcaster& b : broadcasters_)
+      if (was_always_up(run, b.process)) b.forgotten.add_to(goals, 1);
+    for (const Broadcast& u : table_.all())
       if (was_always_up(run, u.origin))
         goals.add(u.at, has(u.origin, u), u.record, [&] {
           return Violation{"own-never-delivered",
@@ -226,7 +236,8 @@ class Broadcasts {
   /// message on.
   void judge_agreement(const RunFacts& run, std::string_view check) {
     Goals goals(tally_, run, check);
-    for (const Broadcast& u : broadcasts_) {
+    forgotten_deliveries_.add_to(goals, correct_.size());
+    for (const Broadcast& u : table_.all()) {
       auto who = u.deliveries > 0 ? find_deliverer(run, u) : std::nullopt;
       if (!who || (check == "AGREE" && !is_correct(run, *who))) continue;
       for (ProcessId q : correct_)
@@ -259,7 +270,7 @@ class Broadcasts {
       const auto [here, there] = std::ranges::mismatch(own, order, {}, &Delivery::broadcast, &Delivery::broadcast);
       if (here == own.end()) continue;
       tally_.broken(check, std::max(here->record, there->record), [&] {
-        const Broadcast &u = broadcasts_[here->broadcast], &v = broadcasts_[there->broadcast];
+        const Broadcast &u = table_.all()[here->broadcast], &v = table_.all()[there->broadcast];
         const auto number = static_cast<std::uint64_t>(here - own.begin() + 1);
         return Violation{"different-order",
                          "{} delivered {} of {} at {} as number {}, {} {} of {} at {}",
@@ -273,25 +284,24 @@ class Broadcasts {
     return all;
   }
 
+  Forgetting& forgetting_;
   const std::uint32_t processes_;
   const bool all_, self_, agree_, uniform_, fifo_, causal_, total_, uniform_total_;
-  KeyIndex<MessageKey> items_;
-  std::vector<Entry> entries_;            // by number in items_
-  std::vector<std::uint32_t> delivered_;  // [item][process]: number of deliveries
-  std::vector<Broadcast> broadcasts_;
+  BroadcastTable table_;
   std::vector<std::uint32_t> numbers_;            // by process: its number as a broadcaster
   std::vector<Broadcaster> broadcasters_;         // by number
   std::vector<std::vector<std::uint32_t>> seen_;  // [process][broadcaster]
-  std::vector<std::uint32_t> pasts_;
+  std::vector<std::uint32_t> pasts_;           // [broadcast][broadcaster]: how many of its broadcasts are in the past
   std::vector<std::vector<Delivery>> orders_;  // [process]: its deliveries, in order
+  ForgottenGoals forgotten_deliveries_;        // by the time of the last delivery
   std::vector<ProcessId> correct_;
   std::uint64_t deliveries_ = 0;
   Tally tally_;
 };
 
-template <class Port> class BroadcastChecker final : public Checker {
+template <class Port> class BroadcastChecker final : public ForgetfulChecker {
  public:
-  explicit BroadcastChecker(std::uint32_t processes) : broadcasts_(processes, Port::properties) {}
+  explicit BroadcastChecker(std::uint32_t processes) : broadcasts_(processes, Port::properties, forgetting) {}
   void see(const Observation& o) override {
     if (auto* e = o.as<typename Port::Broadcast>()) broadcasts_.broadcast(o, e->message);
     else if (auto* e = o.as<typename Port::Deliver>()) {
@@ -306,10 +316,10 @@ template <class Port> class BroadcastChecker final : public Checker {
 };
 
 /// Also judges VS-INCL. The k-th delivery of a message at a process belongs to its k-th broadcast.
-template <class Port> class ViewSynchronyChecker final : public Checker {
+template <class Port> class ViewSynchronyChecker final : public ForgetfulChecker {
  public:
   explicit ViewSynchronyChecker(std::uint32_t processes)
-      : broadcasts_(processes, Port::properties),
+      : broadcasts_(processes, Port::properties, forgetting),
         views_(processes) {}
   void see(const Observation& o) override {
     if (auto* e = o.as<typename Port::Broadcast>()) {
@@ -320,7 +330,10 @@ template <class Port> class ViewSynchronyChecker final : public Checker {
       deliver(o, e->from, e->message);
     } else if (auto* e = o.as<GroupMembership::View>()) views_.install(o, *e);
   }
-  void crash(ProcessId p, Time at) override { views_.crash(p, at); }
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    views_.crash(p, at);
+  }
   Tally finish(const RunFacts& run) override {
     Tally tally = broadcasts_.finish(run);
     views_.finish(tally, run);

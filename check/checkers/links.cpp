@@ -2,7 +2,8 @@
 // the port promises them.
 //
 // A process may send equal messages. The k-th delivery of such a message belongs to its k-th sending. Memory: one entry
-// for each different message, and each message that was not delivered yet.
+// for each different message, and each message that was not delivered yet. A long run forgets old messages
+// (forgetful.hpp), but not those of a stubborn link, because they come again without end.
 //
 // A stubborn broadcast counts as one sending to each process. A process that restarts has forgotten what it repeats. So
 // STUBBORN is judged for the messages that a process has sent since its last crash.
@@ -12,6 +13,7 @@
 #include <deque>
 #include <set>
 
+#include "check/forgetful.hpp"
 #include "check/goals.hpp"
 #include "check/key_index.hpp"
 #include "protocols/broadcast/ports.hpp"
@@ -28,17 +30,20 @@ std::uint32_t stubborn_repetitions(const RunFacts& run) { return run.lossless_si
 
 class Links {
  public:
-  explicit Links(std::span<const Property> properties)
-      : nodup_(promises(properties, "NODUP")),
+  Links(std::span<const Property> properties, Forgetting& forgetting)
+      : forgetting_(forgetting),
+        nodup_(promises(properties, "NODUP")),
         linkval_(promises(properties, "LINKVAL")),
         fifo_(promises(properties, "LINKFIFO")),
         stubborn_(promises(properties, "STUBBORN")) {}
 
   void send(const Observation& o, ProcessId to, const Payload& message) {
+    if (forgetting_.is_due(entries_.size())) forget(o.at);
     auto number = messages_.insert({o.process, to, message});
     if (number == entries_.size()) entries_.push_back({.pair = number_of_pair({o.process, to})});
     Entry& e = entries_[number];
     ++e.sends;
+    e.last_sent = o.at;
     if (!linkval_ && !fifo_ && !stubborn_) return;
     const auto slot = take_slot();
     Sent& s = sent_[slot];
@@ -54,20 +59,11 @@ class Links {
   void deliver(const Observation& o, ProcessId from, const Payload& message) {
     ++deliveries_;
     const auto number = messages_.find({from, o.process, message});
-    if (number == none)
-      return tally_.broken("NOCREATE", o.record, [&] {
-        return Violation{"delivered-but-not-sent",
-                         "{} delivered {} from {} at {}, which {} had not sent to it",
-                         {o.process, show(message), from, o.at, from}};
-      });
+    if (number == none) return report_creation(o, from, message);
     Entry& e = entries_[number];
     ++e.deliveries;
-    if (nodup_ && e.deliveries > e.sends)
-      return tally_.broken("NODUP", o.record, [&] {
-        return Violation{"delivered-too-often",
-                         "{} delivered {} from {} at {} for the {} time; it was sent {}",
-                         {o.process, show(message), from, o.at, ordinal(e.deliveries), times(e.sends)}};
-      });
+    if (nodup_ && e.deliveries > e.sends) return report_duplicate(o, from, message, e);
+    if (!nodup_) longest_delay_ = std::max(longest_delay_, o.at - e.last_sent);
     if (stubborn_ || e.first == none) return;
     Pair& pair = pair_states_[e.pair];
     if (fifo_ && !tally_.is_broken("LINKFIFO")) check_order(o, pair, e, from, message);
@@ -97,6 +93,7 @@ class Links {
     std::uint32_t pair;  // number of the two processes in pairs_
     std::uint32_t sends = 0, deliveries = 0;
     std::uint32_t first = none, last = none;  // a linked list in sent_ of those that were not delivered yet
+    Time last_sent{};
   };
   /// One message that was not delivered yet.
   struct Sent {
@@ -129,6 +126,50 @@ class Links {
     sent_[slot].message = {};
     sent_[slot].next = free_;
     free_ = slot;
+  }
+
+  /// Should these messages never be delivered again? If duplicates are allowed, only their age can tell.
+  bool is_settled(const Entry& e, Time now) const {
+    constexpr Duration least_age = std::chrono::seconds(10);
+    if (stubborn_ || e.first != none) return false;
+    return nodup_ ? e.deliveries == e.sends : now - e.last_sent > std::max(least_age, 4 * longest_delay_);
+  }
+  [[gnu::noinline]] void forget(Time now) {
+    std::vector<std::pair<MessageKey, Entry>> kept;
+    const std::size_t before = entries_.size();
+    for (std::uint32_t i = 0; i < before; ++i) {
+      Entry& e = entries_[i];
+      if (is_settled(e, now)) continue;
+      if (!forgetting_.is_gone(messages_.key(i).to)) kept.emplace_back(messages_.key(i), e);
+      else
+        while (e.first != none) release_slot(e);
+    }
+    messages_.clear();
+    entries_.clear();
+    for (const auto& [key, entry] : kept) {
+      messages_.insert(key);
+      entries_.push_back(entry);
+    }
+    forgetting_.note_kept(before, kept.size());
+  }
+
+  [[gnu::cold]] void report_creation(const Observation& o, ProcessId from, const Payload& message) {
+    if (forgetting_.note_surprise() && !nodup_)
+      return tally_.open("NOCREATE", Reason::Undecided,
+                         [] { return "a message came that may have been sent long ago"; });
+    tally_.broken("NOCREATE", o.record, [&] {
+      return Violation{"delivered-but-not-sent",
+                       "{} delivered {} from {} at {}, which {} had not sent to it",
+                       {o.process, show(message), from, o.at, from}};
+    });
+  }
+  [[gnu::cold]] void report_duplicate(const Observation& o, ProcessId from, const Payload& message, const Entry& e) {
+    forgetting_.note_surprise();
+    tally_.broken("NODUP", o.record, [&] {
+      return Violation{"delivered-too-often",
+                       "{} delivered {} from {} at {} for the {} time; it was sent {}",
+                       {o.process, show(message), from, o.at, ordinal(e.deliveries), times(e.sends)}};
+    });
   }
   static std::string times(std::uint64_t n) { return n == 1 ? "once" : std::to_string(n) + " times"; }
   static std::string ordinal(std::uint64_t n) {
@@ -211,6 +252,7 @@ class Links {
     goals.close("no correct process sent anything to a correct one");
   }
 
+  Forgetting& forgetting_;
   const bool nodup_, linkval_, fifo_, stubborn_;
   KeyIndex<MessageKey> messages_;
   KeyIndex<PairKey> pairs_;
@@ -219,38 +261,45 @@ class Links {
   std::vector<Sent> sent_;
   std::uint32_t free_ = none;  // a linked list of the free elements of sent_
   std::uint64_t deliveries_ = 0;
+  Duration longest_delay_{};  // from the last sending of a message to a delivery; only if duplicates are allowed
   std::map<ProcessId, Time> crashed_;  // the last crash of each process
   /// By number in pairs_: when the sender was told of the end of a connection, by the number of its last message.
   std::map<std::uint32_t, std::map<std::uint64_t, Time>> disconnections_;
   Tally tally_;
 };
 
-template <class Port> class LinkChecker final : public Checker {
+template <class Port> class LinkChecker final : public ForgetfulChecker {
  public:
-  explicit LinkChecker(std::uint32_t) : links_(Port::properties) {}
+  explicit LinkChecker(std::uint32_t) : links_(Port::properties, forgetting) {}
   /// A liar may send anything, so no link promises anything about its messages.
   void see(const Observation& o) override {
     if (auto* e = o.as<typename Port::Send>()) links_.send(o, e->to, e->message);
     else if (auto* e = o.as<typename Port::Deliver>(); e && !is_liar(e->from)) links_.deliver(o, e->from, e->message);
   }
-  void crash(ProcessId p, Time at) override { links_.crash(p, at); }
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    links_.crash(p, at);
+  }
   Tally finish(const RunFacts& run) override { return links_.finish(run); }
 
  private:
   Links links_;
 };
 
-class StubbornBroadcastChecker final : public Checker {
+class StubbornBroadcastChecker final : public ForgetfulChecker {
  public:
   explicit StubbornBroadcastChecker(std::uint32_t processes)
       : processes_(processes),
-        links_(StubbornBroadcast::properties) {}
+        links_(StubbornBroadcast::properties, forgetting) {}
   void see(const Observation& o) override {
     if (auto* e = o.as<StubbornBroadcast::Broadcast>())
       for (std::uint32_t q = 0; q < processes_; ++q) links_.send(o, ProcessId{q}, e->message);
     else if (auto* e = o.as<StubbornBroadcast::Deliver>()) links_.deliver(o, e->from, e->message);
   }
-  void crash(ProcessId p, Time at) override { links_.crash(p, at); }
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    links_.crash(p, at);
+  }
   Tally finish(const RunFacts& run) override { return links_.finish(run); }
 
  private:
@@ -298,9 +347,9 @@ class StreamOrder {
   std::optional<Violation> violation_;  // the first one
 };
 
-class TransportChecker final : public Checker {
+class TransportChecker final : public ForgetfulChecker {
  public:
-  explicit TransportChecker(std::uint32_t) : links_(Transport::properties) {}
+  explicit TransportChecker(std::uint32_t) : links_(Transport::properties, forgetting) {}
   void see(const Observation& o) override {
     if (auto* e = o.as<Transport::Send>()) {
       links_.send(o, e->to, e->message);
