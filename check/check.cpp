@@ -90,7 +90,6 @@ Tally::Entry& Tally::entry(std::string_view check) {
 std::vector<Finding> Tally::findings(std::string_view name, std::span<const Property> properties, Needs needs,
                                      const RunFacts& run) const {
   std::vector<Finding> all;
-  const Needs missing{static_cast<std::uint32_t>(needs) & ~static_cast<std::uint32_t>(held(run))};
   std::size_t used = 0;
   for (const Property& property : properties) {
     const Entry* known = find(property.check);
@@ -106,6 +105,7 @@ std::vector<Finding> Tally::findings(std::string_view name, std::span<const Prop
               .missing_since = e.missing_since,
               .last_reached = e.last_reached};
     if (e.breaks > 0) {
+      const Needs missing{static_cast<std::uint32_t>(needs) & ~static_cast<std::uint32_t>(held(run))};
       const bool certain = property.kind == PropertyKind::Safety || missing == Needs::None;
       f.verdict = certain ? Verdict::Violated : Verdict::Inconclusive;
       f.violation = e.violation;

@@ -93,11 +93,11 @@ constexpr std::size_t most_digits = 19, most_decimals = 24;
 constexpr std::string_view too_many_digits = ", which has too many digits; at most 19 count, and 24 after the point";
 
 Parsed<Decimal> read_decimal(std::string_view text, std::string_view example) {
-  const std::string how = ", which is no number with a unit; write it like \"" + std::string(example) + "\"";
   const std::string_view unsigned_text = text.substr(text.starts_with('-') ? 1 : 0);
   const std::string_view number = unsigned_text.substr(0, unsigned_text.find_first_not_of("0123456789."));
   const std::size_t point = number.find('.');
-  if (number.empty() || point == 0 || point + 1 == number.size() || point != number.rfind('.')) return how;
+  if (number.empty() || point == 0 || point + 1 == number.size() || point != number.rfind('.'))
+    return ", which is no number with a unit; write it like \"" + std::string(example) + "\"";
   Decimal d;
   std::size_t significant = 0, decimals = 0;
   for (std::size_t i = 0; i < number.size(); ++i) {
@@ -128,14 +128,14 @@ struct Quantity {
 };
 /// Splits the text into a number and one of `units`. `example` is for error messages.
 Parsed<Quantity> read_quantity(std::string_view text, std::span<const Unit> units, std::string_view example) {
+  const auto decimal = read_decimal(text, example);
+  const Decimal* number = std::get_if<Decimal>(&decimal);
+  for (const Unit& unit : units)
+    if (number && unit.name == number->unit) return Quantity{*number, unit};
   const std::string allowed = " (units: " + enumerate(names(units)) + ")";
   if (const std::string hint = lookalike_hint(text); !hint.empty()) return hint;
   if (const std::string why = about_separators(text); !why.empty()) return why;
-  auto decimal = read_decimal(text, example);
-  if (auto* wrong = std::get_if<std::string>(&decimal)) return *wrong + allowed;
-  const Decimal* number = &std::get<Decimal>(decimal);
-  for (const Unit& unit : units)
-    if (unit.name == number->unit) return Quantity{*number, unit};
+  if (!number) return std::get<std::string>(decimal) + allowed;
   if (const Unit* unit = find_spelled(number->unit, unit_synonyms, units)) return Quantity{*number, *unit};
   if (number->unit.empty()) {
     const std::size_t unit = example.find_first_not_of("0123456789.");

@@ -47,6 +47,7 @@ const Type* find_type(std::uint32_t id) {
 std::vector<std::uint32_t> types_named(std::string_view name) {
   std::vector<std::uint32_t> ids;
   for (const auto& [id, type] : table()) {
+    if (!type->name.ends_with(name)) continue;  // saves time, because a fault may look for a type in every run
     const auto colon = type->name.rfind(':');
     if (type->name == name || type->name.substr(colon + 1) == name) ids.push_back(id);
   }

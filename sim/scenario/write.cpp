@@ -314,7 +314,24 @@ std::string writing::processes(const std::vector<ProcessId>& list) {
   return parts.size() == 1 ? parts[0] : array(parts, [](const std::string& s) { return s; });
 }
 
-std::string to_json(const Fault& f) { return laid_out(fault(f), json_text::one_line); }
+/// The engine writes each fault that begins, so a usual one gets its spaces without being parsed. The text is a part of
+/// the digest, and the parser changes escapes, and refuses a huge text or two losses.
+std::string to_json(const Fault& f) {
+  const std::string text = fault(f);
+  constexpr std::size_t longest_usual = 1000;
+  const bool has_two_losses = text.find("\"loss\":") != text.rfind("\"loss\":");
+  if (text.size() > longest_usual || text.find('\\') != text.npos || has_two_losses)
+    return laid_out(text, json_text::one_line);
+  std::string spaced;
+  spaced.reserve(2 * text.size());
+  bool is_quoted = false;
+  for (char c : text) {
+    spaced += c;
+    if (c == '"') is_quoted = !is_quoted;
+    else if (!is_quoted && (c == ',' || c == ':')) spaced += ' ';
+  }
+  return spaced;
+}
 
 std::string to_json(const Scenario& s) {
   Object o;

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/json.hpp"
 #include "sim/core/units.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -17,7 +18,9 @@ using json_text::quote;
 class Object {
  public:
   Object& put(std::string_view key, const std::string& value) {
-    text_ += (text_.empty() ? "" : ",") + quote(key) + ":" + value;
+    if (!text_.empty()) text_ += ',';
+    json::quote(text_, key);
+    text_.append(1, ':').append(value);
     return *this;
   }
   template <class T, class Write> Object& put(std::string_view key, const T& value, const T& otherwise, Write write) {

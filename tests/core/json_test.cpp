@@ -52,6 +52,37 @@ TEST_CASE("A value is shown with the names and in the order of its struct", "[js
   CHECK(parse(encode(shown)));
 }
 
+TEST_CASE("A simple value is read as it is read with a space before it", "[json]") {
+  for (const std::string text : {"0",
+                                 "7",
+                                 "07",
+                                 "-7",
+                                 "-0",
+                                 "+7",
+                                 "7.0",
+                                 "7e1",
+                                 "7x",
+                                 "9223372036854775807",
+                                 "9223372036854775808",
+                                 "",
+                                 "\"",
+                                 "\"\"",
+                                 "\"5ms\"",
+                                 R"("a"b")",
+                                 R"("a\nb")",
+                                 R"("a\")",
+                                 "\"a\tb\"",
+                                 "\"\xff\""}) {
+    CAPTURE(text);
+    const auto simple = parse(text), spaced = parse(" " + text);
+    REQUIRE(simple.has_value() == spaced.has_value());
+    if (!simple) continue;
+    REQUIRE(simple->is.index() == spaced->is.index());
+    if (const auto* n = std::get_if<std::int64_t>(&simple->is)) CHECK(*n == std::get<std::int64_t>(spaced->is));
+    if (const auto* s = std::get_if<std::string>(&simple->is)) CHECK(*s == std::get<std::string>(spaced->is));
+  }
+}
+
 TEST_CASE("An enumerator is written and read by its name, and another value by its number", "[json]") {
   CHECK(encode(std::vector{Color::Red, static_cast<Color>(7)}) == R"(["Red",7])");
   CHECK(encode(ProcessId{1}) == "1");

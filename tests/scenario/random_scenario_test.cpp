@@ -4,6 +4,9 @@
 
 #include <catch2/catch.hpp>
 
+#include "sim/scenario/json_text.hpp"
+#include "sim/scenario/write.hpp"
+
 TEST_CASE("Random scenarios show every kind of fault, target and distribution") {
   using namespace faultline;
   std::set<std::size_t> faults, targets, shapes, exceptions;
@@ -21,4 +24,14 @@ TEST_CASE("Random scenarios show every kind of fault, target and distribution") 
   CHECK(targets.size() == std::variant_size_v<Target::Variant>);
   CHECK(shapes.size() == std::variant_size_v<decltype(Distribution::shape)::Variant>);
   CHECK(exceptions.size() == 3);
+}
+
+TEST_CASE("A fault is written on one line as any other JSON is") {
+  using namespace faultline;
+  for (std::uint64_t seed = 0; seed < 300; ++seed)
+    for (const Fault& f : test::random_scenario(seed).faults) {
+      const std::string text = to_json(f);
+      const auto parsed = json_text::parse(text);
+      REQUIRE(text == json_text::one_line(std::get<json_text::Document>(parsed).root()));
+    }
 }
