@@ -145,7 +145,7 @@ class Generator {
   void partition_twins();
   void add_lies_of(const std::vector<ProcessId>&);
   void add_stale_lies();
-  void replace_first_leaders();
+  std::string draw_passed_on(const std::vector<std::string>& names);
 
   // ---- leaders and members (generator_leaders.cpp)
   void attack_leaders();

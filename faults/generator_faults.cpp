@@ -20,7 +20,6 @@ Scenario Generator::scenario() {
 Scenario Generator::with_faults() {
   const auto given = std::ssize(s_.faults);
   if (is_for_liars(stack_->root()) && !options_.without && is_allowed({{}, {}, LieFault{}}, options_)) {
-    swarm_.lies_are_stale = options_.aimed && below(4) == 0;
     // Links tolerate any number of liars, but say nothing about their messages.
     const auto members = s_.processes.members(), tolerated = liars_tolerated_by(stack_->root(), members);
     const auto most = tolerated + 1 == members ? members / 3 : tolerated;
@@ -28,7 +27,7 @@ Scenario Generator::with_faults() {
   }
   if (swarm_.theme == Theme::ChangeLeaders) change_leaders();
   if (swarm_.theme == Theme::AttackLeader) attack_leaders();
-  else if (swarm_.theme == Theme::Anything || below(4) == 0) {
+  else if ((swarm_.theme == Theme::Anything && !swarm_.lies_are_stale) || below(4) == 0) {
     add_crashes();
     if (chaos_.late) add_faults(Breaks::Timing);
     if (chaos_.lost) add_faults(Breaks::Links);
@@ -82,6 +81,7 @@ void Generator::choose_swarm() {
   const auto theme = draws.below(8);
   if (has_leader_ && theme == 0) swarm_.theme = Theme::AttackLeader;
   if (has_leader_ && (theme == 1 || theme == 2)) swarm_.theme = Theme::ChangeLeaders;
+  swarm_.lies_are_stale = options_.aimed && !options_.without && is_for_liars(stack_->root()) && draws.below(4) == 0;
 }
 
 /// Wrong clocks count as faults of timing, unless a leader relies on its clock.

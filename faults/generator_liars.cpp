@@ -14,9 +14,11 @@ namespace faultline {
 /// nothing then.
 void Generator::choose_liars(std::uint32_t count) {
   liars_ = shuffled_processes();
-  if (half()) std::ranges::sort(liars_);  // the first processes are the first leaders
-  // Old values matter most to a leader that follows an honest one.
-  if (swarm_.lies_are_stale && below(4) > 0) std::ranges::rotate(liars_, liars_.begin() + (liars_.size() > 1 ? 1 : 0));
+  if (half()) std::ranges::sort(liars_);                             // the first processes are the first leaders
+  if (swarm_.lies_are_stale && liars_.size() > 1 && below(4) > 0) {  // old values matter most to the second leader
+    std::ranges::sort(liars_);
+    std::ranges::rotate(liars_, liars_.begin() + 1);
+  }
   const auto& requests = stack_->root().algorithm->port->request_infos;
   if (std::ranges::any_of(requests, &RequestInfo::by_first)) std::erase(liars_, ProcessId{0});
   std::erase_if(liars_, [&](ProcessId p) { return index(p) >= s_.processes.members(); });
@@ -100,37 +102,41 @@ void Generator::add_lies_of(const std::vector<ProcessId>& liars) {
   }
 }
 
-/// All liars send old values of one type, or act on them. A struct that many messages have is drawn more often, because
-/// such a struct is what processes pass on as a proof.
+/// All liars send old values of one type, or act on them. Then the messages of the leader are often held while it
+/// serves a request. So it has come further than the others, and the next leader has something to undo.
 void Generator::add_stale_lies() {
-  const std::vector<std::string> names = names_of_sent_structs(*stack_);
-  if (names.empty()) return add_lies_of(liars_);
-  Fault fault = draw_fault_times();
-  if (half()) fault.at = {};
-  if (below(4) > 0) fault.lasts.reset();
+  const std::string value = draw_passed_on(names_of_sent_structs(*stack_));
+  if (value.empty()) return add_lies_of(liars_);
   LieFault lie;
   lie.target = liars_;
-  lie.value = names[below(names.size())];
-  if (half()) lie.hears = LiarHears::Stale;
+  lie.value = value;
+  if (below(3) > 0) lie.hears = LiarHears::Stale;
   else {
     lie.says = Says::Stale;
     if (half()) lie.to = some_processes(count_targets());
-    if (below(4) == 0) lie.value.clear();
+    if (half()) lie.value.clear();
   }
-  fault.what = lie;
-  s_.faults.push_back(fault);
-  if (has_leader_ && chaos_.late) replace_first_leaders();
+  Time request = draw_time();
+  if (!s_.workload.empty()) request = std::min(s_.workload[below(s_.workload.size())].first(), Time{active_});
+  const Time from = half() ? Time{} : request;
+  s_.faults.push_back({from, {}, lie});
+  if (below(8) == 0) s_.faults.back().lasts = draw_length_from(from);
+  if (has_leader_ && chaos_.late && below(8) > 0) {
+    const Time at = std::min(request + part_of(shortened(4 * longest_delay_, 4)), Time{active_});
+    HoldFault hold;
+    hold.from = RoleTarget{"leader"};
+    s_.faults.push_back({at, std::min(part_of(8 * unit_), Time{active_ + unit_} - at), hold});
+  }
   if (below(4) == 0) add_lies_of(liars_);
 }
 
-/// Pauses the leader soon after a request, and for so long that the others choose the next one.
-void Generator::replace_first_leaders() {
-  for (auto n = below(3); n > 0 && !s_.workload.empty(); --n) {
-    const Time request = s_.workload[below(s_.workload.size())].first();
-    const Time at = std::min(request + part_of(8 * longest_delay_), Time{active_});
-    s_.faults.push_back(
-        {at, std::min(part_of(4 * unit_), Time{active_ + unit_} - at), PauseFault{RoleTarget{"leader"}}});
-  }
+/// Draws one of the names of structs, or returns "" if there are none. It prefers a struct that several messages have,
+/// because such a struct is what processes pass on as a proof.
+std::string Generator::draw_passed_on(const std::vector<std::string>& names) {
+  std::string name;
+  for (int tries = 0; !names.empty() && tries < 4 && std::ranges::count(names, name) < 2; ++tries)
+    name = names[below(names.size())];
+  return name;
 }
 
 }  // namespace faultline

@@ -153,8 +153,8 @@ void Generator::analyze_stack() {
 void Generator::choose_length() {
   brief_ = below(4) > 0;
   if (brief_) {
-    active_ = swarm_.theme == Theme::AttackLeader ? 8 * unit_
-                                                  : shortened(8 * unit_, swarm_.theme == Theme::ChangeLeaders ? 2 : 4);
+    const bool needs_many_terms = swarm_.theme == Theme::AttackLeader || (swarm_.lies_are_stale && has_leader_);
+    active_ = needs_many_terms ? 8 * unit_ : shortened(8 * unit_, swarm_.theme == Theme::ChangeLeaders ? 2 : 4);
     s_.until = Time{active_ + unit_};
   }
   if (chaos_.late) longest_delay_ = brief_ ? shortened(unit_, 6) : shortened(longest_delay_, 4);
