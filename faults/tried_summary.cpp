@@ -62,7 +62,8 @@ TriedSummary summarize_tried(const TriedByCampaign& tried, std::span<const Fault
   TriedSummary summary{summarize_marks(tried), summarize_messages(tried), {}, {}};
   for_each_fault_kind([&]<class F>() {
     const auto runs = value_or_zero(tried.kinds_of_fault, static_cast<std::uint8_t>(summary.faults.size()));
-    summary.faults.push_back({std::string(F::about.name), runs.with, runs.effective});
+    constexpr bool only_ends_others = requires { typename F::Ends; } || requires { F::ends_cuts; };
+    summary.faults.push_back({std::string(F::about.name), runs.with, runs.effective, only_ends_others});
   });
   for (std::size_t line = 0; line < own_plan.size(); ++line)
     summary.plan.push_back(

@@ -18,6 +18,7 @@ struct TriedSummary {
   struct FaultRow {
     std::string kind;  ///< such as "crash"
     std::uint64_t planned = 0, had_effect = 0;
+    bool only_ends_others = false;  ///< such as "heal"; a random plan says this with the "for" of the other fault
   };
   struct LineRow {
     std::string sentence;  ///< such as "process 2 crashes"

@@ -68,6 +68,7 @@ TEST_CASE("\"no failure\" comes with what no run has done", "[marks]") {
   CHECK_THAT(text, Contains("never reached sometimes \"a rare message comes\""));
   CHECK_THAT(text, Contains("never reached always \"a rare message comes late\""));
   CHECK_THAT(text, Contains("never sent MarkedBroadcast::Rare") && Contains("no effect /faults/1: "));
+  CHECK_THAT(text.substr(text.find("in no plan")), Contains(" lie") && !Contains("pause") && !Contains("heal"));
   CHECK_THAT(text, !Contains("/faults/0") && !Contains("another process") && Catch::EndsWith("no failure "));
 }
 

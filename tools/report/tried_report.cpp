@@ -13,6 +13,7 @@ struct Untried {
   explicit Untried(const TriedSummary&);
 
   std::vector<std::string> never_true, never_reached, never_sent, kinds_without_effect, lines_without_effect;
+  std::vector<std::string> unplanned_kinds;
   std::size_t marks = 0;  // without those of `unreachable`, which no run should reach
   std::size_t planned_kinds = 0;
 };
@@ -29,6 +30,7 @@ Untried::Untried(const TriedSummary& tried) {
   for (const TriedSummary::MessageRow& message : tried.messages)
     if (message.sent == 0) never_sent.push_back(message.type);
   for (const TriedSummary::FaultRow& fault : tried.faults) {
+    if (fault.planned == 0 && !fault.only_ends_others) unplanned_kinds.push_back(fault.kind);
     if (fault.planned == 0) continue;
     ++planned_kinds;
     if (fault.had_effect == 0) kinds_without_effect.push_back(fault.kind);
@@ -57,8 +59,8 @@ void print_tried(const TriedSummary& tried, const Console& console) {
   };
   count(untried.never_true.size() + untried.never_reached.size(), untried.marks, "marks");
   count(untried.never_sent.size(), tried.messages.size(), "kinds of message");
-  count(tried.faults.size() - untried.planned_kinds + untried.kinds_without_effect.size(), tried.faults.size(),
-        "kinds of fault");
+  count(untried.unplanned_kinds.size() + untried.kinds_without_effect.size(),
+        untried.unplanned_kinds.size() + untried.planned_kinds, "kinds of fault");
   count(untried.lines_without_effect.size(), tried.plan.size(), "faults of the file");
   console.out << "tried " << enumerate(counts) << '\n';
 
@@ -74,10 +76,7 @@ void print_tried(const TriedSummary& tried, const Console& console) {
   add_list("never sent", untried.never_sent);
   add_list("no effect", untried.kinds_without_effect);
   add_each("no effect", untried.lines_without_effect);
-  std::vector<std::string> unplanned;
-  for (const TriedSummary::FaultRow& fault : tried.faults)
-    if (fault.planned == 0) unplanned.push_back(fault.kind);
-  if (!unplanned.empty()) table.row({{"in no plan", Style::Dim}, {enumerate(unplanned)}});
+  if (!untried.unplanned_kinds.empty()) table.row({{"in no plan", Style::Dim}, {enumerate(untried.unplanned_kinds)}});
   table.print(console);
 }
 
