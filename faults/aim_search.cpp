@@ -23,11 +23,12 @@ std::vector<EventClass> some_events(std::vector<EventClass> some, std::size_t co
 
 AimedSearch::AimedSearch(const FuzzOptions& options) : options_(options) { chosen_.push_back(choose(0)); }
 
-void AimedSearch::learn(const RunSurvey& survey, std::uint64_t events) {
+void AimedSearch::learn(const RunSurvey& survey) {
   if (learned_ == 0) scale_ = survey.scale;
   TimeScale scale = scale_;
   scale.latency = survey.scale.latency;
-  const auto parent = std::make_shared<const Parent>(Parent{std::move(chosen_.front()), survey.events, scale, events});
+  const auto parent =
+      std::make_shared<const Parent>(Parent{std::move(chosen_.front()), survey.events, scale, survey.processes});
   chosen_.pop_front();
   Draws draws(Key(seed_of_run(options_, learned_++), stream("learn")));
   for (const EventClass& event : survey.events)
@@ -44,7 +45,9 @@ void AimedSearch::learn(const RunSurvey& survey, std::uint64_t events) {
     Feature& feature = features_[static_cast<std::size_t>(place->second.first)][place->second.second];
     ++feature.runs;
     // A run that has the feature sooner takes it over. Sometimes any run does, so that children have other pasts.
-    const bool is_sooner = seen.moment.steps < feature.moment.steps && 1;
+    const bool is_sooner = seen.moment.steps < feature.moment.steps && 1 && seen.aspect != Aspect::Event;
+    if (seen.aspect == Aspect::Event && (parent->recipe.aimed->aims.size() > 2 || !parent->recipe.aimed->is_calm))
+      continue;
     if (!may_go_on || !(is_sooner || draws.below(8) == 0)) continue;
     feature.parent = parent;
     feature.moment = seen.moment;
@@ -82,10 +85,14 @@ Recipe AimedSearch::child(Feature& feature, Draws& draws) const {
 AimedSearch::Feature* AimedSearch::rare_feature(Draws& draws) {
   std::vector<std::vector<Feature>*> aspects;
   for (std::size_t i = 0; i < aspect_count; ++i)
-    if (!features_[i].empty() && (63 >> i & 1)) aspects.push_back(&features_[i]);
+    if (!features_[i].empty() && (126 >> i & 1)) aspects.push_back(&features_[i]);
   if (aspects.empty()) return nullptr;
-  std::vector<Feature>& features = *aspects[draws.below(aspects.size())];
-  const auto price = [](const Feature& f) { return (f.runs + 1 * f.children) * (f.moment.steps + 100); };
+  std::vector<Feature>& features =
+      draws.below(100) < 25 && !features_[0].empty() ? features_[0] : *aspects[draws.below(aspects.size())];
+  const auto price = [&](const Feature& f) {
+    if (&features == features_.data()) return f.children;
+    return f.parent->processes * f.parent->processes * (f.runs + 1 * f.children) * (f.moment.steps + 100);
+  };
   Feature* best = &features[draws.below(features.size())];
   for (auto n = 3; n > 0; --n) {
     Feature& rival = features[draws.below(features.size())];

@@ -21,8 +21,8 @@ class AimedSearch {
   bool has_chosen(std::uint64_t run) const { return run < learned_ + chosen_.size(); }
   /// The search must have chosen the run, and must not have learned from it yet.
   const Recipe& recipe(std::uint64_t run) const { return chosen_.at(run - learned_); }
-  /// Learns from the next run. `events` is its cost.
-  void learn(const RunSurvey&, std::uint64_t events);
+  /// Learns from the next run.
+  void learn(const RunSurvey&);
   std::uint64_t count_features() const { return places_.size(); }
 
  private:
@@ -30,7 +30,7 @@ class AimedSearch {
     Recipe recipe;
     std::vector<EventClass> events;
     TimeScale scale;
-    std::uint64_t cost;
+    std::uint64_t processes;
   };
   struct Feature {
     std::shared_ptr<const Parent> parent;

@@ -12,7 +12,7 @@ namespace {
 /// Later steps are not surveyed, because a run that goes on from them would take long.
 constexpr std::uint32_t most_surveyed_steps = 20'000;
 /// With more processes, only single steps have features, because nearly every state of all processes would be new.
-constexpr std::size_t most_compared_processes = 12;
+constexpr std::size_t most_compared_processes = 5;
 
 std::uint64_t hash_all(std::initializer_list<std::uint64_t> numbers) {
   std::uint64_t all = 0;
@@ -22,15 +22,6 @@ std::uint64_t hash_all(std::initializer_list<std::uint64_t> numbers) {
 std::uint64_t at_most_two(std::uint64_t number) { return std::min<std::uint64_t>(number, 2); }
 std::uint64_t count_above_zero(const std::vector<std::int32_t>& numbers) {
   return at_most_two(static_cast<std::uint64_t>(std::ranges::count_if(numbers, [](auto n) { return n > 0; })));
-}
-
-/// The hash of a set. It is the same for each order, and an element counts at most twice.
-std::uint64_t hash_of_set(std::span<std::uint64_t> elements) {
-  std::ranges::sort(elements);
-  std::uint64_t all = 0;
-  for (std::size_t i = 0; i < elements.size(); ++i)
-    if (i < 2 || elements[i] != elements[i - 2]) all = hash_all({all, elements[i]});
-  return all;
 }
 
 bool has_type_id(std::string_view bytes, std::uint32_t type) {
@@ -108,7 +99,8 @@ void Surveyor::add(const Record& r) {
       return;
     }
     case Kind::Start:
-      return begin_step(r, {TriggerEvent::Restarts, 0}, 1);
+      begin_step(r, {TriggerEvent::Restarts, 0}, 1);
+      return hide_input();
     case Kind::Restart:
       seen.restarted = r.at;
       add_event({TriggerEvent::Restarts, 0});
@@ -149,6 +141,12 @@ void Surveyor::begin_step(const Record& r, EventClass input, std::uint64_t detai
   step_.stores.clear();
 }
 
+/// No trigger sees the start of a process, or a message that it sends to itself.
+void Surveyor::hide_input() {
+  step_.moment.input = no_event;
+  step_.moment.output = no_event;
+}
+
 void Surveyor::receive(const Record& r) {
   constexpr std::size_t most_latencies = 63;
   end_step();
@@ -159,7 +157,7 @@ void Surveyor::receive(const Record& r) {
   begin_step(r, {TriggerEvent::Receives, message.type},
              hash_all({age, is_repeated, message.at < receiver.restarted, message.at < sender.restarted, r.number}));
   land(r.cause);
-  if (r.peer == r.process) return;
+  if (r.peer == r.process) return hide_input();
   step_.moment.peer = r.peer;
   add_event(step_.moment.input);
   if (latencies_.size() < most_latencies) latencies_.push_back(r.at - message.at);
@@ -213,13 +211,13 @@ void Surveyor::observe_mark(const MarkObservation& mark) {
 }
 
 void Surveyor::end_step() {
-  if (!std::exchange(is_in_step_, false) || !run_) return;
+  if (!std::exchange(is_in_step_, false)) return;
   const ProcessId p = step_.moment.process;
   Seen& seen = seen_[index(p)];
   const Role before = seen.role;
   const std::uint64_t term = seen.term;
-  if (run_->is_up(p)) look_at(p);
-  else seen.role = Role::Down;
+  if (run_ && run_->is_up(p)) look_at(p);
+  else if (run_) seen.role = Role::Down;
   if (seen.role == Role::Leads && before != Role::Leads) {
     leader_ = p;
     add_effect({TriggerEvent::Leads, 0});
@@ -229,6 +227,8 @@ void Surveyor::end_step() {
     if (seen.origins[number].is_in_flight) ++in_flight_[seen.term];
   }
   if (step_.effects != 0) survey_.scale.timer = std::max(survey_.scale.timer, step_.timer);
+  const EventClass& event = step_.moment.output;
+  see(Aspect::Event, hash_all({static_cast<std::uint64_t>(event.event), event.type, seen.role == Role::Leads}));
   see(Aspect::Step, hash_all({step_.input, step_.effects, step_.marks, static_cast<std::uint64_t>(before),
                               static_cast<std::uint64_t>(seen.role), seen.term != term}));
   if (seen_.size() <= most_compared_processes) see_processes();
@@ -242,7 +242,7 @@ void Surveyor::look_at(ProcessId p) {
   process.each([&](Module& module) {
     if (!leader) leader = module.leader();
     if (const auto term = module.leader_term()) seen.term = *term;
-    if (1) seen.outline = hash_all({seen.outline, module.outline()});
+    if (0) seen.outline = hash_all({seen.outline, module.outline()});
   });
   seen.role = !leader ? Role::Alone : leader == p ? Role::Leads : Role::Follows;
   if (step_.stores.empty() || seen.conflicts.empty()) return;
@@ -282,10 +282,9 @@ void Surveyor::store_entry(std::size_t process, std::uint64_t path, std::uint64_
 void Surveyor::see_processes() {
   const std::uint64_t term = std::ranges::max_element(seen_, {}, &Seen::term)->term;
   const auto see_all = [&](Aspect aspect, std::uint64_t common, const auto& describe) {
-    std::array<std::uint64_t, most_compared_processes> all{};
-    for (std::size_t p = 0; p < seen_.size(); ++p)
-      all[p] = describe(seen_[p]) * 4 + static_cast<std::uint64_t>(seen_[p].role);
-    const std::uint64_t feature = hash_all({common, hash_of_set(std::span(all).first(seen_.size()))});
+    std::uint64_t feature = common;  // a sum, because the order of the processes must not matter
+    for (const Seen& seen : seen_)
+      feature += mix(draw_step + describe(seen) * 4 + static_cast<std::uint64_t>(seen.role));
     if (std::exchange(last_[static_cast<std::size_t>(aspect)], feature) != feature) see(aspect, feature);
   };
   const auto lag = [&](std::uint64_t of) { return at_most_two(term - std::min(of, term)); };
@@ -301,7 +300,7 @@ void Surveyor::see_processes() {
       return seen.membership * 3 + (alike == seen_.size() ? 0 : at_most_two(alike));
     });
   see_all(Aspect::Clients, 0, [&](const Seen& seen) { return seen.asked * 2 + is_behind(seen); });
-  see_all(Aspect::Outlines, 0, [](const Seen& seen) { return seen.role == Role::Down ? 0 : seen.outline; });
+  if (0) see_all(Aspect::Outlines, 0, [](const Seen& seen) { return seen.role == Role::Down ? 0 : seen.outline; });
 }
 
 /// Each time at which the run has the feature is equally likely to become its moment.
@@ -328,6 +327,7 @@ void Surveyor::see(Aspect aspect, std::uint64_t hash) {
 RunSurvey Surveyor::take() {
   std::ranges::sort(latencies_);
   if (!latencies_.empty()) survey_.scale.latency = latencies_[latencies_.size() / 2];
+  survey_.processes = static_cast<std::uint32_t>(seen_.size());
   return std::move(survey_);
 }
 

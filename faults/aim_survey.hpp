@@ -10,8 +10,12 @@
 
 namespace faultline {
 
+/// Stands for the input of a step for which no trigger can wait.
+inline constexpr EventClass no_event{TriggerEvent::Begins, 0};
+
 /// The ways to look at a run. Each has its own features. None depends on the ids of processes or on times.
 enum class Aspect : std::uint8_t {
+  Event,     ///< one kind of event, and the role of its process
   Step,      ///< the input of a step, how old it is, the role of the process, and the kinds of its effects
   Roles,     ///< which processes are up, which lead, how far their terms lag, and how old messages in flight are
   Journals,  ///< the roles, and which processes have stored more than others, or something else
@@ -19,7 +23,7 @@ enum class Aspect : std::uint8_t {
   Clients,   ///< the roles, and which processes have an open request
   Outlines,  ///< the outlines of the states of all processes (sim/process/outline.hpp)
 };
-inline constexpr std::size_t aspect_count = 6;
+inline constexpr std::size_t aspect_count = 7;
 
 /// A feature of a run, and one of the moments at which the run had it.
 struct Sighting {
@@ -32,6 +36,7 @@ struct RunSurvey {
   std::vector<Sighting> sightings;  ///< one for each feature
   std::vector<EventClass> events;   ///< in the order of their first occurrence
   TimeScale scale;
+  std::uint32_t processes = 0;
 };
 
 /// Follows one run.
@@ -75,6 +80,7 @@ class Surveyor final : public Sink, public Observer {
 
   std::uint32_t carried_type(const Record&) const;
   void begin_step(const Record&, EventClass, std::uint64_t details);
+  void hide_input();
   void receive(const Record&);
   void add_effect(EventClass, std::uint64_t details = 0);
   bool add_event(EventClass);

@@ -13,7 +13,7 @@ namespace {
 /// Most bugs need three processes, and few need more than five.
 Scenario small_scenario(const Algorithm& algorithm, std::uint64_t seed, const GenerateOptions& options) {
   GenerateOptions few = options;
-  few.fewest = 3;
+  few.fewest = Draws(Key(seed, stream("few"))).below(5) == 0 ? 2 : 3;
   few.most = 5;
   Scenario s = random_scenario(algorithm, seed, few);
   const auto stack = deploy(s).main();
@@ -72,6 +72,11 @@ bool Aimer::is_fixed(const Fault& fault) const {
 
 void Aimer::calm_down() {
   std::erase_if(s_.faults, [&](const Fault& fault) { return !is_fixed(fault); });
+  if (given_ || options_.without || !chaos_.late || !has(Habit::TameNetwork, 60)) return;
+  draws_ = Draws(Key(s_.seed, stream("calm")));
+  const Duration longest = slowest_timer_ / (16 << below(4));
+  s_.network = {};
+  s_.network.base.latency = Distribution{Uniform{longest / 4, longest}, {}, {}};
 }
 
 void Aimer::apply(const FaultAim& aim) {
@@ -85,7 +90,7 @@ void Aimer::apply(const FaultAim& aim) {
   });
   const bool is_step = moment_.process != nobody;
   if (!is_step && given_) moment_.at = Time{aim.scale.ready.time_since_epoch() / 2 * static_cast<int>(below(3))};
-  last_ = moment_.at + (is_step ? unit_ * (1 << below(3)) : unit_ * (2 << below(3)));
+  last_ = moment_.at + (is_step ? unit_ * (1 << below(3)) : unit_ * static_cast<int>(3 + below(6)));
 
   if (moment_.fault > 0 && one_in(4)) end_fault_in_force();
   const bool starts_anew = !is_step || below(100) < 60;
@@ -95,7 +100,7 @@ void Aimer::apply(const FaultAim& aim) {
   if (is_step && !one_in(8)) hit_moment();
   for (auto n = is_step ? below(starts_anew ? 3 : 2) : 1 + below(3); n > 0; --n) add_rule();
   for (auto n = below(2); n > 0; --n) add_timed_fault(moment_.at + any_scale(last_ - moment_.at, 3));
-  if (one_in(8)) add_stragglers();
+  if (starts_anew && has(Habit::Stragglers, 20)) add_stragglers();
   if (!given_) add_requests();
   choose_end(starts_anew ? Time{} : s_.until);
   std::ranges::stable_sort(s_.faults, {}, &Fault::at);
@@ -108,7 +113,7 @@ void Aimer::take_scale(const TimeScale& scale) {
     const Duration run = given_->until.time_since_epoch();
     unit_ = std::max({std::min(unit_, run / 10), scale.timer, scale.first_answer, Duration(1000)});
   }
-  latency_ = scale.latency > Duration{} ? std::min(scale.latency, unit_) : unit_ / 32;
+  latency_ = scale.latency > Duration{} ? std::min(scale.latency, unit_) : unit_ / 64;
 }
 
 /// A process may lose its last messages only because it crashes. So such a crash stays if the losses have begun.
@@ -140,12 +145,14 @@ void Aimer::choose_end(Time kept) {
   for (const Fault& fault : s_.faults)
     if (!is_fixed(fault))
       calm = std::max(calm, latest_beginning(fault, std::max(s_.until, last_)) + fault.lasts.value_or(Duration{}));
-  const bool ends_calmly = one_in(5);
+  const bool ends_calmly = one_in(4);
   if (given_) {
     const Duration run = given_->until.time_since_epoch();
     s_.until = std::max(given_->until, ends_calmly ? calm + std::max(run / 4 * 3, 4 * unit_) : last_ + unit_);
   } else if (ends_calmly) s_.until = std::max(Time{20 * unit_}, calm + 12 * unit_);
   else s_.until = std::max(last_ + unit_, std::min(kept, calm));
+  for (const Fault& fault : s_.faults) s_.until = std::max(s_.until, fault.at);
+  for (const Work& work : s_.workload) s_.until = std::max(s_.until, work.first());
 }
 
 }  // namespace faultline

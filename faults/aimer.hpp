@@ -37,6 +37,12 @@ class Aimer {
   std::vector<ProcessId> some_processes(std::uint64_t count);
   std::vector<ProcessId> one_side() { return some_processes(1 + below(std::max(processes_, 2u) - 1)); }
 
+  /// What a scenario and all its descendants do often. Its seed turns each habit on or off.
+  enum class Habit : std::uint8_t { TameNetwork, Stragglers, LeaderChanges, MemberChanges };
+  bool has(Habit habit, std::uint64_t percent) const {
+    return Draws(Key(s_.seed, stream("habit")).of(static_cast<std::uint64_t>(habit))).below(100) < percent;
+  }
+
   // ---- the parts of an aim (aimer.cpp)
   void take_scale(const TimeScale&);
   bool is_fixed(const Fault&) const;
@@ -54,6 +60,8 @@ class Aimer {
   std::string draw_message_type();
   Duration draw_delay();
   Duration draw_length();
+  Fault draw_crash(const Target&);
+  template <class F> F draw_message_fault(const Target& process, const Target& peer, const std::string& sent);
   std::optional<Fault> draw_fault(const Target& process, const Target& peer, const std::string& sent);
   void add(Fault);
 

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "check/judge.hpp"
+#include "faults/aim_survey.hpp"
 #include "faults/aimer.hpp"
 
 namespace faultline {
@@ -24,7 +25,9 @@ Duration Aimer::draw_delay() {
 }
 
 /// Many faults outlast the timers. The others have any shorter length.
-Duration Aimer::draw_length() { return one_in(2) ? unit_ / 2 + any_scale(4 * unit_, 3) : any_scale(2 * unit_, 8); }
+Duration Aimer::draw_length() {
+  return below(100) < 70 ? unit_ / 2 + any_scale(4 * unit_, 3) : any_scale(2 * unit_, 6);
+}
 
 std::optional<EventClass> Aimer::draw_event() {
   const bool has_leader = std::ranges::any_of(algorithms_, [](const Algorithm* a) { return a->hooks.leader; });
@@ -40,37 +43,48 @@ std::string Aimer::draw_message_type() {
   return types.empty() ? "" : name_of_type(one_of(types));
 }
 
+/// Half of the crashes end before the next message arrives. Some are a loss of power at many processes.
+Fault Aimer::draw_crash(const Target& victim) {
+  const Target target = one_in(6) ? Target(some_processes(one_in(2) ? processes_ : 1 + below(processes_))) : victim;
+  return {{}, one_in(3) ? draw_length() : any_scale(latency_, 4), CrashFault{target}};
+}
+
+/// Hits the message that the event sends, or all messages of one type, or all messages on some links of the process.
+template <class F> F Aimer::draw_message_fault(const Target& process, const Target& peer, const std::string& sent) {
+  const Target all = std::vector<ProcessId>{};
+  const Target some = one_in(3) ? all : one_in(2) ? peer : Target(one_side());
+  if (!sent.empty() && !one_in(4)) return {process, some, sent, 1, one_in(2) ? 1u : 0u};
+  if (!one_in(3)) return {all, one_in(2) ? all : Target(one_side()), draw_message_type()};
+  return one_in(2) ? F{process, some, ""} : F{some, process, ""};
+}
+
 /// Draws a fault for an event at `process`, without its beginning. `sent` is the type of the message that the event
 /// sends, or "". Returns nothing if the system model allows no such fault.
 std::optional<Fault> Aimer::draw_fault(const Target& process, const Target& peer, const std::string& sent) {
   const Target all = std::vector<ProcessId>{};
   for (int attempt = 0; attempt < 16; ++attempt) {
     Fault fault{{}, draw_length(), {}};
-    const Target victim = one_in(4) ? peer : process;
-    const Target receivers = one_in(3) ? all : one_in(2) ? peer : Target(one_side());
-    const std::string type = !sent.empty() && !one_in(4) ? sent : one_in(4) ? "" : draw_message_type();
-    const Target senders = type == sent || one_in(2) ? process : all;
+    const Target victim = one_in(5) ? peer : process;
     bool is_in_model = chaos_.lost;
-    const auto choice = below(16);
-    if (choice < 3) {
+    const auto choice = below(20);
+    if (choice < 4) {
       is_in_model = may_restart_;
-      fault.what =
-          CrashFault{one_in(8) ? Target(some_processes(one_in(2) ? processes_ : 1 + below(processes_))) : victim};
-      if (!one_in(3)) fault.lasts = any_scale(latency_, 4);
-    } else if (choice < 6) fault.what = PartitionFault{{victim}};
-    else if (choice < 8) fault.what = PartitionFault{{one_side()}};
-    else if (choice < 10)
-      fault.what = one_in(4) ? CutFault{all, victim, false} : CutFault{process, receivers, one_in(2)};
-    else if (choice < 11) fault.what = DropFault{senders, receivers, type, 1, one_in(4) ? 1u : 0u};
-    else if (choice < 13) {
+      fault = draw_crash(victim);
+    } else if (choice < 8) fault.what = PartitionFault{{victim}};
+    else if (choice < 10) fault.what = PartitionFault{{one_side()}};
+    else if (choice < 11) fault.what = CutFault{all, victim, false};
+    else if (choice < 12) fault.what = CutFault{process, one_in(2) ? peer : Target(one_side()), one_in(2)};
+    else if (choice < 14) fault.what = draw_message_fault<DropFault>(process, peer, sent);
+    else if (choice < 15) {
       fault.what = ReplayFault{all, one_in(2) ? process : all, draw_message_type(), std::uint64_t{1} << below(6)};
       fault.lasts.reset();
-    } else if (choice < 14) {
+    } else if (choice < 17) {  // if many processes go on at once, their timers fire at once
       is_in_model = chaos_.late;
-      fault.what = PauseFault{victim};
+      fault.what =
+          PauseFault{one_in(2) ? victim : Target(some_processes(std::max<std::uint64_t>(processes_ - below(2), 1)))};
     } else {
       is_in_model = chaos_.late;
-      fault.what = HoldFault{senders, receivers, type, 1, one_in(2) ? 1u : 0u};
+      fault.what = draw_message_fault<HoldFault>(process, peer, sent);
     }
     if (!is_in_model || !is_allowed(fault, options_)) continue;
     if (fault.lasts && one_in(4))
@@ -93,19 +107,24 @@ void Aimer::add(Fault fault) {
 void Aimer::hit_moment() {
   if (index(moment_.process) >= processes_) return add_timed_fault(moment_.at);
   const EventClass event = one_in(4) ? moment_.input : moment_.output;
-  FaultTrigger trigger = trigger_for(event);
-  trigger.process = std::vector{moment_.process};
-  trigger.latest = moment_.at + latency_;
-  trigger.delay = draw_delay();
+  const Target process = std::vector{moment_.process};
+  const Duration delay = draw_delay();
+  std::optional<FaultTrigger> trigger;
+  if (event != no_event) {
+    trigger = trigger_for(event);
+    trigger->process = process;
+    trigger->latest = moment_.at + latency_;
+    trigger->delay = delay;
+  }
   const bool has_other_faults = chaos_.late || chaos_.lost || may_restart_;
   if (!has_other_faults || one_in(8)) return crash_for_good(trigger);
   ProcessId peer = one_in(3) ? moment_.leader : moment_.peer;
   if (index(peer) >= processes_ || peer == moment_.process) peer = other_than(moment_.process);
-  const std::string sent = event.event == TriggerEvent::Sends ? trigger.what : "";
+  const std::string sent = event.event == TriggerEvent::Sends ? trigger->what : "";
   for (auto n = one_in(4) ? 2 : 1; n > 0; --n) {
-    auto fault = draw_fault(trigger.process, std::vector{peer}, sent);
+    auto fault = draw_fault(process, std::vector{peer}, sent);
     if (!fault) return crash_for_good(trigger);
-    fault->at = moment_.at;
+    fault->at = trigger ? moment_.at : moment_.at + delay;
     fault->when = trigger;
     add(std::move(*fault));
   }
@@ -125,7 +144,7 @@ void Aimer::add_rule() {
   const bool varies = one_in(2);
   const auto apart = event->event == TriggerEvent::Leads || one_in(2) ? 1 : 1 + below(8);
   std::optional<Fault> fault;
-  for (auto n = 1 + below(std::uint64_t{1} << below(5)); n > 0; --n, trigger.nth += apart) {
+  for (auto n = one_in(3) ? 1 : 2 + below(10); n > 0; --n, trigger.nth += apart) {
     if (!fault || varies) {
       const Target peer = has_own_peer ? event_target(EventRole::Peer) : Target(std::vector{any_process()});
       fault = draw_fault(event_target(EventRole::Process), peer, sent);
@@ -153,6 +172,7 @@ void Aimer::add_stragglers() {
   const double rate = 1.0 / static_cast<double>(4 << below(4));
   model.reordering = Reordering{rate, {Uniform{{}, part_of(4 * unit_)}, {}, {}}};
   const Target all = std::vector<ProcessId>{};
+  if (chaos_.lost && !options_.custom && one_in(2)) model.duplication = rate;
   add({moment_.at, last_ - moment_.at, LinkFault{all, all, model, false}});
 }
 

@@ -15,11 +15,11 @@ void Aimer::add_requests() {
   if (port.request_infos.empty()) return;
   if (port.usage == Usage::Once) return move_request();
   const bool is_step = moment_.process != nobody;
-  if (port.usage == Usage::Sequential && below(100) < (is_step ? 35 : 60)) add_busy_clients();
+  if (port.usage == Usage::Sequential && below(100) < (is_step ? 50 : 75)) add_busy_clients();
   else if (s_.workload.empty() || !one_in(4)) add_single_requests();
   if (!port.traits.executes_commands) return;
-  if (one_in(4)) add_leader_changes();
-  if (one_in(4)) add_member_changes();
+  if (has(Habit::LeaderChanges, 35) && (!is_step || one_in(2))) add_leader_changes();
+  if (has(Habit::MemberChanges, 35) && (!is_step || one_in(2))) add_member_changes();
 }
 
 /// Each process makes exactly one request. One that has not made it yet may make it at another time.
@@ -64,14 +64,18 @@ void Aimer::add_single_requests() {
   }
 }
 
-/// Some clients only read, because a client that waits for a write cannot see an old value.
+/// Some clients only read, because a client that waits for a write cannot see an old value. The client at the process
+/// of the moment usually does so, because the fault may cut it off.
 void Aimer::add_busy_clients() {
-  const Duration span = last_ - moment_.at + unit_;
+  Duration span = last_ - moment_.at + unit_;
+  if (moment_.process != nobody && one_in(2)) span = unit_ / (1 << below(3));
+  const ProcessId reader = one_in(2) ? moment_.process : moment_.leader;
   for (std::uint32_t p = 0; p < processes_; ++p) {
-    if (one_in(4)) continue;
-    Work work = draw_request(ProcessId{p}, static_cast<Asks>(below(3)));
+    if (one_in(5)) continue;
+    const bool is_reader = ProcessId{p} == reader && !one_in(4);
+    Work work = draw_request(ProcessId{p}, is_reader ? Asks::Reads : static_cast<Asks>(below(3)));
     work.count = 2 << below(4);
-    const Duration think = one_in(4) ? any_scale(unit_, 6) : span / static_cast<std::int64_t>(work.count);
+    const Duration think = span / static_cast<std::int64_t>(work.count);
     work.start = moment_.at + part_of(think);
     work.think = Distribution{Uniform{{}, think * 2}, {}, {}};
     s_.workload.push_back(std::move(work));

@@ -117,7 +117,7 @@ class Planner {
 
   /// Adds the features of a run. Must be called in the order of runs.
   void add_coverage(std::uint64_t run, const RunOutcome& outcome) {
-    if (aimed_) return aimed_->learn(outcome.survey, outcome.events);
+    if (aimed_) return aimed_->learn(outcome.survey);
     bool is_new = false;
     for (auto f : outcome.features) is_new = features_.insert(f).second || is_new;
     const Recipe made = is_new ? recipe(run) : Recipe{};

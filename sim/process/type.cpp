@@ -11,6 +11,11 @@ std::map<std::uint32_t, const Type*>& table() {
   static std::map<std::uint32_t, const Type*> known;
   return known;
 }
+/// By the part of the name after its last colon, because each run looks for the types that its faults name.
+std::map<std::string_view, std::map<std::uint32_t, const Type*>>& types_by_last_name() {
+  static std::map<std::string_view, std::map<std::uint32_t, const Type*>> known;
+  return known;
+}
 }  // namespace
 
 bool Type::json(std::string_view bytes, json::Writer& out) const {
@@ -36,6 +41,7 @@ bool know_type(const Type& type) {
                    other.c_str());
     std::abort();
   }
+  if (is_new) types_by_last_name()[type.name.substr(type.name.rfind(':') + 1)].emplace(type.id, &type);
   return true;
 }
 
@@ -46,11 +52,10 @@ const Type* find_type(std::uint32_t id) {
 
 std::vector<std::uint32_t> types_named(std::string_view name) {
   std::vector<std::uint32_t> ids;
-  for (const auto& [id, type] : table()) {
-    if (!type->name.ends_with(name)) continue;  // saves time, because a fault may look for a type in every run
-    const auto colon = type->name.rfind(':');
-    if (type->name == name || type->name.substr(colon + 1) == name) ids.push_back(id);
-  }
+  const auto alike = types_by_last_name().find(name.substr(name.rfind(':') + 1));
+  if (alike == types_by_last_name().end()) return ids;
+  for (const auto& [id, type] : alike->second)
+    if (type->name == name || alike->first == name) ids.push_back(id);
   return ids;
 }
 
