@@ -85,15 +85,7 @@ void Disturbances::add(const LieFault& lie) {
     unknown.insert(R"(Liars told the truth, were silent, or said "other". The file has another lie.)");
 }
 
-bool comes_after_stores(TriggerEvent event) {
-  using enum TriggerEvent;
-  return event == Stores || event == Leads || event == Sends || event == Answers || event == Logs;
-}
-
 void Disturbances::add(const Fault& f, const Scenario& s) {
-  if (f.when && f.when->delay == Duration{} && is_one_of<CrashFault>(f) && comes_after_stores(f.when->event))
-    unknown.insert(
-        "A crash of the file may cut a step short and lose its answers. In the search it loses messages only.");
   if (const auto* crash = std::get_if<CrashFault>(&f.what)) {
     crashes += count_hit(crash->target, s);
     if (f.lasts || f.until) restarts += count_hit(crash->target, s);

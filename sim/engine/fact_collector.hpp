@@ -29,6 +29,8 @@ class FactCollector {
   }
   void note_stall(Duration waited) { known.worst_stall = std::max(known.worst_stall, waited); }
   void note_drop(ProcessId from, ProcessId to, Time sent, DropReason);
+  /// Notes that a link has not carried a message, and counts nothing.
+  void note_loss(ProcessId from, ProcessId to, Time sent);
   void note_corruption(ProcessId from, ProcessId to, Time sent);
   void note_timer(Duration after);
   bool has_losses_since_disturbance() const { return !losses_since_disturbance_.empty(); }
@@ -38,7 +40,6 @@ class FactCollector {
 
  private:
   using Pair = std::pair<ProcessId, ProcessId>;
-  void note_loss(ProcessId from, ProcessId to, Time sent);
   void add(const FactCollector& other_part);
 
   std::set<Pair> losses_, losses_since_disturbance_;

@@ -29,7 +29,7 @@ class TriggerWatcher final : public Sink {
   void see_input(const Event* input);
   /// The stores of the step are on the disk, and its other effects follow.
   void see_stored(ProcessId, RecordId cause);
-  /// Does a fault crash the process at an event of this step, so that the rest of the step is lost?
+  /// Does a fault crash the process at an event of this step, so that it sends no more messages?
   bool is_cut_short(ProcessId) const;
   /// Begins the crashes and pauses of this step.
   void end_step();

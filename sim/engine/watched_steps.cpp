@@ -1,4 +1,4 @@
-// Ends the steps of a run in which faults wait for events. A crash may cut such a step short between two effects.
+// Ends the steps of a run in which faults wait for events. A crash may cut such a step short between two messages.
 #include "sim/engine/engine.hpp"
 
 namespace faultline {
@@ -10,17 +10,17 @@ void ProcessRunner::finish_watched_step(SimulatedProcess& p, const Cause& cause,
   triggers.end_step();
 }
 
-/// If a step that has stored is cut short, the checkers still get all events of its inner modules, because the disk
-/// remembers them.
+/// A step that is cut short loses only messages. Its indications are part of the atomic step, because ports rely on
+/// that: a logged delivery means that the message is stored, and the timestamp of a message is indicated after its
+/// send.
 void ProcessRunner::release_watched_effects(SimulatedProcess& p, const Step& step, const Cause& cause) {
   TriggerWatcher& triggers = *engine_.triggers;
-  const std::uint64_t stores_before = engine_.facts.counts.stores;
   if (step.stores && !store(p, step, cause.id)) return crash(p.id, cause.id, "its disk gave an input/output error");
-  const bool has_stored = engine_.facts.counts.stores > stores_before;
   triggers.see_stored(p.id, cause.id);
   for (const Effect& e : step.effects) {
-    const bool is_inner = e.kind == Effect::Kind::LayerRequest || e.kind == Effect::Kind::LayerIndication;
-    if (!triggers.is_cut_short(p.id) || (is_inner && has_stored)) carry_out(p, step, {&e, 1}, cause);
+    if (e.kind != Effect::Kind::Send || !triggers.is_cut_short(p.id)) carry_out(p, step, {&e, 1}, cause);
+    else if (e.to != p.id && index(e.to) < engine_.ids.size())
+      engine_.facts.note_loss(p.id, e.to, engine_.scheduler.now());  // the modules believe that they have sent it
     if (engine_.ended) return;
   }
 }
