@@ -69,7 +69,7 @@ Recipe AimedSearch::choose(std::uint64_t run) {
 Recipe AimedSearch::calm_run(std::uint64_t seed, Draws& draws) const {
   TimeScale scale = scale_;
   scale.latency = {};
-  const FaultAim aim{draws.next(), {}, scale, some_events(events_, 32, draws)};
+  const FaultAim aim{draws.next(), {}, scale, some_events(events_, 64, draws)};
   return {.seed = seed, .changes = {}, .aimed = AimedRecipe{true, {aim}}};
 }
 
@@ -77,7 +77,8 @@ Recipe AimedSearch::child(Feature& feature, Draws& draws) const {
   ++feature.children;
   const Parent& parent = *feature.parent;
   Recipe recipe = parent.recipe;
-  recipe.aimed->aims.push_back({draws.next(), feature.moment, parent.scale, some_events(parent.events, 6, draws)});
+  recipe.aimed->aims.push_back({draws.next(), feature.moment, parent.scale,
+                                some_events(draws.below(2) == 0 ? parent.events : events_, 64, draws)});
   return recipe;
 }
 

@@ -86,6 +86,8 @@ void Aimer::apply(const FaultAim& aim) {
   events_ = aim.events;
   std::erase_if(events_, [&](const EventClass& event) {  // of another stack
     const auto sends = [&](const Algorithm* a) { return std::ranges::count(a->messages, event.type, &Type::id) > 0; };
+    const auto sets = [&](const Algorithm* a) { return std::ranges::count(a->timers, event.type, &Type::id) > 0; };
+    if (event.event == TriggerEvent::Timer) return std::ranges::none_of(algorithms_, sets);
     return has_peer(event.event) && std::ranges::none_of(algorithms_, sends);
   });
   const bool is_step = moment_.process != nobody;
@@ -99,7 +101,9 @@ void Aimer::apply(const FaultAim& aim) {
     std::erase_if(s_.workload, [&](const Work& work) { return work.first() > moment_.at; });
   if (is_step && !one_in(8)) hit_moment();
   for (auto n = is_step ? below(starts_anew ? 3 : 2) : 1 + below(3); n > 0; --n) add_rule();
-  for (auto n = below(2); n > 0; --n) add_timed_fault(moment_.at + any_scale(last_ - moment_.at, 3));
+  if (starts_anew && below(100) < (is_step ? 30 : 60)) add_leader_faults();
+  for (auto n = below(is_step ? 2 : 4); n > 0; --n)
+    add_timed_fault(moment_.at + any_scale(last_ - moment_.at, is_step ? 3 : 1));
   if (starts_anew && has(Habit::Stragglers, 20)) add_stragglers();
   if (!given_) add_requests();
   choose_end(starts_anew ? Time{} : s_.until);
@@ -145,7 +149,7 @@ void Aimer::choose_end(Time kept) {
   for (const Fault& fault : s_.faults)
     if (!is_fixed(fault))
       calm = std::max(calm, latest_beginning(fault, std::max(s_.until, last_)) + fault.lasts.value_or(Duration{}));
-  const bool ends_calmly = one_in(4);
+  const bool ends_calmly = one_in(2);
   if (given_) {
     const Duration run = given_->until.time_since_epoch();
     s_.until = std::max(given_->until, ends_calmly ? calm + std::max(run / 4 * 3, 4 * unit_) : last_ + unit_);

@@ -55,6 +55,10 @@ class Aimer {
   void add_rule();
   void add_timed_fault(Time);
   void add_stragglers();
+  void add_leader_faults();
+  void add_echo(const Fault&);
+  bool has_leader() const;
+  bool may_crash_for_good(ProcessId) const;
   void crash_for_good(std::optional<FaultTrigger>);
   std::optional<EventClass> draw_event();
   std::string draw_message_type();

@@ -29,9 +29,12 @@ Duration Aimer::draw_length() {
   return below(100) < 70 ? unit_ / 2 + any_scale(4 * unit_, 3) : any_scale(2 * unit_, 6);
 }
 
+bool Aimer::has_leader() const {
+  return std::ranges::any_of(algorithms_, [](const Algorithm* algorithm) { return algorithm->hooks.leader; });
+}
+
 std::optional<EventClass> Aimer::draw_event() {
-  const bool has_leader = std::ranges::any_of(algorithms_, [](const Algorithm* a) { return a->hooks.leader; });
-  if (has_leader && below(100) < 35) return EventClass{TriggerEvent::Leads, 0};
+  if (has_leader() && below(100) < 20) return EventClass{TriggerEvent::Leads, 0};
   if (events_.empty()) return {};
   return one_of(events_);
 }
@@ -126,6 +129,7 @@ void Aimer::hit_moment() {
     if (!fault) return crash_for_good(trigger);
     fault->at = trigger ? moment_.at : moment_.at + delay;
     fault->when = trigger;
+    if (one_in(6)) add_echo(*fault);
     add(std::move(*fault));
   }
 }
@@ -156,12 +160,53 @@ void Aimer::add_rule() {
   }
 }
 
+/// Each leader fails soon after it has begun to lead, so that there are many elections. Without a leader, faults hit
+/// one process after the other.
+void Aimer::add_leader_faults() {
+  const auto count = 2 + below(8);
+  if (!has_leader()) {
+    for (auto n = count; n > 0; --n) add_timed_fault(moment_.at + part_of(last_ - moment_.at));
+    return;
+  }
+  const Target leader = event_target(EventRole::Process);
+  const Duration longest = one_in(2) ? 4 * latency_ : unit_;
+  for (std::uint64_t nth = 1; nth <= count; ++nth) {
+    Fault fault{moment_.at, unit_ / 2 + any_scale(2 * unit_, 2), PartitionFault{{leader}}};
+    const auto choice = below(8);
+    if (choice < 2 && may_restart_) fault.what = CrashFault{leader};
+    else if (!chaos_.lost) fault.what = PauseFault{leader};
+    else if (choice < 4) fault.what = PartitionFault{{one_side()}};
+    if (std::holds_alternative<PauseFault>(fault.what) && !chaos_.late) return;
+    fault.when = {
+        .event = TriggerEvent::Leads, .nth = nth, .delay = one_in(4) ? Duration{} : part_of(longest), .latest = last_};
+    if (one_in(6 * 3)) add_echo(fault);
+    add(std::move(fault));
+  }
+}
+
+/// The last messages of each type arrive once more, when the fault begins or when it ends.
+void Aimer::add_echo(const Fault& fault) {
+  if (!chaos_.lost) return;
+  Fault echo{fault.at, {}, {}, fault.when};
+  const Duration later = one_in(3) ? Duration{} : fault.lasts.value_or(Duration{});
+  if (echo.when) echo.when->delay += later;
+  else echo.at += later;
+  const Target all = std::vector<ProcessId>{};
+  const std::uint64_t count = std::uint64_t{1} << below(3);
+  for (const EventClass& event : events_) {
+    if (event.event != TriggerEvent::Sends || one_in(2)) continue;
+    echo.what = ReplayFault{all, all, name_of_type(event.type), count};
+    add(echo);
+  }
+}
+
 void Aimer::add_timed_fault(Time at) {
   const ProcessId p = index(moment_.leader) < processes_ && one_in(2) ? moment_.leader : any_process();
   const Target peer = std::vector{other_than(p)};
   auto fault = draw_fault(std::vector{p}, peer, "");
   if (!fault) return;
   fault->at = at;
+  if (one_in(6)) add_echo(*fault);
   add(std::move(*fault));
 }
 
@@ -176,8 +221,8 @@ void Aimer::add_stragglers() {
   add({moment_.at, last_ - moment_.at, LinkFault{all, all, model, false}});
 }
 
-/// Crashes a process that never restarts, if the stack tolerates one more. With a trigger, it may crash in its step.
-void Aimer::crash_for_good(std::optional<FaultTrigger> trigger) {
+/// Does the stack tolerate it that this process also crashes and never restarts?
+bool Aimer::may_crash_for_good(ProcessId victim) const {
   std::set<ProcessId> faulty;
   for (std::uint32_t p = 0; p < processes_; ++p)
     if (deployment_.is_liar(ProcessId{p})) faulty.insert(ProcessId{p});
@@ -185,14 +230,18 @@ void Aimer::crash_for_good(std::optional<FaultTrigger> trigger) {
     const auto* crash = std::get_if<CrashFault>(&fault.what);
     if (!crash || (fault.lasts && may_restart_)) continue;
     const auto* named = std::get_if<std::vector<ProcessId>>(&crash->target);
-    if (!named || named->empty()) return;
+    if (!named || named->empty()) return false;
     faulty.insert(named->begin(), named->end());
   }
-  const ProcessId victim = trigger && !one_in(4) ? moment_.process : any_process();
   const auto most = options_.custom ? options_.custom->crashes : tolerated_by(deployment_.main()->root(), processes_);
-  if (!faulty.insert(victim).second || faulty.size() > most) return;
+  return faulty.insert(victim).second && faulty.size() <= most && is_allowed({{}, {}, CrashFault{}}, options_);
+}
+
+/// Crashes a process that never restarts. With a trigger, it crashes at the moment, and else later.
+void Aimer::crash_for_good(std::optional<FaultTrigger> trigger) {
+  const ProcessId victim = trigger && !one_in(4) ? moment_.process : any_process();
+  if (!may_crash_for_good(victim)) return;
   Fault crash{moment_.at, {}, CrashFault{std::vector{victim}}};
-  if (!is_allowed(crash, options_)) return;
   if (!trigger) crash.at += any_scale(last_ - moment_.at, 6);
   else if (one_in(2)) {
     if (trigger->event == TriggerEvent::Sends) trigger->nth = 1 + below(std::max(processes_, 3u) - 2);

@@ -74,7 +74,7 @@ void Aimer::add_busy_clients() {
     if (one_in(5)) continue;
     const bool is_reader = ProcessId{p} == reader && !one_in(4);
     Work work = draw_request(ProcessId{p}, is_reader ? Asks::Reads : static_cast<Asks>(below(3)));
-    work.count = 2 << below(4);
+    work.count = 2 << below(5);
     const Duration think = span / static_cast<std::int64_t>(work.count);
     work.start = moment_.at + part_of(think);
     work.think = Distribution{Uniform{{}, think * 2}, {}, {}};
@@ -121,6 +121,9 @@ void Aimer::add_member_changes() {
     const auto members = some_processes(one_in(3) ? 1 + below(processes_) : std::max(processes_, 2u) - 1);
     const Duration delay = moment_.process != nobody && one_in(3) ? draw_delay() : any_scale(last_ - moment_.at, 2);
     add_command(*command, json::encode(members), draw_client(), moment_.at + delay);
+    const ProcessId p = any_process();  // an operator switches off a process that is no member any more
+    if (std::ranges::count(members, p) == 0 && one_in(2) && may_crash_for_good(p))
+      add({moment_.at + delay + part_of(unit_), {}, CrashFault{std::vector{p}}});
   }
 }
 

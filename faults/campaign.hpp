@@ -67,7 +67,7 @@ struct FuzzOptions {
   std::uint64_t runs = 1000;
   std::optional<std::chrono::milliseconds> time{};  ///< a limit of real time, besides that of `runs`
   unsigned jobs = 1;
-  Strategy strategy = Strategy::Swarm;
+  Strategy strategy = Strategy::Aimed;
   std::vector<std::string> properties{};  ///< only failures of these properties count; empty: all
   bool keep_going = false;                ///< if false, the campaign ends with the first failure
   const std::atomic<bool>* stop = nullptr;

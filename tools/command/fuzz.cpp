@@ -253,8 +253,10 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
                  "maelstrom (default for its programs): only partitions; "
                  "or a JSON file with the faults that may happen, such as "
                  "{\"crashes\": 2, \"restarts\": true, \"late\": true, \"lost\": true}");
-  options.option("--strategy", Argument::one_of("NAME", strategy_names()), arguments.strategy,
-                 "How fault plans are made: swarm (default), guided, pct or mixed");
+  options.option(
+      "--strategy", Argument::one_of("NAME", strategy_names()), arguments.strategy,
+      "How runs are chosen: aimed (default) learns from its runs and aims faults at their rare moments; swarm and pct "
+      "draw each run anew; guided changes earlier runs a little; mixed takes these three in turn");
   options.option("--property", Argument::word("NAME", property_names), arguments.properties,
                  "Look only for violations of this property; may come many times");
   options.option("--out", Argument::output("DIR", Writes::Failures), arguments.out,

@@ -19,7 +19,7 @@ struct FuzzArguments {
   std::uint64_t seed = 1;
   unsigned jobs = 0;                    ///< processes; 0: one for each core
   std::string model = "inside";         ///< or "outside", "maelstrom", a JSON file; empty: as fits the target
-  std::string strategy = "swarm";       ///< the name of a Strategy
+  std::string strategy = "aimed";       ///< the name of a Strategy
   std::vector<std::string> properties;  ///< by check, such as "AGREE"; empty: all
   std::string out = "failures";         ///< folder for scenarios
   std::string junit;                    ///< file to write; empty: none
