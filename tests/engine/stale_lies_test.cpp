@@ -16,7 +16,7 @@ struct Stamping {
   using Indications = types<Got>;
   static constexpr std::string_view source = "for tests";
   static constexpr std::string_view summary = "Passes signed numbers on.";
-  static constexpr std::string_view by_default = "Notary";
+  static constexpr std::string_view by_default = "test::Notary";
   static constexpr std::span<const Property> properties = {};
 };
 
@@ -54,8 +54,8 @@ Scenario notaries(const std::string& lie, std::uint64_t fails_in = 0) {
       "'processes': 3, 'network': {'latency': '1ms'}, 'until': '1s', 'workload': [{'by': 0, 'start': '10ms', "
       "'every': '10ms', 'count': 4}], 'faults': [{'fault': 'lie', " +
       lie + "}]");
-  s.protocol.algorithm = "Notary";
-  s.protocol.parameters["Notary.fails_in"] = std::to_string(fails_in);
+  s.protocol.algorithm = algorithm<Notary>().name;
+  s.protocol.parameters[s.protocol.algorithm + ".fails_in"] = std::to_string(fails_in);
   return s;
 }
 

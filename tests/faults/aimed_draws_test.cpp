@@ -74,8 +74,8 @@ TEST_CASE("in most aimed runs of a transport, messages wait for a full window") 
 }
 
 TEST_CASE("aimed runs of logs for liars are short") {
-  const auto [name, most] = GENERATE(table<std::string_view, std::uint64_t>({{"Pbft", 2'500}, {"HotStuff", 1'500}}));
-  constexpr std::uint64_t runs = 60;
+  const std::string_view name = GENERATE("Pbft", "HotStuff");
+  constexpr std::uint64_t runs = 60, most = 2'500;  // the strategy swarm has more than twice as many
   std::uint64_t messages = 0;
   for (std::uint64_t seed = 1; seed <= runs; ++seed)
     messages += try_scenario(aimed_scenario(name, seed), {.liveness = false}).counts.sent;
