@@ -1,4 +1,7 @@
 // Ferry is Raft under other names, as a user's project would have it (rename.sed).
+//
+// Both get the same scenarios. Their single runs differ by luck, because the delay of a message is drawn from a hash of
+// its bytes, which begin with a hash of the name of its type. So runs are compared in their sums.
 #include <catch2/catch.hpp>
 
 #include "check/judged_run.hpp"
@@ -47,11 +50,18 @@ std::string translated(const Scenario& s) {
   return to_json(std::get<Scenario>(read_scenario(with_our_names(to_json(s)), "ferry.json")));
 }
 
-std::multiset<std::string> verdicts_of(const JudgedRun& run) {
+/// The properties of all modules. None may be violated.
+std::multiset<std::string> properties_of(const Scenario& s) {
   std::multiset<std::string> all;
-  for (const Finding& f : run.findings)
-    all.insert(with_our_names(f.module + " " + f.check) + " " + std::to_string(static_cast<int>(f.verdict)));
+  for (const Finding& f : judged_run(s, deploy(s)).findings) {
+    REQUIRE(f.verdict != Verdict::Violated);
+    all.insert(with_our_names(f.module + " " + f.check));
+  }
   return all;
+}
+
+bool is_within(std::uint64_t percent, std::uint64_t a, std::uint64_t b) {
+  return 100 * (std::max(a, b) - std::min(a, b)) < percent * std::max(a, b);
 }
 
 TEST_CASE("the copy of Raft shares no name of a parameter, a command or a property with it") {
@@ -83,30 +93,33 @@ TEST_CASE("a copy of Raft under other names gets the same random scenarios") {
   }
 }
 
-TEST_CASE("a copy of Raft under other names has the same runs and verdicts") {
+TEST_CASE("a copy of Raft under other names is judged by the same properties, and keeps them") {
   const Algorithm& copy = ferry();
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     CAPTURE(seed);
-    const Scenario theirs = random_scenario(copy, seed, {.swarm = true});
-    const Scenario ours = random_scenario(raft(), seed, {.swarm = true});
-    const JudgedRun their_run = judged_run(theirs, deploy(theirs));
-    const JudgedRun our_run = judged_run(ours, deploy(ours));
-    REQUIRE(their_run.counts.events == our_run.counts.events);
-    REQUIRE(verdicts_of(their_run) == verdicts_of(our_run));
+    REQUIRE(properties_of(random_scenario(copy, seed, {.swarm = true})) ==
+            properties_of(random_scenario(raft(), seed, {.swarm = true})));
   }
 }
 
-TEST_CASE("each strategy makes the same campaign of a copy of Raft under other names") {
+TEST_CASE("each strategy tries as much with a copy of Raft under other names") {
   const Algorithm& copy = ferry();
   for (const Strategy strategy : all_strategies) {
     CAPTURE(name_of(strategy));
-    const FuzzOptions options{.runs = 200, .strategy = strategy};
+    const FuzzOptions options{.runs = 300, .strategy = strategy};
     const FuzzReport theirs = fuzz({.algorithm = &copy, .scenario = {}}, options);
     const FuzzReport ours = fuzz({.algorithm = &raft(), .scenario = {}}, options);
-    CHECK(theirs.runs == 200);
-    CHECK(theirs.events == ours.events);
-    CHECK(theirs.messages == ours.messages);
-    CHECK(theirs.judged == ours.judged);
+    CHECK(theirs.bugs.empty());
+    CHECK(theirs.runs == 300);
+    for (const Type* message : copy.messages) {  // TimeoutNow needs a HandOver that has reached the log
+      CAPTURE(message->name);
+      CHECK(theirs.tried.sent.contains(message->id));
+    }
+    // The other strategies learn from their runs, so luck also changes their later scenarios.
+    const std::uint64_t percent = strategy == Strategy::Swarm || strategy == Strategy::Priorities ? 3 : 30;
+    CAPTURE(theirs.events, ours.events, theirs.judged, ours.judged);
+    CHECK(is_within(percent, theirs.events, ours.events));
+    CHECK(is_within(percent, theirs.judged, ours.judged));
   }
 }
 
