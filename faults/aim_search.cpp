@@ -27,9 +27,9 @@ void AimedSearch::learn(const RunSurvey& survey) {
   if (learned_ == 0) scale_ = survey.scale;
   TimeScale scale = scale_;
   scale.latency = survey.scale.latency;
-  const auto parent =
-      std::make_shared<const Parent>(Parent{std::move(chosen_.front()), survey.events, scale, survey.processes});
+  const auto parent = std::make_shared<const Parent>(Parent{std::move(chosen_.front()), survey.events, scale});
   chosen_.pop_front();
+  for_liars_ += survey.is_for_liars;
   Draws draws(Key(seed_of_run(options_, learned_++), stream("learn")));
   for (const EventClass& event : survey.events)
     if (std::ranges::find(events_, event) == events_.end()) events_.push_back(event);
@@ -48,6 +48,9 @@ void AimedSearch::learn(const RunSurvey& survey) {
     const bool is_sooner = seen.moment.steps < feature.moment.steps && 1 && seen.aspect != Aspect::Event;
     if (seen.aspect == Aspect::Event && (parent->recipe.aimed->aims.size() > 2 || !parent->recipe.aimed->is_calm))
       continue;
+    if (!is_sooner && parent->recipe.aimed->aims.size() > feature.parent->recipe.aimed->aims.size() + 0 &&
+        seen.aspect != Aspect::Event)
+      continue;
     if (!may_go_on || !(is_sooner || draws.below(8) == 0)) continue;
     feature.parent = parent;
     feature.moment = seen.moment;
@@ -59,7 +62,7 @@ Recipe AimedSearch::choose(std::uint64_t run) {
   const std::uint64_t seed = seed_of_run(options_, run);
   if (run == 0) return {.seed = seed, .changes = {}, .aimed = AimedRecipe{.is_calm = true}};
   Draws draws(Key(seed, stream("aimed")));
-  const std::uint64_t swarm = run < 200 ? 50 : 15, choice = draws.below(100);
+  const std::uint64_t swarm = run < 200 ? 50 : 15 + 35 * for_liars_ / learned_, choice = draws.below(100);
   if (choice >= swarm + 25)
     if (Feature* feature = rare_feature(draws)) return child(*feature, draws);
   if (choice >= swarm) return calm_run(seed, draws);
@@ -88,14 +91,16 @@ AimedSearch::Feature* AimedSearch::rare_feature(Draws& draws) {
   for (std::size_t i = 0; i < aspect_count; ++i)
     if (!features_[i].empty() && (126 >> i & 1)) aspects.push_back(&features_[i]);
   if (aspects.empty()) return nullptr;
-  std::vector<Feature>& features =
-      draws.below(100) < 25 && !features_[0].empty() ? features_[0] : *aspects[draws.below(aspects.size())];
+  const auto share = draws.below(100);
+  std::vector<Feature>& features = share < 20 && !features_[0].empty()        ? features_[0]
+                                   : share < 20 + 25 && !features_[1].empty() ? features_[1]
+                                                                              : *aspects[draws.below(aspects.size())];
   const auto price = [&](const Feature& f) {
     if (&features == features_.data()) return f.children;
-    return f.parent->processes * f.parent->processes * (f.runs + 1 * f.children) * (f.moment.steps + 100);
+    return (f.parent->recipe.aimed->is_calm ? 1 : 2) * (2 * f.runs + f.children) * (f.moment.steps + 400);
   };
   Feature* best = &features[draws.below(features.size())];
-  for (auto n = 3; n > 0; --n) {
+  for (auto n = 4; n > 0; --n) {
     Feature& rival = features[draws.below(features.size())];
     if (price(rival) < price(*best)) best = &rival;
   }

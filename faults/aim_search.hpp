@@ -30,7 +30,6 @@ class AimedSearch {
     Recipe recipe;
     std::vector<EventClass> events;
     TimeScale scale;
-    std::uint64_t processes;
   };
   struct Feature {
     std::shared_ptr<const Parent> parent;
@@ -44,8 +43,8 @@ class AimedSearch {
   Feature* rare_feature(Draws&);
 
   const FuzzOptions& options_;
-  std::uint64_t learned_ = 0;
-  std::deque<Recipe> chosen_;  // from run `learned_` on
+  std::uint64_t learned_ = 0, for_liars_ = 0;  // runs
+  std::deque<Recipe> chosen_;                  // from run `learned_` on
   std::array<std::vector<Feature>, aspect_count> features_;
   std::unordered_map<std::uint32_t, std::pair<Aspect, std::uint32_t>> places_;  // in features_
   std::vector<EventClass> events_;                                              // of all runs

@@ -14,6 +14,9 @@ constexpr std::uint32_t most_surveyed_steps = 20'000;
 /// With more processes, only single steps have features, because nearly every state of all processes would be new.
 constexpr std::size_t most_compared_processes = 5;
 
+/// In the effects of a step: it has overwritten an entry of a journal.
+constexpr std::uint64_t overwrite_bit = std::uint64_t{1} << 63;
+
 std::uint64_t hash_all(std::initializer_list<std::uint64_t> numbers) {
   std::uint64_t all = 0;
   for (std::uint64_t number : numbers) all = mix(all + draw_step * (number + 1));
@@ -53,6 +56,7 @@ Surveyor::Surveyor(const Stack& stack, std::uint32_t processes, std::uint64_t se
     for (const CommandInfo& command : algorithm->commands)
       if (command.type->read_only) reads_.push_back(command.type->id);
   }
+  survey_.is_for_liars = is_for_liars(stack.root());
   if (processes > most_compared_processes) return;
   for (Seen& seen : seen_) {
     seen.conflicts.resize(processes);
@@ -134,7 +138,8 @@ void Surveyor::begin_step(const Record& r, EventClass input, std::uint64_t detai
   step_.moment = {.at = r.at, .process = r.process, .input = input, .output = input, .steps = steps_++};
   step_.input = hash_all({static_cast<std::uint64_t>(input.event), input.type, details});
   step_.effects = 0;
-  step_.marks = 0;
+  step_.sent = 0;
+  step_.marks.clear();
   step_.kinds.clear();
   step_.timer = {};
   step_.sends.clear();
@@ -152,10 +157,10 @@ void Surveyor::receive(const Record& r) {
   end_step();
   Origin& message = seen_[index(r.cause.process)].origins[r.cause.number];
   const Seen &receiver = seen_[index(r.process)], &sender = seen_[index(r.cause.process)];
-  const std::uint64_t age = message.term > receiver.term ? 3 : at_most_two(receiver.term - message.term);
+  const std::uint64_t age = message.term > receiver.term ? 2 : message.term < receiver.term;
   const bool is_repeated = std::exchange(message.arrivals, 1) > 0;
   begin_step(r, {TriggerEvent::Receives, message.type},
-             hash_all({age, is_repeated, message.at < receiver.restarted, message.at < sender.restarted, r.number}));
+             hash_all({age, is_repeated, message.at < std::max(receiver.restarted, sender.restarted), r.number}));
   land(r.cause);
   if (r.peer == r.process) return hide_input();
   step_.moment.peer = r.peer;
@@ -187,7 +192,8 @@ void Surveyor::add_effect(EventClass effect, std::uint64_t details) {
   const std::uint64_t hash = hash_all({static_cast<std::uint64_t>(effect.event), effect.type, details});
   if (std::ranges::count(step_.kinds, hash) > 0) return;
   step_.kinds.push_back(hash);
-  step_.effects += hash;
+  step_.effects |= std::uint64_t{1} << static_cast<unsigned>(effect.event);
+  step_.sent += details;
   add_event(effect);
   if (draws_.below(step_.kinds.size()) == 0) step_.moment.output = effect;
 }
@@ -207,7 +213,8 @@ void Surveyor::see_state(const Simulator& run) {
 }
 
 void Surveyor::observe_mark(const MarkObservation& mark) {
-  if (mark.outcome == MarkOutcome::True) step_.marks |= std::uint64_t{1} << (hash_of(mark.site->name) % 64);
+  const bool has_held = mark.outcome == MarkOutcome::True && mark.site->kind == MarkKind::Sometimes;
+  if (has_held && is_in_step_) step_.marks.push_back(hash_of(mark.site->name));
 }
 
 void Surveyor::end_step() {
@@ -215,7 +222,6 @@ void Surveyor::end_step() {
   const ProcessId p = step_.moment.process;
   Seen& seen = seen_[index(p)];
   const Role before = seen.role;
-  const std::uint64_t term = seen.term;
   if (run_ && run_->is_up(p)) look_at(p);
   else if (run_) seen.role = Role::Down;
   if (seen.role == Role::Leads && before != Role::Leads) {
@@ -229,8 +235,10 @@ void Surveyor::end_step() {
   if (step_.effects != 0) survey_.scale.timer = std::max(survey_.scale.timer, step_.timer);
   const EventClass& event = step_.moment.output;
   see(Aspect::Event, hash_all({static_cast<std::uint64_t>(event.event), event.type, seen.role == Role::Leads}));
-  see(Aspect::Step, hash_all({step_.input, step_.effects, step_.marks, static_cast<std::uint64_t>(before),
-                              static_cast<std::uint64_t>(seen.role), seen.term != term}));
+  term_ = std::max(term_, seen.term);
+  see(Aspect::Step, hash_all({step_.input, step_.effects, step_.sent, before == Role::Leads, seen.role == Role::Leads,
+                              seen.term < term_}));
+  for (const std::uint64_t mark : step_.marks) see(Aspect::Event, mark);
   if (seen_.size() <= most_compared_processes) see_processes();
 }
 
@@ -254,7 +262,7 @@ void Surveyor::look_at(ProcessId p) {
   seen.members = 0;
   for (ProcessId member : members) seen.members += mix(index(member) + 1);
   if (members.size() == seen_.size()) seen.members = 0;  // as for an empty list
-  seen.membership = hash_all({groups.size(), members.empty() || std::ranges::count(members, p) > 0});
+  seen.membership = at_most_two(groups.size() - 1) * 2 + (!members.empty() && std::ranges::count(members, p) == 0);
 }
 
 /// Notes that an entry of a journal has these bytes now. 0 means that it is erased.
@@ -274,33 +282,33 @@ void Surveyor::store_entry(std::size_t process, std::uint64_t path, std::uint64_
     }
   };
   count(-1);
-  if (bytes != 0 && entries[process] != 0) step_.marks |= 1;  // it overwrites an entry
+  if (bytes != 0 && entries[process] != 0) step_.effects |= overwrite_bit;
   entries[process] = bytes;
   count(1);
 }
 
 void Surveyor::see_processes() {
-  const std::uint64_t term = std::ranges::max_element(seen_, {}, &Seen::term)->term;
   const auto see_all = [&](Aspect aspect, std::uint64_t common, const auto& describe) {
-    std::uint64_t feature = common;  // a sum, because the order of the processes must not matter
+    std::uint64_t set = 0;  // of the descriptions, which are below 16
     for (const Seen& seen : seen_)
-      feature += mix(draw_step + describe(seen) * 4 + static_cast<std::uint64_t>(seen.role));
+      set |= std::uint64_t{1} << (describe(seen) * 4 + static_cast<std::uint64_t>(seen.role));
+    const std::uint64_t feature = hash_all({common, set});
     if (std::exchange(last_[static_cast<std::size_t>(aspect)], feature) != feature) see(aspect, feature);
   };
-  const auto lag = [&](std::uint64_t of) { return at_most_two(term - std::min(of, term)); };
-  const auto is_behind = [&](const Seen& seen) { return std::uint64_t{seen.term < term}; };
+  const auto lag = [&](std::uint64_t of) { return at_most_two(term_ - std::min(of, term_)); };
+  const auto is_behind = [&](const Seen& seen) { return std::uint64_t{seen.term < term_}; };
   see_all(Aspect::Roles, in_flight_.empty() ? 0 : lag(in_flight_.begin()->first),
           [&](const Seen& seen) { return lag(seen.term); });
   if (!journals_.empty())
-    see_all(Aspect::Journals, 0,
-            [](const Seen& seen) { return count_above_zero(seen.conflicts) * 3 + count_above_zero(seen.ahead); });
+    see_all(Aspect::Journals, 0, [](const Seen& seen) {
+      return std::min<std::uint64_t>(count_above_zero(seen.conflicts), 1) * 3 + count_above_zero(seen.ahead);
+    });
   if (std::ranges::any_of(seen_, [](const Seen& seen) { return seen.members != 0; }))
     see_all(Aspect::Members, 0, [&](const Seen& seen) {
       const auto alike = static_cast<std::uint64_t>(std::ranges::count(seen_, seen.members, &Seen::members));
-      return seen.membership * 3 + (alike == seen_.size() ? 0 : at_most_two(alike));
+      return seen.membership * 2 + (2 * alike > seen_.size());
     });
   see_all(Aspect::Clients, 0, [&](const Seen& seen) { return seen.asked * 2 + is_behind(seen); });
-  if (0) see_all(Aspect::Outlines, 0, [](const Seen& seen) { return seen.role == Role::Down ? 0 : seen.outline; });
 }
 
 /// Each time at which the run has the feature is equally likely to become its moment.
@@ -327,7 +335,6 @@ void Surveyor::see(Aspect aspect, std::uint64_t hash) {
 RunSurvey Surveyor::take() {
   std::ranges::sort(latencies_);
   if (!latencies_.empty()) survey_.scale.latency = latencies_[latencies_.size() / 2];
-  survey_.processes = static_cast<std::uint32_t>(seen_.size());
   return std::move(survey_);
 }
 

@@ -36,7 +36,7 @@ struct RunSurvey {
   std::vector<Sighting> sightings;  ///< one for each feature
   std::vector<EventClass> events;   ///< in the order of their first occurrence
   TimeScale scale;
-  std::uint32_t processes = 0;
+  bool is_for_liars = false;  ///< its stack tolerates liars
 };
 
 /// Follows one run.
@@ -71,8 +71,10 @@ class Surveyor final : public Sink, public Observer {
   };
   struct OpenStep {
     RunMoment moment;
-    std::uint64_t input = 0, effects = 0, marks = 0;
-    std::vector<std::uint64_t> kinds{};  // of its effects
+    std::uint64_t input = 0, effects = 0;  // a hash; a bit for each TriggerEvent
+    std::uint64_t sent = 0;                // a hash of the types of the messages of a program
+    std::vector<std::uint64_t> marks{};    // hashes of each `sometimes` that held
+    std::vector<std::uint64_t> kinds{};    // of its effects
     Duration timer{};
     std::vector<std::uint64_t> sends{};                           // the numbers of their records
     std::vector<std::pair<std::string, std::uint64_t>> stores{};  // path, and hash of the bytes or 0
@@ -105,6 +107,7 @@ class Surveyor final : public Sink, public Observer {
   bool is_in_step_ = false;
   std::uint32_t steps_ = 0;
   ProcessId leader_ = nobody;
+  std::uint64_t term_ = 0;                              // the highest so far
   std::map<std::uint64_t, std::uint32_t> in_flight_;    // messages, by the term of their sender
   std::vector<std::pair<std::uint32_t, Time>> faults_;  // in force: line and beginning
   std::optional<Time> first_request_;

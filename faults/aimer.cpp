@@ -10,14 +10,18 @@
 namespace faultline {
 namespace {
 
-/// Most bugs need three processes, and few need more than five.
+/// Most bugs need three processes, and few need more than five. A stack gets more if it tolerates no fault otherwise.
 Scenario small_scenario(const Algorithm& algorithm, std::uint64_t seed, const GenerateOptions& options) {
+  constexpr std::array<std::uint32_t, 8> counts{2, 3, 3, 3, 3, 4, 5, 5};
   GenerateOptions few = options;
-  few.fewest = Draws(Key(seed, stream("few"))).below(5) == 0 ? 2 : 3;
-  few.most = 5;
+  few.most = counts[Draws(Key(seed, stream("few"))).below(counts.size())];
+  few.fewest = few.most;
   Scenario s = random_scenario(algorithm, seed, few);
   const auto stack = deploy(s).main();
-  const bool needs_more = tolerated_by(stack->root(), few.most) == 0 && tolerated_by(stack->root(), options.most) > 0;
+  const Layer& root = stack->root();
+  const bool needs_more = is_for_liars(root)
+                              ? liars_tolerated_by(root, few.most) == 0 || few.most < 4
+                              : tolerated_by(root, std::max(few.most, 3u)) == 0 && tolerated_by(root, options.most) > 0;
   return needs_more ? random_scenario(algorithm, seed, options) : s;
 }
 
@@ -72,7 +76,7 @@ bool Aimer::is_fixed(const Fault& fault) const {
 
 void Aimer::calm_down() {
   std::erase_if(s_.faults, [&](const Fault& fault) { return !is_fixed(fault); });
-  if (given_ || options_.without || !chaos_.late || !has(Habit::TameNetwork, 60)) return;
+  if (given_ || options_.without || !chaos_.late || !has(Habit::TameNetwork, 50)) return;
   draws_ = Draws(Key(s_.seed, stream("calm")));
   const Duration longest = slowest_timer_ / (16 << below(4));
   s_.network = {};
@@ -94,20 +98,38 @@ void Aimer::apply(const FaultAim& aim) {
   if (!is_step && given_) moment_.at = Time{aim.scale.ready.time_since_epoch() / 2 * static_cast<int>(below(3))};
   last_ = moment_.at + (is_step ? unit_ * (1 << below(3)) : unit_ * static_cast<int>(3 + below(6)));
 
+  const Time kept = s_.until;
+  const auto choice = is_step ? below(100) : 100;
+  const bool may_ask = !given_ && !algorithms_.front()->port->request_infos.empty();
+  const bool is_small = choice < 20;
+  if (is_small && choice < 8 && may_ask) add_probes();
+  else if (is_small && moment_.fault > 0 && one_in(5)) end_fault_in_force();
+  else if (is_small) {
+    hit_moment();
+    if (may_ask && one_in(2)) add_probes();
+  } else {
+    begin_anew();
+    if (may_ask) add_requests();
+  }
+  choose_end(is_small ? kept : Time{});
+  std::ranges::stable_sort(s_.faults, {}, &Fault::at);
+}
+
+/// Replaces the future of the run.
+void Aimer::begin_anew() {
+  const bool is_step = moment_.process != nobody;
   if (moment_.fault > 0 && one_in(4)) end_fault_in_force();
-  const bool starts_anew = !is_step || below(100) < 60;
-  if (starts_anew) remove_later_faults();
-  if (starts_anew && !given_ && algorithms_.front()->port->usage == Usage::Sequential && (!is_step || one_in(2)))
+  remove_later_faults();
+  if (!given_ && algorithms_.front()->port->usage == Usage::Sequential && (!is_step || one_in(2)))
     std::erase_if(s_.workload, [&](const Work& work) { return work.first() > moment_.at; });
-  if (is_step && !one_in(8)) hit_moment();
-  for (auto n = is_step ? below(starts_anew ? 3 : 2) : 1 + below(3); n > 0; --n) add_rule();
-  if (starts_anew && below(100) < (is_step ? 30 : 60)) add_leader_faults();
+  if (is_step && !one_in(6)) hit_moment();
+  for (auto n = below(3) + !is_step; n > 0; --n) add_rule();
+  if (below(100) < (is_step ? 35 : 60)) add_leader_faults();
   for (auto n = below(is_step ? 2 : 4); n > 0; --n)
     add_timed_fault(moment_.at + any_scale(last_ - moment_.at, is_step ? 3 : 1));
-  if (starts_anew && has(Habit::Stragglers, 20)) add_stragglers();
-  if (!given_) add_requests();
-  choose_end(starts_anew ? Time{} : s_.until);
-  std::ranges::stable_sort(s_.faults, {}, &Fault::at);
+  if (may_restart_ && has(Habit::Restarts, 25)) add_restarts();
+  if (one_in(8)) crash_for_good({});
+  if (has(Habit::Stragglers, 20)) add_stragglers();
 }
 
 /// The parameters of a stack tell its time scale. A program hides its timers, so only its runs tell that.

@@ -38,12 +38,13 @@ class Aimer {
   std::vector<ProcessId> one_side() { return some_processes(1 + below(std::max(processes_, 2u) - 1)); }
 
   /// What a scenario and all its descendants do often. Its seed turns each habit on or off.
-  enum class Habit : std::uint8_t { TameNetwork, Stragglers, LeaderChanges, MemberChanges };
+  enum class Habit : std::uint8_t { TameNetwork, Stragglers, Restarts, LeaderChanges, MemberChanges };
   bool has(Habit habit, std::uint64_t percent) const {
     return Draws(Key(s_.seed, stream("habit")).of(static_cast<std::uint64_t>(habit))).below(100) < percent;
   }
 
   // ---- the parts of an aim (aimer.cpp)
+  void begin_anew();
   void take_scale(const TimeScale&);
   bool is_fixed(const Fault&) const;
   void remove_later_faults();
@@ -56,6 +57,7 @@ class Aimer {
   void add_timed_fault(Time);
   void add_stragglers();
   void add_leader_faults();
+  void add_restarts();
   void add_echo(const Fault&);
   bool has_leader() const;
   bool may_crash_for_good(ProcessId) const;
@@ -76,6 +78,7 @@ class Aimer {
   Work draw_request(ProcessId by, Asks);
   ProcessId draw_client();
   void add_single_requests();
+  void add_probes();
   void add_busy_clients();
   void add_leader_changes();
   void add_member_changes();

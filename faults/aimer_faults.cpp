@@ -176,11 +176,28 @@ void Aimer::add_leader_faults() {
     if (choice < 2 && may_restart_) fault.what = CrashFault{leader};
     else if (!chaos_.lost) fault.what = PauseFault{leader};
     else if (choice < 4) fault.what = PartitionFault{{one_side()}};
+    else if (choice < 5 && chaos_.late) fault.what = PauseFault{some_processes(processes_)};
     if (std::holds_alternative<PauseFault>(fault.what) && !chaos_.late) return;
     fault.when = {
         .event = TriggerEvent::Leads, .nth = nth, .delay = one_in(4) ? Duration{} : part_of(longest), .latest = last_};
     if (one_in(6 * 3)) add_echo(fault);
     add(std::move(fault));
+  }
+}
+
+/// Processes restart at once, again and again, just after they have stored something or sent a message of one type.
+void Aimer::add_restarts() {
+  FaultTrigger trigger{.event = TriggerEvent::Stores, .delay = Duration(1), .latest = last_};
+  if (one_in(2)) {
+    trigger.event = TriggerEvent::Sends;
+    trigger.what = draw_message_type();
+  }
+  if (processes_ < s_.processes.count) trigger.process = some_processes(processes_);
+  const std::uint64_t apart = std::uint64_t{2} << below(3);
+  for (auto n = 4 + below(12); n > 0; --n) {
+    trigger.nth += below(apart);
+    add({moment_.at, any_scale(latency_, 4), CrashFault{event_target(EventRole::Process)}, trigger});
+    ++trigger.nth;
   }
 }
 

@@ -12,14 +12,13 @@ std::string last_name_of(const Type& type) { return std::string(type.name.substr
 
 void Aimer::add_requests() {
   const PortInfo& port = *algorithms_.front()->port;
-  if (port.request_infos.empty()) return;
   if (port.usage == Usage::Once) return move_request();
   const bool is_step = moment_.process != nobody;
-  if (port.usage == Usage::Sequential && below(100) < (is_step ? 50 : 75)) add_busy_clients();
+  if (port.usage == Usage::Sequential && below(100) < (is_step ? 40 : 60)) add_busy_clients();
   else if (s_.workload.empty() || !one_in(4)) add_single_requests();
   if (!port.traits.executes_commands) return;
   if (has(Habit::LeaderChanges, 35) && (!is_step || one_in(2))) add_leader_changes();
-  if (has(Habit::MemberChanges, 35) && (!is_step || one_in(2))) add_member_changes();
+  if (has(Habit::MemberChanges, 45) && (!is_step || one_in(2))) add_member_changes();
 }
 
 /// Each process makes exactly one request. One that has not made it yet may make it at another time.
@@ -61,6 +60,26 @@ void Aimer::add_single_requests() {
     Work work = draw_request(draw_client(), static_cast<Asks>(below(3)));
     work.at = moment_.at + (one_in(3) ? draw_delay() : any_scale(last_ - moment_.at, 5));
     s_.workload.push_back(std::move(work));
+  }
+}
+
+/// A few requests close to the moment: one that changes the state, and then reads at all processes.
+void Aimer::add_probes() {
+  const PortInfo& port = *algorithms_.front()->port;
+  if (port.usage == Usage::Once) return move_request();
+  if (port.usage != Usage::Sequential || one_in(4)) return add_single_requests();
+  if (port.traits.executes_commands && has(Habit::MemberChanges, 45) && one_in(3)) return add_member_changes();
+  const Duration apart = one_in(3) ? part_of(unit_) : 2 * latency_ + part_of(8 * latency_);
+  const Time at = std::max(Time{}, one_in(3) ? moment_.at - apart : moment_.at + part_of(apart));
+  Work write = draw_request(draw_client(), Asks::Writes);
+  write.at = at;
+  s_.workload.push_back(std::move(write));
+  for (const ProcessId p : some_processes(processes_)) {
+    Work read = draw_request(p, Asks::Reads);
+    read.start = at + apart;
+    read.count = 2;
+    read.think = Distribution{Constant{apart}, {}, {}};
+    s_.workload.push_back(std::move(read));
   }
 }
 
