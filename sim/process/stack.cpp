@@ -95,11 +95,11 @@ struct Resolver {
     auto at = choice.uses.find(std::string(port.name));
     if (at != choice.uses.end()) used.insert(at->first);  // also if the field has a choice of its own
     if (auto field = choice.uses.find(key); field != choice.uses.end()) at = field;
-    auto offers = catalog().providing(port);
     if (at != choice.uses.end()) used.insert(at->first);
     else at = misspelt(port);
     std::string_view wanted = at == choice.uses.end() ? default_algorithm(port, outermost) : at->second;
     if (auto* a = catalog().algorithm(wanted); a && a->port == &port && a->client_of.empty()) return a;
+    const auto offers = catalog().providing(port);
     std::string where = at == choice.uses.end() ? "uses" : "uses/" + at->first;
     if (wanted.empty())
       problems.push_back({where, "nothing says which algorithm provides " + std::string(port.name) + " for " + key +
