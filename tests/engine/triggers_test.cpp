@@ -24,15 +24,15 @@ Kind cause_of_first(const World& world, Kind kind) { return world.records.at(wor
 
 }  // namespace
 
-TEST_CASE("a crash at an event loses what its step does after the event", "[engine][triggers]") {
+TEST_CASE("a crash at an event loses the messages that its step would send after the event", "[engine][triggers]") {
   struct Left {
     std::string when;
     Kind cause;
     std::uint64_t stored;
     std::size_t heard, answered;
   };
-  const auto left = GENERATE(Left{"'request'", Kind::Request, 0, 0, 0}, Left{"'stores'", Kind::Store, 7, 0, 0},
-                             Left{"'sends'", Kind::Send, 7, 1, 0}, Left{"'answers'", Kind::Indication, 7, 1, 1},
+  const auto left = GENERATE(Left{"'request'", Kind::Request, 0, 0, 0}, Left{"'stores'", Kind::Store, 7, 0, 1},
+                             Left{"'sends'", Kind::Send, 7, 1, 1}, Left{"'answers'", Kind::Indication, 7, 1, 1},
                              Left{"{'event': 'request', 'delay': '1ns'}", Kind::Request, 7, 1, 1});
   const bool is_slow = GENERATE(false, true);
   INFO(left.when << (is_slow ? " on a slow disk" : ""));
@@ -44,6 +44,17 @@ TEST_CASE("a crash at an event loses what its step does after the event", "[engi
   CHECK(world.told<Lab::Found>(ProcessId{0}).at(0).value.written == left.stored);
   CHECK(world.told<Lab::Heard>().size() == left.heard);
   CHECK(world.told<Lab::Wrote>().size() == left.answered);
+  CHECK(world.sim.facts().lossless == (left.cause != Kind::Store));
+}
+
+TEST_CASE("a crash at a send lets only a part of a broadcast out", "[engine][triggers]") {
+  know_protocols();
+  Scenario s = actors(R"('processes': 5, 'until': '1s', 'workload': [{'by': 0, 'at': 0}],
+      'faults': [{'when': {'event': 'sends', 'nth': 2}, 'fault': 'crash', 'target': 'event.process'}])");
+  s.protocol.algorithm = "BasicBroadcast";
+  std::set<ProcessId> reached;
+  for (const Event& e : World(s).all(Kind::Indication)) reached.insert(e.process);
+  CHECK(reached == std::set{ProcessId{1}, ProcessId{2}});
 }
 
 TEST_CASE("a loss of power at an answer loses what the disk had only in its cache", "[engine][triggers]") {

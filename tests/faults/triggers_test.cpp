@@ -24,6 +24,8 @@ Scenario scenario_with_triggers(std::string text) {
 void move_crashes_to_events(Scenario& s, std::uint64_t variant) {
   using enum TriggerEvent;
   constexpr std::array events{Sends, Stores, Answers, Receives, Timer};
+  // Such a line lets a process lose its last messages, which only its crash at the planned time would excuse.
+  std::erase_if(s.faults, [](const Fault& fault) { return std::holds_alternative<LinkFault>(fault.what); });
   for (Fault& fault : s.faults) {
     const auto* crash = std::get_if<CrashFault>(&fault.what);
     if (crash == nullptr || !std::holds_alternative<std::vector<ProcessId>>(crash->target)) continue;
@@ -64,11 +66,26 @@ TEST_CASE("shrinking keeps the event of a fault, and makes it simpler", "[trigge
   CHECK(small.faults.back().when == FaultTrigger{.event = TriggerEvent::Answers});
 }
 
+TEST_CASE("a crash at an event loses no indication of its step", "[triggers]") {
+  for (const char* file : {
+           R"({'processes': 2, 'protocol': 'VectorClock', 'until': '1s',
+               'workload': [{'request': 'Send', 'by': 1, 'to': 0, 'at': 0}],
+               'faults': [{'when': 'sends', 'fault': 'crash', 'target': 1}]})",
+           R"({'processes': 2, 'protocol': 'LoggedMajorityAckUniformReliableBroadcast', 'until': '1s',
+               'workload': [{'request': 'Broadcast', 'by': 0, 'at': 0}],
+               'faults': [{'when': {'event': 'stores', 'nth': 3}, 'fault': 'crash', 'target': 1, 'for': '1ns'}]})"}) {
+    const Trial trial = try_scenario(scenario_with_triggers(file), {.plan = true});
+    CHECK(trial.had_effect == std::vector{true});
+    CHECK(trial.failures.empty());
+  }
+}
+
 TEST_CASE("a crash in the middle of a step violates no property of a right algorithm", "[triggers]") {
   our_algorithms();
   know_checkers();
   std::uint64_t begun = 0;
-  for (const char* name : {"Raft", "TwoPhaseCommit", "FloodingConsensus", "MajorityAckUniformReliableBroadcast"}) {
+  for (const char* name :
+       {"Raft", "TwoPhaseCommit", "FloodingConsensus", "VectorClock", "LoggedMajorityAckUniformReliableBroadcast"}) {
     for (std::uint64_t seed = 1; seed <= 25; ++seed) {
       Scenario s = random_scenario(*catalog().algorithm(name), seed);
       if (std::ranges::any_of(s.faults, [](const Fault& f) { return std::holds_alternative<DiskFault>(f.what); }))
