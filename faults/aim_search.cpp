@@ -5,74 +5,96 @@
 namespace faultline {
 namespace {
 
-constexpr std::size_t most_aims = 24, most_features = 1 << 16;
+constexpr std::size_t most_aims = 24, most_features_of_aspect = 1 << 16;
 
 /// How many runs are chosen ahead. More of them keep more workers busy, but use older knowledge.
-std::uint64_t runs_ahead(std::uint64_t learned) {
-  return learned == 0 ? 1 : std::min<std::uint64_t>(8 + learned / 16, 4096);
-}
+std::uint64_t runs_ahead(std::uint64_t learned) { return std::min<std::uint64_t>(8 + learned / 16, 4096); }
 
-std::vector<EventClass> some_events(std::vector<EventClass> some, std::size_t count, Draws& draws) {
-  count = std::min(count, some.size());
-  for (std::size_t i = 0; i < count; ++i) std::swap(some[i], some[i + draws.below(some.size() - i)]);
-  some.resize(count);
-  return some;
+std::vector<EventClass> some_events(std::vector<EventClass> events, Draws& draws) {
+  constexpr std::size_t most = 64;
+  if (events.size() <= most) return events;
+  for (std::size_t i = 0; i < most; ++i) std::swap(events[i], events[i + draws.below(events.size() - i)]);
+  events.resize(most);
+  return events;
 }
 
 }  // namespace
 
-AimedSearch::AimedSearch(const FuzzOptions& options) : options_(options) { chosen_.push_back(choose(0)); }
+/// The first run has no faults, so it shows the time scale of the system.
+AimedSearch::AimedSearch(const FuzzOptions& options) : options_(options) {
+  chosen_.push_back({.seed = options.seed, .changes = {}, .aimed = AimedRecipe{.is_calm = true}});
+}
+
+// ---- learning
 
 void AimedSearch::learn(const RunSurvey& survey) {
   if (learned_ == 0) scale_ = survey.scale;
-  TimeScale scale = scale_;
-  scale.latency = survey.scale.latency;
-  const auto parent = std::make_shared<const Parent>(Parent{std::move(chosen_.front()), survey.events, scale});
-  chosen_.pop_front();
-  for_liars_ += survey.is_for_liars;
-  Draws draws(Key(seed_of_run(options_, learned_++), stream("learn")));
+  has_program_ = has_program_ || survey.has_program;
+  for_liars_ += survey.is_for_liars ? 1 : 0;
   for (const EventClass& event : survey.events)
     if (std::ranges::find(events_, event) == events_.end()) events_.push_back(event);
-  const bool may_go_on = parent->recipe.aimed->aims.size() < most_aims;
-  for (const Sighting& seen : survey.sightings) {
-    auto place = places_.find(seen.feature);
-    if (place == places_.end()) {
-      auto& features = features_[static_cast<std::size_t>(seen.aspect)];
-      if (!may_go_on || features.size() == most_features) continue;
-      place = places_.try_emplace(seen.feature, seen.aspect, static_cast<std::uint32_t>(features.size())).first;
-      features.push_back({parent, seen.moment});
-    }
-    Feature& feature = features_[static_cast<std::size_t>(place->second.first)][place->second.second];
-    ++feature.runs;
-    // A run that has the feature sooner takes it over. Sometimes any run does, so that children have other pasts.
-    const bool is_sooner = seen.moment.steps < feature.moment.steps && 1 && seen.aspect != Aspect::Event;
-    if (seen.aspect == Aspect::Event && (parent->recipe.aimed->aims.size() > 2 || !parent->recipe.aimed->is_calm))
-      continue;
-    if (!is_sooner && parent->recipe.aimed->aims.size() > feature.parent->recipe.aimed->aims.size() + 0 &&
-        seen.aspect != Aspect::Event)
-      continue;
-    if (!may_go_on || !(is_sooner || draws.below(8) == 0)) continue;
-    feature.parent = parent;
-    feature.moment = seen.moment;
-  }
+  TimeScale scale = scale_;
+  scale.latency = survey.scale.latency;
+  scale.timer = std::max(scale.timer, survey.scale.timer);  // some timers act only after a fault
+  const auto run = std::make_shared<const Parent>(Parent{std::move(chosen_.front()), survey.events, scale});
+  chosen_.pop_front();
+  Draws draws(Key(seed_of_run(options_, learned_++), stream("learn")));
+  if (run->recipe.aimed->aims.size() < most_aims)
+    for (const Sighting& seen : survey.sightings) add(seen, run, draws);
   while (chosen_.size() < runs_ahead(learned_)) chosen_.push_back(choose(learned_ + chosen_.size()));
 }
 
-Recipe AimedSearch::choose(std::uint64_t run) {
-  const std::uint64_t seed = seed_of_run(options_, run);
-  if (run == 0) return {.seed = seed, .changes = {}, .aimed = AimedRecipe{.is_calm = true}};
-  Draws draws(Key(seed, stream("aimed")));
-  const std::uint64_t swarm = run < 200 ? 50 : 15 + 35 * for_liars_ / learned_, choice = draws.below(100);
-  if (choice >= swarm + 25)
-    if (Feature* feature = rare_feature(draws)) return child(*feature, draws);
-  if (choice >= swarm) return calm_run(seed, draws);
-  return {.seed = seed, .changes = {}, .aimed = AimedRecipe{}};
+/// A run that has the feature sooner takes it over. Sometimes another simple run does, so that the children of a
+/// feature have different pasts.
+void AimedSearch::add(const Sighting& seen, const std::shared_ptr<const Parent>& run, Draws& draws) {
+  std::vector<Feature>& features = features_[static_cast<std::size_t>(seen.aspect)];
+  auto& places = places_[static_cast<std::size_t>(seen.aspect)];
+  const auto place = places.find(seen.feature);
+  if (place == places.end()) {
+    if (features.size() == most_features_of_aspect) return;
+    places.emplace(seen.feature, features.size());
+    features.push_back({run, seen.moment});
+    return;
+  }
+  Feature& feature = features[place->second];
+  ++feature.runs;
+  const AimedRecipe& recipe = *run->recipe.aimed;
+  const bool is_event = seen.aspect == Aspect::Event;
+  const bool is_sooner = !is_event && seen.moment.steps < feature.moment.steps;
+  const bool is_simple = is_event ? recipe.is_calm && recipe.aims.size() <= 2
+                                  : recipe.aims.size() <= feature.parent->recipe.aimed->aims.size();
+  if (!is_sooner && !(is_simple && draws.below(8) == 0)) return;
+  feature.parent = run;
+  feature.moment = seen.moment;
 }
 
-Recipe AimedSearch::calm_run(std::uint64_t seed, Draws& draws) const {
+std::uint64_t AimedSearch::count_features() const {
+  std::uint64_t count = 0;
+  for (const auto& features : features_) count += features.size();
+  return count;
+}
+
+// ---- choosing
+
+/// The share of runs that are drawn as in a swarm. They find shallow bugs soonest, and only they draw new lies together
+/// with their faults. But they do not know the time scale of a program.
+std::uint64_t AimedSearch::percent_of_swarm(std::uint64_t run) const {
+  constexpr std::uint64_t early_runs = 200, least = 15, most = 50;
+  if (run < early_runs && !has_program_) return most;
+  return least + (most - least) * for_liars_ / learned_;
+}
+
+Recipe AimedSearch::choose(std::uint64_t run) {
+  constexpr std::uint64_t percent_of_calm = 25;
+  const std::uint64_t seed = seed_of_run(options_, run);
+  Draws draws(Key(seed, stream("aimed")));
+  const std::uint64_t swarm = percent_of_swarm(run), choice = draws.below(100);
+  if (choice < swarm) return {.seed = seed, .changes = {}, .aimed = AimedRecipe{}};
+  Feature* feature = choice < swarm + percent_of_calm ? nullptr : rare_feature(draws);
+  if (feature) return child(*feature, draws);
   TimeScale scale = scale_;
-  scale.latency = {};
-  const FaultAim aim{draws.next(), {}, scale, some_events(events_, 64, draws)};
+  scale.latency = {};  // the new scenario has its own network
+  const FaultAim aim{draws.next(), {}, scale, some_events(events_, draws)};
   return {.seed = seed, .changes = {}, .aimed = AimedRecipe{true, {aim}}};
 }
 
@@ -80,27 +102,29 @@ Recipe AimedSearch::child(Feature& feature, Draws& draws) const {
   ++feature.children;
   const Parent& parent = *feature.parent;
   Recipe recipe = parent.recipe;
-  recipe.aimed->aims.push_back({draws.next(), feature.moment, parent.scale,
-                                some_events(draws.below(2) == 0 ? parent.events : events_, 64, draws)});
+  const std::vector<EventClass>& events = draws.below(2) == 0 ? parent.events : events_;
+  recipe.aimed->aims.push_back({draws.next(), feature.moment, parent.scale, some_events(events, draws)});
   return recipe;
 }
 
-/// Draws an aspect and some of its features. Returns the one that few runs had, and that few steps lead to.
+/// Draws an aspect and some of its features, and returns the one with the lowest price. Each kind of event gets the
+/// same number of children. Of the other features, those are cheap that few runs had and that few steps lead to.
+/// Returns null if no run has shown a feature.
 AimedSearch::Feature* AimedSearch::rare_feature(Draws& draws) {
-  std::vector<std::vector<Feature>*> aspects;
+  constexpr std::array<std::size_t, aspect_count> weights{4, 7, 2, 2, 2, 2};
+  std::vector<std::size_t> aspects;
   for (std::size_t i = 0; i < aspect_count; ++i)
-    if (!features_[i].empty() && (126 >> i & 1)) aspects.push_back(&features_[i]);
+    if (!features_[i].empty()) aspects.insert(aspects.end(), weights[i], i);
   if (aspects.empty()) return nullptr;
-  const auto share = draws.below(100);
-  std::vector<Feature>& features = share < 20 && !features_[0].empty()        ? features_[0]
-                                   : share < 20 + 25 && !features_[1].empty() ? features_[1]
-                                                                              : *aspects[draws.below(aspects.size())];
+  const std::size_t aspect = aspects[draws.below(aspects.size())];
   const auto price = [&](const Feature& f) {
-    if (&features == features_.data()) return f.children;
-    return (f.parent->recipe.aimed->is_calm ? 1 : 2) * (2 * f.runs + f.children) * (f.moment.steps + 400);
+    constexpr std::uint64_t later_steps = 400;  // that a child takes after the moment
+    if (static_cast<Aspect>(aspect) == Aspect::Event) return f.children;
+    return (2 * f.runs + f.children) * (f.moment.steps + later_steps) * (f.parent->recipe.aimed->is_calm ? 1 : 2);
   };
+  std::vector<Feature>& features = features_[aspect];
   Feature* best = &features[draws.below(features.size())];
-  for (auto n = 4; n > 0; --n) {
+  for (int rivals = 4; rivals > 0; --rivals) {
     Feature& rival = features[draws.below(features.size())];
     if (price(rival) < price(*best)) best = &rival;
   }

@@ -23,7 +23,7 @@ class AimedSearch {
   const Recipe& recipe(std::uint64_t run) const { return chosen_.at(run - learned_); }
   /// Learns from the next run.
   void learn(const RunSurvey&);
-  std::uint64_t count_features() const { return places_.size(); }
+  std::uint64_t count_features() const;
 
  private:
   struct Parent {
@@ -34,21 +34,24 @@ class AimedSearch {
   struct Feature {
     std::shared_ptr<const Parent> parent;
     RunMoment moment;
-    std::uint64_t runs = 0, children = 0;  // that had it; that went on from it
+    std::uint64_t runs = 1, children = 0;  // that had it; that went on from it
   };
 
+  void add(const Sighting&, const std::shared_ptr<const Parent>&, Draws&);
+  std::uint64_t percent_of_swarm(std::uint64_t run) const;
   Recipe choose(std::uint64_t run);
-  Recipe calm_run(std::uint64_t seed, Draws&) const;
   Recipe child(Feature&, Draws&) const;
   Feature* rare_feature(Draws&);
 
   const FuzzOptions& options_;
-  std::uint64_t learned_ = 0, for_liars_ = 0;  // runs
-  std::deque<Recipe> chosen_;                  // from run `learned_` on
+  std::uint64_t learned_ = 0;    // runs
+  std::uint64_t for_liars_ = 0;  // of these: the runs whose stack tolerates liars
+  bool has_program_ = false;
+  std::deque<Recipe> chosen_;  // from run `learned_` on
   std::array<std::vector<Feature>, aspect_count> features_;
-  std::unordered_map<std::uint32_t, std::pair<Aspect, std::uint32_t>> places_;  // in features_
-  std::vector<EventClass> events_;                                              // of all runs
-  TimeScale scale_;                                                             // of the first run
+  std::array<std::unordered_map<std::uint32_t, std::size_t>, aspect_count> places_;  // in features_
+  std::vector<EventClass> events_;                                                   // of all runs
+  TimeScale scale_;                                                                  // of the first run
 };
 
 }  // namespace faultline

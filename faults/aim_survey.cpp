@@ -48,7 +48,7 @@ Surveyor::Surveyor(const Stack& stack, std::uint32_t processes, std::uint64_t se
     : draws_(Key(seed, stream("survey"))),
       seen_(processes) {
   for (const Algorithm* algorithm : algorithms_of(stack.root())) {
-    has_program_ = has_program_ || algorithm->runs_program;
+    survey_.has_program = survey_.has_program || algorithm->runs_program;
     for (const Type* type : algorithm->messages) {
       types_.push_back(type->id);
       may_be_type_[type->id % may_be_type_.size()] = true;
@@ -119,7 +119,8 @@ void Surveyor::add(const Record& r) {
       seen.origins.back().is_in_flight = true;
       step_.sends.push_back(seen.origins.size() - 1);
       if (step_.moment.peer == nobody) step_.moment.peer = r.peer;
-      return add_effect({TriggerEvent::Sends, seen.origins.back().type}, has_program_ ? type_in_json(r.body) : 0);
+      return add_effect({TriggerEvent::Sends, seen.origins.back().type},
+                        survey_.has_program ? type_in_json(r.body) : 0);
     case Kind::Drop:
       return land(r.cause);
     case Kind::Store:
@@ -246,11 +247,9 @@ void Surveyor::look_at(ProcessId p) {
   Seen& seen = seen_[index(p)];
   const Process& process = run_->process(p);
   std::optional<ProcessId> leader;
-  seen.outline = 0;
   process.each([&](Module& module) {
     if (!leader) leader = module.leader();
     if (const auto term = module.leader_term()) seen.term = *term;
-    if (0) seen.outline = hash_all({seen.outline, module.outline()});
   });
   seen.role = !leader ? Role::Alone : leader == p ? Role::Leads : Role::Follows;
   if (step_.stores.empty() || seen.conflicts.empty()) return;

@@ -15,15 +15,14 @@ inline constexpr EventClass no_event{TriggerEvent::Begins, 0};
 
 /// The ways to look at a run. Each has its own features. None depends on the ids of processes or on times.
 enum class Aspect : std::uint8_t {
-  Event,     ///< one kind of event, and the role of its process
+  Event,     ///< one kind of event, and whether its process leads; or a `sometimes` that held
   Step,      ///< the input of a step, how old it is, the role of the process, and the kinds of its effects
   Roles,     ///< which processes are up, which lead, how far their terms lag, and how old messages in flight are
   Journals,  ///< the roles, and which processes have stored more than others, or something else
   Members,   ///< the roles, and which members the processes know
   Clients,   ///< the roles, and which processes have an open request
-  Outlines,  ///< the outlines of the states of all processes (sim/process/outline.hpp)
 };
-inline constexpr std::size_t aspect_count = 7;
+inline constexpr std::size_t aspect_count = 6;
 
 /// A feature of a run, and one of the moments at which the run had it.
 struct Sighting {
@@ -37,6 +36,7 @@ struct RunSurvey {
   std::vector<EventClass> events;   ///< in the order of their first occurrence
   TimeScale scale;
   bool is_for_liars = false;  ///< its stack tolerates liars
+  bool has_program = false;
 };
 
 /// Follows one run.
@@ -64,8 +64,10 @@ class Surveyor final : public Sink, public Observer {
   struct Seen {
     std::vector<Origin> origins;  // by the number of the record
     Role role = Role::Alone;
-    std::uint64_t term = 0, outline = 0, members = 0, membership = 0;
-    std::uint32_t asked = 0;  // 0: no open request; 1: a request that only reads; 2: another one
+    std::uint64_t term = 0;
+    std::uint64_t members = 0;     // a hash of the last members that it knows; 0: all processes
+    std::uint64_t membership = 0;  // below 6: how many changes are under way, and whether it is a member
+    std::uint32_t asked = 0;       // 0: no open request; 1: a request that only reads; 2: another one
     Time restarted{};
     std::vector<std::int32_t> conflicts, ahead;  // by process: entries that differ there, or that it lacks
   };
@@ -100,7 +102,6 @@ class Surveyor final : public Sink, public Observer {
   std::vector<std::uint32_t> reads_;  // types of the commands that only read
   const Simulator* run_ = nullptr;
   std::vector<Seen> seen_;  // by process
-  bool has_program_ = false;
   // By the hash of its path, each entry of a journal: the hash of its bytes at each process, or 0.
   std::unordered_map<std::uint64_t, std::vector<std::uint64_t>> journals_;
   OpenStep step_;

@@ -54,7 +54,12 @@ Aimer::Aimer(Scenario& s, const Scenario* given, const GenerateOptions& options)
       processes_(std::min(s.processes.members(), s.processes.count - count_services(deployment_, s.processes.count))),
       chaos_(chaos_of(deployment_.main()->root(), options)),
       may_restart_(options.custom ? options.custom->restarts : may_recover(deployment_.main()->root())),
-      slowest_timer_(std::max<Duration>(slowest_timer(*deployment_.main()), std::chrono::milliseconds(10))) {}
+      slowest_timer_(std::max<Duration>(slowest_timer(*deployment_.main()), std::chrono::milliseconds(10))) {
+  // The faults of the user stay, and so do those that make processes liars, keep twins apart or break an assumption.
+  for (const Fault& fault : s.faults)
+    if (is_given(fault) || std::holds_alternative<LieFault>(fault.what) || deployment_.has_twins() || options.without)
+      fixed_.push_back(fault);
+}
 
 ProcessId Aimer::other_than(ProcessId p) {
   if (index(p) >= processes_ || processes_ == 1) return any_process();
@@ -68,15 +73,19 @@ std::vector<ProcessId> Aimer::some_processes(std::uint64_t count) {
   return some;
 }
 
-/// The faults of the user stay, and so do those that make processes liars, keep twins apart or break an assumption.
-bool Aimer::is_fixed(const Fault& fault) const {
-  if (std::holds_alternative<LieFault>(fault.what) || deployment_.has_twins() || options_.without) return true;
-  return given_ && std::ranges::count(given_->faults, fault) > 0;
+bool Aimer::has(Habit habit) const {
+  constexpr std::array<std::uint64_t, 5> percent{50, 20, 25, 35, 45};  // in the order of Habit
+  const auto number = static_cast<std::size_t>(habit);
+  return Draws(Key(s_.seed, stream("habit")).of(number)).below(100) < percent.at(number);
 }
+
+bool Aimer::is_given(const Fault& fault) const { return given_ && std::ranges::count(given_->faults, fault) > 0; }
+bool Aimer::is_fixed(const Fault& fault) const { return std::ranges::count(fixed_, fault) > 0; }
+bool Aimer::may_ask() const { return !given_ && !algorithms_.front()->port->request_infos.empty(); }
 
 void Aimer::calm_down() {
   std::erase_if(s_.faults, [&](const Fault& fault) { return !is_fixed(fault); });
-  if (given_ || options_.without || !chaos_.late || !has(Habit::TameNetwork, 50)) return;
+  if (given_ || options_.without || !chaos_.late || !has(Habit::TameNetwork)) return;
   draws_ = Draws(Key(s_.seed, stream("calm")));
   const Duration longest = slowest_timer_ / (16 << below(4));
   s_.network = {};
@@ -87,32 +96,35 @@ void Aimer::apply(const FaultAim& aim) {
   draws_ = Draws(Key(aim.seed, stream("aim")));
   moment_ = aim.moment;
   take_scale(aim.scale);
-  events_ = aim.events;
-  std::erase_if(events_, [&](const EventClass& event) {  // of another stack
-    const auto sends = [&](const Algorithm* a) { return std::ranges::count(a->messages, event.type, &Type::id) > 0; };
-    const auto sets = [&](const Algorithm* a) { return std::ranges::count(a->timers, event.type, &Type::id) > 0; };
-    if (event.event == TriggerEvent::Timer) return std::ranges::none_of(algorithms_, sets);
-    return has_peer(event.event) && std::ranges::none_of(algorithms_, sends);
-  });
+  take_events(aim.events);
   const bool is_step = moment_.process != nobody;
   if (!is_step && given_) moment_.at = Time{aim.scale.ready.time_since_epoch() / 2 * static_cast<int>(below(3))};
-  last_ = moment_.at + (is_step ? unit_ * (1 << below(3)) : unit_ * static_cast<int>(3 + below(6)));
-
-  const Time kept = s_.until;
-  const auto choice = is_step ? below(100) : 100;
-  const bool may_ask = !given_ && !algorithms_.front()->port->request_infos.empty();
-  const bool is_small = choice < 20;
-  if (is_small && choice < 8 && may_ask) add_probes();
-  else if (is_small && moment_.fault > 0 && one_in(5)) end_fault_in_force();
-  else if (is_small) {
-    hit_moment();
-    if (may_ask && one_in(2)) add_probes();
-  } else {
-    begin_anew();
-    if (may_ask) add_requests();
-  }
-  choose_end(is_small ? kept : Time{});
+  last_ = moment_.at + unit_ * (is_step ? 1 << below(3) : static_cast<int>(3 + below(6)));
+  const bool keeps_future = is_step && one_in(5);
+  if (keeps_future) change_little();
+  else begin_anew();
+  choose_end(keeps_future ? s_.until : Time{});
   std::ranges::stable_sort(s_.faults, {}, &Fault::at);
+}
+
+/// Leaves out the events of other stacks.
+void Aimer::take_events(const std::vector<EventClass>& events) {
+  events_.clear();
+  for (const EventClass& event : events) {
+    const bool is_timer = event.event == TriggerEvent::Timer;
+    const auto has_type = [&](const Algorithm* algorithm) {
+      return std::ranges::count(is_timer ? algorithm->timers : algorithm->messages, event.type, &Type::id) > 0;
+    };
+    if ((!is_timer && !has_peer(event.event)) || std::ranges::any_of(algorithms_, has_type)) events_.push_back(event);
+  }
+}
+
+/// Adds a few requests or one fault, or moves the end of a fault.
+void Aimer::change_little() {
+  if (may_ask() && below(5) < 2) return add_probes();
+  if (moment_.fault > 0 && one_in(5)) return end_fault_in_force();
+  hit_moment();
+  if (may_ask() && one_in(2)) add_probes();
 }
 
 /// Replaces the future of the run.
@@ -123,13 +135,14 @@ void Aimer::begin_anew() {
   if (!given_ && algorithms_.front()->port->usage == Usage::Sequential && (!is_step || one_in(2)))
     std::erase_if(s_.workload, [&](const Work& work) { return work.first() > moment_.at; });
   if (is_step && !one_in(6)) hit_moment();
-  for (auto n = below(3) + !is_step; n > 0; --n) add_rule();
+  for (auto n = below(3) + (is_step ? 0 : 1); n > 0; --n) add_rule();
   if (below(100) < (is_step ? 35 : 60)) add_leader_faults();
   for (auto n = below(is_step ? 2 : 4); n > 0; --n)
     add_timed_fault(moment_.at + any_scale(last_ - moment_.at, is_step ? 3 : 1));
-  if (may_restart_ && has(Habit::Restarts, 25)) add_restarts();
+  if (may_restart_ && has(Habit::Restarts)) add_restarts();
   if (one_in(8)) crash_for_good({});
-  if (has(Habit::Stragglers, 20)) add_stragglers();
+  if (has(Habit::Stragglers)) add_stragglers();
+  if (may_ask()) add_requests();
 }
 
 /// The parameters of a stack tell its time scale. A program hides its timers, so only its runs tell that.
@@ -137,7 +150,7 @@ void Aimer::take_scale(const TimeScale& scale) {
   unit_ = slowest_timer_;
   if (given_) {
     const Duration run = given_->until.time_since_epoch();
-    unit_ = std::max({std::min(unit_, run / 10), scale.timer, scale.first_answer, Duration(1000)});
+    unit_ = std::max({std::min(unit_, run / 20), std::min(scale.timer, run / 2), scale.first_answer, Duration(1000)});
   }
   latency_ = scale.latency > Duration{} ? std::min(scale.latency, unit_) : unit_ / 64;
 }
@@ -169,7 +182,7 @@ void Aimer::end_fault_in_force() {
 void Aimer::choose_end(Time kept) {
   Time calm = last_;
   for (const Fault& fault : s_.faults)
-    if (!is_fixed(fault))
+    if (!is_given(fault))
       calm = std::max(calm, latest_beginning(fault, std::max(s_.until, last_)) + fault.lasts.value_or(Duration{}));
   const bool ends_calmly = one_in(2);
   if (given_) {

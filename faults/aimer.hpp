@@ -39,13 +39,15 @@ class Aimer {
 
   /// What a scenario and all its descendants do often. Its seed turns each habit on or off.
   enum class Habit : std::uint8_t { TameNetwork, Stragglers, Restarts, LeaderChanges, MemberChanges };
-  bool has(Habit habit, std::uint64_t percent) const {
-    return Draws(Key(s_.seed, stream("habit")).of(static_cast<std::uint64_t>(habit))).below(100) < percent;
-  }
+  bool has(Habit) const;
 
   // ---- the parts of an aim (aimer.cpp)
+  void take_events(const std::vector<EventClass>&);
+  bool may_ask() const;
+  void change_little();
   void begin_anew();
   void take_scale(const TimeScale&);
+  bool is_given(const Fault&) const;
   bool is_fixed(const Fault&) const;
   void remove_later_faults();
   void end_fault_in_force();
@@ -94,6 +96,7 @@ class Aimer {
   const Chaos chaos_;
   const bool may_restart_;
   const Duration slowest_timer_;
+  std::vector<Fault> fixed_;  // no aim changes or removes these
 
   // Of the aim that is being applied:
   Draws draws_{Key(0, stream("aim"))};

@@ -25,16 +25,14 @@ Duration Aimer::draw_delay() {
 }
 
 /// Many faults outlast the timers. The others have any shorter length.
-Duration Aimer::draw_length() {
-  return below(100) < 70 ? unit_ / 2 + any_scale(4 * unit_, 3) : any_scale(2 * unit_, 6);
-}
+Duration Aimer::draw_length() { return below(10) < 7 ? unit_ / 2 + any_scale(4 * unit_, 3) : any_scale(2 * unit_, 6); }
 
 bool Aimer::has_leader() const {
   return std::ranges::any_of(algorithms_, [](const Algorithm* algorithm) { return algorithm->hooks.leader; });
 }
 
 std::optional<EventClass> Aimer::draw_event() {
-  if (has_leader() && below(100) < 20) return EventClass{TriggerEvent::Leads, 0};
+  if (has_leader() && one_in(5)) return EventClass{TriggerEvent::Leads, 0};
   if (events_.empty()) return {};
   return one_of(events_);
 }
@@ -46,7 +44,7 @@ std::string Aimer::draw_message_type() {
   return types.empty() ? "" : name_of_type(one_of(types));
 }
 
-/// Half of the crashes end before the next message arrives. Some are a loss of power at many processes.
+/// Most crashes end before the next message arrives. Some are a loss of power at many processes.
 Fault Aimer::draw_crash(const Target& victim) {
   const Target target = one_in(6) ? Target(some_processes(one_in(2) ? processes_ : 1 + below(processes_))) : victim;
   return {{}, one_in(3) ? draw_length() : any_scale(latency_, 4), CrashFault{target}};
@@ -180,7 +178,7 @@ void Aimer::add_leader_faults() {
     if (std::holds_alternative<PauseFault>(fault.what) && !chaos_.late) return;
     fault.when = {
         .event = TriggerEvent::Leads, .nth = nth, .delay = one_in(4) ? Duration{} : part_of(longest), .latest = last_};
-    if (one_in(6 * 3)) add_echo(fault);
+    if (one_in(18)) add_echo(fault);
     add(std::move(fault));
   }
 }

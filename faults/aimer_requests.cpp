@@ -17,8 +17,8 @@ void Aimer::add_requests() {
   if (port.usage == Usage::Sequential && below(100) < (is_step ? 40 : 60)) add_busy_clients();
   else if (s_.workload.empty() || !one_in(4)) add_single_requests();
   if (!port.traits.executes_commands) return;
-  if (has(Habit::LeaderChanges, 35) && (!is_step || one_in(2))) add_leader_changes();
-  if (has(Habit::MemberChanges, 45) && (!is_step || one_in(2))) add_member_changes();
+  if (has(Habit::LeaderChanges) && (!is_step || one_in(2))) add_leader_changes();
+  if (has(Habit::MemberChanges) && (!is_step || one_in(2))) add_member_changes();
 }
 
 /// Each process makes exactly one request. One that has not made it yet may make it at another time.
@@ -57,7 +57,8 @@ Work Aimer::draw_request(ProcessId by, Asks asks) {
 
 void Aimer::add_single_requests() {
   for (auto n = 1 + below(4); n > 0; --n) {
-    Work work = draw_request(draw_client(), static_cast<Asks>(below(3)));
+    const ProcessId client = draw_client();
+    Work work = draw_request(client, static_cast<Asks>(below(3)));
     work.at = moment_.at + (one_in(3) ? draw_delay() : any_scale(last_ - moment_.at, 5));
     s_.workload.push_back(std::move(work));
   }
@@ -68,7 +69,7 @@ void Aimer::add_probes() {
   const PortInfo& port = *algorithms_.front()->port;
   if (port.usage == Usage::Once) return move_request();
   if (port.usage != Usage::Sequential || one_in(4)) return add_single_requests();
-  if (port.traits.executes_commands && has(Habit::MemberChanges, 45) && one_in(3)) return add_member_changes();
+  if (port.traits.executes_commands && has(Habit::MemberChanges) && one_in(3)) return add_member_changes();
   const Duration apart = one_in(3) ? part_of(unit_) : 2 * latency_ + part_of(8 * latency_);
   const Time at = std::max(Time{}, one_in(3) ? moment_.at - apart : moment_.at + part_of(apart));
   Work write = draw_request(draw_client(), Asks::Writes);

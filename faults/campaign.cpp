@@ -52,6 +52,9 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
     options.sink = &surveyor.emplace(*deploy(scenario).main(), scenario.processes.count, last_seed_of(task->recipe));
     options.after_event = [&](const Simulator& run) { surveyor->see_state(run); };
   }
+  if (target.scenario && scenario.until > target.scenario->until)  // a longer run may have more events
+    options.most_events *= static_cast<std::uint64_t>(
+        1 + scenario.until.time_since_epoch() / std::max(target.scenario->until.time_since_epoch(), Duration(1000)));
   options.liveness = target.scenario || !is_brief(scenario);
   Trial trial = try_scenario(scenario, options);
   if (target.outside)  // a broken assumption may break the services below, which is no failure

@@ -116,9 +116,11 @@ TEST_CASE("a run that goes on from a moment equals the earlier run until then") 
   for (Recipe recipe : aimed_recipes(target, 80)) {
     if (recipe.aimed->aims.empty()) continue;
     const Scenario child = target.make(recipe);
-    const Time moment = recipe.aimed->aims.back().moment.at;
+    Time moment = recipe.aimed->aims.back().moment.at;
     recipe.aimed->aims.pop_back();
     const Scenario parent = target.make(recipe);
+    for (const Work& work : child.workload)  // some requests come shortly before the moment
+      if (std::ranges::count(parent.workload, work) == 0) moment = std::min(moment, work.first());
     INFO(to_json(parent) << to_json(child));
     const auto inputs = inputs_before(parent, moment);
     REQUIRE(inputs_before(child, moment) == inputs);
