@@ -69,7 +69,8 @@ TEST_CASE("what a campaign has found, no other one overwrites") {
 
 TEST_CASE("campaigns with neighbouring seeds search other runs, and --seeds-from goes on with a campaign") {
   const auto events = [](const std::string& options) {
-    return json::parse(call("fuzz BasicBroadcast --jobs 1 --json " + options).out)["events"].get<std::uint64_t>();
+    return json::parse(call("fuzz BasicBroadcast --strategy swarm --jobs 1 --json " + options).out)["events"]
+        .get<std::uint64_t>();
   };
   const std::uint64_t first = events("--runs 1"), rest = events("--seeds-from 2 --runs 19");
   CHECK(events("--seed 1 --runs 20") == first + rest);

@@ -43,8 +43,8 @@ TEST_CASE("marks that hold change no digest, and count once if each step runs tw
 
 TEST_CASE("a violated mark has its name, its process and its time, in each report", "[marks]") {
   const auto [mistake, check, name, text] = GENERATE(table<std::string, std::string, std::string, std::string>(
-      {{"always", "ALWAYS", "at most one message comes", "is false in process 1 at 22ms (marked_broadcast.hpp:"},
-       {"throw", "ALWAYS", "at most one message comes", "is false in process 1 at 22ms"},
+      {{"always", "ALWAYS", "at most one message comes", "is false in process 1 at 20ms (marked_broadcast.hpp:"},
+       {"throw", "ALWAYS", "at most one message comes", "is false in process 1 at 20ms"},
        {"unreachable", "UNREACHABLE", "process 1 gets a message", "is reached in process 1 at 12ms"}}));
   const auto findings = findings_on(check, run_marked(mistake));
   REQUIRE(findings.size() == 1);
@@ -58,8 +58,9 @@ TEST_CASE("a violated mark has its name, its process and its time, in each repor
   const Ran ran = call_marked({"run", file, "--junit", folder / "r.xml"});
   CHECK(ran.code == 1);
   CHECK_THAT(ran.out, Contains(name) && Contains("violated: " + check));
-  CHECK_THAT(read(folder / "r.xml"), Contains(name));
-  CHECK(call_marked({"run", file, "--seeds", "1..3", "--jobs", "1"}).code == 1);
+  CHECK_THAT(read(folder / "r.xml"), Contains(name) && Contains(text));
+  CHECK(call_marked({"run", file, "--seeds", "1..3", "--jobs", "1", "--junit", folder / "seeds.xml"}).code == 1);
+  CHECK_THAT(read(folder / "seeds.xml"), Contains(name));
   CHECK(call_marked({"report", file, "--out", folder / "r.html"}).code == 1);
 }
 
@@ -129,7 +130,7 @@ TEST_CASE("the replay of the recordings of ranks judges marks", "[marks]") {
       if (f.verdict == Verdict::Violated) std::cout << f.text << '\n';
     return 0;
   });
-  CHECK_THAT(ran.out, Catch::StartsWith("always \"at most one message comes\" is false in process 1 at 22ms"));
+  CHECK_THAT(ran.out, Catch::StartsWith("always \"at most one message comes\" is false in process 1 at 20ms"));
 }
 
 TEST_CASE("a World counts marks, and throws if one is violated", "[marks]") {

@@ -6,6 +6,7 @@
 #include <ostream>
 #include <thread>
 
+#include "check/mark_findings.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -81,6 +82,8 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   const std::string failure = handler_failure(result);
   test.seconds = result.real_seconds;
   test.message = printed(print_last_line) + (failure.empty() ? "" : "\n" + failure);
+  for (const Finding& f : result.findings)
+    if (!f.mark.empty()) test.message += "\n" + f.text;
   test.command = command_with_seed(arguments, seed, console);
   if (!trace.finish(result)) return bad_input;
 
@@ -144,8 +147,9 @@ int report_seed_runs(const RunArguments& arguments, const Loaded& loaded, const 
   test.seconds = all.real_seconds;
   test.message = printed([&](const Console& text_only) { print_seed_runs(loaded, all, command, true, text_only); });
   for (const PropertyRow& row : all.properties)
-    if (row.like.check == "FAILURE")
-      test.message += "\n" + readable(row.text[static_cast<std::size_t>(Verdict::Violated)]);
+    if (const std::string& text = row.text[static_cast<std::size_t>(Verdict::Violated)];
+        !text.empty() && (row.like.check == "FAILURE" || is_check_of_marks(row.like.check)))
+      test.message += "\n" + readable(text);
   if (all.unexpected > 0) test.command = command(all.first_unexpected);
   if (arguments.json) console.out << seed_runs_json(loaded, all, command);
   else print_seed_runs(loaded, all, command, arguments.quiet, console);
