@@ -20,6 +20,15 @@ template <class... Kinds> bool is_fault_of_kind(const Fault& fault) {
   return (std::holds_alternative<Kinds>(fault.what) || ...);
 }
 
+/// Is the text in a logged line, which has no type, or in the JSON of a value?
+bool shows_text(std::uint32_t type, std::string_view content, const std::string& text) {
+  if (text.empty()) return true;
+  if (type == 0) return content.find(text) != std::string_view::npos;
+  json::Writer shown;
+  put_json(shown, type, content);
+  return shown.out.find(text) != std::string::npos;
+}
+
 }  // namespace
 
 std::unique_ptr<TriggerWatcher> TriggerWatcher::make(Engine& engine) {
@@ -39,6 +48,7 @@ TriggerWatcher::TriggerWatcher(Engine& engine) : engine_(engine), lines_(engine.
     if (fault.until) watch(lines_[i].until, i, *fault.until, true);
   }
   if (!waiting_for(TriggerEvent::Leads).empty()) is_leading_.resize(engine.scenario.processes.count);
+  if (!waiting_for(TriggerEvent::Answers).empty()) unanswered_.resize(engine.scenario.processes.count);
 }
 
 void TriggerWatcher::watch(Watch& added, std::size_t line, const FaultTrigger& trigger, bool is_end) {
@@ -67,6 +77,7 @@ void TriggerWatcher::add(const Record& r) {
       break;
     case Kind::Request:
       input_ = as(TriggerEvent::Request);  // its bytes live until its step ends
+      if (!unanswered_.empty()) ++unanswered_[index(r.process)];
       break;
     case Kind::Restart:
       input_ = as(TriggerEvent::Restarts);
@@ -77,12 +88,13 @@ void TriggerWatcher::add(const Record& r) {
     case Kind::Send:
       return see(as(TriggerEvent::Sends));
     case Kind::Indication:
-      return see(as(TriggerEvent::Answers));
+      return see_indication(as(TriggerEvent::Answers));
     case Kind::Note:
       return see(as(TriggerEvent::Logs));
     case Kind::Crash:
       last_store_ = no_cause;  // a real disk may have refused it
       if (!is_leading_.empty()) is_leading_[index(r.process)] = false;
+      if (!unanswered_.empty()) unanswered_[index(r.process)] = 0;
       crashing_ = r.process;
       see(as(TriggerEvent::Crashes));
       crashing_ = nobody;
@@ -97,7 +109,11 @@ void TriggerWatcher::add(const Record& r) {
 
 void TriggerWatcher::see_input(const Event* input) {
   if (!input_) return;
-  if (input != nullptr) input_->content = input->bytes;  // the record has no body; the id of the type is in these bytes
+  if (Wire wire; input != nullptr) {  // its record has no content
+    const bool is_readable = wire.read(input->bytes);
+    input_->type = is_readable ? wire.type : 0;
+    input_->content = is_readable ? wire.body : std::string_view();
+  }
   see(*input_);
 }
 
@@ -108,6 +124,14 @@ void TriggerWatcher::see_stored(ProcessId p, RecordId cause) {
   const bool was_leading = is_leading_[index(p)];
   is_leading_[index(p)] = holds_itself_for_leader(p);
   if (is_leading_[index(p)] && !was_leading) see({TriggerEvent::Leads, cause, p});
+}
+
+void TriggerWatcher::see_indication(Seen seen) {
+  if (unanswered_.empty()) return;
+  std::uint64_t& open = unanswered_[index(seen.process)];
+  seen.is_answer = open > 0 && engine_.deployment.of(seen.process)->root().algorithm->port->is_answer(seen.type);
+  if (seen.is_answer) --open;
+  see(seen);
 }
 
 void TriggerWatcher::see_fault(const Record& r) {
@@ -166,10 +190,8 @@ bool TriggerWatcher::counts(const Watch& watched, const Seen& seen) const {
 
 /// A value may carry another value, with the id of its type before it. So this also searches the content for the id.
 bool TriggerWatcher::has_right_content(const Watch& watched, const Seen& seen) const {
-  if (seen.content.find(watched.trigger->text) == std::string_view::npos) return false;
-  if (watched.trigger->what.empty())
-    return seen.event != TriggerEvent::Answers ||
-           engine_.deployment.of(seen.process)->root().algorithm->port->is_answer(seen.type);
+  if (!shows_text(seen.type, seen.content, watched.trigger->text)) return false;
+  if (watched.trigger->what.empty()) return seen.event != TriggerEvent::Answers || seen.is_answer;
   return std::ranges::any_of(watched.types, [&](std::uint32_t type) {
     std::array<char, sizeof type> id{};
     std::memcpy(id.data(), &type, sizeof type);

@@ -52,7 +52,8 @@ class TriggerWatcher final : public Sink {
     ProcessId process = nobody, peer = nobody;
     std::uint32_t type = 0;
     std::string_view content{};
-    std::size_t line = 0;  ///< Begins, Ends
+    std::size_t line = 0;    ///< Begins, Ends
+    bool is_answer = false;  ///< Answers: the process has a request that this indication can answer
   };
   /// One trigger of the plan.
   struct Watch {
@@ -72,6 +73,7 @@ class TriggerWatcher final : public Sink {
 
   void watch(Watch&, std::size_t line, const FaultTrigger&, bool is_end);
   std::vector<Watch*>& waiting_for(TriggerEvent event) { return waiting_[static_cast<std::size_t>(event)]; }
+  void see_indication(Seen);
   void see_fault(const Record&);
   void see(const Seen&);
   bool counts(const Watch&, const Seen&) const;
@@ -84,11 +86,12 @@ class TriggerWatcher final : public Sink {
   Engine& engine_;
   std::vector<Line> lines_;
   std::array<std::vector<Watch*>, static_cast<std::size_t>(TriggerEvent::Ends) + 1> waiting_;  // by event
-  std::optional<Seen> input_;           // of the step that runs; nothing for the first step of a process
-  RecordId last_store_;                 // since the last call of see_stored()
-  ProcessId crashing_ = nobody;         // while its crash is the event
-  std::vector<bool> is_leading_;        // by process; empty if no trigger waits for a leader
-  std::vector<ResolvedTargets> stops_;  // the crashes and pauses that begin at the end of this step
+  std::optional<Seen> input_;              // of the step that runs; nothing for the first step of a process
+  RecordId last_store_;                    // since the last call of see_stored()
+  ProcessId crashing_ = nobody;            // while its crash is the event
+  std::vector<std::uint64_t> unanswered_;  // requests, by process; empty if no trigger waits for an answer
+  std::vector<bool> is_leading_;           // by process; empty if no trigger waits for a leader
+  std::vector<ResolvedTargets> stops_;     // the crashes and pauses that begin at the end of this step
 };
 
 }  // namespace faultline

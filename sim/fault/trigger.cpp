@@ -17,7 +17,7 @@ constexpr std::array<EventWords, 12> event_words{{
     {"sends", "sends a message", "sends "},
     {"receives", "receives a message", "receives "},
     {"request", "gets a request", "gets the request "},
-    {"answers", "answers its client", "answers its client with "},
+    {"answers", "answers its client", "indicates "},
     {"stores", "stores", ""},
     {"timer", "fires a timer", "fires the timer "},
     {"logs", "logs a line", ""},

@@ -95,10 +95,14 @@ TEST_CASE("only the events count that a trigger describes", "[engine][triggers]"
   CHECK(begins("'event': 'receives', 'type': 'Actor::Data', 'nth': 3, 'delay': '2ms'") == at(33ms));
   CHECK(begins("'event': 'sends', 'nth': 2, 'latest': '20ms'") == at(20ms));
   CHECK(begins("'event': 'sends', 'process': 'follower'") == at(10ms));
+  CHECK(begins("'event': 'receives', 'text': 'hello'") == at(11ms));
+  CHECK(begins("'event': 'answers', 'text': 'value'") == at(10ms));
+  CHECK(begins("'event': 'answers', 'process': 1, 'type': 'Heard'") == at(11ms));
   for (const char* never :
-       {"'event': 'sends', 'process': 1", "'event': 'sends', 'peer': 2", "'event': 'sends', 'text': 'bye'",
-        "'event': 'sends', 'type': 'Ring'", "'event': 'sends', 'nth': 3, 'latest': '29ms'",
-        "'event': 'sends', 'process': 'leader'", "'event': 'stores', 'nth': 2", "'event': 'restarts'"}) {
+       {"'event': 'answers', 'process': 1", "'event': 'sends', 'process': 1", "'event': 'sends', 'peer': 2",
+        "'event': 'sends', 'text': 'bye'", "'event': 'sends', 'type': 'Ring'",
+        "'event': 'sends', 'nth': 3, 'latest': '29ms'", "'event': 'sends', 'process': 'leader'",
+        "'event': 'stores', 'nth': 2", "'event': 'restarts'"}) {
     INFO(never);
     CHECK_FALSE(begins(never));
   }

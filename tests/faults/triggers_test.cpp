@@ -56,14 +56,14 @@ TEST_CASE("shrinking keeps the event of a fault, and makes it simpler", "[trigge
       'workload': [{'request': 'Append', 'start': '1s', 'every': '100ms', 'count': 15}], 'faults': [
       {'at': 0, 'fault': 'disk', 'target': 'all', 'forgets': '10s'},
       {'name': 'idle', 'at': '1100ms', 'fault': 'slow', 'target': 3, 'step': '1us'},
-      {'when': {'event': 'answers', 'nth': 9, 'after': 'idle', 'latest': '2s', 'delay': '1234ns'},
+      {'when': {'event': 'answers', 'type': 'Commit', 'nth': 9, 'after': 'idle', 'latest': '2s', 'delay': '1234ns'},
        'fault': 'crash', 'target': 'all', 'for': '10ms'}]})");
   const Trial trial = try_scenario(s);
   REQUIRE_FALSE(trial.failures.empty());
   const Scenario small = shrink(s, trial.failures.front(), {.most_trials = 400}).scenario;
   INFO(to_json(small));
   REQUIRE(small.faults.size() == 2);
-  CHECK(small.faults.back().when == FaultTrigger{.event = TriggerEvent::Answers});
+  CHECK(small.faults.back().when == FaultTrigger{.event = TriggerEvent::Answers, .what = "Commit"});
 }
 
 TEST_CASE("a crash at an event loses no indication of its step", "[triggers]") {

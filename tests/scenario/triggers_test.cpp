@@ -55,6 +55,7 @@ TEST_CASE("A trigger that means nothing is refused with its place", "[triggers]"
   const std::string crash = "{'fault': 'crash', 'target': 0, ", heal = "{'at': 0, 'fault': 'heal', 'name': 'calm'}, ";
   const std::vector<Case> cases{
       {crash + "'when': 'restart'}", R"(/faults/0/when: found "restart", which is no event; did you mean "restarts"?)"},
+      {crash + "'at': 0, 'until': '2s'}", R"(/faults/0/until: found "2s", which is a time and no event)"},
       {crash + "'when': 3}", "/faults/0/when: found 3, where an event is expected"},
       {crash + "'when': {'type': 'Vote'}}", R"(/faults/0/when: an event needs the key "event")"},
       {crash + "'when': {'event': 'leads', 'type': 'Vote'}}", R"(/when/type: the event "leads" has no key "type")"},

@@ -35,12 +35,18 @@ TEST_CASE("a report says that the event of a fault never came", "[triggers]") {
   CHECK(faults[0]["when"] == nlohmann::json{{"came", false}, {"events", 0}});
   CHECK(faults[1]["when"]["came"] == true);
   CHECK(faults[1]["until"]["came"] == false);
+  CHECK_THAT(with_single_spaces(call("run " + moment_file + " --set faults.0.when.delay=10s").out),
+             Contains("fault 0 (crash) was due 10s after process"));
 }
 
-TEST_CASE("a misspelt type of an event is refused", "[triggers]") {
+TEST_CASE("a type that an event cannot have is refused", "[triggers]") {
   const Ran ran = call("run " + moment_file + " --set faults.0.when.type=Vot");
   CHECK(ran.code == 2);
   CHECK_THAT(with_single_spaces(ran.err), Contains(R"("Vot", which no message has; did you mean "Vote"?)"));
+  CHECK_THAT(call("run " + moment_file + " --set faults.0.when.type=PrePrepare").err,
+             Contains("no message of this protocol has"));
+  CHECK_THAT(call("run " + moment_file + " --set faults.0.when.event=timer").err,
+             Contains("no timer of this protocol has"));
 }
 
 TEST_CASE("describe explains the keys of an event", "[triggers]") {
@@ -52,9 +58,10 @@ TEST_CASE("the story of a failure tells the event of its fault", "[triggers]") {
   const Folder folder;
   std::ofstream(folder / "in.json") << R"({"processes": 4, "protocol": "Raft", "until": "320ms",
       "faults": [{"at": 0, "fault": "disk", "target": "all", "forgets": "10s"},
-                 {"when": "answers", "fault": "crash", "target": "all", "for": "1ns"}]})";
+                 {"when": {"event": "answers", "type": "Commit"}, "fault": "crash",
+                  "target": "all", "for": "1ns"}]})";
   const Ran ran = call("shrink " + (folder / "in.json") + " -o " + (folder / "out.json"));
   INFO(ran.out << ran.err);
   const std::string saved = with_single_spaces(read(folder / "out.json"));
-  CHECK_THAT(saved, Contains("all processes crash when process 3 answers its client") && Contains(R"("when": {)"));
+  CHECK_THAT(saved, Contains("all processes crash when process 3 indicates Commit") && Contains(R"("when": {)"));
 }

@@ -28,15 +28,17 @@ std::string sentence_in_run(const Fault& fault, const FaultReport& report) {
 
 std::string why_never_began(const FaultReport& report) {
   if (report.when.is_missed()) return "its event " + how_often_it_came(report.when);
+  if (report.when.has_fired()) return "its event came, but nobody fitted its target, or the delay outlasted the run";
   return "nobody fitted its target, or the run was over";
 }
 
 std::vector<std::string> triggers_in_words(const Fault& fault, const FaultReport& report) {
   std::vector<std::string> all;
   if (fault.when && report.when.is_missed()) all.push_back("was to begin " + missed_in_words(*fault.when, report.when));
-  if (!report.began) return all;
-  if (fault.when) all.push_back("began " + happened_in_words(*fault.when, report.when.process, report.when.peer));
-  if (!fault.until) return all;
+  if (fault.when && report.when.has_fired())
+    all.push_back((report.began ? "began " : "was due ") +
+                  happened_in_words(*fault.when, report.when.process, report.when.peer));
+  if (!report.began || !fault.until) return all;
   if (report.until.is_missed())
     all.push_back("was to end " + missed_in_words(*fault.until, report.until) + " while it lasted");
   else if (report.ended_at >= report.until.at + fault.until->delay)

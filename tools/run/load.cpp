@@ -47,7 +47,8 @@ class NameCheck {
     for (const ChoiceProblem& w : wrong) problem("/protocol/" + w.where, w.message);
     roles();
     message_types();
-    for (const TriggerProblem& unknown : find_unknown_trigger_names(std::span(loaded_.scenario.faults).first(lines_)))
+    const auto plan = std::span(loaded_.scenario.faults).first(lines_);
+    for (const TriggerProblem& unknown : find_unknown_trigger_names(plan, deployment))
       problem(unknown.pointer(), unknown.message);
     stale_values(deployment);
     if (!deployment.main() || loaded_.scenario.processes.count == 0) return;

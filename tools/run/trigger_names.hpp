@@ -2,10 +2,12 @@
 #pragma once
 #include <span>
 
+#include "sim/process/deployment.hpp"
 #include "sim/scenario/check_triggers.hpp"
 
 namespace faultline::tools {
 
-std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan);
+/// Also finds the messages and timers that no module of the deployment has, if it has a main stack.
+std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment&);
 
 }  // namespace faultline::tools
