@@ -193,30 +193,6 @@ void Judge::join_family(Place& place, const Module& module, const std::string& n
   place.checker.reset();
 }
 
-[[gnu::always_inline]] inline Judge::Place* Judge::find(const Module& module) {
-  const std::uint64_t path = module.path_start();
-  const std::size_t size = module.path().size();
-  Recent& recent = recent_[(path * draw_step >> 32) % recent_.size()];
-  if (recent.place && recent.path == path && recent.size == size) return recent.place;
-  Place* const place = find_by_path(module);
-  if (size <= sizeof path && deployment_.is_uniform()) recent = {path, size, place};
-  return place;
-}
-
-[[gnu::noinline]] Judge::Place* Judge::find_by_path(const Module& module) {
-  const auto at = deployment_.is_uniform() ? places_.find(module.path()) : places_.find(key_of(module));
-  if (at != places_.end()) return &at->second;
-  return depth_ == Depth::All ? &add_instance(module) : nullptr;
-}
-
-/// Remembers the delay bound of a failure detector. It can change only with an event of the detector.
-[[gnu::noinline]] void Judge::note_bound(const Observation& o) {
-  const auto bound = o.module->synchrony_bound();
-  if (!bound) return;
-  auto& changes = bounds_[index(o.process)];
-  if (changes.empty() || changes.back().second != *bound) changes.emplace_back(o.at, *bound);
-}
-
 /// The shortest bound of a correct process at the beginning of the last slice of the run.
 std::optional<Duration> Judge::settled_bound(const RunFacts& run) const {
   std::optional<Duration> shortest;
@@ -229,27 +205,6 @@ std::optional<Duration> Judge::settled_bound(const RunFacts& run) const {
     if (!shortest || settled < *shortest) shortest = settled;
   }
   return shortest;
-}
-
-void Judge::observe(const Observation& o) {
-  if (deployment_.is_liar(o.process)) return;
-  if (o.module->path().empty()) {
-    was_asked_ = was_asked_ || o.request;
-    memberships_.see(o);
-    progress_->see(o);
-  }
-  Place* place = find(*o.module);
-  if (!place) return note_bound(o);
-  if (!place->has_bound) place->has_bound = o.module->synchrony_bound().has_value();
-  if (*place->has_bound) note_bound(o);
-  try {
-    if (place->own) place->own->see(o);
-    if (place->above) place->above->see_below(o);
-    if (place->family) place = place->family;
-    if (place->checker) place->checker->see(o);
-  } catch (const std::exception&) {
-    blame_checker(place->algorithm->port->name, &o);
-  }
 }
 
 void Judge::observe_mark(const MarkObservation& o) {

@@ -84,6 +84,7 @@ class Judge final : public Observer {
     std::uint64_t path = 0;
     std::size_t size = 0;
     Place* place = nullptr;
+    Checker* only = nullptr;  ///< its checker, if nothing else needs the events of the module
   };
   /// A crash, or a restart.
   struct StatusChange {
@@ -97,8 +98,9 @@ class Judge final : public Observer {
   void add_stack(const Stack&);
   RunFacts facts_for(const Place&, const RunFacts&) const;
   void add(const Stack&, const Layer&, const std::string& path, std::string name, Level, bool may_retire = false);
+  Recent& recent_for(const Module&);
   Place* find(const Module&);
-  Place* find_by_path(const Module&);
+  void observe_fully(const Observation&);
   Place& add_instance(const Module&);
   void join_family(Place&, const Module&, const std::string& name);
   static void allow_forgetting(Place&);

@@ -55,17 +55,19 @@ template <class Key> class KeyIndex {
 
   std::size_t size() const { return keys_.size(); }
   const Key& key(std::uint32_t number) const { return keys_[number]; }
-  std::uint32_t find(const Key& key) const { return slots_.empty() ? none : slots_[place(key, mark_of(key))].number; }
+  std::uint32_t find(const Key& key) const {
+    return slots_.empty() ? none : number_in(slots_[place(key, mark_of(key))]);
+  }
   /// Returns the number of the key. A new key gets the old size() as its number.
   std::uint32_t insert(const Key& key) {
     if (keys_.size() == room_) grow();
     const auto mark = mark_of(key);
     Slot& slot = slots_[place(key, mark)];
-    if (slot.number == none) {
-      slot = {static_cast<std::uint32_t>(keys_.size()), mark};
+    if (slot == 0) {
       keys_.push_back(key);
+      slot = Slot{mark} << 32 | keys_.size();
     }
-    return slot.number;
+    return number_in(slot);
   }
   /// Removes all keys, and keeps the memory.
   void clear() {
@@ -74,29 +76,30 @@ template <class Key> class KeyIndex {
   }
 
  private:
-  /// The number of a key and half of its hash. The hash gives its slot, and tells it from most other keys.
-  struct Slot {
-    std::uint32_t number = none, mark = 0;
-  };
+  /// Half of the hash of a key in the high bits, and its number plus 1 in the low bits. The hash gives its slot, and
+  /// tells it from most other keys. A free slot is 0, so that a table is cleared fast.
+  using Slot = std::uint64_t;
+  static std::uint32_t number_in(Slot slot) { return static_cast<std::uint32_t>(slot) - 1; }
   static std::uint32_t mark_of(const Key& key) { return static_cast<std::uint32_t>(key.hash() >> 32); }
 
   /// The position of the slot of the key, or of the free slot for it.
   std::size_t place(const Key& key, std::uint32_t mark) const {
     std::size_t at = mark & (slots_.size() - 1);
-    while (slots_[at].number != none && !(slots_[at].mark == mark && keys_[slots_[at].number] == key))
+    while (slots_[at] != 0 && !(slots_[at] >> 32 == mark && keys_[number_in(slots_[at])] == key))
       at = (at + 1) & (slots_.size() - 1);
     return at;
   }
   /// A small table grows faster and stays emptier, because in a short run collisions and growing cost more than memory.
   [[gnu::noinline]] void grow() {
-    constexpr std::size_t small = 1 << 13;
-    const std::size_t size = slots_.empty() ? 128 : (slots_.size() < small ? 8 : 2) * slots_.size();
+    constexpr std::size_t first_size = 128, small = 1 << 13;
+    const std::size_t size = slots_.empty() ? first_size : (slots_.size() < small ? 8 : 2) * slots_.size();
     const auto old = std::exchange(slots_, std::vector<Slot>(size));
     room_ = size / (size <= small ? 4 : 2);
-    for (const Slot& slot : old) {
-      if (slot.number == none) continue;
-      std::size_t at = slot.mark & (size - 1);
-      while (slots_[at].number != none) at = (at + 1) & (size - 1);
+    if (size > first_size) keys_.reserve(room_);
+    for (const Slot slot : old) {
+      if (slot == 0) continue;
+      std::size_t at = slot >> 32 & (size - 1);
+      while (slots_[at] != 0) at = (at + 1) & (size - 1);
       slots_[at] = slot;
     }
   }

@@ -215,7 +215,9 @@ class Broadcasts {
       if (was_always_up(run, b.process)) b.forgotten.add_to(goals, correct_.size());
     for (const Broadcast& u : table_.all()) {
       if (!was_always_up(run, u.origin)) continue;
-      for (ProcessId q : correct_) goals.add(u.at, has(q, u), u.record, [&] { return missed(q, u); });
+      if (u.deliveries == processes_ && !correct_.empty()) goals.reached(u.at, correct_.size());
+      else
+        for (ProcessId q : correct_) goals.add(u.at, has(q, u), u.record, [&] { return missed(q, u); });
     }
     goals.close("no correct process broadcast anything");
   }

@@ -40,7 +40,7 @@ class Links {
   void send(const Observation& o, ProcessId to, const Payload& message) {
     if (forgetting_.is_due(entries_.size())) forget(o.at);
     auto number = messages_.insert({o.process, to, message});
-    if (number == entries_.size()) entries_.push_back({.pair = number_of_pair({o.process, to})});
+    if (number == entries_.size()) entries_.emplace_back().pair = number_of_pair({o.process, to});
     Entry& e = entries_[number];
     ++e.sends;
     e.last_sent = o.at;
@@ -90,7 +90,7 @@ class Links {
   static constexpr auto none = KeyIndex<MessageKey>::none;
   /// All equal messages from one process to another.
   struct Entry {
-    std::uint32_t pair;  // number of the two processes in pairs_
+    std::uint32_t pair = 0;  // number of the two processes in pairs_
     std::uint32_t sends = 0, deliveries = 0;
     std::uint32_t first = none, last = none;  // a linked list in sent_ of those that were not delivered yet
     Time last_sent{};

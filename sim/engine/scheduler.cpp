@@ -9,7 +9,9 @@ namespace faultline {
 /// The order in which the events were scheduled does not, because it is different if a run is spread over several
 /// machines.
 std::uint32_t Scheduler::first_of_equals(EventQueue::Entry first) {
-  std::vector<EventQueue::Entry> equals{first};
+  std::vector<EventQueue::Entry> equals;
+  equals.reserve(8);
+  equals.push_back(first);
   while (!queue_.empty()) {
     const auto next = queue_.top();
     if (next.at != first.at || next.order != first.order) break;

@@ -45,17 +45,19 @@ void Step::delete_retired() { retired_.clear(); }
 
 void Step::dispatch(const LocalEvent& event) {
   Module& m = *event.target;
-  const HandlerCall call(*this, [&] {
-    if (event.kind == LocalEvent::Start) return describe_handler(m, "its start");
-    if (event.kind == LocalEvent::Recover) return describe_handler(m, "its restart");
-    if (event.kind == LocalEvent::Joined) return describe_handler(m, "Joined");
-    if (event.type) return describe_handler(m, describe_event(*event.type, event.value));
-    if (event.kind != LocalEvent::Carried)
-      return describe_handler(m, describe_input(incoming_.type, incoming_.body, sender_));
-    const auto& delivered = *static_cast<const Transport::Deliver*>(event.value);
-    const Payload message = delivered.message.as<Carried>().value().message;
-    return describe_handler(m, describe_input(message.type(), message.bytes(), delivered.from));
-  });
+  std::optional<HandlerCall> call;  // so that a run without a watch does not even copy the event
+  if (handler_watch)
+    call.emplace(*this, [this, &m, event] {
+      if (event.kind == LocalEvent::Start) return describe_handler(m, "its start");
+      if (event.kind == LocalEvent::Recover) return describe_handler(m, "its restart");
+      if (event.kind == LocalEvent::Joined) return describe_handler(m, "Joined");
+      if (event.type) return describe_handler(m, describe_event(*event.type, event.value));
+      if (event.kind != LocalEvent::Carried)
+        return describe_handler(m, describe_input(incoming_.type, incoming_.body, sender_));
+      const auto& delivered = *static_cast<const Transport::Deliver*>(event.value);
+      const Payload message = delivered.message.as<Carried>().value().message;
+      return describe_handler(m, describe_input(message.type(), message.bytes(), delivered.from));
+    });
   Context ctx(*this, m);
   switch (event.kind) {
     case LocalEvent::Start:
