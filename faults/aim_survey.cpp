@@ -160,8 +160,8 @@ void Surveyor::receive(const Record& r) {
   const Seen &receiver = seen_[index(r.process)], &sender = seen_[index(r.cause.process)];
   const std::uint64_t age = message.term > receiver.term ? 2 : message.term < receiver.term;
   const bool is_repeated = std::exchange(message.arrivals, 1) > 0;
-  begin_step(r, {TriggerEvent::Receives, message.type},
-             hash_all({age, is_repeated, message.at < std::max(receiver.restarted, sender.restarted), r.number}));
+  const bool has_outlived = sender.role == Role::Down || message.at < std::max(receiver.restarted, sender.restarted);
+  begin_step(r, {TriggerEvent::Receives, message.type}, hash_all({age, is_repeated, has_outlived, r.number}));
   land(r.cause);
   if (r.peer == r.process) return hide_input();
   step_.moment.peer = r.peer;
@@ -225,6 +225,8 @@ void Surveyor::end_step() {
   const Role before = seen.role;
   if (run_ && run_->is_up(p)) look_at(p);
   else if (run_) seen.role = Role::Down;
+  if (before == Role::Down) --down_;
+  if (seen.role == Role::Down) ++down_;
   if (seen.role == Role::Leads && before != Role::Leads) {
     leader_ = p;
     add_effect({TriggerEvent::Leads, 0});
@@ -238,7 +240,7 @@ void Surveyor::end_step() {
   see(Aspect::Event, hash_all({static_cast<std::uint64_t>(event.event), event.type, seen.role == Role::Leads}));
   term_ = std::max(term_, seen.term);
   see(Aspect::Step, hash_all({step_.input, step_.effects, step_.sent, before == Role::Leads, seen.role == Role::Leads,
-                              seen.term < term_}));
+                              seen.term < term_, leader_ == nobody ? at_most_two(down_) : 0}));
   for (const std::uint64_t mark : step_.marks) see(Aspect::Event, mark);
   if (seen_.size() <= most_compared_processes) see_processes();
 }

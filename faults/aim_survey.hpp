@@ -107,6 +107,7 @@ class Surveyor final : public Sink, public Observer {
   OpenStep step_;
   bool is_in_step_ = false;
   std::uint32_t steps_ = 0;
+  std::uint64_t down_ = 0;  // processes; it counts for the features of steps only while no process has led
   ProcessId leader_ = nobody;
   std::uint64_t term_ = 0;                              // the highest so far
   std::map<std::uint64_t, std::uint32_t> in_flight_;    // messages, by the term of their sender

@@ -101,6 +101,9 @@ std::optional<Fault> Aimer::draw_fault(const Target& process, const Target& peer
 }
 
 void Aimer::add(Fault fault) {
+  const bool is_replay = std::holds_alternative<ReplayFault>(fault.what);
+  if (is_replay && fault.when && fault.when->event == TriggerEvent::Sends)
+    fault.when->delay += 2 * latency_;  // so that the message usually arrives before its copy
   if (is_allowed(fault, options_)) s_.faults.push_back(std::move(fault));
 }
 

@@ -92,6 +92,21 @@ TEST_CASE("features do not depend on the ids of the processes, but on what the p
   CHECK(features_of(with("0", cut), Aspect::Journals) != features_of(with("0", ""), Aspect::Journals));
 }
 
+TEST_CASE("a `sometimes` is a feature if it holds") {
+  const Scenario s = scenario_to_aim_at(slow_election);
+  const auto count_features = [&](MarkKind kind, MarkOutcome outcome) {
+    Surveyor surveyor(*deploy(s).main(), s.processes.count, 1);
+    const MarkSite site{kind, "a rare case"};
+    surveyor.add({.at = {}, .kind = Kind::Start, .process = ProcessId{0}});
+    surveyor.observe_mark({.site = &site, .outcome = outcome});
+    surveyor.add({.at = {}, .kind = Kind::Start, .process = ProcessId{1}});  // ends the first step
+    return surveyor.take().sightings.size();
+  };
+  const auto without = count_features(MarkKind::Sometimes, MarkOutcome::False);
+  CHECK(count_features(MarkKind::Sometimes, MarkOutcome::True) == without + 1);
+  CHECK(count_features(MarkKind::Always, MarkOutcome::True) == without);
+}
+
 TEST_CASE("more runs go on from a rare feature than from a common one") {
   const FuzzOptions options;
   AimedSearch search(options);

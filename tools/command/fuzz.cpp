@@ -242,9 +242,9 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
   options.option("--seed", Argument::number(), arguments.seed,
                  "The seed of the first run, such as the number of a build. It also chooses the later runs, so each "
                  "seed searches other runs. Default: 1");
-  options.option(
-      "--seeds-from", Argument::number(), arguments.seeds_from,
-      "Instead of --seed: the runs have this seed and the next numbers. It goes on with an interrupted campaign");
+  options.option("--seeds-from", Argument::number(), arguments.seeds_from,
+                 "Instead of --seed: the runs have this seed and the next numbers. After an interrupted campaign it "
+                 "makes other runs; what that campaign had learned is lost");
   options.option("--jobs", Argument::number(1, 1024), arguments.jobs,
                  "Processes that run at one time; the results do not depend on it. Default: " + default_jobs);
   arguments.model.clear();  // the default depends on the target

@@ -39,7 +39,7 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
                 << " no property could have been violated, or the service made no progress\n";
   if (report.interrupted && report.runs > 0)
     console.out << "the same command with --seeds-from " << seed_of_run(campaign.seeds, report.runs)
-                << " goes on from here\n";
+                << " makes other runs than these\n";
   if (report.without_memory > 0)
     console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(report.without_memory, "run")
                 << '\n';
