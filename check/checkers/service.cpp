@@ -13,6 +13,7 @@
 #include "check/goals.hpp"
 #include "check/history/explain.hpp"
 #include "check/key_index.hpp"
+#include "protocols/replication/commands.hpp"
 #include "protocols/replication/members.hpp"
 #include "protocols/replication/ports.hpp"
 #include "protocols/replication/session.hpp"
