@@ -2,8 +2,9 @@
 //
 // Without a delay, a fault begins inside the step of its event. A step gets its input (Receives, Timer, Request,
 // Restarts), runs its handlers, stores (Stores, then Leads), and then sends, answers and logs in the order in which the
-// handlers asked for it. A crash of the process loses all that comes after the event. A fault of links begins before
-// the network gets the message of Sends, so it can hit that message. With a delay of 1 ns the step is complete.
+// handlers asked for it. A crash of the process at the input leaves nothing of the step. At a later event it loses the
+// messages that come after the event. A fault of links begins before the network gets the message of Sends, so it can
+// hit that message. With a delay of 1 ns the step is complete, unless it takes time.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -18,7 +19,7 @@ enum class TriggerEvent : std::uint8_t {
   Sends,     ///< a message to another process, which is the peer
   Receives,  ///< a message from another process, which is the peer
   Request,   ///< the process gets a request of its client
-  Answers,   ///< the outermost module answers its client; with a type, any indication of that type
+  Answers,   ///< an indication at a process with an open request; with a type, any indication of that type
   Stores,    ///< a step has changed the stable storage
   Timer,     ///< a timer fires
   Logs,      ///< a module leaves a note in the trace
@@ -42,7 +43,7 @@ struct FaultTrigger {
   Duration delay{};              ///< between the event and the beginning or the end of the fault
   std::optional<Time> latest{};  ///< later events do not count; nor do events after the end of the scenario
   std::string after{};           ///< events count only after the fault with this `name` has begun
-  std::string text{};            ///< Logs, and the events with a type: only those whose content has this text
+  std::string text{};            ///< Logs, and the events with a type: only those whose line or JSON has this text
   bool operator==(const FaultTrigger&) const = default;
 };
 
