@@ -92,7 +92,7 @@ TEST_CASE("only the events count that a trigger describes", "[engine][triggers]"
   };
   CHECK(begins("'event': 'sends', 'process': 0, 'peer': 1, 'text': 'hello'") == at(10ms));
   CHECK(begins("'event': 'sends'", "'15ms'") == at(20ms));
-  CHECK(begins("'event': 'receives', 'type': 'Actor::Data', 'nth': 3, 'delay': '2ms'") == at(33ms));
+  CHECK(begins("'event': 'receives', 'type': 'test::Actor::Data', 'nth': 3, 'delay': '2ms'") == at(33ms));
   CHECK(begins("'event': 'sends', 'nth': 2, 'latest': '20ms'") == at(20ms));
   CHECK(begins("'event': 'sends', 'process': 'follower'") == at(10ms));
   CHECK(begins("'event': 'receives', 'text': 'hello'") == at(11ms));

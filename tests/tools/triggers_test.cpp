@@ -56,12 +56,12 @@ TEST_CASE("describe explains the keys of an event", "[triggers]") {
 
 TEST_CASE("the story of a failure tells the event of its fault", "[triggers]") {
   const Folder folder;
-  std::ofstream(folder / "in.json") << R"({"processes": 4, "protocol": "Raft", "until": "320ms",
-      "faults": [{"at": 0, "fault": "disk", "target": "all", "forgets": "10s"},
-                 {"when": {"event": "answers", "type": "Commit"}, "fault": "crash",
-                  "target": "all", "for": "1ns"}]})";
+  std::ofstream(folder / "in.json") << R"({"processes": 1, "protocol": "Raft", "until": "2s",
+      "workload": [{"request": "Append", "start": "500ms", "every": "500ms", "count": 2}],
+      "faults": [{"at": 0, "fault": "disk", "target": 0, "forgets": "10s"},
+                 {"when": "answers", "fault": "crash", "target": "event.process", "for": "10ms"}]})";
   const Ran ran = call("shrink " + (folder / "in.json") + " -o " + (folder / "out.json"));
   INFO(ran.out << ran.err);
   const std::string saved = with_single_spaces(read(folder / "out.json"));
-  CHECK_THAT(saved, Contains("all processes crash when process 3 indicates Commit") && Contains(R"("when": {)"));
+  CHECK_THAT(saved, Contains("process 0 crashes when process 0 answers its client") && Contains("event.process"));
 }
