@@ -45,14 +45,17 @@ std::vector<TriedSummary::MarkRow> summarize_marks(const TriedByCampaign& tried)
 }
 
 std::vector<TriedSummary::MessageRow> summarize_messages(const TriedByCampaign& tried) {
-  std::map<std::string_view, std::uint64_t> sent;
+  std::map<std::string_view, TriedSummary::MessageRow> by_type;
   for (const Algorithm* algorithm : catalog().all_algorithms()) {
     if (!tried.algorithms.contains(algorithm->id)) continue;
-    for (const Type* type : algorithm->messages) sent[type->name] = value_or_zero(tried.sent, type->id);
+    for (const Type* type : algorithm->messages)
+      by_type.try_emplace(type->name,
+                          TriedSummary::MessageRow{std::string(type->name), value_or_zero(tried.sent, type->id),
+                                                   std::string(algorithm->name)});
   }
   std::vector<TriedSummary::MessageRow> rows;
-  rows.reserve(sent.size());
-  for (const auto& [type, runs] : sent) rows.push_back({std::string(type), runs});
+  rows.reserve(by_type.size());
+  for (auto& [_, row] : by_type) rows.push_back(std::move(row));
   return rows;
 }
 

@@ -14,6 +14,7 @@ struct TriedSummary {
   struct MessageRow {
     std::string type;  ///< such as "Raft::Vote"
     std::uint64_t sent = 0;
+    std::string algorithm{};  ///< the first one that lists it
   };
   struct FaultRow {
     std::string kind;  ///< such as "crash"

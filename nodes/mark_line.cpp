@@ -7,7 +7,7 @@
 namespace faultline::nodes {
 namespace {
 
-constexpr std::string_view mark_keyword = "faultline-mark ";
+constexpr std::string_view mark_keyword = "faultline-mark";
 constexpr std::size_t longest_mark_name = 200;
 
 /// Removes `word` from the beginning of `text`. Returns false if it is not there.
@@ -23,11 +23,16 @@ std::optional<MarkKind> take_mark_kind(std::string_view& text) {
   return {};
 }
 
-/// Removes " [NAME]" from the beginning of `text`, and returns the name. Returns "" if it is not there.
+/// Removes " [NAME]" from the beginning of `text`, and returns the name. Returns "" if it is not there. The name may
+/// have pairs of brackets, as in "log[i] is set".
 std::string_view take_mark_name(std::string_view& text) {
   if (!take_mark_word(text, " [")) return {};
-  const std::size_t end = text.substr(0, longest_mark_name + 1).find(']');
-  if (end == std::string_view::npos) return {};
+  std::size_t end = 0;
+  for (int open = 1;; ++end) {
+    if (end == text.size() || end > longest_mark_name) return {};
+    if (text[end] == '[') ++open;
+    if (text[end] == ']' && --open == 0) break;
+  }
   const std::string_view name = text.substr(0, end);
   text.remove_prefix(end + 1);
   return std::ranges::any_of(name, [](unsigned char c) { return c < ' '; }) ? std::string_view() : name;
@@ -49,12 +54,16 @@ bool has_placeholder(std::string_view name) {
 bool is_mark_line(std::string_view line) { return line.find(mark_keyword) != std::string_view::npos; }
 
 std::variant<MarkLine, std::string> read_mark_line(std::string_view line) {
-  std::string_view rest = line.substr(line.find(mark_keyword) + mark_keyword.size());
+  const std::size_t begin = line.find(mark_keyword);
+  std::string_view rest = line.substr(begin + mark_keyword.size());
+  if (!take_mark_word(rest, " ")) return "has no blank after its first word";
   const bool is_declaration = take_mark_word(rest, "declare ");
   const auto kind = take_mark_kind(rest);
   if (!kind) return "is none of always, sometimes and unreachable";
   const MarkSite site{*kind, take_mark_name(rest)};
   if (site.name.empty()) return "has no name of 1 to " + std::to_string(longest_mark_name) + " bytes between [ and ]";
+  const bool is_quoted = begin > 0 && line[begin - 1] == '"';  // by a logger, which may also write "\n" and more fields
+  if (is_quoted) rest = rest.substr(0, rest.find_first_of("\"\\"));
   const std::string_view value = without_blanks_around(rest);
   if (is_declaration || kind == MarkKind::Unreachable) {
     if (!value.empty()) return "has text after its name";
@@ -70,6 +79,7 @@ std::vector<MarkSite> find_marks_in_program(std::string_view bytes) {
   std::vector<MarkSite> found;
   for (auto at = bytes.find(mark_keyword); at != std::string_view::npos; at = bytes.find(mark_keyword, at + 1)) {
     std::string_view rest = bytes.substr(at + mark_keyword.size());
+    if (!take_mark_word(rest, " ")) continue;
     take_mark_word(rest, "declare ");
     const auto kind = take_mark_kind(rest);
     const std::string_view name = take_mark_name(rest);

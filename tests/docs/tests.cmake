@@ -12,7 +12,7 @@ function(page_test name labels)
 endfunction()
 
 page_test(readme quick README.md)
-page_test(verdicts quick docs/verdicts.md)
+page_test(verdicts quick docs/verdicts.md docs/fuzzing.md)
 page_test(tutorial "quick;one_build" docs/tutorial.md docs/gossip.md docs/histories.md docs/history-formats.md
   docs/byzantine.md docs/layers.md docs/crdt.md)
 page_test(questions "quick;one_build" docs/questions.md docs/elections.md docs/randomized.md)

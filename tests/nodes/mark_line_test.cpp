@@ -10,6 +10,8 @@ TEST_CASE("a line of a log is a mark with a kind, a name and an outcome") {
       {{"faultline-mark always [a b] true", MarkKind::Always, MarkOutcome::True},
        {"faultline-mark always [a b] False\r", MarkKind::Always, MarkOutcome::False},
        {"2025/01/02 03:04:05 faultline-mark always [a b] 0", MarkKind::Always, MarkOutcome::False},
+       {R"x(level=info msg="faultline-mark always [a b] false" node=n1)x", MarkKind::Always, MarkOutcome::False},
+       {R"x({"msg":"faultline-mark always [a b] true\n","node":1})x", MarkKind::Always, MarkOutcome::True},
        {"faultline-mark sometimes [a b]", MarkKind::Sometimes, MarkOutcome::True},
        {"faultline-mark sometimes [a b] false", MarkKind::Sometimes, MarkOutcome::False},
        {"faultline-mark unreachable [a b]", MarkKind::Unreachable, MarkOutcome::False},
@@ -24,6 +26,8 @@ TEST_CASE("a line of a log is a mark with a kind, a name and an outcome") {
 TEST_CASE("a mark that is written wrongly is not taken for one that holds") {
   const auto [line, why] = GENERATE(table<std::string, std::string>(
       {{"faultline-mark allways [a] false", "none of always"},
+       {"faultline-mark: always [a] false", "no blank"},
+       {"faultline-mark\talways\t[a]\tfalse", "no blank"},
        {"faultline-mark always a false", "no name"},
        {"faultline-mark always [] false", "no name"},
        {"faultline-mark always [a false", "no name"},
@@ -31,7 +35,14 @@ TEST_CASE("a mark that is written wrongly is not taken for one that holds") {
        {"faultline-mark always [a]", "neither true nor false"},
        {"faultline-mark sometimes [a] no", "neither true nor false"},
        {"faultline-mark unreachable [a] true", "text after its name"}}));
+  REQUIRE(is_mark_line(line));
   CHECK_THAT(std::get<std::string>(read_mark_line(line)), Catch::Contains(why));
+}
+
+TEST_CASE("the name of a mark may have pairs of brackets") {
+  const std::string_view line = "faultline-mark always [log[i] is set] true";
+  CHECK(std::get<MarkLine>(read_mark_line(line)).site.name == "log[i] is set");
+  CHECK(find_marks_in_program(line).at(0).name == "log[i] is set");
 }
 
 TEST_CASE("the file of a program shows its marks, unless their names are made while it runs") {

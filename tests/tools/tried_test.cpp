@@ -74,7 +74,9 @@ TEST_CASE("\"no failure\" comes with what no run has done", "[marks]") {
 
 TEST_CASE("a campaign for marks that the protocol does not have proves nothing", "[marks]") {
   CHECK(fuzz_marked({"--jobs", "1", "--property", "ALWAYS"}).code == 0);
-  CHECK(call("fuzz BasicBroadcast --runs 5 --jobs 1 --property ALWAYS").code == 3);
+  const Ran absent = call("fuzz BasicBroadcast --runs 5 --jobs 1 --property ALWAYS");
+  CHECK(absent.code == 3);
+  CHECK_THAT(absent.err, Contains("has no mark `always`"));
   CHECK(fuzz_marked({"--jobs", "1", "--property", "UNREACHABLE"}).code == 0);
   CHECK(call("fuzz BasicBroadcast --runs 5 --jobs 1 --property UNREACHABLE").code == 3);
 }
@@ -85,6 +87,7 @@ TEST_CASE("a campaign knows the marks of Raft, also before a run reaches them", 
   const auto tried = nlohmann::json::parse(call("fuzz " + file + " --runs 1 --json").out).at("tried");
   const auto marks = rows_by("name", tried["marks"]);
   CHECK(marks.at("a snapshot is installed")["reached"] == 0);
+  CHECK(rows_by("type", tried["messages"]).at("ClientRequest")["algorithm"] == "LogStateMachine");
   CHECK_FALSE(marks.contains("a new view brings a later checkpoint"));
 }
 

@@ -64,8 +64,7 @@ class FuzzRun {
     if (arguments_.json) console_.out << campaign_json(campaign_) << '\n';
     else print_campaign(campaign_, console_);
     if (report.without_memory > 0) complain(no_verdict_for_memory(report.lack_of_memory), console_);
-    const bool is_in_vain = looks_for_absent_marks();
-    if (is_in_vain) complain("the protocol has no mark `unreachable`, so no run could violate UNREACHABLE", console_);
+    const bool is_in_vain = complain_of_absent_marks();
     const bool is_open = is_in_vain || report.interrupted || report.idle == report.runs || report.without_memory > 0;
     const ExitCode code = !report.bugs.empty() ? not_expected : is_open ? open_question : as_expected;
     if (!arguments_.junit.empty()) written = write_or_complain(arguments_.junit, junit(code), console_) && written;
@@ -167,9 +166,18 @@ class FuzzRun {
     }
     campaign_.tried = summarize_tried(campaign_.report.tried, plan);
   }
-  bool looks_for_absent_marks() const {
-    return std::ranges::count(arguments_.properties, check_of(MarkKind::Unreachable)) > 0 &&
-           std::ranges::count(campaign_.tried.marks, MarkKind::Unreachable, &TriedSummary::MarkRow::kind) == 0;
+  /// Returns whether --property names a kind of mark that the protocol does not have.
+  bool complain_of_absent_marks() const {
+    bool is_absent = false;
+    for (const MarkKind kind : {MarkKind::Always, MarkKind::Unreachable}) {
+      if (std::ranges::count(arguments_.properties, check_of(kind)) == 0) continue;
+      if (std::ranges::count(campaign_.tried.marks, kind, &TriedSummary::MarkRow::kind) > 0) continue;
+      complain("the protocol has no mark `" + std::string(name_of(kind)) + "`, so no run could violate " +
+                   std::string(check_of(kind)),
+               console_);
+      is_absent = true;
+    }
+    return is_absent;
   }
   std::string junit(ExitCode code) const {
     return junit_report("faultline fuzz " + title_, campaign_tests(campaign_, code, console_));

@@ -27,8 +27,10 @@ Untried::Untried(const TriedSummary& tried) {
     if (mark.reached == 0) never_reached.push_back(text);
     else if (mark.was_true == 0) never_true.push_back(text);
   }
-  for (const TriedSummary::MessageRow& message : tried.messages)
-    if (message.sent == 0) never_sent.push_back(message.type);
+  for (const TriedSummary::MessageRow& message : tried.messages) {
+    const bool names_owner = message.type.find("::") != std::string::npos;
+    if (message.sent == 0) never_sent.push_back(message.type + (names_owner ? "" : " of " + message.algorithm));
+  }
   for (const TriedSummary::FaultRow& fault : tried.faults) {
     if (fault.planned == 0 && !fault.only_ends_others) unplanned_kinds.push_back(fault.kind);
     if (fault.planned == 0) continue;
@@ -91,7 +93,7 @@ nlohmann::ordered_json tried_json(const TriedSummary& tried) {
                             {"reached", mark.reached},
                             {"true", mark.was_true}});
   for (const TriedSummary::MessageRow& message : tried.messages)
-    all["messages"].push_back({{"type", message.type}, {"sent", message.sent}});
+    all["messages"].push_back({{"type", message.type}, {"algorithm", message.algorithm}, {"sent", message.sent}});
   for (const TriedSummary::FaultRow& fault : tried.faults)
     all["faults"].push_back({{"fault", fault.kind}, {"planned", fault.planned}, {"had_effect", fault.had_effect}});
   for (const TriedSummary::LineRow& line : tried.plan)
