@@ -136,6 +136,23 @@ void ProcessRunner::drop_on_arrival(const Event& e, DropReason reason) {
                             .number = static_cast<std::uint64_t>(reason)});
 }
 
+/// The record for the delivery of a message that the network or a liar has changed.
+[[gnu::noinline]] static Record changed_delivery(const Engine& engine, const Event& e) {
+  Record delivery{.at = engine.scheduler.now(),
+                  .cause = {e.from, e.number},
+                  .kind = Kind::Deliver,
+                  .process = e.to,
+                  .peer = e.from,
+                  .body = e.bytes};
+  if (Wire lie; engine.deployment.is_liar(e.from) && lie.read(e.bytes)) {
+    delivery.number = 1;
+    delivery.path = lie.path;
+    delivery.type = lie.type;
+    delivery.body = lie.body;
+  }
+  return delivery;
+}
+
 void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
   const Time now = engine_.scheduler.now();
   if (waiting_since < now) engine_.facts.note_stall(now - waiting_since);
@@ -149,17 +166,12 @@ void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
   ++engine_.facts.counts.delivered;
   // A liar may send as late as it likes, so its delays say nothing about the network.
   if (!engine_.deployment.is_liar(e.from)) engine_.facts.note_delay(now - e.at_time(), e.at_time());
-  Record delivery{.at = now, .cause = {e.from, e.number}, .kind = Kind::Deliver, .process = p.id, .peer = e.from};
-  if (e.corrupted) {
-    delivery.body = e.bytes;
-    if (Wire lie; engine_.deployment.is_liar(e.from) && lie.read(e.bytes)) {
-      delivery.number = 1;
-      delivery.path = lie.path;
-      delivery.type = lie.type;
-      delivery.body = lie.body;
-    }
-  }
-  const RecordId cause = engine_.scheduler.record(delivery);
+  // The usual record is made in the call, because the processor stalls if it copies a record that was just written.
+  const RecordId cause =
+      e.corrupted
+          ? engine_.scheduler.record(changed_delivery(engine_, e))
+          : engine_.scheduler.record(
+                {.at = now, .cause = {e.from, e.number}, .kind = Kind::Deliver, .process = p.id, .peer = e.from});
   const ProcessId from = has_twins_ ? engine_.deployment.identity(e.from) : e.from;
   if (engine_.lies.listens(p.id)) return receive_as_liar(p, cause, from, e);
   take_step(p, cause, [&](Process& process, Step& step) { receive_watched(process, step, from, e.bytes); }, &e);
