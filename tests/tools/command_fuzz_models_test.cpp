@@ -24,6 +24,9 @@ TEST_CASE("a model may name its kinds of fault, but only those that there are") 
   CHECK_THAT(misspelt.err, Contains("model.json:1:32: ") && Contains(R"(did you mean "partition"?)"));
   CHECK_THAT(fuzz_with("[]").err, Contains("name one at least"));
   CHECK(fuzz_with(R"("cut")").code == 2);
+  CHECK_THAT(fuzz_with(R"(["cut", "crash"])").err, Contains(R"(it needs "crashes" or "restarts")"));
+  CHECK_THAT(fuzz_with(R"(["pause"])").err, Contains(R"(it needs "late": true)"));
+  CHECK_THAT(fuzz_with(R"(["heal"])").err, Contains("only a scenario file can have it"));
 }
 
 TEST_CASE("a stale lie names a value that the protocol sends") {

@@ -37,6 +37,37 @@ std::optional<json_text::Trouble> check_kinds_of_model(json_text::Value list) {
   return {};
 }
 
+/// Returns why the other keys of the model allow no random fault of that kind. Empty if they allow one.
+template <class F> std::string why_never_drawn(const CustomModel& model) {
+  if constexpr (std::is_same_v<F, CrashFault>) {
+    return model.crashes > 0 || model.restarts ? "" : R"(it needs "crashes" or "restarts")";
+  } else if constexpr (requires { F::breaks; }) {
+    std::vector<std::string> keys;
+    for (const Breaks breaks : F::breaks) {
+      if (breaks == Breaks::Clients || breaks == Breaks::Honesty) return {};
+      const bool is_loss = breaks == Breaks::Links;
+      if (is_loss ? model.lost : model.late) return {};
+      keys.emplace_back(is_loss ? R"("lost": true)" : R"("late": true)");
+    }
+    return "it needs " + enumerate(keys, "or");
+  } else {
+    return "only a scenario file can have it";
+  }
+}
+
+/// "only" adds no fault. So a campaign would silently lack a kind that the other keys do not allow.
+void check_kinds_are_drawn(json_text::Value list, const CustomModel& model, std::vector<json_text::Trouble>& troubles) {
+  for (const json_text::Value kind : list.children()) {
+    std::string why;
+    for_each_fault_kind([&]<class F>() {
+      if (kind.reads(F::about.name)) why = why_never_drawn<F>(model);
+    });
+    if (why.empty() || troubles.size() == most_problems) continue;
+    troubles.push_back(
+        {kind.begin(), kind.pointer(), found_in_model(kind) + ", which no run would have, because " + why});
+  }
+}
+
 /// Sets one field of the model. Returns why that is not possible, or nothing.
 std::optional<json_text::Trouble> read_model_member(json_text::Value member, CustomModel& model) {
   const auto& fields = reflect::field_names<CustomModel>;
@@ -72,6 +103,9 @@ std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomMod
       continue;
     if (auto trouble = read_model_member(member, model)) troubles.push_back(*std::move(trouble));
   }
+  for (const json_text::Value member : root.children())
+    if (troubles.empty() && member.key().reads("only") && last["only"] == member.begin())
+      check_kinds_are_drawn(member, model, troubles);
   return troubles;
 }
 
