@@ -25,3 +25,6 @@
 #include "protocols/storage/objects.hpp"
 #include "protocols/storage/ports.hpp"
 #include "sim/process/algorithm.hpp"
+
+/// With this header, a misspelt hook or optional member does not compile (docs/traits.md).
+template <class T> struct faultline::detail::PublicHeaderIsIncluded : std::true_type {};

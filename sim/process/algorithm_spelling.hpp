@@ -1,9 +1,10 @@
 // algorithm_spelling.hpp: finds the optional members of algorithms, ports and events, and refuses misspelt ones. This
 // is a part of algorithm.hpp.
 //
-// C++ cannot list the functions and the static members of a struct. So there are two checks. A hook that About::hooks
-// names must be there. And if an optional member is missing, no member of its type may have one of its usual
-// misspellings as its name. These are no names that a helper could have on purpose, such as `current_leader`.
+// C++ cannot list the functions and the static members of a struct. So a hook that About::hooks names must be there.
+// And if an optional member is missing, no member of its type may have one of its usual misspellings as its name. A
+// program of an earlier release may have such a name on purpose. So that check is only for a source that includes
+// <faultline/protocol.hpp>, and for a struct that declares traits.
 #pragma once
 #include <algorithm>
 
@@ -11,21 +12,34 @@
 
 namespace faultline::detail {
 
-template <class M> inline constexpr AlgorithmHooks hooks_of{.upon = requires(M & m, Context& ctx){m.upon(ctx);
+template <class M> consteval AlgorithmHooks find_hooks() {
+  AlgorithmHooks hooks;
+  if constexpr (requires(M& m, Context& ctx) { m.upon(ctx); }) hooks.upon = true;
+  if constexpr (requires(const M& m) { m.leader(); }) hooks.leader = true;
+  if constexpr (requires(const M& m) { m.leader_term(); }) hooks.leader_term = true;
+  if constexpr (requires(const M& m) { m.voting_members(); }) hooks.voting_members = true;
+  if constexpr (requires(const M& m) { m.problem(std::uint32_t{}); }) hooks.problem = true;
+  if constexpr (requires(const M& m) { m.synchrony_bound(); }) hooks.synchrony_bound = true;
+  return hooks;
 }
-, .leader = requires(const M& m) { m.leader(); }, .leader_term = requires(const M& m) { m.leader_term(); },
-    .voting_members = requires(const M& m) { m.voting_members(); },
-    .problem = requires(const M& m) { m.problem(std::uint32_t{}); },
-    .synchrony_bound = requires(const M& m) { m.synchrony_bound(); }
-}
-;
+template <class M> inline constexpr AlgorithmHooks hooks_of = find_hooks<M>();
+
+/// Only <faultline/protocol.hpp> defines this.
+template <class T> struct PublicHeaderIsIncluded;
+template <class T>
+concept SeesPublicHeader = requires { PublicHeaderIsIncluded<T>::value; };
+template <class T, class Traits>
+concept HasTraits = requires {
+  { &T::traits } -> std::same_as<const Traits*>;
+};
+/// Has T a member `traits` of one of our types that is not the constant of type Traits?
+template <class T, class Traits>
+concept HasMisplacedTraits =
+    listed<std::remove_cv_t<decltype(T::traits)>, types<PortTraits, EventTraits>> && !HasTraits<T, Traits>;
 
 /// The member `traits` of T if it has the type Traits, and otherwise the defaults.
 template <class Traits, class T> consteval Traits declared_traits() {
-  if constexpr (requires {
-                  { &T::traits } -> std::same_as<const Traits*>;
-                })
-    return T::traits;
+  if constexpr (HasTraits<T, Traits>) return T::traits;
   else return Traits{};
 }
 template <class E> inline constexpr EventTraits event_traits = declared_traits<EventTraits, E>();
@@ -59,14 +73,16 @@ template <class T> consteval void check_spelling_of_hooks() {
   using Bound = std::optional<Duration>;
   FAULTLINE_SPELL(FAULTLINE_IS_UPON, bool, upon, Upon, uppon, upn, opon, uopn, upno)
   FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Leader, leader, leadr, laeder, leder, lader, leaer, leadre)
-  FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Leader, leader, leeder, leadder, leaderr, elader, ledaer, leaedr)
+  FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Leader, leader, leeder, leadder, leaderr, Leader, ledaer, leaedr)
   FAULTLINE_SPELL(FAULTLINE_IS_HOOK, std::uint64_t, leader_term,
-                  leaderterm, leader_trem, leader_tem, leader_terms, leadr_term, laeder_term)
+                  leaderterm, leader_trem, leader_tem, leaderTerm, leadr_term, laeder_term)
   FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Members, voting_members,
                   voting_member, votingMembers, VotingMembers, votingmembers, voting_membres, voteing_members)
   FAULTLINE_SPELL(FAULTLINE_IS_PROBLEM, Problem, problem, problems, probelm, problme, porblem, problm, probem)
   FAULTLINE_SPELL(FAULTLINE_IS_HOOK, Bound, synchrony_bound,
                   synchrony_bounds, synchronyBound, synchronybound, syncrony_bound, synchony_bound, synchrony_bond)
+  static_assert(hooks_of<T>.leader || !requires(T& t) { { t.leader() } -> std::convertible_to<Leader>; },
+                "`leader()` has no effect: it must be const");
 }
 template <class T> consteval void check_spelling_of_lists() {
   FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Messages, Message, messages, Mesages, Messsages, Messges, Massages)
@@ -78,8 +94,7 @@ template <class T> consteval void check_spelling_of_lists() {
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, std::string_view, client_of,
                   clientof, clientOf, clients_of, client_off, cleint_of, clinet_of)
 }
-template <class T> consteval void check_spelling_of_port() {
-  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, PortTraits, traits, trait, Traits, triats, trats, tratis, port_traits)
+template <class T> consteval void check_members_of_port() {
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, Usage, usage, usages, useage, usgae, usag, uasge, usge)
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, std::string_view, by_default,
                   bydefault, byDefault, by_defualt, by_defaults, by_defaut, by_deafult)
@@ -87,11 +102,22 @@ template <class T> consteval void check_spelling_of_port() {
                   is_judged_by_proces, is_juged_by_process, is_judge_by_process, isJudgedByProcess)
   FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Answers, Answer, answers, Anwsers, Awnsers, Ansers, Answeres)
 }
-template <class T> consteval void check_spelling_of_event() {
-  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, EventTraits, traits, trait, Traits, triats, trats, tratis, event_traits)
+template <class T> consteval void check_members_of_event() {
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, read_only, readonly, readOnly, read_olny, read_onyl, raed_only, red_only)
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, by_hand, byhand, byHand, by_hands, by_hnad, by_had, by_hadn)
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, by_first, byfirst, byFirst, by_frist, by_fist, by_firts, by_fisrt)
+}
+template <class T> consteval void check_spelling_of_port() {
+  static_assert(!HasMisplacedTraits<T, PortTraits>, "a port needs `static constexpr PortTraits traits`");
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, PortTraits, traits, trait, Traits, triats, trats, tratis, port_traits)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, PortTraits, traits, traitz, traist, trais, taits, tarits, traitss)
+  if constexpr (SeesPublicHeader<T> || HasTraits<T, PortTraits>) check_members_of_port<T>();
+}
+template <class T> consteval void check_spelling_of_event() {
+  static_assert(!HasMisplacedTraits<T, EventTraits>, "an event needs `static constexpr EventTraits traits`");
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, EventTraits, traits, trait, Traits, triats, trats, tratis, event_traits)
+  FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, EventTraits, traits, traitz, traist, trais, taits, tarits, traitss)
+  if constexpr (SeesPublicHeader<T> || HasTraits<T, EventTraits>) check_members_of_event<T>();
 }
 // clang-format on
 // NOLINTEND(bugprone-macro-parentheses)
@@ -146,9 +172,20 @@ template <class... E> consteval void check_events(types<E...>) { (check_event<E>
 template <class M>
 concept HasConstantAbout = requires { typename std::bool_constant<M::about.hooks.upon>; };
 
+template <class M> consteval bool declares_traits() {
+  if constexpr (HasConstantAbout<M>) {
+    const AlgorithmHooks named = M::about.hooks;
+    return named.upon || named.leader || named.leader_term || named.voting_members || named.problem ||
+           named.synchrony_bound || !M::about.parameters.empty();
+  } else return false;
+}
+
 template <class M> consteval void check_declarations() {
-  check_spelling_of_hooks<M>();
-  check_spelling_of_lists<M>();
+  static_assert(!HasMisplacedTraits<M, About>, "an algorithm has its traits in its About");
+  if constexpr (SeesPublicHeader<M> || declares_traits<M>()) {
+    check_spelling_of_hooks<M>();
+    check_spelling_of_lists<M>();
+  }
   if constexpr (HasConstantAbout<M>) {
     constexpr AlgorithmHooks named = M::about.hooks, found = hooks_of<M>;
     static_assert(!named.upon || found.upon, "About::hooks names a missing `bool upon(Context&)`");

@@ -12,7 +12,9 @@ struct Mine {
   std::optional<ProcessId> current_leader() const { return leader; }
   bool is_leader() const { return false; }
   std::uint64_t leader_term() const { return 0; }
-  int problems(std::uint32_t) const { return 0; }
+  std::optional<std::string> problems(std::uint32_t) const { return {}; }
+  bool Upon(Context&) { return false; }
+  using Report = types<Message>;
   void on(Context&, const Wish::Ask&) {}
 };
 template const Algorithm& algorithm<Mine>();
