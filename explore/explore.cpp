@@ -225,9 +225,14 @@ Scenario with_simple_links(Scenario s, const FaultBudget& faults) {
   if (faults.losses > 0 || faults.duplicates > 0) return s;
   const std::shared_ptr<const Stack> stack = deploy(s).main();
   for (const auto& [_, layer] : stack->layers())
-    for (const PartInfo& part : layer.algorithm->parts)
-      if (const auto simple = part.port->traits.on_reliable_network; !simple.empty())
-        s.protocol.uses.emplace(part.port->name, simple);
+    for (const PartInfo& part : layer.algorithm->parts) {
+      const std::string simple(part.port->traits.on_reliable_network);
+      if (simple.empty() || !s.protocol.uses.emplace(part.port->name, simple).second) continue;
+      const Algorithm* const named = catalog().algorithm(simple);
+      if (!named || named->port->id != part.port->id)
+        throw std::invalid_argument(std::string(part.port->name) + ": PortTraits::on_reliable_network names " + simple +
+                                    ", which is no known algorithm of this port");
+    }
   return s;
 }
 
