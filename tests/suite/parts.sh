@@ -17,6 +17,7 @@ parts=(
   "o3               the tests of the engine and all digests, built by g++ -O3"
   "sources          each source file of the libraries compiles alone"
   "large            a million processes, and 10,000 runs of each randomized consensus"
+  "instructions     three fixed scenarios take at most 3 % more instructions than is recorded"
   "packages         the Debian packages, installed on a clean Debian 12"
   "tlc              the specifications and exported runs, where TLC_JAR names TLC"
 )

@@ -7,6 +7,7 @@ test_packages=(
   chromium zsh fish                                                      # the page, and completion
   clang-format-19 clang-tidy-19 shellcheck flake8 mypy eslint node-typescript  # tools/format and tools/lint
   clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libclang-rt-19-dev-wasm32     # programs in WebAssembly
+  valgrind time                                                          # bench/instructions, bench/peers
   debootstrap dpkg-dev file                                              # the Debian packages
 )
 
