@@ -299,7 +299,7 @@ class Step {
   }
   template <class E> void note_payloads(const E& request) {
     if constexpr (reflect::Aggregate<E>)
-      reflect::for_each(request, [this]<class F>(const F& field) { note_payload(field); });
+      reflect::for_each(request, [&]<class F>(const F& field) { note_payload(field); });
   }
   void note_payload(const Payload& payload) { sent_types->add(payload.type()); }
   template <class F> void note_payload(const F& /*other_field*/) {}
