@@ -1,6 +1,5 @@
 // expect: has no effect: did you mean `traits`?
 // expect: did you mean `usage`?
-// expect: an algorithm has its traits in its About
 // expect: did you mean `read_only`?
 // expect: EventTraits name a field that the command does not have
 // expect: the first field has another type than its EventMeaning needs
@@ -18,7 +17,6 @@ struct Look {
   static constexpr EventTraits traits{.means = EventMeaning::ChangesLeader, .keys = {"acount"}};
 };
 struct Mine {
-  static constexpr PortTraits traits{};
   using Port = Other;
   using Commands = types<Look>;
   static constexpr About about = about_nothing;
