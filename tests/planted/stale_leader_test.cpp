@@ -14,7 +14,7 @@ TEST_CASE("the lock of HotStuff stops a leader that builds on an old certificate
   const std::string link = GENERATE("AuthenticatedPerfectLink", "AuthenticateAndFilter");
   const auto agreement_in = [&](Scenario s) {
     s.protocol.uses["AuthenticatedLink"] = link;
-    s.until = Time{std::chrono::seconds(2)};
+    s.until = Time{std::chrono::seconds(6)};  // soon after the held messages have arrived
     const JudgedRun run = judged_run(s, deploy(s), {.go_on = GoOn::Never});
     CHECK(run.counts.refused == 0);
     const auto finding = std::ranges::find(run.findings, "LOG-AGREE", &Finding::check);
