@@ -11,4 +11,8 @@ if(TARGET faultline-mpi)
   endfunction()
   spread_tests(faultline sweep sweep_resumes sweep_of_other_build seeds seeds_of_files spread_misuse completion)
   spread_tests(dice sweep_crash sweep_kill sweep_stop seeds_crash seeds_kill)
+  add_test(NAME mpi_spread_programs COMMAND ${PROJECT_SOURCE_DIR}/tests/nodes/needs cpp ${CMAKE_CURRENT_LIST_DIR}/spread
+    spread_programs $<TARGET_FILE:faultline-mpi> $<TARGET_FILE:faultline>)
+  set_tests_properties(mpi_spread_programs PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 300
+    SKIP_RETURN_CODE 77)
 endif()
