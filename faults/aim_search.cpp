@@ -76,21 +76,20 @@ std::uint64_t AimedSearch::count_features() const {
 
 // ---- choosing
 
-/// The share of runs that are drawn as in a swarm. They find shallow bugs soonest, and only they draw new lies together
-/// with their faults. But they do not know the time scale of a program.
+/// The share of runs that are drawn as in a swarm. They find shallow bugs soonest, they differ more from each other
+/// than the children of few features, and only they draw new lies together with their faults. But they do not know the
+/// time scale of a program.
 std::uint64_t AimedSearch::percent_of_swarm(std::uint64_t run) const {
-  constexpr std::uint64_t early_runs = 200, least = 15, most = 50;
-  if (run < early_runs && !has_program_) return most;
+  constexpr std::uint64_t early_runs = 200, few_features = 500, least = 15, most = 55;
+  if (!has_program_ && (run < early_runs || count_features() < few_features)) return most;
   return least + (most - least) * for_liars_ / learned_;
 }
 
 Recipe AimedSearch::choose(std::uint64_t run) {
-  constexpr std::uint64_t percent_of_calm = 25;
   const std::uint64_t seed = seed_of_run(options_, run);
   Draws draws(Key(seed, stream("aimed")));
-  const std::uint64_t swarm = percent_of_swarm(run), choice = draws.below(100);
-  if (choice < swarm) return {.seed = seed, .changes = {}, .aimed = AimedRecipe{}};
-  Feature* feature = choice < swarm + percent_of_calm ? nullptr : rare_feature(draws);
+  if (draws.below(100) < percent_of_swarm(run)) return {.seed = seed, .changes = {}, .aimed = AimedRecipe{}};
+  Feature* feature = draws.below(10) < 3 ? nullptr : rare_feature(draws);
   if (feature) return child(*feature, draws);
   TimeScale scale = scale_;
   scale.latency = {};  // the new scenario has its own network

@@ -312,7 +312,7 @@ void Surveyor::see_processes() {
   see_all(Aspect::Clients, 0, [&](const Seen& seen) { return seen.asked * 2 + is_behind(seen); });
 }
 
-/// Each time at which the run has the feature is equally likely to become its moment.
+/// Each time at which the run has the feature may become its moment. The first time is the most likely one.
 void Surveyor::see(Aspect aspect, std::uint64_t hash) {
   constexpr std::size_t most_sightings = 512;
   const auto feature = static_cast<std::uint32_t>(hash_all({static_cast<std::uint64_t>(aspect), hash}));
@@ -323,7 +323,7 @@ void Surveyor::see(Aspect aspect, std::uint64_t hash) {
     place = places_.emplace(feature, Place{static_cast<std::uint32_t>(sightings.size()), 0}).first;
     sightings.push_back({aspect, feature, {}});
   }
-  if (draws_.below(++place->second.times) > 0) return;
+  if (draws_.below(1 + 2 * std::uint64_t{place->second.times++}) > 0) return;
   RunMoment& moment = sightings[place->second.index].moment;
   moment = step_.moment;
   moment.leader = leader_;

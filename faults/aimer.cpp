@@ -100,6 +100,8 @@ void Aimer::apply(const FaultAim& aim) {
   const bool is_step = moment_.process != nobody;
   if (!is_step && given_) moment_.at = Time{aim.scale.ready.time_since_epoch() / 2 * static_cast<int>(below(3))};
   last_ = moment_.at + unit_ * (is_step ? 1 << below(3) : static_cast<int>(3 + below(6)));
+  if (given_ && unit_ > given_->until.time_since_epoch() / 8)  // the run would become many times as long as it was
+    last_ = moment_.at + (last_ - moment_.at) / 3;
   const bool keeps_future = is_step && one_in(5);
   if (keeps_future) change_little();
   else begin_anew();
@@ -184,10 +186,10 @@ void Aimer::choose_end(Time kept) {
   for (const Fault& fault : s_.faults)
     if (!is_given(fault))
       calm = std::max(calm, latest_beginning(fault, std::max(s_.until, last_)) + fault.lasts.value_or(Duration{}));
-  const bool ends_calmly = one_in(2);
+  const bool ends_calmly = one_in(given_ ? 4 : 2);
   if (given_) {
     const Duration run = given_->until.time_since_epoch();
-    s_.until = std::max(given_->until, ends_calmly ? calm + std::max(run / 4 * 3, 4 * unit_) : last_ + unit_);
+    s_.until = std::max(given_->until, ends_calmly ? calm + std::max(run / 4 * 3, 4 * unit_) : last_ + 2 * unit_);
   } else if (ends_calmly) s_.until = std::max(Time{20 * unit_}, calm + 12 * unit_);
   else s_.until = std::max(last_ + unit_, std::min(kept, calm));
   for (const Fault& fault : s_.faults) s_.until = std::max(s_.until, fault.at);

@@ -63,6 +63,7 @@ class Aimer {
   void add_echo(const Fault&);
   bool has_leader() const;
   bool may_crash_for_good(ProcessId) const;
+  void crash_senders();
   void crash_for_good(std::optional<FaultTrigger>);
   std::optional<EventClass> draw_event();
   std::string draw_message_type();

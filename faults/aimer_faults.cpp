@@ -145,30 +145,34 @@ void Aimer::add_rule() {
   const bool has_own_peer = has_peer(event->event) && processes_ == s_.processes.count;
   if (processes_ < s_.processes.count) trigger.process = some_processes(processes_);
   const std::string sent = event->event == TriggerEvent::Sends ? trigger.what : "";
-  const Time from = moment_.at + (one_in(2) ? Duration(1) : part_of((last_ - moment_.at) / 2));
+  Time from = moment_.at + (one_in(2) ? Duration(1) : part_of((last_ - moment_.at) / 2));
   const bool varies = one_in(2);
   const auto apart = event->event == TriggerEvent::Leads || one_in(2) ? 1 : 1 + below(8);
   std::optional<Fault> fault;
-  for (auto n = one_in(3) ? 1 : 2 + below(10); n > 0; --n, trigger.nth += apart) {
+  for (auto n = one_in(3) ? 1 : 2 + below(10); n > 0 && from <= last_; --n) {
     if (!fault || varies) {
       const Target peer = has_own_peer ? event_target(EventRole::Peer) : Target(std::vector{any_process()});
       fault = draw_fault(event_target(EventRole::Process), peer, sent);
     }
-    if (!fault) return crash_for_good({});
+    if (!fault) return crash_senders();
     fault->at = from;
     fault->when = trigger;
     add(*fault);
+    // Long faults at frequent events would overlap, and then no process could do anything.
+    const bool is_long = fault->lasts > unit_ / 2 && event->event != TriggerEvent::Leads;
+    if (is_long) from += part_of(2 * *fault->lasts);
+    else trigger.nth += apart;
   }
 }
 
 /// Each leader fails soon after it has begun to lead, so that there are many elections. Without a leader, faults hit
 /// one process after the other.
 void Aimer::add_leader_faults() {
-  const auto count = 2 + below(8);
   if (!has_leader()) {
-    for (auto n = count; n > 0; --n) add_timed_fault(moment_.at + part_of(last_ - moment_.at));
+    for (Time at = moment_.at + part_of(unit_); at < last_; at += unit_ / 2 + part_of(2 * unit_)) add_timed_fault(at);
     return;
   }
+  const auto count = 2 + below(8);
   const Target leader = event_target(EventRole::Process);
   const Duration longest = one_in(2) ? 4 * latency_ : unit_;
   for (std::uint64_t nth = 1; nth <= count; ++nth) {
@@ -239,7 +243,8 @@ void Aimer::add_stragglers() {
   add({moment_.at, last_ - moment_.at, LinkFault{all, all, model, false}});
 }
 
-/// Does the stack tolerate it that this process also crashes and never restarts?
+/// Does the stack tolerate it that this process also crashes and never restarts? The seed may allow fewer crashes,
+/// because two processes must be left if they are to disagree.
 bool Aimer::may_crash_for_good(ProcessId victim) const {
   std::set<ProcessId> faulty;
   for (std::uint32_t p = 0; p < processes_; ++p)
@@ -252,7 +257,21 @@ bool Aimer::may_crash_for_good(ProcessId victim) const {
     faulty.insert(named->begin(), named->end());
   }
   const auto most = options_.custom ? options_.custom->crashes : tolerated_by(deployment_.main()->root(), processes_);
-  return faulty.insert(victim).second && faulty.size() <= most && is_allowed({{}, {}, CrashFault{}}, options_);
+  const auto wanted = most == 0 ? 0 : 1 + Draws(Key(s_.seed, stream("crashes"))).below(most);
+  return faulty.insert(victim).second && faulty.size() <= wanted && is_allowed({{}, {}, CrashFault{}}, options_);
+}
+
+/// Processes crash for good in the middle of sending messages of one type, so that only some others get them.
+void Aimer::crash_senders() {
+  const std::string type = draw_message_type();
+  for (auto n = 1 + below(3); n > 0; --n) {
+    const std::vector victim{any_process()};
+    if (!may_crash_for_good(victim.front())) continue;
+    const std::uint64_t nth = 1 + below(one_in(2) ? processes_ : 3 * processes_);
+    const FaultTrigger trigger{
+        .event = TriggerEvent::Sends, .what = type, .process = victim, .nth = nth, .latest = last_};
+    add({moment_.at, {}, CrashFault{victim}, trigger});
+  }
 }
 
 /// Crashes a process that never restarts. With a trigger, it crashes at the moment, and else later.
@@ -262,7 +281,10 @@ void Aimer::crash_for_good(std::optional<FaultTrigger> trigger) {
   Fault crash{moment_.at, {}, CrashFault{std::vector{victim}}};
   if (!trigger) crash.at += any_scale(last_ - moment_.at, 6);
   else if (one_in(2)) {
-    if (trigger->event == TriggerEvent::Sends) trigger->nth = 1 + below(std::max(processes_, 3u) - 2);
+    if (trigger->event == TriggerEvent::Sends) {
+      trigger->nth = 1 + below(std::max(processes_, 3u) - 2);
+      trigger->delay = {};
+    }
     crash.when = trigger;
   } else {  // its last messages reach only some processes
     LinkModel nothing;
