@@ -154,7 +154,8 @@ void Aimer::add_rule() {
       const Target peer = has_own_peer ? event_target(EventRole::Peer) : Target(std::vector{any_process()});
       fault = draw_fault(event_target(EventRole::Process), peer, sent);
     }
-    if (!fault) return crash_senders();
+    if (!fault && moment_.process == nobody) crash_senders();
+    if (!fault) return;
     fault->at = from;
     fault->when = trigger;
     add(*fault);
@@ -246,6 +247,7 @@ void Aimer::add_stragglers() {
 /// Does the stack tolerate it that this process also crashes and never restarts? The seed may allow fewer crashes,
 /// because two processes must be left if they are to disagree.
 bool Aimer::may_crash_for_good(ProcessId victim) const {
+  if (deployment_.is_liar(victim)) return false;
   std::set<ProcessId> faulty;
   for (std::uint32_t p = 0; p < processes_; ++p)
     if (deployment_.is_liar(ProcessId{p})) faulty.insert(ProcessId{p});
@@ -258,7 +260,8 @@ bool Aimer::may_crash_for_good(ProcessId victim) const {
   }
   const auto most = options_.custom ? options_.custom->crashes : tolerated_by(deployment_.main()->root(), processes_);
   const auto wanted = most == 0 ? 0 : 1 + Draws(Key(s_.seed, stream("crashes"))).below(most);
-  return faulty.insert(victim).second && faulty.size() <= wanted && is_allowed({{}, {}, CrashFault{}}, options_);
+  const bool is_new = faulty.insert(victim).second;  // if not, its earlier crash may wait for an event in vain
+  return (!is_new || faulty.size() <= wanted) && is_allowed({{}, {}, CrashFault{}}, options_);
 }
 
 /// Processes crash for good in the middle of sending messages of one type, so that only some others get them.
