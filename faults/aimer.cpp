@@ -31,6 +31,11 @@ Chaos chaos_of(const Layer& root, const GenerateOptions& options) {
 
 }  // namespace
 
+bool never_settles(const Scenario& s, const Layer& root) {
+  const LinkModel& links = s.network.base;
+  return (links.loss.value_or(0) > 0 || links.burst) && allowed_in(root).ends;
+}
+
 Scenario aimed_scenario(const FuzzTarget& target, const Recipe& recipe, GenerateOptions options) {
   options.aimed = true;
   const AimedRecipe& aimed = *recipe.aimed;
@@ -186,7 +191,7 @@ void Aimer::choose_end(Time kept) {
   for (const Fault& fault : s_.faults)
     if (!is_given(fault))
       calm = std::max(calm, latest_beginning(fault, std::max(s_.until, last_)) + fault.lasts.value_or(Duration{}));
-  const bool ends_calmly = one_in(given_ ? 4 : 2);
+  const bool ends_calmly = given_ ? one_in(4) : !never_settles(s_, deployment_.main()->root()) && !one_in(3);
   if (given_) {
     const Duration run = given_->until.time_since_epoch();
     s_.until = std::max(given_->until, ends_calmly ? calm + std::max(run / 4 * 3, 4 * unit_) : last_ + 2 * unit_);

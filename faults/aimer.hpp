@@ -9,6 +9,10 @@ namespace faultline {
 /// Returns the scenario of a recipe that is `aimed`.
 Scenario aimed_scenario(const FuzzTarget&, const Recipe&, GenerateOptions);
 
+/// Does the network lose messages until the end of the run, although the stack needs a time after which it is reliable?
+/// Such a run says nothing about liveness.
+bool never_settles(const Scenario&, const Layer& root);
+
 /// Changes a scenario from a moment of its run on. The scenario stays inside its system model.
 class Aimer {
  public:

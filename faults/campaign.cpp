@@ -47,15 +47,19 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
     options.after_event = [&](const Simulator& run) { coverage.see_state(run); };
   }
   const Scenario scenario = target.make(task->recipe);
+  options.liveness = target.scenario || !is_brief(scenario);
   std::optional<Surveyor> surveyor;
   if (task->recipe.aimed) {
-    options.sink = &surveyor.emplace(*deploy(scenario).main(), scenario.processes.count, last_seed_of(task->recipe));
+    const auto stack = deploy(scenario).main();
+    const bool is_changed = task->recipe.aimed->is_calm || !task->recipe.aimed->aims.empty();
+    if (is_changed && !target.scenario && !target.outside && never_settles(scenario, stack->root()))
+      options.liveness = false;
+    options.sink = &surveyor.emplace(*stack, scenario.processes.count, last_seed_of(task->recipe));
     options.after_event = [&](const Simulator& run) { surveyor->see_state(run); };
   }
   if (target.scenario && scenario.until > target.scenario->until)  // a longer run may have more events
     options.most_events *= static_cast<std::uint64_t>(
         1 + scenario.until.time_since_epoch() / std::max(target.scenario->until.time_since_epoch(), Duration(1000)));
-  options.liveness = target.scenario || !is_brief(scenario);
   Trial trial = try_scenario(scenario, options);
   if (target.outside)  // a broken assumption may break the services below, which is no failure
     std::erase_if(trial.failures, [](const Failure& f) { return !f.module.empty(); });
