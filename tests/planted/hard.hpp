@@ -18,37 +18,34 @@ inline bool breaks(const Bug& bug, const std::string& check) {
   return (" " + std::string(bug.breaks) + " ").find(" " + check + " ") != std::string::npos;
 }
 
-inline constexpr std::array<std::string_view, 19> hard{"AbdicatingRaft",
+inline constexpr std::array<std::string_view, 14> hard{"AbdicatingRaft",
                                                        "FigureEightRaft",
                                                        "FirstAnswerService",
                                                        "ForgetfulHintStore",
                                                        "ForgetfulPromiseMultiPaxos",
-                                                       "ForgetfulTwoPhaseCommit",
                                                        "ForgetfulVoterRaft",
                                                        "HandedOverLeaseRaft",
                                                        "HastyMembersRaft",
                                                        "LazyBroadcastWithoutLatecomers",
-                                                       "LowestPromiseMultiPaxos",
-                                                       "OldVotesRaft",
                                                        "OvercountingRaft",
                                                        "RecountingDoubleEcho",
                                                        "RepeatedChangeRaft",
                                                        "StalePromiseMultiPaxos",
-                                                       "StaleReadRaft",
-                                                       "StaleRoundRaft",
-                                                       "TimelessPaxos"};
+                                                       "StaleRoundRaft"};
 
 /// The hard bugs that the search of planted_nightly.cpp does not find. Their scenarios follow their descriptions.
-inline constexpr std::array<std::string_view, 6> beyond_search{"FirstAnswerService",     "HandedOverLeaseRaft",
-                                                               "HastyMembersRaft",       "RepeatedChangeRaft",
-                                                               "StalePromiseMultiPaxos", "StaleRoundRaft"};
+inline constexpr std::array<std::string_view, 4> beyond_search{"FirstAnswerService", "HandedOverLeaseRaft",
+                                                               "HastyMembersRaft", "StaleRoundRaft"};
 
-/// No random run shows these bugs. One needs an adversary that sees the coin (coin_attack_test.cpp), and one a leader
-/// that acts on an old certificate (stale_leader_test.cpp).
-inline bool needs_adversary(const Bug& bug) {
-  return bug.name == "EarlyCoinConsensus" || bug.name == "UnlockedHotStuff";
-}
+/// A thousand runs from seed 1 find these bugs with the strategy swarm, but not with the default strategy. So the quick
+/// test takes swarm for them, and planted_nightly.cpp takes the default strategy.
+inline constexpr std::array<std::string_view, 3> sooner_by_swarm{"CredulousPbft", "ObedientMultiPaxos",
+                                                                 "ShortFlooding"};
 
+/// No random run shows this bug, because it needs an adversary that sees the coin (coin_attack_test.cpp).
+inline bool needs_adversary(const Bug& bug) { return bug.name == "EarlyCoinConsensus"; }
+
+inline bool is_sooner_by_swarm(const Bug& bug) { return std::ranges::count(sooner_by_swarm, bug.name) > 0; }
 inline bool is_hard(const Bug& bug) { return std::ranges::find(hard, bug.name) != hard.end(); }
 inline bool is_beyond_search(const Bug& bug) { return std::ranges::count(beyond_search, bug.name) > 0; }
 

@@ -39,7 +39,9 @@ TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few 
   for (const planted::Bug* bug : bugs()) {
     if (is_hard(*bug) || needs_adversary(*bug)) continue;
     INFO(bug->name);
-    const Hunt hunt = hunt_for(*bug, {.runs = easy_runs}, at_most_trials(300));
+    FuzzOptions options{.runs = easy_runs};
+    if (is_sooner_by_swarm(*bug)) options.strategy = Strategy::Swarm;
+    const Hunt hunt = hunt_for(*bug, options, at_most_trials(300));
     CHECK(hunt.found);
     if (!hunt.found) continue;
     INFO(name_of(hunt.shrunk.failure) << ": " << hunt.shrunk.failure.text << "\n" << to_json(hunt.shrunk.scenario));
@@ -58,6 +60,14 @@ TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few 
   CHECK(median(faults) <= 4);
   CHECK(median(processes) <= 5);
   CHECK(median(percent_gone) >= 90);
+}
+
+TEST_CASE("the default strategy finds a bug that needs several faults in a row, and swarm does not in as many runs") {
+  const planted::Bug& bug = *find("StalePromiseMultiPaxos");
+  FuzzOptions options{.seed = 10'000'001, .runs = 500};
+  CHECK(hunt_for(bug, options, at_most_trials(1)).is_predicted);
+  options.strategy = Strategy::Swarm;
+  CHECK_FALSE(hunt_for(bug, options, at_most_trials(1)).found);
 }
 
 TEST_CASE("every safety property is seen violated by some planted bug") {
@@ -81,5 +91,6 @@ TEST_CASE("the bugs that take longer are planted ones, in order of name") {
     INFO(name);
     CHECK(find(name));
   }
+  for (std::string_view name : sooner_by_swarm) CHECK(find(name));
   for (std::string_view name : beyond_search) CHECK(std::ranges::count(hard, name) == 1);
 }
