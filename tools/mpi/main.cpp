@@ -189,6 +189,7 @@ class RankCommandLine {
       return parsed().help.name == "sweep" ? sweep_->run(console) : run_with_seeds(seeds_, ranks_, console);
     } catch (const Misuse& misuse) {
       complain(misuse.sentence, console);
+      console.err << '`' << console.program << ' ' << parsed().help.name << " --help` shows what there is.\n";
       return bad_input;
     } catch (const std::exception& e) {
       return report_exception(e, console);

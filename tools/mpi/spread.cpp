@@ -65,6 +65,8 @@ void leave_process_group() {
 }
 
 int spread_over_ranks(Ranks& ranks, const std::function<int()>& command, Console& console, bool& can_finalize) {
+  // Open MPI prints a stack trace at these signals. A report would quote it as the last words of a handler.
+  for (const int fatal : {SIGABRT, SIGSEGV, SIGBUS, SIGFPE}) std::signal(fatal, SIG_DFL);
   mpi::Transport transport;
   const nodes::KeptPrograms programs;
   const mpi::PrintError print_error = [&](const std::string& sentence) {
