@@ -34,6 +34,9 @@ std::uint64_t last_seed_of(const Recipe& recipe) {
   return recipe.aimed->aims.empty() ? recipe.seed : recipe.aimed->aims.back().seed;
 }
 
+/// Is it more than a random scenario of the generator?
+bool is_changed(const Recipe& recipe) { return recipe.aimed && (recipe.aimed->is_calm || !recipe.aimed->aims.empty()); }
+
 std::string work(const FuzzTarget& target, const std::vector<std::string>& properties, std::string_view bytes) {
   const auto task = codec::decode<RunTask>(bytes);
   if (!task) throw std::logic_error("a worker received bytes that are no task");
@@ -51,8 +54,7 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   std::optional<Surveyor> surveyor;
   if (task->recipe.aimed) {
     const auto stack = deploy(scenario).main();
-    const bool is_changed = task->recipe.aimed->is_calm || !task->recipe.aimed->aims.empty();
-    if (is_changed && !target.scenario && !target.outside && never_settles(scenario, stack->root()))
+    if (is_changed(task->recipe) && !target.scenario && !target.outside && never_settles(scenario, stack->root()))
       options.liveness = false;
     options.sink = &surveyor.emplace(*stack, scenario.processes.count, last_seed_of(task->recipe));
     options.after_event = [&](const Simulator& run) { surveyor->see_state(run); };
@@ -63,6 +65,12 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   Trial trial = try_scenario(scenario, options);
   if (target.outside)  // a broken assumption may break the services below, which is no failure
     std::erase_if(trial.failures, [](const Failure& f) { return !f.module.empty(); });
+  // The judge takes a service for dead if a client gives up a request long after the last fault. But a random client
+  // may be too impatient for its random network. The generator draws no such request, and an aim cannot foresee one.
+  if (is_changed(task->recipe) && !target.scenario)
+    std::erase_if(trial.failures, [&](const Failure& f) {
+      return f.liveness && surveyor->is_late_and_over(f.record, scenario.until.time_since_epoch() / 5);
+    });
   RunOutcome outcome{trial.failures, trial.judged, trial.digest, trial.counts.events, trial.counts.sent, {}};
   outcome.tried = std::move(trial.tried);
   if (outcome.failures.size() > 1) outcome.failures.resize(1);

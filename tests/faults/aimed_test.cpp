@@ -107,6 +107,18 @@ TEST_CASE("a `sometimes` is a feature if it holds") {
   CHECK(count_features(MarkKind::Always, MarkOutcome::True) == without);
 }
 
+TEST_CASE("a request is excused only if it comes long after the last disturbance, and its client waits no more") {
+  Surveyor surveyor(*deploy(scenario_to_aim_at(slow_election)).main(), 1, 1);
+  surveyor.add({.at = Time{2s}, .kind = Kind::Request, .process = ProcessId{0}});
+  surveyor.add({.at = Time{3s}, .kind = Kind::Fault, .process = nobody});
+  surveyor.add({.at = Time{3500ms}, .kind = Kind::Request, .process = ProcessId{0}});
+  surveyor.add({.at = Time{4s}, .kind = Kind::Request, .process = ProcessId{0}});
+  CHECK_FALSE(surveyor.is_late_and_over(3, 1s));
+  surveyor.add({.at = Time{5s}, .kind = Kind::Indication, .process = ProcessId{0}});
+  CHECK(surveyor.is_late_and_over(3, 1s));
+  for (const std::uint64_t position : {0U, 1U, 2U}) CHECK_FALSE(surveyor.is_late_and_over(position, 1s));
+}
+
 TEST_CASE("more runs go on from a rare feature than from a common one") {
   const FuzzOptions options;
   AimedSearch search(options);
