@@ -1,5 +1,5 @@
-// hard.hpp: the planted bugs that a thousand runs from seed 1 do not find. Each has a scenario (kept.hpp), and
-// planted_nightly.cpp hunts them.
+// hard.hpp: the planted bugs that a thousand runs from seed 1 do not find, for the strategies swarm and aimed.
+// Those of swarm have a scenario (kept.hpp), and planted_nightly.cpp hunts them all.
 #pragma once
 #include "tests/planted/hunt.hpp"
 
@@ -18,35 +18,63 @@ inline bool breaks(const Bug& bug, const std::string& check) {
   return (" " + std::string(bug.breaks) + " ").find(" " + check + " ") != std::string::npos;
 }
 
-inline constexpr std::array<std::string_view, 14> hard{"AbdicatingRaft",
+inline constexpr std::array<std::string_view, 19> hard{"AbdicatingRaft",
                                                        "FigureEightRaft",
                                                        "FirstAnswerService",
                                                        "ForgetfulHintStore",
                                                        "ForgetfulPromiseMultiPaxos",
+                                                       "ForgetfulTwoPhaseCommit",
                                                        "ForgetfulVoterRaft",
                                                        "HandedOverLeaseRaft",
                                                        "HastyMembersRaft",
                                                        "LazyBroadcastWithoutLatecomers",
+                                                       "LowestPromiseMultiPaxos",
+                                                       "OldVotesRaft",
                                                        "OvercountingRaft",
                                                        "RecountingDoubleEcho",
                                                        "RepeatedChangeRaft",
                                                        "StalePromiseMultiPaxos",
-                                                       "StaleRoundRaft"};
+                                                       "StaleReadRaft",
+                                                       "StaleRoundRaft",
+                                                       "TimelessPaxos"};
 
 /// The hard bugs that the search of planted_nightly.cpp does not find. Their scenarios follow their descriptions.
-inline constexpr std::array<std::string_view, 4> beyond_search{"FirstAnswerService", "HandedOverLeaseRaft",
-                                                               "HastyMembersRaft", "StaleRoundRaft"};
+inline constexpr std::array<std::string_view, 6> beyond_search{"FirstAnswerService",     "HandedOverLeaseRaft",
+                                                               "HastyMembersRaft",       "RepeatedChangeRaft",
+                                                               "StalePromiseMultiPaxos", "StaleRoundRaft"};
 
-/// A thousand runs from seed 1 find these bugs with the strategy swarm, but not with the default strategy. So the quick
-/// test takes swarm for them, and planted_nightly.cpp takes the default strategy.
-inline constexpr std::array<std::string_view, 3> sooner_by_swarm{"CredulousPbft", "ObedientMultiPaxos",
-                                                                 "ShortFlooding"};
+/// The same two lists for the strategy aimed.
+inline constexpr std::array<std::string_view, 17> hard_for_aimed{
+    "AbdicatingRaft",       "CredulousPbft",
+    "FigureEightRaft",      "FirstAnswerService",
+    "ForgetfulHintStore",   "ForgetfulPromiseMultiPaxos",
+    "ForgetfulVoterRaft",   "HandedOverLeaseRaft",
+    "HastyMembersRaft",     "LazyBroadcastWithoutLatecomers",
+    "ObedientMultiPaxos",   "OvercountingRaft",
+    "RecountingDoubleEcho", "RepeatedChangeRaft",
+    "ShortFlooding",        "StalePromiseMultiPaxos",
+    "StaleRoundRaft"};
+inline constexpr std::array<std::string_view, 4> beyond_aimed{"FirstAnswerService", "HandedOverLeaseRaft",
+                                                              "HastyMembersRaft", "StaleRoundRaft"};
 
 /// No random run shows this bug, because it needs an adversary that sees the coin (coin_attack_test.cpp).
 inline bool needs_adversary(const Bug& bug) { return bug.name == "EarlyCoinConsensus"; }
 
-inline bool is_sooner_by_swarm(const Bug& bug) { return std::ranges::count(sooner_by_swarm, bug.name) > 0; }
-inline bool is_hard(const Bug& bug) { return std::ranges::find(hard, bug.name) != hard.end(); }
-inline bool is_beyond_search(const Bug& bug) { return std::ranges::count(beyond_search, bug.name) > 0; }
+/// What the tests demand of a strategy.
+struct Demands {
+  Strategy strategy;
+  std::span<const std::string_view> hard, beyond_search;
+
+  bool is_hard(const Bug& bug) const { return std::ranges::count(hard, bug.name) > 0; }
+  bool is_beyond_search(const Bug& bug) const { return std::ranges::count(beyond_search, bug.name) > 0; }
+  /// Only the strategy aimed draws the lies with old certificates that UnlockedHotStuff needs.
+  bool can_show(const Bug& bug) const {
+    return !needs_adversary(bug) && (strategy == Strategy::Aimed || bug.name != "UnlockedHotStuff");
+  }
+};
+inline constexpr Demands of_swarm{Strategy::Swarm, hard, beyond_search};
+inline constexpr Demands of_aimed{Strategy::Aimed, hard_for_aimed, beyond_aimed};
+
+inline bool is_hard(const Bug& bug) { return of_swarm.is_hard(bug); }
 
 }  // namespace faultline::planted

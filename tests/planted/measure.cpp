@@ -32,7 +32,7 @@ struct Settings {
 void add_bugs(const std::string& word, Settings& settings) {
   const std::size_t before = settings.bugs.size();
   for (const planted::Bug* bug : bugs())
-    if (word == bug->name || (word == (is_hard(*bug) ? "hard" : "easy") && !needs_adversary(*bug)))
+    if (word == bug->name || (word == (of_aimed.is_hard(*bug) ? "hard" : "easy") && !needs_adversary(*bug)))
       settings.bugs.push_back(bug);
   if (settings.bugs.size() == before) throw std::invalid_argument("\"" + word + "\" is no planted bug and no option");
 }

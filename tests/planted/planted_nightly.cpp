@@ -16,8 +16,8 @@ using namespace faultline::planted;
 
 namespace {
 
-/// A miss takes about 45 CPU seconds.
-constexpr std::uint64_t hard_runs = 30'000;
+/// The strategies in their order, each with its number of runs.
+using Searches = std::vector<std::pair<Strategy, std::uint64_t>>;
 
 unsigned count_cores() { return std::max(1u, std::thread::hardware_concurrency()); }
 
@@ -30,28 +30,42 @@ void keep_scenario(const planted::Bug& bug, const Hunt& hunt, Strategy strategy)
   std::ofstream(kept_file(bug)) << to_json(scenario);
 }
 
-bool search_finds(const planted::Bug& bug) {
-  // A run of LogStateMachine takes about four times as long as one of Raft, so it gets a quarter of the runs.
-  const std::uint64_t cost = bug.algorithm == "LogStateMachine" ? 4 : 1;
-  const FuzzOptions options{.seed = 10'000'001, .runs = hard_runs / cost, .jobs = count_cores()};
-  const Hunt hunt = hunt_for(bug, options, at_most_trials(5'000));
-  std::cout << "| " << bug.name << " | " << (hunt.found ? "" : "none of ") << hunt.report.runs << " | "
-            << hunt.shrunk.failure.check << " |" << std::endl;
-  if (!hunt.found) return false;
-  CHECK(hunt.is_predicted);
-  if (testing::is_golden_update() && is_hard(bug)) keep_scenario(bug, hunt, options.strategy);
-  return true;
+/// Tries one strategy after the other. Returns whether one of them finds the bug.
+bool search_finds(const planted::Bug& bug, const Searches& searches) {
+  // A run of LogStateMachine takes more than ten times as long as one of Raft, so it gets a tenth of the runs.
+  const std::uint64_t cost = bug.algorithm == "LogStateMachine" ? 10 : 1;
+  for (const auto& [strategy, runs] : searches) {
+    const FuzzOptions options{.seed = 10'000'001, .runs = runs / cost, .jobs = count_cores(), .strategy = strategy};
+    const Hunt hunt = hunt_for(bug, options, at_most_trials(5'000));
+    std::cout << "| " << bug.name << " | " << name_of(strategy) << " | " << (hunt.found ? "" : "none of ")
+              << hunt.report.runs << " | " << hunt.shrunk.failure.check << " |" << std::endl;
+    if (!hunt.found) continue;
+    CHECK(hunt.is_predicted);
+    if (testing::is_golden_update() && strategy != Strategy::Aimed) keep_scenario(bug, hunt, strategy);
+    return true;
+  }
+  return false;
+}
+
+void hunt_hard_bugs(const Demands& demands, const Searches& searches) {
+  for (const planted::Bug* bug : bugs()) {
+    if (!demands.is_hard(*bug)) continue;
+    DYNAMIC_SECTION(bug->name) {
+      // Both lists must stay true: a bug that has become easier to find leaves its list.
+      const FuzzOptions easy{.runs = easy_runs, .jobs = count_cores(), .strategy = demands.strategy};
+      CHECK_FALSE(hunt_for(*bug, easy, at_most_trials(1)).found);
+      CHECK(search_finds(*bug, searches) == !demands.is_beyond_search(*bug));
+    }
+  }
 }
 
 }  // namespace
 
+// A miss takes about a CPU minute.
 TEST_CASE("the search finds each hard bug, except those that are known to be beyond it") {
-  for (const planted::Bug* bug : bugs()) {
-    if (!is_hard(*bug) && !is_sooner_by_swarm(*bug)) continue;
-    DYNAMIC_SECTION(bug->name) {
-      // The lists must stay true: a bug that has become easier to find leaves its list.
-      CHECK_FALSE(hunt_for(*bug, {.runs = easy_runs, .jobs = count_cores()}, at_most_trials(1)).found);
-      CHECK(search_finds(*bug) == !is_beyond_search(*bug));
-    }
-  }
+  hunt_hard_bugs(of_swarm, {{Strategy::Swarm, 60'000}, {Strategy::Priorities, 20'000}});
+}
+
+TEST_CASE("the default campaign finds each of its hard bugs, except those that are known to be beyond it") {
+  hunt_hard_bugs(of_aimed, {{Strategy::Aimed, 10'000}});
 }

@@ -20,7 +20,8 @@ bool is_seen_violated(const std::string& check, const planted::Bug& bug, std::ui
   FuzzTarget target;
   target.algorithm = catalog().algorithm(bug.name);
   const auto is_violation = [&](const faultline::Bug& found) { return found.failure.check == check; };
-  return std::ranges::any_of(fuzz(target, {.runs = runs, .properties = {check}}).bugs, is_violation);
+  return std::ranges::any_of(fuzz(target, {.runs = runs, .strategy = Strategy::Swarm, .properties = {check}}).bugs,
+                             is_violation);
 }
 
 /// Tries the bugs that claim to break the property. Few runs come first, because they are mostly enough for one bug.
@@ -34,14 +35,14 @@ bool is_seen_violated(const std::string& check) {
 }  // namespace
 
 TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few faults and processes") {
+  const Demands demands = GENERATE(of_swarm, of_aimed);
+  INFO(name_of(demands.strategy));
   std::vector<std::size_t> faults, processes;
   std::vector<double> percent_gone;  // below 0 where a crash that was not needed spared work
   for (const planted::Bug* bug : bugs()) {
-    if (is_hard(*bug) || needs_adversary(*bug)) continue;
+    if (demands.is_hard(*bug) || !demands.can_show(*bug)) continue;
     INFO(bug->name);
-    FuzzOptions options{.runs = easy_runs};
-    if (is_sooner_by_swarm(*bug)) options.strategy = Strategy::Swarm;
-    const Hunt hunt = hunt_for(*bug, options, at_most_trials(300));
+    const Hunt hunt = hunt_for(*bug, {.runs = easy_runs, .strategy = demands.strategy}, at_most_trials(300));
     CHECK(hunt.found);
     if (!hunt.found) continue;
     INFO(name_of(hunt.shrunk.failure) << ": " << hunt.shrunk.failure.text << "\n" << to_json(hunt.shrunk.scenario));
@@ -86,11 +87,11 @@ TEST_CASE("every safety property is seen violated by some planted bug") {
 }
 
 TEST_CASE("the bugs that take longer are planted ones, in order of name") {
-  CHECK(std::ranges::is_sorted(hard));
-  for (std::string_view name : hard) {
+  const Demands demands = GENERATE(of_swarm, of_aimed);
+  CHECK(std::ranges::is_sorted(demands.hard));
+  for (std::string_view name : demands.hard) {
     INFO(name);
     CHECK(find(name));
   }
-  for (std::string_view name : sooner_by_swarm) CHECK(find(name));
-  for (std::string_view name : beyond_search) CHECK(std::ranges::count(hard, name) == 1);
+  for (std::string_view name : demands.beyond_search) CHECK(std::ranges::count(demands.hard, name) == 1);
 }
