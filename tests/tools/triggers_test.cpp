@@ -10,7 +10,7 @@ using Catch::Matchers::Contains;
 
 namespace {
 
-const std::string moment_file = "scenarios/at-the-moment.json";
+const std::string moment_file = "scenarios/events/at-the-moment.json";
 
 /// The text in one line, because reports wrap their sentences.
 std::string with_single_spaces(const std::string& text) { return std::regex_replace(text, std::regex("\\s+"), " "); }
