@@ -106,17 +106,20 @@ TEST_CASE("each strategy tries as much with a copy of Raft under other names") {
   const Algorithm& copy = ferry();
   for (const Strategy strategy : all_strategies) {
     CAPTURE(name_of(strategy));
-    const FuzzOptions options{.runs = 300, .strategy = strategy};
+    // A strategy that learns from its runs also gets other scenarios by luck. The sums of the others come close.
+    const bool learns = strategy != Strategy::Swarm && strategy != Strategy::Priorities;
+    const FuzzOptions options{.runs = learns ? 300U : 1'500U, .strategy = strategy};
     const FuzzReport theirs = fuzz({.algorithm = &copy, .scenario = {}}, options);
     const FuzzReport ours = fuzz({.algorithm = &raft(), .scenario = {}}, options);
     CHECK(theirs.bugs.empty());
-    CHECK(theirs.runs == 300);
-    for (const Type* message : copy.messages) {  // TimeoutNow needs a HandOver that has reached the log
-      CAPTURE(message->name);
-      CHECK(theirs.tried.sent.contains(message->id));
+    CHECK(theirs.runs == options.runs);
+    for (std::size_t i = 0; i < copy.messages.size(); ++i) {  // TimeoutNow needs a HandOver that has reached the log
+      CAPTURE(copy.messages[i]->name);
+      const bool is_sent = theirs.tried.sent.contains(copy.messages[i]->id);
+      CHECK(is_sent == ours.tried.sent.contains(raft().messages[i]->id));
+      CHECK((is_sent || strategy == Strategy::Priorities));  // which requests no change of the leader
     }
-    // The other strategies learn from their runs, so luck also changes their later scenarios.
-    const std::uint64_t percent = strategy == Strategy::Swarm || strategy == Strategy::Priorities ? 3 : 30;
+    const std::uint64_t percent = learns ? 30 : 3;
     CAPTURE(theirs.events, ours.events, theirs.judged, ours.judged);
     CHECK(is_within(percent, theirs.events, ours.events));
     CHECK(is_within(percent, theirs.judged, ours.judged));
