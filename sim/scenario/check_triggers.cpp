@@ -97,6 +97,7 @@ class TriggerChecker {
     const Fault* other = find_line(name);
     if (other == nullptr) {
       std::vector<std::string> names;
+      names.reserve(lines_.size());
       for (const auto& known : lines_) names.push_back(known.first);
       return add(keys, "found " + in_quotes_for_problem(name) + ", but no fault has this \"name\"" +
                            did_you_mean(name, names));
@@ -176,11 +177,12 @@ class TriggerChecker {
 
 /// The target at whose processes a fault acts. Null if it also acts at other processes.
 template <class F> const Target* acting_target(const F& fault) {
-  if constexpr (requires { fault.cut(1); }) return nullptr;
-  else if constexpr (requires { fault.target; }) return &fault.target;
-  else if constexpr (requires { fault.both; }) return fault.both ? nullptr : &fault.from;
-  else if constexpr (requires { fault.from; }) return &fault.from;
-  else return nullptr;
+  if constexpr (!requires { fault.cut(1); }) {
+    if constexpr (requires { fault.target; }) return &fault.target;
+    else if constexpr (requires { fault.both; }) return fault.both ? nullptr : &fault.from;
+    else if constexpr (requires { fault.from; }) return &fault.from;
+  }
+  return nullptr;
 }
 
 }  // namespace

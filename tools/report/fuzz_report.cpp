@@ -83,6 +83,7 @@ std::string campaign_json(const FinishedCampaign& campaign) {
 std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode code, const Console& console) {
   const FuzzReport& report = campaign.report;
   std::vector<TestCase> tests;
+  tests.reserve(campaign.kept.size());
   for (const KeptBug& k : campaign.kept)
     tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, k.shrunk.failure.text,
                      k.file.empty() ? "" : console.command_for(k.file)});
