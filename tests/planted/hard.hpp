@@ -54,8 +54,8 @@ inline constexpr std::array<std::string_view, 17> hard_for_aimed{
     "RecountingDoubleEcho", "RepeatedChangeRaft",
     "ShortFlooding",        "StalePromiseMultiPaxos",
     "StaleRoundRaft"};
-inline constexpr std::array<std::string_view, 4> beyond_aimed{"FirstAnswerService", "HandedOverLeaseRaft",
-                                                              "HastyMembersRaft", "StaleRoundRaft"};
+inline constexpr std::array<std::string_view, 5> beyond_aimed{
+    "FirstAnswerService", "HandedOverLeaseRaft", "HastyMembersRaft", "RepeatedChangeRaft", "StaleRoundRaft"};
 
 /// No random run shows this bug, because it needs an adversary that sees the coin (coin_attack_test.cpp).
 inline bool needs_adversary(const Bug& bug) { return bug.name == "EarlyCoinConsensus"; }
