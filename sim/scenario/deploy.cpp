@@ -8,7 +8,7 @@
 #include "sim/process/declared.hpp"
 #include "sim/process/meant_stack.hpp"
 #include "sim/process/transport.hpp"
-#include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
 #include "sim/scenario/near_servers.hpp"
 
 namespace faultline {
@@ -179,7 +179,7 @@ std::optional<std::vector<ProcessId>> named_processes(const Scenario& s, const T
 ProcessId process_of_services(const Scenario& scenario) {
   const ProcessId last{scenario.processes.count - 1};
   for (const ProtocolException& other : scenario.protocol.except)
-    if (other.algorithm == maelstrom_services && std::ranges::count(other.processes, last) > 0) return last;
+    if (other.algorithm == algorithm_of_services && std::ranges::count(other.processes, last) > 0) return last;
   return nobody;
 }
 

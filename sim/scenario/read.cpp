@@ -1,7 +1,7 @@
 #include "sim/scenario/read.hpp"
 
 #include "sim/core/text_file.hpp"
-#include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/version.hpp"
 
@@ -113,7 +113,7 @@ bool ScenarioReader::adds_services(Value root) {
   if (except && except->is(JsonType::Array))
     for (const Value other : except->children()) {
       const auto algorithm = other.is(JsonType::Object) ? other.find("algorithm") : std::nullopt;
-      if (algorithm && algorithm->is(JsonType::String) && algorithm->reads(maelstrom_services)) return false;
+      if (algorithm && algorithm->is(JsonType::String) && algorithm->reads(algorithm_of_services)) return false;
     }
   return known && (known->has_services || (asked && asked->truth()));
 }
@@ -129,10 +129,10 @@ void ScenarioReader::run_program(Value v, const std::string& program, const std:
       problem(asked->key(), "found \"services\": false, but the workload " + workload + " always has them");
     out.parameters.emplace(program_parameter(known->algorithm), json_text::quote(program));
     if (adds_services_ && out_.processes.count > 0)
-      out.except.push_back({{ProcessId{out_.processes.count - 1}}, std::string(maelstrom_services), {}, {}});
+      out.except.push_back({{ProcessId{out_.processes.count - 1}}, std::string(algorithm_of_services), {}, {}});
   } else if (const auto named = v.find("workload"); named && named->is(JsonType::String)) {
     std::vector<std::string> names;
-    for (const MaelstromWorkload& w : maelstrom_workloads) names.emplace_back(w.name);
+    for (const MaelstromWorkload& w : all_maelstrom_workloads) names.emplace_back(w.name);
     wrong(*named, ", where a workload of Maelstrom is expected" + did_you_mean(workload, names) + " (there are " +
                       enumerate(names) + ")");
   }

@@ -1,6 +1,6 @@
 #include "sim/scenario/write.hpp"
 
-#include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
 #include "sim/scenario/version.hpp"
 #include "sim/scenario/write_parts.hpp"
 

@@ -12,7 +12,7 @@
 #include "sim/core/json.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -224,7 +224,7 @@ class Fuzz final : public Command {
 
 std::vector<std::string> workload_names() {
   std::vector<std::string> names;
-  for (const MaelstromWorkload& w : maelstrom_workloads) names.emplace_back(w.name);
+  for (const MaelstromWorkload& w : all_maelstrom_workloads) names.emplace_back(w.name);
   return names;
 }
 

@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/maelstrom.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"

@@ -1,5 +1,5 @@
-// maelstrom.hpp: how scenario files name a program for Maelstrom: {"maelstrom": "node.wasm", "workload": "broadcast"}.
-// This means an algorithm of nodes/ with the program as its parameter.
+// maelstrom_workload.hpp: how scenario files name a program for Maelstrom. {"maelstrom": "node.wasm", "workload":
+// "broadcast"} means an algorithm of nodes/ with the program as its parameter.
 #pragma once
 #include <array>
 #include <span>
@@ -16,12 +16,12 @@ struct MaelstromWorkload {
   std::array<std::string_view, 4> requests{};  ///< of its port, if there are several kinds
 };
 // nodes/workload_names.cpp defines these, because nodes/ has the algorithms.
-extern const std::span<const MaelstromWorkload> maelstrom_workloads;
-extern const std::string_view maelstrom_services;  ///< the algorithm of the process that runs the services
+extern const std::span<const MaelstromWorkload> all_maelstrom_workloads;
+extern const std::string_view algorithm_of_services;  ///< the algorithm of the process that runs the services
 
 /// Returns null if there is no such workload.
 inline const MaelstromWorkload* find_workload(std::string_view name_or_algorithm) {
-  for (const MaelstromWorkload& w : maelstrom_workloads)
+  for (const MaelstromWorkload& w : all_maelstrom_workloads)
     if (w.name == name_or_algorithm || w.algorithm == name_or_algorithm) return &w;
   return nullptr;
 }
