@@ -225,9 +225,16 @@ void UnusedMembers::Column::add(const edn::Form& form, const StoredEvent& event,
   stamps.back() = stamp.value_or(Stamp());
 }
 
+/// Whether a member of an answer is new, and may be the time at which the operation ended.
+bool UnusedMembers::may_be_end(const std::string& name, const StoredEvent& answer) {
+  return are_grouped_ && invocations_ > 0 && answer.at == Moment::untimed && !names_in_answers_.contains(name) &&
+         names_in_answers_.size() < most_late_columns && names_in_answers_.insert(name).second &&
+         hint_of_name(name) == NameHint::None;
+}
+
 void UnusedMembers::add(const edn::Form& map, const EventMembers& used, const StoredEvent& event) {
   const bool invokes = event.role == EventRole::Invocation;
-  const bool is_first = invokes && !std::exchange(has_invocation_, true);
+  const bool is_first = invokes && ++invocations_ == 1;
   if (are_grouped_ && std::exchange(client_, event.client) != event.client)
     are_grouped_ = clients_.insert(event.client).second;
   const bool is_of_new_client = invokes && std::exchange(invoker_, event.client) != event.client;
@@ -237,8 +244,9 @@ void UnusedMembers::add(const edn::Form& map, const EventMembers& used, const St
       const bool may_be_time = hint_of_name(name) == NameHint::None && event.at == Moment::untimed;
       columns_[name] = {.may_be_key = is_open && !used.key, .may_be_time = may_be_time, .may_be_start = may_be_time};
       columns_[name].is_named_as_key = !is_inner && hint_of_name(name) == NameHint::Key;
-    } else if (event.number == 1 && !invokes && event.at == Moment::untimed && hint_of_name(name) == NameHint::None) {
-      columns_.try_emplace(name, Column{.may_be_start = true, .is_in_all = false, .starts = {""}});
+    } else if (!invokes && may_be_end(name, event)) {
+      columns_.try_emplace(
+          name, Column{.may_be_start = true, .is_in_all = false, .starts = std::vector<std::string>(invocations_)});
     } else if (invokes && !is_inner && !used.key && columns_.size() < most_late_columns && !columns_.contains(name) &&
                hint_of_name(name) == NameHint::Key) {
       columns_[name] = {.may_be_key = true, .is_in_all = false, .is_named_as_key = true};
@@ -282,7 +290,7 @@ void UnusedMembers::doubt_keys(std::span<const EventNumbers> events, Reading& re
     const bool is_unlike_key = different == keys.size() || follows_from(&Operation::function, reading.history, keys);
     if (different < 2 || (is_unlike_key && !is_named_so)) continue;
     const bool is_of_client = !is_named_so && follows_from(&Operation::client, reading.history, keys);
-    const bool spares_ok = is_of_client || are_keys_crossed(reading.history, keys);
+    const bool spares_ok = is_of_client || (!is_named_so && are_keys_crossed(reading.history, keys));
     const auto apply = [keys = std::move(keys)](History& history) {
       for (std::size_t i = 0; i < keys.size(); ++i) history.operations[i].key = keys[i];
     };

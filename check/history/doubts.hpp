@@ -39,8 +39,11 @@ class UnusedMembers {
 
     void add(const edn::Form&, const StoredEvent&, bool is_of_new_client);
   };
+  bool may_be_end(const std::string& name, const StoredEvent& answer);
+
   std::map<std::string, Column, std::less<>> columns_;
-  bool has_invocation_ = false;
+  std::set<std::string> names_in_answers_;
+  std::size_t invocations_ = 0;
   std::uint64_t client_ = no_client;   // of the last event
   std::uint64_t invoker_ = no_client;  // of the last invocation
   std::set<std::uint64_t> clients_;

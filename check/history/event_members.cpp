@@ -113,6 +113,12 @@ EventMembers members_of_event(edn::Form& map, const ReadingOptions& options) {
   return members;
 }
 
+std::optional<std::int64_t> whole_number_or_text(const edn::Form& form) {
+  if (form.kind != edn::Kind::Text) return whole_number(form);
+  const std::optional<std::int64_t> number = number_of_digits(form.text);
+  return number && std::to_string(*number) == form.text ? number : std::nullopt;
+}
+
 std::optional<Stamp> stamp_of_member(const edn::Form& form) {
   if (form.kind == edn::Kind::Number && Time(Duration(form.number)) != Moment::untimed) return Stamp{form.number};
   if (form.kind != edn::Kind::Other && form.kind != edn::Kind::Text) return std::nullopt;

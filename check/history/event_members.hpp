@@ -28,4 +28,7 @@ struct Stamp {
 /// Reads a number, with or without quotes, and a date such as "2024-01-06T15:07:52.664+01:00".
 std::optional<Stamp> stamp_of_member(const edn::Form&);
 
+/// A whole number. One from 0 may stand in quotes, spelt as it would be without them.
+std::optional<std::int64_t> whole_number_or_text(const edn::Form&);
+
 }  // namespace faultline::history

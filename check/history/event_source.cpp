@@ -1,7 +1,6 @@
 #include "check/history/event_source.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "check/history/error_words.hpp"
@@ -25,14 +24,6 @@ bool looks_like_fault(std::string_view process, std::string_view function) {
   });
 }
 
-/// A number that stands in quotes, as it would stand without them.
-std::optional<std::int64_t> number_in_quotes(const edn::Form& form) {
-  if (form.kind != edn::Kind::Text) return std::nullopt;
-  std::int64_t number = 0;
-  std::from_chars(form.text.data(), form.text.data() + form.text.size(), number);
-  return number >= 0 && std::to_string(number) == form.text ? std::optional(number) : std::nullopt;
-}
-
 bool is_name(const edn::Form& form) {
   if (form.kind != edn::Kind::Other) return form.kind == edn::Kind::Keyword || form.kind == edn::Kind::Text;
   const char first = form.text[0];  // of a symbol
@@ -51,7 +42,7 @@ std::string word_of_member(const edn::Form* form, const char* name) {
 
 Time time_of_member(const edn::Form* form) {
   if (!form || form->kind == edn::Kind::Nil) return Moment::untimed;
-  const auto number = form->kind == edn::Kind::Text ? number_in_quotes(*form) : whole_number(*form);
+  const auto number = whole_number_or_text(*form);
   if (number == -1) return Moment::untimed;  // as Jepsen writes a history without times
   if (!number || *number < 0)
     throw UnfitRecord(*form,
@@ -128,7 +119,7 @@ void EventSource::note_unused_members() {
 
 void EventSource::add_doubts(std::span<const EventNumbers> events, Sorting sorting, Reading& reading) const {
   if (!options_.key_field) unused_.doubt_keys(events, reading);
-  if (!options_.time_field && !options_.order && !does_index_ascend_) unused_.doubt_times(events, reading);
+  if (!options_.time_field && !options_.order && !signs_.does_index_ascend()) unused_.doubt_times(events, reading);
   if (sorting.may_be_skewed) doubt_sorting(events, reading);
   if (cut_value_) doubt_last_value(*cut_value_, *model_, reading, findings_);
 }
@@ -169,11 +160,11 @@ bool EventSource::has_chosen_members(const EventMembers& members, const RawEvent
 }
 
 void EventSource::read_event(Record& record, const TextWindow& window) {
-  const EventMembers members = members_of_event(record.map, options_);
+  EventMembers members = members_of_event(record.map, options_);
   if (is_nemesis(members.process)) return findings_.skip(nemesis_skipped);
   RawEvent event{.place = window.place(record.map.offset), .fail = record.fail};
   event.type = word_of_member(members.type, "type");
-  const bool is_stranger = members.process && is_name(*members.process) && !number_in_quotes(*members.process) &&
+  const bool is_stranger = members.process && is_name(*members.process) && !whole_number_or_text(*members.process) &&
                            !named_.contains(members.process->text);
   event.function = is_stranger && event.type == "info" ? "" : word_of_member(members.f, "f");
   if (is_stranger && skips_stranger(*members.process, event, members.value)) return;
@@ -190,8 +181,8 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   if (members.key) event.key = std::move(*members.key);
   if (members.value) event.value = std::move(*members.value);
   event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;
-  follow_index(members.index, event);
-  follow_stamp(members.stamp, event);
+  signs_.add(members, event, store_.entries.empty() ? nullptr : &store_.entries.back());
+  if (!signs_.follows_stamps() && event.at == Moment::untimed) members.stamp = nullptr;  // an unused member, then
   keep(event);
   if (!is_past_limit_) unused_.add(record.map, members, store_.entries.back());
 }
@@ -218,39 +209,6 @@ bool EventSource::skips_stranger(const edn::Form& process, const RawEvent& event
                                         ", which has also called a function that a " + std::string(model_->name) +
                                         " does not have");
   return false;
-}
-
-void EventSource::follow_index(const edn::Form* index, const RawEvent& event) {
-  const auto number = !index                           ? std::nullopt
-                      : index->kind == edn::Kind::Text ? number_in_quotes(*index)
-                                                       : whole_number(*index);
-  const bool is_first = store_.entries.empty();
-  does_index_ascend_ = does_index_ascend_ && number && (is_first || *number > last_index_);
-  // What only answers have is a number of the database, such as an index of its log.
-  has_index_ = has_index_ || (number && event.type == "invoke");
-  if (!number || !has_index_) return;
-  if (*number < last_index_ && !is_first && event.at <= store_.entries.back().at && !index_goes_back_)
-    index_goes_back_ = event.place;
-  last_index_ = *number;
-}
-
-/// A time under another name has no known unit and no known clock, so it can only raise a doubt.
-void EventSource::follow_stamp(const edn::Form* stamp, const RawEvent& event) {
-  if (!stamp || event.at != Moment::untimed || (!last_stamp_ && event.type != "invoke")) return;
-  const auto number = stamp->kind == edn::Kind::Text ? number_in_quotes(*stamp) : whole_number(*stamp);
-  Value now = number ? Value(*number) : Value(stamp->text);
-  if (stamp->kind != edn::Kind::Text) {  // the whole part, and the digits of the fraction
-    const std::size_t point = std::min(stamp->text.find('.'), stamp->text.size());
-    std::int64_t whole = number.value_or(0);
-    if (!number) std::from_chars(stamp->text.data(), stamp->text.data() + point, whole);
-    now = Value::List{whole, number ? "" : stamp->text.substr(point)};
-  }
-  if (last_stamp_ && now.is.index() != last_stamp_->is.index()) return;  // of another clock
-  if (last_stamp_ && now < *last_stamp_ && !index_goes_back_) {
-    index_goes_back_ = event.place;
-    stamp_name_ = std::prev(stamp)->text;  // in a map, the name stands before the value
-  }
-  last_stamp_ = std::move(now);
 }
 
 void EventSource::read_operation(const Record& record, const TextWindow& window) {
@@ -284,7 +242,7 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
 
 std::uint64_t EventSource::client_of(const edn::Form* process) {
   if (!process || process->kind == edn::Kind::Nil) return no_client;
-  const auto number = process->kind == edn::Kind::Text ? number_in_quotes(*process) : whole_number(*process);
+  const auto number = whole_number_or_text(*process);
   if (number && *number >= 0) {
     first_named_ = std::max(first_named_, static_cast<std::uint64_t>(*number) + 1);
     return static_cast<std::uint64_t>(*number);
@@ -347,18 +305,10 @@ Sorting EventSource::arrange() {
   }
   if (!are_timed_operations_) {
     const bool does_time_go_back = !std::ranges::is_sorted(store_.entries, {}, &StoredEvent::at);
-    const auto* text = last_stamp_ ? last_stamp_->as<std::string>() : nullptr;
-    const bool is_readable = !text || stamp_of_member({.kind = edn::Kind::Text, .text = *text});
-    const std::string doubt = stamp_name_.empty()
-                                  ? "an index below that of the event before, and no time that orders them; "
-                                  : "a " + stamp_name_ + " below that of the event before; " +
-                                        (is_readable ? "say --time-field " + stamp_name_ + ", " : "");
-    if (index_goes_back_ && !wish && !does_time_go_back && !does_index_ascend_)
-      findings_.complain(*index_goes_back_,
-                         "found " + doubt + "sort the lines, or judge them as they stand with --order lines");
+    if (signs_.goes_back() && !wish && !does_time_go_back && !signs_.does_index_ascend()) signs_.complain(findings_);
     // Jepsen numbers its events in their true order. Its threads read the clock a moment earlier or later.
-    if (!wish && does_index_ascend_) {
-      if (does_time_go_back || index_goes_back_)
+    if (!wish && signs_.does_index_ascend()) {
+      if (does_time_go_back || signs_.goes_back())
         findings_.note(
             "a time goes back, but the index ascends, so the lines give the order; --order times sorts them");
       return {};

@@ -9,6 +9,7 @@
 #include "check/history/event_order.hpp"
 #include "check/history/event_store.hpp"
 #include "check/history/form_values.hpp"
+#include "check/history/order_signs.hpp"
 #include "check/history/records.hpp"
 
 namespace faultline::history {
@@ -39,8 +40,6 @@ class EventSource {
   void read_event(Record&, const TextWindow&);
   void read_operation(const Record&, const TextWindow&);
   bool skips_stranger(const edn::Form& process, const RawEvent&, const edn::Form* value);
-  void follow_index(const edn::Form* index, const RawEvent&);
-  void follow_stamp(const edn::Form* stamp, const RawEvent&);
   std::uint64_t client_of(const edn::Form* process);
   void keep(const RawEvent&);
   Time chosen_time(const edn::Form* time);
@@ -61,18 +60,13 @@ class EventSource {
   std::uint64_t first_named_ = 0;               // the number behind those of the other clients
   std::set<std::string> bystanders_;            // names that were skipped for their functions
   std::optional<edn::Form> initial_;
-  std::int64_t last_index_ = 0;
-  bool has_index_ = false;  // an invocation had one
-  std::optional<Value> last_stamp_;
+  OrderSigns signs_;
   UnusedMembers unused_;
   std::vector<Stamp> chosen_times_;  // of ReadingOptions::time_field, by the number of the event
   std::optional<CutValue> cut_value_;
   bool lacks_chosen_member_ = false;
   ErrorOutputs error_outputs_;
-  std::string stamp_name_;                    // of the member that has gone back, if that is no index
-  std::size_t unanswered_ = 0;                // of the operations with call and return times
-  bool does_index_ascend_ = true;             // each event has one, above that of the event before
-  std::optional<TextPlace> index_goes_back_;  // or a time stamp
+  std::size_t unanswered_ = 0;  // of the operations with call and return times
 };
 
 }  // namespace faultline::history

@@ -111,6 +111,26 @@ TEST_CASE("a member is no key if several reads return what was written under its
   CHECK(check_text(text + read_with(0, 2, ":endpoint 0")).code == 1);
 }
 
+TEST_CASE("a store that mixes up its keys is not ok, if the member has the name of a key") {
+  for (const std::string name : {"k", "object", "tenant"}) {
+    std::string text;
+    for (int value = 1; value <= 5; ++value)
+      text += write_with(0, value, ":" + name + " :x") + read_with(0, value, ":" + name + " :y");
+    check_open(text, "whether the member " + name + " is the key");
+    CHECK(check_text(text, "--key-field " + name).code == 1);
+  }
+}
+
+TEST_CASE("history check finds a time that only answers have, also if the first answer lacks it") {
+  for (const std::string name : {"ts", "timestamp", "end"}) {
+    const auto at = [&](int time) { return ":" + name + " " + std::to_string(time); };
+    const std::string stale = write_with(0, 1, "", at(1)) + read_with(2, 1, "", at(5)) + write_with(1, 2, "", at(3));
+    check_open(stale, name + " is the time");
+    check_open(write_with(0, 7, "") + stale, name + " is the time");
+    CHECK(check_text(stale, "--order lines").code == 0);
+  }
+}
+
 TEST_CASE("history check finds a time in a map and in answers, and gives advice that can be followed") {
   const auto at = [](int time) {
     return ":meta {:id " + std::to_string(time % 3) + " :ts " + std::to_string(time) + "}";
