@@ -17,6 +17,18 @@ std::string bare_letters(std::string_view text) {
   return bare;
 }
 
+/// In lower case. Each other sign than a letter or a digit ends a word.
+std::vector<std::string> words_in_error(std::string_view text) {
+  std::vector<std::string> words(1);
+  for (const char& c : text) {
+    const std::string letter = bare_letters({&c, 1});
+    if (letter.empty()) words.emplace_back();
+    words.back() += letter;
+  }
+  std::erase(words, "");
+  return words;
+}
+
 bool says_no_error(std::string_view text) {
   constexpr std::string_view words[] = {"ok",         "okay",      "200ok", "http200", "http200ok", "0x0",
                                         "statusok",   "errok",     "nil",   "null",    "none",      "errnone",
@@ -47,13 +59,22 @@ bool may_tell_of_success(const edn::Form& form) {
       return true;
   if (const auto number = whole_number(form)) return *number / 100 == 2;
   if (says_no_error(form.text)) return false;
-  const std::string& text = form.text;
-  const bool has_status = text[0] == '2' && std::min(text.find_first_not_of("0123456789"), text.size()) == 3 &&
-                          (text.size() == 3 || text[3] == ' ');
-  const std::string padded = " " + text + " ", bare = bare_letters(text);
-  const bool has_ok = padded.find(" OK ") != padded.npos || text.ends_with(".OK") || text.ends_with("_OK");
-  const bool has_zero = text.ends_with(" 0") && std::ranges::count(text, ' ') == 1;
-  return has_status || has_ok || has_zero || bare == "stored" || bare == "created" || bare == "written";
+  const std::vector<std::string> words = words_in_error(form.text);
+  const auto has = [&](std::initializer_list<std::string_view> some) {
+    return std::ranges::find_first_of(words, some) != words.end();
+  };
+  const std::string_view error_word = error_word_in(form);
+  // "error" says little, because gRPC writes "rpc error: code = OK".
+  if (words.empty() || has({"not"}) || (!error_word.empty() && !error_word.starts_with("err"))) return false;
+  const auto is_status = [](const std::string& word) {
+    return word.size() == 3 && word[0] == '2' && word.find_first_not_of("0123456789") == word.npos;
+  };
+  if (is_status(words[0]) || (has({"http", "status", "code", "statuscode"}) && std::ranges::any_of(words, is_status)))
+    return true;
+  if (words.size() <= 2 && (words.back().find_first_not_of('0') == std::string::npos || words.back() == "nil"))
+    return true;
+  return has({"ok", "zok", "success", "succeeded", "successful", "successfully"}) ||
+         (words.size() == 1 && has({"stored", "created", "written", "committed", "deleted", "accepted", "applied"}));
 }
 
 }  // namespace

@@ -24,8 +24,8 @@ TEST_CASE("an operation has an answer unless its record says that it has none") 
     return R"({"Input": {"Op": "put", "Value": "a"}, )" + members + "}";
   };
   const std::string times = R"("Call": 1, "Return": 2, )";
-  for (const std::string error :
-       {R"({"Code": 0})", R"({"Code": "OK", "Message": ""})", R"("No error")", "null", "0.0", "[null]"}) {
+  for (const std::string error : {R"({"Code": 0})", R"({"Code": "OK", "Message": ""})", R"("No error")",
+                                  R"-("Ok(())")-", "null", "0.0", "[null]"}) {
     CHECK(operations_in(put(times + R"("Err": )" + error)) == R"(0 write("a"); )");
     CHECK(operations_in(put(times + R"("Output": {"Err": )" + error + "}")) == R"(0 write("a"); )");
   }
@@ -33,9 +33,13 @@ TEST_CASE("an operation has an answer unless its record says that it has none") 
                                      std::string(R"("Call": 1, "Return": 0, "Output": {"Value": ""})")})
     CHECK(operations_in(put(members)) == R"(0 write("a") -> ?; )");
   CHECK_THAT(problem_of(put(times + R"("Err": {"Code": 0, "Message": "late"})")), Contains("found the code 0"));
-  for (const std::string error : {"200", "201", R"("204 No Content")", R"("codes.OK")", R"("errno 0")", R"("STORED")",
-                                  R"({"ok": true})", R"({"code": 200})", R"({"status": "ok", "retries": 1})"})
+  for (const std::string error :
+       {"200", "201", R"("204 No Content")", R"("codes.OK")", R"("errno 0")", R"("STORED")", R"({"ok": true})",
+        R"({"code": 200})", R"({"status": "ok", "retries": 1})", R"("ZOK")", R"("status=200")",
+        R"("HTTP/1.1 201 Created")", R"("ERROR_SUCCESS")", R"("00000")", R"("rpc error: code = OK")"})
     CHECK_THAT(problem_of(put(times + R"("Err": )" + error)), Contains("write null for no error"));
+  for (const std::string error : {"NOT OK", "200 ms timeout", "timeout 0", "write tcp 10.0.0.201: broken pipe"})
+    CHECK(operations_in(put(times + R"("Err": ")" + error + "\"")) == R"(0 write("a") -> ?; )");
   CHECK_THAT(problem_of(put(times + R"("Output": "broken pipe")")), Contains("may be a value or an error"));
   CHECK(operations_in(put(times + R"("Output": "a")")) == R"(0 write("a"); )");
   CHECK_THAT(problem_of(put(R"("Call": 0, "Return": 0)")), Contains("found the Return 0 for the Call 0"));
