@@ -17,6 +17,8 @@ namespace {
 constexpr std::int64_t hash_of_no_member = std::numeric_limits<std::int64_t>::min();
 /// Limits the memory for members that the first invocation lacks.
 constexpr std::size_t most_late_columns = 64;
+/// A member is not the end of operations if so many more answers lack it than have it.
+constexpr std::size_t most_without_end = 64;
 
 /// Appends the numbers in a form of any shape, so that the texts of two times sort as the times do.
 void append_sortable(std::string& out, const edn::Form& form) {
@@ -155,19 +157,26 @@ bool doubt_stamps(std::span<const Stamp> stamps, std::span<const EventNumbers> e
   return doubt_order(std::move(times), question, reading);
 }
 
-/// For joined logs of which only the starts of operations are known. An operation returned between its start and the
-/// next start of its client, so this tries both ends.
-void doubt_starts(const std::vector<std::string>& starts, const std::string& question, Reading& reading) {
+/// For joined logs of which only the starts of operations are known, or only their ends. An operation lasted at most
+/// until the next start of its client, or since its last end. So this tries the shortest and the longest operations.
+void doubt_single_times(const std::vector<std::string>& times, bool are_ends, const std::string& question,
+                        Reading& reading) {
   const std::vector<Operation>& operations = reading.history.operations;
-  if (starts.size() != operations.size() || std::ranges::is_sorted(starts)) return;
-  std::vector<std::string_view> sorted(starts.begin(), starts.end());
+  if (times.size() != operations.size() || std::ranges::is_sorted(times)) return;
+  std::vector<std::string_view> sorted(times.begin(), times.end());
   std::ranges::sort(sorted);
-  const auto rank = [&](std::size_t i) { return 2 * (std::ranges::lower_bound(sorted, starts[i]) - sorted.begin()); };
+  std::size_t different = 0;
+  for (std::size_t i = 0; i < sorted.size(); ++i) different += sorted[i] != (i == 0 ? "" : sorted[i - 1]);
+  if (are_ends && (different < 2 || 4 * different <= times.size())) return;  // such as a status, or a rare remark
+  const auto rank = [&](std::size_t i) { return 2 * (std::ranges::lower_bound(sorted, times[i]) - sorted.begin()); };
   std::vector<OtherTimes> shortest, longest;
-  for (std::size_t i = 0; i < starts.size(); ++i) {
-    const bool has_next = i + 1 < starts.size() && operations[i + 1].client == operations[i].client;
+  for (std::size_t i = 0; i < times.size(); ++i) {
+    const bool has_next = i + 1 < times.size() && operations[i + 1].client == operations[i].client;
+    const bool has_earlier = i > 0 && operations[i - 1].client == operations[i].client;
+    const std::int64_t earliest = has_earlier ? std::min(rank(i - 1) + 1, rank(i)) : -1;
+    const std::int64_t latest = has_next ? rank(i + 1) - 1 : std::numeric_limits<std::int64_t>::max();
     shortest.push_back({{rank(i)}, {rank(i)}});
-    longest.push_back({{rank(i)}, {has_next ? rank(i + 1) - 1 : std::numeric_limits<std::int64_t>::max()}});
+    longest.push_back({{are_ends ? earliest : rank(i)}, {are_ends ? rank(i) : latest}});
   }
   reading.doubts.push_back(doubt_of_order(question, std::move(shortest)));
   reading.doubts.push_back(doubt_of_order(question, std::move(longest)));
@@ -200,7 +209,8 @@ void UnusedMembers::Column::add(const edn::Form& form, const StoredEvent& event,
   if (may_be_start && !is_in_all) {  // only answers have it; `starts` has the time before, or an empty text
     std::string time;
     append_sortable(time, form);
-    may_be_start = event.role != EventRole::Invocation && starts.back() < time;
+    may_be_start = event.role != EventRole::Invocation && starts.back() <= time;
+    ++answers;
     starts.back() = std::move(time);
     return;
   }
@@ -227,9 +237,8 @@ void UnusedMembers::Column::add(const edn::Form& form, const StoredEvent& event,
 
 /// Whether a member of an answer is new, and may be the time at which the operation ended.
 bool UnusedMembers::may_be_end(const std::string& name, const StoredEvent& answer) {
-  return are_grouped_ && invocations_ > 0 && answer.at == Moment::untimed && !names_in_answers_.contains(name) &&
-         names_in_answers_.size() < most_late_columns && names_in_answers_.insert(name).second &&
-         hint_of_name(name) == NameHint::None;
+  return are_grouped_ && invocations_ > 0 && invocations_ <= most_without_end && answer.at == Moment::untimed &&
+         names_in_answers_.insert(name).second && hint_of_name(name) == NameHint::None;
 }
 
 void UnusedMembers::add(const edn::Form& map, const EventMembers& used, const StoredEvent& event) {
@@ -259,6 +268,7 @@ void UnusedMembers::add(const edn::Form& map, const EventMembers& used, const St
     if (!are_grouped_) column.may_be_start = false;
     if (!invokes || column.last_event == event.number) continue;
     if (std::exchange(column.is_in_all, false)) column.may_be_start = false;
+    if (2 * column.answers + most_without_end < invocations_) column.may_be_start = false;
     if (column.may_be_start) column.starts.push_back(is_of_new_client ? "" : column.starts.back());
   }
   std::erase_if(columns_, [](const auto& column) {
@@ -302,7 +312,7 @@ void UnusedMembers::doubt_times(std::span<const EventNumbers> events, Reading& r
   for (const auto& [name, column] : columns_) {
     const std::string question = column.may_be_time ? question_of_member(name, "time") : question_of_odd_time(name);
     if (column.may_be_time && doubt_stamps(column.stamps, events, question, reading)) continue;
-    if (column.may_be_start) doubt_starts(column.starts, question, reading);
+    if (column.may_be_start) doubt_single_times(column.starts, !column.is_in_all, question, reading);
   }
 }
 

@@ -33,6 +33,7 @@ class UnusedMembers {
     bool has_single_values = true, is_in_all = true;
     bool is_named_as_key = false;  ///< then some invocations may lack it
     std::uint32_t last_event = 0;
+    std::size_t answers = 0;             ///< that have it, if invocations do not
     std::vector<std::int64_t> hashes{};  ///< by the number of the event
     std::vector<Stamp> stamps{};         ///< the same
     std::vector<std::string> starts{};   ///< of the invocations, in a spelling that sorts as their numbers do

@@ -131,6 +131,20 @@ TEST_CASE("history check finds a time that only answers have, also if the first 
   }
 }
 
+TEST_CASE("an operation may have begun long before the time of its answer") {
+  // The first read sees the write of 2, which is answered after the write of 3.
+  check_open(read_with(0, 2, "", ":ts 1") + write_with(0, 3, "", ":ts 2") + read_with(0, 3, "", ":ts 4") +
+                 write_with(1, 2, "", ":ts 3"),
+             "ts is the time");
+}
+
+TEST_CASE("a time in answers may repeat or be missing, and a single remark is no time") {
+  check_open(write_with(0, 1, "", ":ts 1") + write_with(0, 1, "", ":ts 1") + write_with(0, 1, "") +
+                 read_with(2, 1, "", ":ts 5") + write_with(1, 2, "", ":ts 3"),
+             "ts is the time");
+  CHECK(check_text(write_with(0, 1, "") + write_with(0, 2, "", R"(:note "2 tries")") + read_with(1, 1, "")).code == 1);
+}
+
 TEST_CASE("history check finds a time in a map and in answers, and gives advice that can be followed") {
   const auto at = [](int time) {
     return ":meta {:id " + std::to_string(time % 3) + " :ts " + std::to_string(time) + "}";
