@@ -37,6 +37,24 @@ bool says_no_error(std::string_view text) {
   return text.empty() || text == "-" || std::ranges::find(words, bare_letters(text)) != std::end(words);
 }
 
+/// Such as "stored". Alone, it may be the answer to a success.
+bool is_word_of_success(std::string_view text) {
+  constexpr std::string_view words[] = {"ok",      "okay",     "success", "successful", "succeeded",
+                                        "done",    "stored",   "created", "written",    "committed",
+                                        "deleted", "accepted", "applied"};
+  return std::ranges::find(words, bare_letters(text)) != std::end(words);
+}
+
+/// Whether a map has a member such as "ok" that is false or 0.
+bool denies_success(const edn::Form& map) {
+  for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
+    const edn::Form& value = map.items[i + 1];
+    const bool is_flag = value.kind == edn::Kind::Boolean || value.kind == edn::Kind::Number;
+    if (is_flag && value.number == 0 && is_word_of_success(map.items[i].text)) return true;
+  }
+  return false;
+}
+
 /// The word for which a text may be the message of an error, such as "refused". Empty if it has none.
 std::string_view error_word_in(const edn::Form& form) {
   constexpr std::string_view parts[] = {"timeout", "timedout", "deadline",    "error",         "exception",
@@ -51,30 +69,34 @@ std::string_view error_word_in(const edn::Form& form) {
   return bare == "eof" ? "eof" : "";
 }
 
+/// Finds 200 to 208, unless that is a time, or a part of a number, an address or a path.
+bool has_status_of_success(const std::string& text) {
+  const std::string padded = " " + text + "   ";
+  const auto is_border = [](char c) { return bare_letters({&c, 1}).empty() && c != '.' && c != '/'; };
+  for (std::size_t at = padded.find("20"); at != padded.npos; at = padded.find("20", at + 1)) {
+    const bool is_status = padded[at + 2] >= '0' && padded[at + 2] <= '8';
+    if (is_status && is_border(padded[at - 1]) && is_border(padded[at + 3]) && padded.compare(at + 3, 3, " ms") != 0)
+      return true;
+  }
+  return false;
+}
+
 /// Whether it is, or contains, what a protocol answers to a success: 201, "204 No Content", "code = OK", "errno 0".
 bool may_tell_of_success(const edn::Form& form) {
   for (std::size_t i = 0; form.kind == edn::Kind::Map && i + 1 < form.items.size(); i += 2)
     if (form.items[i + 1].kind == edn::Kind::Boolean && form.items[i + 1].number != 0 &&
-        says_no_error(form.items[i].text))
+        (says_no_error(form.items[i].text) || is_word_of_success(form.items[i].text)))
       return true;
   if (const auto number = whole_number(form)) return *number / 100 == 2;
   if (says_no_error(form.text)) return false;
   const std::vector<std::string> words = words_in_error(form.text);
-  const auto has = [&](std::initializer_list<std::string_view> some) {
-    return std::ranges::find_first_of(words, some) != words.end();
-  };
-  const std::string_view error_word = error_word_in(form);
-  // "error" says little, because gRPC writes "rpc error: code = OK".
-  if (words.empty() || has({"not"}) || (!error_word.empty() && !error_word.starts_with("err"))) return false;
-  const auto is_status = [](const std::string& word) {
-    return word.size() == 3 && word[0] == '2' && word.find_first_not_of("0123456789") == word.npos;
-  };
-  if (is_status(words[0]) || (has({"http", "status", "code", "statuscode"}) && std::ranges::any_of(words, is_status)))
-    return true;
-  if (words.size() <= 2 && (words.back().find_first_not_of('0') == std::string::npos || words.back() == "nil"))
-    return true;
-  return has({"ok", "zok", "success", "succeeded", "successful", "successfully"}) ||
-         (words.size() == 1 && has({"stored", "created", "written", "committed", "deleted", "accepted", "applied"}));
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const bool is_denied = i > 0 && words[i - 1] == "not";
+    if (!is_denied && (words[i] == "ok" || words[i] == "zok" || words[i].starts_with("succe"))) return true;
+  }
+  const bool ends_in_zero = !words.empty() && words.size() <= 2 &&
+                            (words.back().find_first_not_of('0') == std::string::npos || words.back() == "nil");
+  return ends_in_zero || has_status_of_success(form.text) || is_word_of_success(form.text);
 }
 
 }  // namespace
@@ -88,7 +110,7 @@ bool is_error_value(const edn::Form& error) {
   if (const auto number = whole_number(error)) return *number != 0;
   if (error.kind != edn::Kind::Map)
     return std::ranges::any_of(error.items, is_error_value) || !says_no_error(error.text);
-  bool has_error = error.items.empty();  // Go's encoding/json writes most errors as {}
+  bool has_error = error.items.empty() || denies_success(error);  // Go's encoding/json writes most errors as {}
   for (std::size_t i = 1; i < error.items.size(); i += 2) has_error = has_error || is_error_value(error.items[i]);
   for (std::size_t i = 0; has_error && i < error.items.size(); i += 2) {
     const edn::Form& code = error.items[i + 1];
