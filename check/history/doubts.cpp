@@ -169,14 +169,20 @@ void doubt_single_times(const std::vector<std::string>& times, bool are_ends, co
   for (std::size_t i = 0; i < sorted.size(); ++i) different += sorted[i] != (i == 0 ? "" : sorted[i - 1]);
   if (are_ends && (different < 2 || 4 * different <= times.size())) return;  // such as a status, or a rare remark
   const auto rank = [&](std::size_t i) { return 2 * (std::ranges::lower_bound(sorted, times[i]) - sorted.begin()); };
-  std::vector<OtherTimes> shortest, longest;
-  for (std::size_t i = 0; i < times.size(); ++i) {
-    const bool has_next = i + 1 < times.size() && operations[i + 1].client == operations[i].client;
+  constexpr std::int64_t never = std::numeric_limits<std::int64_t>::max();
+  std::vector<OtherTimes> shortest(times.size()), longest(times.size());
+  std::int64_t later = never;  // the rank of the next greater time of this client
+  for (std::size_t i = times.size(); i-- > 0;) {
+    if (i + 1 == times.size() || operations[i + 1].client != operations[i].client) later = never;
+    else if (times[i + 1] != times[i]) later = rank(i + 1);
     const bool has_earlier = i > 0 && operations[i - 1].client == operations[i].client;
-    const std::int64_t earliest = has_earlier ? std::min(rank(i - 1) + 1, rank(i)) : -1;
-    const std::int64_t latest = has_next ? rank(i + 1) - 1 : std::numeric_limits<std::int64_t>::max();
-    shortest.push_back({{rank(i)}, {rank(i)}});
-    longest.push_back({{are_ends ? earliest : rank(i)}, {are_ends ? rank(i) : latest}});
+    shortest[i] = {{rank(i)}, {rank(i)}};
+    longest[i] = {{rank(i)}, {later - 1}};
+    if (!are_ends) continue;
+    const bool follows_tie = has_earlier && std::ranges::equal_range(sorted, times[i - 1]).size() > 1;
+    longest[i].call = {has_earlier ? rank(i - 1) + (follows_tie ? 0 : 1) : -1};
+    const bool has_own_time = has_earlier ? times[i] != times[i - 1] : !times[i].empty();
+    longest[i].answer = {has_own_time ? rank(i) : later};
   }
   reading.doubts.push_back(doubt_of_order(question, std::move(shortest)));
   reading.doubts.push_back(doubt_of_order(question, std::move(longest)));

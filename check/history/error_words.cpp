@@ -39,9 +39,9 @@ bool says_no_error(std::string_view text) {
 
 /// Such as "stored". Alone, it may be the answer to a success.
 bool is_word_of_success(std::string_view text) {
-  constexpr std::string_view words[] = {"ok",      "okay",     "success", "successful", "succeeded",
-                                        "done",    "stored",   "created", "written",    "committed",
-                                        "deleted", "accepted", "applied"};
+  constexpr std::string_view words[] = {"ok",      "okay",     "success", "successful",  "succeeded",
+                                        "done",    "stored",   "created", "written",     "committed",
+                                        "deleted", "accepted", "applied", "acknowledged"};
   return std::ranges::find(words, bare_letters(text)) != std::end(words);
 }
 
@@ -49,8 +49,10 @@ bool is_word_of_success(std::string_view text) {
 bool denies_success(const edn::Form& map) {
   for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
     const edn::Form& value = map.items[i + 1];
-    const bool is_flag = value.kind == edn::Kind::Boolean || value.kind == edn::Kind::Number;
-    if (is_flag && value.number == 0 && is_word_of_success(map.items[i].text)) return true;
+    const bool is_false =
+        value.kind == edn::Kind::Boolean ? value.number == 0 : whole_number(value) == 0 || value.text == "false";
+    const std::string name = bare_letters(map.items[i].text);
+    if (is_false && is_word_of_success(name.starts_with("is") ? name.substr(2) : name)) return true;
   }
   return false;
 }
@@ -75,8 +77,8 @@ bool has_status_of_success(const std::string& text) {
   const auto is_border = [](char c) { return bare_letters({&c, 1}).empty() && c != '.' && c != '/'; };
   for (std::size_t at = padded.find("20"); at != padded.npos; at = padded.find("20", at + 1)) {
     const bool is_status = padded[at + 2] >= '0' && padded[at + 2] <= '8';
-    if (is_status && is_border(padded[at - 1]) && is_border(padded[at + 3]) && padded.compare(at + 3, 3, " ms") != 0)
-      return true;
+    const bool is_end = is_border(padded[at + 3]) || padded.compare(at + 3, 2, ". ") == 0;
+    if (is_status && is_border(padded[at - 1]) && is_end && padded.compare(at + 3, 3, " ms") != 0) return true;
   }
   return false;
 }

@@ -136,6 +136,11 @@ TEST_CASE("an operation may have begun long before the time of its answer") {
   check_open(read_with(0, 2, "", ":ts 1") + write_with(0, 3, "", ":ts 2") + read_with(0, 3, "", ":ts 4") +
                  write_with(1, 2, "", ":ts 3"),
              "ts is the time");
+  // The read of 2 has no time, so it may have lasted until the write began. With equal times, either may be first.
+  for (const std::string at_read : {"", ":ts 5"})
+    check_open(read_with(0, 1, "", ":ts 2") + read_with(0, 2, "", at_read) + write_with(1, 1, "", ":ts 1") +
+                   write_with(1, 3, "", ":ts 5") + write_with(1, 2, "", ":ts 6"),
+               "ts is the time");
 }
 
 TEST_CASE("a time in answers may repeat or be missing, and a single remark is no time") {

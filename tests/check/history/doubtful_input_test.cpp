@@ -35,11 +35,12 @@ TEST_CASE("an operation has an answer unless its record says that it has none") 
   CHECK_THAT(problem_of(put(times + R"("Err": {"Code": 0, "Message": "late"})")), Contains("found the code 0"));
   for (const std::string error :
        {"200", "201", R"("204 No Content")", R"("codes.OK")", R"("errno 0")", R"("STORED")", R"({"ok": true})",
-        R"({"code": 200})", R"({"status": "ok", "retries": 1})", R"("ZOK")", R"("200 OK, 0 failed")",
-        R"("PUT /kv/x -> 204")", R"("201 Created, not cached")", R"("status=200")", R"("HTTP/1.1 201 Created")",
-        R"("ERROR_SUCCESS")", R"("00000")", R"("rpc error: code = OK")"})
+        R"({"code": 200})", R"({"status": "ok", "retries": 1})", R"("ZOK")", R"("Status: 204.")",
+        R"("200 OK, 0 failed")", R"("PUT /kv/x -> 204")", R"("201 Created, not cached")", R"("status=200")",
+        R"("HTTP/1.1 201 Created")", R"("ERROR_SUCCESS")", R"("00000")", R"("rpc error: code = OK")"})
     CHECK_THAT(problem_of(put(times + R"("Err": )" + error)), Contains("write null for no error"));
-  for (const std::string error : {R"({"ok": false})", R"({"ok": 0})", R"({"committed": false})"})
+  for (const std::string error :
+       {R"({"ok": false})", R"({"ok": 0})", R"({"is_ok": "false"})", R"({"committed": false})"})
     CHECK(operations_in(put(times + R"("Err": )" + error)) == R"(0 write("a") -> ?; )");
   for (const std::string error : {"Put http://n1/kv/200: EOF", "NOT OK", "200 ms timeout", "exit status 255",
                                   "write tcp 10.0.0.201: broken pipe"})
