@@ -30,10 +30,10 @@ class ServiceChecker final : public Checker {
   void see(const Observation& o) override {
     if (auto* e = o.as<ReplicatedStateMachine::Execute>()) execute(o, e->command);
     else if (auto* e = o.as<ReplicatedStateMachine::Output>()) output(o, e->response);
-    else if (o.as<ReplicatedStateMachine::Unknown>()) end(o.process, Fate::GivenUp);
+    else if (o.as<ReplicatedStateMachine::Unknown>()) end(o.process, Fate::GivenUp, o.at);
   }
-  void crash(ProcessId p, Time) override {
-    end(p, Fate::CutOff);
+  void crash(ProcessId p, Time at) override {
+    end(p, Fate::CutOff, at);
     Client& client = clients_[index(p)];
     client.number += clients_.size();
     client.last = ((client.last >> 32) + 1) << 32;
@@ -51,22 +51,7 @@ class ServiceChecker final : public Checker {
   }
 
   Tally finish(const RunFacts& run) override {
-    Goals answered(tally_, run, "RESP");
-    Time last_answered{};  // the time of the last request that was answered
-    for (const Request& r : requests_)
-      if (r.fate == Fate::Answered) last_answered = r.at;
-    for (const Request& r : requests_) {
-      // A client may give up a request. But the service is dead if the last fault was long ago when the client made the
-      // request, and if no later request of any client was answered.
-      const bool is_dead = r.at > last_answered && r.at - run.last_disturbance >= patience(run);
-      if (r.fate == Fate::GivenUp && !is_dead) continue;
-      if (r.fate == Fate::CutOff || !is_correct(run, r.process)) continue;
-      answered.add(r.at, r.fate == Fate::Answered, r.record, [&] {
-        return Violation{
-            "never-answered", "{} was never answered to {}, asked at {}", {r.process, show(r.command), r.at}};
-      });
-    }
-    answered.close("no command of a correct process waited to be answered");
+    judge_answers(run);
     judge_history(run.most_search);
     return std::move(tally_);
   }
@@ -85,6 +70,7 @@ class ServiceChecker final : public Checker {
     Payload command;
     Fate fate = Fate::Waiting;
     std::optional<std::uint64_t> answer{};  // the record of its answer
+    Time ended{};                           // when its client stopped waiting
   };
   /// The client of a process. A new client, with another number, starts after each crash.
   struct Client {
@@ -98,7 +84,7 @@ class ServiceChecker final : public Checker {
   };
 
   void execute(const Observation& o, const Payload& command) {
-    end(o.process, Fate::GivenUp);
+    end(o.process, Fate::GivenUp, o.at);
     Client& client = clients_[index(o.process)];
     client.request = requests_.size();
     requests_.push_back(
@@ -140,7 +126,7 @@ class ServiceChecker final : public Checker {
       });
     Request& r = requests_[*waiting];
     r.answer = o.record;
-    end(o.process, Fate::Answered);
+    end(o.process, Fate::Answered, o.at);
     const auto operation = std::ranges::lower_bound(operations_, *waiting);
     if (operation == operations_.end() || *operation != *waiting) return;  // no model is known for this command
     auto result = to_result(r.command, response);
@@ -165,10 +151,67 @@ class ServiceChecker final : public Checker {
                        {o.process, o.at, amount}};
     });
   }
-  void end(ProcessId p, Fate fate) {
+  void end(ProcessId p, Fate fate, Time at) {
     auto& request = clients_[index(p)].request;
-    if (request) requests_[*request].fate = fate;
+    if (!request) return;
+    requests_[*request].fate = fate;
+    requests_[*request].ended = at;
     request.reset();
+  }
+
+  /// A client may give up a request. That matters only if the last fault was long ago when the client made the request,
+  /// and if no later request of any client was answered. Then the service is dead, or the client is too impatient.
+  void judge_answers(const RunFacts& run) {
+    Goals answered(tally_, run, "RESP");
+    Time last_answered{};  // the time of the last request that was answered
+    for (const Request& r : requests_)
+      if (r.fate == Fate::Answered) last_answered = r.at;
+    const bool is_dead = have_waited_in_vain(run, last_answered);
+    const Request* doubtful = nullptr;  // the last one that was given up, and does not tell which of the two it is
+    bool is_waiting = false;
+    for (const Request& r : requests_) {
+      if (r.fate == Fate::CutOff || !is_correct(run, r.process)) continue;
+      is_waiting = is_waiting || r.fate == Fate::Waiting;
+      if (r.fate == Fate::GivenUp) {
+        if (r.at <= last_answered || r.at - run.last_disturbance < patience(run)) continue;
+        if (!is_dead && is_missing(run, r.at)) {
+          doubtful = &r;
+          continue;
+        }
+      }
+      answered.add(r.at, r.fate == Fate::Answered, r.record, [&] {
+        return Violation{
+            "never-answered", "{} was never answered to {}, asked at {}", {r.process, show(r.command), r.at}};
+      });
+    }
+    const bool may_be_answered = is_waiting && run.extension == Duration{};
+    if (doubtful)
+      tally_.open("RESP", may_be_answered ? Reason::TooShort : Reason::NoProgress, [&] {
+        return name(doubtful->process) + " gave up " + show(doubtful->command) + " after " +
+               json::to_text(doubtful->ended - doubtful->at) +
+               ", and no later request was answered; clients did not wait long enough to show that the service is dead";
+      });
+    answered.close("no command of a correct process waited to be answered");
+  }
+  /// Do the requests that were given up since the last fault and since `last_answered` show that the service is dead?
+  /// A request counts if its client waited longer than a service needs that works. Together they must have waited for
+  /// patience(). From the first to the last, as much time must have passed as a client gets that never gives up.
+  bool have_waited_in_vain(const RunFacts& run, Time last_answered) const {
+    const Duration enough = 10 * run.worst_delay_since_disturbance + run.shortest_timer;
+    std::optional<Time> first;
+    Time last{};
+    Duration waited{};  // by at least one client
+    for (const Request& r : requests_) {
+      if (r.fate != Fate::GivenUp || !is_correct(run, r.process)) continue;
+      if (r.at <= last_answered || r.at < run.last_disturbance || r.ended - r.at <= enough) continue;
+      if (!first) first = r.at;
+      if (r.ended <= last) continue;
+      waited += r.ended - std::max(r.at, last);
+      last = r.ended;
+    }
+    RunFacts extended = run;  // so that patience() does not depend on the length of the run
+    extended.extension = std::max(run.extension, Duration(1));
+    return first && waited >= patience(extended) && (last - *first) / 10 >= patience(extended);
   }
 
   /// The operations in the order of the log. A repeated command, or one of an older session, is not executed there.
