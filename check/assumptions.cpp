@@ -27,8 +27,9 @@ std::optional<std::string> no_gst(const RunFacts& run) {
     return "the last fault was at " + text(run.last_disturbance.time_since_epoch()) + ", only " +
            text(run.end - run.last_disturbance) + " before the end";
   if (!run.fair) return silent;
-  // A replicated log sends lost messages again, and patience() includes the time that this may take.
-  const bool stands_losses = !run.voters.empty() && run.worst_loss < 0.5;
+  // A replicated log sends lost messages again, and patience() includes the time that this may take. Bursts
+  // may lose most messages although `worst_loss` is small.
+  const bool stands_losses = !run.voters.empty() && run.worst_loss < 0.5 && !run.mostly_lost;
   if (!run.lossless_since_disturbance && !stands_losses) return "messages were lost after the last fault too";
   const auto bound = run.settled_bound ? run.settled_bound : run.bound;
   if (bound && run.worst_delay_since_disturbance > *bound)

@@ -127,6 +127,15 @@ TEST_CASE("where a protocol has members, a majority of them has to be correct, w
   }
 }
 
+TEST_CASE("a protocol with members stands losses for ever, unless bursts lose most messages") {
+  RunFacts run = good();
+  run.voters = {{ProcessId{0}, ProcessId{1}, ProcessId{2}}};
+  run.lossless_since_disturbance = false;
+  CHECK(has(held(run), Needs::Gst));
+  run.mostly_lost = true;
+  CHECK_FALSE(has(held(run), Needs::Gst));
+}
+
 TEST_CASE("what did not hold would hold in a longer run if only time was missing") {
   RunFacts run = good();
   run.last_disturbance = Time(950ms);
