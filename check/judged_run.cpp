@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "check/assumptions.hpp"
+#include "check/forgetful.hpp"
 #include "sim/process/handler_call.hpp"
 #include "sim/process/runs_program.hpp"
 #include "sim/recording/scheduled.hpp"
@@ -45,6 +46,21 @@ bool is_repeatable(const Deployment& deployment) {
   return !handler_watch;
 }
 
+/// Makes the findings of all checkers that may forget inconclusive. `why` says why no second run has decided them.
+void doubt_forgetful_checkers(JudgedRun& run, const std::string& why) {
+  for (Finding& f : run.findings) {
+    const auto checker = make_checker(f.port, run.facts.processes);
+    if (!dynamic_cast<const ForgetfulChecker*>(checker.get())) continue;
+    f = {.module = f.module,
+         .port = f.port,
+         .label = f.label,
+         .check = f.check,
+         .kind = f.kind,
+         .reason = Reason::Undecided,
+         .text = "a checker needed old events that it had forgotten, and " + why};
+  }
+}
+
 /// Calls `run` with a judge whose checkers may forget. If they have forgotten too much, the findings come from a second
 /// call with a judge that forgets nothing. The sink and the callbacks of the options see only the first run.
 template <class Run>
@@ -52,7 +68,11 @@ JudgedRun with_judge(const Scenario& s, const Deployment& deployment, const Judg
   Judge judge(deployment, s.processes.count, options.depth);
   if (is_repeatable(deployment)) judge.allow_forgetting();
   JudgedRun result = run(judge, options);
-  if (!judge.has_forgotten_too_much() || result.ended == EndReason::Interrupted) return result;
+  if (!judge.has_forgotten_too_much()) return result;
+  if (result.ended == EndReason::Interrupted) {
+    doubt_forgetful_checkers(result, "the run was interrupted");
+    return result;
+  }
   JudgedRunOptions unseen = options;
   unseen.sink = nullptr;
   unseen.sent_types = nullptr;
@@ -61,6 +81,8 @@ JudgedRun with_judge(const Scenario& s, const Deployment& deployment, const Judg
   Judge exact(deployment, s.processes.count, options.depth);
   JudgedRun again = run(exact, unseen);
   if (again.ended == result.ended && again.digest == result.digest) result.findings = std::move(again.findings);
+  else if (again.ended == EndReason::Interrupted) doubt_forgetful_checkers(result, "the run was interrupted");
+  else doubt_forgetful_checkers(result, "a second run differed from the first, so the protocol is not deterministic");
   return result;
 }
 
