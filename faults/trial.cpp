@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/mark_findings.hpp"
+#include "sim/recording/scheduled.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {
@@ -38,6 +39,28 @@ bool is_only_too_long(const JudgedRun& run, const Scenario& s) {
   return std::ranges::any_of(stack->layers(), is_stubborn) && run.facts.end - Time{} >= (s.until - Time{}) / 10;
 }
 
+/// The simulated time that the second half of the events took. A second run finds it, so that other runs pay nothing.
+Duration time_of_second_half(const JudgedRun& run, const Scenario& s) {
+  const RunOptions how{.digest = false, .most_events = run.counts.events / 2};
+  return with_run(s, deploy(s), how, [&](auto& half) {
+    while (half.step()) continue;
+    return run.facts.end - half.facts().end;
+  });
+}
+
+/// Is it a failure that the run has reached the limit of events? It is if its time almost stands still, or if its rate
+/// of events grows although no fault and no new workload explains that. Of the time since the last of these, the second
+/// half of the events takes 50 % at a constant rate, 29 % if links repeat ever more messages, and 5 % if each message
+/// causes two.
+bool has_no_end(const JudgedRun& run, const Scenario& s) {
+  if (is_only_too_long(run, s)) return false;
+  Time last_cause = run.facts.last_disturbance;
+  for (const Work& work : s.workload)
+    if (work.first() <= run.facts.end) last_cause = std::max(last_cause, work.first());
+  const Duration half = time_of_second_half(run, s);
+  return half <= s.until.time_since_epoch() / 1000 || half <= (run.facts.end - last_cause) / 10;
+}
+
 Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOptions& options) {
   Trial trial;
   trial.interrupted = run.ended == EndReason::Interrupted;
@@ -49,7 +72,8 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
       run.findings, [](const Finding& f) { return f.module.empty() && f.reason == Reason::NoProgress; });
   for (const Finding& finding : run.findings) {
     if (!is_wanted(finding.check, options)) continue;
-    if (has_served && !finding.port.empty()) trial.judged += finding.judged;
+    const bool is_cut = run.ended == EndReason::Limit && finding.kind == PropertyKind::Liveness;
+    if (has_served && !is_cut && !finding.port.empty()) trial.judged += finding.judged;
     if (is_check_of_marks(finding.check) && !options.properties.empty()) trial.judged += finding.judged;
     if (finding.verdict != Verdict::Violated) continue;
     if (finding.kind == PropertyKind::Liveness && !options.liveness) continue;
@@ -57,7 +81,7 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
   }
   if (is_wanted("FAILURE", options)) {
     if (run.ended == EndReason::Failed) trial.failures.push_back(run_failure(name_of(run.failure_code), run.failure));
-    if (run.ended == EndReason::Limit && !is_only_too_long(run, scenario))
+    if (run.ended == EndReason::Limit && has_no_end(run, scenario))
       trial.failures.push_back(
           run_failure("no-end", "after " + std::to_string(options.most_events) + " events there is no end"));
   }
