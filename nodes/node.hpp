@@ -130,8 +130,8 @@ template <class Workload> struct MaelstromNode {
                                      "of its clients and one for each message that it gets. A program that sends more "
                                      "floods the network, and is ended."};
   NodeClients lines;
-  LastRead last_read;
-  LastRequest last_request;
+  LastReadOfNode last_read;
+  LastRequestOfNode last_request;
 
   static constexpr bool has_topology = HasTopology<Workload> || requires(Context& ctx) { Workload::after_init(ctx); };
   static constexpr std::uint64_t greetings = has_topology ? 2 : 1;  // the first requests set the program up

@@ -24,7 +24,7 @@ struct NodeClients {
 };
 
 /// Of a client that reads again and again.
-struct LastRead {
+struct LastReadOfNode {
   std::uint64_t number = 0;
   Time at{};
   bool is_served = false;
@@ -33,7 +33,7 @@ struct LastRead {
 inline constexpr Duration silence_before_final_read = std::chrono::seconds(15);
 
 /// Of a client that makes one request of the workload at a time.
-struct LastRequest {
+struct LastRequestOfNode {
   std::uint64_t number = 0;
   Duration time_left{};     ///< after its timer
   bool has_failed = false;  ///< and no probe was served since

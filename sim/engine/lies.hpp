@@ -57,7 +57,7 @@ class Lies {
     MessageFilter filter;
     std::map<Pair, std::uint64_t> seen{};  // by link: how many messages the fault was about
     std::map<std::pair<Pair, std::string>, std::deque<Payload>> earlier{};  // true messages, by link and module
-    KnownValues known{};  // what its liars hear in place of newer values
+    ValuesKnownToLiars known{};  // what its liars hear in place of newer values
   };
   std::string changed(Rule&, const Message&, bool is_hit, Draws&);
   void remember(ProcessId, std::string_view bytes);

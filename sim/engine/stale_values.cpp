@@ -83,8 +83,8 @@ void LiarsMemory::add(ProcessId liar, Payload message) {
   }).payload(message);
 }
 
-KnownValues LiarsMemory::newest() const {
-  KnownValues last;
+ValuesKnownToLiars LiarsMemory::newest() const {
+  ValuesKnownToLiars last;
   for (const auto& [key, known] : values_) last.emplace(key, known.back());
   return last;
 }
@@ -115,7 +115,7 @@ void LiarsMemory::put_earlier(const LieEditor& common, ProcessId liar, std::stri
   }).payload(message);
 }
 
-void put_known_values(const LieEditor& common, ProcessId liar, std::string_view name, KnownValues& known,
+void put_known_values(const LieEditor& common, ProcessId liar, std::string_view name, ValuesKnownToLiars& known,
                       Payload& message) {
   ValueChanger(common, liar, [&](const StructType& type, void* value) {
     if (!has_struct_name(type, name)) return true;

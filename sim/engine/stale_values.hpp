@@ -16,7 +16,7 @@ namespace faultline {
 class LieEditor;
 
 /// For each liar and type, the bytes of one value. The order of the keys depends on addresses, so nothing may use it.
-using KnownValues = std::map<std::pair<ProcessId, const StructType*>, std::string>;
+using ValuesKnownToLiars = std::map<std::pair<ProcessId, const StructType*>, std::string>;
 
 /// The values that liars have sent and received. Of each type, a liar keeps the first one and the last 15.
 class LiarsMemory {
@@ -27,7 +27,7 @@ class LiarsMemory {
   bool is_watched(ProcessId p) const { return names_.contains(p); }
   void add(ProcessId liar, Payload message);
   /// The value of each type that each liar has learned last.
-  KnownValues newest() const;
+  ValuesKnownToLiars newest() const;
 
   /// Replaces one value of the message by another one that the liar knows, if there is one. The choice depends on the
   /// key and on the message, but not on its receiver. So the liar tells the same story to all.
@@ -35,12 +35,12 @@ class LiarsMemory {
 
  private:
   std::map<ProcessId, std::set<std::string>> names_;
-  std::map<KnownValues::key_type, std::deque<std::string>> values_;  // the oldest one first
+  std::map<ValuesKnownToLiars::key_type, std::deque<std::string>> values_;  // the oldest one first
 };
 
 /// Replaces each value with that name by the one in `known`, in a message that the liar receives. A value whose type is
 /// not in `known` stays, and is added.
-void put_known_values(const LieEditor& common, ProcessId liar, std::string_view name, KnownValues& known,
+void put_known_values(const LieEditor& common, ProcessId liar, std::string_view name, ValuesKnownToLiars& known,
                       Payload& message);
 
 }  // namespace faultline
