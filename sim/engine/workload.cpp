@@ -111,8 +111,8 @@ void plan_commands(const Stack& stack, const Work& work, const std::string& wher
                           "a command is written with its fields, such as " + example.out);
     }
     if (const auto* name = std::get_if<std::string>(&field.second.is);
-        name && field.first == "command" && !known.empty())
-      find(*name, "/fields/command");  // refuses it
+        name && plan.request && field.first == plan.request->command_field && !known.empty())
+      find(*name, "/fields/" + field.first);  // refuses it
     const auto* spelled = std::get_if<json::Object>(&field.second.is);
     if (!spelled || spelled->size() != 1 || known.empty()) return false;
     const auto& [name, value] = *spelled->begin();

@@ -52,6 +52,7 @@ std::span<const RequestInfo> request_infos(const RequestTable* const* tables) {
   for (; *tables; ++tables) {
     const RequestTable& table = **tables;
     RequestInfo info{table.type, table.make, table.problem, table.by_first, {}, false, {}};
+    info.command_field = table.command_field;
     for (std::size_t i = 0; i < table.count; ++i) {
       const auto kind = table.fields[i].kind;
       if (kind == RequestField::Flag && info.flag.empty()) info.flag = table.names[i];

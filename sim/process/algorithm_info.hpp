@@ -93,7 +93,7 @@ struct About {
   /// It is a perfect failure detector that exchanges heartbeats in each period. `explore` then delivers these at once,
   /// and counts the periods.
   bool detects_by_heartbeats = false;
-  /// Only the strategy `aimed` attacks its leader(), so that the other strategies keep their runs.
+  /// Internal, and may go away: only the strategy `aimed` attacks its leader(), so the others keep their runs.
   bool has_leader_only_if_aimed = false;
   Formula unfit_for_liars{};  ///< no random stack has it below a fail-arbitrary algorithm that tolerates so many liars
 };
@@ -139,6 +139,7 @@ struct RequestInfo {
   bool has_payload;                              ///< it has a field of type Payload
   std::vector<std::string_view> process_fields;  ///< its fields of type ProcessId
   std::string_view payload_field{};              ///< its first field of type Payload; empty: it has none
+  std::string_view command_field{};              ///< see EventTraits
 };
 
 /// A kind of command that a state machine takes, or a log.
@@ -271,6 +272,9 @@ class Catalog {
   std::vector<const Algorithm*> all_algorithms() const;
   /// What the type with this id has declared, if a known algorithm has it.
   EventMeaning meaning_of(std::uint32_t type) const;
+
+  /// In an algorithm without About::parameters, a time with this name relies on clocks if a scenario sets it.
+  std::string_view usual_lease{};
 
  private:
   std::map<std::string_view, const Algorithm*> algorithms_;

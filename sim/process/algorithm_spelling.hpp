@@ -50,12 +50,13 @@ template <class... T> inline constexpr bool is_list_of_types<types<T...>> = true
 // Each of these macros says whether the struct T has a member `name` of a certain kind.
 // NOLINTBEGIN(bugprone-macro-parentheses): the arguments are names and types
 // clang-format off
-#define FAULTLINE_IS_HOOK(name, R) requires(const T& t) { { t.name() } -> std::convertible_to<R>; }
+#define FAULTLINE_IS_HOOK(name, R) requires(T& t) { { t.name() } -> std::convertible_to<R>; }
 #define FAULTLINE_IS_UPON(name, R) requires(T& t, Context& ctx) { { t.name(ctx) } -> std::same_as<R>; }
-#define FAULTLINE_IS_PROBLEM(name, R) requires(const T& t) { { t.name(std::uint32_t{}) } -> std::same_as<R>; }
+#define FAULTLINE_IS_PROBLEM(name, R) requires(T& t) { { t.name(std::uint32_t{}) } -> std::same_as<R>; }
 #define FAULTLINE_IS_CONSTANT(name, R) requires { { &T::name } -> std::same_as<const R*>; }
 #define FAULTLINE_IS_ARRAY(name, R) requires { { T::name[0] } -> std::same_as<const R&>; }
 #define FAULTLINE_IS_LIST(name, R) requires { requires is_list_of_types<typename T::name>; }
+#define FAULTLINE_IS_FUNCTION(name) requires { requires std::is_member_function_pointer_v<decltype(&T::name)>; }
 #define FAULTLINE_REFUSE(IS, R, right, wrong) \
   static_assert(!(IS(wrong, R)), "`" #wrong "` has no effect: did you mean `" #right "`?")
 /// If T has no member `right`, it may have none with the other names.
@@ -84,6 +85,30 @@ template <class T> consteval void check_spelling_of_hooks() {
   static_assert(hooks_of<T>.leader || !requires(T& t) { { t.leader() } -> std::convertible_to<Leader>; },
                 "`leader()` has no effect: it must be const");
 }
+/// A function with the name of a hook must be that hook. Only `leader` may also be a helper, such as `leader(view)`.
+template <class T> consteval void check_signatures_of_hooks() {
+  constexpr AlgorithmHooks found = hooks_of<T>;
+  static_assert(found.upon || !(FAULTLINE_IS_FUNCTION(upon)), "`upon` has no effect: write `bool upon(Context&)`");
+  static_assert(found.leader || !requires(T& t, Context& ctx) { t.leader(ctx); },
+                "`leader` has no effect: write `leader() const`");
+  static_assert(found.leader_term || !(FAULTLINE_IS_FUNCTION(leader_term)),
+                "`leader_term` has no effect: write `leader_term() const`");
+  static_assert(found.voting_members || !(FAULTLINE_IS_FUNCTION(voting_members)),
+                "`voting_members` has no effect: write `voting_members() const`");
+  static_assert(found.problem || !(FAULTLINE_IS_FUNCTION(problem)),
+                "`problem` has no effect: write `problem(std::uint32_t) const`");
+  static_assert(found.synchrony_bound || !(FAULTLINE_IS_FUNCTION(synchrony_bound)),
+                "`synchrony_bound` has no effect: write `synchrony_bound() const`");
+  static_assert(!requires(const T& t) { { t.problem(std::uint32_t{}) } -> std::convertible_to<std::string>; },
+                "`problem` would refuse each scenario: it must return std::optional<std::string>");
+}
+/// The handler of E is optional, so one with other parameters would never be called.
+template <class T, class E> consteval void check_optional_handler() {
+  if constexpr (!Handles<T, E>) {
+    static_assert(!requires(T& t, Context& ctx, E& e) { t.on(ctx, e); } && !requires(T& t, E& e) { t.on(e); },
+                  "a handler of Start, Recover or Joined has no effect: write `on(Context&, const Event&)`");
+  }
+}
 template <class T> consteval void check_spelling_of_lists() {
   FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Messages, Message, messages, Mesages, Messsages, Messges, Massages)
   FAULTLINE_SPELL(FAULTLINE_IS_LIST, void, Timers, Timer, timers, Timres, Timmers, Tiemrs, Timrs)
@@ -106,6 +131,7 @@ template <class T> consteval void check_members_of_event() {
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, read_only, readonly, readOnly, read_olny, read_onyl, raed_only, red_only)
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, by_hand, byhand, byHand, by_hands, by_hnad, by_had, by_hadn)
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, bool, by_first, byfirst, byFirst, by_frist, by_fist, by_firts, by_fisrt)
+  FAULTLINE_SPELL(FAULTLINE_IS_HOOK, std::string, allowed, alowed, allowd, Allowed, allows, alowwed, allwoed)
 }
 template <class T> consteval void check_spelling_of_port() {
   static_assert(!HasMisplacedTraits<T, PortTraits>, "a port needs `static constexpr PortTraits traits`");
@@ -127,6 +153,7 @@ template <class T> consteval void check_spelling_of_event() {
 #undef FAULTLINE_IS_CONSTANT
 #undef FAULTLINE_IS_ARRAY
 #undef FAULTLINE_IS_LIST
+#undef FAULTLINE_IS_FUNCTION
 #undef FAULTLINE_REFUSE
 #undef FAULTLINE_SPELL
 
@@ -159,6 +186,8 @@ template <class E> consteval void check_event() {
     static_assert(names_only_fields<E>(traits.keys, EventTraits{}.keys) &&
                       names_only_fields<E>(traits.left_empty, EventTraits{}.left_empty),
                   "EventTraits name a field that the command does not have");
+    static_assert(traits.command_field == EventTraits{}.command_field || is_field_among<E>(traits.command_field, ~0U),
+                  "EventTraits name a field that the request does not have");
     using First =
         std::conditional_t<traits.means == EventMeaning::ChangesMembers, std::vector<ProcessId>,
                            std::conditional_t<traits.means == EventMeaning::ChangesLeader, ProcessId, std::uint64_t>>;
@@ -184,6 +213,10 @@ template <class M> consteval void check_declarations() {
   static_assert(!HasMisplacedTraits<M, About>, "an algorithm has its traits in its About");
   if constexpr (SeesPublicHeader<M> || declares_traits<M>()) {
     check_spelling_of_hooks<M>();
+    check_signatures_of_hooks<M>();
+    check_optional_handler<M, Start>();
+    check_optional_handler<M, Recover>();
+    check_optional_handler<M, Joined>();
     check_spelling_of_lists<M>();
   }
   if constexpr (HasConstantAbout<M>) {

@@ -61,6 +61,13 @@ bool is_switched_on(const Layer& layer, const ParameterInfo& parameter) {
   return by_default && !is_zero_or_false(parameter, *by_default);
 }
 
+bool has_usual_lease(const Layer& layer) {
+  if (!layer.algorithm->about.parameters.empty()) return false;
+  const ParameterInfo* const parameter = parameter_called(catalog().usual_lease, *layer.algorithm);
+  const ParameterTraits of_a_time{.tries = {"1s"}};
+  return parameter && !unfit_value(of_a_time, *parameter) && is_switched_on(layer, *parameter);
+}
+
 }  // namespace
 
 std::vector<ParameterTraits> traits_of_parameters(const Algorithm& algorithm) {
@@ -87,7 +94,7 @@ std::string tried_value_as_json(std::string_view text) {
 bool stack_relies_on_clocks(const Stack& stack) {
   for (const auto& [_, layer] : stack.layers()) {
     const Algorithm& algorithm = *layer.algorithm;
-    if (algorithm.about.relies_on_clocks) return true;
+    if (algorithm.about.relies_on_clocks || has_usual_lease(layer)) return true;
     for (const ParameterTraits& traits : traits_of_parameters(algorithm))
       if (traits.relies_on_clocks && is_switched_on(layer, *parameter_called(traits.name, algorithm))) return true;
   }

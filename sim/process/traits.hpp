@@ -68,6 +68,8 @@ struct EventTraits {
   ShortList<std::string_view, 4> keys{"key", "from", "to"};
   /// Of a command: the texts among its fields that stay empty. Each other text is unique.
   ShortList<std::string_view, 4> left_empty{"expected"};
+  /// Of a request: the field that holds a command. A scenario that gives it a plain text is refused.
+  std::string_view command_field = "command";
 };
 
 /// The optional functions of an algorithm. algorithm.hpp describes them.

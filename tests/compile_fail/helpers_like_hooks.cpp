@@ -14,6 +14,8 @@ struct Mine {
   std::uint64_t leader_term() const { return 0; }
   std::optional<std::string> problems(std::uint32_t) const { return {}; }
   bool Upon(Context&) { return false; }
+  bool problem() { return false; }
+  void on(Context&, Start&) {}
   using Report = types<Message>;
   void on(Context&, const Wish::Ask&) {}
 };

@@ -4,8 +4,10 @@
 #include "faults/generate.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/replication/ports.hpp"
+#include "sim/engine/workload.hpp"
 #include "sim/process/algorithm.hpp"
 #include "sim/process/declared.hpp"
+#include "sim/scenario/deploy.hpp"
 #include "sim/scenario/write.hpp"
 
 namespace faultline {
@@ -17,6 +19,7 @@ constexpr About about_a_user{.title = "Mine", .source = "mine", .model = Model::
 struct Desk {
   struct Order {
     Payload what;
+    static constexpr EventTraits traits{.command_field = "what"};
   };
   struct Served {};
   using Requests = types<Order>;
@@ -47,6 +50,7 @@ struct Chief {
                                .parameters = {{.name = "grace", .tries = {"0s", "7ms", ""}, .relies_on_clocks = true}},
                                .hooks = {.leader = true}};
   Param<Duration> grace{1ms};
+  Param<Duration> lease{0ms};
   std::optional<ProcessId> leader() const { return ProcessId{0}; }
   void on(Context& ctx, const Desk::Order&) { ctx.trigger(Desk::Served{}); }
 };
@@ -116,9 +120,25 @@ TEST_CASE_METHOD(UsersCatalog, "clocks are wrong only while no parameter relies 
   CHECK(count_scenarios_with(chief, {"grace"}) < 250);  // the others keep the default
 }
 
-TEST_CASE_METHOD(UsersCatalog, "the name of a parameter means nothing at a user's own port") {
+TEST_CASE_METHOD(UsersCatalog, "at a user's own port, a lease that a scenario sets keeps wrong clocks away") {
   CHECK(count_scenarios_with(algorithm<Clerk>(), {"lease"}) == 0);
-  CHECK_FALSE(stack_relies_on_clocks(*Stack::make({"Clerk", {}, {{"Clerk.lease", "\"1s\""}}})));
+  CHECK(stack_relies_on_clocks(*Stack::make({"Clerk", {}, {{"Clerk.lease", "\"1s\""}}})));
+  CHECK_FALSE(stack_relies_on_clocks(*Stack::make({"Clerk", {}, {{"Clerk.lease", "\"0s\""}}})));
+  CHECK_FALSE(stack_relies_on_clocks(*Stack::make({"Clerk", {}, {}})));
+}
+
+TEST_CASE_METHOD(UsersCatalog, "the name lease means nothing in an algorithm that declares its parameters") {
+  CHECK_FALSE(
+      stack_relies_on_clocks(*Stack::make({"Chief", {}, {{"Chief.lease", "\"1s\""}, {"Chief.grace", "\"0s\""}}})));
+}
+
+TEST_CASE_METHOD(UsersCatalog, "a request says which of its fields holds a command") {
+  Scenario scenario;
+  scenario.processes.count = 3;
+  scenario.protocol.algorithm = "Chief";
+  scenario.workload.emplace_back().fields.emplace("what", "\"Swop\"");
+  CHECK_THROWS_WITH(plan_workload(scenario, deploy(scenario)),
+                    Catch::Contains("\"Swop\" is no command of this protocol"));
 }
 
 TEST_CASE_METHOD(UsersCatalog, "a log that declares nothing gets the usual parameters of its port that fit") {
