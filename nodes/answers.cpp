@@ -10,6 +10,7 @@ namespace faultline {
 namespace {
 
 constexpr std::size_t failures_that_violate = 3;
+constexpr const char* slow_network = "; but clients waited for less than ten message delays";
 
 /// Can no fault explain that a request of this time has failed?
 bool is_after_faults(const RunFacts& run, Time asked) {
@@ -53,6 +54,13 @@ bool ProgramAnswers::is_ignored(const Request& r, const RunFacts& run) {
   return r.outcome ? r.outcome == Outcome::TimedOut : run.end - r.asked >= std::chrono::seconds(1);
 }
 
+bool ProgramAnswers::are_proof(const Requests& failed, const RunFacts& run) {
+  const auto counts = [&](const Request* r) {
+    return r->outcome == Outcome::Refused || !is_too_short_a_wait(run, (r->outcome ? r->ended : run.end) - r->asked);
+  };
+  return static_cast<std::size_t>(std::ranges::count_if(failed, counts)) >= failures_that_violate;
+}
+
 void ProgramAnswers::judge_greetings(Tally& tally, const RunFacts& run) const {
   Goals goals(tally, run, "ANSWERS");
   bool is_one_missing = false;
@@ -90,6 +98,8 @@ void ProgramAnswers::judge_type(Tally& tally, const RunFacts& run, const std::st
   const Time until = !is_silent ? last.asked : last.outcome ? last.ended : run.end;
   const Duration length = unexcused.size() < failures_that_violate ? Duration{} : until - first.asked;
   if (length >= std::max<Duration>(patience(run), std::chrono::seconds(3))) {
+    if (!are_proof(unexcused, run))
+      return tally.open("ANSWERS", Reason::NoProgress, [&] { return unserved.sentence() + slow_network; });
     tally.judged("ANSWERS");
     tally.missing("ANSWERS", first.asked);
     tally.broken("ANSWERS", first.record, [&] { return unserved; });
@@ -116,7 +126,7 @@ void ProgramAnswers::judge_process(Tally& tally, const RunFacts& run, ProcessId 
     return tally.open("ANSWERS", Reason::Blocked, [&] { return hangs.sentence() + ", but the services are down"; });
   tally.judged("ANSWERS");
   tally.missing("ANSWERS", first.asked);
-  if (ignored.size() >= failures_that_violate) return tally.broken("ANSWERS", first.record, [&] { return hangs; });
+  if (are_proof(ignored, run)) return tally.broken("ANSWERS", first.record, [&] { return hangs; });
   tally.open("ANSWERS", first.outcome ? Reason::NoProgress : Reason::TooShort, [&] { return hangs.sentence(); });
 }
 

@@ -5,6 +5,11 @@
 
 namespace faultline {
 
+/// May a client that waits so long give up before a program that works can answer over this network?
+inline bool is_too_short_a_wait(const RunFacts& run, Duration wait) {
+  return wait / 10 < run.worst_delay_since_disturbance;
+}
+
 /// A program need not repeat lost messages, and may refuse a request. So single failures violate nothing.
 class ProgramAnswers {
  public:
@@ -26,6 +31,8 @@ class ProgramAnswers {
   using Requests = std::vector<const Request*>;
 
   static bool is_ignored(const Request&, const RunFacts&);
+  /// Have enough of these requests failed for another reason than a time-out that is too short for the network?
+  static bool are_proof(const Requests&, const RunFacts&);
   void judge_greetings(Tally&, const RunFacts&) const;
   void judge_type(Tally&, const RunFacts&, const std::string& type, Purpose) const;
   void judge_process(Tally&, const RunFacts&, ProcessId) const;

@@ -81,16 +81,22 @@ class Answers {
     const auto request = std::exchange(open_[index(o.process)], {});
     if (!request) return {};
     requests_[*request].is_answered = is_answered;
+    if (!is_answered) requests_[*request].given_up_after = o.at - requests_[*request].at;
     return requests_[*request].text;
   }
   void crash(ProcessId p) { open_[index(p)].reset(); }
   void finish(Tally& tally, const RunFacts& run) const {
     Goals goals(tally, run, "RESP");
-    for (const Request& r : requests_)
-      if (was_always_up(run, r.process))
-        goals.add(r.at, r.is_answered, r.record, [&] {
-          return Violation{"never-answered", "{} got no answer to its request of {}", {r.process, r.at}};
-        });
+    for (const Request& r : requests_) {
+      if (!was_always_up(run, r.process)) continue;
+      const auto missed = [&] {
+        return Violation{"never-answered", "{} got no answer to its request of {}", {r.process, r.at}};
+      };
+      if (r.given_up_after && is_too_short_a_wait(run, *r.given_up_after))
+        tally.open("RESP", Reason::NoProgress,
+                   [&] { return missed().sentence() + "; but it waited for less than ten message delays"; });
+      else goals.add(r.at, r.is_answered, r.record, missed);
+    }
     goals.close("no correct process asked for anything");
   }
 
@@ -101,6 +107,7 @@ class Answers {
     std::uint64_t record;
     std::string text;
     bool is_answered = false;
+    std::optional<Duration> given_up_after{};
   };
   std::vector<std::optional<std::size_t>> open_;  // by process
   std::vector<Request> requests_;
