@@ -10,3 +10,5 @@ const char* h = "Put";  // bad: protocol-name
 const char* i = "Borrow";  // bad: protocol-name
 const char* j = "the lease of a leader ends";  // Lender has "lease"
 bool k = c == '"' && name == "Lender";  // bad: protocol-name
+bool l = lower(name) == "lender";  // bad: protocol-name
+bool m = fields.contains("days");  // bad: protocol-name

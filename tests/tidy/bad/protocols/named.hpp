@@ -14,3 +14,7 @@ template <bool eager> struct Either {
   static constexpr std::string_view name =
       eager ? "EagerLender" : "LazyLender";
 };
+struct Borrow {
+  std::string title, shelf{};
+  int days = 1;
+};
