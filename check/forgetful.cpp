@@ -10,14 +10,19 @@ void Judge::allow_forgetting() {
 }
 
 void Judge::allow_forgetting(Place& place) {
-  if (auto* checker = dynamic_cast<ForgetfulChecker*>(place.checker.get()))
-    checker->forgetting.allow(place.stack->root().algorithm->about.model != Model::FailRecovery);
+  place.each([&](Checker& any) {
+    if (auto* checker = dynamic_cast<ForgetfulChecker*>(&any))
+      checker->forgetting.allow(place.stack->root().algorithm->about.model != Model::FailRecovery);
+  });
 }
 
 bool Judge::has_forgotten_too_much() const {
-  return std::ranges::any_of(places_, [](const auto& entry) {
-    const auto* checker = dynamic_cast<const ForgetfulChecker*>(entry.second.checker.get());
+  const auto went_too_far = [](const Checker* any) {
+    const auto* checker = dynamic_cast<const ForgetfulChecker*>(any);
     return checker && checker->forgetting.went_too_far();
+  };
+  return std::ranges::any_of(places_, [&](const auto& entry) {
+    return went_too_far(entry.second.checker.get()) || went_too_far(entry.second.own.get());
   });
 }
 

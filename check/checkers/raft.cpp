@@ -3,25 +3,33 @@
 // All logs together are a tree, because an entry is identified by its index, its term and the entry before it. So a log
 // is a list of entry numbers, and two logs are equal up to an index if their numbers at that index are. The cost is
 // constant for each entry that a process appends or commits.
+//
+// It forgets the committed entries that all logs have, up to the snapshots of all processes (check/log_suffix.hpp).
 #include "protocols/replication/raft.hpp"
 
 #include "check/goals.hpp"
 #include "check/key_index.hpp"
+#include "check/log_suffix.hpp"
 
 namespace faultline {
 namespace {
 
-class RaftChecker final : public Checker {
+class RaftChecker final : public ForgetfulChecker {
  public:
-  explicit RaftChecker(std::uint32_t processes) : logs_(processes), levels_(1, Level{{Entry{}}}) {}
+  explicit RaftChecker(std::uint32_t processes)
+      : logs_(processes),
+        levels_(0, Level{{Entry{}}}),
+        snapshots_(processes) {}
 
   void see(const Observation& o) override {
+    if (has_given_up_) return;
     if (auto* logged = o.as<Raft::Logged>()) see(o, *logged);
     else if (auto* committed = o.as<Raft::Committed>()) see(o, *committed);
     else if (auto* elected = o.as<Raft::Elected>()) see(o, *elected);
     else if (auto* truncated = o.as<Raft::Truncated>()) see(o, *truncated);
     else if (auto* installed = o.as<Raft::Installed>()) see(o, *installed);
     else if (auto* began = o.as<Raft::Began>()) see(o, *began);
+    else if (auto* compact = o.as<ReplicatedLog::Compact>()) snapshots_.note_snapshot(o.process, compact->index);
   }
   Tally finish(const RunFacts&) override { return std::move(tally_); }
 
@@ -41,9 +49,9 @@ class RaftChecker final : public Checker {
     ProcessId committed_by = nobody;  // that process
   };
   struct Log {
-    std::vector<Number> entries{0};  // by index; 0 is before the first
+    LogSuffix<Number> entries;  // by index; 0 is before the first. It begins where levels_ does, unless last() is 0.
     std::uint64_t committed = 0;
-    std::uint64_t last() const { return entries.size() - 1; }
+    std::uint64_t last() const { return entries.last(); }
   };
   /// A leader, and the last entry of its log when it was elected.
   struct Leader {
@@ -54,15 +62,49 @@ class RaftChecker final : public Checker {
 
   Log& log_of(const Observation& o) { return logs_[index(o.process)]; }
 
+  // ---- forgetting
+
+  /// Is there a committed entry with that index, and is it in all logs that are not empty?
+  bool is_everywhere(std::uint64_t i) {
+    if (i > levels_.last() || levels_[i].committed == unknown) return false;
+    return std::ranges::all_of(logs_, [&](Log& log) {
+      return log.last() == 0 || (i <= log.last() && log.entries[i] == levels_[i].committed);
+    });
+  }
+  void forget() {
+    const std::size_t before = levels_.size();
+    const auto horizon = snapshots_.horizon(forgetting);
+    auto first = levels_.first();
+    while (first < horizon && is_everywhere(first + 1)) ++first;
+    levels_.forget_before(first);
+    for (Log& log : logs_)
+      if (log.last() > 0) log.entries.forget_before(first);
+    forgetting.note_kept(before, levels_.size());
+  }
+  /// An event concerns a forgotten entry, so the logs are unknown from now on.
+  void give_up() {
+    has_given_up_ = true;
+    for (const Property& p : Raft::properties) note_forgotten_position(forgetting, tally_, p.check);
+  }
+
   // ---- the logs
+
+  /// Removes the entries after `last`.
+  void cut(Log& log, std::uint64_t last) {
+    if (last < log.entries.first()) give_up();
+    else if (last < log.last()) log.entries.end_at(last);
+  }
 
   /// The process has started with the log on its disk. The disk has lost the entries that are missing.
   void see(const Observation& o, const Raft::Began& e) {
     Log& log = log_of(o);
     log.committed = 0;
-    if (e.last < log.last()) log.entries.resize(e.last + 1);
+    cut(log, e.last);
   }
   void see(const Observation& o, const Raft::Logged& e) {
+    if (forgetting.is_due(levels_.size())) forget();
+    if (levels_.first() > 0 && e.index <= levels_.first()) return give_up();
+    snapshots_.note_member(o.process);
     Log& log = log_of(o);
     const bool leads = is_leader(o.process, e.term);
     if (leads) tally_.judged("RAFT-APPEND");
@@ -73,10 +115,10 @@ class RaftChecker final : public Checker {
                            "{}, leader of term {}, overwrote index {} at {}",
                            {o.process, e.term, e.index, o.at}};
         });
-      log.entries.resize(e.index);
+      cut(log, e.index == 0 ? 0 : e.index - 1);
     }
     if (e.index == 0 || e.index != log.last() + 1) return;  // LOG-ORDER will say so
-    if (e.index >= levels_.size()) levels_.emplace_back();
+    if (e.index > levels_.last()) levels_.push_back({});
     log.entries.push_back(number(o, e, log.entries.back()));
   }
   /// Returns the number of the entry. A different entry with the same index and term breaks log matching.
@@ -109,14 +151,18 @@ class RaftChecker final : public Checker {
                          "{}, leader of term {}, deleted its log behind index {} at {}",
                          {o.process, e.term, e.last, o.at}};
       });
-    if (e.last < log.last()) log.entries.resize(e.last + 1);
+    cut(log, e.last);
     log.committed = std::min(log.committed, log.last());
   }
   /// A snapshot has all committed entries.
   void see(const Observation& o, const Raft::Installed& e) {
     Log& log = log_of(o);
-    if (e.last < log.last()) log.entries.resize(e.last + 1);
-    for (auto i = log.committed + 1; i <= e.index && i < levels_.size(); ++i) {
+    const auto first = levels_.first();
+    if (e.index < first) return give_up();
+    snapshots_.note_snapshot(o.process, e.index);
+    cut(log, e.last);
+    if (log.last() < first) log.entries = LogSuffix<Number>(first, levels_[first].committed);
+    for (auto i = std::max(log.committed, first) + 1; i <= e.index && i <= levels_.last(); ++i) {
       if (i > log.last()) log.entries.push_back(unknown);
       log.entries[i] = levels_[i].committed;
     }
@@ -141,12 +187,17 @@ class RaftChecker final : public Checker {
       });
     // A log that has the last committed entry also has all entries before it.
     auto i = committed_;
-    while (i > 0 && levels_[i].commit_term >= e.term) --i;
+    while (i > 0 && levels_[i].commit_term >= e.term) {
+      if (i == levels_.first()) return give_up();
+      --i;
+    }
     if (i > 0) judge_complete(o, e.term, {o.process, log.last(), log.entries.back()}, i);
   }
   void see(const Observation& o, const Raft::Committed& e) {
     Log& log = log_of(o);
-    for (auto i = log.committed + 1; i <= e.index && i <= log.last(); ++i) {
+    const auto forgotten = std::min(e.index, log.entries.first());  // up to there, the log has the committed entries
+    if (forgotten > log.committed) tally_.judged("RAFT-SAFETY", forgotten - log.committed);
+    for (auto i = std::max(log.committed, forgotten) + 1; i <= e.index && i <= log.last(); ++i) {
       Level& level = levels_[i];
       tally_.judged("RAFT-SAFETY");
       if (level.committed == unknown) {
@@ -180,9 +231,11 @@ class RaftChecker final : public Checker {
   }
 
   std::vector<Log> logs_;                    // by process
-  std::vector<Level> levels_;                // by index
+  LogSuffix<Level> levels_;                  // by index
   std::map<std::uint64_t, Leader> leaders_;  // by term
   std::uint64_t committed_ = 0;              // the highest index that any process has committed
+  SnapshotPositions snapshots_;
+  bool has_given_up_ = false;
   Tally tally_;
 };
 

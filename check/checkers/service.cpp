@@ -5,14 +5,17 @@
 // (check/commands.hpp). A crash ends the client of a process, and a new client starts afterwards. Its last command may
 // take effect at any time. If many commands have no answer, a search cannot find out which of them took effect. So the
 // checker first tries the order of the log, if there is one below. That order is only a guess, and it never hides a
-// wrong answer (check/history/guess.hpp). Memory: the history, and the client of each position of the log; for SM-SAME
-// two hashes for each command of the log.
+// wrong answer (check/history/guess.hpp). Memory: the history, 56 bytes for each request, and the client of each
+// position of the log. SM-SAME needs two hashes for each command after the snapshots of all processes
+// (check/log_suffix.hpp).
 #include <algorithm>
+#include <tuple>
 
 #include "check/commands.hpp"
 #include "check/goals.hpp"
 #include "check/history/explain.hpp"
 #include "check/key_index.hpp"
+#include "check/log_suffix.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/members.hpp"
 #include "protocols/replication/ports.hpp"
@@ -64,13 +67,12 @@ class ServiceChecker final : public Checker {
   enum class Fate : std::uint8_t { Waiting, Answered, GivenUp, CutOff };
   struct Request {
     ProcessId process;
+    Fate fate = Fate::Waiting;
     std::uint64_t number;  // the number of its Submission
     Time at;
     std::uint64_t record;
-    Payload command;
-    Fate fate = Fate::Waiting;
-    std::optional<std::uint64_t> answer{};  // the record of its answer
-    Time ended{};                           // when its client stopped waiting
+    std::uint64_t answer = 0;  // the record of its answer, if it was answered
+    Time ended{};              // when its client stopped waiting
   };
   /// The client of a process. A new client, with another number, starts after each crash.
   struct Client {
@@ -87,8 +89,8 @@ class ServiceChecker final : public Checker {
     end(o.process, Fate::GivenUp, o.at);
     Client& client = clients_[index(o.process)];
     client.request = requests_.size();
-    requests_.push_back(
-        {.process = o.process, .number = ++client.last, .at = o.at, .record = o.record, .command = command});
+    unanswered_.emplace_hint(unanswered_.end(), requests_.size(), command);
+    requests_.push_back({.process = o.process, .number = ++client.last, .at = o.at, .record = o.record});
     if (is_for_log(command)) return;
     auto as = to_operation(command);
     if (!as) return tally_.open("LIN", Reason::NoChecker, [&] { return "no model is known for " + show(command); });
@@ -106,12 +108,8 @@ class ServiceChecker final : public Checker {
     if (!as || (model_ && as->model != model_)) return;
     model_ = as->model;
     operations_.push_back(requests_.size());
-    requests_.push_back({.process = s.client,
-                         .number = s.number,
-                         .at = o.at,
-                         .record = o.record,
-                         .command = s.command,
-                         .fate = Fate::CutOff});
+    requests_.push_back(
+        {.process = s.client, .fate = Fate::CutOff, .number = s.number, .at = o.at, .record = o.record});
     Client& client = clients_[index(s.client)];
     history_.invoke(client.number, as->function, as->argument, as->key, history::at(o.at));
     client.number += clients_.size();
@@ -124,21 +122,21 @@ class ServiceChecker final : public Checker {
                          "{} was answered {} at {}, and had asked for nothing",
                          {o.process, show(response), o.at}};
       });
-    Request& r = requests_[*waiting];
-    r.answer = o.record;
+    const Payload command = std::move(unanswered_.extract(*waiting).mapped());
+    requests_[*waiting].answer = o.record;
     end(o.process, Fate::Answered, o.at);
     const auto operation = std::ranges::lower_bound(operations_, *waiting);
     if (operation == operations_.end() || *operation != *waiting) return;  // no model is known for this command
-    auto result = to_result(r.command, response);
+    auto result = to_result(command, response);
     if (!result)
       return tally_.broken("LIN", o.record, [&] {
         return Violation{"wrong-kind-of-answer",
                          "{} was answered {} at {}, which is no answer to {}",
-                         {o.process, show(response), o.at, show(r.command)}};
+                         {o.process, show(response), o.at, show(command)}};
       });
     const auto number = static_cast<std::size_t>(operation - operations_.begin());
     history_.returns(number, std::move(*result), history::at(o.at));
-    if (const auto add = r.command.as<Counter::Add>()) judge_sum(o, add->amount);
+    if (const auto add = command.as<Counter::Add>()) judge_sum(o, add->amount);
   }
   /// The model of a counter calculates modulo 2^64, so it would not notice a counter that wraps.
   void judge_sum(const Observation& o, std::uint64_t amount) {
@@ -150,6 +148,9 @@ class ServiceChecker final : public Checker {
                        "{} was told at {} that it has added {}, but the sum does not fit into the counter",
                        {o.process, o.at, amount}};
     });
+  }
+  const Payload& command_of(const Request& unanswered) const {
+    return unanswered_.at(static_cast<std::size_t>(&unanswered - requests_.data()));
   }
   void end(ProcessId p, Fate fate, Time at) {
     auto& request = clients_[index(p)].request;
@@ -181,13 +182,13 @@ class ServiceChecker final : public Checker {
       }
       answered.add(r.at, r.fate == Fate::Answered, r.record, [&] {
         return Violation{
-            "never-answered", "{} was never answered to {}, asked at {}", {r.process, show(r.command), r.at}};
+            "never-answered", "{} was never answered to {}, asked at {}", {r.process, show(command_of(r)), r.at}};
       });
     }
     const bool may_be_answered = is_waiting && run.extension == Duration{};
     if (doubtful)
       tally_.open("RESP", may_be_answered ? Reason::TooShort : Reason::NoProgress, [&] {
-        return name(doubtful->process) + " gave up " + show(doubtful->command) + " after " +
+        return name(doubtful->process) + " gave up " + show(command_of(*doubtful)) + " after " +
                json::to_text(doubtful->ended - doubtful->at) +
                ", and no later request was answered; clients did not wait long enough to show that the service is dead";
       });
@@ -216,19 +217,23 @@ class ServiceChecker final : public Checker {
 
   /// The operations in the order of the log. A repeated command, or one of an older session, is not executed there.
   std::vector<std::size_t> order_of_log() const {
-    std::map<std::pair<ProcessId, std::uint64_t>, std::size_t> operation_of;
+    std::vector<std::tuple<ProcessId, std::uint64_t, std::size_t>> sorted;  // client, number and operation
+    sorted.reserve(operations_.size());
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       const Request& r = requests_[operations_[i]];
-      operation_of.emplace(std::pair(r.process, r.number), i);
+      sorted.emplace_back(r.process, r.number, i);
     }
+    std::ranges::sort(sorted);
     std::map<ProcessId, std::uint64_t> last;
     std::vector<std::size_t> order;
     for (const Entry& entry : log_) {
       std::uint64_t& newest = last[entry.client];
       if (entry.number <= newest) continue;
       newest = entry.number;
-      const auto operation = operation_of.find({entry.client, entry.number});
-      if (operation != operation_of.end()) order.push_back(operation->second);
+      const auto found = std::ranges::lower_bound(sorted, std::tuple(entry.client, entry.number, std::size_t{0}));
+      if (found == sorted.end()) continue;
+      const auto& [client, number, operation] = *found;
+      if (client == entry.client && number == entry.number) order.push_back(operation);
     }
     return order;
   }
@@ -265,6 +270,7 @@ class ServiceChecker final : public Checker {
 
   std::vector<Client> clients_;  // by process
   std::vector<Request> requests_;
+  std::map<std::size_t, Payload> unanswered_;  // by position in requests_: the command, except of a liar
   history::History history_;
   std::vector<std::size_t> operations_;  // by operation of the history: its request
   std::uint64_t committed_ = 0;          // the last position that any process committed
@@ -274,16 +280,20 @@ class ServiceChecker final : public Checker {
   Tally tally_;
 };
 
-class MachineChecker final : public Checker {
+class MachineChecker final : public ForgetfulChecker {
  public:
-  explicit MachineChecker(std::uint32_t processes) : waiting_(processes) {}
+  explicit MachineChecker(std::uint32_t processes) : waiting_(processes), applied_(processes), snapshots_(processes) {}
 
   void see(const Observation& o) override {
     if (auto* e = o.as<StateMachine::Apply>()) {
       if (e->index > 0) command_at(waiting_[index(o.process)], e->index) = e->command;
     } else if (auto* e = o.as<StateMachine::Applied>()) applied(o, *e);
+    else if (o.as<StateMachine::Take>()) snapshots_.note_snapshot(o.process, applied_[index(o.process)]);
   }
-  void crash(ProcessId p, Time) override { waiting_[index(p)].clear(); }
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    waiting_[index(p)].clear();
+  }
   Tally finish(const RunFacts&) override {
     tally_.judged("SM-SAME", compared_);
     return std::move(tally_);
@@ -310,6 +320,10 @@ class MachineChecker final : public Checker {
     auto& waiting = waiting_[index(o.process)];
     const auto command = std::ranges::find(waiting, e.index, &Waiting::index);
     if (command == waiting.end()) return;
+    if (forgetting.is_due(firsts_.size())) forget();
+    if (e.index <= forgotten_) note_forgotten_position(forgetting, tally_, "SM-SAME");
+    snapshots_.note_member(o.process);
+    applied_[index(o.process)] = e.index;
     const MessageKey response(nobody, nobody, e.response);
     const ProcessId low{static_cast<std::uint32_t>(e.index)}, high{static_cast<std::uint32_t>(e.index >> 32)};
     const auto number = commands_.insert({low, high, command->command});
@@ -324,10 +338,29 @@ class MachineChecker final : public Checker {
     }
     waiting.erase(command);
   }
+  void forget() {
+    const auto horizon = snapshots_.horizon(forgetting);
+    const auto commands = std::exchange(commands_, {});
+    const auto firsts = std::exchange(firsts_, {});
+    for (std::uint32_t i = 0; i < firsts.size(); ++i) {
+      const MessageKey& key = commands.key(i);
+      const auto position = std::uint64_t{index(key.to)} << 32 | index(key.from);
+      if (position <= horizon) {
+        forgotten_ = std::max(forgotten_, position);
+        continue;
+      }
+      commands_.insert(key);
+      firsts_.push_back(firsts[i]);
+    }
+    forgetting.note_kept(firsts.size(), firsts_.size());
+  }
 
   std::vector<std::vector<Waiting>> waiting_;  // by process
   KeyIndex<MessageKey> commands_;              // by position and command
   std::vector<First> firsts_;                  // by number in commands_
+  std::vector<std::uint64_t> applied_;         // by process: the position of its last answer
+  SnapshotPositions snapshots_;
+  std::uint64_t forgotten_ = 0;  // the last position that is forgotten
   std::uint64_t compared_ = 0;
   Tally tally_;
 };

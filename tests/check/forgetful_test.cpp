@@ -59,18 +59,21 @@ template const Algorithm& algorithm<testing::LinkWithMistake<FairLossLink>>();
 namespace faultline::forgetful_test {
 namespace {
 
-/// Each of three processes makes a request every 30 ms, and the run ends a second after the last one.
-Scenario scenario_of(const std::string& protocol, int seconds, const std::string& faults = "") {
+Scenario scenario_in(const std::string& text) {
   know_protocols();
   know_checkers();
   know<testing::LinkWithMistake<PerfectLink>, testing::LinkWithMistake<FairLossLink>>();
+  auto read = read_scenario(text, "a test");
+  if (auto* problems = std::get_if<std::vector<Problem>>(&read)) throw std::logic_error(to_string(problems->front()));
+  return std::get<Scenario>(read);
+}
+/// Each of three processes makes a request every 30 ms, and the run ends a second after the last one.
+Scenario scenario_of(const std::string& protocol, int seconds, const std::string& faults = "") {
   const std::string text = R"({"processes": 3, "protocol": )" + protocol + R"(, "faults": [)" + faults +
                            R"(], "network": {"latency": ["1ms", "90ms"]}, "workload": [{"every": "30ms", "count": )" +
                            std::to_string(seconds * 1000 / 30) + R"(}], "until": ")" + std::to_string(seconds + 1) +
                            R"(s"})";
-  auto read = read_scenario(text, "a test");
-  if (auto* problems = std::get_if<std::vector<Problem>>(&read)) throw std::logic_error(to_string(problems->front()));
-  return std::get<Scenario>(read);
+  return scenario_in(text);
 }
 std::string over_direct_links(const std::string& algorithm) {
   return R"({"algorithm": ")" + algorithm + R"(", "uses": {"PerfectLink": "DirectLink"}})";
@@ -203,6 +206,20 @@ TEST_CASE("a restart in a model without restarts has the findings of checkers th
   const Scenario s = scenario_of(over_direct_links("BasicBroadcast"), 30, restart);
   CHECK(violated_in(s).empty());
   CHECK(run_once(s, Checkers::Forget).has_forgotten_too_much);
+}
+
+TEST_CASE("a long run of Raft is repeated if a disk is wiped, and not for a restart") {
+  const bool is_wiped = GENERATE(false, true);
+  const std::string wipe = R"(, {"at": "5500ms", "fault": "disk", "target": 2, "wiped": true, "for": "1ms"})";
+  const std::string text =
+      R"({"processes": 3, "protocol": "LogStateMachine", "network": {"latency": "1ms"}, "until": "8s", )"
+      R"("workload": [{"every": "6ms", "count": 1000, "commands": {"Put": 1}}], )"
+      R"("faults": [{"at": "5400ms", "fault": "crash", "target": 2, "for": "300ms"})" +
+      (is_wiped ? wipe : "") + "]}";
+  const Scenario s = scenario_in(text);
+  CHECK(lines_of(judged_run(s, deploy(s), {.go_on = GoOn::Never}).findings) ==
+        lines_of(run_once(s, Checkers::Remember).findings));
+  CHECK(run_once(s, Checkers::Forget).has_forgotten_too_much == is_wiped);
 }
 
 TEST_CASE("the sink of a run that is repeated gets each record once") {
