@@ -70,7 +70,9 @@ void ServiceProgress::crash(ProcessId p) { clients_[index(p)].waits = false; }
 void ServiceProgress::ask(const Observation& o, const ClientEvent& event) {
   Client& client = clients_[index(o.process)];
   const bool is_for_nothing = event.role == ClientEvent::Role::Lookup && !(event.key && keys_.contains(*event.key));
-  const Request request{event.command != 0 ? event.command : o.type->id, o.at, o.record, event.key, is_for_nothing};
+  Request request{event.command != 0 ? event.command : o.type->id, 0, o.at, o.record, is_for_nothing};
+  if (event.key && !is_for_nothing)
+    request.key = asked_keys_.try_emplace(*event.key, static_cast<std::uint32_t>(asked_keys_.size() + 1)).first->second;
   if (!client.first) client.first = request;
   client.last = request;
   client.waits = true;
@@ -97,7 +99,7 @@ void ServiceProgress::answer(const Observation& o, const ClientEvent& event) {
   }
   // Requests of other ports may overlap, so an answer may come although the last one has been answered.
   const bool ends_request = has_waited || (client.last && port_.usage != Usage::Sequential);
-  if (can_refuse_ && ends_request) answers_.push_back({o.process, *client.last, o.at, is_refusal});
+  if (can_refuse_ && ends_request) answers_.push_back({o.process, is_refusal, *client.last, o.at});
 }
 
 std::optional<ServiceProgress::Lack> ServiceProgress::nothing_served(const RunFacts& run) const {
@@ -128,9 +130,11 @@ std::optional<ServiceProgress::Lack> ServiceProgress::refused_to_the_end(const R
   std::map<ProcessId, Streak> by_client;
   std::map<std::pair<std::uint32_t, std::string>, Streak> by_key;  // and kind, because reads may hide refused writes
   Streak without_key;
+  std::vector<std::string> keys(asked_keys_.size() + 1);  // by number
+  for (const auto& [key, number] : asked_keys_) keys[number] = key;
   for (const Answer& a : answers_) {
     const Request& r = a.request;
-    Streak& of_key = r.key && !r.is_for_nothing ? by_key[{r.kind, *r.key}] : without_key;
+    Streak& of_key = r.key != 0 ? by_key[{r.kind, keys[r.key]}] : without_key;
     for (Streak* streak : {&of_all, &by_kind[r.kind], &by_client[a.client], &of_key}) {
       if (a.is_refusal) {
         if (streak->length++ == 0) streak->first = a.request;

@@ -4,6 +4,7 @@
 // property either, because its port allows a refusal or a loss. Such a run must not be ok. docs/verdicts.md has the
 // rules.
 #pragma once
+#include <map>
 #include <set>
 #include <span>
 
@@ -58,9 +59,9 @@ class ServiceProgress {
  private:
   struct Request {
     std::uint32_t kind = 0;  ///< the type of its command, or else its own type
+    std::uint32_t key = 0;   ///< its number in asked_keys_; 0 if it has none, or is_for_nothing
     Time at{};
     std::uint64_t record = 0;
-    std::optional<std::string> key{};
     bool is_for_nothing = false;  ///< a Lookup of a key that does not exist
   };
   struct Client {
@@ -71,9 +72,9 @@ class ServiceProgress {
   };
   struct Answer {
     ProcessId client;
+    bool is_refusal;
     Request request;
     Time at;
-    bool is_refusal;
   };
   /// The refusals with which some answers end.
   struct Streak {
@@ -109,9 +110,10 @@ class ServiceProgress {
   std::vector<Client> clients_;      // by process
   std::uint64_t requests_ = 0, refusals_ = 0, served_ = 0;
   Time last_request_{}, last_served_{};
-  std::uint64_t last_record_ = 0;  // of the last service
-  std::vector<Answer> answers_;    // only if can_refuse_, and only those that end a request
-  std::set<std::string> keys_;     // that answers have named
+  std::uint64_t last_record_ = 0;                    // of the last service
+  std::vector<Answer> answers_;                      // only if can_refuse_, and only those that end a request
+  std::set<std::string> keys_;                       // that answers have named
+  std::map<std::string, std::uint32_t> asked_keys_;  // the keys of requests, with numbers from 1 on
 };
 
 }  // namespace faultline

@@ -50,7 +50,7 @@ class Registers {
       return;
     }
     history_.returns(*pending, result, history::at(o.at));
-    answers_.emplace(*pending, o.record);
+    requests_[*pending].answer = o.record;
     pending.reset();
   }
   void crash(ProcessId p) { pending_[index(p)].reset(); }
@@ -64,9 +64,9 @@ class Registers {
     }
     Goals goals(tally_, run, "REGTERM");
     for (std::size_t i = 0; i < requests_.size(); ++i) {
-      const auto& [p, at, record] = requests_[i];
+      const auto& [p, at, record, answer] = requests_[i];
       if (was_always_up(run, p))
-        goals.add(at, answers_.contains(i), record, [&, p = p, at = at] {
+        goals.add(at, answer.has_value(), record, [&, p = p, at = at] {
           return Violation{"never-answered",
                            "{} was never answered the {} that it asked for at {}",
                            {p, history_.operations[i].function, at}};
@@ -83,6 +83,7 @@ class Registers {
     ProcessId by;
     Time at;
     std::uint64_t record;
+    std::optional<std::uint64_t> answer{};  // the record of its answer
   };
 
   void judge_safety(std::string_view check, const RunFacts& run) {
@@ -102,7 +103,7 @@ class Registers {
   void judge(std::string_view check, const history::Judgement& judgement) {
     tally_.judged(check, judgement.judged);
     if (judgement.broken)
-      tally_.broken(check, answers_.at(judgement.broken->operation), [&] {
+      tally_.broken(check, requests_[judgement.broken->operation].answer, [&] {
         const std::size_t operation = judgement.broken->operation;
         return Violation{"wrong-value", "{}'s {}", {requests_[operation].by, judgement.broken->why}};
       });
@@ -113,7 +114,7 @@ class Registers {
     const Reason reason = result.judged == 0 ? Reason::NotExercised : Reason::Undecided;
     if (result.verdict == Verdict::Inconclusive) return tally_.open("LIN", reason, [&] { return result.why; });
     if (result.obstacle)
-      tally_.broken("LIN", answers_.at(result.obstacle->last), [&] { return explain(*result.obstacle); });
+      tally_.broken("LIN", requests_[result.obstacle->last].answer, [&] { return explain(*result.obstacle); });
   }
   /// Why the operations have no order.
   Violation explain(const history::Obstacle& o) const {
@@ -129,7 +130,6 @@ class Registers {
   std::span<const Property> properties_;
   history::History history_;
   std::vector<Request> requests_;                    // by operation of the history
-  std::map<std::size_t, std::uint64_t> answers_;     // by operation: the record of its answer
   std::vector<std::optional<std::size_t>> pending_;  // by process
   std::optional<ProcessId> overlapping_;
   Tally tally_;
