@@ -137,6 +137,12 @@ class EventArena {
     if constexpr (!std::is_trivially_destructible_v<T>) destructors_.add({type_of<T>.destroy, place});
     return place;
   }
+  /// Keeps any other object alive until reset().
+  template <class T> T& keep(T object) {
+    auto* place = new (memory_.allocate(sizeof(T), alignof(T))) T(std::move(object));
+    destructors_.add({[](void* kept) { static_cast<T*>(kept)->~T(); }, place});
+    return *place;
+  }
   /// Returns the event that the bytes encode, or null if they are no event of that type.
   const void* decode(const Type& type, std::string_view bytes) {
     void* const place = memory_.allocate(type.size, type.alignment);
@@ -259,6 +265,8 @@ class Step {
   bool verify_mac(const Module& at, ProcessId from, std::uint32_t type, std::string_view value, const Signature& mac);
   /// Deletes a retired instance after the step, because events of this step may still point to it.
   void retire(std::unique_ptr<Module>);
+  /// The same for an instance in the node of a map. The node stays too, because Module::key() points into it.
+  template <class Node> void retire_node(Node node) { retire(arena_.keep(std::move(node)).mapped().release()); }
   /// Connects a new instance with the process, starts it, and sends Joined to the shared modules that it uses. `place`
   /// is the path from `owner` to the instance.
   void add_instance(Module& owner, Module& instance, std::uint8_t field, const std::string& place, const void* key);
