@@ -10,7 +10,7 @@
 
 namespace faultline::testing {
 
-/// Delivers its first message again after 9 s, which a fair-loss link may do. `drift` makes each run differ.
+/// Delivers its first message again after 29 s, which a fair-loss link may do. `drift` makes each run differ.
 struct DriftingLink {
   using Port = FairLossLink;
   static constexpr About about{.title = "Drifting link",
@@ -58,10 +58,10 @@ Finding creation_with(Duration drift, const JudgedRunOptions& options = {}) {
   know_checkers();
   const Catalog before = catalog();
   know<testing::DriftingLink>();
-  testing::DriftingLink::delay = 9s;
+  testing::DriftingLink::delay = 29s;
   testing::DriftingLink::drift = drift;
   const Scenario s = std::get<Scenario>(read_scenario(R"({"processes": 2, "protocol": "testing::DriftingLink",
-      "workload": [{"by": 0, "to": 1, "every": "2ms", "count": 4900}], "until": "10s"})",
+      "workload": [{"by": 0, "to": 1, "every": "10ms", "count": 2990}], "until": "30s"})",
                                                       "a test"));
   const auto findings = judged_run(s, deploy(s), options).findings;
   catalog() = before;
@@ -82,7 +82,7 @@ TEST_CASE("a checker that has forgotten too much gives no verdict on a protocol 
 
 TEST_CASE("a checker that has forgotten too much gives no verdict on a run that was interrupted") {
   std::atomic<bool> stop = false;
-  const auto stop_late = [&](const Simulator& run) { stop = run.now() > Time(9500ms); };
+  const auto stop_late = [&](const Simulator& run) { stop = run.now() > Time(29500ms); };
   const Finding f = creation_with(0ms, {.stop = &stop, .after_event = stop_late});
   CHECK(f.reason == Reason::Undecided);
   CHECK_THAT(f.text, Catch::Contains("the run was interrupted"));
