@@ -137,7 +137,8 @@ void Workers::start(Worker& w) {
   w.answers.clear();
   w.since = Clock::now();
   w.used = {};
-  for (const Task& task : w.tasks) send(w, task);
+  w.sent = 0;
+  send_tasks(w);
 }
 
 /// The main loop of a worker. It exits without cleaning up, because everything else belongs to its parent.
@@ -178,21 +179,29 @@ bool Workers::wants_more() const {
   return std::ranges::any_of(workers_, [](const Worker& w) { return w.tasks.size() < most_waiting; });
 }
 
-void Workers::send(Worker& w, const Task& task) {
-  const auto frame = framed(task.text);
-  write_all(w.socket, frame.data(), frame.size());  // no check, because wait() finds out whether the worker has died
+/// A busy worker does not read. So it gets only what fits into its socket, or else both sides might wait for each
+/// other.
+void Workers::send_tasks(Worker& w) {
+  constexpr std::size_t most_bytes = 64 << 10, overhead = 1 << 10;  // of a write, in the kernel
+  std::size_t bytes = 0;
+  for (std::size_t i = 0; i < w.tasks.size(); ++i) {
+    bytes += w.tasks[i].text.size() + overhead;
+    if (i > 0 && bytes > most_bytes) return;
+    if (i < w.sent) continue;
+    const auto frame = framed(w.tasks[i].text);
+    write_all(w.socket, frame.data(), frame.size());  // no check, because wait() finds out whether the worker has died
+    ++w.sent;
+  }
 }
 
 void Workers::give(std::uint64_t id, std::string_view task) {
   Worker& w = *std::ranges::min_element(workers_, {}, [](const Worker& worker) { return worker.tasks.size(); });
-  if (task.size() > 4096 && !w.tasks.empty())
-    throw std::length_error("a task of " + std::to_string(task.size()) + " bytes for a worker that is busy");
   if (w.tasks.empty()) {
     w.since = Clock::now();
     w.used = cpu_time(w.process);
   }
   w.tasks.push_back({id, std::string(task)});
-  send(w, w.tasks.back());
+  send_tasks(w);
 }
 
 std::vector<Answer> Workers::wait(std::chrono::milliseconds patience) {
@@ -229,8 +238,10 @@ void Workers::take_answers(Worker& w, std::vector<Answer>& answers) {
     if (text.front() == threw) throw std::runtime_error(text.substr(1));
     answers.push_back({w.tasks.front().id, Answer::How::Done, text.substr(1)});
     w.tasks.pop_front();
+    --w.sent;
   }
   if (at > 0) {
+    send_tasks(w);
     w.since = Clock::now();
     w.used = cpu_time(w.process);
   }

@@ -61,7 +61,6 @@ class Workers final : public WorkerPool {
   Workers(const Workers&) = delete;
 
   bool wants_more() const override;
-  /// A task is at most 4 KiB long if its worker has other tasks.
   void give(std::uint64_t id, std::string_view task) override;
   /// Throws std::runtime_error if the work threw an exception, with its message.
   std::vector<Answer> wait(std::chrono::milliseconds) override;
@@ -75,6 +74,7 @@ class Workers final : public WorkerPool {
   struct Worker {
     int process = -1, socket = -1, errors = -1;
     std::deque<Task> tasks;           ///< the worker is busy with the first
+    std::size_t sent = 0;             ///< of the tasks
     std::string answers;              ///< received bytes that are no whole answer yet
     Clock::time_point since;          ///< when the first task began
     std::chrono::nanoseconds used{};  ///< CPU time of the worker until then
@@ -82,7 +82,7 @@ class Workers final : public WorkerPool {
 
   void start(Worker&);
   [[noreturn]] void serve(int socket, int errors);
-  void send(Worker&, const Task&);
+  static void send_tasks(Worker&);
   void take_answers(Worker&, std::vector<Answer>&);
   bool is_hung(const Worker&) const;
   std::optional<Answer> end(Worker&, bool hung);
