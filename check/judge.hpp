@@ -48,8 +48,8 @@ class Judge final : public Observer {
   /// Lets checkers forget messages that should never come again, so that their memory does not grow with the run
   /// (forgetful.hpp). Must be called before the first event.
   void allow_forgetting();
-  /// Did a checker need something that it had forgotten? No violation is lost then, but its property and its text may
-  /// be wrong. A judge that forgets nothing gives the exact findings. Call this after finish().
+  /// Did a checker need something that it had forgotten? Its findings may then be inconclusive, or name the wrong
+  /// property. A judge that forgets nothing gives the exact findings. Call this after finish().
   bool has_forgotten_too_much() const;
 
   /// Returns all findings: first of the outermost module, then of the shared services, then of the inner modules. The

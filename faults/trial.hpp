@@ -30,7 +30,7 @@ inline constexpr std::string_view checks_of_any_run[] = {"READABLE", "FAILURE", 
 
 struct TrialOptions {
   std::vector<std::string> properties{};  ///< by check; empty: all
-  std::uint64_t most_events = 2'000'000;  ///< a run with more events is a FAILURE
+  std::uint64_t most_events = 2'000'000;  ///< a run is cut there; it is a FAILURE if its time hardly passes
   bool plan = false;                      ///< fill in `plan` and `had_effect`
   bool liveness = true;                   ///< look for violated liveness properties too, which takes more time
   Sink* sink = nullptr;
