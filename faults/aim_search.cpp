@@ -27,7 +27,7 @@ AimedSearch::AimedSearch(const FuzzOptions& options) : options_(options) {
 
 // ---- learning
 
-void AimedSearch::learn(const RunSurvey& survey) {
+void AimedSearch::learn(std::span<const std::uint32_t> /*coverage*/, const RunSurvey& survey) {
   if (learned_ == 0) scale_ = survey.scale;
   has_program_ = has_program_ || survey.has_program;
   for_liars_ += survey.is_for_liars ? 1 : 0;
@@ -89,7 +89,7 @@ Recipe AimedSearch::choose(std::uint64_t run) {
   const std::uint64_t seed = seed_of_run(options_, run);
   Draws draws(Key(seed, stream("aimed")));
   if (draws.below(100) < percent_of_swarm(run)) return {.seed = seed, .changes = {}, .aimed = AimedRecipe{}};
-  Feature* feature = draws.below(10) < 3 ? nullptr : rare_feature(draws);
+  Feature* feature = draws.below(10) < 5 ? nullptr : rare_feature(draws);
   if (feature) return child(*feature, draws);
   TimeScale scale = scale_;
   scale.latency = {};  // the new scenario has its own network

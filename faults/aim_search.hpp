@@ -6,24 +6,20 @@
 #include <deque>
 #include <memory>
 
-#include "faults/aim_survey.hpp"
-#include "faults/campaign.hpp"
+#include "faults/planner.hpp"
 
 namespace faultline {
 
-class AimedSearch {
+class AimedSearch final : public RunPlanner {
  public:
   /// The options must live longer than the search.
   explicit AimedSearch(const FuzzOptions&);
 
-  /// Has the search chosen this run? It chooses each run when it learns from a certain earlier one. So the runs do not
-  /// depend on the number of workers.
-  bool has_chosen(std::uint64_t run) const { return run < learned_ + chosen_.size(); }
-  /// The search must have chosen the run, and must not have learned from it yet.
-  const Recipe& recipe(std::uint64_t run) const { return chosen_.at(run - learned_); }
-  /// Learns from the next run.
-  void learn(const RunSurvey&);
-  std::uint64_t count_features() const;
+  bool may_plan(std::uint64_t run) const override { return run < learned_ + chosen_.size(); }
+  Recipe recipe(std::uint64_t run) const override { return chosen_.at(run - learned_); }
+  bool needs_coverage(std::uint64_t /*run*/) const override { return false; }
+  void learn(std::span<const std::uint32_t> coverage, const RunSurvey&) override;
+  std::uint64_t count_features() const override;
 
  private:
   struct Parent {

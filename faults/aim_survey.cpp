@@ -79,26 +79,7 @@ std::uint32_t Surveyor::carried_type(const Record& r) const {
   return best == types_.end() ? r.type : *best;
 }
 
-void Surveyor::note_time(const Record& r) {
-  if (r.kind == Kind::Request) requests_.try_emplace(records_, r.process, r.at);
-  if (r.kind == Kind::Indication) last_indications_[r.process] = records_;
-  if (r.kind == Kind::Fault || r.kind == Kind::Heal || r.kind == Kind::Crash || r.kind == Kind::Restart) {
-    last_disturbance_ = r.at;
-    requests_.clear();
-  }
-  ++records_;
-}
-
-bool Surveyor::is_late_and_over(std::uint64_t position, Duration gap) const {
-  const auto request = requests_.find(position);
-  if (request == requests_.end()) return false;
-  const auto [process, at] = request->second;
-  const auto indication = last_indications_.find(process);
-  return at - last_disturbance_ >= gap && indication != last_indications_.end() && indication->second > position;
-}
-
 void Surveyor::add(const Record& r) {
-  note_time(r);
   if (steps_ >= most_surveyed_steps) return;
   if (r.kind == Kind::Fault) faults_.emplace_back(static_cast<std::uint32_t>(r.number), r.at);
   if (r.kind == Kind::Heal) std::erase_if(faults_, [&](const auto& fault) { return fault.first == r.number; });

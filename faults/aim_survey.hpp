@@ -50,9 +50,6 @@ class Surveyor final : public Sink, public Observer {
   /// Must be called after every event of the run.
   void see_state(const Simulator&);
   RunSurvey take();
-  /// Is the record at this position of the trace a request that came at least `gap` after the last disturbance, and
-  /// whose process has indicated something since then?
-  bool is_late_and_over(std::uint64_t position, Duration gap) const;
 
  private:
   /// What a message or a timer has from the step that made it.
@@ -87,7 +84,6 @@ class Surveyor final : public Sink, public Observer {
 
   std::uint32_t carried_type(const Record&) const;
   void begin_step(const Record&, EventClass, std::uint64_t details);
-  void note_time(const Record&);
   void hide_input();
   void receive(const Record&);
   void add_effect(EventClass, std::uint64_t details = 0);
@@ -123,10 +119,6 @@ class Surveyor final : public Sink, public Observer {
     std::uint32_t index, times;
   };
   std::unordered_map<std::uint64_t, Place> places_;  // in survey_.sightings, by feature
-  std::uint64_t records_ = 0;
-  Time last_disturbance_{};
-  std::map<std::uint64_t, std::pair<ProcessId, Time>> requests_;  // since the last disturbance, by position
-  std::map<ProcessId, std::uint64_t> last_indications_;           // their positions
   RunSurvey survey_;
 };
 

@@ -10,9 +10,17 @@
 namespace faultline {
 namespace {
 
+Chaos chaos_of(const Layer& root, const GenerateOptions& options) {
+  return options.custom ? Chaos{options.custom->late, options.custom->lost, true} : allowed_in(root);
+}
+
+bool has_leader_hook(const Layer& root) {
+  return std::ranges::any_of(algorithms_of(root), [](const Algorithm* algorithm) { return algorithm->hooks.leader; });
+}
+
 /// Most bugs need three processes, and few need more than five. A stack gets more if it tolerates no fault otherwise.
 Scenario small_scenario(const Algorithm& algorithm, std::uint64_t seed, const GenerateOptions& options) {
-  constexpr std::array<std::uint32_t, 8> counts{2, 3, 3, 3, 3, 4, 5, 5};
+  constexpr std::array<std::uint32_t, 8> counts{2, 3, 3, 3, 3, 4, 4, 5};
   GenerateOptions few = options;
   few.most = counts[Draws(Key(seed, stream("few"))).below(counts.size())];
   few.fewest = few.most;
@@ -22,19 +30,25 @@ Scenario small_scenario(const Algorithm& algorithm, std::uint64_t seed, const Ge
   const bool needs_more = is_for_liars(root)
                               ? liars_tolerated_by(root, few.most) == 0 || few.most < 4
                               : tolerated_by(root, std::max(few.most, 3u)) == 0 && tolerated_by(root, options.most) > 0;
-  return needs_more ? random_scenario(algorithm, seed, options) : s;
+  if (needs_more) return random_scenario(algorithm, seed, options);
+  const Chaos chaos = chaos_of(root, options);
+  // If crashes are the only faults, each one takes a process away. Without a leader, a store may have spare processes.
+  const bool profits =
+      (!chaos.late && !chaos.lost) || (root.algorithm->port->usage == Usage::Sequential && !has_leader_hook(root));
+  if (!profits || few.most > 3 || seed % 3 == 0) return s;
+  few.most += 2;
+  few.fewest = few.most;
+  return random_scenario(algorithm, seed, few);
 }
 
-Chaos chaos_of(const Layer& root, const GenerateOptions& options) {
-  return options.custom ? Chaos{options.custom->late, options.custom->lost, true} : allowed_in(root);
-}
-
-}  // namespace
-
+/// Does the network lose messages until the end of the run, although the stack needs a time after which it is reliable?
+/// Such a run says little about liveness.
 bool never_settles(const Scenario& s, const Layer& root) {
   const LinkModel& links = s.network.base;
   return (links.loss.value_or(0) > 0 || links.burst) && allowed_in(root).ends;
 }
+
+}  // namespace
 
 Scenario aimed_scenario(const FuzzTarget& target, const Recipe& recipe, GenerateOptions options) {
   options.aimed = true;
@@ -44,20 +58,22 @@ Scenario aimed_scenario(const FuzzTarget& target, const Recipe& recipe, Generate
   else if (aimed.is_calm) s = small_scenario(*target.algorithm, recipe.seed, options);
   else s = random_scenario(*target.algorithm, recipe.seed, options);
   if (!aimed.is_calm && aimed.aims.empty()) return s;
-  Aimer aimer(s, target.scenario ? &*target.scenario : nullptr, options);
+  Aimer aimer(s, target, options);
   if (aimed.is_calm) aimer.calm_down();
   for (const FaultAim& aim : aimed.aims) aimer.apply(aim);
   return s;
 }
 
-Aimer::Aimer(Scenario& s, const Scenario* given, const GenerateOptions& options)
+Aimer::Aimer(Scenario& s, const FuzzTarget& target, const GenerateOptions& options)
     : s_(s),
-      given_(given),
+      given_(target.scenario ? &*target.scenario : nullptr),
+      may_change_workload_(!given_ || target.may_change_workload),
       options_(options),
       deployment_(deploy(s)),
       algorithms_(algorithms_of(deployment_.main()->root())),
       processes_(std::min(s.processes.members(), s.processes.count - count_services(deployment_, s.processes.count))),
       chaos_(chaos_of(deployment_.main()->root(), options)),
+      has_leader_(has_leader_hook(deployment_.main()->root())),
       may_restart_(options.custom ? options.custom->restarts : may_recover(deployment_.main()->root())),
       slowest_timer_(std::max<Duration>(slowest_timer(*deployment_.main()), std::chrono::milliseconds(10))) {
   // The faults of the user stay, and so do those that make processes liars, keep twins apart or break an assumption.
@@ -79,20 +95,21 @@ std::vector<ProcessId> Aimer::some_processes(std::uint64_t count) {
 }
 
 bool Aimer::has(Habit habit) const {
-  constexpr std::array<std::uint64_t, 5> percent{50, 20, 25, 35, 45};  // in the order of Habit
+  constexpr std::array<std::uint64_t, 7> percent{50, 20, 25, 35, 45, 65, 25};  // in the order of Habit
   const auto number = static_cast<std::size_t>(habit);
   return Draws(Key(s_.seed, stream("habit")).of(number)).below(100) < percent.at(number);
 }
 
 bool Aimer::is_given(const Fault& fault) const { return given_ && std::ranges::count(given_->faults, fault) > 0; }
 bool Aimer::is_fixed(const Fault& fault) const { return std::ranges::count(fixed_, fault) > 0; }
-bool Aimer::may_ask() const { return !given_ && !algorithms_.front()->port->request_infos.empty(); }
+bool Aimer::may_ask() const { return may_change_workload_ && !algorithms_.front()->port->request_infos.empty(); }
 
 void Aimer::calm_down() {
   std::erase_if(s_.faults, [&](const Fault& fault) { return !is_fixed(fault); });
-  if (given_ || options_.without || !chaos_.late || !has(Habit::TameNetwork)) return;
+  if (given_ || options_.without || !chaos_.late || !(has(Habit::TameNetwork) || has(Habit::Episodes))) return;
   draws_ = Draws(Key(s_.seed, stream("calm")));
-  const Duration longest = slowest_timer_ / (16 << below(4));
+  const Duration longest = slowest_timer_ / (has(Habit::Episodes) ? 32 << below(3) : 16 << below(4));
+  calm_latency_ = longest * 5 / 8;
   s_.network = {};
   s_.network.base.latency = Distribution{Uniform{longest / 4, longest}, {}, {}};
 }
@@ -139,17 +156,26 @@ void Aimer::begin_anew() {
   const bool is_step = moment_.process != nobody;
   if (moment_.fault > 0 && one_in(4)) end_fault_in_force();
   remove_later_faults();
-  if (!given_ && algorithms_.front()->port->usage == Usage::Sequential && (!is_step || one_in(2)))
-    std::erase_if(s_.workload, [&](const Work& work) { return work.first() > moment_.at; });
+  if (may_change_workload_ && algorithms_.front()->port->usage == Usage::Sequential && (!is_step || one_in(2)))
+    std::erase_if(s_.workload, [&](const Work& work) { return work.first() > moment_.at || (given_ && !is_step); });
   if (is_step && !one_in(6)) hit_moment();
+  const bool has_episodes = wants_episodes();
+  if (has_episodes) add_episodes();
+  else add_single_faults();
+  if (!chaos_.late && !chaos_.lost && one_in(2)) add_crash_chain();
+  if (one_in(8)) crash_for_good({});
+  if (has(Habit::Stragglers)) add_stragglers();
+  if (may_ask() && !has_episodes) add_requests();
+  if (one_in(3)) add_aftermath();
+}
+
+void Aimer::add_single_faults() {
+  const bool is_step = moment_.process != nobody;
   for (auto n = below(3) + (is_step ? 0 : 1); n > 0; --n) add_rule();
   if (below(100) < (is_step ? 35 : 60)) add_leader_faults();
   for (auto n = below(is_step ? 2 : 4); n > 0; --n)
     add_timed_fault(moment_.at + any_scale(last_ - moment_.at, is_step ? 3 : 1));
-  if (may_restart_ && has(Habit::Restarts)) add_restarts();
-  if (one_in(8)) crash_for_good({});
-  if (has(Habit::Stragglers)) add_stragglers();
-  if (may_ask()) add_requests();
+  if (may_restart_ && has(Habit::Restarts)) add_restarts(moment_.at, last_);
 }
 
 /// The parameters of a stack tell its time scale. A program hides its timers, so only its runs tell that.
@@ -159,7 +185,9 @@ void Aimer::take_scale(const TimeScale& scale) {
     const Duration run = given_->until.time_since_epoch();
     unit_ = std::max({std::min(unit_, run / 20), std::min(scale.timer, run / 2), scale.first_answer, Duration(1000)});
   }
-  latency_ = scale.latency > Duration{} ? std::min(scale.latency, unit_) : unit_ / 64;
+  latency_ = scale.latency > Duration{}   ? std::min(scale.latency, unit_)
+             : calm_latency_ > Duration{} ? calm_latency_
+                                          : unit_ / 64;
 }
 
 /// A process may lose its last messages only because it crashes. So such a crash stays if the losses have begun.
@@ -191,7 +219,8 @@ void Aimer::choose_end(Time kept) {
   for (const Fault& fault : s_.faults)
     if (!is_given(fault))
       calm = std::max(calm, latest_beginning(fault, std::max(s_.until, last_)) + fault.lasts.value_or(Duration{}));
-  const bool ends_calmly = given_ ? one_in(4) : !never_settles(s_, deployment_.main()->root()) && !one_in(3);
+  const Layer& root = deployment_.main()->root();
+  const bool ends_calmly = given_ ? one_in(4) : !never_settles(s_, root) && one_in(3) == is_for_liars(root);
   if (given_) {
     const Duration run = given_->until.time_since_epoch();
     s_.until = std::max(given_->until, ends_calmly ? calm + std::max(run / 4 * 3, 4 * unit_) : last_ + 2 * unit_);

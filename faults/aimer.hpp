@@ -9,16 +9,12 @@ namespace faultline {
 /// Returns the scenario of a recipe that is `aimed`.
 Scenario aimed_scenario(const FuzzTarget&, const Recipe&, GenerateOptions);
 
-/// Does the network lose messages until the end of the run, although the stack needs a time after which it is reliable?
-/// Such a run says nothing about liveness.
-bool never_settles(const Scenario&, const Layer& root);
-
 /// Changes a scenario from a moment of its run on. The scenario stays inside its system model.
 class Aimer {
  public:
-  /// `given` is the scenario of the user from which `s` was made, or null. Its faults and its workload never change,
-  /// and its run never becomes shorter. All arguments must live longer than the aimer.
-  Aimer(Scenario& s, const Scenario* given, const GenerateOptions&);
+  /// `s` was made for the target. If that is a scenario, its faults never change, and its run never becomes shorter.
+  /// All arguments must live longer than the aimer.
+  Aimer(Scenario& s, const FuzzTarget&, const GenerateOptions&);
   /// Removes the random faults.
   void calm_down();
   void apply(const FaultAim&);
@@ -42,7 +38,15 @@ class Aimer {
   std::vector<ProcessId> one_side() { return some_processes(1 + below(std::max(processes_, 2u) - 1)); }
 
   /// What a scenario and all its descendants do often. Its seed turns each habit on or off.
-  enum class Habit : std::uint8_t { TameNetwork, Stragglers, Restarts, LeaderChanges, MemberChanges };
+  enum class Habit : std::uint8_t {
+    TameNetwork,
+    Stragglers,
+    Restarts,
+    LeaderChanges,
+    MemberChanges,
+    Episodes,
+    ManyKeys
+  };
   bool has(Habit) const;
 
   // ---- the parts of an aim (aimer.cpp)
@@ -50,6 +54,7 @@ class Aimer {
   bool may_ask() const;
   void change_little();
   void begin_anew();
+  void add_single_faults();
   void take_scale(const TimeScale&);
   bool is_given(const Fault&) const;
   bool is_fixed(const Fault&) const;
@@ -63,11 +68,12 @@ class Aimer {
   void add_timed_fault(Time);
   void add_stragglers();
   void add_leader_faults();
-  void add_restarts();
+  void add_restarts(Time from, Time to);
   void add_echo(const Fault&);
-  bool has_leader() const;
+  void add_old_messages(Time);
   bool may_crash_for_good(ProcessId) const;
   void crash_senders();
+  void add_crash_chain();
   void crash_for_good(std::optional<FaultTrigger>);
   std::optional<EventClass> draw_event();
   std::string draw_message_type();
@@ -76,7 +82,22 @@ class Aimer {
   Fault draw_crash(const Target&);
   template <class F> F draw_message_fault(const Target& process, const Target& peer, const std::string& sent);
   std::optional<Fault> draw_fault(const Target& process, const Target& peer, const std::string& sent);
+  FaultTrigger draw_trigger(const EventClass&);
+  std::optional<Fault> draw_fault_at(const EventClass&, const FaultTrigger&);
   void add(Fault);
+
+  // ---- episodes (aimer_episodes.cpp)
+  /// What clients do just before the faults of an episode.
+  enum class Cause : std::uint8_t { None, Writes, NewLeader, LeaderReturns, NewMembers };
+  bool wants_episodes();
+  void add_episodes();
+  Cause draw_cause();
+  Time add_episode(Cause, ProcessId writer, Time);
+  Time add_cause(Cause, ProcessId, Time);
+  void add_first_fault(Time earliest, Time begins, Time ends, bool has_successors);
+  void add_aftermath();
+  Fault draw_leader_fault(const Target& leader);
+  void add_if_in_model(Fault);
 
   // ---- requests (aimer_requests.cpp)
   enum class Asks : std::uint8_t { Anything, Reads, Writes };
@@ -86,21 +107,28 @@ class Aimer {
   ProcessId draw_client();
   void add_single_requests();
   void add_probes();
+  void add_write_and_reads(ProcessId writer, Time, Duration apart);
   void add_busy_clients();
   void add_leader_changes();
   void add_member_changes();
+  std::vector<ProcessId> draw_members();
+  void ask_to_lead(ProcessId, Time);
+  void ask_for_members(const std::vector<ProcessId>&, ProcessId by, Time);
+  bool can_ask_for(EventMeaning) const;
   void add_command(const CommandInfo&, const std::string& value, ProcessId by, Time);
   const CommandInfo* find_command(EventMeaning) const;
 
   Scenario& s_;
-  const Scenario* const given_;
+  const Scenario* const given_;  // null if the target is an algorithm
+  const bool may_change_workload_;
   const GenerateOptions& options_;
   const Deployment deployment_;
   const std::vector<const Algorithm*> algorithms_;  // of the main stack, the outermost first
   const std::uint32_t processes_;                   // that faults may hit
   const Chaos chaos_;
-  const bool may_restart_;
+  const bool has_leader_, may_restart_;
   const Duration slowest_timer_;
+  Duration calm_latency_{};   // of the network that calm_down() has chosen
   std::vector<Fault> fixed_;  // no aim changes or removes these
 
   // Of the aim that is being applied:

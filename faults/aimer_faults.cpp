@@ -27,12 +27,8 @@ Duration Aimer::draw_delay() {
 /// Many faults outlast the timers. The others have any shorter length.
 Duration Aimer::draw_length() { return below(10) < 7 ? unit_ / 2 + any_scale(4 * unit_, 3) : any_scale(2 * unit_, 6); }
 
-bool Aimer::has_leader() const {
-  return std::ranges::any_of(algorithms_, [](const Algorithm* algorithm) { return algorithm->hooks.leader; });
-}
-
 std::optional<EventClass> Aimer::draw_event() {
-  if (has_leader() && one_in(5)) return EventClass{TriggerEvent::Leads, 0};
+  if (has_leader_ && one_in(5)) return EventClass{TriggerEvent::Leads, 0};
   if (events_.empty()) return {};
   return one_of(events_);
 }
@@ -100,6 +96,21 @@ std::optional<Fault> Aimer::draw_fault(const Target& process, const Target& peer
   return {};
 }
 
+/// Waits for the event at any process that faults may hit.
+FaultTrigger Aimer::draw_trigger(const EventClass& event) {
+  FaultTrigger trigger = trigger_for(event);
+  trigger.latest = last_;
+  trigger.delay = draw_delay();
+  if (processes_ < s_.processes.count) trigger.process = some_processes(processes_);
+  return trigger;
+}
+
+std::optional<Fault> Aimer::draw_fault_at(const EventClass& event, const FaultTrigger& trigger) {
+  const bool has_own_peer = has_peer(event.event) && processes_ == s_.processes.count;
+  const Target peer = has_own_peer ? event_target(EventRole::Peer) : Target(std::vector{any_process()});
+  return draw_fault(event_target(EventRole::Process), peer, event.event == TriggerEvent::Sends ? trigger.what : "");
+}
+
 void Aimer::add(Fault fault) {
   const bool is_replay = std::holds_alternative<ReplayFault>(fault.what);
   if (is_replay && fault.when && fault.when->event == TriggerEvent::Sends)
@@ -139,21 +150,13 @@ void Aimer::hit_moment() {
 void Aimer::add_rule() {
   const auto event = draw_event();
   if (!event) return;
-  FaultTrigger trigger = trigger_for(*event);
-  trigger.latest = last_;
-  trigger.delay = draw_delay();
-  const bool has_own_peer = has_peer(event->event) && processes_ == s_.processes.count;
-  if (processes_ < s_.processes.count) trigger.process = some_processes(processes_);
-  const std::string sent = event->event == TriggerEvent::Sends ? trigger.what : "";
+  FaultTrigger trigger = draw_trigger(*event);
   Time from = moment_.at + (one_in(2) ? Duration(1) : part_of((last_ - moment_.at) / 2));
   const bool varies = one_in(2);
   const auto apart = event->event == TriggerEvent::Leads || one_in(2) ? 1 : 1 + below(8);
   std::optional<Fault> fault;
   for (auto n = one_in(3) ? 1 : 2 + below(10); n > 0 && from <= last_; --n) {
-    if (!fault || varies) {
-      const Target peer = has_own_peer ? event_target(EventRole::Peer) : Target(std::vector{any_process()});
-      fault = draw_fault(event_target(EventRole::Process), peer, sent);
-    }
+    if (!fault || varies) fault = draw_fault_at(*event, trigger);
     if (!fault && moment_.process == nobody) crash_senders();
     if (!fault) return;
     fault->at = from;
@@ -169,7 +172,7 @@ void Aimer::add_rule() {
 /// Each leader fails soon after it has begun to lead, so that there are many elections. Without a leader, faults hit
 /// one process after the other.
 void Aimer::add_leader_faults() {
-  if (!has_leader()) {
+  if (!has_leader_) {
     for (Time at = moment_.at + part_of(unit_); at < last_; at += unit_ / 2 + part_of(2 * unit_)) add_timed_fault(at);
     return;
   }
@@ -192,17 +195,21 @@ void Aimer::add_leader_faults() {
 }
 
 /// Processes restart at once, again and again, just after they have stored something or sent a message of one type.
-void Aimer::add_restarts() {
-  FaultTrigger trigger{.event = TriggerEvent::Stores, .delay = Duration(1), .latest = last_};
+void Aimer::add_restarts(Time from, Time to) {
+  FaultTrigger trigger{.event = TriggerEvent::Stores, .delay = Duration(1), .latest = to};
   if (one_in(2)) {
     trigger.event = TriggerEvent::Sends;
     trigger.what = draw_message_type();
   }
   if (processes_ < s_.processes.count) trigger.process = some_processes(processes_);
-  const std::uint64_t apart = std::uint64_t{2} << below(3);
+  std::uint64_t apart = std::uint64_t{2} << below(3);
+  if (one_in(2)) {  // one process restarts at each event, and the others go on undisturbed
+    trigger.process = std::vector{any_process()};
+    apart = 1;
+  }
   for (auto n = 4 + below(12); n > 0; --n) {
     trigger.nth += below(apart);
-    add({moment_.at, any_scale(latency_, 4), CrashFault{event_target(EventRole::Process)}, trigger});
+    add({from, any_scale(latency_, 4), CrashFault{event_target(EventRole::Process)}, trigger});
     ++trigger.nth;
   }
 }
@@ -221,6 +228,15 @@ void Aimer::add_echo(const Fault& fault) {
     echo.what = ReplayFault{all, all, name_of_type(event.type), count};
     add(echo);
   }
+}
+
+/// Many of the messages of some types arrive once more, also those of earlier terms.
+void Aimer::add_old_messages(Time at) {
+  if (!chaos_.lost) return;
+  const Target all = std::vector<ProcessId>{};
+  for (const EventClass& event : events_)
+    if (event.event == TriggerEvent::Sends && !one_in(3))
+      add({at, {}, ReplayFault{all, all, name_of_type(event.type), std::uint64_t{2} << below(4)}});
 }
 
 void Aimer::add_timed_fault(Time at) {
@@ -274,6 +290,30 @@ void Aimer::crash_senders() {
     const FaultTrigger trigger{
         .event = TriggerEvent::Sends, .what = type, .process = victim, .nth = nth, .latest = last_};
     add({moment_.at, {}, CrashFault{victim}, trigger});
+  }
+}
+
+/// A process crashes when its message has reached only one other, and that one crashes in the same way, and so on. So
+/// something stays hidden from most processes for many rounds. A crash loses the messages to higher ids.
+void Aimer::add_crash_chain() {
+  std::string type = draw_message_type();
+  for (auto algorithm = algorithms_.rbegin(); algorithm != algorithms_.rend(); ++algorithm)
+    for (const EventClass& event : events_)
+      if (std::ranges::count((*algorithm)->messages, event.type, &Type::id) > 0 && !one_in(3))
+        type = name_of_type(event.type);
+  std::vector<ProcessId> alive = some_processes(processes_);
+  ProcessId victim = one_in(2) ? alive.front() : any_process();
+  FaultTrigger trigger{.event = TriggerEvent::Sends, .what = type, .latest = last_};
+  while (alive.size() > 2 && may_crash_for_good(victim)) {
+    std::erase(alive, victim);
+    trigger.process = std::vector{victim};
+    trigger.peer = std::vector{alive.front()};
+    trigger.nth = one_in(3) ? 2 : 1;
+    const std::string name = "crash-of-" + std::to_string(index(victim));
+    if (std::ranges::count(s_.faults, name, &Fault::name) > 0) return;
+    add({moment_.at, {}, CrashFault{trigger.process}, trigger, {}, name});
+    trigger.after = name;
+    victim = alive.front();
   }
 }
 

@@ -34,7 +34,7 @@ ProcessId Aimer::draw_client() {
   return index(p) < processes_ ? p : any_process();
 }
 
-/// All commands have the same key, so that they depend on each other.
+/// In most scenarios all commands have the same key, so that they depend on each other.
 Work Aimer::draw_request(ProcessId by, Asks asks) {
   const auto& requests = algorithms_.front()->port->request_infos;
   const RequestInfo& request = requests[below(requests.size())];
@@ -50,7 +50,7 @@ Work Aimer::draw_request(ProcessId by, Asks asks) {
         commands.push_back(&command);
   for (const CommandInfo* command : commands) {
     work.commands.mix.emplace(last_name_of(*command->type), 1);
-    if (command->has_key) work.commands.space.keys = 1;
+    if (command->has_key && !has(Habit::ManyKeys)) work.commands.space.keys = 1;
   }
   return work;
 }
@@ -72,7 +72,11 @@ void Aimer::add_probes() {
   if (port.traits.executes_commands && has(Habit::MemberChanges) && one_in(3)) return add_member_changes();
   const Duration apart = one_in(3) ? part_of(unit_) : 2 * latency_ + part_of(8 * latency_);
   const Time at = std::max(Time{}, one_in(3) ? moment_.at - apart : moment_.at + part_of(apart));
-  Work write = draw_request(draw_client(), Asks::Writes);
+  add_write_and_reads(draw_client(), at, apart);
+}
+
+void Aimer::add_write_and_reads(ProcessId writer, Time at, Duration apart) {
+  Work write = draw_request(writer, Asks::Writes);
   write.at = at;
   s_.workload.push_back(std::move(write));
   for (const ProcessId p : some_processes(processes_)) {
@@ -109,6 +113,10 @@ const CommandInfo* Aimer::find_command(EventMeaning meaning) const {
   return nullptr;
 }
 
+bool Aimer::can_ask_for(EventMeaning meaning) const {
+  return algorithms_.front()->port->traits.executes_commands && find_command(meaning);
+}
+
 /// `value` is the first field of the command, as JSON.
 void Aimer::add_command(const CommandInfo& command, const std::string& value, ProcessId by, Time at) {
   const RequestInfo& request = algorithms_.front()->port->request_infos.front();
@@ -133,14 +141,26 @@ void Aimer::add_leader_changes() {
   }
 }
 
+void Aimer::ask_to_lead(ProcessId p, Time at) {
+  if (const auto* command = find_command(EventMeaning::ChangesLeader)) add_command(*command, json::encode(p), p, at);
+}
+
+void Aimer::ask_for_members(const std::vector<ProcessId>& members, ProcessId by, Time at) {
+  if (const auto* command = find_command(EventMeaning::ChangesMembers))
+    add_command(*command, json::encode(members), by, at);
+}
+
 /// Most changes leave out one process, so that they differ little from each other and from the first members.
+std::vector<ProcessId> Aimer::draw_members() {
+  return some_processes(one_in(4) ? 1 + below(processes_) : std::max(processes_, 2u) - 1);
+}
+
 void Aimer::add_member_changes() {
-  const CommandInfo* command = find_command(EventMeaning::ChangesMembers);
-  if (!command) return;
+  if (!find_command(EventMeaning::ChangesMembers)) return;
   for (auto n = 1 + below(4); n > 0; --n) {
-    const auto members = some_processes(one_in(3) ? 1 + below(processes_) : std::max(processes_, 2u) - 1);
+    const auto members = draw_members();
     const Duration delay = moment_.process != nobody && one_in(3) ? draw_delay() : any_scale(last_ - moment_.at, 2);
-    add_command(*command, json::encode(members), draw_client(), moment_.at + delay);
+    ask_for_members(members, draw_client(), moment_.at + delay);
     const ProcessId p = any_process();  // an operator switches off a process that is no member any more
     if (std::ranges::count(members, p) == 0 && one_in(2) && may_crash_for_good(p))
       add({moment_.at + delay + part_of(unit_), {}, CrashFault{std::vector{p}}});

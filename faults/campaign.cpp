@@ -4,9 +4,9 @@
 #include <stdexcept>
 
 #include "check/program_lacks_memory.hpp"
-#include "faults/aim_search.hpp"
 #include "faults/aimer.hpp"
 #include "faults/coverage.hpp"
+#include "faults/planner.hpp"
 #include "faults/process_end.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
@@ -34,9 +34,6 @@ std::uint64_t last_seed_of(const Recipe& recipe) {
   return recipe.aimed->aims.empty() ? recipe.seed : recipe.aimed->aims.back().seed;
 }
 
-/// Is it more than a random scenario of the generator?
-bool is_changed(const Recipe& recipe) { return recipe.aimed && (recipe.aimed->is_calm || !recipe.aimed->aims.empty()); }
-
 std::string work(const FuzzTarget& target, const std::vector<std::string>& properties, std::string_view bytes) {
   const auto task = codec::decode<RunTask>(bytes);
   if (!task) throw std::logic_error("a worker received bytes that are no task");
@@ -53,10 +50,7 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   options.liveness = target.scenario || !is_brief(scenario);
   std::optional<Surveyor> surveyor;
   if (task->recipe.aimed) {
-    const auto stack = deploy(scenario).main();
-    if (is_changed(task->recipe) && !target.scenario && !target.outside && never_settles(scenario, stack->root()))
-      options.liveness = false;
-    options.sink = &surveyor.emplace(*stack, scenario.processes.count, last_seed_of(task->recipe));
+    options.sink = &surveyor.emplace(*deploy(scenario).main(), scenario.processes.count, last_seed_of(task->recipe));
     options.after_event = [&](const Simulator& run) { surveyor->see_state(run); };
   }
   if (target.scenario && scenario.until > target.scenario->until)  // a longer run may have more events
@@ -65,12 +59,6 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   Trial trial = try_scenario(scenario, options);
   if (target.outside)  // a broken assumption may break the services below, which is no failure
     std::erase_if(trial.failures, [](const Failure& f) { return !f.module.empty(); });
-  // The judge takes a service for dead if a client gives up a request long after the last fault. But a random client
-  // may be too impatient for its random network. The generator draws no such request, and an aim cannot foresee one.
-  if (is_changed(task->recipe) && !target.scenario)
-    std::erase_if(trial.failures, [&](const Failure& f) {
-      return f.liveness && surveyor->is_late_and_over(f.record, scenario.until.time_since_epoch() / 5);
-    });
   RunOutcome outcome{trial.failures, trial.judged, trial.digest, trial.counts.events, trial.counts.sent, {}};
   outcome.tried = std::move(trial.tried);
   if (outcome.failures.size() > 1) outcome.failures.resize(1);
@@ -103,70 +91,18 @@ Failure failure_of(const Answer& answer) {
   return {.module = {}, .check = check_for(answer.how), .code = answer.code, .text = answer.text};
 }
 
-/// Chooses the recipe of each run. Batch n uses the coverage of batches 0 to n-2, so workers never wait for batch n-1.
-class Planner {
- public:
-  explicit Planner(const FuzzOptions& options) : options_(options) {
-    if (options.strategy == Strategy::Aimed) aimed_.emplace(options);
-  }
-
-  bool needs_coverage(std::uint64_t run) const { return strategy_of(run) == Strategy::Guided; }
-  Recipe recipe(std::uint64_t run) const {
-    if (aimed_) return aimed_->recipe(run);
-    const std::uint64_t seed = seed_of_run(options_, run);
-    Recipe fresh{seed, strategy_of(run) == Strategy::Priorities, {}};
-    if (strategy_of(run) != Strategy::Guided) return fresh;
-    const auto known = known_to(run);
-    Draws draws(Key(seed, stream("guided")));
-    if (known == 0 || draws.below(4) == 0) return fresh;
-    Recipe parent = corpus_[std::max(draws.below(known), draws.below(known))];  // newer ones are more likely
-    for (auto n = 1 + draws.below(3); n > 0; --n) parent.changes.push_back(draws.next());
-    return parent;
-  }
-  /// Has the coverage that this run uses been collected?
-  bool may_plan(std::uint64_t run) const {
-    if (aimed_) return aimed_->has_chosen(run);
-    const bool learns = options_.strategy == Strategy::Guided || options_.strategy == Strategy::Mixed;
-    return learns ? run / batch < 2 + seen_ / batch : run < seen_ + most_waiting;
-  }
-
-  /// Adds the features of a run. Must be called in the order of runs.
-  void add_coverage(std::uint64_t run, const RunOutcome& outcome) {
-    if (aimed_) return aimed_->learn(outcome.survey);
-    bool is_new = false;
-    for (auto f : outcome.features) is_new = features_.insert(f).second || is_new;
-    const Recipe made = is_new ? recipe(run) : Recipe{};
-    if (is_new && made.changes.size() < longest_lineage) corpus_.push_back(made);
-    if (++seen_ % batch == 0) sizes_.push_back(corpus_.size());
-  }
-  std::uint64_t features() const { return aimed_ ? aimed_->count_features() : features_.size(); }
-
- private:
-  static constexpr std::uint64_t batch = 64, longest_lineage = 64;
-  static constexpr std::uint64_t most_waiting = 1 << 16;  // answers that wait for an earlier run
-
-  Strategy strategy_of(std::uint64_t run) const {
-    return options_.strategy != Strategy::Mixed ? options_.strategy : all_strategies[run % 3];
-  }
-  std::uint64_t known_to(std::uint64_t run) const { return run < 2 * batch ? 0 : sizes_[run / batch - 2]; }
-
-  const FuzzOptions& options_;
-  std::optional<AimedSearch> aimed_;  // with it, the other members are not used
-  std::vector<Recipe> corpus_;        // recipes with new features, in the order of runs
-  std::vector<std::uint64_t> sizes_;  // of the corpus, after each batch
-  std::set<std::uint32_t> features_;
-  std::uint64_t seen_ = 0;
-};
-
 class Campaign {
  public:
-  Campaign(const FuzzOptions& options, WorkerPool& workers) : options_(options), planner_(options), workers_(workers) {}
+  Campaign(const FuzzOptions& options, WorkerPool& workers)
+      : options_(options),
+        planner_(planner_for(options)),
+        workers_(workers) {}
 
   FuzzReport run() {
     while (!is_over()) {
       if (is_late() && !last_run_) last_run_ = std::min(given_, report_.runs + 1);
       while (may_give()) {
-        const RunTask task{planner_.recipe(given_), planner_.needs_coverage(given_)};
+        const RunTask task{planner_->recipe(given_), planner_->needs_coverage(given_)};
         workers_.give(given_++, codec::encode(task));
       }
       for (Answer& answer : workers_.wait(std::chrono::milliseconds(100))) answers_.emplace(answer.id, answer);
@@ -193,7 +129,7 @@ class Campaign {
     return found_enough() || is_stopped() || (last_run_ && report_.runs >= *last_run_) || report_.runs == options_.runs;
   }
   bool may_give() const {
-    return given_ < options_.runs && !is_late() && planner_.may_plan(given_) && workers_.wants_more();
+    return given_ < options_.runs && !is_late() && planner_->may_plan(given_) && workers_.wants_more();
   }
 
   /// Adds the outcome of the next run to the report.
@@ -217,14 +153,14 @@ class Campaign {
     report_.idle += outcome.judged == 0 && answer.how == Answer::How::Done;
     report_.digest = mix(report_.digest + draw_step) ^ outcome.digest;
     if (!outcome.failures.empty()) add(outcome.failures.front(), run);
-    planner_.add_coverage(run, outcome);
-    report_.features = planner_.features();
+    planner_->learn(outcome.features, outcome.survey);
+    report_.features = planner_->count_features();
   }
   void add(const Failure& failure, std::uint64_t run) {
     auto& bugs = report_.bugs;
     auto same = std::ranges::find_if(bugs, [&](const Bug& bug) { return bug.failure.is_like(failure); });
     if (same != bugs.end()) return void(++same->times);
-    bugs.push_back({failure, planner_.recipe(run), run + 1, 1, elapsed()});
+    bugs.push_back({failure, planner_->recipe(run), run + 1, 1, elapsed()});
   }
   void report_progress() {
     if (!options_.progress || RealClock::now() - last_progress_ < std::chrono::milliseconds(200)) return;
@@ -236,7 +172,7 @@ class Campaign {
   const FuzzOptions& options_;
   const RealClock::time_point began_ = RealClock::now();
   RealClock::time_point last_progress_ = began_;
-  Planner planner_;
+  const std::unique_ptr<RunPlanner> planner_;
   WorkerPool& workers_;
   std::uint64_t given_ = 0;                  // the number of runs that were given to workers
   std::map<std::uint64_t, Answer> answers_;  // by run; they wait for the answer of an earlier run

@@ -35,6 +35,7 @@ struct FuzzTarget {
   std::optional<Scenario> scenario;      ///< runs are this scenario with additional faults
   bool outside = false;                  ///< each run breaks one assumption, which depends on its seed
   std::optional<CustomModel> custom{};   ///< replaces the system model
+  bool may_change_workload = false;      ///< of `scenario`, because nobody has chosen it; only the strategy Aimed does
 
   /// Returns the scenario of one run.
   Scenario make(const Recipe&) const;

@@ -45,7 +45,7 @@ std::vector<Recipe> aimed_recipes(const FuzzTarget& target, std::uint64_t runs) 
   std::vector<Recipe> recipes;
   for (std::uint64_t run = 0; run < runs; ++run) {
     recipes.push_back(search.recipe(run));
-    search.learn(survey_of(target.make(recipes.back())));
+    search.learn({}, survey_of(target.make(recipes.back())));
   }
   return recipes;
 }
@@ -107,18 +107,6 @@ TEST_CASE("a `sometimes` is a feature if it holds") {
   CHECK(count_features(MarkKind::Always, MarkOutcome::True) == without);
 }
 
-TEST_CASE("a request is excused only if it comes long after the last disturbance, and its client waits no more") {
-  Surveyor surveyor(*deploy(scenario_to_aim_at(slow_election)).main(), 1, 1);
-  surveyor.add({.at = Time{2s}, .kind = Kind::Request, .process = ProcessId{0}});
-  surveyor.add({.at = Time{3s}, .kind = Kind::Fault, .process = nobody});
-  surveyor.add({.at = Time{3500ms}, .kind = Kind::Request, .process = ProcessId{0}});
-  surveyor.add({.at = Time{4s}, .kind = Kind::Request, .process = ProcessId{0}});
-  CHECK_FALSE(surveyor.is_late_and_over(3, 1s));
-  surveyor.add({.at = Time{5s}, .kind = Kind::Indication, .process = ProcessId{0}});
-  CHECK(surveyor.is_late_and_over(3, 1s));
-  for (const std::uint64_t position : {0U, 1U, 2U}) CHECK_FALSE(surveyor.is_late_and_over(position, 1s));
-}
-
 TEST_CASE("more runs go on from a rare feature than from a common one") {
   const FuzzOptions options;
   AimedSearch search(options);
@@ -130,7 +118,7 @@ TEST_CASE("more runs go on from a rare feature than from a common one") {
     RunSurvey survey;
     survey.sightings.push_back({Aspect::Step, 1, {.at = common}});
     if (run == 0) survey.sightings.push_back({Aspect::Step, 2, {.at = rare}});
-    search.learn(survey);
+    search.learn({}, survey);
   }
   CHECK(children[rare] > 2 * children[common]);
   CHECK(children[rare] > 50);
@@ -183,6 +171,19 @@ TEST_CASE("aimed faults in a scenario come after its first answers, outlast its 
     late_and_long += std::ranges::any_of(s.faults, [](const Fault& f) { return f.at > Time{2s} && f.lasts > 2s; });
   }
   CHECK(late_and_long >= 10);
+}
+
+TEST_CASE("the search chooses the requests of a scenario whose workload nobody has chosen") {
+  const Scenario given = scenario_to_aim_at(slow_election);
+  const FuzzTarget target{.scenario = given, .may_change_workload = true};
+  const std::vector<Recipe> recipes = aimed_recipes(target, 40);
+  CHECK(target.make(recipes.front()).workload == given.workload);
+  std::size_t replaced = 0;
+  for (const Recipe& recipe : recipes) {
+    const Scenario s = target.make(recipe);
+    replaced += !s.workload.empty() && std::ranges::count(s.workload, given.workload.front()) == 0;
+  }
+  CHECK(replaced >= 5);
 }
 
 TEST_CASE("aimed faults stay inside the system model") {

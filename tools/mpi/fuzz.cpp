@@ -19,12 +19,13 @@ struct CampaignTarget {
   bool outside = false;
   std::optional<CustomModel> custom;
   std::vector<std::string> properties;
+  bool may_change_workload = false;
 };
 
 std::string encode_target(const FuzzTarget& target, const FuzzOptions& options) {
   return codec::encode(CampaignTarget{target.algorithm ? std::string(target.algorithm->name) : std::string(),
                                       target.scenario ? to_json(*target.scenario) : std::string(), target.outside,
-                                      target.custom, options.properties});
+                                      target.custom, options.properties, target.may_change_workload});
 }
 
 /// Returns the function that runs a task. It refers to `target`, which must outlive it.
@@ -35,6 +36,7 @@ Workers::Work make_work(const std::string& encoded_target, FuzzTarget& target) {
     target.scenario = std::get<Loaded>(load_text(received.scenario, "the scenario")).scenario;
   target.outside = received.outside;
   target.custom = received.custom;
+  target.may_change_workload = received.may_change_workload;
   return work_of(target, received.properties);
 }
 

@@ -55,6 +55,8 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
     return std::nullopt;
   }
   target.scenario = std::get<Loaded>(read).scenario;
+  // Many writes without an answer can explain any value of a register, so fewer requests often show more.
+  target.may_change_workload = arguments.workload == "lin-kv";
   if (arguments.model.empty() && find_workload(target.scenario->protocol.algorithm)) target.custom = maelstrom_model();
   std::string& name = target.scenario->name;
   if (name.empty())
