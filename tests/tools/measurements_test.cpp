@@ -135,8 +135,8 @@ TEST_CASE("the story of many small faults still tells the one that matters, and 
   std::stringstream text;
   text << std::ifstream(page).rdbuf();
   const nlohmann::json data = data_of(text.str());
-  CHECK_THAT(data["headline"].get<std::string>(), Contains("400ms") && !Contains("cut off"));
-  CHECK_THAT(data["story"].dump(), Contains("400ms") && Contains("properties held"));
+  CHECK_THAT(data["headline"].get<std::string>(), Contains("400 ms") && !Contains("cut off"));
+  CHECK_THAT(data["story"].dump(), Contains("400 ms") && Contains("properties held"));
   CHECK(data["history"]["operations"].size() > 100);
 }
 

@@ -19,6 +19,7 @@ namespace faultline::tools {
 namespace {
 using namespace std::chrono_literals;
 using story_lines::keep_the_best, story_lines::length, story_lines::moment, story_lines::parts_of;
+using story_lines::time_of_violation, story_lines::with_blank_before_units;
 
 bool contains(const std::vector<ProcessId>& all, ProcessId p) { return std::ranges::find(all, p) != all.end(); }
 
@@ -44,9 +45,10 @@ class Storyteller {
     tell_missed_limits();
     tell_unanswered();
     tell_result();
-    keep_the_best(story_.lines, outage_ ? outage_->from : Time{},
-                  first_lie_ ? std::optional(first_lie_->event) : std::nullopt);
-    story_.opening = opening();
+    story_lines::remove_repeated_elections(story_.lines, log_);
+    const auto lie = first_lie_ ? std::optional(first_lie_->event) : std::nullopt;
+    keep_the_best(story_.lines, outage_ ? outage_->from : Time{}, lie);
+    story_.opening = story_lines::find_opening(story_.lines, headline_finding_ ? headline_finding_->check : "", lie);
     return std::move(story_);
   }
 
@@ -104,16 +106,19 @@ class Storyteller {
       if (e.kind != Kind::Fault || e.number >= result_.plan.size()) continue;
       const Fault& fault = result_.plan[e.number];
       const std::vector<ProcessId> hit = hit_by(fault, loaded_.scenario.processes.count);
-      std::string text = capitalized(sentence_in_run(fault, result_.faults[e.number]));
+      std::string text = capitalized(with_blank_before_units(sentence_in_run(fault, result_.faults[e.number])));
       const Time planned = fault.lasts ? e.at + *fault.lasts : Time::max();
       const Time end = m_.healed.contains(e.number) ? m_.healed.at(e.number) : planned;
       if ((fault.lasts || fault.until) && !is_momentary(fault))
         text += end > m_.end ? ", to the end" : ", for " + length(end - e.at);
+      const std::string ending = ending_in_run(fault, result_.faults[e.number]);
+      if (!ending.empty()) text += ", " + with_blank_before_units(ending);
       text += result_.faults[e.number].effects == 0 ? ". That had no effect." : ".";
       const auto leader = leader_at(e.at);
+      const std::string it = leader && !ending.empty() ? capitalized(process_name(*leader)) : "It";
       if (leader && contains(hit, *leader) && hit.size() < loaded_.scenario.processes.count &&
           std::exchange(leader_told, e.at) != e.at)
-        text += hit.size() == 1 ? " It was the leader." : " The leader was among them.";
+        text += hit.size() == 1 ? " " + it + " was the leader." : " The leader was among them.";
       StoryLine* same = story_.lines.empty() ? nullptr : &story_.lines.back();
       if (same && same->tone == Tone::Fault && e.at - same->at < 1ms && same->parts.size() < 3) {
         same->parts.push_back({" " + text});  // faults that begin together are one event for a reader
@@ -228,6 +233,8 @@ class Storyteller {
       std::vector<StoryPart> parts{{capitalized(shortened(readable(f->text), 200)) + "."}};
       if (f->violation) parts = parts_of(*f->violation, log_);
       StoryLine& line = say(log_.events[event].at, Tone::Broken, std::move(parts), 45ms, 25ms);
+      if (f->violation) line.at = std::min(time_of_violation(*f->violation, log_.events[event]), m_.end);
+      line.to = std::max(line.to, line.at);
       line.event = event;
       if (log_.events[event].process != nobody) line.process = log_.events[event].process;
       line.checks.push_back(f->check);
@@ -346,7 +353,7 @@ class Storyteller {
       if (const auto* cut = std::get_if<CutFault>(&fault.what); cut && cut->both && resolved(cut->to).empty())
         return "The leader was cut off. ";
     }
-    return capitalized(sentence(fault)) + ". ";
+    return capitalized(with_blank_before_units(sentence(fault))) + ". ";
   }
   std::string headline_of_outage() const {
     if (!outage_) return "";
@@ -355,28 +362,6 @@ class Storyteller {
     for (std::size_t line : lines) why += headline_of(result_.plan[line], began(line));
     if (lines.size() > 2) why = counted(lines.size(), "fault") + " began at once. ";
     return why + "For " + length(outage_->length()) + " no client got an answer.";
-  }
-
-  bool is_first_lie(const StoryLine& line) const { return first_lie_ && line.event == first_lie_->event; }
-  /// The sentence that the headline is about.
-  std::size_t opening() const {
-    const auto find = [this](const auto& test) -> std::optional<std::size_t> {
-      const auto line = std::ranges::find_if(story_.lines, test);
-      if (line == story_.lines.end()) return {};
-      return static_cast<std::size_t>(line - story_.lines.begin());
-    };
-    const auto has = [](Tone tone) { return [tone](const StoryLine& line) { return line.tone == tone; }; };
-    if (headline_finding_) {
-      const auto is_told = [this](const StoryLine& l) {
-        return std::ranges::count(l.checks, headline_finding_->check) > 0;
-      };
-      if (const auto line = find(is_told)) return *line;
-    }
-    if (const auto line = find(has(Tone::Broken))) return *line;
-    if (const auto line = find(has(Tone::Open))) return *line;
-    if (const auto line = find([this](const StoryLine& l) { return is_first_lie(l); })) return *line;
-    if (const auto line = find([](const StoryLine& l) { return l.span.has_value(); })) return *line;
-    return find(has(Tone::Fault)).value_or(0);
   }
 
   const Loaded& loaded_;

@@ -1,6 +1,8 @@
 #include "tools/page/story_lines.hpp"
 
 #include <algorithm>
+#include <regex>
+#include <set>
 
 #include "tools/command_line/console.hpp"
 #include "tools/report/report.hpp"
@@ -24,6 +26,41 @@ std::string moment(Time at) {
   const auto milliseconds = std::chrono::round<std::chrono::milliseconds>(at.time_since_epoch()).count();
   const std::string digits = std::to_string(1000 + milliseconds % 1000).substr(1);
   return std::to_string(milliseconds / 1000) + "." + digits + " s";
+}
+
+std::string with_blank_before_units(std::string_view text) {
+  static const std::regex quote_or_duration(R"(("[^"]*")|\b([0-9]+)(ns|us|ms|s|min|h)\b)");
+  std::string result;
+  std::match_results<std::string_view::const_iterator> found;
+  while (std::regex_search(text.begin(), text.end(), found, quote_or_duration)) {
+    result += found.prefix().str() + (found[1].matched ? found.str(1) : found.str(2) + " " + found.str(3));
+    text.remove_prefix(static_cast<std::size_t>(found.position() + found.length()));
+  }
+  return result.append(text);
+}
+
+Time time_of_violation(const Violation& violation, const RunLog::Event& step) {
+  std::optional<ProcessId> process;
+  for (const Detail& value : violation.values) {
+    if (const auto* p = std::get_if<ProcessId>(&value)) process = *p;
+    const auto* at = std::get_if<Time>(&value);
+    if (at != nullptr && process == step.process && *at > step.at) return *at;
+  }
+  return step.at;
+}
+
+void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog& log) {
+  std::set<std::pair<ProcessId, Time>> told;
+  for (const StoryLine& line : lines) {
+    if (line.tone != Tone::Broken || !line.event || !line.process) continue;
+    if (!line.parts.front().text.starts_with("Process " + std::to_string(index(*line.process)) + " was elected "))
+      continue;
+    told.emplace(*line.process, log.events[*line.event].at);
+    told.emplace(*line.process, line.at);
+  }
+  std::erase_if(lines, [&](const StoryLine& line) {
+    return line.tone == Tone::Leader && line.process && told.contains({*line.process, line.at});
+  });
 }
 
 std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log) {
@@ -66,6 +103,22 @@ void keep_the_best(std::vector<StoryLine>& lines, Time otherwise, std::optional<
   for (auto& [_, line] : ranked)
     if (lines.size() < most_lines) lines.push_back(std::move(line));
   std::ranges::stable_sort(lines, {}, &StoryLine::at);
+}
+
+std::size_t find_opening(const std::vector<StoryLine>& lines, const std::string& check,
+                         std::optional<std::size_t> lie) {
+  const auto find = [&](const auto& test) -> std::optional<std::size_t> {
+    const auto line = std::ranges::find_if(lines, test);
+    if (line == lines.end()) return {};
+    return static_cast<std::size_t>(line - lines.begin());
+  };
+  const auto has = [](Tone tone) { return [tone](const StoryLine& line) { return line.tone == tone; }; };
+  if (const auto line = find([&](const StoryLine& l) { return std::ranges::count(l.checks, check) > 0; })) return *line;
+  if (const auto line = find(has(Tone::Broken))) return *line;
+  if (const auto line = find(has(Tone::Open))) return *line;
+  if (const auto line = find([&](const StoryLine& l) { return lie && l.event == lie; })) return *line;
+  if (const auto line = find([](const StoryLine& l) { return l.span.has_value(); })) return *line;
+  return find(has(Tone::Fault)).value_or(0);
 }
 
 }  // namespace faultline::tools::story_lines

@@ -8,6 +8,13 @@ namespace faultline::tools::story_lines {
 std::string length(Duration);
 /// "3.324 s": always in seconds, so that a reader can compare times.
 std::string moment(Time);
+/// Writes "1ns" as "1 ns", as length() does. Text in double quotes stays as it is.
+std::string with_blank_before_units(std::string_view);
+/// The time that the violation names for the process of this step, if that is later than the step; else the time of the
+/// step. They differ if the step waits for its disk.
+Time time_of_violation(const Violation&, const RunLog::Event& step);
+/// Removes each sentence about a new leader whose election a violation tells too.
+void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog&);
 /// The sentence of a violation. Its times are links to what happened then.
 std::vector<StoryPart> parts_of(const Violation&, const RunLog&);
 
@@ -15,5 +22,7 @@ std::vector<StoryPart> parts_of(const Violation&, const RunLog&);
 /// event `needed` stay. Then one sentence of each tone follows, a second one of each, and so on. Of one tone, those
 /// come first that are closest to the first violation, or to the time `otherwise` if there is none.
 void keep_the_best(std::vector<StoryLine>& lines, Time otherwise, std::optional<std::size_t> needed);
+/// The sentence that the headline is about. `check` is the property of the headline, or empty.
+std::size_t find_opening(const std::vector<StoryLine>& lines, const std::string& check, std::optional<std::size_t> lie);
 
 }  // namespace faultline::tools::story_lines

@@ -12,6 +12,20 @@ std::string missed_in_words(const FaultTrigger& trigger, const TriggerReport& re
   return in_words(trigger) + ", but that event " + how_often_it_came(report);
 }
 
+bool was_ended_by_event(const Fault& fault, const FaultReport& report) {
+  return fault.until && report.until.has_fired() && report.ended_at >= report.until.at + fault.until->delay;
+}
+
+/// happened_in_words() with `nth`. That may count the events of several processes, which is then said.
+std::string happened_with_count(const FaultTrigger& trigger, const TriggerReport& report) {
+  const std::string happened = happened_in_words(trigger, report.process, report.peer);
+  if (trigger.nth <= 1) return happened;
+  FaultTrigger uncounted = trigger;
+  uncounted.nth = 1;
+  if (in_words(uncounted) == happened) return in_words(trigger);
+  return happened + " (event " + std::to_string(trigger.nth) + " of those that count)";
+}
+
 }  // namespace
 
 std::string happened_in_words(const FaultTrigger& trigger, ProcessId process, ProcessId peer) {
@@ -23,7 +37,19 @@ std::string happened_in_words(const FaultTrigger& trigger, ProcessId process, Pr
 
 std::string sentence_in_run(const Fault& fault, const FaultReport& report) {
   if (!fault.when || !report.when.has_fired()) return sentence(fault);
-  return sentence(fault) + " " + happened_in_words(*fault.when, report.when.process, report.when.peer);
+  const std::string effect = sentence(fault);
+  std::string event = happened_with_count(*fault.when, report.when);
+  const std::string subject = "process " + std::to_string(index(report.when.process)) + " ";
+  const std::size_t place = is_event_of_fault(fault.when->event) ? std::string::npos : event.find(subject);
+  if (effect.starts_with(subject) && place != std::string::npos) event.replace(place, subject.size(), "it ");
+  return effect + " " + event;
+}
+
+std::string ending_in_run(const Fault& fault, const FaultReport& report) {
+  if (!was_ended_by_event(fault, report)) return "";
+  constexpr std::string_view when = "when ";
+  const std::string event = happened_with_count(*fault.until, report.until);
+  return "until " + event.substr(event.starts_with(when) ? when.size() : 0);
 }
 
 std::string why_never_began(const FaultReport& report) {

@@ -12,6 +12,8 @@ std::string happened_in_words(const FaultTrigger&, ProcessId process, ProcessId 
 
 /// sentence() of a resolved fault, with the event at which it began, if it has one.
 std::string sentence_in_run(const Fault&, const FaultReport&);
+/// "until process 2 becomes the leader"; empty if no event has ended the fault.
+std::string ending_in_run(const Fault&, const FaultReport&);
 
 /// When a fault began. For a fault without an event this is the time of the plan, although a rank may be a little late.
 inline Time beginning_of(const Fault& fault, const FaultReport& report) {
