@@ -251,7 +251,9 @@ std::string interrupted(const std::vector<const char*>& arguments, const std::st
 TEST_CASE("the interrupt key stops many seeds with what was found so far") {
   const Folder folder;
   const std::string out = folder / "out";
-  CHECK_THAT(interrupted({}, out), Contains(" of 1,000,000,000, then interrupted") && Contains(" ok\n"));
+  CHECK_THAT(interrupted({}, out), Contains(" of 1,000,000,000, then interrupted") &&
+                                       Contains(" ok, then interrupted after ") &&
+                                       Catch::EndsWith(" of 1,000,000,000 runs\n"));
   CHECK_THAT(interrupted({"--quiet"}, out),
              Contains(" ok, then interrupted after ") && Contains(" of 1,000,000,000 runs\n"));
   const json report = json::parse(interrupted({"--json"}, out));

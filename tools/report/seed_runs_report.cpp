@@ -116,12 +116,13 @@ void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandFor
   const Expect& expect = loaded.scenario.expect;
   const bool usual = expect == Expect{};
   if (!usual && all.unexpected == 0 && all.done > 0) console.out << ", as expected";
-  if (all.interrupted && quiet)
+  if (!usual && all.unexpected > 0)
+    console.out << '\n'
+                << grouped(all.unexpected) << " not as expected, first with seed " << all.first_unexpected << ": "
+                << all.surprise;
+  if (all.interrupted)
     console.out << ", then interrupted after " << grouped(all.done) << " of " << grouped(wanted) << " runs";
   console.out << '\n';
-  if (!usual && all.unexpected > 0)
-    console.out << grouped(all.unexpected) << " not as expected, first with seed " << all.first_unexpected << ": "
-                << all.surprise << '\n';
 }
 
 std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const CommandForSeed& command) {
