@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "check/program_lacks_memory.hpp"
+#include "nodes/wasm/compile_notice.hpp"
 #include "nodes/wasm/go.hpp"
 #include "nodes/wasm/loaded_programs.hpp"
 #include "nodes/wasm/program_memory.hpp"
@@ -111,7 +112,7 @@ class Compiled final : public Program {
           file + " is no WebAssembly program; `GOOS=wasip1 GOARCH=wasm go build -o node.wasm .` " +
           "makes one. docs/any_language.md has other languages, and runs native programs on ranks");
     try {
-      compile(is_go ? without_wait_for_signals(bytes) : bytes);
+      compile(file, is_go ? without_wait_for_signals(bytes) : bytes);
       link();
     } catch (const std::runtime_error& e) {
       const bool wants_threads = std::string_view(e.what()).find("thread") != std::string_view::npos ||
@@ -128,7 +129,7 @@ class Compiled final : public Program {
 
  private:
   /// Takes the code from the cache, or compiles the program and adds it there.
-  void compile(const std::string& bytes) {
+  void compile(const std::string& program, const std::string& bytes) {
     const Wasmtime& w = wasmtime();
     // The number at the end changes with the settings of the engine, because code is only for one set of them.
     const fs::path kept =
@@ -139,7 +140,11 @@ class Compiled final : public Program {
       if (!error) return;
       w.wasmtime_error_delete(error);
     }
-    check(w.wasmtime_module_new(engine(), reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size(), &module_));
+    CompileNotice::tell(program);
+    wasmtime_error_t* const error =
+        w.wasmtime_module_new(engine(), reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size(), &module_);
+    CompileNotice::tell("");
+    check(error);
     wasm_byte_vec_t code{};
     check(w.wasmtime_module_serialize(module_, &code));
     OutputFile file(kept.string());

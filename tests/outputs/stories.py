@@ -1,13 +1,14 @@
 """Cases that need more than one row of the table. Each function gets a new Place."""
 import json
 import os
+import pathlib
 import pty
 import shutil
 import subprocess
 import time
 import xml.dom.minidom
 
-from place import GOOD, HISTORY, LARGE, NAME, STORE, TEXT, TRACE, expect, expect_text
+from place import GOOD, HISTORY, LARGE, NAME, STORE, TEXT, TRACE, Place, expect, expect_text
 from trials import LOST, OLD, expect_form
 
 
@@ -151,8 +152,38 @@ def the_log_of_a_program_stays_text(place):
     place.refuses([*fuzz, "--junit", "node.wasm"], LOST)
 
 
+def a_terminal_is_told_of_compiling(place: Place) -> None:
+    (place / "node.wasm").write_bytes(program_that_logs(b"a line\n"))
+    place.write("node.json", '{"processes": 1, "protocol": {"maelstrom": "node.wasm", "workload": "echo"}}')
+    usual_cache = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache")
+
+    def is_told(cache: str, *options: str, term: str = "xterm") -> bool:
+        folder = place / cache / "faultline"
+        if not folder.exists():
+            folder.mkdir(parents=True)
+            for engine in usual_cache.glob("faultline/libwasmtime-*.so"):
+                (folder / engine.name).symlink_to(engine)
+        reader, terminal = pty.openpty()
+        subprocess.run([*place.start, "run", "node.json", *options], cwd=place.folder, stdout=subprocess.DEVNULL,
+                       stderr=terminal, env={**os.environ, "TERM": term, "XDG_CACHE_HOME": str(folder.parent)},
+                       timeout=120, check=False)
+        os.write(terminal, b"end\n")
+        shown = b""
+        while not shown.endswith(b"end\r\n"):
+            shown += os.read(reader, 4096)
+        os.close(terminal)
+        os.close(reader)
+        expect(list(folder.glob("*.code")), f"the program was not compiled: {shown!a}")
+        return b"compiling node.wasm once" in shown
+    expect(is_told("first"), "the first run does not say that it compiles")
+    expect(not is_told("first"), "the second run says that it compiles")
+    for option in ("--json", "--quiet"):
+        expect(not is_told(option, option), f"{option} shows progress")
+    expect(not is_told("dumb", term="dumb"), "a terminal that cannot remove a line shows progress")
+
+
 SIMULATOR = [a_forgotten_name_eats_no_input, scripts_may_write_json_twice, a_folder_and_a_default_name_are_guarded,
              results_and_scripts_are_not_replaced,
              a_script_is_an_input, a_refused_export_leaves_the_old_file,
              a_killed_run_leaves_its_trace_and_the_old_one, messages_show_text, a_terminal_gets_only_our_colours]
-PROGRAMS = [the_log_of_a_program_stays_text]
+PROGRAMS = [the_log_of_a_program_stays_text, a_terminal_is_told_of_compiling]

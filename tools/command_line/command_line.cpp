@@ -6,6 +6,7 @@
 #include <set>
 #include <span>
 
+#include "nodes/wasm/compile_notice.hpp"
 #include "nodes/wasm/loaded_programs.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/help.hpp"
@@ -99,6 +100,19 @@ void refuse_unknown_words(const CLI::App& app, const std::string& command) {
   const bool is_file = group.empty() && std::filesystem::exists(word);
   const std::string meant = is_file ? "; did you mean \"run " + word + "\"?" : did_you_mean(word, known);
   throw Misuse{"there is no command \"" + group + word + "\"" + meant};
+}
+
+bool wants_only_result(const CLI::App& command) {
+  const auto is_given = [&](const char* name) {
+    const CLI::Option* option = command.get_option_no_throw(name);
+    return option != nullptr && option->count() > 0;
+  };
+  return is_given("--json") || is_given("--quiet");
+}
+
+void show_compiling(const std::string& file, const Console& console) {
+  const std::string name = std::filesystem::path(file).filename().string();
+  console.show_progress(file.empty() ? "" : "compiling " + name + " once; later runs take it from the cache");
 }
 
 }  // namespace
@@ -197,6 +211,9 @@ int CommandLine::parse_and_run(int argc, char** argv, Console& console) {
     const OutputGuard guard(entry->options->files());
     std::optional<nodes::KeptPrograms> programs;
     if (entry->help.name != "serve") programs.emplace();  // each request is for the program as it is then
+    std::optional<nodes::CompileNotice> notice;
+    if (console.progress && !wants_only_result(*entry->app))
+      notice.emplace([&console](const std::string& file) { show_compiling(file, console); });
     return entry->command->run(console);
   }
   const auto groups = app_->get_subcommands();  // a group without a command, or none
