@@ -30,7 +30,8 @@ TEST_CASE("the story names the events at which a fault began and ended", "[page_
 
 TEST_CASE("the story does not say that one process had the events that all had together", "[page_story]") {
   const Folder folder;
-  const std::string file = folder.write("s.json", R"({"processes": 3, "protocol": "Raft", "until": "2s", "faults": [
+  const std::string file = folder.write("s.json", R"({"processes": 3, "protocol": "Raft", "until": "2s",
+    "expect": "inconclusive", "faults": [
     {"when": {"event": "stores", "nth": 2}, "fault": "crash", "target": "event.process", "for": "1ns"},
     {"at": "1s", "when": {"event": "sends", "process": 1, "nth": 2}, "fault": "crash", "target": 1},
     {"when": {"event": "timer", "process": 0, "nth": 2}, "fault": "crash", "target": 0, "for": "1ms"}]})");
