@@ -85,11 +85,18 @@ std::uint64_t AimedSearch::percent_of_swarm(std::uint64_t run) const {
   return least + (most - least) * for_liars_ / learned_;
 }
 
+/// Of the other runs, the share that go on from a feature. At first, new scenarios find more. But they cannot aim at
+/// the leader of a program, and they learn nothing.
+std::uint64_t AimedSearch::percent_that_go_on(std::uint64_t run) const {
+  constexpr std::uint64_t least = 15, most = 50, runs_for_one_more = 1'000;
+  return has_program_ ? most : std::min(least + run / runs_for_one_more, most);
+}
+
 Recipe AimedSearch::choose(std::uint64_t run) {
   const std::uint64_t seed = seed_of_run(options_, run);
   Draws draws(Key(seed, stream("aimed")));
   if (draws.below(100) < percent_of_swarm(run)) return {.seed = seed, .changes = {}, .aimed = AimedRecipe{}};
-  Feature* feature = draws.below(10) < 5 ? nullptr : rare_feature(draws);
+  Feature* feature = draws.below(100) < percent_that_go_on(run) ? rare_feature(draws) : nullptr;
   if (feature) return child(*feature, draws);
   TimeScale scale = scale_;
   scale.latency = {};  // the new scenario has its own network

@@ -35,6 +35,7 @@ class AimedSearch final : public RunPlanner {
 
   void add(const Sighting&, const std::shared_ptr<const Parent>&, Draws&);
   std::uint64_t percent_of_swarm(std::uint64_t run) const;
+  std::uint64_t percent_that_go_on(std::uint64_t run) const;
   Recipe choose(std::uint64_t run);
   Recipe child(Feature&, Draws&) const;
   Feature* rare_feature(Draws&);

@@ -9,7 +9,10 @@ namespace faultline {
 bool Aimer::wants_episodes() {
   if (!has(Habit::Episodes) || (!chaos_.late && !chaos_.lost) || (moment_.process != nobody && below(100) >= 50))
     return false;
-  return has_leader_ || given_ || algorithms_.front()->port->usage == Usage::Sequential;
+  const PortInfo& port = *algorithms_.front()->port;
+  const bool is_service =
+      port.usage == Usage::Sequential && std::ranges::any_of(port.request_infos, &RequestInfo::has_payload);
+  return has_leader_ || given_ || is_service;
 }
 
 void Aimer::add_episodes() {

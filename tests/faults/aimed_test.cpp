@@ -112,8 +112,8 @@ TEST_CASE("more runs go on from a rare feature than from a common one") {
   AimedSearch search(options);
   const Time common{1s}, rare{2s};
   std::map<Time, int> children;
-  for (std::uint64_t run = 0; run < 300; ++run) {
-    const auto& aims = search.recipe(run).aimed->aims;
+  for (std::uint64_t run = 0; run < 1'200; ++run) {
+    const std::vector<FaultAim> aims = search.recipe(run).aimed.value().aims;
     if (!aims.empty()) ++children[aims.back().moment.at];
     RunSurvey survey;
     survey.sightings.push_back({Aspect::Step, 1, {.at = common}});
