@@ -74,6 +74,7 @@ Aimer::Aimer(Scenario& s, const FuzzTarget& target, const GenerateOptions& optio
       processes_(std::min(s.processes.members(), s.processes.count - count_services(deployment_, s.processes.count))),
       chaos_(chaos_of(deployment_.main()->root(), options)),
       has_leader_(has_leader_hook(deployment_.main()->root())),
+      is_for_liars_(is_for_liars(deployment_.main()->root())),
       may_restart_(options.custom ? options.custom->restarts : may_recover(deployment_.main()->root())),
       slowest_timer_(std::max<Duration>(slowest_timer(*deployment_.main()), std::chrono::milliseconds(10))) {
   // The faults of the user stay, and so do those that make processes liars, keep twins apart or break an assumption.
@@ -106,6 +107,12 @@ bool Aimer::may_ask() const { return may_change_workload_ && !algorithms_.front(
 
 void Aimer::calm_down() {
   std::erase_if(s_.faults, [&](const Fault& fault) { return !is_fixed(fault); });
+  for (Fault& fault : s_.faults) {  // the time of a lie was drawn for the faults that are gone
+    if (is_given(fault) || !std::holds_alternative<LieFault>(fault.what) || !has(Habit::Episodes)) continue;
+    fault.at = {};
+    fault.lasts.reset();
+    fixed_.push_back(fault);
+  }
   if (given_ || options_.without || !chaos_.late || !(has(Habit::TameNetwork) || has(Habit::Episodes))) return;
   draws_ = Draws(Key(s_.seed, stream("calm")));
   const Duration longest = slowest_timer_ / (has(Habit::Episodes) ? 32 << below(3) : 16 << below(4));
@@ -220,7 +227,7 @@ void Aimer::choose_end(Time kept) {
     if (!is_given(fault))
       calm = std::max(calm, latest_beginning(fault, std::max(s_.until, last_)) + fault.lasts.value_or(Duration{}));
   const Layer& root = deployment_.main()->root();
-  const bool ends_calmly = given_ ? one_in(4) : !never_settles(s_, root) && one_in(3) == is_for_liars(root);
+  const bool ends_calmly = given_ ? one_in(4) : !never_settles(s_, root) && one_in(3) == is_for_liars_;
   if (given_) {
     const Duration run = given_->until.time_since_epoch();
     s_.until = std::max(given_->until, ends_calmly ? calm + std::max(run / 4 * 3, 4 * unit_) : last_ + 2 * unit_);

@@ -23,6 +23,7 @@ class Aimer {
   using What = decltype(Fault::what);
 
   // ---- random values
+  // Two operands or arguments of one expression must not both draw, because compilers differ in their order.
   std::uint64_t below(std::uint64_t n) { return draws_.below(n); }
   bool one_in(std::uint64_t n) { return below(n) == 0; }
   /// Above 0 and at most `span`.
@@ -76,6 +77,7 @@ class Aimer {
   void add_crash_chain();
   void crash_for_good(std::optional<FaultTrigger>);
   std::optional<EventClass> draw_event();
+  std::optional<EventClass> draw_answer();
   std::string draw_message_type();
   Duration draw_delay();
   Duration draw_length();
@@ -95,6 +97,8 @@ class Aimer {
   Time add_episode(Cause, ProcessId writer, Time);
   Time add_cause(Cause, ProcessId, Time);
   void add_first_fault(Time earliest, Time begins, Time ends, bool has_successors);
+  void hit_successor(std::uint64_t nth, Time from, Time to);
+  void add_looks(Cause, ProcessId writer, Time begins, Time ends);
   void add_aftermath();
   Fault draw_leader_fault(const Target& leader);
   void add_if_in_model(Fault);
@@ -126,7 +130,7 @@ class Aimer {
   const std::vector<const Algorithm*> algorithms_;  // of the main stack, the outermost first
   const std::uint32_t processes_;                   // that faults may hit
   const Chaos chaos_;
-  const bool has_leader_, may_restart_;
+  const bool has_leader_, is_for_liars_, may_restart_;
   const Duration slowest_timer_;
   Duration calm_latency_{};   // of the network that calm_down() has chosen
   std::vector<Fault> fixed_;  // no aim changes or removes these

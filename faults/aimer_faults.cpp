@@ -33,6 +33,13 @@ std::optional<EventClass> Aimer::draw_event() {
   return one_of(events_);
 }
 
+std::optional<EventClass> Aimer::draw_answer() {
+  std::vector<EventClass> answers = events_;
+  std::erase_if(answers, [](const EventClass& event) { return event.event != TriggerEvent::Answers; });
+  if (answers.empty()) return {};
+  return one_of(answers);
+}
+
 std::string Aimer::draw_message_type() {
   std::vector<std::uint32_t> types;
   for (const EventClass& event : events_)

@@ -44,18 +44,8 @@ inline constexpr std::array<std::string_view, 6> beyond_search{"FirstAnswerServi
                                                                "StalePromiseMultiPaxos", "StaleRoundRaft"};
 
 /// The same two lists for the strategy aimed.
-inline constexpr std::array<std::string_view, 17> hard_for_aimed{
-    "AbdicatingRaft",       "CredulousPbft",
-    "FigureEightRaft",      "FirstAnswerService",
-    "ForgetfulHintStore",   "ForgetfulPromiseMultiPaxos",
-    "ForgetfulVoterRaft",   "HandedOverLeaseRaft",
-    "HastyMembersRaft",     "LazyBroadcastWithoutLatecomers",
-    "ObedientMultiPaxos",   "OvercountingRaft",
-    "RecountingDoubleEcho", "RepeatedChangeRaft",
-    "ShortFlooding",        "StalePromiseMultiPaxos",
-    "StaleRoundRaft"};
-inline constexpr std::array<std::string_view, 5> beyond_aimed{
-    "FirstAnswerService", "HandedOverLeaseRaft", "HastyMembersRaft", "RepeatedChangeRaft", "StaleRoundRaft"};
+inline constexpr std::array<std::string_view, 6> hard_for_aimed{"FirstAnswerService", "ForgetfulHintStore", "HandedOverLeaseRaft", "HastyMembersRaft", "RepeatedChangeRaft", "StalePromiseMultiPaxos"};
+inline constexpr std::array<std::string_view, 1> beyond_aimed{"FirstAnswerService"};
 
 /// No random run shows this bug, because it needs an adversary that sees the coin (coin_attack_test.cpp).
 inline bool needs_adversary(const Bug& bug) { return bug.name == "EarlyCoinConsensus"; }

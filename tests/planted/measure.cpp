@@ -1,5 +1,5 @@
 // measure [OPTION VALUE]... [BUG|hard|easy]...: makes campaigns for planted bugs, and prints a table of their cost.
-// Without a BUG, it measures all that need no adversary. It shrinks nothing.
+// Without a BUG, it measures all that need no adversary. The hard ones are those for `swarm`. It shrinks nothing.
 //
 //   --strategy NAME  default: that of `faultline fuzz`
 //   --campaigns N    for each bug; default: 10
@@ -32,7 +32,7 @@ struct Settings {
 void add_bugs(const std::string& word, Settings& settings) {
   const std::size_t before = settings.bugs.size();
   for (const planted::Bug* bug : bugs())
-    if (word == bug->name || (word == (of_aimed.is_hard(*bug) ? "hard" : "easy") && !needs_adversary(*bug)))
+    if (word == bug->name || (word == (is_hard(*bug) ? "hard" : "easy") && !needs_adversary(*bug)))
       settings.bugs.push_back(bug);
   if (settings.bugs.size() == before) throw std::invalid_argument("\"" + word + "\" is no planted bug and no option");
 }

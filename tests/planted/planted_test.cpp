@@ -64,8 +64,8 @@ TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few 
 }
 
 TEST_CASE("the default strategy finds a bug that needs several faults in a row, and swarm does not in as many runs") {
-  const planted::Bug& bug = *find("StalePromiseMultiPaxos");
-  FuzzOptions options{.seed = 10'000'001, .runs = 500};
+  const planted::Bug& bug = *find("FigureEightRaft");
+  FuzzOptions options{.runs = 500};
   CHECK(hunt_for(bug, options, at_most_trials(1)).is_predicted);
   options.strategy = Strategy::Swarm;
   CHECK_FALSE(hunt_for(bug, options, at_most_trials(1)).found);
