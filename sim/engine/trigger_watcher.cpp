@@ -68,6 +68,7 @@ void TriggerWatcher::add(const Record& r) {
   switch (r.kind) {
     case Kind::Start:
       input_.reset();
+      last_started_ = r.process;
       break;
     case Kind::Deliver:
       input_ = as(TriggerEvent::Receives);
@@ -255,8 +256,15 @@ bool TriggerWatcher::is_cut_short(ProcessId p) const {
   });
 }
 
+/// Processes start one after the other. A stop that hits one before its start waits until that step is over too.
 void TriggerWatcher::end_step() {
   if (stops_.empty()) return;
+  const auto hits_unstarted = [&](const ResolvedTargets& stop) {
+    return stop.hits && std::ranges::any_of(engine_.ids, [&](ProcessId p) {
+             return p > last_started_ && engine_.is_here(p) && covers(stop.targets.front(), p);
+           });
+  };
+  if (std::ranges::any_of(stops_, hits_unstarted)) return;
   for (const ResolvedTargets& stop : std::exchange(stops_, {}))
     if (!engine_.ended) engine_.faults.begin(stop);
 }

@@ -86,8 +86,9 @@ class TriggerWatcher final : public Sink {
   Engine& engine_;
   std::vector<Line> lines_;
   std::array<std::vector<Watch*>, static_cast<std::size_t>(TriggerEvent::Ends) + 1> waiting_;  // by event
-  std::optional<Seen> input_;              // of the step that runs; nothing for the first step of a process
-  RecordId last_store_;                    // since the last call of see_stored()
+  std::optional<Seen> input_;  // of the step that runs; nothing for the first step of a process
+  RecordId last_store_;        // since the last call of see_stored()
+  ProcessId last_started_{};
   ProcessId crashing_ = nobody;            // while its crash is the event
   std::vector<std::uint64_t> unanswered_;  // requests, by process; empty if no trigger waits for an answer
   std::vector<bool> is_leading_;           // by process; empty if no trigger waits for a leader

@@ -57,6 +57,18 @@ TEST_CASE("a crash at a send lets only a part of a broadcast out", "[engine][tri
   CHECK(reached == std::set{ProcessId{1}, ProcessId{2}});
 }
 
+TEST_CASE("a process that crashes at the start of another one takes no step afterwards", "[engine][triggers]") {
+  know_protocols();
+  Scenario s = actors(R"('processes': 3, 'until': '1s',
+      'faults': [{'when': {'event': 'answers', 'type': 'LeaderElection::Leader'},
+                  'fault': 'crash', 'target': [0, 2]}])");
+  s.protocol.algorithm = "MonarchicalLeaderElection";
+  const World world(s);
+  CHECK(times_of(world, Kind::Crash) == std::vector{Time{}, Time{}});
+  CHECK(!world.all(Kind::Fire).empty());
+  for (const Event& e : world.all(Kind::Fire)) CHECK(e.process == ProcessId{1});
+}
+
 TEST_CASE("a loss of power at an answer loses what the disk had only in its cache", "[engine][triggers]") {
   const World world(writes_with(R"({'at': 0, 'fault': 'disk', 'target': 0, 'forgets': '1us'},
       {'when': {'event': 'answers', 'type': 'Wrote'}, 'fault': 'crash', 'target': 'event.process', 'for': '50ms'})"));
