@@ -39,6 +39,8 @@ void FactCollector::note_disturbance(Time now) {
   known.last_disturbance = now;
   known.worst_delay_since_disturbance = {};
   losses_since_disturbance_.clear();
+  sent_before_disturbance_ = counts.sent;
+  lost_before_disturbance_ = counts.lost;
 }
 
 /// If a process crashes within `bound` after it sent a message that was lost, the loss does not count. The message
@@ -107,6 +109,8 @@ void FactCollector::add(const FactCollector& other) {
   known.unreadable += o.unreadable;
   known.corrupted += o.corrupted;
   counts.add(other.counts);
+  sent_before_disturbance_ += other.sent_before_disturbance_;
+  lost_before_disturbance_ += other.lost_before_disturbance_;
   losses_.insert(other.losses_.begin(), other.losses_.end());
   losses_since_disturbance_.insert(other.losses_since_disturbance_.begin(), other.losses_since_disturbance_.end());
   first_loss_.insert(other.first_loss_.begin(), other.first_loss_.end());
@@ -177,7 +181,8 @@ RunFacts FactCollector::summarize(std::span<Engine* const> parts) {
   f.all_arrived = std::ranges::all_of(all.first_loss_, is_of_liar);  // a liar need not send anything
   f.lossless = std::ranges::none_of(all.losses_, is_between_correct);
   f.lossless_since_disturbance = std::ranges::none_of(all.losses_since_disturbance_, is_between_correct);
-  f.mostly_lost = !f.lossless_since_disturbance && all.counts.lost > all.counts.sent / 2;
+  const std::uint64_t lost = all.counts.lost - all.lost_before_disturbance_;
+  f.mostly_lost = !f.lossless_since_disturbance && lost > (all.counts.sent - all.sent_before_disturbance_) / 2;
   for (Engine* part : parts) {
     f.fair = f.fair && part->network.is_fair(f.correct);
     if (!f.lossless_since_disturbance) part->network.note_worst_links(f);

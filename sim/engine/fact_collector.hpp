@@ -43,6 +43,7 @@ class FactCollector {
   void add(const FactCollector& other_part);
 
   std::set<Pair> losses_, losses_since_disturbance_;
+  std::uint64_t sent_before_disturbance_ = 0, lost_before_disturbance_ = 0;
   std::map<ProcessId, Time> first_loss_;  // by sender: when it sent the first message that was lost
 };
 
