@@ -158,9 +158,9 @@ struct RemoteClient {
       client.set_timer(with_jitter(client, breaker_pause), PauseEnds{});
     }
     const bool may_retry = !restraint.is_open && (budget == 0 || restraint.savings >= retry_cost);
-    if (may_retry && patience > 0 && pending->tries >= patience) return give_up(client);
+    if (may_retry && patience > 1 && pending->tries >= patience) return give_up(client);
     server = (server + 1) % choices(client).size();  // also without a retry, or the client would stay at a dead server
-    if (!may_retry) return give_up(client);
+    if (!may_retry || patience == 1) return give_up(client);
     if (budget > 0) restraint.savings -= retry_cost;
     submit(client);
   }

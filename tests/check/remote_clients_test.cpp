@@ -146,6 +146,14 @@ TEST_CASE("a remote client gives up after as many tries as its parameter says") 
   CHECK(judged.seen.answers.empty());
 }
 
+TEST_CASE("a remote client that tries only once leaves a dead server") {
+  Judged judged = judge(service("KeyValueStore",
+                                "'workload': [{'by': 3, 'start': '1s', 'think': '10ms', 'count': 5}], 'until': '3s', "
+                                "'faults': [{'at': 0, 'fault': 'crash', 'target': 0}]",
+                                "'RemoteClient.patience': 1"));
+  CHECK(judged.seen.asked == std::vector{ProcessId{0}, ProcessId{1}, ProcessId{1}, ProcessId{1}, ProcessId{1}});
+}
+
 TEST_CASE("clients of a protocol that serves none are refused, and a client alone is no protocol") {
   const auto problem = [](const std::string& protocol) -> std::string {
     Scenario s = service("KeyValueStore", think);
