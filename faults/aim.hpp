@@ -45,6 +45,7 @@ struct FaultAim {
 struct AimedRecipe {
   bool is_calm = false;          ///< the random scenario has few processes and no random faults
   std::vector<FaultAim> aims{};  ///< applied one after the other
+  bool insists = false;          ///< at the end, clients go on asking for a long time
 };
 
 }  // namespace faultline

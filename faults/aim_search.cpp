@@ -39,7 +39,11 @@ void AimedSearch::learn(std::span<const std::uint32_t> /*coverage*/, const RunSu
   const auto run = std::make_shared<const Parent>(Parent{std::move(chosen_.front()), survey.events, scale});
   chosen_.pop_front();
   Draws draws(Key(seed_of_run(options_, learned_++), stream("learn")));
-  if (run->recipe.aimed->aims.size() < most_aims)
+  // Clients that give up cannot tell a dead service from a slow one, unless they go on for long. That takes many
+  // events.
+  const bool insists = run->recipe.aimed->insists;
+  if (survey.has_stalled && !insists && insisting_ <= learned_ / 20) stalled_ = run->recipe;
+  if (!insists && run->recipe.aimed->aims.size() < most_aims)
     for (const Sighting& seen : survey.sightings) add(seen, run, draws);
   while (chosen_.size() < runs_ahead(learned_)) chosen_.push_back(choose(learned_ + chosen_.size()));
 }
@@ -93,6 +97,11 @@ std::uint64_t AimedSearch::percent_that_go_on(std::uint64_t run) const {
 }
 
 Recipe AimedSearch::choose(std::uint64_t run) {
+  if (std::optional<Recipe> again = std::exchange(stalled_, {})) {
+    ++insisting_;
+    again->aimed->insists = true;
+    return *again;
+  }
   const std::uint64_t seed = seed_of_run(options_, run);
   Draws draws(Key(seed, stream("aimed")));
   if (draws.below(100) < percent_of_swarm(run)) return {.seed = seed, .changes = {}, .aimed = AimedRecipe{}};

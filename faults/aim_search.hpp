@@ -41,8 +41,10 @@ class AimedSearch final : public RunPlanner {
   Feature* rare_feature(Draws&);
 
   const FuzzOptions& options_;
-  std::uint64_t learned_ = 0;    // runs
-  std::uint64_t for_liars_ = 0;  // of these: the runs whose stack tolerates liars
+  std::uint64_t learned_ = 0;      // runs
+  std::uint64_t for_liars_ = 0;    // of these: the runs whose stack tolerates liars
+  std::optional<Recipe> stalled_;  // of a run that is to be made again, with clients that insist
+  std::uint64_t insisting_ = 0;    // runs
   bool has_program_ = false;
   std::deque<Recipe> chosen_;  // from run `learned_` on
   std::array<std::vector<Feature>, aspect_count> features_;

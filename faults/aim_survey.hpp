@@ -37,6 +37,7 @@ struct RunSurvey {
   TimeScale scale;
   bool is_for_liars = false;  ///< its stack tolerates liars
   bool has_program = false;
+  bool has_stalled = false;  ///< its service made no progress, but no property is violated
 };
 
 /// Follows one run.

@@ -10,6 +10,9 @@
 namespace faultline {
 namespace {
 
+/// So that no multiple of a unit overflows.
+constexpr Duration longest_unit = longest_duration / 100;
+
 Chaos chaos_of(const Layer& root, const GenerateOptions& options) {
   return options.custom ? Chaos{options.custom->late, options.custom->lost, true} : allowed_in(root);
 }
@@ -57,10 +60,11 @@ Scenario aimed_scenario(const FuzzTarget& target, const Recipe& recipe, Generate
   if (target.scenario) s = with_random_faults(*target.scenario, recipe.seed, options);
   else if (aimed.is_calm) s = small_scenario(*target.algorithm, recipe.seed, options);
   else s = random_scenario(*target.algorithm, recipe.seed, options);
-  if (!aimed.is_calm && aimed.aims.empty()) return s;
+  if (!aimed.is_calm && aimed.aims.empty() && !aimed.insists) return s;
   Aimer aimer(s, target, options);
   if (aimed.is_calm) aimer.calm_down();
   for (const FaultAim& aim : aimed.aims) aimer.apply(aim);
+  if (aimed.insists) aimer.insist();
   return s;
 }
 
@@ -135,7 +139,38 @@ void Aimer::apply(const FaultAim& aim) {
   if (keeps_future) change_little();
   else begin_anew();
   choose_end(keeps_future ? s_.until : Time{});
+  keep_limit_of_time();
   std::ranges::stable_sort(s_.faults, {}, &Fault::at);
+}
+
+void Aimer::insist() {
+  if (algorithms_.front()->port->usage != Usage::Sequential) return;
+  const Duration unit = std::min(slowest_timer_, longest_unit);
+  std::vector<Work> again;
+  for (auto work = s_.workload.rbegin(); work != s_.workload.rend(); ++work) {
+    if (std::ranges::count(again, work->by, &Work::by) > 0) continue;
+    Work& last = again.emplace_back(*work);
+    last.at.reset();
+    last.start = s_.until;
+    last.every = Work{}.every;
+    last.think = Distribution{Constant{unit}, {}, {}};
+    last.count = 64;
+  }
+  s_.workload.insert(s_.workload.end(), again.begin(), again.end());
+  s_.until += 64 * unit;
+  keep_limit_of_time();
+}
+
+/// A scenario with longer times could not be read again.
+void Aimer::keep_limit_of_time() {
+  s_.until = std::min(s_.until, Time{longest_duration});
+  std::erase_if(s_.faults, [&](const Fault& fault) { return fault.at > s_.until && !is_fixed(fault); });
+  if (s_.until == Time{longest_duration})
+    std::erase_if(s_.workload, [&](const Work& work) { return work.first() > s_.until; });
+  for (Fault& fault : s_.faults) {
+    if (fault.lasts > longest_duration) fault.lasts = longest_duration;
+    if (fault.when && fault.when->latest > Time{longest_duration}) fault.when->latest = s_.until;
+  }
 }
 
 /// Leaves out the events of other stacks.
@@ -192,6 +227,7 @@ void Aimer::take_scale(const TimeScale& scale) {
     const Duration run = given_->until.time_since_epoch();
     unit_ = std::max({std::min(unit_, run / 20), std::min(scale.timer, run / 2), scale.first_answer, Duration(1000)});
   }
+  unit_ = std::min(unit_, longest_unit);
   latency_ = scale.latency > Duration{}   ? std::min(scale.latency, unit_)
              : calm_latency_ > Duration{} ? calm_latency_
                                           : unit_ / 64;

@@ -18,6 +18,8 @@ class Aimer {
   /// Removes the random faults.
   void calm_down();
   void apply(const FaultAim&);
+  /// Makes the run longer. In the added time there is no new fault, and the last requests are made again and again.
+  void insist();
 
  private:
   using What = decltype(Fault::what);
@@ -62,6 +64,7 @@ class Aimer {
   void remove_later_faults();
   void end_fault_in_force();
   void choose_end(Time kept);
+  void keep_limit_of_time();
 
   // ---- faults (aimer_faults.cpp)
   void hit_moment();

@@ -28,6 +28,7 @@ struct RunOutcome {
   std::vector<std::uint32_t> features;  ///< of the coverage
   TriedByRun tried{};
   RunSurvey survey{};
+  bool is_cut = false;
 };
 
 std::uint64_t last_seed_of(const Recipe& recipe) {
@@ -64,6 +65,8 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   if (outcome.failures.size() > 1) outcome.failures.resize(1);
   outcome.features.assign(coverage.features().begin(), coverage.features().end());
   if (surveyor) outcome.survey = surveyor->take();
+  outcome.is_cut = trial.is_cut && trial.failures.empty();
+  outcome.survey.has_stalled = trial.has_stalled && options.liveness && trial.failures.empty();
   if (!outcome.failures.empty()) outcome.survey.sightings.clear();  // its children would mostly fail in the same way
   return codec::encode(outcome);
 }
@@ -151,6 +154,7 @@ class Campaign {
     report_.messages += outcome.messages;
     report_.judged += outcome.judged;
     report_.idle += outcome.judged == 0 && answer.how == Answer::How::Done;
+    report_.cut += outcome.is_cut && outcome.judged > 0;
     report_.digest = mix(report_.digest + draw_step) ^ outcome.digest;
     if (!outcome.failures.empty()) add(outcome.failures.front(), run);
     planner_->learn(outcome.features, outcome.survey);

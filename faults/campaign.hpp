@@ -61,6 +61,7 @@ struct FuzzReport {
   std::uint64_t without_memory = 0;  ///< runs that have no verdict, because there was too little memory
   std::string lack_of_memory{};      ///< about the first of them, such as "in run 3, it needed more than ..."
   TriedByCampaign tried{};           ///< by the runs that did not end their workers
+  std::uint64_t cut = 0;             ///< runs that are not idle, but have reached the limit of events
 };
 
 struct FuzzOptions {

@@ -70,9 +70,11 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
   // A service that does nothing violates no safety property, so such a run proves nothing.
   const bool has_served = std::ranges::none_of(
       run.findings, [](const Finding& f) { return f.module.empty() && f.reason == Reason::NoProgress; });
+  trial.has_stalled = !has_served;
+  trial.is_cut = run.ended == EndReason::Limit;
   for (const Finding& finding : run.findings) {
     if (!is_wanted(finding.check, options)) continue;
-    const bool is_cut = run.ended == EndReason::Limit && finding.kind == PropertyKind::Liveness;
+    const bool is_cut = trial.is_cut && finding.kind == PropertyKind::Liveness;
     if (has_served && !is_cut && !finding.port.empty()) trial.judged += finding.judged;
     if (is_check_of_marks(finding.check) && !options.properties.empty()) trial.judged += finding.judged;
     if (finding.verdict != Verdict::Violated) continue;

@@ -54,6 +54,8 @@ struct Trial {
   std::vector<Fault> plan{};     ///< as resolved
   std::vector<bool> had_effect;  ///< by line of the plan
   TriedByRun tried{};
+  bool is_cut = false;       ///< by the limit of events, so its liveness is not judged
+  bool has_stalled = false;  ///< its service has made no progress
 };
 
 /// Runs the scenario with its own seed. Throws std::invalid_argument if the scenario does not fit its protocol.

@@ -158,6 +158,16 @@ TEST_CASE("each aimed scenario can be written and read again") {
   }
 }
 
+TEST_CASE("an aimed scenario has no time above the limit of a file") {
+  const FuzzTarget target{.scenario = scenario_to_aim_at(R"({"processes": 3, "until": "870000h",
+    "protocol": {"algorithm": "Raft", "parameters": {"Raft.election_low": "100000h", "Raft.election_high": "200000h",
+                 "Raft.heartbeat": "50000h"}}, "workload": [{"request": "Append", "by": 0, "at": "800000h"}]})")};
+  for (const Recipe& recipe : aimed_recipes(target, 300)) {
+    const std::string text = to_json(target.make(recipe));
+    REQUIRE(to_json(scenario_to_aim_at(text)) == text);
+  }
+}
+
 TEST_CASE("aimed faults in a scenario come after its first answers, outlast its timers, and keep what it says") {
   const Scenario given = scenario_to_aim_at(slow_election);
   const FuzzTarget target{.scenario = given};

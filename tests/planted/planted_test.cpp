@@ -3,6 +3,7 @@
 
 #include "check/check.hpp"
 #include "protocols/catalog.hpp"
+#include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/planted/hard.hpp"
 #include "tests/planted/kept.hpp"
@@ -69,6 +70,20 @@ TEST_CASE("the default strategy finds a bug that needs several faults in a row, 
   CHECK(hunt_for(bug, options, at_most_trials(1)).is_predicted);
   options.strategy = Strategy::Swarm;
   CHECK_FALSE(hunt_for(bug, options, at_most_trials(1)).found);
+}
+
+TEST_CASE("the default strategy finds a dead service although its clients soon give up") {
+  const WithBug planted(*find("AbdicatingRaft"));
+  const auto read = read_scenario(R"({"processes": 2, "until": "6s", "seed": 10004770,
+    "protocol": {"algorithm": "LogStateMachine", "uses": {"ReplicatedLog": "AbdicatingRaft"},
+                 "parameters": {"AbdicatingRaft.pre_vote": false, "LogStateMachine.patience": 2}},
+    "workload": [{"request": "Execute", "by": 1, "at": "400ms",
+                  "fields": {"command": {"ChangeMembers": {"members": [0]}}}},
+                 {"by": 0, "think": "100ms", "count": 40, "commands": ["Put"]}]})",
+                                  "a test");
+  const FuzzReport report = fuzz({.scenario = std::get<Scenario>(read)}, {.runs = 300, .properties = {"RESP"}});
+  REQUIRE(report.bugs.size() == 1);
+  CHECK(report.bugs.front().recipe.aimed.value().insists);
 }
 
 TEST_CASE("every safety property is seen violated by some planted bug") {

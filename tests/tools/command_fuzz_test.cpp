@@ -24,6 +24,14 @@ TEST_CASE("a scenario without a name is called as its file") {
   CHECK_THAT(call("fuzz " + file + " --runs 1").out, Catch::StartsWith("plain: 1 run from seed 1"));
 }
 
+TEST_CASE("a campaign whose runs are all cut has no verdict") {
+  const Folder folder;
+  const Ran ran = call("fuzz --runs 1 " + folder.write("long.json", R"({"processes": 2, "until": "1000s",
+      "protocol": "BasicBroadcast", "workload": [{"by": 0, "every": "1ms"}]})"));
+  CHECK(ran.code == 3);
+  CHECK_THAT(ran.out, Catch::Contains("in 1 run liveness was not judged"));
+}
+
 TEST_CASE("what fuzz finds is a small scenario that runs as it says, with its story") {
   const Folder folder;
   const Ran ran = call("fuzz FloodingConsensus --model outside --runs 1000 --property CAGR --json --junit " +

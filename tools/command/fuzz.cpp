@@ -65,7 +65,8 @@ class FuzzRun {
     else print_campaign(campaign_, console_);
     if (report.without_memory > 0) complain(no_verdict_for_memory(report.lack_of_memory), console_);
     const bool is_in_vain = complain_of_absent_marks();
-    const bool is_open = is_in_vain || report.interrupted || report.idle == report.runs || report.without_memory > 0;
+    const bool has_shown_little = report.idle + report.cut == report.runs;
+    const bool is_open = is_in_vain || report.interrupted || has_shown_little || report.without_memory > 0;
     const ExitCode code = !report.bugs.empty() ? not_expected : is_open ? open_question : as_expected;
     if (!arguments_.junit.empty()) written = write_or_complain(arguments_.junit, junit(code), console_) && written;
     return written ? code : bad_input;

@@ -37,6 +37,9 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   if (report.idle > 0)
     console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.idle, "run")
                 << " no property could have been violated, or the service made no progress\n";
+  if (report.cut > 0)
+    console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.cut, "run")
+                << " liveness was not judged, because there were too many events; shorten \"until\"\n";
   if (report.interrupted && report.runs > 0)
     console.out << "the same command with --seeds-from " << seed_of_run(campaign.seeds, report.runs)
                 << " makes other runs than these\n";
@@ -57,6 +60,7 @@ std::string campaign_json(const FinishedCampaign& campaign) {
   all["seed"] = campaign.seeds.seed, all["runs"] = report.runs, all["interrupted"] = report.interrupted;
   all["events"] = report.events, all["messages"] = report.messages;
   all["judged"] = report.judged, all["idle"] = report.idle;
+  if (report.cut > 0) all["cut"] = report.cut;
   if (report.without_memory > 0) all["without_memory"] = report.without_memory;
   all["digest"] = digest_text(report.digest);
   all["failures"] = ordered_json::array();
