@@ -18,7 +18,7 @@ bool was_ended_by_event(const Fault& fault, const FaultReport& report) {
 
 /// happened_in_words() with `nth`. That may count the events of several processes, which is then said.
 std::string happened_with_count(const FaultTrigger& trigger, const TriggerReport& report) {
-  const std::string happened = happened_in_words(trigger, report.process, report.peer);
+  std::string happened = happened_in_words(trigger, report.process, report.peer);
   if (trigger.nth <= 1) return happened;
   FaultTrigger uncounted = trigger;
   uncounted.nth = 1;
