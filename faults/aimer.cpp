@@ -145,7 +145,8 @@ void Aimer::apply(const FaultAim& aim) {
 
 void Aimer::insist() {
   if (algorithms_.front()->port->usage != Usage::Sequential) return;
-  const Duration unit = std::min(slowest_timer_, longest_unit);
+  // The judge misses nothing in the last fifth of a run, so a long run needs much more time.
+  const Duration unit = std::max(std::min(slowest_timer_, longest_unit), s_.until.time_since_epoch() / 128);
   std::vector<Work> again;
   for (auto work = s_.workload.rbegin(); work != s_.workload.rend(); ++work) {
     if (std::ranges::count(again, work->by, &Work::by) > 0) continue;

@@ -81,7 +81,9 @@ TEST_CASE("the default strategy finds a dead service although its clients soon g
                   "fields": {"command": {"ChangeMembers": {"members": [0]}}}},
                  {"by": 0, "think": "100ms", "count": 40, "commands": ["Put"]}]})",
                                   "a test");
-  const FuzzReport report = fuzz({.scenario = std::get<Scenario>(read)}, {.runs = 300, .properties = {"RESP"}});
+  Scenario scenario = std::get<Scenario>(read);
+  scenario.until = Time{std::chrono::seconds(GENERATE(6, 100))};
+  const FuzzReport report = fuzz({.scenario = scenario}, {.runs = 300, .properties = {"RESP"}});
   REQUIRE(report.bugs.size() == 1);
   CHECK(report.bugs.front().recipe.aimed.value().insists);
 }
