@@ -109,6 +109,11 @@ bool Aimer::is_given(const Fault& fault) const { return given_ && std::ranges::c
 bool Aimer::is_fixed(const Fault& fault) const { return std::ranges::count(fixed_, fault) > 0; }
 bool Aimer::may_ask() const { return may_change_workload_ && !algorithms_.front()->port->request_infos.empty(); }
 
+bool Aimer::is_service() const {
+  const PortInfo& port = *algorithms_.front()->port;
+  return port.usage == Usage::Sequential && std::ranges::any_of(port.request_infos, &RequestInfo::has_payload);
+}
+
 void Aimer::calm_down() {
   std::erase_if(s_.faults, [&](const Fault& fault) { return !is_fixed(fault); });
   for (Fault& fault : s_.faults) {  // the time of a lie was drawn for the faults that are gone
@@ -150,6 +155,8 @@ void Aimer::insist() {
   std::vector<Work> again;
   for (auto work = s_.workload.rbegin(); work != s_.workload.rend(); ++work) {
     if (std::ranges::count(again, work->by, &Work::by) > 0) continue;
+    // The requests of a user may have an order, such as Acquire and Release. A series of commands has none.
+    if (!may_change_workload_ && (!is_service() || work->at || work->count < 2)) continue;
     Work& last = again.emplace_back(*work);
     last.at.reset();
     last.start = s_.until;
@@ -157,6 +164,7 @@ void Aimer::insist() {
     last.think = Distribution{Constant{unit}, {}, {}};
     last.count = 64;
   }
+  if (again.empty()) return;
   s_.workload.insert(s_.workload.end(), again.begin(), again.end());
   s_.until += 64 * unit;
   keep_limit_of_time();

@@ -55,6 +55,7 @@ class Aimer {
   // ---- the parts of an aim (aimer.cpp)
   void take_events(const std::vector<EventClass>&);
   bool may_ask() const;
+  bool is_service() const;  ///< its clients send commands, one after the other
   void change_little();
   void begin_anew();
   void add_single_faults();

@@ -9,10 +9,7 @@ namespace faultline {
 bool Aimer::wants_episodes() {
   if (!has(Habit::Episodes) || (!chaos_.late && !chaos_.lost)) return false;
   if (moment_.process != nobody && below(100) >= 50) return false;
-  const PortInfo& port = *algorithms_.front()->port;
-  const bool is_service =
-      port.usage == Usage::Sequential && std::ranges::any_of(port.request_infos, &RequestInfo::has_payload);
-  return has_leader_ || given_ || is_service;
+  return has_leader_ || given_ || is_service();
 }
 
 void Aimer::add_episodes() {

@@ -196,6 +196,17 @@ TEST_CASE("the search chooses the requests of a scenario whose workload nobody h
   CHECK(replaced >= 5);
 }
 
+TEST_CASE("clients that insist repeat a series of commands of the user, and no single request") {
+  Scenario given = scenario_to_aim_at(slow_election);
+  const auto count_works = [&] {
+    const Recipe recipe{.seed = 1, .changes = {}, .aimed = AimedRecipe{.is_calm = true, .insists = true}};
+    return FuzzTarget{.scenario = given}.make(recipe).workload.size();
+  };
+  CHECK(count_works() == 2);
+  given.workload.front().at = Time{1s};
+  CHECK(count_works() == 1);
+}
+
 TEST_CASE("aimed faults stay inside the system model") {
   SECTION("a model that names its kinds of fault") {
     const FuzzTarget target{.scenario = scenario_to_aim_at(slow_election),
