@@ -7,6 +7,7 @@ s/^namespace faultline \{/using namespace faultline;/
 # Of members.hpp, it takes only the commands.
 /^\/\/\/ A log may also have commands/,/^\}$/d
 /^\/\/\/ Returns the command in a log entry/,/^\}$/d
+s/^(template const Algorithm& )(algorithm<)/\1faultline::\2/
 s/\bRaft\b/Ferry/g
 s/RAFT/FERRY/g
 s/\bChangeMembers\b/NewCrew/g
