@@ -44,9 +44,8 @@ inline constexpr std::array<std::string_view, 6> beyond_search{"FirstAnswerServi
                                                                "StalePromiseMultiPaxos", "StaleRoundRaft"};
 
 /// The same two lists for the strategy aimed.
-inline constexpr std::array<std::string_view, 6> hard_for_aimed{"FirstAnswerService",  "ForgetfulHintStore",
-                                                                "HandedOverLeaseRaft", "HastyMembersRaft",
-                                                                "RepeatedChangeRaft",  "StalePromiseMultiPaxos"};
+inline constexpr std::array<std::string_view, 5> hard_for_aimed{
+    "FirstAnswerService", "ForgetfulHintStore", "HandedOverLeaseRaft", "HastyMembersRaft", "RepeatedChangeRaft"};
 inline constexpr std::array<std::string_view, 1> beyond_aimed{"FirstAnswerService"};
 
 /// No random run shows this bug, because it needs an adversary that sees the coin (coin_attack_test.cpp).
