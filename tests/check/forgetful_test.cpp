@@ -1,6 +1,4 @@
 // Checkers forget old messages. Their memory does not grow with the run, and no finding changes.
-#include <malloc.h>
-
 #include <catch2/catch.hpp>
 
 #include "check/forgetful.hpp"
@@ -9,7 +7,7 @@
 #include "protocols/links/ports.hpp"
 #include "sim/process/algorithm.hpp"
 #include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "tests/check/forgetful_runs.hpp"
 
 namespace faultline::testing {
 
@@ -57,15 +55,12 @@ template const Algorithm& algorithm<testing::LinkWithMistake<FairLossLink>>();
 }  // namespace faultline
 
 namespace faultline::forgetful_test {
+using namespace forgetful_runs;
 namespace {
 
 Scenario scenario_in(const std::string& text) {
-  know_protocols();
-  know_checkers();
   know<testing::LinkWithMistake<PerfectLink>, testing::LinkWithMistake<FairLossLink>>();
-  auto read = read_scenario(text, "a test");
-  if (auto* problems = std::get_if<std::vector<Problem>>(&read)) throw std::logic_error(to_string(problems->front()));
-  return std::get<Scenario>(read);
+  return scenario_from(text);
 }
 /// Each of three processes makes a request every 30 ms, and the run ends a second after the last one.
 Scenario scenario_of(const std::string& protocol, int seconds, const std::string& faults = "") {
@@ -87,50 +82,6 @@ std::string lossy_link_that(const std::string& mistake) {
   return R"({"algorithm": "MistakenLossyLink", "parameters": {"MistakenLossyLink.mistake": ")" + mistake + R"("}})";
 }
 constexpr const char* early_crash = R"({"at": "1s", "fault": "crash", "target": 2})";
-
-std::size_t bytes_in_use() {
-  const auto heap = mallinfo2();
-  return heap.uordblks + heap.hblkhd;
-}
-
-enum class Checkers : std::uint8_t { Forget, Remember };
-struct OneRun {
-  std::vector<Finding> findings;
-  bool has_forgotten_too_much = false;
-  std::size_t bytes_of_judge = 0;
-};
-/// One run with one judge, which is never repeated.
-OneRun run_once(const Scenario& s, Checkers checkers) {
-  const Deployment deployment = deploy(s);
-  auto judge = std::make_unique<Judge>(deployment, s.processes.count);
-  if (checkers == Checkers::Forget) judge->allow_forgetting();
-  Simulator run(s, deployment, {.observer = judge.get(), .layers = true});
-  run.run();
-  OneRun result{judge->finish(run.facts())};
-  result.has_forgotten_too_much = judge->has_forgotten_too_much();
-  const std::size_t with_judge = bytes_in_use();
-  judge.reset();
-  result.bytes_of_judge = with_judge - bytes_in_use();
-  return result;
-}
-
-std::vector<std::string> lines_of(const std::vector<Finding>& findings) {
-  std::vector<std::string> lines;
-  lines.reserve(findings.size());
-  for (const Finding& f : findings)
-    lines.push_back(f.module + " " + f.check + " " + std::to_string(static_cast<int>(f.verdict)) + " " + f.text + " " +
-                    std::to_string(f.record.value_or(0)) + " " + std::to_string(f.judged));
-  return lines;
-}
-/// Requires that judged_run() finds what checkers find that forget nothing. Returns the names of violated properties.
-std::string violated_in(const Scenario& s) {
-  const auto findings = judged_run(s, deploy(s), {.go_on = GoOn::Never}).findings;
-  CHECK(lines_of(findings) == lines_of(run_once(s, Checkers::Remember).findings));
-  std::string names;
-  for (const Finding& f : findings)
-    if (f.verdict == Verdict::Violated) names += (names.empty() ? "" : " ") + f.check;
-  return names;
-}
 
 }  // namespace
 
