@@ -99,7 +99,28 @@ void ServiceProgress::answer(const Observation& o, const ClientEvent& event) {
   }
   // Requests of other ports may overlap, so an answer may come although the last one has been answered.
   const bool ends_request = has_waited || (client.last && port_.usage != Usage::Sequential);
-  if (can_refuse_ && ends_request) answers_.push_back({o.process, is_refusal, *client.last, o.at});
+  if (!can_refuse_ || !ends_request || !client.last) return;
+  answers_.push_back({o.process, is_refusal, *client.last, o.at, asked_.size()});
+  if (!client.last->is_for_nothing) asked_.push_back(client.last->at);
+  if (answers_.size() >= most_answers_) drop_old_services();
+}
+
+/// A service before the last request ends each Streak to which it belongs, whatever came before it. So an earlier
+/// service changes nothing if such services follow for its client, and for its kind and key.
+void ServiceProgress::drop_old_services() {
+  std::set<ProcessId> clients;
+  std::set<std::pair<std::uint32_t, std::uint32_t>> kinds_and_keys;
+  std::vector<Answer> kept;
+  for (auto a = answers_.rbegin(); a != answers_.rend(); ++a) {
+    if (!a->is_refusal && a->at <= last_request_) {
+      const bool is_last_of_client = clients.insert(a->client).second;
+      const bool is_last_of_key = kinds_and_keys.emplace(a->request.kind, a->request.key).second;
+      if (!is_last_of_client && !is_last_of_key) continue;
+    }
+    kept.push_back(*a);
+  }
+  answers_.assign(kept.rbegin(), kept.rend());
+  most_answers_ = std::max(most_answers_, 2 * answers_.size());
 }
 
 std::optional<ServiceProgress::Lack> ServiceProgress::nothing_served(const RunFacts& run) const {
@@ -180,34 +201,37 @@ std::size_t ServiceProgress::count_rounds_of_refusals(std::span<const Answer> an
 /// process that is down are never served.
 std::optional<ServiceProgress::Lack> ServiceProgress::refused_in_part(const RunFacts& run) const {
   if (refusals_ == 0 || !has_lasting_fault(run)) return {};
-  std::vector<Answer> answers = answers_;
-  std::erase_if(answers, [](const Answer& a) { return a.request.is_for_nothing; });
-  using Part = std::span<const Answer>;
-  const Part all = answers;
-  const auto refused = [](Part part) {
-    return static_cast<std::size_t>(std::ranges::count_if(part, &Answer::is_refusal));
+  std::vector<Answer> refusals = answers_;
+  std::erase_if(refusals, [](const Answer& a) { return !a.is_refusal || a.request.is_for_nothing; });
+  using Part = std::span<const Time>;  // of asked_
+  const Part all = asked_;
+  const auto refusals_in = [&](Part part) {
+    const auto first = static_cast<std::size_t>(part.data() - all.data());
+    return std::span<const Answer>(std::ranges::lower_bound(refusals, first, {}, &Answer::place),
+                                   std::ranges::lower_bound(refusals, first + part.size(), {}, &Answer::place));
   };
+  const auto refused = [&](Part part) { return refusals_in(part).size(); };
+  const auto rounds = [&](Part part) { return count_rounds_of_refusals(refusals_in(part)); };
   const auto in_both_halves = [](Part part, const auto& holds) {
     return holds(part.first(part.size() / 2)) && holds(part.subspan(part.size() / 2));
   };
   const auto lack = [&](Part part) {
     return Lack{"a fault lasts to the end, and the service refused or gave up " + std::to_string(refused(part)) +
                     " of the last " + std::to_string(part.size()) + " requests",
-                std::ranges::find_if(part, &Answer::is_refusal)->request.record};
+                refusals_in(part).front().request.record};
   };
   const auto last = [&](std::size_t count) { return all.last(std::min(count, all.size())); };
 
   // Without losses, only the lasting fault explains refusals that go on. So their share may be small.
-  const Part after_faults(
-      std::ranges::find_if(all, [&](const Answer& a) { return a.request.at >= run.last_disturbance; }), all.end());
-  const auto has_some = [](Part half) { return count_rounds_of_refusals(half) >= few_failures; };
+  const Part after_faults(std::ranges::find_if(all, [&](Time at) { return at >= run.last_disturbance; }), all.end());
+  const auto has_some = [&](Part half) { return rounds(half) >= few_failures; };
   if (run.lossless && in_both_halves(after_faults, has_some)) return lack(after_faults);
 
   if (refused(last(many_failures)) == 0) return {};
   const auto has_a_fifth = [&](Part half) { return 5 * refused(half) >= half.size(); };
   for (std::size_t half = many_failures; half / 2 < all.size(); half *= 2) {
     const Part part = last(2 * half);
-    if (count_rounds_of_refusals(part) >= many_failures / 2 && in_both_halves(part, has_a_fifth)) return lack(part);
+    if (rounds(part) >= many_failures / 2 && in_both_halves(part, has_a_fifth)) return lack(part);
   }
   return {};
 }

@@ -75,6 +75,7 @@ class ServiceProgress {
     bool is_refusal;
     Request request;
     Time at;
+    std::size_t place = 0;  ///< in asked_, unless the request is_for_nothing
   };
   /// The refusals with which some answers end.
   struct Streak {
@@ -91,6 +92,7 @@ class ServiceProgress {
 
   void ask(const Observation&, const ClientEvent&);
   void answer(const Observation&, const ClientEvent&);
+  void drop_old_services();
   std::optional<Lack> find_lack(const RunFacts&) const;
   std::optional<Lack> nothing_served(const RunFacts&) const;
   std::optional<Lack> refused_to_the_end(const RunFacts&) const;
@@ -110,10 +112,14 @@ class ServiceProgress {
   std::vector<Client> clients_;      // by process
   std::uint64_t requests_ = 0, refusals_ = 0, served_ = 0;
   Time last_request_{}, last_served_{};
-  std::uint64_t last_record_ = 0;                    // of the last service
-  std::vector<Answer> answers_;                      // only if can_refuse_, and only those that end a request
-  std::set<std::string> keys_;                       // that answers have named
+  std::uint64_t last_record_ = 0;  // of the last service
+  std::vector<Answer> answers_;    // only if can_refuse_: those that end a request, without old services
+  std::set<std::string> keys_;     // that answers have named
   std::map<std::string, std::uint32_t> asked_keys_;  // the keys of requests, with numbers from 1 on
+  /// For each answer that ends a request for something, the time of the request. All are needed, because a finding
+  /// counts the requests since the last fault, whose time is known only in the end.
+  std::vector<Time> asked_;
+  std::size_t most_answers_ = 2048;  // at this size of answers_, old services are dropped
 };
 
 }  // namespace faultline

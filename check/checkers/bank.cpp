@@ -1,60 +1,58 @@
 // The checkers of a bank whose accounts are at different processes. TX-TERM is judged from the requests and answers of
-// clients, and TX-ATOMIC and TX-TOTAL from the reports of the processes about their accounts. Memory: one entry for
-// each transfer.
+// clients, and TX-ATOMIC and TX-TOTAL from the reports of the processes about their accounts. Memory: a pointer for
+// each transfer, because a process that restarts may report a transfer of any age.
+#include <array>
 #include <set>
+#include <variant>
 
-#include "check/goals.hpp"
+#include "check/client_requests.hpp"
 #include "protocols/commit/bank.hpp"
 
 namespace faultline {
 namespace {
 
-class ClientsChecker final : public Checker {
+class ClientsChecker final : public ForgetfulChecker {
  public:
-  explicit ClientsChecker(std::uint32_t processes) : waiting_(processes) {}
+  explicit ClientsChecker(std::uint32_t processes) : processes_(processes), requests_(processes) {}
 
   void see(const Observation& o) override {
-    auto& waiting = waiting_[index(o.process)];
-    if (o.as<TransactionalBank::Execute>()) {
-      waiting = requests_.size();
-      requests_.push_back({o.process, o.at, o.record});
-    } else if (o.as<TransactionalBank::Output>()) {
-      if (const auto asked = std::exchange(waiting, {})) requests_[*asked].answered = true;
-    }
+    if (o.as<TransactionalBank::Execute>()) requests_.ask(o, {}, forgetting);
+    else if (o.as<TransactionalBank::Output>()) requests_.answer(o.process);
   }
-  void crash(ProcessId p, Time) override { waiting_[index(p)].reset(); }
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    requests_.crash(p);
+  }
 
   Tally finish(const RunFacts& run) override {
     Goals goals(tally_, run, "TX-TERM");
     std::optional<ProcessId> down;
-    for (std::uint32_t p = 0; p < waiting_.size(); ++p)
+    for (std::uint32_t p = 0; p < processes_; ++p)
       if (!is_correct(run, ProcessId{p})) down = ProcessId{p};
-    for (const Request& a : requests_) {
-      if (!was_always_up(run, a.by)) continue;
-      const auto missed = [&] {
-        return Violation{
-            "never-answered", "{} was never told the result of the transfer that it requested at {}", {a.by, a.at}};
-      };
-      if (!down) goals.add(a.at, a.answered, a.record, missed);
-      else if (!a.answered) {
-        tally_.missing("TX-TERM", a.at);
-        tally_.open("TX-TERM", Reason::Blocked,
-                    [&] { return missed().sentence() + "; but " + name(*down) + " was down in the end"; });
-      }
-    }
+    if (down) note_blocked(run, *down);
+    else requests_.add_to(goals, run, missed);
     goals.close(down ? "somebody was down in the end" : "no process that was always up asked for a transfer");
     return std::move(tally_);
   }
 
  private:
-  struct Request {
-    ProcessId by;
-    Time at;
-    std::uint64_t record;
-    bool answered = false;
-  };
-  std::vector<std::optional<std::size_t>> waiting_;  // by process: the request that its client waits for, in requests_
-  std::vector<Request> requests_;
+  using Requests = ClientRequests<std::monostate>;
+
+  static Violation missed(const Requests::Request& r) {
+    return {
+        "never-answered", "{} was never told the result of the transfer that it requested at {}", {r.process, r.at}};
+  }
+  void note_blocked(const RunFacts& run, ProcessId down) {
+    for (const Requests::Request& r : requests_.kept()) {
+      if (r.is_answered || !was_always_up(run, r.process)) continue;
+      tally_.missing("TX-TERM", r.at);
+      tally_.open("TX-TERM", Reason::Blocked,
+                  [&] { return missed(r).sentence() + "; but " + name(down) + " was down in the end"; });
+    }
+  }
+
+  std::uint32_t processes_;
+  Requests requests_;
   Tally tally_;
 };
 
@@ -75,16 +73,25 @@ class AccountsChecker final : public Checker {
     bool done;                        // in the first report
     ProcessId by;                     // the process that made the first report
     std::set<std::string> settled{};  // the accounts whose process has settled the transfer
+    auto operator<=>(const Transfer&) const = default;
   };
+  static constexpr std::size_t page_size = 64;
 
   static std::string text(const Id& id) { return "transfer " + std::to_string(id.number) + " of " + name(id.by); }
   static const char* word(bool done) { return done ? "done" : "not done"; }
 
+  /// What is known of a transfer. Null before its first report.
+  const Transfer*& known(const Id& id) { return pages_[{id.by, id.number / page_size}][id.number % page_size]; }
+  const Transfer* shared(Transfer transfer) { return &*transfers_.insert(std::move(transfer)).first; }
+
   /// All processes must report the same outcome of a transfer.
-  Transfer& check_outcome(const Observation& o, const Id& id, bool done) {
-    const auto [at, is_first] = transfers_.try_emplace(id, Transfer{done, o.process, {}});
-    if (is_first) return at->second;
-    const Transfer& first = at->second;
+  const Transfer& check_outcome(const Observation& o, const Id& id, bool done) {
+    const Transfer*& entry = known(id);
+    if (!entry) {
+      entry = shared({done, o.process, {}});
+      return *entry;
+    }
+    const Transfer& first = *entry;
     tally_.judged("TX-ATOMIC");
     if (done != first.done)
       tally_.broken("TX-ATOMIC", o.record, [&] {
@@ -92,12 +99,13 @@ class AccountsChecker final : public Checker {
                          "{} said at {} that {} was {}, and {} that it was {}",
                          {o.process, o.at, text(id), word(done), first.by, word(first.done)}};
       });
-    return at->second;
+    return first;
   }
   void settled(const Observation& o, const TransactionalBank::Settled& e) {
-    Transfer& transfer = check_outcome(o, e.id, e.done);
+    Transfer transfer = check_outcome(o, e.id, e.done);
     transfer.settled.insert(e.account);
     const bool is_complete = transfer.settled.contains(e.transfer.from) && transfer.settled.contains(e.transfer.to);
+    known(e.id) = shared(std::move(transfer));
     if (is_complete) half_settled_.erase(e.id);
     else if (e.done) half_settled_.insert(e.id);
 
@@ -117,7 +125,8 @@ class AccountsChecker final : public Checker {
       });
   }
 
-  std::map<Id, Transfer> transfers_;
+  std::set<Transfer> transfers_;  // transfers with the same accounts and the same first report share one
+  std::map<Id, std::array<const Transfer*, page_size>> pages_;  // by client and number / page_size
   std::set<Id> half_settled_;  // transfers that were settled at only one of their two accounts
   std::map<std::string, std::uint64_t> balances_;
   std::uint64_t surplus_ = 0;  // the sum of all balances minus their initial sum, modulo 2^64

@@ -1,38 +1,40 @@
 // The checker of stores that keep objects: RESP, INTACT and KEPT, from what clients see.
+// Memory: each object that a client has asked to store, because it may be fetched at any time.
 #include "protocols/storage/objects.hpp"
-#include "check/goals.hpp"
+#include "check/client_requests.hpp"
 
 namespace faultline {
 namespace {
 
-class ObjectStoreChecker final : public Checker {
+class ObjectStoreChecker final : public ForgetfulChecker {
  public:
-  explicit ObjectStoreChecker(std::uint32_t processes) : open_(processes) {}
+  explicit ObjectStoreChecker(std::uint32_t processes) : requests_(processes) {}
 
   void see(const Observation& o) override {
     if (auto* e = o.as<ObjectStore::Store>()) {
-      ask(o, {.object = e->object});
+      requests_.ask(o, {.object = e->object}, forgetting);
       unfinished_.push_back(e->object);
     } else if (auto* e = o.as<ObjectStore::Fetch>()) {
-      ask(o, {.number = e->number, .was_stored = stored_.contains(e->number)});
+      requests_.ask(o, {.number = e->number, .was_stored = stored_.contains(e->number)}, forgetting);
     } else if (auto* e = o.as<ObjectStore::Stored>()) {
-      if (const auto request = end(o)) stored(o, e->number, request->object);
+      if (const Request* request = end(o)) stored(o, e->number, request->object);
     } else if (auto* e = o.as<ObjectStore::Fetched>()) {
-      if (const auto request = end(o)) fetched(o, *request, e->object);
+      if (const Request* request = end(o)) fetched(o, *request, e->object);
     } else if (o.as<ObjectStore::Lost>()) {
       if (is_storing(o.process)) return;  // that is no answer to a Store
-      if (const auto request = end(o); request && request->was_stored) lost(o, *request);
+      if (const Request* request = end(o); request && request->was_stored) lost(o, *request);
     } else if (o.as<ObjectStore::Unavailable>()) end(o);
   }
-  void crash(ProcessId p, Time) override { open_[index(p)].reset(); }
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    requests_.crash(p);
+  }
 
   Tally finish(const RunFacts& run) override {
     Goals answered(tally_, run, "RESP");
-    for (const Request& r : requests_)
-      if (was_always_up(run, r.process))
-        answered.add(r.at, r.is_answered, r.record, [&] {
-          return Violation{"never-answered", "{} was never answered, asked at {}", {r.process, r.at}};
-        });
+    requests_.add_to(answered, run, [](const auto& r) {
+      return Violation{"never-answered", "{} was never answered, asked at {}", {r.process, r.at}};
+    });
     answered.close("no correct process asked for anything");
     return std::move(tally_);
   }
@@ -42,28 +44,19 @@ class ObjectStoreChecker final : public Checker {
     Payload object{};          // of a Store
     std::uint64_t number = 0;  // of a Fetch
     bool was_stored = false;   // when the fetch began
-    ProcessId process{};
-    Time at{};
-    std::uint64_t record = 0;
-    bool is_answered = false;
   };
-  void ask(const Observation& o, Request request) {
-    request.process = o.process;
-    request.at = o.at;
-    request.record = o.record;
-    open_[index(o.process)] = requests_.size();
-    requests_.push_back(std::move(request));
+  bool is_storing(ProcessId p) const {
+    const auto* request = requests_.open(p);
+    return request && !request->content.object.empty();
   }
-  bool is_storing(ProcessId p) const { return open_[index(p)] && !requests_[*open_[index(p)]].object.empty(); }
-  /// Ends the request of that process. Returns nothing if it has none.
-  std::optional<Request> end(const Observation& o) {
-    const auto open = std::exchange(open_[index(o.process)], {});
-    if (!open) return {};
-    requests_[*open].is_answered = true;
-    return requests_[*open];
+  /// Ends the request of that process. Returns null if it has none.
+  const Request* end(const Observation& o) {
+    const auto* request = requests_.answer(o.process);
+    return request ? &request->content : nullptr;
   }
   void stored(const Observation& o, std::uint64_t number, const Payload& object) {
-    unfinished_.erase(std::ranges::find(unfinished_, object));
+    const auto unfinished = std::ranges::find(unfinished_, object);
+    if (unfinished != unfinished_.end()) unfinished_.erase(unfinished);  // a wrong store may answer a Fetch so
     const auto [before, is_new] = stored_.try_emplace(number, object);
     if (is_new || before->second == object) return;
     before->second = object;
@@ -95,8 +88,7 @@ class ObjectStoreChecker final : public Checker {
     });
   }
 
-  std::vector<std::optional<std::size_t>> open_;  // by process: its request without an answer
-  std::vector<Request> requests_;
+  ClientRequests<Request> requests_;
   std::map<std::uint64_t, Payload> stored_;
   std::vector<Payload> unfinished_;  // objects whose storing has not ended
   Tally tally_;

@@ -11,7 +11,7 @@
 namespace faultline {
 namespace {
 
-class QuorumChecker final : public Checker {
+class QuorumChecker final : public ForgetfulChecker {
  public:
   explicit QuorumChecker(std::uint32_t processes) : gets_(processes), newest_(processes) {}
 
@@ -44,8 +44,13 @@ class QuorumChecker final : public Checker {
     else if (auto* e = o.as<StoreReport::Has>()) keys_[e->key].has[o.process] = {e->writes, {o.at, o.record}};
   }
 
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    durable_.crash(p);
+  }
   /// What the disk still has is reported after the restart.
-  void restart(ProcessId p, Time) override {
+  void restart(ProcessId p, Time at) override {
+    ForgetfulChecker::restart(p, at);
     for (auto& [_, key] : keys_) key.has.erase(p);
   }
 
@@ -131,7 +136,7 @@ class QuorumChecker final : public Checker {
   std::vector<std::optional<NewestPut>> newest_;  // likewise
   std::map<std::string, Key> keys_;
   Tally tally_;
-  DurableWrites durable_{tally_};
+  DurableWrites durable_{tally_, forgetting};
 };
 
 }  // namespace

@@ -3,61 +3,60 @@
 // A get *misses* a put if all that it returns was answered before the put began. VISIBLE looks at the last get of each
 // client and key, and at the puts that had been answered long before it. A delete must remove the texts that its client
 // had put or read before; it may leave others, because it may not have found them.
-#include <set>
+//
+// Memory: each text that was put, because a replica that was cut off may return a text of any age.
+#include <algorithm>
 
-#include "check/goals.hpp"
+#include "check/client_requests.hpp"
 #include "protocols/storage/ports.hpp"
 
 namespace faultline {
 namespace {
 
-class StoreChecker final : public Checker {
+class StoreChecker final : public ForgetfulChecker {
  public:
-  explicit StoreChecker(std::uint32_t processes) : open_(processes) {}
+  explicit StoreChecker(std::uint32_t processes) : requests_(processes) {}
 
   void see(const Observation& o) override {
     if (auto* e = o.as<EventuallyConsistentStore::Execute>()) execute(o, e->command);
     else if (auto* e = o.as<EventuallyConsistentStore::Output>()) output(o, e->response);
-    else if (o.as<EventuallyConsistentStore::Unavailable>()) end(o.process);
+    else if (o.as<EventuallyConsistentStore::Unavailable>()) requests_.answer(o.process);
   }
-  void crash(ProcessId p, Time) override {
-    open_[index(p)].reset();
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    requests_.crash(p);
     for (auto& [_, key] : keys_) key.known.erase(p);
   }
 
   Tally finish(const RunFacts& run) override {
     Goals goals(tally_, run, "RESP");
-    for (const Request& r : requests_)
-      if (was_always_up(run, r.process))
-        goals.add(r.at, r.is_answered, r.record, [&] {
-          return Violation{
-              "never-answered", "{} was never answered to {}, asked at {}", {r.process, show(r.command), r.at}};
-        });
+    requests_.add_to(goals, run, [](const Request& r) {
+      return Violation{
+          "never-answered", "{} was never answered to {}, asked at {}", {r.process, show(r.content), r.at}};
+    });
     goals.close("no correct process asked for anything");
     judge_visible(run);
     return std::move(tally_);
   }
 
  private:
-  struct Request {
-    ProcessId process;
-    Time at;
-    std::uint64_t record;
-    Payload command;
-    bool is_answered = false;
-  };
+  using Request = ClientRequests<Payload>::Request;  // its content is the command
   /// The puts of one text, or the deletes of a key.
   struct Writes {
     std::uint64_t count = 0, unanswered = 0;
     Time answered = Time::min();  // the last one
     Time end() const { return unanswered > 0 ? Time::max() : answered; }
   };
+  struct Text {
+    std::uint32_t number;  // the texts of a key count from 0
+    Writes puts{};
+  };
   /// A put of the text, or a delete that must remove it.
   struct Write {
     ProcessId process;
-    std::string text;
+    bool is_delete;
+    const std::string* text;  // in Key::texts; null in Key::deleted
     Time began, answered;
-    bool is_delete = false;
   };
   struct Get {
     Time began;
@@ -66,13 +65,22 @@ class StoreChecker final : public Checker {
     std::optional<Write> ignored{};  // the first delete of a text that it returned
   };
   struct Key {
-    std::map<std::string, Writes> texts;
+    std::map<std::string, Text> texts;
     Writes deletes;
     std::vector<Write> puts;  // that were answered, without those that began before an earlier one in this list
     std::map<ProcessId, Get> last_gets;
-    std::map<ProcessId, std::set<std::string>> known;  // what each client has put or read since its last delete
-    std::map<std::string, Write> deleted;              // by text
+    /// The sorted numbers of the texts that each client has put or read since its last delete.
+    std::map<ProcessId, std::vector<std::uint32_t>> known;
+    std::map<std::uint32_t, Write> deleted;  // by number of the text
 
+    auto& entry_of(const std::string& text) {
+      return *texts.try_emplace(text, Text{static_cast<std::uint32_t>(texts.size())}).first;
+    }
+    void note_known(ProcessId client, const Text& text) {
+      std::vector<std::uint32_t>& numbers = known[client];
+      const auto place = std::ranges::lower_bound(numbers, text.number);
+      if (place == numbers.end() || *place != text.number) numbers.insert(place, text.number);
+    }
     /// Of the puts that were answered before that time, the one that began last. Null if there is none.
     const Write* put_before(Time t) const {
       const auto after = std::ranges::lower_bound(puts, t, {}, &Write::answered);
@@ -88,7 +96,7 @@ class StoreChecker final : public Checker {
   };
 
   Writes* writes_of(const Payload& command) {
-    if (const auto put = command.as<KeyValue::Put>()) return &keys_[put->key].texts[put->value];
+    if (const auto put = command.as<KeyValue::Put>()) return &keys_[put->key].entry_of(put->value).second.puts;
     const auto deletion = command.as<EventuallyConsistentStore::Delete>();
     return deletion ? &keys_[deletion->key].deletes : nullptr;
   }
@@ -98,8 +106,7 @@ class StoreChecker final : public Checker {
       ++writes->count;
       ++writes->unanswered;
     }
-    open_[index(o.process)] = requests_.size();
-    requests_.push_back({.process = o.process, .at = o.at, .record = o.record, .command = command});
+    requests_.ask(o, command, forgetting);
   }
   /// Is the response of the kind that the command has, or a refusal?
   static bool is_answer(const Payload& response, const Payload& command) {
@@ -108,14 +115,14 @@ class StoreChecker final : public Checker {
     return done || !(command.is<KeyValue::Put>() || command.is<EventuallyConsistentStore::Delete>());
   }
   void output(const Observation& o, const Payload& response) {
-    const auto request = open_[index(o.process)];
-    if (!request || !is_answer(response, requests_[*request].command)) return;
-    end(o.process);
-    if (const auto done = response.as<Done>(); done && done->done) written(o, requests_[*request]);
-    const auto get = requests_[*request].command.as<KeyValue::Get>();
+    const Request* request = requests_.open(o.process);
+    if (!request || !is_answer(response, request->content)) return;
+    requests_.answer(o.process);
+    if (const auto done = response.as<Done>(); done && done->done) written(o, *request);
+    const auto get = request->content.as<KeyValue::Get>();
     const auto siblings = response.as<Siblings>();
     if (!get || !siblings) return;
-    got(o, requests_[*request], get->key, *siblings);
+    got(o, *request, get->key, *siblings);
     tally_.judged("NOCREATE");
     for (const std::string& text : siblings->texts)
       if (!keys_[get->key].texts.contains(text))
@@ -126,28 +133,34 @@ class StoreChecker final : public Checker {
         });
   }
   void written(const Observation& o, const Request& request) {
-    if (Writes* writes = writes_of(request.command)) *writes = {writes->count, writes->unanswered - 1, o.at};
-    if (const auto deletion = request.command.as<EventuallyConsistentStore::Delete>()) {
+    if (Writes* writes = writes_of(request.content)) *writes = {writes->count, writes->unanswered - 1, o.at};
+    if (const auto deletion = request.content.as<EventuallyConsistentStore::Delete>()) {
       Key& key = keys_[deletion->key];
-      for (const std::string& text : std::exchange(key.known[o.process], {}))
-        key.deleted.try_emplace(text, Write{o.process, text, request.at, o.at, true});
+      for (const std::uint32_t number : std::exchange(key.known[o.process], {}))
+        key.deleted.try_emplace(number, Write{o.process, true, nullptr, request.at, o.at});
     }
-    const auto put = request.command.as<KeyValue::Put>();
+    const auto put = request.content.as<KeyValue::Put>();
     if (!put) return;
-    keys_[put->key].known[o.process].insert(put->value);
-    std::vector<Write>& puts = keys_[put->key].puts;
-    if (puts.empty() || puts.back().began <= request.at) puts.push_back({o.process, put->value, request.at, o.at});
+    Key& key = keys_[put->key];
+    const auto& [value, text] = key.entry_of(put->value);
+    key.note_known(o.process, text);
+    if (key.puts.empty() || key.puts.back().began <= request.at)
+      key.puts.push_back({o.process, false, &value, request.at, o.at});
   }
   void got(const Observation& o, const Request& request, const std::string& name, const Siblings& siblings) {
     Key& key = keys_[name];
     Get get{request.at, o.record, key.deletes.end()};
-    for (const std::string& text : siblings.texts) {
-      if (!key.texts.contains(text)) continue;
-      get.newest = std::max(get.newest, key.texts[text].end());
-      key.known[o.process].insert(text);
-      const auto deletion = key.deleted.find(text);
-      if (deletion == key.deleted.end() || key.texts[text].count > 1) continue;  // the delete may mean another put
-      if (!get.ignored || deletion->second.answered < get.ignored->answered) get.ignored = deletion->second;
+    for (const std::string& value : siblings.texts) {
+      const auto entry = key.texts.find(value);
+      if (entry == key.texts.end()) continue;
+      const Text& text = entry->second;
+      get.newest = std::max(get.newest, text.puts.end());
+      key.note_known(o.process, text);
+      const auto deletion = key.deleted.find(text.number);
+      if (deletion == key.deleted.end() || text.puts.count > 1) continue;  // the delete may mean another put
+      if (get.ignored && get.ignored->answered <= deletion->second.answered) continue;
+      get.ignored = deletion->second;
+      get.ignored->text = &entry->first;
     }
     key.last_gets.insert_or_assign(o.process, get);
     const Write* put = key.put_before(request.at);
@@ -156,7 +169,7 @@ class StoreChecker final : public Checker {
     } else if (!siblings.texts.empty()) tally_.judged("VISIBLE");
   }
   static Violation missed(ProcessId p, const std::string& name, const Get& get, const Write& write) {
-    const std::vector<Detail> values{p, name, get.began, write.text, write.process, write.answered};
+    const std::vector<Detail> values{p, name, get.began, *write.text, write.process, write.answered};
     if (write.is_delete)
       return {"never-deleted", "{} read {} at {}, and got the text {} that {} had deleted at {}", values};
     return {"never-visible", "{} read {} at {}, and missed the text {} that {} had put there at {}", values};
@@ -189,13 +202,8 @@ class StoreChecker final : public Checker {
       }
     }
   }
-  void end(ProcessId p) {
-    if (auto& request = open_[index(p)]) requests_[*request].is_answered = true;
-    open_[index(p)].reset();
-  }
 
-  std::vector<std::optional<std::size_t>> open_;  // by process: its request without an answer
-  std::vector<Request> requests_;
+  ClientRequests<Payload> requests_;
   std::map<std::string, Key> keys_;
   std::optional<Violation> first_miss_;  // the first get that missed a put, however young the put was
   Tally tally_;
