@@ -24,6 +24,7 @@ class BroadcastTable {
     std::uint32_t item = 0;        ///< equal messages of one origin have the same item
     std::uint32_t repetition = 0;  ///< among the broadcasts of its item, from 1
     std::uint32_t deliveries = 0;
+    std::uint64_t view = 0;  ///< in view synchrony: that of its sender, and then that of its first delivery
   };
 
   explicit BroadcastTable(std::uint32_t processes) : processes_(processes) {}

@@ -4,11 +4,12 @@
 // A process may broadcast equal messages. The k-th delivery of such a message at a process belongs to its k-th
 // broadcast. The happens-before relation is made from broadcasts and deliveries. Memory: four bytes for each different
 // message and process. CAUSAL also needs four bytes for each message and each process that has broadcast. TO and UTO
-// need 24 bytes for each delivery, and keep all messages. Without them, a long run forgets each message that all
-// processes have delivered (forgetful.hpp).
+// need 24 bytes for each delivery (delivery_orders.hpp). A long run forgets each message that all processes have
+// delivered (forgetful.hpp); with TO or UTO, only as long as they have delivered in the same order.
 #include <algorithm>
 
 #include "check/broadcast_table.hpp"
+#include "check/delivery_orders.hpp"
 #include "check/forgetful.hpp"
 #include "check/goals.hpp"
 #include "check/group_views.hpp"
@@ -21,6 +22,8 @@ namespace {
 
 class Broadcasts {
  public:
+  using Broadcast = BroadcastTable::Broadcast;
+
   Broadcasts(std::uint32_t processes, std::span<const Property> properties, Forgetting& forgetting)
       : forgetting_(forgetting),
         processes_(processes),
@@ -35,10 +38,10 @@ class Broadcasts {
         table_(processes),
         numbers_(processes, table_.none),
         seen_(fifo_ || causal_ ? processes : 0),
-        orders_(total_ || uniform_total_ ? processes : 0) {}
+        orders_(has_order() ? processes : 0, uniform_total_) {}
 
-  void broadcast(const Observation& o, const Payload& message) {
-    if (orders_.empty() && forgetting_.is_due(table_.all().size())) forget();
+  Broadcast& broadcast(const Observation& o, const Payload& message) {
+    if (forgetting_.is_due(table_.all().size())) forget();
     Broadcast& u = table_.add({o.process, nobody, message});
     u.message = message;
     u.at = u.last = o.at;
@@ -46,6 +49,7 @@ class Broadcasts {
     u.origin = o.process;
     u.number = ++broadcasters_[number_of(o.process)].broadcasts;
     if (causal_) note_past(u);
+    return u;
   }
 
   /// Call this before deliver() if `from` lies. What a liar has broadcast shows only when others deliver it.
@@ -57,19 +61,26 @@ class Broadcasts {
     this->broadcast(broadcast, message);
   }
 
-  void deliver(const Observation& o, ProcessId from, const Payload& message) {
+  /// Returns the broadcast that the delivery belongs to, or null if there is none.
+  Broadcast* deliver(const Observation& o, ProcessId from, const Payload& message) {
     ++deliveries_;
     const auto item = table_.find({from, nobody, message});
-    if (item == table_.none) return report_creation(o, from, message);
-    if (table_.has_all(o.process, item)) return report_duplicate(o, from, message, table_.times_broadcast(item));
+    if (item == table_.none) {
+      report_creation(o, from, message);
+      return nullptr;
+    }
+    if (table_.has_all(o.process, item)) {
+      report_duplicate(o, from, message, table_.times_broadcast(item));
+      return nullptr;
+    }
     Broadcast& u = table_.deliver(o.process, item);
     u.last = o.at;
     if (fifo_ && !tally_.is_broken("FIFO")) check_fifo(o, u);
     if (causal_ && !tally_.is_broken("CAUSAL")) check_causal(o, u);
     ++u.deliveries;
-    if (!orders_.empty())
-      orders_[index(o.process)].push_back({static_cast<std::uint32_t>(&u - table_.all().data()), o});
+    if (has_order()) orders_.add(o, position_of(u));
     else if (u.deliveries == processes_) u.message = {};  // all processes have it, so no violation can show it
+    return &u;
   }
 
   Tally finish(const RunFacts& run) {
@@ -83,26 +94,20 @@ class Broadcasts {
     if (self_) judge_own(run);
     if (agree_) judge_agreement(run, "AGREE");
     if (uniform_) judge_agreement(run, "UAGREE");
-    if (total_) judge_order("TO", correct_);
-    if (uniform_total_) judge_order("UTO", all_processes());
+    if (total_) orders_.judge(tally_, "TO", correct_, table_);
+    if (uniform_total_) orders_.judge(tally_, "UTO", all_processes(), table_);
     return std::move(tally_);
   }
 
  private:
-  using Broadcast = BroadcastTable::Broadcast;
-  /// One delivery.
-  struct Delivery {
-    std::uint32_t broadcast;
-    Time at;
-    std::uint64_t record;
-    Delivery(std::uint32_t broadcast, const Observation& o) : broadcast(broadcast), at(o.at), record(o.record) {}
-  };
   struct Broadcaster {
     ProcessId process;
     std::uint32_t broadcasts = 0;
     ForgottenGoals forgotten{};  // by the time of the broadcast
   };
 
+  bool has_order() const { return total_ || uniform_total_; }
+  std::uint32_t position_of(const Broadcast& u) const { return static_cast<std::uint32_t>(&u - table_.all().data()); }
   /// Has every process delivered it, or crashed for good?
   bool is_settled(const Broadcast& u) const {
     for (std::uint32_t p = 0; p < processes_ && u.deliveries < processes_; ++p)
@@ -111,8 +116,9 @@ class Broadcasts {
   }
   [[gnu::noinline]] void forget() {
     const std::size_t before = table_.all().size();
+    const auto is_in_prefix = orders_.forget_common_prefix(before, forgetting_);
     table_.remove_if([&](const Broadcast& u) {
-      if (!is_settled(u)) return false;
+      if (has_order() ? !is_in_prefix[position_of(u)] : !is_settled(u)) return false;
       broadcasters_[number_of(u.origin)].forgotten.add(u.at);
       forgotten_deliveries_.add(u.last);
       return true;
@@ -262,24 +268,6 @@ class Broadcasts {
     return found;
   }
 
-  /// Compares the deliveries of each process with those of the process that has delivered most messages. The shorter
-  /// sequence must be the beginning of the longer one.
-  void judge_order(std::string_view check, const std::vector<ProcessId>& processes) {
-    const auto most = std::ranges::max_element(processes, {}, [&](ProcessId p) { return orders_[index(p)].size(); });
-    for (ProcessId q : processes) {
-      const auto &order = orders_[index(*most)], &own = orders_[index(q)];
-      tally_.judged(check, own.size());
-      const auto [here, there] = std::ranges::mismatch(own, order, {}, &Delivery::broadcast, &Delivery::broadcast);
-      if (here == own.end()) continue;
-      tally_.broken(check, std::max(here->record, there->record), [&] {
-        const Broadcast &u = table_.all()[here->broadcast], &v = table_.all()[there->broadcast];
-        const auto number = static_cast<std::uint64_t>(here - own.begin() + 1);
-        return Violation{"different-order",
-                         "{} delivered {} of {} at {} as number {}, {} {} of {} at {}",
-                         {q, show(u.message), u.origin, here->at, number, *most, show(v.message), v.origin, there->at}};
-      });
-    }
-  }
   std::vector<ProcessId> all_processes() const {
     std::vector<ProcessId> all;
     for (std::uint32_t p = 0; p < processes_; ++p) all.push_back(ProcessId{p});
@@ -293,9 +281,9 @@ class Broadcasts {
   std::vector<std::uint32_t> numbers_;            // by process: its number as a broadcaster
   std::vector<Broadcaster> broadcasters_;         // by number
   std::vector<std::vector<std::uint32_t>> seen_;  // [process][broadcaster]
-  std::vector<std::uint32_t> pasts_;           // [broadcast][broadcaster]: how many of its broadcasts are in the past
-  std::vector<std::vector<Delivery>> orders_;  // [process]: its deliveries, in order
-  ForgottenGoals forgotten_deliveries_;        // by the time of the last delivery
+  std::vector<std::uint32_t> pasts_;  // [broadcast][broadcaster]: how many of its broadcasts are in the past
+  DeliveryOrders orders_;
+  ForgottenGoals forgotten_deliveries_;  // by the time of the last delivery
   std::vector<ProcessId> correct_;
   std::uint64_t deliveries_ = 0;
   Tally tally_;
@@ -325,10 +313,8 @@ template <class Port> class ViewSynchronyChecker final : public ForgetfulChecker
         views_(processes) {}
   void see(const Observation& o) override {
     if (auto* e = o.as<typename Port::Broadcast>()) {
-      broadcasts_.broadcast(o, e->message);
-      messages_[{o.process, e->message}].push_back({views_.number(o.process), {}, {}});
+      broadcasts_.broadcast(o, e->message).view = views_.number(o.process);
     } else if (auto* e = o.as<typename Port::Deliver>()) {
-      broadcasts_.deliver(o, e->from, e->message);
       deliver(o, e->from, e->message);
     } else if (auto* e = o.as<GroupMembership::View>()) views_.install(o, *e);
   }
@@ -345,30 +331,21 @@ template <class Port> class ViewSynchronyChecker final : public ForgetfulChecker
   }
 
  private:
-  struct Message {
-    std::uint64_t view;                        // of its sender, when it was broadcast
-    std::optional<std::uint64_t> delivered{};  // the view of the first delivery
-    std::set<ProcessId> by{};                  // processes that have delivered it
-  };
   void deliver(const Observation& o, ProcessId from, const Payload& message) {
     ++deliveries_;
-    for (Message& m : messages_[{from, message}]) {
-      if (!m.by.insert(o.process).second) continue;
-      const auto view = views_.number(o.process);
-      if (!m.delivered) m.delivered = view;
-      if (!violation_ && (view != *m.delivered || view < m.view)) {
-        record_ = o.record;
-        violation_ = Violation{"delivered-in-another-view",
-                               "{} delivered {} of {} at {} in view {}, and not in view {}",
-                               {o.process, show(message), from, o.at, view, std::max(*m.delivered, m.view)}};
-      }
-      return;
-    }
+    auto* const u = broadcasts_.deliver(o, from, message);
+    if (!u || violation_) return;
+    const auto view = views_.number(o.process);
+    if (u->deliveries == 1) u->view = std::max(u->view, view);
+    if (view == u->view) return;
+    record_ = o.record;
+    violation_ = Violation{"delivered-in-another-view",
+                           "{} delivered {} of {} at {} in view {}, and not in view {}",
+                           {o.process, show(message), from, o.at, view, u->view}};
   }
 
   Broadcasts broadcasts_;
   GroupViews views_;
-  std::map<std::pair<ProcessId, Payload>, std::vector<Message>> messages_;  // by sender and content
   std::uint64_t deliveries_ = 0;
   std::optional<std::uint64_t> record_;
   std::optional<Violation> violation_;  // the first one

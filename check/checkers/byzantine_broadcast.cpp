@@ -3,19 +3,22 @@
 //
 // It sees only correct processes. What a liar has broadcast shows only in what they deliver. A message is known by its
 // sender and its label. In ports without labels, each process broadcasts only one message.
-#include "check/goals.hpp"
+//
+// A long run forgets each message that all honest processes have delivered (forgetful.hpp).
+#include "check/forgetful.hpp"
 #include "protocols/byzantine/ports.hpp"
 
 namespace faultline {
 namespace {
 
-template <class Port> class ByzantineBroadcastChecker final : public Checker {
+template <class Port> class ByzantineBroadcastChecker final : public ForgetfulChecker {
  public:
-  explicit ByzantineBroadcastChecker(std::uint32_t processes) : sent_(processes) {}
+  explicit ByzantineBroadcastChecker(std::uint32_t processes) : senders_(processes) {}
 
   void see(const Observation& o) override {
     if (auto* e = o.as<typename Port::Broadcast>()) {
-      messages_[{o.process, ++sent_[index(o.process)]}].broadcast = Event{o.process, e->message, o.at, o.record};
+      message_with({o.process, ++senders_[index(o.process)].sent}).broadcast =
+          Event{o.process, e->message, o.at, o.record};
     } else if (auto* e = o.as<typename Port::Deliver>()) {
       if constexpr (requires { e->label; }) deliver(o, {e->from, e->label}, e->message);
       else deliver(o, {e->from, 1}, e->message);
@@ -26,6 +29,11 @@ template <class Port> class ByzantineBroadcastChecker final : public Checker {
     for (const char* check : {"ATMOST1", "NOCREATE"}) tally_.judged(check, deliveries_);
     tally_.judged("CONSIST", compared_);
     Goals valid(tally_, run, "VALALL"), total(tally_, run, "TOTAL");
+    std::uint64_t correct = 0;
+    for (std::uint32_t p = 0; p < run.processes; ++p) correct += is_correct(run, ProcessId{p}) ? 1 : 0;
+    for (std::uint32_t p = 0; p < senders_.size(); ++p)
+      if (was_always_up(run, ProcessId{p})) senders_[p].forgotten.add_to(valid, correct);
+    if (is_total) forgotten_deliveries_.add_to(total, correct);
     for (const auto& [id, m] : messages_) {
       for (std::uint32_t p = 0; p < run.processes; ++p) {
         const ProcessId q{p};
@@ -66,10 +74,45 @@ template <class Port> class ByzantineBroadcastChecker final : public Checker {
     std::map<ProcessId, Event> delivered;  // by the process that has delivered it
     Time last{};                           // the time of the last delivery
   };
+  struct Sender {
+    std::uint64_t sent = 0;
+    std::uint64_t known = 0;     // each label from 1 to this one has a message, which is kept or forgotten
+    ForgottenGoals forgotten{};  // by the time of the broadcast
+  };
+
+  bool is_known(const Id& id) const {
+    return index(id.first) < senders_.size() && id.second >= 1 && id.second <= senders_[index(id.first)].known;
+  }
+  Message& message_with(const Id& id) {
+    if (forgetting.is_due(messages_.size())) forget();
+    const auto [entry, is_new] = messages_.try_emplace(id);
+    if (is_new && is_known(id)) forgetting.note_surprise();
+    return entry->second;
+  }
+  bool is_settled(const Id& id, const Message& m) const {
+    if (m.delivered.empty() || (!m.broadcast && !is_liar(id.first))) return false;
+    for (std::uint32_t p = 0; p < senders_.size(); ++p)
+      if (const ProcessId q{p}; !m.delivered.contains(q) && !is_liar(q) && !forgetting.is_gone(q)) return false;
+    return true;
+  }
+  /// Keeps the messages after a label that a liar has left out, because that label may still come.
+  void forget() {
+    const std::size_t before = messages_.size();
+    for (std::uint32_t p = 0; p < senders_.size(); ++p)
+      while (messages_.contains({ProcessId{p}, senders_[p].known + 1})) ++senders_[p].known;
+    std::erase_if(messages_, [&](const auto& entry) {
+      const auto& [id, m] = entry;
+      if (!is_known(id) || !is_settled(id, m)) return false;
+      if (m.broadcast) senders_[index(id.first)].forgotten.add(m.broadcast->at);
+      forgotten_deliveries_.add(m.last);
+      return true;
+    });
+    forgetting.note_kept(before, messages_.size());
+  }
 
   void deliver(const Observation& o, const Id& id, const Payload& message) {
     ++deliveries_;
-    Message& m = messages_[id];
+    Message& m = message_with(id);
     const Event now{o.process, message, o.at, o.record};
     if (const auto before = m.delivered.find(o.process); before != m.delivered.end())
       return tally_.broken("ATMOST1", o.record, [&] {
@@ -104,8 +147,9 @@ template <class Port> class ByzantineBroadcastChecker final : public Checker {
     return m.delivered.begin()->second;
   }
 
-  std::vector<std::uint64_t> sent_;  // by process
+  std::vector<Sender> senders_;  // by process
   std::map<Id, Message> messages_;
+  ForgottenGoals forgotten_deliveries_;  // by the time of the last delivery
   std::uint64_t deliveries_ = 0, compared_ = 0;
   Tally tally_;
 };

@@ -66,7 +66,7 @@ template <class Port> class ConsensusChecker final : public Checker {
       });
     if (!own) own = now;
     if (uniform && !decisions_.empty()) compare("CUAGR", decisions_.front(), now);
-    decisions_.push_back(now);
+    if (!uniform || decisions_.empty()) decisions_.push_back(now);
   }
 
   void judge_validity(const Event& decision) {
@@ -125,7 +125,7 @@ template <class Port> class ConsensusChecker final : public Checker {
 
   std::set<Value> values_;                                // that were proposed
   std::vector<std::optional<Event>> proposed_, decided_;  // by process: its first proposal and its first decision
-  std::vector<Event> decisions_;                          // all decisions
+  std::vector<Event> decisions_;                          // all decisions; if `uniform`, only the first one
   Tally tally_;
 };
 

@@ -3,13 +3,15 @@
 //
 // All epochs of a run are judged together, because a value may come from an earlier epoch, and all later epochs must
 // keep it. Init tells an instance its epoch. A module that gets another Init counts as a new instance.
-#include "check/goals.hpp"
+//
+// In a long run, the checker of epoch change forgets the epochs that all processes have left (forgetful.hpp).
+#include "check/forgetful.hpp"
 #include "protocols/byzantine/consensus_ports.hpp"
 
 namespace faultline {
 namespace {
 
-template <class Port> class EpochChangeChecker final : public Checker {
+template <class Port> class EpochChangeChecker final : public ForgetfulChecker {
   struct Epoch {
     std::uint64_t timestamp = 0;
     ProcessId leader{};
@@ -56,6 +58,8 @@ template <class Port> class EpochChangeChecker final : public Checker {
                          "{} started epoch {} of {} at {}, and had started epoch {} before",
                          {o.process, e.timestamp, e.leader, o.at, last->timestamp}};
       });
+    if (forgetting.is_due(leaders_.size())) forget();
+    if (e.timestamp < forgotten_below_) forgetting.note_surprise();
     const auto [leader, is_new] = leaders_.try_emplace(e.timestamp, e.leader);
     if (leader->second != e.leader)
       tally_.broken("EC-CONS", o.record, [&] {
@@ -64,6 +68,16 @@ template <class Port> class EpochChangeChecker final : public Checker {
                          {o.process, e.timestamp, e.leader, o.at, leader->second}};
       });
     last = Epoch{e.timestamp, e.leader, o.at, o.record};
+  }
+  void forget() {
+    const std::size_t before = leaders_.size();
+    std::uint64_t oldest = leaders_.rbegin()->first;
+    for (std::uint32_t p = 0; p < last_.size(); ++p)
+      if (!is_liar(ProcessId{p}) && !forgetting.is_gone(ProcessId{p}))
+        oldest = std::min(oldest, last_[p] ? last_[p]->timestamp : 0);
+    leaders_.erase(leaders_.begin(), leaders_.lower_bound(oldest));
+    forgotten_below_ = std::max(forgotten_below_, oldest);
+    forgetting.note_kept(before, leaders_.size());
   }
   Violation unsettled(const RunFacts& run, ProcessId p, const Epoch& newest) const {
     const auto& last = last_[index(p)];
@@ -80,6 +94,7 @@ template <class Port> class EpochChangeChecker final : public Checker {
 
   std::vector<std::optional<Epoch>> last_;      // by process
   std::map<std::uint64_t, ProcessId> leaders_;  // by timestamp
+  std::uint64_t forgotten_below_ = 0;           // a timestamp
   Tally tally_;
 };
 

@@ -10,12 +10,10 @@
 //
 // A transport may tell a sender that it has given up a connection. If an earlier message to that process never arrives,
 // LINKVAL is inconclusive. If the sender was not told, it is violated.
-#include <deque>
-#include <set>
-
 #include "check/forgetful.hpp"
 #include "check/goals.hpp"
 #include "check/key_index.hpp"
+#include "check/stream_order.hpp"
 #include "protocols/broadcast/ports.hpp"
 #include "protocols/byzantine/ports.hpp"
 #include "protocols/links/ports.hpp"
@@ -76,6 +74,7 @@ class Links {
     disconnections_[pair].emplace(pair_states_[pair].sent, o.at);
   }
   void crash(ProcessId p, Time at) { crashed_[p] = at; }
+  std::size_t different_messages() const { return entries_.size(); }  ///< without the forgotten ones
 
   Tally finish(const RunFacts& run) {
     tally_.judged("NOCREATE", deliveries_);
@@ -151,6 +150,8 @@ class Links {
       entries_.push_back(entry);
     }
     forgetting_.note_kept(before, kept.size());
+    if (kept.size() < before)
+      std::erase_if(disconnections_, [&](const auto& ends) { return forgetting_.is_gone(pairs_.key(ends.first).to); });
   }
 
   [[gnu::cold]] void report_creation(const Observation& o, ProcessId from, const Payload& message) {
@@ -307,52 +308,14 @@ class StubbornBroadcastChecker final : public ForgetfulChecker {
   Links links_;
 };
 
-/// Judges STREAMFIFO. Messages may be missing, because a connection loses what is on its way when a process restarts.
-/// So the messages that a stream delivers must be a part of those that were sent, in the same order.
-class StreamOrder {
- public:
-  void send(const Observation& o, const Transport::Send& e) {
-    if (e.stream) streams_[{o.process, e.to, *e.stream}].sent.push_back(e.message);
-  }
-  void deliver(const Observation& o, const Transport::Deliver& e) {
-    if (!e.stream) return;
-    ++deliveries_;
-    Stream& stream = streams_[{e.from, o.process, *e.stream}];
-    const auto found = std::ranges::find(stream.sent, e.message);
-    if (found != stream.sent.end()) {
-      stream.passed.insert(stream.sent.begin(), found);
-      stream.sent.erase(stream.sent.begin(), found + 1);
-      stream.last = e.message;
-    } else if (!violation_ && stream.passed.contains(e.message)) {
-      record_ = o.record;
-      violation_ = Violation{"delivered-after-later-message",
-                             "{} delivered {} from {} at {} after {}, which was sent later in the same stream",
-                             {o.process, show(e.message), e.from, o.at, show(stream.last)}};
-    }
-  }
-  void finish(Tally& tally) const {
-    tally.judged("STREAMFIFO", deliveries_);
-    if (violation_) tally.broken("STREAMFIFO", record_, [&] { return *violation_; });
-  }
-
- private:
-  struct Stream {
-    std::deque<Payload> sent;       // after the last message that was delivered
-    std::multiset<Payload> passed;  // not delivered, although a later message was
-    Payload last;
-  };
-  std::map<std::tuple<ProcessId, ProcessId, std::uint64_t>, Stream> streams_;
-  std::uint64_t deliveries_ = 0;
-  std::optional<std::uint64_t> record_;
-  std::optional<Violation> violation_;  // the first one
-};
-
 class TransportChecker final : public ForgetfulChecker {
  public:
   explicit TransportChecker(std::uint32_t) : links_(Transport::properties, forgetting) {}
   void see(const Observation& o) override {
     if (auto* e = o.as<Transport::Send>()) {
+      const std::size_t before = links_.different_messages();
       links_.send(o, e->to, e->message);
+      if (links_.different_messages() < before) order_.forget(forgetting);
       order_.send(o, *e);
     } else if (auto* e = o.as<Transport::Deliver>(); e && !is_liar(e->from)) {
       links_.deliver(o, e->from, e->message);
@@ -369,7 +332,7 @@ class TransportChecker final : public ForgetfulChecker {
 
  private:
   Links links_;
-  StreamOrder order_;
+  OrderInStreams order_;
 };
 
 }  // namespace
