@@ -80,7 +80,8 @@ std::optional<std::string> SumModel::problem(const Payload& value) const {
 
 // ---- sets, maps and registers
 
-bool KeyModel::add(const Update& update) {
+bool KeyModel::add(const std::shared_ptr<const Update>& shared) {
+  const Update& update = *shared;
   auto change = change_of(update.command);
   if (!change) return false;
   Key& key = keys_[change->key];
@@ -89,7 +90,7 @@ bool KeyModel::add(const Update& update) {
   if (!change->text && update.has_target) key.was_removed_after_write = true;
   std::erase_if(key.latest, [&](const Write& old) { return update.has_seen(*old.update); });
   if (std::ranges::none_of(key.latest, [&](const Write& other) { return other.update->has_seen(update); }))
-    key.latest.push_back({&update, std::move(change->text)});
+    key.latest.push_back({shared, std::move(change->text)});
   return true;
 }
 

@@ -3,6 +3,7 @@
 // Each model takes the updates in any order. Its function `problem` returns nothing if the value is right, and
 // otherwise what the updates give.
 #pragma once
+#include <memory>
 #include <optional>
 #include <set>
 
@@ -41,8 +42,8 @@ class SumModel {
 /// Sets, maps and registers. An element of a set is a key without a text, and a register is one key.
 class KeyModel {
  public:
-  /// Keeps a pointer to the update. Returns false if the command is none of a set, a map or a register.
-  bool add(const Update&);
+  /// Returns false if the command is none of a set, a map or a register.
+  bool add(const std::shared_ptr<const Update>&);
   /// Has the key of this command ever had a text?
   bool has_had(const Payload& command) const;
   /// The specifications that a data type with such a value may have. None if it is no value of these data types.
@@ -52,7 +53,7 @@ class KeyModel {
  private:
   using Texts = std::set<std::string>;
   struct Write {
-    const Update* update;
+    std::shared_ptr<const Update> update;
     std::optional<std::string> text;  // nothing: it removes the key
   };
   struct Key {

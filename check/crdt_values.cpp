@@ -29,6 +29,23 @@ void ValueJudge::crash(ProcessId p) {
   client.waiting.clear();
 }
 
+void ValueJudge::forget() {
+  for (std::uint32_t origin = 0; origin < clients_.size(); ++origin) {
+    auto& updates = clients_[origin].updates;
+    std::uint64_t seen_by_all = updates.last();
+    for (std::uint32_t p = 0; p < views_.size(); ++p)
+      if (!forgetting_.is_gone(ProcessId{p}))
+        seen_by_all = std::min(seen_by_all, number_of(views_[p].seen, ProcessId{origin}));
+    updates.forget_before(std::max(seen_by_all, updates.first()));
+  }
+}
+
+std::size_t ValueJudge::count_kept_updates() const {
+  std::size_t count = 0;
+  for (const Client& client : clients_) count += client.updates.size() - 1;
+  return count;
+}
+
 void ValueJudge::changed(const Observation& o, const ConvergentObject::Changed& e) {
   if (is_over_ || (family_ == Family::Unknown && !choose_model(o, e.value))) return;
   if (gives_number_twice(o, number_of(e.seen, o.process))) return;
@@ -36,13 +53,13 @@ void ValueJudge::changed(const Observation& o, const ConvergentObject::Changed& 
   if (!includes(e.seen, view.seen)) view = {};  // the process has lost its state
   for (const auto& [origin, number] : e.seen)
     if (origin != o.process && number > 0 && !number_interrupted(origin, number)) return;
-  const std::deque<Update>& updates = clients_[index(o.process)].updates;
-  const std::size_t known = updates.size();
+  const auto& updates = clients_[index(o.process)].updates;
+  const std::uint64_t known = updates.last();
   const VersionVector before = view.seen;
   if (!number_waiting(o.process, e.seen) || !advance(view, e.seen)) return;
-  const bool is_only_own = updates.size() == known + 1 && includes(before, updates.back().past);
+  const bool is_only_own = updates.last() == known + 1 && includes(before, updates.back()->past);
   tally_.judged("VALUE");
-  const auto expected = problem(view, e.value, is_only_own ? &updates.back() : nullptr);
+  const auto expected = problem(view, e.value, is_only_own ? updates.back().get() : nullptr);
   if (!expected) return;
   is_over_ = true;
   tally_.broken("VALUE", o.record, [&] {
@@ -66,15 +83,16 @@ bool ValueJudge::choose_model(const Observation& o, const Payload& value) {
 
 /// A process that has lost its state counts its updates again. All replicas then take two updates for one.
 bool ValueJudge::gives_number_twice(const Observation& o, std::uint64_t number) {
-  const Client& client = clients_[index(o.process)];
-  if (!client.has_crashed || client.waiting.empty() || number == 0 || number > client.updates.size()) return false;
-  if (number == client.updates.size() && client.waiting.back().at != o.at) return false;  // it may be a merge
+  Client& client = clients_[index(o.process)];
+  if (!client.has_crashed || client.waiting.empty() || number == 0 || number > client.updates.last()) return false;
+  if (number == client.updates.last() && client.waiting.back().at != o.at) return false;  // it may be a merge
+  if (is_forgotten(client, number)) return true;
   is_over_ = true;
   tally_.judged("VALUE");
   tally_.broken("VALUE", o.record, [&] {
     return Violation{"number-given-twice",
                      "{} gave the number {} to its update at {}, and had lost its update of {} with this number",
-                     {o.process, number, o.at, client.updates[number - 1].at}};
+                     {o.process, number, o.at, client.updates[number]->at}};
   });
   return true;
 }
@@ -82,12 +100,12 @@ bool ValueJudge::gives_number_twice(const Observation& o, std::uint64_t number) 
 /// Gives the numbers up to `number` to requests that a crash has interrupted, if they are not given yet.
 bool ValueJudge::number_interrupted(ProcessId origin, std::uint64_t number) {
   Client& client = clients_[index(origin)];
-  if (number <= client.updates.size()) return true;
-  if (number - client.updates.size() != client.interrupted.size()) return give_up(unknown_request);
+  if (number <= client.updates.last()) return true;
+  if (number - client.updates.last() != client.interrupted.size()) return give_up(unknown_request);
   for (Update& update : std::exchange(client.interrupted, {})) {
     add_update(origin, std::move(update));
     if (family_ == Family::Text) return give_up("a crash has hidden the text after an edit");
-    if (!advance(views_[index(origin)], {{origin, client.updates.size()}})) return false;
+    if (!advance(views_[index(origin)], {{origin, client.updates.last()}})) return false;
   }
   return true;
 }
@@ -98,8 +116,8 @@ bool ValueJudge::number_waiting(ProcessId origin, VersionVector seen) {
   const std::uint64_t last = number_of(seen, origin);
   if (last > client.waiting.size() && !number_interrupted(origin, last - client.waiting.size())) return false;
   View& view = views_[index(origin)];
-  for (bool is_first = true; client.updates.size() < last; is_first = false) {
-    seen[origin] = client.updates.size();
+  for (bool is_first = true; client.updates.last() < last; is_first = false) {
+    seen[origin] = client.updates.last();
     if (family_ == Family::Text && !(is_first && includes(view.seen, seen)))
       return give_up("a process has edited a text that it had not indicated");
     if (!advance(view, seen)) return false;
@@ -112,24 +130,25 @@ bool ValueJudge::number_waiting(ProcessId origin, VersionVector seen) {
 
 /// Gives the update the next number. Its past is what the view of its origin has seen.
 void ValueJudge::add_update(ProcessId origin, Update update) {
-  std::deque<Update>& updates = clients_[index(origin)].updates;
+  auto& updates = clients_[index(origin)].updates;
   const View& view = views_[index(origin)];
   update.origin = origin;
-  update.number = updates.size() + 1;
+  update.number = updates.last() + 1;
   update.past = view.seen;
   if (family_ == Family::Text) view.text.describe(update);
   else update.has_target = view.keys.has_had(update.command);
-  updates.push_back(std::move(update));
+  updates.push_back(std::make_shared<const Update>(std::move(update)));
 }
 
 /// Adds the updates in `seen` that the view lacks.
 bool ValueJudge::advance(View& view, const VersionVector& seen) {
   for (const auto& [origin, last] : seen) {
     for (std::uint64_t n = number_of(view.seen, origin); n < last; ++n) {
-      const Update& update = clients_[index(origin)].updates[n];
-      const bool is_known = family_ == Family::Counter ? view.sum.add(update)
+      if (is_forgotten(clients_[index(origin)], n + 1)) return false;
+      const std::shared_ptr<const Update>& update = clients_[index(origin)].updates[n + 1];
+      const bool is_known = family_ == Family::Counter ? view.sum.add(*update)
                             : family_ == Family::Keys  ? view.keys.add(update)
-                                                       : view.text.add(update);
+                                                       : view.text.add(*update);
       if (!is_known) return give_up("no specification is known for the commands of this data type");
       view.seen[origin] = n + 1;
     }
@@ -147,6 +166,14 @@ std::optional<std::string> ValueJudge::problem(View& view, const Payload& value,
     return wrong.has_value();
   });
   return specifications_.empty() ? first : std::nullopt;
+}
+
+bool ValueJudge::is_forgotten(const Client& client, std::uint64_t number) {
+  if (number > client.updates.first()) return false;
+  is_over_ = true;
+  forgetting_.note_surprise();
+  tally_.open("VALUE", Reason::Undecided, [] { return "the checker has forgotten an update that it needs"; });
+  return true;
 }
 
 bool ValueJudge::give_up(const char* why) {

@@ -2,31 +2,39 @@
 //
 // A replica says with each value how many updates of each process it has seen. The judge finds the request that belongs
 // to each of these numbers, and gives the updates to a model of the replica (crdt_models.hpp). The type of the value
-// chooses the model. Memory: a version vector for each update. Time: the size of the value for each change.
+// chooses the model. Memory: a version vector for each update that some replica has not seen, and the models. Time: the
+// size of the value for each change.
 #pragma once
 #include <deque>
 
-#include "check/check.hpp"
 #include "check/crdt_models.hpp"
+#include "check/log_suffix.hpp"
 #include "protocols/crdt/ports.hpp"
 
 namespace faultline::crdt {
 
 class ValueJudge {
  public:
-  ValueJudge(Tally& tally, std::uint32_t processes) : tally_(tally), clients_(processes), views_(processes) {}
+  ValueJudge(Tally& tally, Forgetting& forgetting, std::uint32_t processes)
+      : tally_(tally),
+        forgetting_(forgetting),
+        clients_(processes),
+        views_(processes) {}
 
   void request(const Observation&, const Payload& command);
   /// `seen` must have no updates of processes that the run does not have.
   void changed(const Observation&, const ConvergentObject::Changed&);
   void crash(ProcessId);
+  /// Forgets the updates that all replicas have seen. They matter again only if a process loses its state.
+  void forget();
+  std::size_t count_kept_updates() const;
 
  private:
   enum class Family : std::uint8_t { Unknown, Counter, Keys, Text };
   struct Client {
-    std::deque<Update> updates;      // by number; models have pointers to them
-    std::deque<Update> waiting;      // requests that have no number yet
-    std::deque<Update> interrupted;  // the same, from before a crash; they may have reached the disk
+    LogSuffix<std::shared_ptr<const Update>> updates;  // by number; the first one counts as forgotten
+    std::deque<Update> waiting;                        // requests that have no number yet
+    std::deque<Update> interrupted;                    // the same, from before a crash; they may have reached the disk
     bool has_crashed = false;
   };
   /// What one replica has seen.
@@ -44,9 +52,11 @@ class ValueJudge {
   void add_update(ProcessId origin, Update);
   bool advance(View&, const VersionVector& seen);
   std::optional<std::string> problem(View&, const Payload& value, const Update* own);
-  bool give_up(const char* why);  // returns false
+  bool give_up(const char* why);                           // returns false
+  bool is_forgotten(const Client&, std::uint64_t number);  // if so, it gives up
 
   Tally& tally_;
+  Forgetting& forgetting_;
   std::vector<Client> clients_;  // by process
   std::vector<View> views_;      // likewise
   Family family_ = Family::Unknown;

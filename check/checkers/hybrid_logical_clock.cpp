@@ -5,22 +5,24 @@ namespace faultline {
 namespace {
 
 /// Judges HLC-NEAR from the clock readings that the processes report.
-class HybridClockChecker final : public Checker {
+class HybridClockChecker final : public ForgetfulChecker {
  public:
   explicit HybridClockChecker(std::uint32_t processes) : readings_(processes), events_(processes) {}
 
   void see(const Observation& o) override {
     if (auto* e = o.as<LogicalClock::Reading>()) readings_[index(o.process)] = e->milliseconds;
+    if (events_.forget(forgetting, o.at))
+      std::erase_if(latest_, [&](const auto& entry) { return !events_.has(entry.first); });
     const auto number = events_.see<LogicalClock>(o);
     if (!number) return;
     const StampedEvent& event = events_[*number];
     std::uint64_t latest = readings_[index(o.process)];
-    if (event.before) latest = std::max(latest, latest_[*event.before]);
-    if (event.sending) latest = std::max(latest, latest_[*event.sending]);
-    latest_.push_back(latest);
+    if (event.before) latest = std::max(latest, latest_.at(*event.before));
+    if (event.sending) latest = std::max(latest, latest_.at(*event.sending));
+    latest_.emplace_hint(latest_.end(), *number, latest);
 
     // The clock may go on by 1 ms whenever it has counted 2^16 events.
-    const std::uint64_t carried = latest_.size() >> clocks::counter_bits;
+    const std::uint64_t carried = events_.size() >> clocks::counter_bits;
     const std::uint64_t physical = event.time.front() >> clocks::counter_bits;
     tally_.judged("HLC-NEAR");
     if (physical >= latest && physical - latest <= carried) return;
@@ -31,13 +33,20 @@ class HybridClockChecker final : public Checker {
           {o.process, o.at, physical, latest}};
     });
   }
-  void crash(ProcessId p, Time) override { events_.crash(p); }
-  Tally finish(const RunFacts&) override { return std::move(tally_); }
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    events_.crash(p);
+  }
+  Tally finish(const RunFacts&) override {
+    if (events_.has_missed_message(forgetting)) note_forgotten_event(tally_, "HLC-NEAR");
+    return std::move(tally_);
+  }
 
  private:
   std::vector<std::uint64_t> readings_;  // by process: the last one, in ms
   StampedEvents events_;
-  std::vector<std::uint64_t> latest_;  // by event: the latest reading among it and the events before it, in ms
+  /// By event: the latest reading among it and the events before it, in ms.
+  std::map<std::size_t, std::uint64_t> latest_;
   Tally tally_;
 };
 

@@ -5,11 +5,12 @@ namespace faultline {
 namespace {
 
 /// Judges KNOWN: whether the processes have seen what the timestamps say.
-class MatrixClockChecker final : public Checker {
+class MatrixClockChecker final : public ForgetfulChecker {
  public:
   explicit MatrixClockChecker(std::uint32_t processes) : events_(processes) {}
 
   void see(const Observation& o) override {
+    events_.forget(forgetting, o.at);
     const auto number = events_.see<CausalClock>(o);
     if (!number) return;
     const Timestamp& matrix = events_[*number].time;
@@ -19,8 +20,14 @@ class MatrixClockChecker final : public Checker {
       for (std::uint32_t l = 0; l < n; ++l)
         if (ProcessId{k} != o.process) check(o, ProcessId{k}, ProcessId{l}, matrix[k * n + l]);
   }
-  void crash(ProcessId p, Time) override { events_.crash(p); }
-  Tally finish(const RunFacts&) override { return std::move(tally_); }
+  void crash(ProcessId p, Time at) override {
+    ForgetfulChecker::crash(p, at);
+    events_.crash(p);
+  }
+  Tally finish(const RunFacts&) override {
+    if (events_.has_missed_message(forgetting)) note_forgotten_event(tally_, "KNOWN");
+    return std::move(tally_);
+  }
 
  private:
   /// The timestamp of `o` says that `k` has seen `count` events of `l`.
