@@ -1,4 +1,6 @@
 // The checkers of clocks, snapshots and convergent objects forget old events, and no finding changes.
+#include <xxhash.h>
+
 #include "protocols/clocks/ports.hpp"
 #include "protocols/clocks/snapshot.hpp"
 #include "protocols/crdt/commands.hpp"
@@ -188,6 +190,41 @@ TEST_CASE("a forgotten message of a clock that is delivered or sent again causes
   TwoCheckers twice = vector_clock(many);
   twice.see(p0, CausalClock::Send{p1, word(1)}).see(p0, CausalClock::Stamped{{many + 1, 0}});
   CHECK(twice.outcome() == "again");
+}
+
+TEST_CASE("the pairs of concurrent events that are counted during a run are those at its end") {
+  constexpr std::uint32_t n = 4;
+  struct Message {
+    ProcessId from, to;
+    std::uint64_t number;
+    Timestamp time;
+  };
+  testing::Script<CausalClock> script(n);
+  std::vector<Message> sent;
+  std::vector<std::vector<Timestamp>> times(n);  // by process
+  for (std::uint64_t i = 0; i < 500; ++i) {
+    const std::uint64_t dice = XXH3_64bits(&i, sizeof i);
+    const Message* arrives =
+        !sent.empty() && dice % 2 == 0 ? &sent[sent.size() - 1 - dice / 2 % 5 % sent.size()] : nullptr;
+    const ProcessId p = arrives ? arrives->to : ProcessId{static_cast<std::uint32_t>(dice / 16 % n)};
+    Timestamp time = times[index(p)].empty() ? Timestamp(n) : times[index(p)].back();
+    ++time[index(p)];
+    if (arrives) {
+      std::ranges::transform(time, arrives->time, time.begin(), std::ranges::max);
+      script.at(1, p, CausalClock::Deliver{arrives->from, word(arrives->number), time});
+    } else {
+      sent.push_back({p, ProcessId{static_cast<std::uint32_t>(dice / 256 % n)}, i, time});
+      script.at(1, p, CausalClock::Send{sent.back().to, word(i)}).at(1, p, CausalClock::Stamped{time});
+    }
+    times[index(p)].push_back(time);
+  }
+  std::uint64_t pairs = 0;
+  for (const auto& of_process : times)
+    for (const Timestamp& time : of_process)
+      for (std::uint32_t q = 0; q < n; ++q) pairs += time[q] < times[q].size() && !is_earlier(time, times[q][time[q]]);
+  const Finding finding = script.finding("CONCURRENT");
+  CHECK(finding.verdict == Verdict::Ok);
+  CHECK(finding.judged == pairs);
 }
 
 TEST_CASE("a wrong timestamp is found after forgetting") {
