@@ -6,7 +6,7 @@
 #pragma once
 #include <deque>
 
-#include "check/forgetful.hpp"
+#include "check/forgetting.hpp"
 #include "check/key_index.hpp"
 #include "protocols/clocks/ports.hpp"
 
@@ -23,16 +23,14 @@ struct StampedEvent {
   std::size_t number = 0;
 };
 
-/// The checker has forgotten an event that it needs to judge `check`. So the property is not ok unless the run is
-/// repeated.
-inline void note_forgotten_event(Tally& tally, std::string_view check) {
-  tally.open(check, Reason::Undecided, [] { return "the checker has forgotten an event that it needs"; });
-}
-
 /// The events at all processes, and which of them happened before which. Events have the numbers 0, 1, 2, ...
 class StampedEvents {
  public:
-  explicit StampedEvents(std::uint32_t processes) : asked_(processes), of_(processes) {}
+  explicit StampedEvents(std::uint32_t processes)
+      : asked_(processes),
+        of_(processes),
+        ranks_(processes),
+        places_(processes) {}
 
   /// Returns the number of the event, if the observation is the timestamp of one.
   template <class Port> std::optional<std::size_t> see(const Observation& o) {
@@ -57,15 +55,11 @@ class StampedEvents {
   std::size_t size() const { return size_; }
   /// The events of a process that are not forgotten. Its last event is always among them.
   const std::vector<std::size_t>& of(ProcessId p) const { return of_[index(p)]; }
-  /// The number of events of a process. Forgotten events count too.
-  std::uint64_t count_of(ProcessId p) const { return of(p).empty() ? 0 : (*this)[of(p).back()].seen[index(p)]; }
   /// The first event of `p` that `event` has not seen, or null if it has seen all. `event` must be the last one of its
   /// process, unless all events are kept.
   const StampedEvent* first_unseen(const StampedEvent& event, ProcessId p) const {
-    const std::uint64_t seen = event.seen[index(p)];
-    if (has_all()) return seen < of(p).size() ? &events_[of(p)[seen]] : nullptr;
-    const auto first = std::ranges::upper_bound(of(p), seen, {}, [&](auto e) { return (*this)[e].seen[index(p)]; });
-    return first == of(p).end() ? nullptr : &(*this)[*first];
+    const std::size_t first = first_from(ranks_[index(p)], event.seen[index(p)]);
+    return first == of(p).size() ? nullptr : &events_[places_[index(p)][first]];
   }
   /// Was a message delivered that no process had sent? The causes of all later events are unknown, so see() no longer
   /// returns any.
@@ -85,7 +79,7 @@ class StampedEvents {
     return true;
   }
   bool has_all() const { return events_.size() == size_; }
-  bool has(std::size_t event) const { return std::ranges::binary_search(events_, event, {}, &StampedEvent::number); }
+  bool has(std::size_t event) const { return std::ranges::binary_search(numbers_, event); }
   /// Must be called at the end of a run. Notes a surprise, and returns true, if a forgotten message may have been
   /// delivered or sent again.
   bool has_missed_message(Forgetting& forgetting) {
@@ -109,16 +103,28 @@ class StampedEvents {
     static_assert(std::has_unique_object_representations_v<MessageKey>);
     return XXH3_64bits(&key, sizeof key);
   }
-  std::size_t place_of(std::size_t event) const {
-    if (has_all()) return event;
-    const auto found = std::ranges::lower_bound(events_, event, {}, &StampedEvent::number);
-    return static_cast<std::size_t>(found - events_.begin());
+  /// The position of the first of these ascending numbers that is at least `wanted`. The newest numbers have no gaps,
+  /// so it usually needs no search.
+  static std::size_t first_from(const std::vector<std::size_t>& numbers, std::size_t wanted) {
+    if (numbers.empty() || numbers.back() < wanted) return numbers.size();
+    const std::size_t earliest = numbers.size() - 1 - std::min(numbers.back() - wanted, numbers.size() - 1);
+    if (numbers[earliest] >= wanted) return earliest;
+    return std::lower_bound(numbers.begin() + earliest, numbers.end(), wanted) - numbers.begin();
+  }
+  std::size_t place_of(std::size_t event) const { return first_from(numbers_, event); }
+  void keep(StampedEvent event) {
+    const std::uint32_t p = index(event.process);
+    of_[p].push_back(event.number);
+    ranks_[p].push_back(event.seen[p] - 1);
+    places_[p].push_back(events_.size());
+    numbers_.push_back(event.number);
+    events_.push_back(std::move(event));
   }
 
   /// The network may repeat a message, so it stays for some time after it has arrived. Before that, it counts as lost
   /// only if a message has arrived that was sent much later between the same processes.
   void forget_messages(const Forgetting& forgetting, Time now) {
-    const Duration age = std::max<Duration>(std::chrono::seconds(10), 2 * longest_delay_);
+    const Duration age = std::max<Duration>(std::chrono::seconds(1), 4 * longest_delay_);
     std::map<std::pair<ProcessId, ProcessId>, Time> newest;  // when the newest message that has arrived was sent
     for (std::uint32_t m = 0; m < messages_.size(); ++m)
       if (sendings_[m].has_arrived) newest[{messages_.key(m).from, messages_.key(m).to}] = sendings_[m].sent;
@@ -139,22 +145,20 @@ class StampedEvents {
     std::vector<bool> is_needed(events_.size());
     // Each number in `seen` of a later event comes from one of these events, or counts a later event.
     const auto keep_cause = [&](std::size_t cause) {
-      is_needed[place_of(cause)] = true;
-      const StampedEvent& event = (*this)[cause];
+      const std::size_t place = place_of(cause);
+      is_needed[place] = true;
+      const StampedEvent& event = events_[place];
       for (std::uint32_t p = 0; p < of_.size(); ++p)
-        if (const auto* unseen = first_unseen(event, ProcessId{p})) is_needed[place_of(unseen->number)] = true;
+        if (const auto* unseen = first_unseen(event, ProcessId{p})) is_needed[unseen - events_.data()] = true;
     };
     for (const Sending& sending : sendings_) keep_cause(sending.event);
     for (auto& own : of_)
       if (!own.empty()) keep_cause(own.back());
-    for (auto& own : of_) own.clear();
-    std::vector<StampedEvent> kept;
-    for (std::size_t place = 0; place < events_.size(); ++place) {
-      if (!is_needed[place]) continue;
-      of_[index(events_[place].process)].push_back(events_[place].number);
-      kept.push_back(std::move(events_[place]));
-    }
-    events_ = std::move(kept);
+    of_ = ranks_ = places_ = std::vector<std::vector<std::size_t>>(of_.size());
+    numbers_.clear();
+    std::vector<StampedEvent> all = std::exchange(events_, {});
+    for (std::size_t place = 0; place < all.size(); ++place)
+      if (is_needed[place]) keep(std::move(all[place]));
   }
 
   std::size_t delivered(const Observation& o, const Timestamp& time, Sending& sending) {
@@ -178,16 +182,15 @@ class StampedEvents {
   }
   std::size_t add(const Observation& o, const Timestamp& time, std::optional<std::size_t> sending) {
     StampedEvent event{o.process, o.at, o.record, time, {}, sending, std::vector<std::uint64_t>(of_.size()), size_};
-    auto& own = of_[index(o.process)];
+    const auto& own = of_[index(o.process)];
     if (!own.empty()) {
       event.before = own.back();
       event.seen = (*this)[own.back()].seen;
     }
     if (sending) std::ranges::transform(event.seen, (*this)[*sending].seen, event.seen.begin(), std::ranges::max);
     ++event.seen[index(o.process)];
-    own.push_back(size_++);
-    events_.push_back(std::move(event));
-    return own.back();
+    keep(std::move(event));
+    return size_++;
   }
 
   std::vector<std::vector<std::optional<MessageKey>>> asked_;  // by process: the requests without an answer
@@ -196,8 +199,11 @@ class StampedEvents {
   std::deque<std::uint64_t> forgotten_messages_;  // their fingerprints
   Duration longest_delay_{};
   std::vector<StampedEvent> events_;  // in the order of their numbers
+  std::vector<std::size_t> numbers_;  // of `events_`
   std::size_t size_ = 0;
-  std::vector<std::vector<std::size_t>> of_;  // by process
+  // By process, for each of its kept events: its number, how many events of the process came before it, and its
+  // position in `events_`.
+  std::vector<std::vector<std::size_t>> of_, ranks_, places_;
   bool has_unsent_message_ = false, has_equal_messages_ = false;
 };
 

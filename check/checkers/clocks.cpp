@@ -6,6 +6,7 @@
 //
 // These pairs are counted during the run, so that old events can be forgotten. If one of them may be wrong, all pairs
 // are compared at the end, which needs all events.
+#include "check/forgetful.hpp"
 #include "check/goals.hpp"
 #include "check/stamped_events.hpp"
 

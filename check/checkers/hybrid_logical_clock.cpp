@@ -1,4 +1,5 @@
 // The checker of HLC-NEAR, a property of HybridLogicalClock.
+#include "check/forgetful.hpp"
 #include "check/stamped_events.hpp"
 
 namespace faultline {

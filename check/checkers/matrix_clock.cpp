@@ -1,4 +1,5 @@
 // The checker of KNOWN, a property of MatrixClock.
+#include "check/forgetful.hpp"
 #include "check/stamped_events.hpp"
 
 namespace faultline {

@@ -129,8 +129,7 @@ template <class Port> class SnapshotChecker final : public ForgetfulChecker {
   // ---- forgetting
   /// The number of a transfer or a snapshot may have been used before.
   void note_repetition(std::string_view check) {
-    if (!forgetting.note_surprise()) return;
-    tally_.open(check, Reason::Undecided, [] { return "the checker has forgotten an event that it needs"; });
+    if (forgetting.note_surprise()) note_forgotten_event(tally_, check);
   }
   void forget() {
     const std::size_t before = transfers_.size() + snapshots_.size() * processes_;
