@@ -14,7 +14,7 @@ namespace faultline {
 template <class T> class LogSuffix {
  public:
   /// It begins with one element, which has the index `first`.
-  explicit LogSuffix(std::uint64_t first = 0, T element = {}) : first_(first), kept_(1, std::move(element)) {}
+  explicit LogSuffix(std::uint64_t first = 0, const T& element = {}) : first_(first), kept_(1, element) {}
 
   std::uint64_t first() const { return first_; }
   std::uint64_t last() const { return first_ + kept_.size() - 1; }

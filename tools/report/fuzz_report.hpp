@@ -3,6 +3,7 @@
 #include "faults/campaign.hpp"
 #include "faults/shrink.hpp"
 #include "faults/tried_summary.hpp"
+#include "tools/command_line/console.hpp"
 #include "tools/report/junit.hpp"
 
 namespace faultline::tools {
