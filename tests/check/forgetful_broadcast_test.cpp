@@ -253,14 +253,12 @@ TEST_CASE("a stream keeps a message that a later one has passed") {
 TEST_CASE("epoch change notices a forgotten epoch, and keeps the epochs that a process may still start") {
   const Subject subject = subject_of<EpochChange>(epoch_round);
   CHECK(outcome_amid(subject, [](Group& g) { g.see(p1, EpochChange::StartEpoch{1, p1}); }) == "second run");
-  CHECK(outcome(subject, [&](Group& g) {
-          subject.go_on(g, 10);
-          for (std::uint32_t i = 0; i < long_enough; ++i) {
-            const EpochChange::StartEpoch epoch{g.next(), p0};
-            g.see(p0, epoch);
-          }
-          g.see(p1, EpochChange::StartEpoch{11, p1});
-        }).starts_with("EC-CONS"));
+  const auto one_lags = [&](Group& g) {
+    subject.go_on(g, 10);
+    for (std::uint32_t i = 0; i < long_enough; ++i) g.see(p0, EpochChange::StartEpoch{g.next(), p0});
+    g.see(p1, EpochChange::StartEpoch{11, p1});
+  };
+  CHECK(outcome(subject, one_lags).starts_with("EC-CONS"));
 }
 
 }  // namespace faultline::forgetful_broadcast_test
