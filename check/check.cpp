@@ -28,6 +28,8 @@ std::string_view name_of(Reason reason) {
       return "retired";
     case Reason::NoChecker:
       return "no checker";
+    case Reason::Gap:
+      return "gap";
   }
   throw std::logic_error("no such reason");
 }

@@ -32,9 +32,10 @@ enum class Reason : std::uint8_t {
   TooShort,          ///< something has not happened before the end, but it could still happen
   Retired,           ///< an instance of a module may have been retired before it had finished
   NoChecker,         ///< there is no checker or no model for it
+  Gap,               ///< it did not hold, but a real program did something that the simulation lacks
 };
 /// "not exercised", "assumption broken", "blocked", "no progress",
-/// "undecided", "too short", "retired", "no checker"; empty for None.
+/// "undecided", "too short", "retired", "no checker", "gap"; empty for None.
 std::string_view name_of(Reason);
 
 /// The verdict on one property of one module.

@@ -59,6 +59,11 @@ struct RunFacts {
   Duration slowest_timer{}, quickest_timer{};  ///< `longest_timer`, `shortest_timer`
 
   bool services_correct = true;  ///< all processes that only serve the others are correct; the judge fills it in
+
+  /// Where the simulation of a real program may differ from Linux, such as "redis0 made the call ptrace, which
+  /// Faultline lacks". A violation proves nothing then.
+  std::vector<std::string> gaps{};
+  std::vector<std::string> host_files{};  ///< the files of this computer that real programs have read, sorted
 };
 
 /// How often things happened.

@@ -266,6 +266,10 @@ class FaultInjector::Site final : public FaultSite {
     if (is_up()) injector_.count_effect(line_);
     processes().crash(process_, cause_, "by the plan");
   }
+  void kill() {
+    if (is_up()) injector_.count_effect(line_);
+    processes().kill(process_, cause_, "killed by the plan");
+  }
   void restart() override {
     if (!is_up()) injector_.count_effect(line_);
     processes().restart(process_, cause_);
@@ -309,7 +313,8 @@ template <class F> void FaultInjector::begin_at(ProcessId p, std::size_t line, c
   if constexpr (std::is_same_v<F, CrashFault>) {
     const bool crashed_by_itself = !site.is_up() && !first_in_force<CrashFault>(p);
     if (crashed_by_itself) return;  // the end of this fault must not restart the process
-    site.crash();
+    if (f.keeps_power) site.kill();
+    else site.crash();
   }
   if (std::is_same_v<F, PauseFault> && !site.is_up()) return;
   if constexpr (requires { typename F::Ends; }) {

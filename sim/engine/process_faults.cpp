@@ -8,16 +8,12 @@ namespace faultline {
 
 void ProcessRunner::crash(ProcessId id, RecordId cause, std::string_view why) {
   SimulatedProcess& p = at(id);
-  if (!p.up) return;
+  if (p.up) go_down(p, cause, why);
+  else if (std::exchange(p.is_listening, false)) ++p.incarnation;
   const Time now = engine_.scheduler.now();
-  p.up = p.paused = p.busy = p.is_late = false;
-  ++p.incarnation;
-  engine_.scheduler.record({.at = now, .cause = cause, .kind = Kind::Crash, .process = id, .body = why});
-  if (engine_.options.observer) engine_.options.observer->crash(id, now);
-  engine_.facts.note_crash(id, now, synchrony_bound());
-  engine_.facts.note_disturbance(now);
-  engine_.faults.note_crash(id);
-  engine_.clients.note_crash(id);
+  Equipment* const equipment = equipment_.find(id);
+  if (const std::string lost = equipment ? equipment->lose_power() : ""; !lost.empty())
+    engine_.scheduler.record({.at = now, .cause = cause, .kind = Kind::Note, .process = id, .body = lost});
   if (!p.extras) return;
   const std::vector<FaultLine> forgotten = p.extras->disk.lose_cache(now);
   for (const FaultLine& line : forgotten) engine_.faults.count_effect(line);
@@ -25,14 +21,47 @@ void ProcessRunner::crash(ProcessId id, RecordId cause, std::string_view why) {
     engine_.facts.known.disks_honest = false;
     if (engine_.options.environment) engine_.options.environment->replace(p.extras->disk.contents());
   }
+  // If the disk has forgotten stores, it had not come as far as the unfinished one.
+  if (p.extras->unfinished && forgotten.empty()) tear_unfinished_store(p);
+  drop_waiting_work(p);
+}
+
+void ProcessRunner::kill(ProcessId id, RecordId cause, std::string_view why) {
+  SimulatedProcess& p = at(id);
+  if (!p.up) return;
+  go_down(p, cause, why);
+  if (p.extras) drop_waiting_work(p);
+  Equipment* const equipment = equipment_.find(id);
+  if (!equipment) return;
+  const auto step = make_step();  // a fault at an event may come while `step_` is in use
+  step->self = id;
+  Context context(*step, p.process.root());
+  p.is_listening = equipment->kill(context);
+  for (const Effect& timer : step->effects) set_timer(p, *step, timer, cause);
+}
+
+void ProcessRunner::go_down(SimulatedProcess& p, RecordId cause, std::string_view why) {
+  const Time now = engine_.scheduler.now();
+  p.up = p.paused = p.busy = p.is_late = false;
+  ++p.incarnation;
+  engine_.scheduler.record({.at = now, .cause = cause, .kind = Kind::Crash, .process = p.id, .body = why});
+  if (engine_.options.observer) engine_.options.observer->crash(p.id, now);
+  engine_.facts.note_crash(p.id, now, synchrony_bound());
+  engine_.facts.note_disturbance(now);
+  engine_.faults.note_crash(p.id);
+  engine_.clients.note_crash(p.id);
+}
+
+/// Drops the unfinished step of a process, and the events that wait for it.
+void ProcessRunner::drop_waiting_work(SimulatedProcess& p) {
+  p.busy = false;
   if (p.extras->unfinished) {
-    if (forgotten.empty()) tear_unfinished_store(p);  // else the disk had not come as far as this store
     p.extras->unfinished->reset();
     spare_steps_.push_back(std::move(p.extras->unfinished));
   }
   for (auto timer : std::exchange(p.extras->frozen_timers, {})) engine_.scheduler.release(timer);
   for (const auto& [slot, since] : std::exchange(p.extras->inbox, {})) {
-    engine_.facts.note_stall(now - since);
+    engine_.facts.note_stall(engine_.scheduler.now() - since);
     const Event& e = engine_.scheduler.event(slot);
     if (e.kind == EventKind::Arrival) drop_on_arrival(e, DropReason::Down);
     else if (e.kind != EventKind::Timer) engine_.clients.make_request(e);  // recorded as skipped
@@ -40,11 +69,24 @@ void ProcessRunner::crash(ProcessId id, RecordId cause, std::string_view why) {
   }
 }
 
+void ProcessRunner::count_disk_effects(SimulatedProcess& p) {
+  Equipment* const equipment = equipment_.find(p.id);
+  const std::uint64_t effects = equipment ? equipment->take_disk_effects() : 0;
+  if (effects == 0) return;
+  const ProcessCondition& condition = p.extras->condition;
+  engine_.faults.count_effect(condition.disk_changed_by, effects);
+  if (condition.disk_full || condition.disk_errors > 0) engine_.facts.known.disks_honest = false;
+}
+
 void ProcessRunner::restart(ProcessId id, RecordId cause) {
   SimulatedProcess& p = at(id);
   if (p.up) return;
   const Time now = engine_.scheduler.now();
   engine_.faults.note_restart(id);
+  if (std::exchange(p.is_listening, false)) {
+    ++p.incarnation;
+    if (p.extras) drop_waiting_work(p);
+  }
   const DiskSnapshot disk = load_disk(p);
   const bool is_damaged = p.extras && engine_.scenario.storage.checksums && p.extras->disk.is_damaged();
   const auto problem = is_damaged ? std::optional<std::string>("what its disk holds does not match its checksum")
@@ -67,6 +109,7 @@ void ProcessRunner::restart(ProcessId id, RecordId cause) {
 void ProcessRunner::set_condition(ProcessId id, const ProcessCondition& condition, RecordId cause) {
   SimulatedProcess& p = at(id);
   p.need_extras().condition = condition;
+  equipment_.set_condition(id, condition);
   if (!condition.disk_forgets_by) p.extras->disk.flush_cache();
   if (condition.clock_changed_by) engine_.facts.known.clocks_true = false;
   const auto drift = condition.drift_ppb.value_or(configured_drift(id));

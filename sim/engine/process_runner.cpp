@@ -14,7 +14,8 @@ ProcessRunner::ProcessRunner(Engine& engine)
       common_(engine.scenario.seed, stream("common")),
       has_twins_(engine.deployment.has_twins()),
       members_(engine.deployment.members(engine.scenario.processes.count)),
-      marks_(engine.scheduler, engine.options.observer) {
+      marks_(engine.scheduler, engine.options.observer),
+      equipment_(engine.scenario) {
   const Scenario& s = engine.scenario;
   const Key random_key(s.seed, stream("process")), fate_key(s.seed, stream("message"));
   processes_.reserve(engine.ids.size());
@@ -83,7 +84,7 @@ void ProcessRunner::handle(std::uint32_t slot) {
     default:
       break;
   }
-  if (p.up && (p.paused || p.busy)) {
+  if ((p.paused || p.busy) && (p.up || p.is_listening)) {
     if (p.paused) engine_.faults.count_effect(p.extras->condition.paused_by);
     return p.need_extras().inbox.push_back({slot, scheduler.now()});
   }
@@ -123,7 +124,7 @@ bool ProcessRunner::is_due(SimulatedProcess& p, std::uint32_t slot) {
     engine_.faults.count_effect(cut);
     return DropReason::Cut;
   }
-  return p.up ? std::nullopt : std::optional(DropReason::Down);
+  return p.up || p.is_listening ? std::nullopt : std::optional(DropReason::Down);
 }
 
 void ProcessRunner::drop_on_arrival(const Event& e, DropReason reason) {
@@ -195,7 +196,7 @@ void ProcessRunner::receive_as_liar(SimulatedProcess& p, RecordId cause, Process
 /// Handles the events that wait, until there are none, or until the process is busy, paused or down.
 void ProcessRunner::handle_waiting(SimulatedProcess& p) {
   auto& inbox = p.need_extras().inbox;
-  while (!inbox.empty() && p.up && !p.busy && !p.paused && !engine_.ended) {
+  while (!inbox.empty() && (p.up || p.is_listening) && !p.busy && !p.paused && !engine_.ended) {
     const auto [slot, since] = inbox.front();
     inbox.pop_front();
     execute(p, engine_.scheduler.event(slot), since);
@@ -209,6 +210,7 @@ std::unique_ptr<Step> ProcessRunner::make_step() {
   auto step = std::make_unique<Step>();
   step->common_key = common_;
   step->marks = &marks_;
+  if (!engine_.options.environment) step->equipment = &equipment_;
   step->sent_types = engine_.options.sent_types;
   step->signatures = &engine_.signatures;
   step->layers = engine_.options.layers && engine_.options.observer;
@@ -278,6 +280,7 @@ bool ProcessRunner::is_step_over_now(SimulatedProcess& p, const Cause& cause) {
     takes = p.extras->condition.step;
     engine_.faults.count_effect(p.extras->condition.slowed_by);
   }
+  if (p.extras && p.extras->condition.disk_changed_by) count_disk_effects(p);
   if (step_->stores && storage_takes_time_) {
     std::string failure;
     takes += time_to_store(p, *step_, failure);

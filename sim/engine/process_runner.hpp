@@ -10,6 +10,7 @@
 #include "sim/engine/determinism_check.hpp"
 #include "sim/engine/disk.hpp"
 #include "sim/engine/environment.hpp"
+#include "sim/engine/equipment.hpp"
 #include "sim/engine/mark_relay.hpp"
 #include "sim/engine/network.hpp"
 #include "sim/engine/repetitions.hpp"
@@ -50,6 +51,8 @@ class ProcessRunner {
 
   // ---- faults
   void crash(ProcessId, RecordId cause, std::string_view why);
+  /// A crash that leaves the cache of the disk, and the equipment, as they are.
+  void kill(ProcessId, RecordId cause, std::string_view why);
   void restart(ProcessId, RecordId cause);
   void set_condition(ProcessId, const ProcessCondition&, RecordId cause);
   void set_clock_forward(ProcessId, Duration by);
@@ -77,6 +80,7 @@ class ProcessRunner {
   /// Compares the last states if RunOptions::check_determinism is set. Returns false if they differ; the run has then
   /// failed.
   bool finish_determinism_check();
+  const EquipmentOfRun& equipment() const { return equipment_; }
 
  private:
   /// The record that caused a step, and its position in the trace.
@@ -113,6 +117,7 @@ class ProcessRunner {
     bool is_late = false;        ///< this step should have ended, but the process was paused
     bool has_own_clock = false;  ///< `clock` may show another time than that of the run
     bool knows_all = false;      ///< it is no member and runs another protocol, so it also knows the other processes
+    bool is_listening = false;   ///< it is down, but its equipment still handles messages and timers
     std::uint64_t sends = 0;     ///< the number of messages that it has sent
     const Key random_key;        ///< of the random numbers of its algorithms
     const Key fate_key;          ///< of the fates of the messages that it sends
@@ -186,6 +191,9 @@ class ProcessRunner {
   DiskSnapshot load_disk(SimulatedProcess&);
 
   // ---- crash, pause, clock (process_faults.cpp)
+  void go_down(SimulatedProcess&, RecordId cause, std::string_view why);
+  void drop_waiting_work(SimulatedProcess&);
+  void count_disk_effects(SimulatedProcess&);
   void pause_or_resume(SimulatedProcess&, RecordId cause);
   void thaw_clock(SimulatedProcess&);
   std::int64_t configured_drift(ProcessId) const;
@@ -195,6 +203,7 @@ class ProcessRunner {
   const bool has_twins_;         // does a process exist twice?
   const std::uint32_t members_;  // number of members of the main protocol; they see no other processes
   MarkRelay marks_;
+  EquipmentOfRun equipment_;
   std::vector<SimulatedProcess> processes_;
   bool storage_takes_time_ = false;          // true also if the scenario has faults of disks
   std::unique_ptr<DeterminismCheck> check_;  // null without RunOptions::check_determinism

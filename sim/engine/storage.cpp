@@ -98,7 +98,8 @@ DiskSnapshot ProcessRunner::load_disk(SimulatedProcess& p) {
 
 std::uint32_t ProcessRunner::flip_disk_bits(ProcessId id, std::uint32_t count, Draws draws) {
   SimulatedDisk& disk = at(id).need_extras().disk;
-  const auto flipped = disk.flip_bits(count, draws);
+  Equipment* const equipment = equipment_.find(id);
+  const auto flipped = equipment ? equipment->flip_disk_bits(count, draws) : disk.flip_bits(count, draws);
   if (flipped > 0) engine_.facts.known.disks_honest = false;
   if (engine_.options.environment) engine_.options.environment->replace(disk.contents());
   return flipped;
@@ -106,7 +107,8 @@ std::uint32_t ProcessRunner::flip_disk_bits(ProcessId id, std::uint32_t count, D
 
 bool ProcessRunner::wipe_disk(ProcessId id) {
   SimulatedDisk& disk = at(id).need_extras().disk;
-  const bool had_content = !disk.contents().empty();
+  Equipment* const equipment = equipment_.find(id);
+  const bool had_content = equipment ? equipment->wipe_disk() : !disk.contents().empty();
   disk.wipe();
   engine_.facts.known.disks_honest = false;
   if (engine_.options.environment) engine_.options.environment->replace(disk.contents());

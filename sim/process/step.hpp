@@ -19,6 +19,7 @@
 
 namespace faultline {
 
+class EquipmentOfRun;
 class Module;
 class Process;
 
@@ -199,8 +200,9 @@ class Step {
   std::size_t limit = 1'000'000;                ///< a step with more local events throws std::runtime_error
   /// The sum of the offset and the jumps of the clock. `now` minus this is the time of a monotonic clock.
   Duration clock_set_by{};
-  MarkWatcher* marks = nullptr;     ///< gets each mark that a handler evaluates; may be null
-  SentTypes* sent_types = nullptr;  ///< gets the type of each message that a module sends; may be null
+  MarkWatcher* marks = nullptr;         ///< gets each mark that a handler evaluates; may be null
+  SentTypes* sent_types = nullptr;      ///< gets the type of each message that a module sends; may be null
+  EquipmentOfRun* equipment = nullptr;  ///< sim/engine/equipment.hpp; null unless the engine runs the step
 
   // ---- result
   Buffer<Effect> effects;

@@ -14,6 +14,7 @@
 #include "sim/process/signature_scheme.hpp"
 #include "sim/scenario/limits.hpp"
 #include "sim/scenario/link_model.hpp"
+#include "sim/scenario/machine_group.hpp"
 
 namespace faultline {
 
@@ -203,6 +204,8 @@ struct Scenario {
   Time until{};
   Expect expect;
   Schedule schedule;
+  std::vector<MachineGroup> machines{};  ///< empty: the processes are no machines
+  HostFacts host{};                      ///< of the run that was saved; empty if it had no real programs
   bool operator==(const Scenario&) const = default;
 };
 

@@ -9,6 +9,7 @@ namespace faultline {
 
 struct CrashFault {
   Target target;
+  bool keeps_power = false;  ///< only the programs are killed, and the cache of the disk stays
   bool operator==(const CrashFault&) const = default;
 
   static constexpr FaultAbout about{
@@ -24,9 +25,14 @@ struct CrashFault {
           {.about = "The processes that crash. With \"for\" they restart when this and every other crash that names "
                     "them is over.",
            .required = true});
+    field("keeps_power", &CrashFault::keeps_power,
+          {.about = "Only the programs end, so the disk loses nothing, and a machine closes its connections. "
+                    "\"fault\": \"kill\" says the same. Default: false."});
   }
 
-  std::string sentence() const { return does(target, "crashes", "crash"); }
+  std::string sentence() const {
+    return keeps_power ? does(target, "is killed", "are killed") : does(target, "crashes", "crash");
+  }
 };
 
 }  // namespace faultline

@@ -1,0 +1,65 @@
+// equipment.hpp: what a process may own beside its state, such as a computer with real programs and a disk.
+//
+// The state of a process is a value, and a crash resets it. Equipment cannot be copied, and lives as long as the run.
+// The engine tells it about the faults of its process.
+#pragma once
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sim/core/random.hpp"
+#include "sim/fault/fault_site.hpp"
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline {
+
+class Context;
+
+class Equipment {
+ public:
+  virtual ~Equipment() = default;
+  /// The process crashes. Also called if it is down after a kill. Returns a line for the trace, or "".
+  virtual std::string lose_power() = 0;
+  /// The process is killed. If this returns true, the process keeps its state and gets its messages until it restarts,
+  /// but none of its earlier timers. The function may set a timer, and must do nothing else with the context.
+  virtual bool kill(Context&) = 0;
+  virtual void set_condition(const ProcessCondition&) = 0;
+  virtual std::uint32_t flip_disk_bits(std::uint32_t count, Draws) = 0;  ///< returns how many bits it flipped
+  virtual bool wipe_disk() = 0;                                          ///< returns false if it was empty
+  /// How many operations were slow or failed because of the condition of the disk, since the last call.
+  virtual std::uint64_t take_disk_effects() = 0;
+  /// Adds to RunFacts::gaps and RunFacts::host_files.
+  virtual void add_facts(std::vector<std::string>& gaps, std::vector<std::string>& host_files) const = 0;
+};
+
+/// The equipment of all processes of a run. A handler finds it in Step::equipment.
+class EquipmentOfRun {
+ public:
+  explicit EquipmentOfRun(const Scenario& scenario) : scenario_(scenario) {}
+  const Scenario& scenario() const { return scenario_; }
+
+  /// Null if the process has none.
+  Equipment* find(ProcessId p) const {
+    const auto found = all_.find(p);
+    return found == all_.end() ? nullptr : found->second.get();
+  }
+  /// The process must have none yet. A condition that it has already is passed on.
+  Equipment& add(ProcessId p, std::unique_ptr<Equipment> equipment) {
+    if (const auto known = conditions_.find(p); known != conditions_.end()) equipment->set_condition(known->second);
+    return *all_.emplace(p, std::move(equipment)).first->second;
+  }
+  void set_condition(ProcessId p, const ProcessCondition& condition) {
+    if (Equipment* equipment = find(p)) equipment->set_condition(condition);
+    else if (condition.disk_changed_by || condition.disk_forgets_by) conditions_[p] = condition;
+    else conditions_.erase(p);
+  }
+  const std::map<ProcessId, std::unique_ptr<Equipment>>& all() const { return all_; }
+
+ private:
+  const Scenario& scenario_;
+  std::map<ProcessId, std::unique_ptr<Equipment>> all_;
+  std::map<ProcessId, ProcessCondition> conditions_;  // of processes whose equipment may still come
+};
+
+}  // namespace faultline
