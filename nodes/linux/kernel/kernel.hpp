@@ -1,0 +1,49 @@
+// kernel.hpp: the parts of one machine. A part reaches the others through the Kernel that it belongs to.
+#pragma once
+#include <csignal>
+#include <list>
+
+#include "nodes/linux/kernel/process.hpp"
+
+namespace faultline::nodes::os {
+
+class FileSystem;  // files/file_system.hpp
+class Network;     // net/network.hpp
+class Scheduler;   // kernel/scheduler.hpp
+class Tracer;      // trace/tracer.hpp
+
+struct Kernel {
+  explicit Kernel(MachineSetup);
+  ~Kernel();
+
+  /// Notes that the simulation differs from Linux here. The sentence has no end, and it is noted once.
+  void note_gap(const std::string& sentence);
+  /// Adds bytes that a program has handed over to the digest.
+  void add_to_digest(std::string_view bytes);
+  /// The alarm rings as long as it exists.
+  void add_alarm(std::weak_ptr<Alarm>);
+
+  Process* find_process(int id);
+  Thread* find_thread(int id);
+  /// `info` has the number of the signal, and what its handler will see. The signal takes effect after the current
+  /// call.
+  void send_signal(Process&, const siginfo_t& info);
+  void send_signal(Thread&, const siginfo_t& info);
+
+  const MachineSetup setup;
+  Clocks clocks;
+  Draws random;  ///< for programs
+  MachineOutput output;
+  std::uint64_t digest = 0;
+  std::vector<std::string> gaps;
+
+  // A part may use those above it in its constructor and its destructor.
+  const std::unique_ptr<FileSystem> files;
+  const std::unique_ptr<Tracer> tracer;
+  const std::unique_ptr<Network> network;
+  std::list<Process> processes;
+  std::list<Thread> threads;
+  const std::unique_ptr<Scheduler> scheduler;
+};
+
+}  // namespace faultline::nodes::os

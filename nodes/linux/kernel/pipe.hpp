@@ -1,0 +1,19 @@
+// pipe.hpp: pipes, and the standard streams of a command.
+#pragma once
+#include <functional>
+
+#include "nodes/linux/kernel/kernel.hpp"
+
+namespace faultline::nodes::os {
+
+struct PipeEnds {
+  std::shared_ptr<Description> reading, writing;
+};
+/// A writer waits while the pipe has `capacity` bytes.
+PipeEnds make_pipe(std::size_t capacity = 65536);
+
+/// A standard output or error, which writes to Kernel::output. It never waits. With `has_lines` it hands over whole
+/// lines, and the rest when it is closed.
+std::shared_ptr<Description> make_text_output(Kernel&, int command, bool is_error, bool has_lines);
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,57 @@
+// process.hpp: the processes and threads of a machine. Programs see only the simulated ids.
+#pragma once
+#include <functional>
+#include <vector>
+
+#include "nodes/linux/kernel/clocks.hpp"
+#include "nodes/linux/kernel/description.hpp"
+#include "nodes/linux/trace/tracee.hpp"
+
+namespace faultline::nodes::os {
+
+struct AddressSpace;     // calls/memory.hpp
+struct ProcessSignals;   // kernel/signals.hpp
+struct ThreadSignals;    // kernel/signals.hpp
+struct ProcessSettings;  // calls/system.cpp
+struct ProcessTimers;    // calls/timers.cpp
+
+struct Process {
+  int id = 0, parent = 1;
+  int group = 0, session = 0;
+  int command = 0;  ///< of Machine::start(), which has started it or one of its ancestors
+  pid_t real_id = 0;
+  std::string name{};                    ///< the last part of `program`
+  std::string program{};                 ///< its absolute path on the machine, without symbolic links
+  std::vector<std::string> arguments{};  ///< of its last execve
+  std::string folder{};                  ///< the current one, absolute and without symbolic links
+  mode_t umask = 022;
+  Descriptors descriptors{};
+  std::optional<int> status{};  ///< as for wait4. Once it is set, no thread runs again
+
+  // Each of these may be null until its first use.
+  std::shared_ptr<AddressSpace> memory{};
+  std::shared_ptr<ProcessSignals> signals{};
+  std::shared_ptr<const ProcessSettings> settings{};  ///< limits and the like; a child inherits the pointer
+  std::shared_ptr<ProcessTimers> timers{};            ///< a child does not inherit them
+};
+
+/// A thread in a call that cannot finish yet. Nobody wakes it: the scheduler asks whether it can go on.
+struct Wait {
+  std::function<bool()> is_over{};
+  std::optional<Deadline> deadline{};
+  std::function<long(Call&)> then{};  ///< of Call::delay()
+  bool is_interrupted = false;        ///< by a signal that has a handler
+};
+
+struct Thread {
+  int id;
+  Process& process;
+  Tracee tracee;
+  std::string name{};
+  std::optional<Wait> wait{};
+  std::uint64_t progress = 0;  ///< for a handler that waits, such as the bytes that it has written; 0 in a new call
+  bool has_ended = false;
+  std::shared_ptr<ThreadSignals> signals{};
+};
+
+}  // namespace faultline::nodes::os

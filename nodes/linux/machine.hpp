@@ -1,0 +1,159 @@
+// machine.hpp: one simulated computer that runs unmodified programs of Linux (docs/machines.md).
+//
+// A machine knows nothing of other machines or of the engine. All that it does is a function of its setup, of the calls
+// of its functions, and of the files and the processor of the host. This is the only header of nodes/linux/ that other
+// folders include. One thread must make all calls to a machine, and destroy it, because ptrace belongs to a thread.
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/core/random.hpp"
+#include "sim/core/types.hpp"
+
+namespace faultline::nodes {
+
+/// A packet of TCP or UDP between two machines. The network may lose, delay, repeat, reorder and change it.
+struct Packet {
+  enum class Kind : std::uint8_t { Syn, SynAck, Data, Ack, Fin, Reset, Datagram, Unreachable };
+  Kind kind{};
+  std::uint32_t from = 0, to = 0;  ///< addresses of IPv4, in the byte order of the host
+  std::uint16_t from_port = 0, to_port = 0;
+  std::uint64_t sequence = 0, acknowledged = 0;
+  std::uint32_t window = 0;
+  std::uint32_t checksum = 0;  ///< of all other fields
+  std::string bytes{};
+};
+
+struct MachineSetup {
+  struct Host {
+    std::string name;
+    std::uint32_t address;
+  };
+  /// A file or a folder that is on the disk at the first start, and after the disk was wiped.
+  struct File {
+    std::string path;    ///< absolute
+    std::string from{};  ///< an absolute path of the host, which is never changed; empty: the file has `text`
+    std::string text{};
+  };
+  std::string name{};
+  std::uint32_t address = 0;
+  std::vector<Host> hosts{};  ///< all machines, this one too. A machine sends packets only to these
+  std::uint64_t seed = 1;     ///< of the order of threads, of random numbers, and of what a disk loses
+  std::uint32_t cpus = 2;     ///< that programs see
+  std::vector<File> files{};
+  /// Programs can read the files of the host, but for /tmp, /run and the like. They see these folders even there.
+  std::vector<std::string> visible{};
+  Duration sync = std::chrono::milliseconds(1);  ///< the time that fsync takes
+};
+
+struct Command {
+  /// The first one is the program: a path, or a name that PATH of `environment` finds. It may be a script with "#!".
+  std::vector<std::string> arguments{};
+  std::vector<std::string> environment{};  ///< "NAME=value"
+  std::string folder = "/data";
+  /// Its standard input is a pipe that give_input() fills, and its standard output is not cut into lines. Otherwise it
+  /// reads from /dev/null.
+  bool has_input = false;
+};
+
+struct DiskCondition {
+  std::uint32_t slow = 1;    ///< times as long as usual
+  bool is_full = false;      ///< whatever needs more space fails with ENOSPC
+  std::uint64_t errors = 0;  ///< a write or a sync fails with EIO; a threshold for Draws::chance
+  Duration forgets{};        ///< a sync returns so long before its data are safe
+};
+
+/// What a machine has done since the last call of go_on(). Commands have the numbers that start() returned.
+struct MachineOutput {
+  struct Text {
+    int command;
+    bool is_error;     ///< of the standard error
+    std::string text;  ///< a line without its end; but see Command::has_input
+  };
+  /// The first process of a command has ended, and neither kill_programs() nor lose_power() did that.
+  struct End {
+    int command;
+    int status;  ///< as wait4 gives it
+  };
+  std::vector<Packet> packets{};
+  std::vector<Text> texts{};
+  std::vector<End> ends{};
+  std::vector<std::string> gaps{};  ///< the new ones among Machine::gaps()
+  std::optional<Time> wakes{};      ///< call go_on() again at this time, which may be now; nothing: only after an input
+};
+
+/// One stop of a thread, for the search for a difference between two runs.
+struct CallRecord {
+  Time at{};
+  int thread = 0;
+  long number = 0;  ///< of the system call; negative for other stops
+  long result = 0;
+  std::uint64_t instruction = 0, stack = 0;
+  std::uint64_t digest = 0;  ///< of the machine, after the call
+  std::string text{};        ///< such as: etcd, thread 104: write(7, "abc", 3) = 3
+};
+
+class Machine {
+ public:
+  /// One sentence if this computer cannot run machines, such as because it forbids ptrace.
+  static std::optional<std::string> why_impossible();
+
+  /// Throws std::runtime_error if machines are impossible, or if a file of the setup is missing.
+  explicit Machine(MachineSetup);
+  ~Machine();
+  Machine(const Machine&) = delete;
+  Machine& operator=(const Machine&) = delete;
+
+  /// Call this before each input. `monotonic` never goes back. The wall clock shows 2023-11-14 plus both arguments.
+  void set_time(Time monotonic, Duration wall_ahead);
+  /// Lets the threads run until all wait, until there is output, or until the machine is 200 us ahead of set_time().
+  MachineOutput go_on();
+
+  // ---- inputs. No thread runs before the next go_on()
+  /// Returns the number of the command. Throws std::runtime_error, with a sentence for users, if it cannot start.
+  int start(const Command&);
+  void give_input(int command, std::string_view bytes);
+  void receive(const Packet&);
+  /// Ends all processes as SIGKILL does. Their connections close, and the disk loses nothing.
+  void kill_programs();
+  /// Peers see nothing, and the disk loses a part of what is not durable. Returns a sentence about that, or "".
+  std::string lose_power();
+
+  // ---- the disk
+  void set_disk(const DiskCondition&);
+  std::uint32_t flip_disk_bits(std::uint32_t count, Draws);  ///< returns how many bits it flipped
+  bool wipe_disk();                                          ///< returns false if programs had written nothing
+  std::uint64_t take_disk_effects();  ///< operations that the condition made slow or fail, since the last call
+  /// Copies the files that the machine has, and the host has not, into a folder of the host.
+  void save_files(const std::string& folder) const;
+
+  // ---- what has happened
+  /// Of the time, thread, result, instruction and stack pointer of each stop, and of each byte that was written.
+  std::uint64_t digest() const;
+  /// Where the simulation may differ from Linux, such as "etcd made the call ptrace, which Faultline lacks".
+  const std::vector<std::string>& gaps() const;
+  std::vector<std::string> host_files() const;  ///< the regular files of the host that programs have opened or run
+  /// From now on, each stop is appended to `records`. Null ends that.
+  void record_calls(std::vector<CallRecord>* records);
+
+  // ---- debugging
+  struct StoppedProcess {
+    std::string program;  ///< a path of the host, for gdb
+    int id;               ///< as programs see it
+    int real_id;
+    std::string core{};  ///< the path of its core file
+  };
+  /// Writes a core file of each process into the folder. The machine can go on afterwards.
+  std::vector<StoppedProcess> write_cores(const std::string& folder);
+  /// Leaves all processes stopped, so that a debugger can attach. Afterwards the machine can only be destroyed.
+  std::vector<StoppedProcess> detach();
+
+  struct Parts;
+
+ private:
+  std::unique_ptr<Parts> parts_;
+};
+
+}  // namespace faultline::nodes

@@ -1,0 +1,57 @@
+// tracer.hpp: starts the real processes of a machine, and runs their threads from one stop to the next.
+//
+// The tracer hides all that depends on the host: the watchdog, the vDSO, and instructions such as rdtsc and rdrand.
+#pragma once
+#include <vector>
+
+#include "nodes/linux/kernel/kernel.hpp"
+
+namespace faultline::nodes::os {
+
+/// How the turn of a thread has ended.
+struct Turn {
+  enum class Kind : std::uint8_t {
+    Call,         ///< it wants to make a system call
+    Signal,       ///< it is about to get a signal
+    Instruction,  ///< the tracer has answered an instruction such as rdtsc
+    Spins,        ///< it waits for another thread in a loop without calls; let it go on a little later
+    Endless,      ///< it computes without end, in a loop that has no cycle
+    Ended,        ///< something outside the simulation has ended it
+  };
+  Kind kind;
+  int signal = 0;
+};
+
+class Tracer {
+ public:
+  static std::optional<std::string> why_impossible();
+  explicit Tracer(Kernel&);
+  ~Tracer();
+
+  /// The watchdog may interrupt system calls of this thread only between these two.
+  void begin_work();
+  void end_work();
+
+  /// Makes an isolated process without descriptors, whose real current folder is FileSystem::store(). It is stopped at
+  /// a call, and execute() must follow. Throws std::runtime_error.
+  Tracee spawn();
+  /// Replaces the program of a process, whose only thread is stopped at a call. Returns 0, and the thread is then
+  /// before its first instruction, or a negative error number. `real_path` is that of FileSystem::find_program().
+  long execute(Thread&, const std::string& real_path, const std::vector<std::string>& arguments,
+               const std::vector<std::string>& environment);
+  /// Lets the thread run, with this signal unless it is 0. Its looks at the clock advance Clocks::now.
+  Turn run(Thread&, int signal);
+
+  /// Puts bytes where the real kernel can read them during the current call of any process, and returns the address.
+  Address lend(std::string_view bytes);
+
+ private:
+  struct State;
+  std::unique_ptr<State> state_;
+};
+
+// trace/debugging.cpp defines these, for the functions of Machine with the same names.
+std::vector<Machine::StoppedProcess> write_cores(Kernel&, const std::string& folder);
+std::vector<Machine::StoppedProcess> detach(Kernel&);
+
+}  // namespace faultline::nodes::os
