@@ -1,0 +1,49 @@
+#include "sim/scenario/machines.hpp"
+
+#include <cstdlib>
+#include <filesystem>
+
+namespace faultline {
+
+std::vector<PlacedMachine> placed_machines(const Scenario& scenario) {
+  constexpr std::uint32_t first_address = 0x0a'00'00'01;
+  std::vector<PlacedMachine> all;
+  for (const MachineGroup& group : scenario.machines) {
+    for (std::uint32_t i = 0; i < group.count; ++i) {
+      const auto id = static_cast<std::uint32_t>(all.size());
+      const std::string name = group.is_numbered ? group.name + std::to_string(i) : group.name;
+      all.push_back({ProcessId{id}, name, first_address + id, i, &group});
+    }
+  }
+  return all;
+}
+
+std::string dotted_address(std::uint32_t address) {
+  std::string text = std::to_string(address >> 24);
+  for (const int shift : {16, 8, 0}) text += "." + std::to_string(address >> shift & 0xff);
+  return text;
+}
+
+Protocol protocol_of_machines(std::span<const PlacedMachine> all) {
+  Protocol protocol;
+  protocol.algorithm = algorithm_of_machines;
+  ProtocolException clients;
+  clients.algorithm = algorithm_of_client_machines;
+  for (const PlacedMachine& machine : all)
+    if (machine.group->is_client) clients.processes.push_back(machine.process);
+  if (!clients.processes.empty()) protocol.except.push_back(std::move(clients));
+  return protocol;
+}
+
+std::string default_path_of_machines() {
+  const std::string usual = "/usr/local/bin:/usr/bin:/bin";
+  const char* const own = std::getenv("PATH");
+  return own != nullptr && *own != '\0' ? usual + ":" + own : usual;
+}
+
+std::string path_from_here(std::string_view path, const MachineGroup& group) {
+  if (path.starts_with('/')) return std::string(path);
+  return (std::filesystem::path(group.here) / path).lexically_normal().string();
+}
+
+}  // namespace faultline

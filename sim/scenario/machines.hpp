@@ -1,0 +1,54 @@
+// machines.hpp: the machines of a scenario one by one, and the placeholders in their texts (docs/machines.md).
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline {
+
+inline constexpr std::uint32_t most_machines = 1'000;
+/// Commands start in this folder, and relative paths of "files" lie in it.
+inline constexpr std::string_view folder_of_machines = "/data";
+
+// nodes/workload_names.cpp defines these, because nodes/ has the algorithms.
+extern const std::string_view algorithm_of_machines;
+extern const std::string_view algorithm_of_client_machines;
+
+struct PlacedMachine {
+  ProcessId process{};
+  std::string name{};
+  std::uint32_t address = 0;  ///< of IPv4, in the byte order of the host
+  std::uint32_t index = 0;    ///< in its group
+  const MachineGroup* group = nullptr;
+};
+
+/// Returns the machines in the order of their ids. They point into the scenario.
+std::vector<PlacedMachine> placed_machines(const Scenario&);
+
+/// Such as "10.0.0.1".
+std::string dotted_address(std::uint32_t address);
+
+/// The value of Scenario::protocol that follows from the machines.
+Protocol protocol_of_machines(std::span<const PlacedMachine>);
+
+/// The PATH of a machine whose "environment" has none: the usual folders, and then the PATH of Faultline.
+std::string default_path_of_machines();
+
+/// The path on the host for a path of the group, such as "./server" or MachineFile::from. An absolute one stays.
+std::string path_from_here(std::string_view path, const MachineGroup&);
+
+/// Replaces {name}, {address}, {index}, {here}, {address of NAME}, {each GROUP: text}, {env NAME} and
+/// {env NAME: default}. "{{name}}" becomes "{name}". All other braces stay, and so does "${name}". Throws
+/// std::runtime_error, with a sentence for users, if a variable is not set or if a placeholder is wrong.
+std::string fill_placeholders(std::string_view text, const PlacedMachine&, std::span<const PlacedMachine> all);
+
+/// Says what is wrong with the placeholders of the text. It does not look at Faultline's environment.
+std::optional<std::string> why_wrong_placeholders(std::string_view text, const PlacedMachine&,
+                                                  std::span<const PlacedMachine> all);
+
+}  // namespace faultline
