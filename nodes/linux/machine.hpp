@@ -46,6 +46,8 @@ struct MachineSetup {
   /// Programs can read the files of the host, but for /tmp, /run and the like. They see these folders even there.
   std::vector<std::string> visible{};
   Duration sync = std::chrono::milliseconds(1);  ///< the time that fsync takes
+  /// A thread that uses so much real CPU time without a call is ended, and that is a gap.
+  Duration longest_computation = std::chrono::seconds(5);
 };
 
 struct Command {
