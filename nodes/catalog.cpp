@@ -6,6 +6,7 @@
 
 namespace faultline {
 
+template <class Port> struct MachineOfPort;
 template <class Workload> struct MaelstromNode;
 template <class Words> struct SetWorkload;
 template <class Port> struct CounterWorkload;
@@ -16,10 +17,13 @@ struct ForeignLog;
 struct GSetWords;
 struct KafkaWorkload;
 struct LinKvWorkload;
+struct LinuxClients;
+struct LinuxServers;
 struct MaelstromServices;
 struct UniqueIdsWorkload;
 void know_node_checkers(std::string_view algorithm);
 void know_isolation_checker();
+void know_machine_checkers();
 void know_message_logs_checker();
 
 template <class... Workload> static void know_workloads() {
@@ -30,6 +34,8 @@ template <class... Workload> static void know_workloads() {
 void know_nodes() {
   know<MaelstromServices, ForeignLog>();
   know_node_checkers(algorithm<ForeignLog>().name);
+  know<MachineOfPort<LinuxServers>, MachineOfPort<LinuxClients>>();
+  know_machine_checkers();
   know_isolation_checker();
   know_message_logs_checker();
   know_workloads<EchoWorkload, UniqueIdsWorkload, SetWorkload<BroadcastWords>, SetWorkload<GSetWords>,

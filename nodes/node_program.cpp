@@ -7,9 +7,9 @@
 #include <charconv>
 #include <sstream>
 
+#include "nodes/last_words.hpp"
 #include "nodes/mark_line.hpp"
 #include "nodes/native_program.hpp"
-#include "sim/core/safe_text.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline {
@@ -31,10 +31,7 @@ std::optional<ProcessId> process_of(std::string_view name, std::size_t processes
   return ProcessId{static_cast<std::uint32_t>(number % processes)};
 }
 
-std::string shortened(std::string_view text) {
-  constexpr std::size_t most = 200;
-  return std::string(cut_at_character(text, most)) + (text.size() > most ? "..." : "");
-}
+using nodes::shortened;
 
 /// Calls `see` with each line that ends in `text`, and returns the rest.
 template <class See> std::string each_line(std::string_view text, const See& see) {
@@ -45,19 +42,12 @@ template <class See> std::string each_line(std::string_view text, const See& see
   return std::string(text);
 }
 
-/// The line of its log that most likely says why a program has ended: that of a panic, or else the last one. Rust
-/// writes the place of a panic in one line, and its text in the next.
 std::string last_words(std::string_view log) {
-  std::string words;
-  bool is_panic = false;
+  nodes::LastWords last;
   each_line(log, [&](std::string_view line) {
-    if (nodes::is_mark_line(line)) return;
-    if (!is_panic) words = line;
-    else if (words.ends_with(':')) words.append(" ").append(line);
-    is_panic = is_panic || line.starts_with("panic") || line.starts_with("fatal error") ||
-               line.find("panicked at") != line.npos;
+    if (!nodes::is_mark_line(line)) last.see(line);
   });
-  return words.empty() ? "" : ", after it wrote \"" + shortened(words) + "\"";
+  return last.clause();
 }
 
 /// What Maelstrom would refuse in a message that has a destination and a body. Empty: nothing.

@@ -125,6 +125,7 @@ class Machine {
 
   // ---- the disk
   void set_disk(const DiskCondition&);
+  void sync_disk();                                          ///< makes everything durable at once
   std::uint32_t flip_disk_bits(std::uint32_t count, Draws);  ///< returns how many bits it flipped
   bool wipe_disk();                                          ///< returns false if programs had written nothing
   std::uint64_t take_disk_effects();  ///< operations that the condition made slow or fail, since the last call

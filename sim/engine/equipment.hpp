@@ -19,8 +19,9 @@ class Context;
 class Equipment {
  public:
   virtual ~Equipment() = default;
-  /// The process crashes. Also called if it is down after a kill. Returns a line for the trace, or "".
-  virtual std::string lose_power() = 0;
+  /// The process crashes, or was down after a kill. Its clock shows `monotonic`, without its jumps. Returns a line for
+  /// the trace, or "".
+  virtual std::string lose_power(Time monotonic) = 0;
   /// The process is killed. If this returns true, the process keeps its state and gets its messages until it restarts,
   /// but none of its earlier timers. The function may set a timer, and must do nothing else with the context.
   virtual bool kill(Context&) = 0;

@@ -12,7 +12,8 @@ void ProcessRunner::crash(ProcessId id, RecordId cause, std::string_view why) {
   else if (std::exchange(p.is_listening, false)) ++p.incarnation;
   const Time now = engine_.scheduler.now();
   Equipment* const equipment = equipment_.find(id);
-  if (const std::string lost = equipment ? equipment->lose_power() : ""; !lost.empty())
+  const std::string lost = equipment ? equipment->lose_power(p.read_clock(now) - p.clock.was_set_by()) : "";
+  if (!lost.empty())
     engine_.scheduler.record({.at = now, .cause = cause, .kind = Kind::Note, .process = id, .body = lost});
   if (!p.extras) return;
   const std::vector<FaultLine> forgotten = p.extras->disk.lose_cache(now);
@@ -35,6 +36,8 @@ void ProcessRunner::kill(ProcessId id, RecordId cause, std::string_view why) {
   if (!equipment) return;
   const auto step = make_step();  // a fault at an event may come while `step_` is in use
   step->self = id;
+  step->now = p.read_clock(engine_.scheduler.now());
+  step->clock_set_by = p.clock.was_set_by();
   Context context(*step, p.process.root());
   p.is_listening = equipment->kill(context);
   for (const Effect& timer : step->effects) set_timer(p, *step, timer, cause);

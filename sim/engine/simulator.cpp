@@ -177,6 +177,8 @@ RunCounts Simulator::counts() const {
   return counts;
 }
 
+const EquipmentOfRun& Simulator::equipment() const { return engine_->processes.equipment(); }
+
 RunFacts Simulator::facts() const {
   const Simulator* const all[] = {this};
   return facts(all);

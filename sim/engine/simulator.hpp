@@ -42,6 +42,7 @@ struct RunOptions {
   SentTypes* sent_types = nullptr;  ///< gets the type of each message that a module sends
 };
 
+class EquipmentOfRun;
 struct Engine;
 
 class Simulator {
@@ -65,6 +66,7 @@ class Simulator {
   RunCounts counts() const;
   std::uint32_t processes() const;
   const Process& process(ProcessId) const;
+  const EquipmentOfRun& equipment() const;
   bool is_up(ProcessId) const;
   /// Does a fault cut this link now?
   bool is_cut(ProcessId from, ProcessId to) const;

@@ -6,13 +6,12 @@
 namespace faultline {
 
 std::vector<PlacedMachine> placed_machines(const Scenario& scenario) {
-  constexpr std::uint32_t first_address = 0x0a'00'00'01;
   std::vector<PlacedMachine> all;
   for (const MachineGroup& group : scenario.machines) {
     for (std::uint32_t i = 0; i < group.count; ++i) {
       const auto id = static_cast<std::uint32_t>(all.size());
       const std::string name = group.is_numbered ? group.name + std::to_string(i) : group.name;
-      all.push_back({ProcessId{id}, name, first_address + id, i, &group});
+      all.push_back({ProcessId{id}, name, first_address_of_machines + id, i, &group});
     }
   }
   return all;

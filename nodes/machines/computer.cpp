@@ -1,0 +1,96 @@
+#include "nodes/machines/computer.hpp"
+
+#include "sim/engine/links.hpp"
+#include "sim/process/context.hpp"
+
+namespace faultline {
+
+Time monotonic_time_of(const Context& ctx) { return ctx.now() - ctx.step().clock_set_by; }
+
+Computer* Computer::find(const EquipmentOfRun& all, ProcessId p) { return dynamic_cast<Computer*>(all.find(p)); }
+
+Computer& Computer::of(Context& ctx, const std::function<nodes::MachineSetup()>& make_setup) {
+  EquipmentOfRun* const all = ctx.step().equipment;
+  if (!all) throw std::runtime_error("programs of Linux run only in a simulation from a seed");
+  if (Computer* known = find(*all, ctx.self())) return *known;
+  const Scenario& scenario = all->scenario();
+  const Key key = Key(scenario.seed, stream("machine")).of(index(ctx.self()));
+  nodes::MachineSetup setup = make_setup();
+  setup.seed = key.value;
+  Draws draws(key.of(0));
+  const Duration write = scenario.storage.write.sample(draws);
+  if (const Duration sync = write + scenario.storage.flush.sample(draws); sync > Duration{}) setup.sync = sync;
+  return static_cast<Computer&>(all->add(ctx.self(), std::make_unique<Computer>(std::move(setup))));
+}
+
+Computer::Computer(nodes::MachineSetup setup) : name_(setup.name), machine_(std::move(setup)) {}
+
+nodes::Machine& Computer::at(const Context& ctx) {
+  wall_ahead_ = ctx.step().clock_set_by;
+  machine_.set_time(monotonic_time_of(ctx), wall_ahead_);
+  return machine_;
+}
+
+nodes::MachineOutput Computer::go_on(Context& ctx) {
+  nodes::MachineOutput output = at(ctx).go_on();
+  for (const std::string& gap : output.gaps) ctx.note("[" + gap + "]");
+  if (output.wakes) wake_at(ctx, *output.wakes);
+  return output;
+}
+
+nodes::MachineOutput Computer::wake(Context& ctx, const MachineWake& timer) {
+  timers_.erase(timer.at);
+  return go_on(ctx);
+}
+
+/// The judge takes the longest timer of a run for the pace of the system. Programs set timers of hours that mean
+/// nothing, so a long wait is cut into seconds.
+void Computer::wake_at(Context& ctx, Time wanted) {
+  const Time now = monotonic_time_of(ctx);
+  const Time at = std::clamp(wanted, now, now + std::chrono::seconds(1));
+  if (!timers_.empty() && *timers_.begin() <= at) return;
+  timers_.insert(at);
+  ctx.set_timer(at - now, MachineWake{at, machine_.digest()});
+}
+
+void Computer::give_up(Context& ctx, const std::string& why) {
+  gaps_.push_back(name_ + " " + why);
+  ctx.note("[" + gaps_.back() + "]");
+  at(ctx).kill_programs();
+  wake_at(ctx, monotonic_time_of(ctx));
+}
+
+std::string Computer::lose_power(Time monotonic) {
+  leads_since.reset();
+  machine_.set_time(monotonic, wall_ahead_);
+  const std::string lost = machine_.lose_power();
+  return lost.empty() ? lost : "[" + lost + "]";
+}
+
+bool Computer::kill(Context& ctx) {
+  leads_since.reset();
+  at(ctx).kill_programs();
+  forget_timers();
+  if (listens_after_kill) wake_at(ctx, monotonic_time_of(ctx));
+  return listens_after_kill;
+}
+
+void Computer::set_condition(const ProcessCondition& condition) {
+  machine_.set_disk({.slow = condition.disk_slow,
+                     .is_full = condition.disk_full,
+                     .errors = threshold(condition.disk_errors),
+                     .forgets = condition.disk_forgets});
+}
+
+bool Computer::wipe_disk() {
+  is_set_up = false;
+  return machine_.wipe_disk();
+}
+
+void Computer::add_facts(std::vector<std::string>& gaps, std::vector<std::string>& host_files) const {
+  for (const std::string& gap : machine_.gaps()) gaps.push_back("on " + name_ + ", " + gap);
+  gaps.insert(gaps.end(), gaps_.begin(), gaps_.end());
+  for (std::string& file : machine_.host_files()) host_files.push_back(std::move(file));
+}
+
+}  // namespace faultline

@@ -1,0 +1,224 @@
+// Linux Machine: a process that runs the commands of its group of "machines" (docs/machines.md).
+//
+// Model: fail-recovery. A crash is a loss of power, and a kill ends only the programs. Each restart runs the commands
+// again, on the same disk. Guarantees: none of its own. The packets of the machine are messages, and each line that its
+// programs write is a note in the trace.
+#include "nodes/last_words.hpp"
+#include "nodes/machines/computer.hpp"
+#include "nodes/machines/machine_setup.hpp"
+#include "nodes/machines/ports.hpp"
+#include "nodes/mark_line.hpp"
+#include "sim/process/algorithm.hpp"
+
+namespace faultline {
+
+struct MachineTimer {
+  /// The first command may start.
+  struct Begin {};
+  /// A command that has ended starts again.
+  struct Again {
+    std::uint32_t command;
+  };
+};
+
+/// The commands of a machine.
+struct MachinePrograms {
+  static constexpr bool runs_program = true;  ///< see Algorithm::runs_program
+  struct Running {
+    std::uint32_t command;
+    nodes::LastWords last;
+  };
+  std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()
+  std::string leader_text, follower_text;
+  std::optional<ProcessId> leader;
+  std::uint64_t packets = 0;  ///< sent in the second that began at `counted_since`
+  Time counted_since{};
+};
+
+/// What a machine does in one step.
+class MachineStep {
+ public:
+  MachineStep(Context& ctx, MachinePrograms& state)
+      : ctx_(ctx),
+        state_(state),
+        computer_(Computer::of(ctx, [&] { return setup_of_machine(scenario(), ctx.self()); })),
+        group_(group_of_process(scenario(), ctx.self())) {}
+
+  void boot() {
+    computer_.forget_timers();
+    state_.leader_text = text_for_machine(scenario(), ctx_.self(), group_.leader);
+    state_.follower_text = text_for_machine(scenario(), ctx_.self(), group_.follower);
+    ctx_.report(MachineReport::Booted{computer_.name(), static_cast<std::uint32_t>(group_.commands.size())});
+    const Duration wait = Time{group_.start} - monotonic_time_of(ctx_);
+    if (wait > Duration{}) ctx_.set_timer(wait, MachineTimer::Begin{});
+    else start_from(computer_.is_set_up ? group_.setup.size() : 0);
+    go_on();
+  }
+  /// Starts this command of the set-up, or else all the others.
+  void start_from(std::size_t command) {
+    if (command < group_.setup.size()) return start(command);
+    if (!std::exchange(computer_.is_set_up, true) && command > 0) computer_.at(ctx_).sync_disk();
+    for (std::size_t i = 0; i < group_.commands.size(); ++i) start(command + i);
+  }
+  void start(std::size_t command) {
+    const auto number = static_cast<std::uint32_t>(command);
+    const int started = computer_.at(ctx_).start(command_of_machine(scenario(), ctx_.self(), written(number)));
+    state_.running[started] = {number, {}};
+    if (command >= group_.setup.size()) ctx_.report(MachineReport::Started{number});
+  }
+  void receive(const nodes::Packet& packet) { computer_.at(ctx_).receive(packet); }
+  void go_on() { carry_out(computer_.go_on(ctx_)); }
+  void wake(const MachineWake& timer) { carry_out(computer_.wake(ctx_, timer)); }
+
+ private:
+  const Scenario& scenario() const {
+    if (!ctx_.step().equipment) throw std::runtime_error("machines run only in a simulation from a seed");
+    return ctx_.step().equipment->scenario();
+  }
+  const MachineCommand& written(std::uint32_t command) const {
+    return command < group_.setup.size() ? group_.setup[command] : group_.commands[command - group_.setup.size()];
+  }
+
+  /// Lines come before packets, because a program usually logs what it is going to tell others.
+  void carry_out(nodes::MachineOutput output) {
+    for (const auto& line : output.texts) log(line);
+    for (nodes::Packet& packet : output.packets) send(std::move(packet));
+    const std::size_t left = state_.running.size() - output.ends.size();
+    for (const auto& end : output.ends) note_end(end);
+    if (!group_.leader.empty()) state_.leader = find_leader();
+    if (!output.ends.empty() && state_.running.size() > left) go_on();  // the next command has started
+  }
+
+  void log(const nodes::MachineOutput::Text& line) {
+    if (nodes::is_mark_line(line.text)) return mark(line.text);
+    ctx_.note(line.text);
+    const auto running = state_.running.find(line.command);
+    if (running == state_.running.end()) return;
+    if (!line.text.empty()) running->second.last.see(line.text);
+    const auto says = [&](const std::string& text) { return !text.empty() && line.text.find(text) != line.text.npos; };
+    if (says(state_.leader_text)) computer_.leads_since = monotonic_time_of(ctx_);
+    else if (says(state_.follower_text)) computer_.leads_since.reset();
+  }
+  void mark(const std::string& line) {
+    const auto read = nodes::read_mark_line(line);
+    if (const auto* mark = std::get_if<nodes::MarkLine>(&read))
+      return ctx_.step().mark(ctx_.module(), mark->site, mark->outcome);
+    ctx_.report(MachineReport::WroteWrongMark{std::get<std::string>(read) + ": " + nodes::shortened(line)});
+  }
+
+  /// The machine whose log has named it the leader last. If logs also say when a leadership ends, a machine holds
+  /// itself for the leader until then.
+  std::optional<ProcessId> find_leader() const {
+    if (computer_.leads_since && !group_.follower.empty()) return ctx_.self();
+    std::optional<ProcessId> newest;
+    Time since = Time::min();
+    for (const auto& [p, _] : ctx_.step().equipment->all()) {
+      const std::optional<Time> leads = Computer::find(*ctx_.step().equipment, p)->leads_since;
+      if (!leads || *leads <= since || &group_of_process(scenario(), p) != &group_) continue;
+      newest = p;
+      since = *leads;
+    }
+    return newest;
+  }
+
+  void note_end(const nodes::MachineOutput::End& end) {
+    constexpr Duration before_restart = std::chrono::milliseconds(100);
+    const MachinePrograms::Running ended = std::move(state_.running.extract(end.command).mapped());
+    const bool is_setup = ended.command < group_.setup.size();
+    const bool restarts = end.status != 0 ? group_.restart != MachineGroup::Restart::No
+                                          : group_.restart == MachineGroup::Restart::Always && !is_setup;
+    const std::string& path = written(ended.command).front();
+    const std::string program = path.substr(path.rfind('/') + 1);
+    ctx_.note("[" + program + " " + words_for_status(end.status) + "]");
+    ctx_.report(MachineReport::Ended{ended.command, program, end.status, ended.last.clause(), restarts, is_setup});
+    if (state_.running.empty()) computer_.leads_since.reset();
+    if (restarts) ctx_.set_timer(before_restart, MachineTimer::Again{ended.command});
+    else if (is_setup && end.status == 0) start_from(ended.command + 1);
+  }
+
+  /// Computing takes no simulated time. So without a limit, a run with a flood would take hours.
+  void send(nodes::Packet packet) {
+    constexpr std::uint64_t most_in_second = 100'000;
+    if (monotonic_time_of(ctx_) - state_.counted_since >= std::chrono::seconds(1)) {
+      state_.counted_since = monotonic_time_of(ctx_);
+      state_.packets = 0;
+    }
+    if (++state_.packets == most_in_second)
+      computer_.give_up(ctx_, "floods the network with 100,000 packets in a second, so its programs were ended");
+    const ProcessId to = process_at_address(packet.to);
+    const auto send_as = [&]<class Message>(Message message) {
+      message.packet = std::move(packet);
+      ctx_.send(to, message);
+    };
+    switch (packet.kind) {
+      case nodes::Packet::Kind::Syn:
+        return send_as(IpPacket::Syn{});
+      case nodes::Packet::Kind::SynAck:
+        return send_as(IpPacket::SynAck{});
+      case nodes::Packet::Kind::Data:
+        return send_as(IpPacket::Data{});
+      case nodes::Packet::Kind::Ack:
+        return send_as(IpPacket::Ack{});
+      case nodes::Packet::Kind::Fin:
+        return send_as(IpPacket::Fin{});
+      case nodes::Packet::Kind::Reset:
+        return send_as(IpPacket::Reset{});
+      case nodes::Packet::Kind::Datagram:
+        return send_as(IpPacket::Datagram{});
+      case nodes::Packet::Kind::Unreachable:
+        return send_as(IpPacket::Unreachable{});
+    }
+  }
+
+  Context& ctx_;
+  MachinePrograms& state_;
+  Computer& computer_;
+  const MachineGroup& group_;
+};
+
+template <class P> struct MachineOfPort {
+  using Port = P;
+  static constexpr bool is_client = std::is_same_v<P, LinuxClients>;
+  static constexpr std::string_view name = is_client ? "LinuxClient" : "LinuxMachine";
+  static constexpr About about{.title = is_client ? "Linux Client" : "Linux Machine",
+                               .source = "Linux",
+                               .model = Model::FailRecovery,
+                               .tolerates = "N",
+                               .summary = is_client ? "Runs unmodified programs of Linux that use the other machines."
+                                                    : "Runs unmodified programs of Linux in simulated time."};
+  using Messages = types<IpPacket::Syn, IpPacket::SynAck, IpPacket::Data, IpPacket::Ack, IpPacket::Fin, IpPacket::Reset,
+                         IpPacket::Datagram, IpPacket::Unreachable>;
+  using Timers = types<MachineWake, MachineTimer::Begin, MachineTimer::Again>;
+  using Reports =
+      types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended, MachineReport::WroteWrongMark>;
+
+  MachinePrograms programs;
+
+  std::optional<ProcessId> leader() const { return programs.leader; }
+  std::optional<std::string> problem(std::uint32_t) const { return nodes::Machine::why_impossible(); }
+
+  void on(Context& ctx, const Start&) { MachineStep(ctx, programs).boot(); }
+  void on(Context& ctx, const MachineWake& timer) { MachineStep(ctx, programs).wake(timer); }
+  void on(Context& ctx, const MachineTimer::Begin&) {
+    MachineStep step(ctx, programs);
+    step.start_from(0);
+    step.go_on();
+  }
+  void on(Context& ctx, const MachineTimer::Again& timer) {
+    MachineStep step(ctx, programs);
+    step.start(timer.command);
+    step.go_on();
+  }
+  template <class Message>
+    requires listed<Message, Messages>
+  void on(Context& ctx, ProcessId, const Message& m) {
+    MachineStep step(ctx, programs);
+    step.receive(m.packet);
+    step.go_on();
+  }
+};
+
+template const Algorithm& algorithm<MachineOfPort<LinuxServers>>();
+template const Algorithm& algorithm<MachineOfPort<LinuxClients>>();
+
+}  // namespace faultline

@@ -1,0 +1,104 @@
+// The checker of machines: RUNS of servers, and CLIENTS of clients. It judges how their commands end.
+#include <sys/wait.h>
+
+#include <cstring>
+
+#include "check/assumptions.hpp"
+#include "check/check.hpp"
+#include "nodes/machines/ports.hpp"
+
+namespace faultline {
+
+std::string words_for_status(std::int32_t status) {
+  if (WIFEXITED(status)) return "ended with exit code " + std::to_string(WEXITSTATUS(status));
+  const char* const name = sigabbrev_np(WTERMSIG(status));
+  return "was ended by " + (name ? "SIG" + std::string(name) : "signal " + std::to_string(WTERMSIG(status)));
+}
+
+namespace {
+
+template <class Port> class MachineChecker final : public Checker {
+ public:
+  explicit MachineChecker(std::uint32_t) {}
+
+  void see(const Observation& o) override {
+    Seen& machine = machines_[o.process];
+    if (const auto* e = o.as<MachineReport::Booted>()) {
+      machine = {.name = e->machine, .unfinished = e->commands};
+    } else if (o.as<MachineReport::Started>()) {
+      machine.has_started = true;
+      if (!are_clients) tally_.judged(check);
+    } else if (const auto* e = o.as<MachineReport::Ended>()) {
+      see_end(o, *e, machine);
+    } else if (const auto* e = o.as<MachineReport::WroteWrongMark>()) {
+      tally_.broken(check, o.record, [&] {
+        return Violation{"wrote-wrong-mark", "{} wrote a mark at {} that {}", {machine.name, o.at, e->why}};
+      });
+    }
+  }
+
+  Tally finish(const RunFacts& run) override {
+    if (failure_ && run.disks_honest) tally_.broken(check, failure_->record, [&] { return failure_->violation; });
+    else if (failure_)
+      tally_.open(check, Reason::BrokenAssumption, [&] {
+        return failure_->violation.sentence() + "; that proves nothing, because a disk failed or lost data";
+      });
+    for (const auto& [_, machine] : machines_) judge_end_of_run(machine, run);
+    return std::move(tally_);
+  }
+
+ private:
+  static constexpr bool are_clients = std::is_same_v<Port, LinuxClients>;
+  static constexpr std::string_view check = Port::properties[0].check;
+
+  struct Failure {
+    Violation violation;
+    Time at;
+    std::uint64_t record;
+  };
+  /// A machine since its last start.
+  struct Seen {
+    std::string name{};
+    std::uint32_t unfinished = 0;  // commands that have not succeeded yet
+    bool has_started = false;
+    std::set<std::uint32_t> succeeded{};
+    std::optional<Failure> retried{};  // the last failure after which the command started again
+  };
+
+  /// A command that restarts may end with an error, but a signal is always a bug.
+  void see_end(const Observation& o, const MachineReport::Ended& end, Seen& machine) {
+    if (are_clients && !end.is_setup) tally_.judged(check);
+    if (end.status == 0) {
+      if (!end.is_setup && machine.succeeded.insert(end.command).second) --machine.unfinished;
+      if (are_clients || end.is_setup) machine.retried.reset();
+      return;
+    }
+    const std::string what = end.program + " on " + machine.name + " " + words_for_status(end.status);
+    Failure failure{
+        {WIFEXITED(end.status) ? "command-failed" : "command-crashed", "{} at {}{}", {what, o.at, end.last_words}},
+        o.at,
+        o.record};
+    if (end.restarts && WIFEXITED(end.status)) machine.retried = std::move(failure);
+    else if (!failure_) failure_ = std::move(failure);
+  }
+
+  void judge_end_of_run(const Seen& machine, const RunFacts& run) {
+    if (machine.retried && (are_clients || !is_old(run, machine.retried->at)))
+      tally_.open(check, Reason::NoProgress,
+                  [&] { return machine.retried->violation.sentence() + ", and it still failed when the run ended"; });
+    else if (are_clients ? machine.unfinished > 0 : !machine.has_started && !failure_)
+      tally_.open(check, Reason::NoProgress, [&] {
+        return machine.name + (machine.has_started ? " had not ended" : " had not begun") + " when the run ended";
+      });
+  }
+
+  std::map<ProcessId, Seen> machines_;
+  std::optional<Failure> failure_;  // the first one
+  Tally tally_;
+};
+
+}  // namespace
+
+void know_machine_checkers() { know_checkers_of<MachineChecker, LinuxServers, LinuxClients>(); }
+
+}  // namespace faultline

@@ -1,0 +1,90 @@
+#include "nodes/machines/machine_setup.hpp"
+
+#include <filesystem>
+#include <sstream>
+
+#include "sim/scenario/machines.hpp"
+
+namespace faultline {
+namespace {
+
+std::map<std::string, std::string> environment_of(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
+  std::map<std::string, std::string> variables{
+      {"HOME", std::string(folder_of_machines)}, {"HOSTNAME", machine.name}, {"PATH", default_path_of_machines()}};
+  for (const auto& [name, value] : machine.group->environment) variables[name] = fill_placeholders(value, machine, all);
+  return variables;
+}
+
+/// A program with a slash is a file of the host, unless it is a prepared file or lies in a prepared folder.
+std::string program_of(const std::string& written, const MachineGroup& group) {
+  if (written.find('/') == written.npos) return written;
+  const std::string on_machine = (std::filesystem::path(folder_of_machines) / written).lexically_normal();
+  for (const auto& [path, _] : group.files)
+    if (on_machine == path || on_machine.starts_with(path + "/")) return on_machine;
+  return path_from_here(written, group);
+}
+
+/// The folders of the host that the scenario names for this machine: its own, those of the programs, and those in
+/// variables such as PATH and LD_LIBRARY_PATH.
+std::vector<std::string> folders_named_for(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
+  const MachineGroup& group = *machine.group;
+  std::vector<std::string> folders{group.here};
+  for (const auto* commands : {&group.setup, &group.commands})
+    for (const MachineCommand& command : *commands)
+      folders.push_back(
+          std::filesystem::path(program_of(fill_placeholders(command.front(), machine, all), group)).parent_path());
+  for (const auto& [name, value] : environment_of(machine, all)) {
+    std::istringstream list(name.ends_with("PATH") ? value : "");
+    for (std::string folder; std::getline(list, folder, ':');) folders.push_back(folder);
+  }
+  std::erase_if(folders, [](const std::string& folder) {
+    std::error_code error;
+    return !folder.starts_with('/') || (folder + "/").starts_with(std::string(folder_of_machines) + "/") ||
+           !std::filesystem::is_directory(folder, error);
+  });
+  return folders;
+}
+
+}  // namespace
+
+const MachineGroup& group_of_process(const Scenario& scenario, ProcessId p) {
+  std::uint32_t end = 0;
+  for (const MachineGroup& group : scenario.machines) {
+    end += group.count;
+    if (index(p) < end) return group;
+  }
+  throw std::runtime_error("this algorithm runs the key \"machines\" of a scenario, and there is none");
+}
+
+ProcessId process_at_address(std::uint32_t address) { return ProcessId{address - first_address_of_machines}; }
+
+std::string text_for_machine(const Scenario& scenario, ProcessId p, std::string_view text) {
+  const std::vector<PlacedMachine> all = placed_machines(scenario);
+  return fill_placeholders(text, all.at(index(p)), all);
+}
+
+nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
+  const MachineGroup& group = group_of_process(scenario, p);
+  const std::vector<PlacedMachine> all = placed_machines(scenario);
+  const PlacedMachine& machine = all.at(index(p));
+  nodes::MachineSetup setup{.name = machine.name, .address = machine.address, .cpus = group.cpus};
+  for (const PlacedMachine& other : all) setup.hosts.push_back({other.name, other.address});
+  for (const auto& [path, file] : group.files) {
+    if (file.from.empty()) setup.files.push_back({path, {}, fill_placeholders(file.text, machine, all)});
+    else setup.files.push_back({path, path_from_here(fill_placeholders(file.from, machine, all), group)});
+  }
+  setup.visible = folders_named_for(machine, all);
+  return setup;
+}
+
+nodes::Command command_of_machine(const Scenario& scenario, ProcessId p, const MachineCommand& written) {
+  const std::vector<PlacedMachine> all = placed_machines(scenario);
+  const PlacedMachine& machine = all.at(index(p));
+  nodes::Command command;
+  for (const std::string& word : written) command.arguments.push_back(fill_placeholders(word, machine, all));
+  command.arguments.front() = program_of(command.arguments.front(), *machine.group);
+  for (const auto& [name, value] : environment_of(machine, all)) command.environment.push_back(name + "=" + value);
+  return command;
+}
+
+}  // namespace faultline

@@ -1,0 +1,17 @@
+// machine_setup.hpp: what the key "machines" of a scenario means for one machine.
+#pragma once
+#include "nodes/linux/machine.hpp"
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline {
+
+/// Throws std::runtime_error if the process is no machine.
+const MachineGroup& group_of_process(const Scenario&, ProcessId);
+ProcessId process_at_address(std::uint32_t address);
+
+// These fill in the placeholders, and throw std::runtime_error if they cannot.
+std::string text_for_machine(const Scenario&, ProcessId, std::string_view text);
+nodes::MachineSetup setup_of_machine(const Scenario&, ProcessId);
+nodes::Command command_of_machine(const Scenario&, ProcessId, const MachineCommand&);
+
+}  // namespace faultline

@@ -1,0 +1,82 @@
+// ports.hpp: the ports of machines that run programs of Linux, and what such a machine reports to their checker.
+#pragma once
+#include <string>
+
+#include "nodes/linux/machine.hpp"
+#include "sim/process/algorithm_info.hpp"
+
+namespace faultline {
+
+struct LinuxServers {
+  using Requests = types<>;
+  using Indications = types<>;
+  static constexpr std::string_view source = "Linux";
+  static constexpr std::string_view summary = "Machines whose programs are the system under test.";
+  static constexpr Property properties[] = {
+      {"M1", "RUNS", PropertyKind::Safety, "No command ends by a signal, or with an exit code other than 0."}};
+};
+
+struct LinuxClients {
+  using Requests = types<>;
+  using Indications = types<>;
+  static constexpr std::string_view source = "Linux";
+  static constexpr std::string_view summary = "Machines whose programs use the system under test, and check it.";
+  static constexpr Property properties[] = {
+      {"M2", "CLIENTS", PropertyKind::Safety, "Each command of a client ends, with the exit code 0."}};
+};
+
+/// Commands are numbered within their machine; those of the set-up come first.
+struct MachineReport {
+  /// The machine is on, and is going to start these commands.
+  struct Booted {
+    std::string machine;
+    std::uint32_t commands;
+  };
+  /// Not reported for the set-up.
+  struct Started {
+    std::uint32_t command;
+  };
+  struct Ended {
+    std::uint32_t command;
+    std::string program;
+    std::int32_t status;     ///< as wait4 gives it
+    std::string last_words;  ///< LastWords::clause()
+    bool restarts, is_setup;
+  };
+  struct WroteWrongMark {
+    std::string why;
+  };
+};
+
+/// The packets between machines have a type for each kind, so that reports and faults can name them.
+struct IpPacket {
+  struct Syn {
+    nodes::Packet packet;
+  };
+  struct SynAck {
+    nodes::Packet packet;
+  };
+  struct Data {
+    nodes::Packet packet;
+  };
+  struct Ack {
+    nodes::Packet packet;
+  };
+  struct Fin {
+    nodes::Packet packet;
+  };
+  struct Reset {
+    nodes::Packet packet;
+  };
+  struct Datagram {
+    nodes::Packet packet;
+  };
+  struct Unreachable {
+    nodes::Packet packet;
+  };
+};
+
+/// "ended with exit code 1", or "was ended by SIGSEGV".
+std::string words_for_status(std::int32_t status);
+
+}  // namespace faultline
