@@ -1,0 +1,25 @@
+// host_facts.hpp: the processor and the files on which a run of real programs depends, and how they have changed.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "sim/engine/facts.hpp"
+
+namespace faultline::tools {
+
+/// The processor of this computer, and a hash of each of RunFacts::host_files. Empty if the run has read no such file.
+HostFacts host_facts_of(const RunFacts&);
+
+/// How this computer differs today from the one on which a run was saved.
+struct HostChanges {
+  std::string processor{};  ///< the model of today, if it is another one
+  std::vector<std::string> lost_features{}, new_features{};
+  std::vector<std::string> changed_files{}, missing_files{};
+  bool operator==(const HostChanges&) const = default;
+};
+HostChanges changes_since(const HostFacts& saved);
+
+/// A sentence for each kind of change, such as "changed: /usr/bin/etcd". Long lists are cut.
+std::vector<std::string> sentences_of(const HostChanges&);
+
+}  // namespace faultline::tools
