@@ -101,11 +101,11 @@ template <class Workload> struct MaelstromNode {
       types<NodeReport::Started, NodeReport::Ended, NodeReport::Promised, NodeReport::Read, NodeReport::UsedService,
             NodeReport::Asked, NodeReport::Answered, NodeReport::Found, NodeReport::ReadsRarely>;
   using Messages = types<NodeMessage>;
-  using Timers = types<NodeTimer::Wake, NodeTimer::GiveUp, NodeTimer::Read>;
+  using Timers = types<NodeTimer::Wake, NodeTimer::GiveUp, NodeTimer::Read, MachineWake>;
   using Purpose = NodeReport::Asked::Purpose;
   using Outcome = NodeReport::Answered::Outcome;
 
-  Param<std::string> program{"", "The WebAssembly program that each process runs."};
+  Param<std::string> program{"", "The program that each process runs: WebAssembly, a program of Linux, or a script."};
   Param<Duration> timeout{timeout_of<Workload>(),
                           "How long a client waits for an answer. Then it does not know whether its request has taken "
                           "effect, and makes the next one."};
@@ -171,6 +171,7 @@ template <class Workload> struct MaelstromNode {
     if (const auto body = message ? JsonBody(*message).get<json::Object>("body") : std::nullopt) hear(ctx, {*body});
   }
   void on(Context& ctx, const NodeTimer::Wake& t) { hear(ctx, node.route(ctx, node.wake(ctx, t))); }
+  void on(Context& ctx, const MachineWake& t) { hear(ctx, node.route(ctx, node.wake(ctx, t))); }
 
   // ---- the clients
   template <class Request>

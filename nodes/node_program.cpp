@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "nodes/last_words.hpp"
+#include "nodes/machines/node_on_machine.hpp"
 #include "nodes/mark_line.hpp"
 #include "nodes/native_program.hpp"
 #include "sim/process/process.hpp"
@@ -80,21 +81,28 @@ nodes::ProgramTime NodeProgram::time(const Context& ctx) const {
 std::string NodeProgram::start(Context& ctx, const std::string& file, const std::string& arguments) {
   ctx.report(NodeReport::Started{});
   is_native = nodes::is_native(file);
-  if (!is_native) ctx.note("program " + std::to_string(nodes::Program::load(file)->hash()));
+  const bool is_on_machine = nodes::runs_on_machine(file);
+  if (!is_native && !is_on_machine) ctx.note("program " + std::to_string(nodes::Program::load(file)->hash()));
   std::vector<std::string> words;
   std::istringstream in(arguments);
   for (std::string word; in >> word;) words.push_back(word);
+  if (is_on_machine) return react(ctx, nodes::start_on_machine(ctx, file, std::move(words)));
   return react(ctx, running.start(file, std::move(words), ctx.random(~std::uint64_t{0}), time(ctx)));
 }
 
 std::string NodeProgram::give(Context& ctx, std::string_view input) {
   if (has_ended) return {};
+  if (nodes::is_on_machine(ctx)) return react(ctx, nodes::give_on_machine(ctx, input));
   return react(ctx, running.go_on(time(ctx), input));
 }
 
 std::string NodeProgram::wake(Context& ctx, const NodeTimer::Wake& timer) {
   if (wakes == timer.at) wakes.reset();
   return give(ctx, {});
+}
+
+std::string NodeProgram::wake(Context& ctx, const MachineWake& timer) {
+  return has_ended ? std::string() : react(ctx, nodes::wake_on_machine(ctx, timer));
 }
 
 NodeProgram::Answers NodeProgram::hear_message(Context& ctx, const std::string& line) {
@@ -123,7 +131,8 @@ std::string NodeProgram::react(Context& ctx, const nodes::Reaction& reaction) {
   };
   const std::string rest = each_line(reaction.log, see);
   if (!rest.empty()) see(rest);
-  if (!reaction.ended.empty()) end(ctx, reaction.ended + last_words(reaction.log), false);
+  if (!reaction.last_words.empty()) end(ctx, reaction.ended + reaction.last_words, false);
+  else if (!reaction.ended.empty()) end(ctx, reaction.ended + last_words(reaction.log), false);
   else if (reaction.wakes && (!wakes || *reaction.wakes < *wakes)) {
     wakes = reaction.wakes;
     ctx.set_timer(*wakes - monotonic_time(ctx), NodeTimer::Wake{*wakes});
@@ -192,6 +201,7 @@ std::optional<std::string> problem_of_program(const std::string& file) {
     if (!is_needed || access(file.c_str(), X_OK) == 0) return {};
     return file + " does not exist or is not executable; a script needs `chmod +x` and a first line with #!";
   }
+  if (nodes::runs_on_machine(file)) return nodes::problem_on_machine(file);
   try {
     nodes::Program::load(file);
     return {};

@@ -3,16 +3,12 @@
 #include <functional>
 #include <set>
 
+#include "nodes/last_words.hpp"
 #include "nodes/linux/machine.hpp"
+#include "nodes/machines/machine_wake.hpp"
 #include "sim/engine/equipment.hpp"
 
 namespace faultline {
-
-/// The timer that lets a computer go on.
-struct MachineWake {
-  Time at;
-  std::uint64_t calls;  ///< Machine::digest(), so that the digest of the run depends on each system call
-};
 
 class Computer final : public Equipment {
  public:
@@ -42,6 +38,11 @@ class Computer final : public Equipment {
   bool listens_after_kill = true;
   bool is_set_up = false;             ///< its set-up commands have succeeded, and its disk was not wiped since
   std::optional<Time> leads_since{};  ///< by its log; on its own monotonic clock
+  /// The one command of a computer that runs a program for Maelstrom.
+  struct Node {
+    int command = 0;
+    nodes::LastWords last{};
+  } node;
 
   std::string lose_power(Time monotonic) override;
   bool kill(Context&) override;

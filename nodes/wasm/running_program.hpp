@@ -17,6 +17,7 @@ struct Reaction {
   std::string log;            ///< and to its standard error
   std::optional<Time> wakes;  ///< the program waits for input, or until this time
   std::string ended;          ///< why it has ended; empty: it waits
+  std::string last_words{};   ///< LastWords::clause(), if `log` has only the last part of what it wrote
 };
 
 /// What the clocks of a program show.

@@ -244,11 +244,15 @@ void ProcessRunner::take_step(SimulatedProcess& p, RecordId id, const Action& ac
     } else {
       Process& copy = check_->copy_of(p.id, p.process);
       action(p.process, *step_);
-      const auto second = make_step();
-      second->marks = nullptr;  // they count once
-      prepare(*second, p);
-      action(copy, *second);
-      check_->compare(p.id, p.process, *step_, *second);
+      if (equipment_.find(p.id)) {
+        check_->forget(p.id);  // equipment cannot be copied
+      } else {
+        const auto second = make_step();
+        second->marks = nullptr;  // they count once
+        prepare(*second, p);
+        action(copy, *second);
+        check_->compare(p.id, p.process, *step_, *second);
+      }
     }
   } catch (const std::bad_alloc&) {
     throw;  // it depends on the machine, so it is no event of the run
