@@ -38,5 +38,6 @@ install_test_tools() {
   install_go || status=1
   install_rust_target || status=1
   tools/setup release wasmtime || status=1
+  unpack_servers || status=1
   return $status
 }
