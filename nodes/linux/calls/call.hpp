@@ -83,5 +83,9 @@ using Handlers = std::vector<CallHandler>;
 Handlers all_handlers();
 /// Such as "openat", or the number as text if it is unknown.
 std::string name_of_call(long number);
+/// Such as: write(7, "abc", 3)
+std::string text_of_call(const Call&);
+/// Such as "3" or "-ENOENT".
+std::string text_of_result(long result);
 
 }  // namespace faultline::nodes::os

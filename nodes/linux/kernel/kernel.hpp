@@ -36,6 +36,9 @@ struct Kernel {
   MachineOutput output;
   std::uint64_t digest = 0;
   std::vector<std::string> gaps;
+  std::vector<std::weak_ptr<Alarm>> alarms;
+  int last_id = 99;  ///< of a process or a thread
+  std::uint64_t last_ticket = 0;
 
   // A part may use those above it in its constructor and its destructor.
   const std::unique_ptr<FileSystem> files;

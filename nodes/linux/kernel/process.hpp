@@ -33,6 +33,17 @@ struct Process {
   std::shared_ptr<ProcessSignals> signals{};
   std::shared_ptr<const ProcessSettings> settings{};  ///< limits and the like; a child inherits the pointer
   std::shared_ptr<ProcessTimers> timers{};            ///< a child does not inherit them
+
+  // ---- for kernel/lifetime.cpp and the calls that wait for children
+  bool is_first = false;      ///< Machine::start() has made it
+  bool is_zombie = false;     ///< the real process is gone, and it has no threads
+  bool is_stopped = false;    ///< by a signal
+  bool has_executed = false;  ///< since the fork that has made it
+  bool adopts_orphans = false;
+  int parent_thread = 0;
+  int signal_at_end = SIGCHLD;  ///< for its parent
+  int signal_at_end_of_parent = 0;
+  std::optional<int> change{};  ///< a stop or a continuation that the parent has not yet seen, as for wait4
 };
 
 /// A thread in a call that cannot finish yet. Nobody wakes it: the scheduler asks whether it can go on.
@@ -41,6 +52,14 @@ struct Wait {
   std::optional<Deadline> deadline{};
   std::function<long(Call&)> then{};  ///< of Call::delay()
   bool is_interrupted = false;        ///< by a signal that has a handler
+};
+
+/// The place of a thread in the queue of a futex.
+struct FutexWait {
+  Address address;
+  bool is_private;
+  std::uint32_t bits;
+  std::uint64_t ticket;  ///< the lowest is woken first
 };
 
 struct Thread {
@@ -52,6 +71,10 @@ struct Thread {
   std::uint64_t progress = 0;  ///< for a handler that waits, such as the bytes that it has written; 0 in a new call
   bool has_ended = false;
   std::shared_ptr<ThreadSignals> signals{};
+  std::optional<FutexWait> futex{};
+  Address cleared_at_end = 0, robust_list = 0;
+  bool is_spinning = false;  ///< then `wait` is only a pause, and the thread is not in a call
+  int yields = 0;            ///< calls of sched_yield since its last other call
 };
 
 }  // namespace faultline::nodes::os

@@ -1,0 +1,87 @@
+#include "nodes/linux/calls/call.hpp"
+
+#include <stdexcept>
+
+#include "nodes/linux/kernel/signals.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+std::vector<Handler> make_table_of_handlers() {
+  std::vector<Handler> table;
+  for (const auto& [number, handler] : all_handlers()) {
+    if (number >= std::ssize(table)) table.resize(number + 1);
+    if (table[number]) throw std::logic_error("the call " + name_of_call(number) + " has two handlers");
+    table[number] = handler;
+  }
+  return table;
+}
+
+}  // namespace
+
+long Call::dispatch() {
+  static const std::vector<Handler> table = make_table_of_handlers();
+  try {
+    if (thread.wait && thread.wait->then) {
+      const std::function<long(Call&)> then = std::move(thread.wait->then);
+      thread.wait.reset();
+      return then(*this);
+    }
+    const Handler handler = number >= 0 && number < std::ssize(table) ? table[number] : nullptr;
+    return handler ? handler(*this) : lacks();
+  } catch (const Errno& error) {
+    return -error.number;
+  }
+}
+
+long Call::lacks(const std::string& detail, int error) {
+  kernel.note_gap(process.name + " made the call " + name_of_call(number) + (detail.empty() ? "" : " " + detail) +
+                  ", which Faultline lacks");
+  return -error;
+}
+
+long Call::wait(std::function<bool()> is_over, std::optional<Deadline> deadline, long at_deadline) {
+  if (!thread.wait) thread.wait = Wait{.deadline = deadline};
+  Wait& state = *thread.wait;
+  if (state.deadline && kernel.clocks.is_over(*state.deadline)) return at_deadline;
+  state.is_over = std::move(is_over);
+  state.is_interrupted = find_interruption(kernel, thread) != 0;
+  return state.is_interrupted ? -EINTR : waits;
+}
+
+long Call::wait_or_repeat(std::function<bool()> is_over) {
+  const long result = wait(std::move(is_over));
+  if (result != -EINTR) return result;
+  return process.signals->actions[find_interruption(kernel, thread)].flags & SA_RESTART ? repeats : result;
+}
+
+long Call::delay(Duration time, std::function<long(Call&)> then) {
+  if (time <= Duration::zero()) return then(*this);
+  thread.wait = Wait{.deadline = kernel.clocks.after(time), .then = std::move(then)};
+  return waits;
+}
+
+long Call::wait_for(const std::shared_ptr<Description>& awaited, unsigned events, bool never_waits) {
+  if (never_waits || awaited->is_nonblocking()) return -EAGAIN;
+  const auto is_ready = [awaited, events] { return (awaited->events() & (events | POLLERR | POLLHUP)) != 0; };
+  const std::optional<Duration> timeout = events & POLLOUT ? awaited->send_timeout : awaited->receive_timeout;
+  return timeout ? wait(is_ready, kernel.clocks.after(*timeout), -EAGAIN) : wait_or_repeat(is_ready);
+}
+
+void Call::use_signal_mask(Address address) {
+  std::optional<SignalSet>& mask = thread.signals->temporary_mask;
+  if (address != 0 && !mask) mask = tracee.get<SignalSet>(address) & ~unblockable_signals;
+}
+
+std::shared_ptr<Description> Call::description(int descriptor) const {
+  std::shared_ptr<Description> found = process.descriptors.find(descriptor);
+  if (!found) throw Errno{EBADF};
+  return found;
+}
+
+long Call::add_descriptor(std::shared_ptr<Description> added, int flags) {
+  added->flags |= flags & O_NONBLOCK;
+  return process.descriptors.add({std::move(added), (flags & O_CLOEXEC) != 0});
+}
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,43 @@
+#include "nodes/linux/kernel/kernel.hpp"
+
+#include "nodes/linux/files/file_system.hpp"
+#include "nodes/linux/kernel/lifetime.hpp"
+#include "nodes/linux/kernel/scheduler.hpp"
+#include "nodes/linux/net/network.hpp"
+#include "nodes/linux/trace/tracer.hpp"
+#include "sim/core/hash.hpp"
+
+namespace faultline::nodes::os {
+
+Kernel::Kernel(MachineSetup given)
+    : setup(std::move(given)),
+      random(Key(setup.seed, stream("random numbers of programs"))),
+      files(std::make_unique<FileSystem>(*this)),
+      tracer(std::make_unique<Tracer>(*this)),
+      network(std::make_unique<Network>(*this)),
+      scheduler(std::make_unique<Scheduler>(*this)) {}
+
+Kernel::~Kernel() { kill_all_processes(*this); }
+
+void Kernel::note_gap(const std::string& sentence) {
+  constexpr std::size_t most_gaps = 100;
+  if (gaps.size() >= most_gaps || std::ranges::find(gaps, sentence) != gaps.end()) return;
+  gaps.push_back(sentence);
+  output.gaps.push_back(sentence);
+}
+
+void Kernel::add_to_digest(std::string_view bytes) { digest = mix(digest + draw_step) ^ hash_of(bytes); }
+
+void Kernel::add_alarm(std::weak_ptr<Alarm> alarm) { alarms.push_back(std::move(alarm)); }
+
+Process* Kernel::find_process(int id) {
+  const auto found = std::ranges::find(processes, id, &Process::id);
+  return found == processes.end() ? nullptr : &*found;
+}
+
+Thread* Kernel::find_thread(int id) {
+  const auto found = std::ranges::find_if(threads, [id](const Thread& one) { return one.id == id && !one.has_ended; });
+  return found == threads.end() ? nullptr : &*found;
+}
+
+}  // namespace faultline::nodes::os

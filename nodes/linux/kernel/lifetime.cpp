@@ -1,0 +1,142 @@
+#include "nodes/linux/kernel/lifetime.hpp"
+
+#include <sys/syscall.h>
+
+#include "nodes/linux/calls/memory.hpp"
+#include "nodes/linux/kernel/futexes.hpp"
+#include "nodes/linux/kernel/scheduler.hpp"
+#include "nodes/linux/kernel/signals.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+void signal_end_of_parent(Kernel& kernel, Process& child) {
+  if (child.signal_at_end_of_parent != 0)
+    kernel.send_signal(child, signal_from(child.parent, child.signal_at_end_of_parent, SI_USER));
+}
+
+/// Tells the parent of a zombie. Returns false if nobody will wait for it.
+bool announce_zombie(Kernel& kernel, const Process& zombie) {
+  Process* const parent = kernel.find_process(zombie.parent);
+  if (!parent) return false;
+  siginfo_t info = signal_about(zombie, *zombie.status);
+  info.si_signo = zombie.signal_at_end;
+  const SignalAction& action = parent->signals->actions[SIGCHLD];
+  const bool is_usual = zombie.signal_at_end == SIGCHLD;
+  if (is_usual && action.handler == SignalAction::ignore) return false;
+  if (info.si_signo != 0) kernel.send_signal(*parent, info);
+  return !is_usual || !(action.flags & SA_NOCLDWAIT);
+}
+
+void hand_over_children(Kernel& kernel, const Process& parent) {
+  const Process* heir = kernel.find_process(parent.parent);
+  while (heir && (heir->status || !heir->adopts_orphans)) heir = kernel.find_process(heir->parent);
+  for (auto child = kernel.processes.begin(); child != kernel.processes.end();) {
+    bool stays = true;
+    if (child->parent == parent.id) {
+      signal_end_of_parent(kernel, *child);
+      child->parent = child->parent_thread = heir ? heir->id : 1;
+      child->signal_at_end = SIGCHLD;
+      stays = !child->is_zombie || announce_zombie(kernel, *child);
+    }
+    child = stays ? std::next(child) : kernel.processes.erase(child);
+  }
+}
+
+void destroy_ended_threads(Kernel& kernel) {
+  kernel.threads.remove_if([&](const Thread& thread) {
+    if (thread.has_ended) kernel.scheduler->forget(thread);
+    return thread.has_ended;
+  });
+}
+
+void bury_process(Kernel& kernel, Process& process) {
+  end_real_process(kernel, process);
+  destroy_ended_threads(kernel);
+  forget_memory(process);
+  process.timers.reset();
+  Descriptors& descriptors = process.descriptors;
+  while (!descriptors.entries.empty()) descriptors.close(descriptors.entries.begin()->first, process.id);
+  process.is_zombie = true;
+  process.is_stopped = false;
+  process.change.reset();
+  if (process.is_first) kernel.output.ends.push_back({process.command, *process.status});
+  hand_over_children(kernel, process);
+  if (!announce_zombie(kernel, process))
+    kernel.processes.remove_if([&](const Process& one) { return &one == &process; });
+}
+
+}  // namespace
+
+Process& add_process(Kernel& kernel) {
+  Process& process = kernel.processes.emplace_back();
+  process.id = process.group = process.session = ++kernel.last_id;
+  process.signals = std::make_shared<ProcessSignals>();
+  return process;
+}
+
+Thread& add_thread(Kernel& kernel, Process& process, const Tracee& tracee, int id) {
+  kernel.threads.push_back(
+      {.id = id, .process = process, .tracee = tracee, .signals = std::make_shared<ThreadSignals>()});
+  return kernel.threads.back();
+}
+
+std::size_t count_threads(const Kernel& kernel, const Process& process) {
+  return std::ranges::count_if(kernel.threads,
+                               [&](const Thread& thread) { return &thread.process == &process && !thread.has_ended; });
+}
+
+void end_thread(Kernel& kernel, Thread& thread) {
+  release_robust_futexes(kernel, thread);
+  clear_thread_id(kernel, thread);
+  thread.has_ended = true;
+  for (Process& child : kernel.processes) {
+    if (child.parent_thread != thread.id) continue;
+    signal_end_of_parent(kernel, child);
+    child.parent_thread = child.parent;
+  }
+  // The first thread stays stopped until its process ends, because the real kernel reports its end only then.
+  if (thread.tracee.id() == thread.process.real_id) return;
+  const user_regs_struct registers = thread.tracee.registers;
+  thread.tracee.run(SYS_exit, {});
+  thread.tracee.registers = registers;
+}
+
+// Each process ends by a real SIGKILL from here, so its threads never race to their end.
+void end_real_process(Kernel& kernel, Process& process, const Thread* spared) {
+  std::vector<Thread*> ending;
+  for (Thread& thread : kernel.threads)
+    if (&thread.process == &process && &thread != spared && !thread.has_ended) ending.push_back(&thread);
+  for (Thread* thread : ending) {
+    thread->has_ended = true;
+    thread->futex.reset();
+  }
+  if (process.real_id == 0) return;
+  for (Thread* thread : ending) release_robust_futexes(kernel, *thread);
+  ::kill(process.real_id, SIGKILL);
+  for (const Thread* thread : ending)
+    if (thread->tracee.id() != process.real_id) thread->tracee.wait_for_end();
+  Tracee(process.real_id).wait_for_end();
+  process.real_id = 0;
+}
+
+bool remove_the_dead(Kernel& kernel) {
+  destroy_ended_threads(kernel);
+  for (bool has_buried = false;; has_buried = true) {
+    const auto dead =
+        std::ranges::find_if(kernel.processes, [](const Process& one) { return one.status && !one.is_zombie; });
+    if (dead == kernel.processes.end()) return has_buried;
+    bury_process(kernel, *dead);
+  }
+}
+
+void kill_all_processes(Kernel& kernel) {
+  for (Process& process : kernel.processes) {
+    if (process.status) continue;
+    process.status = SIGKILL;
+    process.is_first = false;
+  }
+  remove_the_dead(kernel);
+}
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,180 @@
+#include "nodes/linux/kernel/scheduler.hpp"
+
+#include <utility>
+
+#include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/kernel/lifetime.hpp"
+#include "nodes/linux/kernel/signals.hpp"
+#include "nodes/linux/trace/tracer.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+constexpr Duration cost_of_stop = 1us;  // so that a loop of calls lets time pass
+constexpr Duration pause_of_spinner = 1ms;
+constexpr int stops_in_turn = 16;  // on average
+
+/// CallRecord::number of the stops that are no calls.
+enum StopNumber : long { SignalStop = -1, InstructionStop = -2, SpinStop = -3, LastStop = -4 };
+
+/// Turns the watchdog on at the first turn, so that a machine in which no thread runs makes no real call.
+class WatchedWork {
+ public:
+  explicit WatchedWork(Tracer& tracer) : tracer_(tracer) {}
+  WatchedWork(const WatchedWork&) = delete;
+  WatchedWork& operator=(const WatchedWork&) = delete;
+  ~WatchedWork() {
+    if (has_begun_) tracer_.end_work();
+  }
+  void begin() {
+    if (!std::exchange(has_begun_, true)) tracer_.begin_work();
+  }
+
+ private:
+  Tracer& tracer_;
+  bool has_begun_ = false;
+};
+
+}  // namespace
+
+Scheduler::Scheduler(Kernel& kernel) : kernel_(kernel), order_(Key(kernel.setup.seed, stream("order of threads"))) {}
+
+std::optional<Time> Scheduler::run(Time limit) {
+  WatchedWork work(*kernel_.tracer);
+  for (;;) {
+    std::optional<Time> wakes = ring_alarms();
+    if (remove_the_dead(kernel_)) continue;  // closing their descriptors may have set alarms
+    Thread* const thread = choose_thread();
+    if (!thread) {
+      for (const Thread& waiting : kernel_.threads)
+        if (!waiting.process.is_stopped && waiting.wait->deadline)
+          keep_earliest(wakes, kernel_.clocks.time_of(*waiting.wait->deadline));
+      return wakes;
+    }
+    if (has_output() || kernel_.clocks.now >= limit) return kernel_.clocks.now;
+    work.begin();
+    give_turn(*thread);
+  }
+}
+
+void Scheduler::forget(const Thread& thread) {
+  if (current_ == &thread) current_ = nullptr;
+  if (caller_ == &thread) caller_ = nullptr;
+}
+
+/// Returns when the next alarm is due.
+std::optional<Time> Scheduler::ring_alarms() {
+  for (;;) {
+    std::erase_if(kernel_.alarms, [](const std::weak_ptr<Alarm>& alarm) { return alarm.expired(); });
+    std::shared_ptr<Alarm> first;
+    std::optional<Time> earliest;
+    for (const std::weak_ptr<Alarm>& weak : kernel_.alarms) {
+      std::shared_ptr<Alarm> alarm = weak.lock();
+      const std::optional<Time> due = alarm->due();
+      if (!due || (earliest && *earliest <= *due)) continue;
+      earliest = due;
+      first = std::move(alarm);
+    }
+    if (!earliest || *earliest > kernel_.clocks.now) return earliest;
+    first->ring();
+  }
+}
+
+bool Scheduler::can_run(Thread& thread) {
+  if (thread.process.is_stopped) return false;
+  if (!thread.wait) return true;
+  const Wait& wait = *thread.wait;
+  if (wait.deadline && kernel_.clocks.is_over(*wait.deadline)) return true;
+  if (!wait.then && signals_to_take(kernel_, thread) != 0) return true;
+  caller_ = &thread;
+  return wait.is_over && wait.is_over();
+}
+
+Thread* Scheduler::choose_thread() {
+  if (current_ && !current_->wait && !current_->process.is_stopped && order_.below(stops_in_turn) != 0) return current_;
+  ready_.clear();
+  for (Thread& thread : kernel_.threads)
+    if (can_run(thread)) ready_.push_back(&thread);
+  current_ = ready_.empty() ? nullptr : ready_[order_.below(ready_.size())];
+  return current_;
+}
+
+bool Scheduler::has_output() const {
+  const MachineOutput& output = kernel_.output;
+  return !output.texts.empty() || !output.ends.empty() || !output.gaps.empty() ||
+         std::ranges::any_of(output.packets, [](const Packet& packet) { return packet.kind != Packet::Kind::Ack; });
+}
+
+void Scheduler::give_turn(Thread& thread) {
+  caller_ = &thread;
+  if (std::exchange(thread.is_spinning, false)) thread.wait.reset();
+  if (thread.wait) return make_call(thread);
+
+  Process& process = thread.process;
+  poke(kernel_, thread);
+  Turn turn{};
+  do {
+    turn = kernel_.tracer->run(thread, std::exchange(thread.signals->delivered, 0));
+    thread.signals->known_mask.reset();
+  } while (turn.kind == Turn::Kind::Signal && !take_signal(kernel_, thread, turn.signal));
+  kernel_.clocks.now += cost_of_stop;
+
+  switch (turn.kind) {
+    case Turn::Kind::Call:
+      return make_call(thread);
+    case Turn::Kind::Signal:
+      return record(thread, SignalStop, turn.signal, records ? "signal " + std::to_string(turn.signal) : "");
+    case Turn::Kind::Instruction:
+      return record(thread, InstructionStop, 0, "instruction");
+    case Turn::Kind::Spins:
+      thread.is_spinning = true;
+      thread.wait = Wait{.deadline = kernel_.clocks.after(pause_of_spinner)};
+      return record(thread, SpinStop, 0, "spins");
+    case Turn::Kind::Endless:
+      kernel_.note_gap(process.name + " computed for long without a system call, so Faultline ended it");
+      break;
+    case Turn::Kind::Ended:
+      kernel_.note_gap("something outside the simulation ended " + process.name);
+      if (thread.tracee.id() == process.real_id) process.real_id = 0;  // the host may give the id to another process
+      break;
+  }
+  process.status = SIGKILL;
+  thread.tracee.registers.rip = thread.tracee.registers.rsp = 0;  // they depend on real time
+  record(thread, LastStop, 0, "is ended");
+}
+
+void Scheduler::make_call(Thread& thread) {
+  Tracee& tracee = thread.tracee;
+  const auto number = static_cast<long>(tracee.registers.orig_rax);
+  Call call{kernel_, thread, thread.process, tracee, number, tracee.arguments()};
+  const bool has_waited = call.has_waited();
+  if (number != SYS_sched_yield) thread.yields = 0;
+  const std::string text = records ? text_of_call(call) : std::string();
+  const long result = call.dispatch();
+  if (result == Call::waits) {
+    if (has_waited) kernel_.clocks.now += cost_of_stop;  // so that no wait can keep the time from passing
+    else record(thread, number, result, records ? text + " waits" : text);
+    return;
+  }
+  record(thread, number, result, records ? text + " = " + text_of_result(result) : text);
+  thread.wait.reset();
+  thread.progress = 0;
+  if (thread.has_ended || thread.process.status) return;
+  end_temporary_mask(kernel_, thread, result == -EINTR);
+  if (result == Call::repeats) tracee.repeat_call(number);
+  else tracee.answer(result);
+}
+
+void Scheduler::record(const Thread& thread, long number, long result, const std::string& text) {
+  const user_regs_struct& registers = thread.tracee.registers;
+  const Time now = kernel_.clocks.now;
+  const std::array<std::int64_t, 6> parts{
+      now.time_since_epoch().count(),          thread.id, number, result, static_cast<std::int64_t>(registers.rip),
+      static_cast<std::int64_t>(registers.rsp)};
+  kernel_.add_to_digest(bytes_of(parts));
+  if (!records) return;
+  records->push_back({now, thread.id, number, result, registers.rip, registers.rsp, kernel_.digest,
+                      thread.process.name + ", thread " + std::to_string(thread.id) + ": " + text});
+}
+
+}  // namespace faultline::nodes::os

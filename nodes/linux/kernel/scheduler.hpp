@@ -1,0 +1,38 @@
+// scheduler.hpp: lets one thread run at a time. Threads change only at stops that are the same in each run.
+#pragma once
+#include "nodes/linux/kernel/kernel.hpp"
+
+namespace faultline::nodes::os {
+
+class Scheduler {
+ public:
+  explicit Scheduler(Kernel&);
+
+  /// Runs threads and alarms until all wait, until there is output, or until `limit`. Returns when to call it again.
+  std::optional<Time> run(Time limit);
+  /// The seed chooses a thread after the current call.
+  void end_turn() { current_ = nullptr; }
+  /// Call this before a thread is destroyed.
+  void forget(const Thread&);
+  /// The thread whose call runs, or whose wait is being checked. It may be null.
+  Thread* caller() const { return caller_; }
+
+  std::vector<CallRecord>* records = nullptr;
+
+ private:
+  std::optional<Time> ring_alarms();
+  bool can_run(Thread&);
+  Thread* choose_thread();
+  bool has_output() const;
+  void give_turn(Thread&);
+  void make_call(Thread&);
+  void record(const Thread&, long number, long result, const std::string& text);
+
+  Kernel& kernel_;
+  Draws order_;
+  Thread* current_ = nullptr;
+  Thread* caller_ = nullptr;
+  std::vector<Thread*> ready_;
+};
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,108 @@
+#include "nodes/linux/machine.hpp"
+
+#include <stdexcept>
+#include <utility>
+
+#include "nodes/linux/files/file_system.hpp"
+#include "nodes/linux/kernel/lifetime.hpp"
+#include "nodes/linux/kernel/loading.hpp"
+#include "nodes/linux/kernel/pipe.hpp"
+#include "nodes/linux/kernel/scheduler.hpp"
+#include "nodes/linux/net/network.hpp"
+#include "nodes/linux/trace/tracer.hpp"
+
+namespace faultline::nodes {
+
+struct Machine::Parts {
+  explicit Parts(MachineSetup setup) : kernel(std::move(setup)) {}
+
+  os::Kernel kernel;
+  /// No two real machines have the same clock, and many programs take their seed from it.
+  Duration wall_at_start = std::chrono::seconds(1'700'000'000) +
+                           Duration(Draws(Key(kernel.setup.seed, stream("wall clock"))).below(1'000'000));
+  Time given_time{};
+  int commands = 0;
+  std::map<int, std::shared_ptr<os::Description>> inputs;  ///< the writing ends of pipes, by command
+};
+
+std::optional<std::string> Machine::why_impossible() { return os::Tracer::why_impossible(); }
+
+Machine::Machine(MachineSetup setup) {
+  if (const auto reason = why_impossible()) throw std::runtime_error(*reason);
+  parts_ = std::make_unique<Parts>(std::move(setup));
+  set_time({}, {});
+}
+
+Machine::~Machine() = default;
+
+void Machine::set_time(Time monotonic, Duration wall_ahead) {
+  os::Clocks& clocks = parts_->kernel.clocks;
+  parts_->given_time = monotonic;
+  clocks.now = std::max(clocks.now, monotonic);
+  clocks.wall_offset = parts_->wall_at_start + wall_ahead;
+}
+
+MachineOutput Machine::go_on() {
+  os::Kernel& kernel = parts_->kernel;
+  kernel.output.wakes = kernel.scheduler->run(parts_->given_time + std::chrono::microseconds(200));
+  return std::exchange(kernel.output, {});
+}
+
+int Machine::start(const Command& command) {
+  os::Kernel& kernel = parts_->kernel;
+  os::Process& process = os::start_process(kernel, command);
+  process.command = parts_->commands++;
+  if (command.has_input) {
+    os::PipeEnds pipe = os::make_pipe(SIZE_MAX / 2);
+    process.descriptors.add({std::move(pipe.reading)});
+    parts_->inputs[process.command] = std::move(pipe.writing);
+  } else {
+    process.descriptors.add({kernel.files->open(process, "/dev/null", O_RDONLY)});
+  }
+  process.descriptors.add({os::make_text_output(kernel, process.command, false, !command.has_input)});
+  process.descriptors.add({os::make_text_output(kernel, process.command, true, true)});
+  return process.command;
+}
+
+void Machine::give_input(int command, std::string_view bytes) {
+  const auto input = parts_->inputs.find(command);
+  if (input == parts_->inputs.end()) return;
+  if (input->second->write(bytes) == -EPIPE) parts_->inputs.erase(input);
+}
+
+void Machine::receive(const Packet& packet) { parts_->kernel.network->receive(packet); }
+
+void Machine::kill_programs() {
+  os::kill_all_processes(parts_->kernel);
+  parts_->inputs.clear();
+}
+
+std::string Machine::lose_power() {
+  os::Kernel& kernel = parts_->kernel;
+  kill_programs();
+  kernel.network->lose_power();
+  kernel.output.packets.clear();
+  kernel.clocks.monotonic_offset = os::Clocks{}.monotonic_offset - kernel.clocks.now.time_since_epoch();
+  return kernel.files->lose_power();
+}
+
+void Machine::set_disk(const DiskCondition& condition) { parts_->kernel.files->set_disk(condition); }
+std::uint32_t Machine::flip_disk_bits(std::uint32_t count, Draws draws) {
+  return parts_->kernel.files->flip_disk_bits(count, draws);
+}
+bool Machine::wipe_disk() { return parts_->kernel.files->wipe_disk(); }
+std::uint64_t Machine::take_disk_effects() { return parts_->kernel.files->take_disk_effects(); }
+void Machine::sync_disk() { parts_->kernel.files->sync_disk(); }
+void Machine::save_files(const std::string& folder) const { parts_->kernel.files->save_files(folder); }
+
+std::uint64_t Machine::digest() const { return parts_->kernel.digest; }
+const std::vector<std::string>& Machine::gaps() const { return parts_->kernel.gaps; }
+std::vector<std::string> Machine::host_files() const { return parts_->kernel.files->host_files(); }
+void Machine::record_calls(std::vector<CallRecord>* records) { parts_->kernel.scheduler->records = records; }
+
+std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string& folder) {
+  return os::write_cores(parts_->kernel, folder);
+}
+std::vector<Machine::StoppedProcess> Machine::detach() { return os::detach(parts_->kernel); }
+
+}  // namespace faultline::nodes
