@@ -26,6 +26,8 @@ class Description {
   /// wait. The caller has checked the access mode. read() sets `out`.
   virtual long read(std::string& /*out*/, std::size_t /*most*/) { return -EINVAL; }
   virtual long write(std::string_view /*bytes*/) { return -EINVAL; }
+  /// write() would not take more than so many bytes now, so the caller need not fetch more from the program.
+  virtual std::size_t most_to_write() const { return SIZE_MAX; }
   /// Finishes a call that has written so many bytes. A file with O_SYNC lets the call wait here.
   virtual long after_write(Call& /*call*/, long written) { return written; }
   virtual std::size_t unread() const { return 0; }  ///< for FIONREAD
@@ -44,6 +46,13 @@ class Description {
   int flags = O_RDWR;                                         ///< as F_GETFL returns them
   std::optional<Duration> receive_timeout{}, send_timeout{};  ///< a call that has waited so long fails with EAGAIN
 };
+
+/// As fstat gives it.
+inline mode_t mode_of(const Description& description) {
+  struct stat status{};
+  description.describe(status);
+  return status.st_mode;
+}
 
 /// The descriptors of a process. A copy is what fork gives to the child.
 class Descriptors {

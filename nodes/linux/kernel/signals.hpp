@@ -29,6 +29,10 @@ class PendingSignals {
  public:
   SignalSet set() const { return set_; }
   bool is_full() const { return queue_.size() >= 4096; }
+  bool has_signal_of_timer(int id) const {
+    return std::ranges::any_of(queue_,
+                               [&](const siginfo_t& one) { return one.si_code == SI_TIMER && one.si_timerid == id; });
+  }
   void add(const siginfo_t&);
   siginfo_t take(int signal);  ///< it must be pending
   void drop(SignalSet);

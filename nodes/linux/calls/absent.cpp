@@ -1,0 +1,20 @@
+// absent.cpp: calls that always fail, and that are no gaps because they can fail in the same way on Linux.
+#include "nodes/linux/calls/call.hpp"
+
+namespace faultline::nodes::os {
+
+Handlers absent_calls() {
+  Handlers handlers;
+  // Programs have a way without these, because older kernels and containers lack them.
+  for (const long number : {SYS_futex_waitv, SYS_io_uring_setup, SYS_copy_file_range, SYS_inotify_init,
+                            SYS_inotify_init1, SYS_sched_getattr, SYS_sched_setattr, SYS_perf_event_open, SYS_bpf,
+                            SYS_userfaultfd, SYS_landlock_create_ruleset, SYS_keyctl})
+    handlers.push_back({number, [](Call&) -> long { return -ENOSYS; }});
+  // An ordinary user may not make these.
+  for (const long number :
+       {SYS_mount, SYS_umount2, SYS_chroot, SYS_sethostname, SYS_setdomainname, SYS_setgroups, SYS_settimeofday})
+    handlers.push_back({number, [](Call&) -> long { return -EPERM; }});
+  return handlers;
+}
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,99 @@
+// epoll.cpp: which entries of an epoll are ready.
+#include "nodes/linux/kernel/epoll.hpp"
+
+#include <algorithm>
+
+namespace faultline::nodes::os {
+namespace {
+
+constexpr int longest_epoll_chain = 5;
+
+}  // namespace
+
+unsigned Epoll::Entry::ready() const {
+  if (wanted == 0 || life.expired()) return 0;
+  if ((wanted & EPOLLET) && reported == target->edges()) return 0;
+  return all_events(*target) & wanted;
+}
+
+unsigned Epoll::events() const {
+  for (const Entry& entry : entries_)
+    if (entry.ready() != 0) return POLLIN;
+  return 0;
+}
+
+std::uint64_t Epoll::edges() const {
+  for (const Entry& entry : entries_) {
+    if (entry.ready() == 0 || entry.counted == entry.target->edges()) continue;
+    entry.counted = entry.target->edges();
+    ++edges_;
+  }
+  return edges_;
+}
+
+std::vector<Epoll::Entry>::iterator Epoll::find(int descriptor, const Description& target) {
+  return std::ranges::find_if(entries_, [&](const Entry& entry) {
+    return entry.descriptor == descriptor && !entry.life.expired() && entry.target == &target;
+  });
+}
+
+int Epoll::depth(const Epoll* forbidden) const {
+  if (this == forbidden) return longest_epoll_chain;
+  int below = 0;
+  for (const Entry& entry : entries_)
+    if (const auto inner = std::dynamic_pointer_cast<Epoll>(entry.life.lock()))
+      below = std::max(below, inner->depth(forbidden));
+  return below + 1;
+}
+
+int Epoll::height() const {
+  int above = 0;
+  for (const auto& watcher : watchers_)
+    if (const auto outer = watcher.lock()) above = std::max(above, outer->height());
+  return above + 1;
+}
+
+long Epoll::add(int descriptor, const std::shared_ptr<Description>& target, epoll_event wanted) {
+  if (find(descriptor, *target) != entries_.end()) return -EEXIST;
+  if (auto* const inner = dynamic_cast<Epoll*>(target.get())) {
+    if (height() + inner->depth(this) > longest_epoll_chain) return -ELOOP;
+    std::erase_if(inner->watchers_, [](const auto& watcher) { return watcher.expired(); });
+    inner->watchers_.push_back(weak_from_this());
+  }
+  std::erase_if(entries_, [](const Entry& entry) { return entry.life.expired(); });
+  entries_.push_back({descriptor, target, target.get(), wanted.events | EPOLLERR | EPOLLHUP, wanted.data.u64});
+  return 0;
+}
+
+long Epoll::modify(int descriptor, const Description& target, epoll_event wanted) {
+  const auto entry = find(descriptor, target);
+  if (entry == entries_.end()) return -ENOENT;
+  if (entry->wanted & EPOLLEXCLUSIVE) return -EINVAL;
+  *entry = {descriptor, entry->life, &target, wanted.events | EPOLLERR | EPOLLHUP, wanted.data.u64};
+  return 0;
+}
+
+long Epoll::remove(int descriptor, const Description& target) {
+  const auto entry = find(descriptor, target);
+  if (entry == entries_.end()) return -ENOENT;
+  if (const auto inner = std::dynamic_pointer_cast<Epoll>(entry->life.lock()))
+    inner->watchers_.erase(std::ranges::find(inner->watchers_, this, [](const auto& one) { return one.lock().get(); }));
+  entries_.erase(entry);
+  return 0;
+}
+
+std::vector<epoll_event> Epoll::take(std::size_t most) {
+  std::vector<epoll_event> found;
+  auto entry = entries_.begin();
+  for (; entry != entries_.end() && found.size() < most; ++entry) {
+    const unsigned ready = entry->ready();
+    if (ready == 0) continue;
+    found.push_back({ready, {.u64 = entry->data}});
+    if (entry->wanted & EPOLLET) entry->reported = entry->target->edges();
+    if (entry->wanted & EPOLLONESHOT) entry->wanted = 0;
+  }
+  std::rotate(entries_.begin(), entry, entries_.end());
+  return found;
+}
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,55 @@
+// epoll.hpp: the list of descriptions that an epoll watches.
+#pragma once
+#include <sys/epoll.h>
+
+#include <vector>
+
+#include "nodes/linux/kernel/description.hpp"
+
+namespace faultline::nodes::os {
+
+/// Description::events(), and the second names that Linux has for POLLIN and POLLOUT.
+inline unsigned all_events(const Description& description) {
+  const unsigned events = description.events();
+  return events | (events & POLLIN ? POLLRDNORM : 0) | (events & POLLOUT ? POLLWRNORM : 0);
+}
+
+class Epoll final : public Description, public std::enable_shared_from_this<Epoll> {
+ public:
+  unsigned events() const override;
+  std::uint64_t edges() const override;
+  std::string name() const override { return "anon_inode:[eventpoll]"; }
+
+  /// These return 0 or a negative error number. An entry lives as long as its description, even if the descriptor is
+  /// closed.
+  long add(int descriptor, const std::shared_ptr<Description>&, epoll_event wanted);
+  long modify(int descriptor, const Description&, epoll_event wanted);
+  long remove(int descriptor, const Description&);
+
+  /// Reports entries that are ready. If more than `most` are, the next call begins with those that were left out.
+  std::vector<epoll_event> take(std::size_t most);
+
+ private:
+  struct Entry {
+    int descriptor;
+    std::weak_ptr<Description> life;
+    const Description* target;  ///< valid while `life` is; the scheduler asks too often for weak_ptr::lock()
+    std::uint32_t wanted;       ///< 0 after the one shot
+    std::uint64_t data;
+    std::optional<std::uint64_t> reported{};         ///< the edges of the target at the last report
+    mutable std::optional<std::uint64_t> counted{};  ///< the same at the last call of edges()
+
+    unsigned ready() const;
+  };
+
+  std::vector<Entry>::iterator find(int descriptor, const Description&);
+  /// The length of the longest chain of epolls from this one, which counts. Downwards, `forbidden` makes it too long.
+  int depth(const Epoll* forbidden) const;
+  int height() const;
+
+  std::vector<Entry> entries_;
+  std::vector<std::weak_ptr<Epoll>> watchers_;  ///< one for each entry that refers to this epoll
+  mutable std::uint64_t edges_ = 0;
+};
+
+}  // namespace faultline::nodes::os
