@@ -4,6 +4,7 @@
 #include <sys/user.h>
 
 #include <csignal>
+#include <memory>
 
 #include "nodes/linux/basics.hpp"
 
@@ -23,25 +24,35 @@ struct Stop {
   int signal = 0;
 };
 
+constexpr std::uint64_t bit_of_signal_number(int signal) { return std::uint64_t{1} << (signal - 1); }
+
 class Tracee {
  public:
   /// The thread must be traced.
   explicit Tracee(pid_t id) : id_(id) {}
+  /// Takes over a new thread, and waits for its first stop.
+  static Tracee at_first_stop(pid_t id);
   /// Takes over the thread that a call of clone by `parent` has made.
   static Tracee adopt(pid_t id, const Tracee& parent);
 
   pid_t id() const { return id_; }
+  bool has_ended() const { return has_ended_; }
+  bool is_before_call() const { return is_before_call_; }
   user_regs_struct registers{};  ///< changes take effect when the thread goes on
 
   // ---- running
-  Stop resume(int signal = 0);
-  Stop step();  ///< one instruction
-  void wait_for_end() const;
+  Stop resume(int signal = 0, int patience = 2);  ///< the watchdog stops it after so many ticks
+  Stop step();                                    ///< one instruction
+  void wait_for_end() const;                      ///< the first thread of a process ends after all others
+  /// Leaves the thread stopped, and traces it no longer. A call that it wants to make does not run.
+  void detach();
+  bool is_spinning = false;  ///< its last turn ended in a cycle (spin.hpp)
 
   // ---- at a stop of the kind Call
   Arguments arguments() const;
   /// Lets the real kernel run this call in place of the one that the thread wanted, and returns its result. It can be
-  /// used several times at one stop, and after an execve that succeeded.
+  /// used several times at one stop, and at the other kinds of stop. Pending signals stay pending, and only execve
+  /// changes `registers`. Returns -ESRCH if the thread has ended.
   long run(long number, const Arguments&);
   void answer(long result);
   void repeat_call(long number);  ///< the thread makes the call again, after its signal handler
@@ -63,11 +74,41 @@ class Tracee {
   siginfo_t signal_info() const;
   void set_signal_info(const siginfo_t&) const;
 
+  /// At a stop with SIGSEGV for an instruction that the tracer answers. If the program had blocked or ignored this
+  /// signal, the kernel has unblocked it and removed its handler. This undoes both. It may overwrite 32 bytes at
+  /// `spare`.
+  void undo_fault(Address spare);
+
   std::string vector_registers() const;
   std::string proc(const std::string& name) const { return "/proc/" + std::to_string(id_) + "/" + name; }
 
  private:
+  /// The argument of rt_sigaction.
+  struct Action {
+    Address handler = 0;
+    std::uint64_t flags = 0, restorer = 0, mask = 0;
+  };
+
+  Stop go(int request, int signal = 0, int patience = 0);
+  Stop wait(int patience);
+  pid_t wait_for_status(int& status, int patience);
+  void set_arguments(const Arguments&);
+  long finish_call();
+  long make_new_call(long number, const Arguments&);
+  bool catches_faults() const;
+
   pid_t id_;
+  user_regs_struct real_registers_{};  ///< as the kernel has them
+  Address call_instruction_ = 0;       ///< that led to this stop, or 0
+  bool is_before_call_ = false;        ///< the filter has stopped it, and the call has not run
+  bool is_interrupted_ = false;        ///< by the watchdog, in this turn
+  bool has_ended_ = false;
+  bool is_reaped_ = false;
+  bool is_detached_ = false;
+  mutable bool blocks_faults_ = false;  ///< as far as calls tell, because rt_sigreturn does not stop
+  std::shared_ptr<Action> fault_action_ = std::make_shared<Action>();  ///< for SIGSEGV; threads share it
+  std::uint64_t clone_flags_ = 0;                                      ///< of the last clone that it ran
+  std::uint64_t held_in_clone_ = 0;                                    ///< signals that were blocked only for that call
 };
 
 }  // namespace faultline::nodes::os

@@ -8,6 +8,8 @@
 
 namespace faultline::nodes::os {
 
+struct Segments;  // calls/segments.cpp
+
 /// How the turn of a thread has ended.
 struct Turn {
   enum class Kind : std::uint8_t {
@@ -44,6 +46,8 @@ class Tracer {
 
   /// Puts bytes where the real kernel can read them during the current call of any process, and returns the address.
   Address lend(std::string_view bytes);
+
+  std::shared_ptr<Segments> segments;  ///< the shared memory of System V; null until its first use
 
  private:
   struct State;

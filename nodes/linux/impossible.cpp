@@ -1,0 +1,39 @@
+// impossible.cpp: Machine on a computer that is not Linux on x86-64. No machine can be made, so no member is called.
+#include <stdexcept>
+
+#include "nodes/linux/machine.hpp"
+
+namespace faultline::nodes {
+namespace {
+
+constexpr const char* wrong_platform = "machines cannot run: they need Linux on an x86-64 processor";
+[[noreturn]] void refuse_platform() { throw std::runtime_error(wrong_platform); }
+
+}  // namespace
+
+struct Machine::Parts {};
+
+std::optional<std::string> Machine::why_impossible() { return wrong_platform; }
+Machine::Machine(MachineSetup) { refuse_platform(); }  // NOLINT(performance-unnecessary-value-param)
+Machine::~Machine() = default;
+
+void Machine::set_time(Time, Duration) { refuse_platform(); }
+MachineOutput Machine::go_on() { refuse_platform(); }
+int Machine::start(const Command&) { refuse_platform(); }
+void Machine::give_input(int, std::string_view) { refuse_platform(); }
+void Machine::receive(const Packet&) { refuse_platform(); }
+void Machine::kill_programs() { refuse_platform(); }
+std::string Machine::lose_power() { refuse_platform(); }
+void Machine::set_disk(const DiskCondition&) { refuse_platform(); }
+std::uint32_t Machine::flip_disk_bits(std::uint32_t, Draws) { refuse_platform(); }
+bool Machine::wipe_disk() { refuse_platform(); }
+std::uint64_t Machine::take_disk_effects() { refuse_platform(); }
+void Machine::save_files(const std::string&) const { refuse_platform(); }
+std::uint64_t Machine::digest() const { refuse_platform(); }
+const std::vector<std::string>& Machine::gaps() const { refuse_platform(); }
+std::vector<std::string> Machine::host_files() const { refuse_platform(); }
+void Machine::record_calls(std::vector<CallRecord>*) { refuse_platform(); }
+std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string&) { refuse_platform(); }
+std::vector<Machine::StoppedProcess> Machine::detach() { refuse_platform(); }
+
+}  // namespace faultline::nodes

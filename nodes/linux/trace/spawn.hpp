@@ -1,0 +1,11 @@
+// spawn.hpp: makes a real process that is traced, filtered, and inherits nothing from the shell of the user.
+#pragma once
+#include "nodes/linux/trace/tracee.hpp"
+
+namespace faultline::nodes::os {
+
+/// The process is stopped at a call, and has `shared`, a SharedLayout of this process, at its usual address. Both
+/// arguments may be null. Throws std::runtime_error with one sentence that names what the host forbids.
+Tracee spawn_isolated(const char* folder, void* shared);
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,78 @@
+#include "nodes/linux/trace/spin.hpp"
+
+#include <algorithm>
+
+#include "nodes/linux/trace/regions.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+constexpr int longest_spin_cycle = 1000;  // instructions. The sweeper of Go 1.19 spins in a cycle of 154
+
+std::string state_of_registers(const Tracee& tracee) {
+  user_regs_struct registers = tracee.registers;
+  registers.orig_rax = 0;
+  registers.eflags &= 0xcd5;  // the flags that a program can set
+  return std::string(bytes_of(registers)) + tracee.vector_registers();
+}
+
+std::uint64_t hash_of_used_memory(const Tracee& tracee) {
+  std::uint64_t hash = 0;
+  for (const MemoryRegion& region : regions_of(tracee))
+    if (region.is_writable)
+      read_region(tracee, region, true, [&](Address at, std::string_view bytes) {
+        hash = mix(mix(hash + at) + std::hash<std::string_view>{}(bytes));
+      });
+  return hash;
+}
+
+/// False for an instruction that enters the kernel, and for pushf, which would store the flag of single steps.
+bool can_step_unseen(const Tracee& tracee) {
+  try {
+    const auto first = tracee.get<std::uint8_t>(tracee.registers.rip);
+    if (first != 0x0f) return first != 0x9c && first != 0xcc && first != 0xcd && first != 0xf1;
+    const auto second = tracee.get<std::uint8_t>(tracee.registers.rip + 1);
+    return second != 0x05 && second != 0x34;
+  } catch (const Errno&) {
+    return false;
+  }
+}
+
+/// Makes single steps until the registers are `goal`. Keeps the smallest state on the way.
+Spin step_to_state(Tracee& tracee, const std::string& goal, std::string& smallest) {
+  // A step raises SIGTRAP, and the kernel would remove the handler of the program if the signal were blocked.
+  const std::uint64_t mask = tracee.signal_mask(), trap = bit_of_signal_number(SIGTRAP);
+  if ((mask & trap) != 0) tracee.set_signal_mask(mask & ~trap);
+  Spin spin;
+  for (int steps = 0; steps < longest_spin_cycle && !spin.is_cycle && can_step_unseen(tracee); ++steps) {
+    const Stop stop = tracee.step();
+    if (stop.signal != SIGTRAP) {
+      spin.stop = stop;
+      break;
+    }
+    const std::string state = state_of_registers(tracee);
+    smallest = std::min(smallest, state);
+    spin.is_cycle = state == goal;
+  }
+  if ((mask & trap) != 0) tracee.set_signal_mask(mask);
+  return spin;
+}
+
+}  // namespace
+
+Spin follow_cycle(Tracee& tracee) {
+  std::string unused;
+  return step_to_state(tracee, state_of_registers(tracee), unused);
+}
+
+Spin find_cycle(Tracee& tracee) {
+  if (static_cast<long>(tracee.registers.orig_rax) >= 0) return {};  // it is leaving a call that had no stop
+  if (const Spin first = follow_cycle(tracee); !first.is_cycle) return first;
+  const std::uint64_t memory = hash_of_used_memory(tracee);
+  std::string smallest = state_of_registers(tracee), unused;
+  if (const Spin second = step_to_state(tracee, state_of_registers(tracee), smallest); !second.is_cycle) return second;
+  if (hash_of_used_memory(tracee) != memory) return {};
+  return step_to_state(tracee, smallest, unused);
+}
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,170 @@
+#include "nodes/linux/trace/tracer.hpp"
+
+#include <sys/syscall.h>
+
+#include <cstring>
+#include <stdexcept>
+#include <utility>
+
+#include "nodes/linux/files/file_system.hpp"
+#include "nodes/linux/trace/instructions.hpp"
+#include "nodes/linux/trace/regions.hpp"
+#include "nodes/linux/trace/shared_memory.hpp"
+#include "nodes/linux/trace/spawn.hpp"
+#include "nodes/linux/trace/spin.hpp"
+#include "nodes/linux/trace/supervisor.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+Duration real_cpu_time_of(const Process& process) {
+  clockid_t clock = 0;
+  timespec used{};
+  if (clock_getcpuclockid(process.real_id, &clock) == 0) clock_gettime(clock, &used);
+  return to_duration(used);
+}
+
+/// Returns the address of a list of pointers that ends with null.
+Address lend_list_of_texts(SharedMemory& shared, const std::vector<std::string>& texts) {
+  std::string pointers;
+  for (const std::string& text : texts) pointers += bytes_of(shared.lend(text));
+  return shared.lend(pointers += bytes_of(Address{0}));
+}
+
+bool can_inspect(const Tracee& tracee) {
+  try {
+    tracee.get<char>(tracee.registers.rsp);
+    return !regions_of(tracee).empty();
+  } catch (const Errno&) {
+    return false;
+  }
+}
+
+}  // namespace
+
+struct Tracer::State {
+  Kernel& kernel;
+  std::shared_ptr<Supervisor> supervisor;
+  SharedMemory shared;
+
+  /// Runs the thread until a stop that does not depend on real time. Nothing: it spins, or it computes without end.
+  std::optional<Stop> run_to_stop(Thread& thread, int signal) const {
+    Tracee& tracee = thread.tracee;
+    Spin spin;
+    if (std::exchange(tracee.is_spinning, false) && signal == 0) spin = follow_cycle(tracee);
+    std::optional<Duration> limit;
+    // The search for a cycle is slow, so a long computation is searched less and less often.
+    for (int patience = 2; !spin.is_cycle && !spin.stop; patience = std::min(patience * 2, 64)) {
+      const Stop stop = tracee.resume(std::exchange(signal, 0), patience);
+      if (stop.kind != Stop::Kind::Watchdog) return stop;
+      spin = find_cycle(tracee);
+      const Duration used = real_cpu_time_of(thread.process);
+      if (!limit) limit = used + kernel.setup.longest_computation;
+      if (used > *limit) break;
+    }
+    tracee.is_spinning = spin.is_cycle;
+    return spin.stop;
+  }
+
+  /// Returns false if the signal is for the program.
+  bool answer_signal(Thread& thread, int signal) {
+    constexpr int from_filter = 1;  // SYS_SECCOMP
+    Tracee& tracee = thread.tracee;
+    if (signal == SIGSYS && tracee.signal_info().si_code == from_filter) {
+      kernel.note_gap(thread.process.name + " made a call of i386 or x32, which Faultline lacks");
+      tracee.answer(-ENOSYS);
+      return true;
+    }
+    if (signal != SIGSEGV || !answer_instruction(tracee, kernel.clocks.read(CLOCK_MONOTONIC).count())) return false;
+    kernel.clocks.now += Duration(SharedLayout::cost_of_look);
+    tracee.undo_fault(shared.lend(std::string(32, 0)));
+    return true;
+  }
+
+  /// After execve there is no way back. So a failure ends the process, and its next turn tells that.
+  void give_up(Thread& thread, const std::string& cause) const {
+    kernel.note_gap(cause);
+    if (!thread.tracee.has_ended()) kill(thread.tracee.id(), SIGKILL);
+  }
+};
+
+std::optional<std::string> Tracer::why_impossible() {
+  static const std::optional<std::string> cause = []() -> std::optional<std::string> {
+    try {
+      const Tracee probe = spawn_isolated(nullptr, nullptr);
+      const bool can_read = can_inspect(probe);
+      kill(probe.id(), SIGKILL);
+      probe.wait_for_end();
+      if (!can_read) return "machines cannot run: this system has no /proc, or forbids process_vm_readv";
+      return std::nullopt;
+    } catch (const std::runtime_error& error) {
+      return error.what();
+    }
+  }();
+  return cause;
+}
+
+Tracer::Tracer(Kernel& kernel)
+    : state_(new State{kernel, Supervisor::of_this_thread(), SharedMemory(kernel.files->store())}) {}
+Tracer::~Tracer() = default;
+
+void Tracer::begin_work() { state_->supervisor->begin_work(); }
+void Tracer::end_work() { state_->supervisor->end_work(); }
+Address Tracer::lend(std::string_view bytes) { return state_->shared.lend(bytes); }
+
+Tracee Tracer::spawn() { return spawn_isolated(state_->kernel.files->store().c_str(), &state_->shared.layout()); }
+
+long Tracer::execute(Thread& thread, const std::string& real_path, const std::vector<std::string>& arguments,
+                     const std::vector<std::string>& environment) {
+  constexpr std::size_t most_bytes = 2 << 20;  // as in Linux, a quarter of the stack
+  std::size_t size = 0, count = 0;
+  for (const auto* texts : {&arguments, &environment})
+    for (const std::string& text : *texts) size += text.size() + 1 + sizeof(Address), ++count;
+  if (size > most_bytes || size + 16 * count > sizeof(SharedLayout::lent) - 8192) return -E2BIG;
+
+  SharedMemory& shared = state_->shared;
+  Tracee& tracee = thread.tracee;
+  shared.take_back();
+  const long result = tracee.run(SYS_execve, {shared.lend(real_path), lend_list_of_texts(shared, arguments),
+                                              lend_list_of_texts(shared, environment)});
+  if (result != 0) return result;
+  tracee.answer(0);
+
+  constexpr std::uint64_t code_of_64_bits = 0x33;
+  const std::string name = arguments.empty() ? "a program" : arguments[0];
+  if (tracee.registers.cs != code_of_64_bits) {
+    state_->give_up(thread, name + " is a program of 32 bits, which Faultline cannot run");
+    return 0;
+  }
+  try {
+    shared.prepare_program(tracee, state_->kernel.random);
+    trap_cpuid(tracee);
+  } catch (const Errno& error) {
+    state_->give_up(thread, "Faultline cannot prepare " + name + ": " + std::strerror(error.number));
+  }
+  return 0;
+}
+
+Turn Tracer::run(Thread& thread, int signal) {
+  Clocks& clocks = state_->kernel.clocks;
+  SharedLayout& layout = state_->shared.layout();
+  layout.monotonic = clocks.read(CLOCK_MONOTONIC).count();
+  layout.wall = clocks.read(CLOCK_REALTIME).count();
+  layout.looks = 0;
+  state_->shared.take_back();
+  const std::optional<Stop> stop = state_->run_to_stop(thread, signal);
+  const auto looks = std::clamp<std::int64_t>(layout.looks, 0, SharedLayout::looks_in_turn);
+  clocks.now += Duration(looks * SharedLayout::cost_of_look);
+
+  if (!stop && thread.tracee.is_spinning) return {Turn::Kind::Spins};
+  if (!stop) {
+    thread.tracee.registers = {};  // they depend on real time
+    return {Turn::Kind::Endless};
+  }
+  if (stop->kind == Stop::Kind::Call) return {Turn::Kind::Call};
+  if (stop->kind != Stop::Kind::Signal) return {Turn::Kind::Ended};
+  if (state_->answer_signal(thread, stop->signal)) return {Turn::Kind::Instruction};
+  return {Turn::Kind::Signal, stop->signal};
+}
+
+}  // namespace faultline::nodes::os
