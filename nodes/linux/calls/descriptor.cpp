@@ -5,13 +5,10 @@
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/files/file_system.hpp"
 #include "nodes/linux/kernel/pipe.hpp"
+#include "nodes/linux/net/socket.hpp"
 
 namespace faultline::nodes::os {
 namespace {
-
-long close_one_descriptor(Call& call) {
-  return call.process.descriptors.close(call.integer(0), call.process.id) ? 0 : -EBADF;
-}
 
 long close_descriptor_range(Call& call) {
   const auto first = static_cast<unsigned>(call.args[0]), last = static_cast<unsigned>(call.args[1]);
@@ -155,7 +152,7 @@ long create_pipe(Call& call, int flags) {
 
 Handlers descriptor_calls() {
   return {
-      {SYS_close, close_one_descriptor},
+      {SYS_close, close_and_linger},
       {SYS_close_range, close_descriptor_range},
       {SYS_dup, [](Call& call) -> long { return call.process.descriptors.add({call.description(call.integer(0))}); }},
       {SYS_dup2, [](Call& call) { return duplicate_onto(call, false); }},
