@@ -1,12 +1,10 @@
 // transfer.cpp: reading and writing, for any description.
-#include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/calls/transfer.hpp"
+
 #include "nodes/linux/kernel/signals.hpp"
 
 namespace faultline::nodes::os {
 namespace {
-
-// The supervisor holds so many bytes of a call at a time. It is more than the longest datagram, which is never cut.
-constexpr std::size_t transfer_chunk = std::size_t{256} << 10;
 
 Piece only_piece(const Call& call) {
   if (call.args[2] > SSIZE_MAX) throw Errno{EFAULT};
@@ -25,15 +23,6 @@ long read_to_pieces(Call& call, const std::shared_ptr<Description>& source, cons
     done += result;
     if (done == wanted || bytes.size() < transfer_chunk) return static_cast<long>(done);
   }
-}
-
-// Returns the result of a write that cannot go on because of `error`.
-long end_write(Call& call, Description& target, long error) {
-  const auto written = static_cast<long>(call.thread.progress);
-  // A socket that has taken some bytes leaves the signal to the next call.
-  if (error == -EPIPE && (written == 0 || S_ISFIFO(mode_of(target))))
-    call.kernel.send_signal(call.thread, signal_from(call.process.id, SIGPIPE, SI_USER));
-  return written > 0 ? target.after_write(call, written) : error;
 }
 
 long write_from_pieces(Call& call, const std::shared_ptr<Description>& target, const Pieces& pieces) {
@@ -73,6 +62,14 @@ template <bool is_list> long write_descriptor(Call& call) {
 }
 
 }  // namespace
+
+long end_write(Call& call, Description& target, long error) {
+  const auto written = static_cast<long>(call.thread.progress);
+  // A socket that has taken some bytes leaves the signal to the next call.
+  if (error == -EPIPE && (written == 0 || S_ISFIFO(mode_of(target))))
+    call.kernel.send_signal(call.thread, signal_from(call.process.id, SIGPIPE, SI_USER));
+  return written > 0 ? target.after_write(call, written) : error;
+}
 
 Handlers transfer_calls() {
   return {{SYS_read, read_descriptor<false>},

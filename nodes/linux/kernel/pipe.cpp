@@ -158,6 +158,15 @@ long control_pipe_size(Description& description, std::optional<std::size_t> want
   return static_cast<long>(size);
 }
 
+std::optional<std::string> peek_at_pipe(const Description& description, std::size_t most) {
+  const auto* const end = dynamic_cast<const PipeReadingEnd*>(&description);
+  if (!end) return std::nullopt;
+  std::string bytes;
+  for (auto page = end->pipe->pages.begin(); page != end->pipe->pages.end() && bytes.size() < most; ++page)
+    bytes.append(*page, bytes.empty() ? end->pipe->taken : 0, most - bytes.size());
+  return bytes;
+}
+
 std::shared_ptr<Description> make_text_output(Kernel& kernel, int command, bool is_error, bool has_lines) {
   return std::make_shared<TextOutput>(kernel, command, is_error, has_lines);
 }
