@@ -8,6 +8,7 @@
 #include "faults/coverage.hpp"
 #include "faults/planner.hpp"
 #include "faults/process_end.hpp"
+#include "faults/real_trial.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/scenario/deploy.hpp"
@@ -29,6 +30,9 @@ struct RunOutcome {
   TriedByRun tried{};
   RunSurvey survey{};
   bool is_cut = false;
+  std::optional<OpenResult> open{};
+  std::vector<std::string> gaps{}, host_files{};
+  MachineActivity activity{};
 };
 
 std::uint64_t last_seed_of(const Recipe& recipe) {
@@ -42,6 +46,7 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   TrialOptions options;
   options.properties = properties;
   options.tried = true;
+  options.has_real_programs = target.has_real_programs();
   if (target.scenario) options.own_plan = target.scenario->faults;
   if (task->with_coverage) {
     options.sink = &coverage;
@@ -54,17 +59,24 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
     options.sink = &surveyor.emplace(*deploy(scenario).main(), scenario.processes.count, last_seed_of(task->recipe));
     options.after_event = [&](const Simulator& run) { surveyor->see_state(run); };
   }
+  std::optional<MachineActivityWatch> machines;
+  if (target.has_machines() && !task->recipe.activity) options.sink = &machines.emplace(scenario);
   if (target.scenario && scenario.until > target.scenario->until)  // a longer run may have more events
     options.most_events *= static_cast<std::uint64_t>(
         1 + scenario.until.time_since_epoch() / std::max(target.scenario->until.time_since_epoch(), Duration(1000)));
   Trial trial = try_scenario(scenario, options);
-  if (target.outside)  // a broken assumption may break the services below, which is no failure
+  if (target.outside &&
+      !target.has_machines())  // a broken assumption may break the services below, which is no failure
     std::erase_if(trial.failures, [](const Failure& f) { return !f.module.empty(); });
   RunOutcome outcome{trial.failures, trial.judged, trial.digest, trial.counts.events, trial.counts.sent, {}};
   outcome.tried = std::move(trial.tried);
   if (outcome.failures.size() > 1) outcome.failures.resize(1);
   outcome.features.assign(coverage.features().begin(), coverage.features().end());
   if (surveyor) outcome.survey = surveyor->take();
+  if (machines) outcome.activity = machines->sample();
+  outcome.open = trial.open;
+  outcome.gaps = std::move(trial.gaps);
+  if (trial.open || !trial.failures.empty()) outcome.host_files = std::move(trial.host_files);
   outcome.is_cut = trial.is_cut && trial.failures.empty();
   outcome.survey.has_stalled = trial.has_stalled && options.liveness && trial.failures.empty();
   if (!outcome.failures.empty()) outcome.survey.sightings.clear();  // its children would mostly fail in the same way
@@ -146,6 +158,8 @@ class Campaign {
       if (report_.without_memory++ == 0)
         report_.lack_of_memory = "in run " + std::to_string(run + 1) + ", " + answer.text +
                                  (answer.has_passed_limit ? how_to_judge_memory : "");
+    } else if (options_.has_real_programs) {
+      outcome.open = open_result_of(answer);
     } else {
       outcome.failures = {failure_of(answer)};
       outcome.judged = 1;
@@ -153,18 +167,29 @@ class Campaign {
     report_.events += outcome.events;
     report_.messages += outcome.messages;
     report_.judged += outcome.judged;
-    report_.idle += outcome.judged == 0 && answer.how == Answer::How::Done;
-    report_.cut += outcome.is_cut && outcome.judged > 0;
+    report_.idle += outcome.judged == 0 && answer.how == Answer::How::Done && !outcome.open;
+    report_.cut += outcome.is_cut && outcome.judged > 0 && !outcome.open;
     report_.digest = mix(report_.digest + draw_step) ^ outcome.digest;
-    if (!outcome.failures.empty()) add(outcome.failures.front(), run);
+    if (!outcome.failures.empty()) add(outcome, run);
+    if (outcome.open) add_open(outcome, run);
+    for (const std::string& gap : outcome.gaps) ++report_.gaps[gap];
+    planner_->see_machines(outcome.activity);
     planner_->learn(outcome.features, outcome.survey);
     report_.features = planner_->count_features();
   }
-  void add(const Failure& failure, std::uint64_t run) {
+  void add(const RunOutcome& outcome, std::uint64_t run) {
+    const Failure& failure = outcome.failures.front();
     auto& bugs = report_.bugs;
     auto same = std::ranges::find_if(bugs, [&](const Bug& bug) { return bug.failure.is_like(failure); });
     if (same != bugs.end()) return void(++same->times);
-    bugs.push_back({failure, planner_->recipe(run), run + 1, 1, elapsed()});
+    bugs.push_back({failure, planner_->recipe(run), run + 1, 1, elapsed(), outcome.digest, outcome.host_files});
+  }
+  void add_open(const RunOutcome& outcome, std::uint64_t run) {
+    const OpenResult& result = *outcome.open;
+    if (run == 0 && result.why == OpenResult::Why::CannotStart) throw CommandCannotStart(result.text);
+    auto same = std::ranges::find(report_.open, result.why, [](const OpenRuns& open) { return open.result.why; });
+    if (same != report_.open.end()) ++same->times;
+    else report_.open.push_back({result, planner_->recipe(run), run + 1, 1, outcome.host_files});
   }
   void report_progress() {
     if (!options_.progress || RealClock::now() - last_progress_ < std::chrono::milliseconds(200)) return;
@@ -209,7 +234,22 @@ std::uint64_t independent_second_seed(std::uint64_t seed) {
   return seed == 1 ? 2 : Key(seed, stream("campaign")).value >> 12;  // small enough for each reader of JSON
 }
 
+FuzzOptions options_for_target(FuzzOptions options, const FuzzTarget& target) {
+  options.has_machines = target.has_machines();
+  options.has_real_programs = target.has_real_programs();
+  if (!options.has_real_programs) return options;
+  options.limits = limits_for_real_programs();
+  options.judges_memory = false;  // it is that of the simulator
+  return options;
+}
+
 Scenario FuzzTarget::make(const Recipe& recipe) const {
+  if (has_machines()) {
+    if (recipe.activity) return with_machine_faults(*scenario, recipe.seed, {*recipe.activity, custom, outside});
+    Scenario calm = *scenario;
+    calm.seed = recipe.seed;
+    return calm;
+  }
   GenerateOptions options;
   options.swarm = !recipe.priorities;
   options.priorities = recipe.priorities;
@@ -233,7 +273,8 @@ Workers::Work work_of(const FuzzTarget& target, std::vector<std::string> propert
       [&target, properties = std::move(properties)](std::string_view task) { return work(target, properties, task); };
 }
 
-FuzzReport fuzz(const FuzzTarget& target, const FuzzOptions& options) {
+FuzzReport fuzz(const FuzzTarget& target, const FuzzOptions& given) {
+  const FuzzOptions options = options_for_target(given, target);
   Workers own(options.jobs, work_of(target, options.properties), options.limits);
   return fuzz(options, own);
 }

@@ -3,8 +3,11 @@
 // The result depends on the target, the number of runs and the options, but not on `jobs`, because the outcomes are
 // counted in the order of the runs.
 #pragma once
+#include <stdexcept>
+
 #include "faults/aim.hpp"
 #include "faults/generate.hpp"
+#include "faults/machine_plan.hpp"
 #include "faults/trial.hpp"
 #include "faults/workers.hpp"
 
@@ -25,8 +28,9 @@ std::string_view name_of(Strategy);  ///< "swarm", "guided", "pct", "mixed", "ai
 struct Recipe {
   std::uint64_t seed = 0;
   bool priorities = false;
-  std::vector<std::uint64_t> changes;  ///< applied one after the other
-  std::optional<AimedRecipe> aimed{};  ///< only for the strategy `aimed`
+  std::vector<std::uint64_t> changes;         ///< applied one after the other
+  std::optional<AimedRecipe> aimed{};         ///< only for the strategy `aimed`
+  std::optional<MachineActivity> activity{};  ///< of the first run of machines; without it they get no random faults
 };
 
 /// The target of a campaign: either an algorithm or a scenario.
@@ -36,16 +40,29 @@ struct FuzzTarget {
   bool outside = false;                  ///< each run breaks one assumption, which depends on its seed
   std::optional<CustomModel> custom{};   ///< replaces the system model
   bool may_change_workload = false;      ///< of `scenario`, because nobody has chosen it; only the strategy Aimed does
+  bool has_native_program = false;       ///< `scenario` has no machines, but its program runs on some
 
   /// Returns the scenario of one run.
   Scenario make(const Recipe&) const;
+  bool has_machines() const { return scenario && !scenario->machines.empty(); }
+  bool has_real_programs() const { return has_machines() || has_native_program; }
 };
 
 struct Bug {
   Failure failure;
-  Recipe recipe;                       ///< of the first run that has it
-  std::uint64_t first = 0, times = 0;  ///< the number of that run, from 1; the number of runs that have the bug
-  double seconds = 0;                  ///< the real time until it was found
+  Recipe recipe;                          ///< of the first run that has it
+  std::uint64_t first = 0, times = 0;     ///< the number of that run, from 1; the number of runs that have the bug
+  double seconds = 0;                     ///< the real time until it was found
+  std::uint64_t digest = 0;               ///< of the first run
+  std::vector<std::string> host_files{};  ///< that real programs have read in it
+};
+
+/// The runs of real programs that are inconclusive for one reason.
+struct OpenRuns {
+  OpenResult result;  ///< of the first one
+  Recipe recipe;
+  std::uint64_t first = 0, times = 0;  ///< as in Bug
+  std::vector<std::string> host_files{};
 };
 
 /// The result of a campaign, or its state so far.
@@ -62,6 +79,13 @@ struct FuzzReport {
   std::string lack_of_memory{};      ///< about the first of them, such as "in run 3, it needed more than ..."
   TriedByCampaign tried{};           ///< by the runs that did not end their workers
   std::uint64_t cut = 0;             ///< runs that are not idle, but have reached the limit of events
+  std::vector<OpenRuns> open{};      ///< these runs are neither idle nor cut
+  std::map<std::string, std::uint64_t> gaps{};  ///< the number of runs that had each of RunFacts::gaps
+};
+
+/// The scenario is wrong for this host, such as because a program is missing.
+struct CommandCannotStart : std::runtime_error {
+  using std::runtime_error::runtime_error;
 };
 
 struct FuzzOptions {
@@ -79,7 +103,14 @@ struct FuzzOptions {
   /// A run that needs more than `limits.memory` has the failure MEMORY. If false, it has no verdict, like each run to
   /// which the system refuses memory. Without `keep_going`, such a run ends the campaign.
   bool judges_memory = true;
+  bool has_machines = false;  ///< they have a planner of their own, so `strategy` does not count
+  /// A run that ends its worker is inconclusive. If a command cannot start in the first run, the campaign throws
+  /// CommandCannotStart.
+  bool has_real_programs = false;
 };
+
+/// Returns the options with what follows from the target: the last two fields, and the limits for real programs.
+FuzzOptions options_for_target(FuzzOptions, const FuzzTarget&);
 
 /// The seed of the run with this number, from 0.
 std::uint64_t seed_of_run(const FuzzOptions&, std::uint64_t run);
@@ -89,7 +120,8 @@ std::uint64_t independent_second_seed(std::uint64_t seed);
 
 /// Runs a campaign with its own workers. No other thread may run then.
 FuzzReport fuzz(const FuzzTarget&, const FuzzOptions&);
-/// Runs a campaign with these workers. They must do the work that work_of() returns for the target.
+/// Runs a campaign with these workers. They must do the work that work_of() returns for the target, and the options
+/// must come from options_for_target().
 FuzzReport fuzz(const FuzzOptions&, WorkerPool&);
 /// Returns the function that workers run: it makes a run and judges it. The target must live longer than the function.
 Workers::Work work_of(const FuzzTarget&, std::vector<std::string> properties);

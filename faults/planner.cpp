@@ -55,9 +55,31 @@ class CoveragePlanner final : public RunPlanner {
   std::uint64_t seen_ = 0;
 };
 
+/// The first run has no random faults. All others aim their faults at its activity.
+class MachinePlanner final : public RunPlanner {
+ public:
+  explicit MachinePlanner(const FuzzOptions& options) : options_(options) {}
+
+  bool may_plan(std::uint64_t run) const override { return run == 0 || activity_; }
+  Recipe recipe(std::uint64_t run) const override {
+    return {.seed = seed_of_run(options_, run), .changes = {}, .activity = run == 0 ? std::nullopt : activity_};
+  }
+  bool needs_coverage(std::uint64_t /*run*/) const override { return false; }
+  void learn(std::span<const std::uint32_t> /*coverage*/, const RunSurvey& /*survey*/) override {}
+  void see_machines(const MachineActivity& activity) override {
+    if (!activity_) activity_ = activity;
+  }
+  std::uint64_t count_features() const override { return 0; }
+
+ private:
+  const FuzzOptions& options_;
+  std::optional<MachineActivity> activity_;
+};
+
 }  // namespace
 
 std::unique_ptr<RunPlanner> planner_for(const FuzzOptions& options) {
+  if (options.has_machines) return std::make_unique<MachinePlanner>(options);
   if (options.strategy == Strategy::Aimed) return std::make_unique<AimedSearch>(options);
   return std::make_unique<CoveragePlanner>(options);
 }

@@ -19,6 +19,8 @@ class RunPlanner {
   virtual bool needs_coverage(std::uint64_t run) const = 0;
   /// Learns from the next run: from the features of its Coverage, or from its survey.
   virtual void learn(std::span<const std::uint32_t> coverage, const RunSurvey&) = 0;
+  /// Is called before learn(), with what the machines of the run have done.
+  virtual void see_machines(const MachineActivity& /*activity*/) {}
   virtual std::uint64_t count_features() const = 0;
 };
 

@@ -13,12 +13,17 @@ struct ShrinkOptions {
   std::uint64_t most_trials = ~std::uint64_t{0};  ///< a limit of runs; unlike `time`, it is the same on every machine
 };
 
+/// How the same scenario went when it ran again. Only runs of real programs are repeated.
+enum class SecondRun : std::uint8_t { NotTried, Exactly, WithOtherDigest, WithoutFailure };
+
 struct Shrunk {
   Scenario scenario;  ///< expects its violation
   Failure failure;    ///< of the smaller scenario
   std::uint64_t trials = 0;
   std::uint64_t events_before = 0, events_after = 0;
   bool finished = false;  ///< false if a limit was reached or `stop` became true before all changes were tried
+  SecondRun second_run = SecondRun::NotTried;
+  std::vector<std::string> host_files{};  ///< that real programs have read
 };
 
 /// Removes faults, requests and processes, shortens the run and its faults, makes the network plainer, chooses

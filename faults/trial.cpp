@@ -61,6 +61,29 @@ bool has_no_end(const JudgedRun& run, const Scenario& s) {
   return half <= s.until.time_since_epoch() / 1000 || half <= (run.facts.end - last_cause) / 10;
 }
 
+/// A machine has no handlers of the user. So if one of them throws, the programs are not to blame.
+std::optional<OpenResult> find_open_end(const JudgedRun& run, const Scenario& s, const TrialOptions& options) {
+  const bool has_failed = run.ended == EndReason::Failed;
+  if (run.failure_code.exception.ends_with("MachineCannotStart"))
+    return OpenResult{OpenResult::Why::CannotStart, run.failure};
+  if (s.machines.empty() && run.failure_code.kind != FailureKind::Exception) return {};
+  if (has_failed) return OpenResult{OpenResult::Why::NotJudged, run.failure};
+  if (run.ended != EndReason::Limit) return {};
+  return OpenResult{OpenResult::Why::NotJudged,
+                    "it has more than " + std::to_string(options.most_events) + " events; shorten \"until\""};
+}
+
+std::optional<OpenResult> find_open_finding(const JudgedRun& run, const Scenario& s, const TrialOptions& options) {
+  using Why = OpenResult::Why;
+  for (const auto& [reason, why] : {std::pair{Reason::Gap, Why::Gap},
+                                    {Reason::BrokenAssumption, Why::BrokenAssumption},
+                                    {Reason::NoProgress, Why::NoProgress}})
+    for (const Finding& f : run.findings)
+      if (f.reason == reason && is_wanted(f.check, options) && (reason == Reason::Gap || !s.machines.empty()))
+        return OpenResult{why, f.check + ": " + f.text};
+  return {};
+}
+
 Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOptions& options) {
   Trial trial;
   trial.interrupted = run.ended == EndReason::Interrupted;
@@ -81,7 +104,12 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
     if (finding.kind == PropertyKind::Liveness && !options.liveness) continue;
     trial.failures.push_back(failure_of(finding));
   }
-  if (is_wanted("FAILURE", options)) {
+  if (options.has_real_programs) {
+    trial.open = find_open_end(run, scenario, options);
+    trial.gaps = run.facts.gaps;
+    trial.host_files = run.facts.host_files;
+  }
+  if (is_wanted("FAILURE", options) && !trial.open) {
     if (run.ended == EndReason::Failed) trial.failures.push_back(run_failure(name_of(run.failure_code), run.failure));
     if (run.ended == EndReason::Limit && has_no_end(run, scenario))
       trial.failures.push_back(
@@ -89,6 +117,8 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
   }
   std::ranges::stable_sort(trial.failures, {},
                            [](const Failure& f) { return std::pair(f.liveness, f.liveness ? 0 : f.record); });
+  if (!trial.failures.empty()) trial.open.reset();
+  else if (options.has_real_programs && !trial.open) trial.open = find_open_finding(run, scenario, options);
   trial.digest = run.digest;
   trial.counts = run.counts;
   trial.end = run.facts.end;

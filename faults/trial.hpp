@@ -28,6 +28,19 @@ bool ends_process(const Failure&);
 /// The checks that exist for every run, whatever its protocol is.
 inline constexpr std::string_view checks_of_any_run[] = {"READABLE", "FAILURE", "CRASH", "HANG", "MEMORY"};
 
+/// Why a run of real programs is inconclusive.
+struct OpenResult {
+  enum class Why : std::uint8_t {
+    Gap,               ///< a property did not hold, and the simulation may be the cause
+    NoProgress,        ///< a command of a machine had not succeeded by the end
+    BrokenAssumption,  ///< a command of a machine failed after a fault of a disk
+    CannotStart,       ///< a program or a file is missing, or the like
+    NotJudged,         ///< the run has reached a limit, or the simulator has failed
+  };
+  Why why{};
+  std::string text{};
+};
+
 struct TrialOptions {
   std::vector<std::string> properties{};  ///< by check; empty: all
   std::uint64_t most_events = 2'000'000;  ///< a run is cut there; it is a FAILURE if its time hardly passes
@@ -38,6 +51,7 @@ struct TrialOptions {
   const std::atomic<bool>* stop = nullptr;
   bool tried = false;                 ///< fill in `tried`
   std::span<const Fault> own_plan{};  ///< for TriedByRun::own_lines
+  bool has_real_programs = false;     ///< fill in `open`, `gaps` and `host_files`
 };
 
 struct Trial {
@@ -54,8 +68,10 @@ struct Trial {
   std::vector<Fault> plan{};     ///< as resolved
   std::vector<bool> had_effect;  ///< by line of the plan
   TriedByRun tried{};
-  bool is_cut = false;       ///< by the limit of events, so its liveness is not judged
-  bool has_stalled = false;  ///< its service has made no progress
+  bool is_cut = false;                            ///< by the limit of events, so its liveness is not judged
+  bool has_stalled = false;                       ///< its service has made no progress
+  std::optional<OpenResult> open{};               ///< only if there is no failure
+  std::vector<std::string> gaps{}, host_files{};  ///< as in RunFacts
 };
 
 /// Runs the scenario with its own seed. Throws std::invalid_argument if the scenario does not fit its protocol.

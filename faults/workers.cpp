@@ -89,7 +89,7 @@ bool limit_memory(std::uint64_t more) {
   getrlimit(RLIMIT_AS, &addresses);
   const rlim_t most = memory_in_use(MemoryField::Writable) + more;
   if (!can_limit_memory || data.rlim_cur < most) return false;
-  data = {most, most};
+  data.rlim_cur = most;  // the hard limit stays, so that the programs of a machine can be freed from this one
   return setrlimit(RLIMIT_DATA, &data) == 0 && addresses.rlim_cur >= memory_in_use(MemoryField::Addresses) + more;
 }
 

@@ -266,11 +266,11 @@ namespace {
 class ServingRank {
  public:
   using MakeWork = std::function<Workers::Work(const std::string& target)>;
-  ServingRank(Transport& transport, unsigned count, MakeWork make_work, WorkLimits limits)
+  ServingRank(Transport& transport, unsigned count, MakeWork make_work, std::function<WorkLimits()> limits)
       : transport_(transport),
         count_(count),
         make_work_(std::move(make_work)),
-        limits_(limits) {}
+        limits_(std::move(limits)) {}
 
   /// Returns nothing if rank 0 has been silent for two minutes.
   std::optional<campaign::Shutdown> run() {
@@ -313,7 +313,10 @@ class ServingRank {
     target_.resize(target.from_byte);
     target_ += target.piece;
     try {
-      if (target_.size() == target.size) workers_.emplace(count_, make_work_(target_), limits_);
+      if (target_.size() == target.size) {
+        Workers::Work work = make_work_(target_);
+        workers_.emplace(count_, std::move(work), limits_());
+      }
       send_to(transport_, 0, campaign::Received{target_number_, target_.size()});
     } catch (const std::exception& error) {
       send_to(transport_, 0, campaign::Refusal{error.what()});
@@ -340,7 +343,7 @@ class ServingRank {
   Transport& transport_;
   const unsigned count_;
   const MakeWork make_work_;
-  const WorkLimits limits_;
+  const std::function<WorkLimits()> limits_;
   std::string target_;
   std::uint64_t target_number_ = 0;
   std::optional<Workers> workers_;  // once the target is known
@@ -357,6 +360,12 @@ std::optional<int> serve(Transport& transport, unsigned count, const ServingRank
 
 std::optional<int> serve(Transport& transport, unsigned count, const ServingRank::MakeWork& make_work,
                          const PrintError& print_error, WorkLimits limits, bool& can_finalize) {
+  return serve_with_limits(transport, count, make_work, print_error, [&] { return limits; }, can_finalize);
+}
+
+std::optional<int> serve_with_limits(Transport& transport, unsigned count, const ServingRank::MakeWork& make_work,
+                                     const PrintError& print_error, const std::function<WorkLimits()>& limits,
+                                     bool& can_finalize) {
   const std::optional<campaign::Shutdown> shutdown = ServingRank(transport, count, make_work, limits).run();
   can_finalize = shutdown && shutdown->can_finalize;
   if (shutdown) return shutdown->exit_code;

@@ -94,5 +94,9 @@ std::optional<int> serve(Transport&, unsigned workers,
 std::optional<int> serve(Transport&, unsigned workers,
                          const std::function<Workers::Work(const std::string& target)>& make_work, const PrintError&,
                          WorkLimits, bool& can_finalize);
+/// The same with limits that depend on the target. It calls `limits` after `make_work`.
+std::optional<int> serve_with_limits(Transport&, unsigned workers,
+                                     const std::function<Workers::Work(const std::string& target)>& make_work,
+                                     const PrintError&, const std::function<WorkLimits()>& limits, bool& can_finalize);
 
 }  // namespace faultline::mpi

@@ -8,6 +8,7 @@
 #include "check/checker_error.hpp"
 #include "check/mark_findings.hpp"
 #include "faults/campaign.hpp"
+#include "faults/real_shrink.hpp"
 #include "faults/shrink.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/lack_of_memory.hpp"
@@ -21,6 +22,7 @@
 #include "tools/report/failure.hpp"
 #include "tools/report/fuzz_report.hpp"
 #include "tools/report/junit.hpp"
+#include "tools/report/open_runs.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/fuzz_target.hpp"
 #include "tools/run/load.hpp"
@@ -44,7 +46,9 @@ class FuzzRun {
         target_(target),
         console_(console),
         title_(target.algorithm ? std::string(target.algorithm->name) : target.scenario->name),
-        campaign_{arguments.target, name_of_model(arguments, target), arguments.strategy, seeds()} {}
+        campaign_{arguments.target, name_of_model(arguments, target), arguments.strategy, seeds()} {
+    campaign_.has_real_programs = target.has_real_programs();
+  }
 
   int run() {
     Interrupt interrupt;
@@ -60,13 +64,16 @@ class FuzzRun {
     for (std::size_t i = 0; i < report.bugs.size(); ++i) written = keep(report.bugs[i], drafts_[i]) && written;
     campaign_.shrinking_seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
     refuse_changed_programs(programs);
+    for (const OpenRuns& open : report.open) written = keep(open) && written;
     summarize_what_was_tried();
     if (arguments_.json) console_.out << campaign_json(campaign_) << '\n';
     else print_campaign(campaign_, console_);
     if (report.without_memory > 0) complain(no_verdict_for_memory(report.lack_of_memory), console_);
     const bool is_in_vain = complain_of_absent_marks();
-    const bool has_shown_little = report.idle + report.cut == report.runs;
-    const bool is_open = is_in_vain || report.interrupted || has_shown_little || report.without_memory > 0;
+    std::uint64_t showing_little = report.idle + report.cut;
+    for (const OpenRuns& open : report.open) showing_little += open.times;
+    const bool lacks_verdict = report.without_memory + count_runs_without_verdict(report) > 0;
+    const bool is_open = is_in_vain || report.interrupted || showing_little == report.runs || lacks_verdict;
     const ExitCode code = !report.bugs.empty() ? not_expected : is_open ? open_question : as_expected;
     if (!arguments_.junit.empty()) written = write_or_complain(arguments_.junit, junit(code), console_) && written;
     return written ? code : bad_input;
@@ -74,6 +81,10 @@ class FuzzRun {
 
  private:
   std::uint64_t runs() const { return arguments_.runs.value_or(10'000); }  // without --for
+  std::optional<Duration> time() const {
+    const bool needs_limit = target_.has_real_programs() && !arguments_.time && !arguments_.runs;
+    return needs_limit ? std::chrono::minutes(1) : arguments_.time;
+  }
   /// Options in which only the seeds are set.
   FuzzOptions seeds() const {
     if (arguments_.seeds_from) return {.seed = *arguments_.seeds_from};
@@ -87,19 +98,19 @@ class FuzzRun {
     for (Strategy strategy : all_strategies)
       if (name_of(strategy) == arguments_.strategy) options.strategy = strategy;
     options.jobs = arguments_.jobs ? arguments_.jobs : std::max(1u, std::thread::hardware_concurrency());
-    if (arguments_.time) options.time = std::chrono::duration_cast<milliseconds>(*arguments_.time);
-    options.runs = arguments_.time ? arguments_.runs.value_or(std::uint64_t{1} << 53) : runs();
+    if (time()) options.time = std::chrono::duration_cast<milliseconds>(*time());
+    options.runs = time() ? arguments_.runs.value_or(std::uint64_t{1} << 53) : runs();
     options.stop = &Interrupt::asked();
     options.progress = [this](const FuzzReport& all) {
       write_down_new(all);
       if (console_.progress) draw(all);
     };
-    return options;
+    return options_for_target(options, target_);
   }
   void say_what() {
     if (arguments_.json) return;
     console_.out << console_.paint(Style::Bold, printable(title_)) << ": ";
-    if (arguments_.time) console_.out << "runs for " << time_text(*arguments_.time);
+    if (time()) console_.out << "runs for " << time_text(*time());
     else console_.out << counted(runs(), "run");
     console_.out << " from seed " << seeds().seed << ", "
                  << (target_.custom ? "model " + campaign_.model : campaign_.model + " its model") << ", "
@@ -110,14 +121,13 @@ class FuzzRun {
   }
   void draw(const FuzzReport& all) {
     const double rate = all.seconds > 0 ? static_cast<double>(all.runs) / all.seconds : 0;
-    std::string line = grouped(all.runs) + " runs, " + grouped(static_cast<std::uint64_t>(rate)) + " a second";
+    std::string line = grouped(all.runs) + " runs, " + rate_text(campaign_, all, "");
     if (all.features) line += ", " + grouped(all.features) + " features seen";
     console_.show_progress(line + ", " + counted(all.bugs.size(), "failure") + left(all, rate));
   }
   std::string left(const FuzzReport& all, double rate) const {
-    if (arguments_.time)
-      return ", " + approximate(std::max(0.0, std::chrono::duration<double>(*arguments_.time).count() - all.seconds)) +
-             " left";
+    if (time())
+      return ", " + approximate(std::max(0.0, std::chrono::duration<double>(*time()).count() - all.seconds)) + " left";
     return rate > 0 ? ", " + approximate(static_cast<double>(runs() - all.runs) / rate) + " left" : "";
   }
 
@@ -131,7 +141,8 @@ class FuzzRun {
   void write_down_new(const FuzzReport& all) {
     while (drafts_.size() < all.bugs.size()) {
       const Bug& bug = all.bugs[drafts_.size()];
-      drafts_.push_back(save(bug, target_.make(bug.recipe), ""));
+      const Scenario found = target_.make(bug.recipe);
+      drafts_.push_back(save(bug, target_.has_real_programs() ? with_host(found, bug.host_files) : found, ""));
     }
   }
   /// If a program has changed, the error names the failures that were saved, because they may not show with it.
@@ -151,11 +162,32 @@ class FuzzRun {
     console_.show_progress("makes " + name_of(bug.failure) + " smaller");
     ShrinkOptions how;
     how.stop = &Interrupt::asked();
-    KeptBug& kept = campaign_.kept.emplace_back(KeptBug{bug, shrink(target_.make(bug.recipe), bug.failure, how), {}});
+    const Scenario found = target_.make(bug.recipe);
+    const bool is_real = target_.has_real_programs();
+    const auto goes_on = [&] {
+      if (arguments_.between) arguments_.between();
+      return !Interrupt::asked();
+    };
+    KeptBug& kept = campaign_.kept.emplace_back(KeptBug{bug, {}, {}});
+    kept.shrunk = is_real ? shrink_real_programs(found, bug.failure, {how, bug.digest, bug.host_files, goes_on})
+                          : shrink(found, bug.failure, how);
     console_.show_progress("");
     if (draft.problem) return false;
-    const SavedScenario saved = save(bug, with_story(kept.shrunk, title_), draft.is_new ? draft.file : "");
+    const Scenario told = is_real ? with_story_and_host(kept.shrunk, title_, goes_on) : with_story(kept.shrunk, title_);
+    const SavedScenario saved = save(bug, told, draft.is_new ? draft.file : "");
     kept.file = saved.file;
+    return !saved.problem;
+  }
+  /// Writes the scenario of the first of these runs, because no seed of the user's file makes it again.
+  bool keep(const OpenRuns& open) {
+    Scenario scenario = with_host(target_.make(open.recipe), open.host_files);
+    scenario.name = title_ + " is inconclusive";
+    scenario.about = open.result.text;
+    scenario.expect = {.verdict = Verdict::Inconclusive};
+    const std::string name = plain_name(title_ + "-" + word_for_open_runs(open.result.why));
+    const SavedScenario saved = save_failure(arguments_.out + "/inconclusive", name, to_json(scenario));
+    if (saved.problem) complain(*saved.problem, console_);
+    campaign_.files_of_open_runs.push_back(saved.file);
     return !saved.problem;
   }
 
@@ -210,7 +242,7 @@ class Fuzz final : public Command {
                 "  0  no failure\n"
                 "  1  there are failures; their scenarios are in --out\n"
                 "  2  wrong usage or a wrong file\n"
-                "  3  interrupted, not enough memory, or no run made progress and could have violated a property\n"};
+                "  3  interrupted, a run has no verdict, or no run made progress and could have violated a property\n"};
   }
 
   void declare(Options& options) override { declare_fuzz(options, arguments_, "one for each core"); }
@@ -246,8 +278,9 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
   options.option("--workload", Argument::one_of("NAME", workload_names()), arguments.workload,
                  "What a WebAssembly program does that was written for Maelstrom, such as broadcast");
   options.option("--runs", Argument::number(1), arguments.runs,
-                 "Stop after so many runs. Default: 10000, or no limit if there is --for");
-  options.option("--for", Argument::time(), arguments.time, "Stop after this time, such as 60s");
+                 "Stop after so many runs. Default: 10000, or no limit if there is --for or a program of Linux");
+  options.option("--for", Argument::time(), arguments.time,
+                 "Stop after this time, such as 60s. Default for programs of Linux without --runs: 60s");
   options.option("--seed", Argument::number(), arguments.seed,
                  "The seed of the first run, such as the number of a build. It also chooses the later runs, so each "
                  "seed searches other runs. Default: 1");
@@ -294,8 +327,13 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
   if (!target) return bad_input;
   const std::string of =
       target->algorithm ? std::string(target->algorithm->name) : target->scenario->protocol.algorithm;
+  const auto is_of_machine = [&](const std::string& property) {
+    return target->has_machines() && std::ranges::any_of(target->scenario->protocol.except, [&](const auto& other) {
+             return may_have_property(*catalog().algorithm(other.algorithm), property);
+           });
+  };
   for (const std::string& property : arguments.properties)
-    if (!may_have_property(*catalog().algorithm(of), property)) {
+    if (!may_have_property(*catalog().algorithm(of), property) && !is_of_machine(property)) {
       complain(property + " is no property of " + of + ", nor of what it uses; `faultline describe " + of +
                    "` names its properties",
                console);
@@ -307,6 +345,10 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
 int fuzz(const FuzzArguments& arguments, Console& console) {
   try {
     return fuzz_named_target(arguments, console);
+  } catch (const CommandCannotStart& error) {
+    console.show_progress("");
+    complain(arguments.target + ": " + error.what(), console);
+    return bad_input;
   } catch (const std::exception& error) {
     const auto lack = lack_of_memory_in(error);
     if (!lack && !dynamic_cast<const CheckerError*>(&error) && !tells_of_checker_error(error.what())) throw;

@@ -5,6 +5,8 @@
 #include <ostream>
 
 #include "faults/campaign.hpp"
+#include "faults/real_shrink.hpp"
+#include "faults/real_trial.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/write.hpp"
@@ -14,6 +16,7 @@
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/trace/text.hpp"
@@ -46,6 +49,9 @@ class Shrink final : public Command {
   }
 
   int run(Console& console) override;
+  int shrink_real(const Loaded&, const TrialOptions& wanted, Console&) const;
+  ShrinkOptions limits(Console&) const;
+  int write(const Shrunk&, const Scenario& with_its_story, Console&) const;
 
   std::string file_, out_;
   std::vector<std::string> properties_;
@@ -58,6 +64,15 @@ std::vector<std::string> expected_violations(const Scenario& s) {
   for (const auto& [name, verdict] : s.expect.properties)
     if (verdict == Verdict::Violated) checks.push_back(name.substr(name.rfind('.') + 1));
   return checks;
+}
+
+int complain_of_no_failure(const Loaded& loaded, const TrialOptions& wanted, const Console& console) {
+  complain(
+      loaded.file + " violates " +
+          (wanted.properties.empty() ? "no property" : "nothing that is called " + enumerate(wanted.properties, "or")) +
+          ": there is nothing to shrink",
+      console);
+  return open_question;
 }
 
 int Shrink::run(Console& console) {
@@ -73,18 +88,46 @@ int Shrink::run(Console& console) {
   const std::uint64_t programs = hash_of_programs(loaded.scenario);
   TrialOptions wanted;
   wanted.properties = properties_.empty() ? expected_violations(loaded.scenario) : properties_;
+  if (has_real_programs(loaded.scenario)) return shrink_real(loaded, wanted, console);
   const Trial trial = try_in_worker(loaded.scenario, wanted);
-  if (trial.failures.empty()) {
-    complain(loaded.file + " violates " +
-                 (wanted.properties.empty() ? "no property"
-                                            : "nothing that is called " + enumerate(wanted.properties, "or")) +
-                 ": there is nothing to shrink",
-             console);
-    return open_question;
-  }
+  if (trial.failures.empty()) return complain_of_no_failure(loaded, wanted, console);
   if (trial.failures.front().check == "MEMORY" && std::ranges::count(properties_, "MEMORY") == 0)
     throw LackOfMemory(trial.failures.front().text + "; --property MEMORY shrinks such a run");
   Interrupt interrupt;
+  const Shrunk shrunk = shrink(loaded.scenario, trial.failures.front(), limits(console));
+  console.show_progress("");
+  check_programs(loaded.scenario, programs);
+  return write(shrunk, with_story(shrunk, loaded.scenario.protocol.algorithm), console);
+}
+
+int Shrink::shrink_real(const Loaded& loaded, const TrialOptions& wanted, Console& console) const {
+  const Scenario& scenario = loaded.scenario;
+  const std::uint64_t programs = hash_of_programs(scenario);
+  Interrupt interrupt;
+  const auto goes_on = [] { return !Interrupt::asked(); };
+  const auto trial = try_real_programs(scenario, wanted, goes_on);
+  if (!trial) {
+    complain("interrupted before the first run has ended", console);
+    return open_question;
+  }
+  if (trial->open) {
+    const bool is_bad = trial->open->why == OpenResult::Why::CannotStart;
+    complain(loaded.file + (is_bad ? ": " : " is inconclusive, so there is nothing to shrink: ") + trial->open->text,
+             console);
+    return is_bad ? bad_input : open_question;
+  }
+  if (trial->failures.empty()) return complain_of_no_failure(loaded, wanted, console);
+  const Shrunk shrunk =
+      shrink_real_programs(scenario, trial->failures.front(), {limits(console), trial->digest, trial->host_files});
+  console.show_progress("");
+  check_programs(scenario, programs);
+  if (const std::string warning = warning_of_second_run(shrunk); !warning.empty())
+    complain("warning: " + warning, console);
+  const std::string name = scenario.name.substr(0, scenario.name.find(" violates "));
+  return write(shrunk, with_story_and_host(shrunk, name.empty() ? "the scenario" : name, goes_on), console);
+}
+
+ShrinkOptions Shrink::limits(Console& console) const {
   ShrinkOptions how;
   how.stop = &Interrupt::asked();
   if (time_) how.time = std::chrono::duration_cast<std::chrono::milliseconds>(*time_);
@@ -93,10 +136,11 @@ int Shrink::run(Console& console) {
       console.show_progress(grouped(trials) + " tries: " + counted(s.processes.count, "process") + ", " +
                             counted(s.faults.size(), "fault") + ", " + counted(s.workload.size(), "request"));
     };
-  const Shrunk shrunk = shrink(loaded.scenario, trial.failures.front(), how);
-  console.show_progress("");
-  check_programs(loaded.scenario, programs);
-  const std::string text = to_json(with_story(shrunk, loaded.scenario.protocol.algorithm));
+  return how;
+}
+
+int Shrink::write(const Shrunk& shrunk, const Scenario& with_its_story, Console& console) const {
+  const std::string text = to_json(with_its_story);
   if (out_.empty()) {
     console.out << text;
     return as_expected;

@@ -19,13 +19,14 @@ struct CampaignTarget {
   bool outside = false;
   std::optional<CustomModel> custom;
   std::vector<std::string> properties;
-  bool may_change_workload = false;
+  bool may_change_workload = false, has_native_program = false;
 };
 
 std::string encode_target(const FuzzTarget& target, const FuzzOptions& options) {
   return codec::encode(CampaignTarget{target.algorithm ? std::string(target.algorithm->name) : std::string(),
                                       target.scenario ? to_json(*target.scenario) : std::string(), target.outside,
-                                      target.custom, options.properties, target.may_change_workload});
+                                      target.custom, options.properties, target.may_change_workload,
+                                      target.has_native_program});
 }
 
 /// Returns the function that runs a task. It refers to `target`, which must outlive it.
@@ -37,6 +38,7 @@ Workers::Work make_work(const std::string& encoded_target, FuzzTarget& target) {
   target.outside = received.outside;
   target.custom = received.custom;
   target.may_change_workload = received.may_change_workload;
+  target.has_native_program = received.has_native_program;
   return work_of(target, received.properties);
 }
 
@@ -63,7 +65,8 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
   if (transport.rank() != 0) {
     FuzzTarget target;
     const auto work = [&](const std::string& encoded) { return make_work(encoded, target); };
-    return mpi::serve(transport, workers, work, print_error, {}, can_finalize).value_or(open_question);
+    const auto limits = [&] { return options_for_target({}, target).limits; };
+    return mpi::serve_with_limits(transport, workers, work, print_error, limits, can_finalize).value_or(open_question);
   }
 
   leave_process_group();

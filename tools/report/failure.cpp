@@ -7,7 +7,9 @@
 #include "sim/core/words.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
+#include "tools/report/machine_story.hpp"
 #include "tools/report/story.hpp"
+#include "tools/run/host_facts.hpp"
 #include "tools/run/load.hpp"
 #include "tools/trace/text.hpp"
 
@@ -19,12 +21,39 @@ bool has_schedule(const Scenario& s, const Console& console) {
   return true;
 }
 
-Scenario with_story(const Shrunk& shrunk, const std::string& title) {
+static Scenario with_lines_of_story(const Shrunk& shrunk, const std::string& title,
+                                    const std::vector<std::string>& lines) {
   Scenario s = shrunk.scenario;
   s.name = title + " violates " + name_of(shrunk.failure);
   s.about.clear();
-  for (const std::string& line : story(s, shrunk.failure)) s.about += (s.about.empty() ? "" : "\n") + line;
+  for (const std::string& line : lines) s.about += (s.about.empty() ? "" : "\n") + line;
   return s;
+}
+
+Scenario with_story(const Shrunk& shrunk, const std::string& title) {
+  return with_lines_of_story(shrunk, title, story(shrunk.scenario, shrunk.failure));
+}
+
+Scenario with_story_and_host(const Shrunk& shrunk, const std::string& title, const std::function<bool()>& goes_on) {
+  const std::string warning = warning_of_second_run(shrunk);
+  const auto may_tell = [&] { return shrunk.second_run != SecondRun::WithoutFailure && goes_on(); };
+  std::vector<std::string> lines = story_of_real_programs(shrunk.scenario, shrunk.failure, may_tell);
+  if (!warning.empty()) lines.push_back("warning: " + warning);
+  return with_host(with_lines_of_story(shrunk, title, lines), shrunk.host_files);
+}
+
+Scenario with_host(Scenario scenario, const std::vector<std::string>& host_files) {
+  RunFacts facts;
+  facts.host_files = host_files;
+  scenario.host = host_facts_of(facts);
+  return scenario;
+}
+
+std::string warning_of_second_run(const Shrunk& shrunk) {
+  const std::string advice = ", so the run does not repeat; `run --verify` names the first call that differs";
+  if (shrunk.second_run == SecondRun::WithOtherDigest)
+    return "a second run had the failure, but another digest" + advice;
+  return shrunk.second_run == SecondRun::WithoutFailure ? "a second run did not have the failure" + advice : "";
 }
 
 std::string plain_name(const std::string& text) {
@@ -46,10 +75,12 @@ bool write_or_complain(const std::string& file, const std::string& text, const C
 }
 
 std::string size_text(const Shrunk& s) {
-  std::string text = counted(s.scenario.processes.count, "process") + ", " +
-                     counted(s.scenario.faults.size(), "fault") + ", " +
-                     counted(s.scenario.workload.size(), "request") + ", " + grouped(s.events_after) + " of " +
-                     counted(s.events_before, "event");
+  const bool has_machines = !s.scenario.machines.empty();
+  std::string text =
+      counted(s.scenario.processes.count, has_machines ? "machine" : "process") + ", " +
+      counted(s.scenario.faults.size(), "fault") + ", " +
+      (has_machines ? "until " + time_text(s.scenario.until) : counted(s.scenario.workload.size(), "request")) + ", " +
+      grouped(s.events_after) + " of " + counted(s.events_before, "event");
   return text + (s.finished ? "" : " (and could be smaller: shrinking ended before it was done)");
 }
 

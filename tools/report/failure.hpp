@@ -10,6 +10,13 @@ namespace faultline::tools {
 
 /// The scenario with a name and with its story in `about`, ready to be kept as a test.
 Scenario with_story(const Shrunk&, const std::string& title);
+/// The same for real programs, and with the facts of the host. The story is short if `goes_on` returns false.
+Scenario with_story_and_host(const Shrunk&, const std::string& title, const std::function<bool()>& goes_on);
+/// The scenario with the facts of this host, and of these files of it.
+Scenario with_host(Scenario, const std::vector<std::string>& host_files);
+
+/// A warning if the second run of a failure was not like the first one. Otherwise empty.
+std::string warning_of_second_run(const Shrunk&);
 
 /// "3 processes, 1 fault, 1 request, 40 of 9,000 events"
 std::string size_text(const Shrunk&);

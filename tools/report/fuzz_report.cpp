@@ -6,11 +6,18 @@
 #include "tools/report/failure.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
+#include "tools/report/open_runs.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/tried_report.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
+
+std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report, const std::string& noun) {
+  const double rate = report.seconds > 0 ? static_cast<double>(report.runs) / report.seconds : 0;
+  if (campaign.has_real_programs) return grouped(static_cast<std::uint64_t>(60 * rate)) + noun + " a minute";
+  return grouped(static_cast<std::uint64_t>(rate)) + noun + " a second";
+}
 
 void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   const FuzzReport& report = campaign.report;
@@ -21,15 +28,15 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
     for (const std::string& line : wrapped(readable(k.shrunk.failure.text), console.width - 2))
       console.out << "  " << line << '\n';
     console.out << "  " << size_text(k.shrunk) << '\n';
+    if (const std::string warning = warning_of_second_run(k.shrunk); !warning.empty())
+      console.out << "  " << console.paint(Style::Doubt, "warning: ") << warning << '\n';
     if (k.file.empty()) continue;
     console.out << "  " << console.paint(Style::Bold, console.command_for(k.file)) << '\n';
   }
   console.out << '\n'
               << counted(report.runs, "run") << ", " << grouped(report.messages) << " messages, "
               << grouped(report.events) << " events" << (report.interrupted ? ", then interrupted" : "") << '\n';
-  const double rate = report.seconds > 0 ? static_cast<double>(report.runs) / report.seconds : 0;
-  console.out << "took " << approximate(report.seconds) << ", " << grouped(static_cast<std::uint64_t>(rate))
-              << " runs a second"
+  console.out << "took " << approximate(report.seconds) << ", " << rate_text(campaign, report, " runs")
               << (campaign.kept.empty() ? ""
                                         : "; making failures smaller took " + approximate(campaign.shrinking_seconds))
               << '\n';
@@ -40,15 +47,18 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   if (report.cut > 0)
     console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.cut, "run")
                 << " liveness was not judged, because there were too many events; shorten \"until\"\n";
+  print_open_runs(campaign, console);
   if (report.interrupted && report.runs > 0)
     console.out << "the same command with --seeds-from " << seed_of_run(campaign.seeds, report.runs)
                 << " makes other runs than these\n";
-  if (report.without_memory > 0)
-    console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(report.without_memory, "run")
-                << '\n';
+  const std::uint64_t without_verdict = report.without_memory + count_runs_without_verdict(report);
+  if (without_verdict > 0)
+    console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(without_verdict, "run") << '\n';
   if (!campaign.kept.empty())
     console.out << console.paint(Style::Bad, counted(campaign.kept.size(), "failure")) << '\n';
-  else if (report.without_memory == 0) console.out << console.paint(Style::Good, "no failure") << '\n';
+  else if (without_verdict == 0 && (!report.open.empty() || !report.gaps.empty()))
+    console.out << console.paint(Style::Doubt, "no failure, but see the warnings") << '\n';
+  else if (without_verdict == 0) console.out << console.paint(Style::Good, "no failure") << '\n';
 }
 
 std::string campaign_json(const FinishedCampaign& campaign) {
@@ -79,6 +89,10 @@ std::string campaign_json(const FinishedCampaign& campaign) {
                                {"events", {k.shrunk.events_before, k.shrunk.events_after}},
                                {"trials", k.shrunk.trials},
                                {"file", k.file}});
+  for (std::size_t i = 0; i < campaign.kept.size(); ++i)
+    if (const SecondRun second = campaign.kept[i].shrunk.second_run; second != SecondRun::NotTried)
+      all["failures"][i]["repeats"] = second == SecondRun::Exactly;
+  add_open_runs(campaign, all);
   all["tried"] = tried_json(campaign.tried);
   all["real_seconds"] = report.seconds;
   return json_document(all);
@@ -93,6 +107,8 @@ std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode 
                      k.file.empty() ? "" : console.command_for(k.file)});
   if (report.without_memory > 0)
     tests.push_back({"memory", open_question, 0, no_verdict_for_memory(report.lack_of_memory), "", true});
+  for (const OpenRuns& open : report.open)
+    if (code == open_question) tests.push_back({word_for_open_runs(open.result.why), code, 0, open.result.text});
   if (tests.empty())
     tests.push_back(
         {counted(report.runs, "run"), code, report.seconds,

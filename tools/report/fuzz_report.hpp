@@ -23,7 +23,12 @@ struct FinishedCampaign {
   TriedSummary tried{};
   std::vector<KeptBug> kept{};
   double shrinking_seconds = 0;
+  std::vector<std::string> files_of_open_runs{};  ///< by FuzzReport::open; empty: it could not be written
+  bool has_real_programs = false;
 };
+
+/// "2,500 a second", with `noun` after the number. Runs of real programs are counted for a minute.
+std::string rate_text(const FinishedCampaign&, const FuzzReport&, const std::string& noun);
 
 void print_campaign(const FinishedCampaign&, const Console&);
 std::string campaign_json(const FinishedCampaign&);

@@ -1,13 +1,16 @@
 #include "tools/run/fuzz_target.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
+#include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/run/model_file.hpp"
 
 namespace faultline::tools {
@@ -21,6 +24,21 @@ std::string scenario_of_program(const FuzzArguments& arguments) {
   return R"({"processes": 5, "network": {"latency": ["1ms", "10ms"]}, "until": "5s", "protocol": {"maelstrom": )" +
          json_text::quote(arguments.target) + R"(, "workload": )" + json_text::quote(arguments.workload) +
          (spreads ? R"(}, "workload": [{"rate": "5/s", "count": 4}]})" : "}}");
+}
+
+/// Returns why a campaign of these machines would not do what the arguments ask for. Empty if it would.
+std::string why_unfit_for_machines(const FuzzArguments& arguments, const FuzzTarget& target) {
+  if (arguments.strategy != FuzzArguments{}.strategy)
+    return "--strategy does not go with machines, which have their own";
+  const std::vector<std::string> kinds = kinds_of_machine_faults(*target.scenario, target.custom);
+  const std::vector<std::string> possible = kinds_of_machine_faults(*target.scenario, {});
+  if (possible.empty()) return "all machines are clients, which get no random faults; `run --seeds` tries many seeds";
+  const std::string allowed = "; these machines can get " + enumerate(possible);
+  if (kinds.empty()) return "the model " + arguments.model + " allows no fault" + allowed;
+  if (!target.custom || arguments.model == "maelstrom") return {};
+  for (const std::string& kind : target.custom->only)
+    if (std::ranges::count(kinds, kind) == 0) return "no run would have the fault " + kind + " of the model" + allowed;
+  return {};
 }
 
 }  // namespace
@@ -62,7 +80,11 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
   if (name.empty())
     name = arguments.target == "-" ? "scenario" : std::filesystem::path(arguments.target).stem().string();
   if (has_schedule(*target.scenario, console)) return std::nullopt;
-  return target;
+  target.has_native_program = !target.has_machines() && has_real_programs(*target.scenario);
+  const std::string why = target.has_machines() ? why_unfit_for_machines(arguments, target) : "";
+  if (why.empty()) return target;
+  complain(why, console);
+  return std::nullopt;
 }
 
 std::string name_of_model(const FuzzArguments& arguments, const FuzzTarget& target) {

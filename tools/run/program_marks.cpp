@@ -4,12 +4,14 @@
 #include <sstream>
 
 #include "nodes/mark_line.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/run/programs.hpp"
 
 namespace faultline::tools {
 
 void add_marks_of_programs(const Scenario& scenario, TriedByCampaign& tried) {
-  for (const std::string& file : program_files(scenario)) {
+  const auto files = scenario.machines.empty() ? program_files(scenario) : files_of_machine_programs(scenario);
+  for (const std::string& file : files) {
     const std::ifstream in(file, std::ios::binary);
     if (!in) throw ProgramChanged("the program " + file + " cannot be read any more");
     std::ostringstream bytes;

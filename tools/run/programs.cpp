@@ -11,6 +11,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/words.hpp"
+#include "tools/run/machine_programs.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -38,7 +39,8 @@ constexpr std::string_view program_has_changed =
     "a program of the scenario has changed while it ran, so there is no verdict: ";
 
 [[noreturn]] void throw_program_changed(const Scenario& s) {
-  throw ProgramChanged(std::string(program_has_changed) + enumerate(program_files(s)));
+  const std::vector<std::string> files = s.machines.empty() ? program_files(s) : files_of_machine_programs(s);
+  throw ProgramChanged(std::string(program_has_changed) + enumerate(files));
 }
 
 }  // namespace
@@ -66,6 +68,7 @@ std::uint64_t hash_of_programs(const Scenario& s) {
     hashes += std::to_string(hash_of_program(file)) + ' ';
     if (nodes::is_kept_but_replaced(file)) throw_program_changed(s);
   }
+  for (const std::string& file : files_of_machine_programs(s)) hashes += std::to_string(hash_of_program(file)) + ' ';
   return hash_of(hashes);
 }
 

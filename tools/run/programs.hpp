@@ -13,7 +13,8 @@ namespace faultline::tools {
 /// finds the files.
 std::vector<std::string> program_files(const Scenario&);
 
-/// Returns a hash of the bytes of these files. A file is read again only if its time or its size has changed.
+/// Returns a hash of the bytes of these files, and of the programs of machines. A file is read again only if its time
+/// or its size has changed.
 /// Throws ProgramChanged if a file is no longer the program that the command runs.
 std::uint64_t hash_of_programs(const Scenario&);
 

@@ -1,0 +1,55 @@
+#include "faults/real_trial.hpp"
+
+#include "sim/core/codec.hpp"
+
+namespace faultline {
+namespace {
+
+struct TimesOfRecords final : Sink {
+  std::vector<Time> all;
+  void add(const Record& r) override { all.push_back(r.at); }
+};
+
+RealTrial real_trial_of(const Scenario& scenario, const TrialOptions& wanted) {
+  TimesOfRecords times;
+  const Trial trial = try_scenario(scenario, {.properties = wanted.properties,
+                                              .plan = true,
+                                              .liveness = wanted.liveness,
+                                              .sink = &times,
+                                              .has_real_programs = true});
+  RealTrial real{trial.failures, {}, trial.open, trial.digest, trial.counts.events, trial.had_effect, trial.host_files};
+  for (const Failure& failure : trial.failures) {
+    const bool has_time = !failure.liveness && failure.record > 0 && failure.record < times.all.size();
+    real.times.push_back(has_time ? times.all[failure.record] : scenario.until);
+  }
+  return real;
+}
+
+}  // namespace
+
+WorkLimits limits_for_real_programs() { return {.time = std::chrono::minutes(2)}; }
+
+OpenResult open_result_of(const Answer& answer) {
+  const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(limits_for_real_programs().time).count();
+  if (answer.how != Answer::How::Hung) return {OpenResult::Why::NotJudged, "the simulator has failed: " + answer.text};
+  return {OpenResult::Why::NotJudged,
+          "the simulator needed more than " + std::to_string(seconds) + " s of CPU time; shorten \"until\""};
+}
+
+std::optional<Answer> answer_of_worker(const std::function<std::string()>& work, const std::function<bool()>& goes_on) {
+  Workers one(1, [&](std::string_view) { return work(); }, limits_for_real_programs());
+  one.give(0, {});
+  while (goes_on())
+    if (auto answers = one.wait(std::chrono::milliseconds(100)); !answers.empty()) return std::move(answers.front());
+  return {};
+}
+
+std::optional<RealTrial> try_real_programs(const Scenario& scenario, const TrialOptions& options,
+                                           const std::function<bool()>& goes_on) {
+  const auto answer = answer_of_worker([&] { return codec::encode(real_trial_of(scenario, options)); }, goes_on);
+  if (!answer) return {};
+  if (answer->how != Answer::How::Done) return RealTrial{.open = open_result_of(*answer)};
+  return codec::decode<RealTrial>(answer->text).value();
+}
+
+}  // namespace faultline

@@ -1,0 +1,29 @@
+// real_trial.hpp: one run of real programs in a worker. It takes seconds, so it can be given up.
+#pragma once
+#include "faults/trial.hpp"
+#include "faults/workers.hpp"
+
+namespace faultline {
+
+/// The limits of a worker that runs real programs. They hold for the simulator, and not for the programs.
+WorkLimits limits_for_real_programs();
+
+/// Why a run of real programs has no verdict, if it has ended its worker. The programs are not to blame for that.
+OpenResult open_result_of(const Answer&);
+
+/// Does the work in a new worker. Calls `goes_on` ten times a second, and returns nothing if that returns false.
+std::optional<Answer> answer_of_worker(const std::function<std::string()>& work, const std::function<bool()>& goes_on);
+
+struct RealTrial {
+  std::vector<Failure> failures{};
+  std::vector<Time> times{};  ///< of the failures; the end of the run for one that has no time
+  std::optional<OpenResult> open{};
+  std::uint64_t digest = 0, events = 0;
+  std::vector<bool> had_effect{};  ///< by line of the plan
+  std::vector<std::string> host_files{};
+};
+
+/// Tries the scenario with answer_of_worker(). Of the options, only `properties` and `liveness` count.
+std::optional<RealTrial> try_real_programs(const Scenario&, const TrialOptions&, const std::function<bool()>& goes_on);
+
+}  // namespace faultline

@@ -1,0 +1,17 @@
+// machine_programs.hpp: the programs of Linux that a scenario runs in simulated time.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline::tools {
+
+/// Has it machines, or a native program for Maelstrom?
+bool has_real_programs(const Scenario&);
+
+/// The files of the host that the commands of its machines name: each program, and each argument that is a file in the
+/// folder of the scenario, such as a script. Also the originals of prepared files, but not of folders. Sorted.
+std::vector<std::string> files_of_machine_programs(const Scenario&);
+
+}  // namespace faultline::tools
