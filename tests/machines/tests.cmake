@@ -1,0 +1,17 @@
+# Scenarios whose machines run real programs. tests/linux has the tests of the simulated kernel.
+function(faultline_machine_test name labels)
+  add_test(NAME machines_${name} COMMAND ${CMAKE_CURRENT_LIST_DIR}/needs $<TARGET_FILE:faultline> ${ARGN})
+  set_tests_properties(machines_${name} PROPERTIES LABELS "${labels}" SKIP_RETURN_CODE 77 TIMEOUT 900)
+endfunction()
+
+foreach(name examples faults)
+  faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
+endforeach()
+foreach(language go python node)
+  faultline_machine_test(${language} "quick;one_build"
+    ${CMAKE_CURRENT_LIST_DIR}/in_language $<TARGET_FILE:faultline> ${language} 1)
+endforeach()
+foreach(language go python node java rust)
+  faultline_machine_test(${language}_seeds machines
+    ${CMAKE_CURRENT_LIST_DIR}/in_language $<TARGET_FILE:faultline> ${language} 20)
+endforeach()
