@@ -55,6 +55,7 @@ class FileSystem {
   void set_disk(const DiskCondition&);
   std::uint32_t flip_disk_bits(std::uint32_t count, Draws);
   bool wipe_disk();
+  void sync_disk();
   std::uint64_t take_disk_effects();
   void save_files(const std::string& folder) const;
   std::vector<std::string> host_files() const;

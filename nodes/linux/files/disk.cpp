@@ -1,0 +1,324 @@
+#include "nodes/linux/files/disk.hpp"
+
+#include <set>
+
+#include "nodes/linux/calls/call.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+constexpr Duration age_of_write_back = 30s, time_between_looks_at_mappings = 5s;
+constexpr std::uint64_t most_memory_for_undoing = 32 << 20, memory_of_a_note = 200, compared_at_once = 1 << 16;
+
+std::uint64_t memory_for_undoing(const DataChange& change) {
+  std::uint64_t memory = memory_of_a_note;
+  for (const DataChange::Bytes& old : change.old_bytes) memory += old.bytes.size();
+  return memory;
+}
+
+}  // namespace
+
+/// Finds the changes of a mapped file by comparing it with a copy in the store.
+class SimulatedDisk::Watch : public Alarm {
+ public:
+  Watch(SimulatedDisk& disk, InodePtr file) : known(disk.store_), disk_(disk), file_(std::move(file)) {
+    known.resize(file_->bytes->size());
+    known.move_to_store();
+    file_->bytes->copy_to(disk.store_.descriptor(known.stored_name()));
+    known.filled = file_->bytes->filled;
+    next_ = disk_.kernel_.clocks.now + time_between_looks_at_mappings;
+  }
+  Watch(const Watch&) = delete;
+  Watch& operator=(const Watch&) = delete;
+  ~Watch() override {
+    disk_.watches_.erase(file_->number);
+    try {
+      look();
+    } catch (const std::runtime_error&) {
+      disk_.kernel_.note_gap("the host failed while Faultline read a mapped file");
+    }
+  }
+
+  std::optional<Time> due() const override { return next_; }
+  void ring() override {
+    look();
+    next_ = disk_.kernel_.clocks.now + time_between_looks_at_mappings;
+  }
+
+  void look() {
+    ByteRanges sectors;
+    for (const ByteRange extent : file_->bytes->real_extents()) sectors.add(extent.widened(sector));
+    for (const ByteRange range : sectors.within({0, FileBytes::largest})) look(range);
+  }
+
+  void look(ByteRange range) {
+    range = range.widened(sector);
+    range.end = std::min(range.end, known.size());
+    for (std::uint64_t at = range.begin; at < range.end; at += compared_at_once) {
+      const std::uint64_t size = std::min(compared_at_once, range.end - at);
+      const std::string now = file_->bytes->read(at, size), before = known.read(at, size);
+      if (now == before) continue;
+      for (std::uint64_t i = 0; i < size; i += sector) {
+        const std::string_view part = std::string_view(now).substr(i, sector);
+        if (before.compare(i, sector, part) == 0) continue;
+        disk_.note(file_, known, {at + i, at + i + part.size()}, known.size());
+        known.write(at + i, part);
+        file_->bytes->note_written({at + i, at + i + part.size()});
+      }
+    }
+  }
+
+  FileBytes known;  ///< the file with the changes that the disk has noted
+
+ private:
+  SimulatedDisk& disk_;
+  InodePtr file_;
+  Time next_;
+};
+
+SimulatedDisk::SimulatedDisk(Kernel& kernel, Store& store)
+    : kernel_(kernel),
+      store_(store),
+      draws_(Key(kernel.setup.seed, stream("disk of a machine"))) {}
+
+std::shared_ptr<SimulatedDisk::Watch> SimulatedDisk::watch_of(const Inode& file) const {
+  const auto found = watches_.find(file.number);
+  return found == watches_.end() ? nullptr : found->second.lock();
+}
+
+std::shared_ptr<void> SimulatedDisk::watch(const InodePtr& file) {
+  if (file->volume != Volume::Disk) return nullptr;
+  std::shared_ptr<Watch> watch = watch_of(*file);
+  if (watch) return watch;
+  watch = std::make_shared<Watch>(*this, file);
+  watches_[file->number] = watch;
+  kernel_.add_alarm(watch);
+  return watch;
+}
+
+void SimulatedDisk::notice_mapped_changes() {
+  for (const auto& entry : watches_) entry.second.lock()->look();
+}
+
+// ---- changes
+
+bool SimulatedDisk::fails() {
+  if (condition.errors == 0 || !draws_.chance(condition.errors)) return false;
+  ++effects;
+  return true;
+}
+
+void SimulatedDisk::require_space(Volume volume) {
+  if (volume == Volume::Disk && condition.is_full) {
+    ++effects;
+    throw Errno{ENOSPC};
+  }
+  if (store_.used < capacity) return;
+  sync_at_once();  // which frees removed files
+  if (store_.used < capacity) return;
+  kernel_.note_gap("programs have filled the disk, which has " + std::to_string(capacity >> 30) + " GiB");
+  throw Errno{ENOSPC};
+}
+
+void SimulatedDisk::touch(Inode& inode) {
+  inode.modified = inode.changed = to_timespec(kernel_.clocks.read(CLOCK_REALTIME));
+}
+
+void SimulatedDisk::note(const InodePtr& file, const FileBytes& before, ByteRange range, std::uint64_t new_size) {
+  touch(*file);
+  if (file->volume != Volume::Disk) return;
+  has_changed = true;
+  file->is_of_host = false;
+  write_back();
+  DataChange change{++count_, kernel_.clocks.now, range, before.size(), new_size};
+  const std::vector<ByteRange> parts = before.filled.within(range);
+  std::uint64_t size = 0;
+  for (const ByteRange part : parts) size += part.size();
+  if (size > most_memory_for_undoing) return make_data_durable(*file, count_);
+  for (const ByteRange part : parts) change.old_bytes.push_back({part.begin, before.read(part.begin, part.size())});
+  memory_ += memory_for_undoing(change);
+  if (!file->unsynced) file->unsynced = std::make_unique<std::deque<DataChange>>();
+  file->unsynced->push_back(std::move(change));
+  dirty_[file->number] = file;
+}
+
+void SimulatedDisk::write(const InodePtr& file, std::uint64_t offset, std::string_view bytes) {
+  const ByteRange range{offset, offset + bytes.size()};
+  if (!file->bytes->allocated.contains(range)) require_space(file->volume);
+  if (file->volume == Volume::Disk && fails()) throw Errno{EIO};
+  const auto watch = watch_of(*file);
+  if (watch) watch->look(range);
+  note(file, *file->bytes, range, std::max(file->bytes->size(), range.end));
+  file->bytes->write(offset, bytes);
+  if (watch) watch->known.write(offset, bytes);
+}
+
+void SimulatedDisk::resize(const InodePtr& file, std::uint64_t size) {
+  const std::uint64_t old_size = file->bytes->size();
+  if (size == old_size) return touch(*file);
+  const ByteRange cut_off{size, std::max(size, old_size)};
+  const auto watch = watch_of(*file);
+  if (watch && size < old_size) watch->look();
+  note(file, *file->bytes, cut_off, size);
+  file->bytes->resize(size);
+  if (watch) watch->known.resize(size);
+}
+
+void SimulatedDisk::punch_hole(const InodePtr& file, ByteRange range) {
+  const auto watch = watch_of(*file);
+  if (watch) watch->look();
+  for (const ByteRange part : file->bytes->filled.within(range)) note(file, *file->bytes, part, file->bytes->size());
+  file->bytes->clear(range);
+  if (watch) watch->known.clear(range);
+}
+
+void SimulatedDisk::allocate(const InodePtr& file, ByteRange range) {
+  if (!file->bytes->allocated.contains(range)) require_space(file->volume);
+  if (range.size() > capacity) throw Errno{ENOSPC};
+  file->bytes->allocated.add(range.widened(FileBytes::block));
+}
+
+void SimulatedDisk::change_names(std::vector<NameEdit> edits) {
+  const bool is_on_disk = edits.front().folder->volume == Volume::Disk;
+  if (is_on_disk) {
+    write_back();
+    ++count_;
+  }
+  for (const NameEdit& edit : edits)
+    if (is_on_disk && edit.after && edit.after->links == 0) edit.after->created_by = count_;
+  for (const NameEdit& edit : edits) {
+    FileTree::set_entry(edit.folder, edit.name, edit.after);
+    touch(*edit.folder);
+    if (edit.before) edit.before->changed = edit.folder->changed;
+    if (!edit.after) continue;
+    edit.after->changed = edit.folder->changed;
+    edit.after->is_of_host = false;
+  }
+  if (!is_on_disk) return;
+  has_changed = true;
+  memory_ += 2 * memory_of_a_note;
+  names_.push_back({count_, kernel_.clocks.now, std::move(edits)});
+}
+
+void SimulatedDisk::flip_bit(const InodePtr& file, std::uint64_t offset, int bit) {
+  std::string byte = file->bytes->read(offset, 1);
+  byte[0] = static_cast<char>(byte[0] ^ 1 << bit);
+  file->bytes->write(offset, byte);
+  if (const auto watch = watch_of(*file)) watch->known.write(offset, byte);
+  if (!file->unsynced) return;
+  for (DataChange& change : *file->unsynced) {
+    for (auto& [begin, bytes] : change.old_bytes)
+      if (begin <= offset && offset - begin < bytes.size()) bytes[offset - begin] ^= static_cast<char>(1 << bit);
+  }
+}
+
+// ---- durability
+
+Duration SimulatedDisk::time_of_sync() {
+  if (condition.slow > 1) ++effects;
+  return kernel_.setup.sync * condition.slow;
+}
+
+long SimulatedDisk::sync(Call& call, const InodePtr& inode, long result) {
+  if (inode && inode->volume != Volume::Disk) return result;
+  if (!inode) notice_mapped_changes();
+  else if (const auto watch = watch_of(*inode)) watch->look();
+  return call.delay(time_of_sync(), [this, inode, result, last = count_](Call& ended) -> long {
+    if (fails()) return ended.number == SYS_sync ? 0 : -EIO;
+    if (condition.forgets > Duration{}) {
+      ++effects;
+      late_.push_back({kernel_.clocks.now + condition.forgets, inode, last});
+    } else {
+      make_durable(inode, last);
+    }
+    return result;
+  });
+}
+
+long SimulatedDisk::wait_as_for_sync(Call& call) {
+  return call.delay(time_of_sync(), [this](Call&) -> long { return fails() ? -EIO : 0; });
+}
+
+void SimulatedDisk::sync_at_once() {
+  notice_mapped_changes();
+  make_durable(nullptr, count_);
+  late_.clear();
+}
+
+void SimulatedDisk::make_durable(const InodePtr& inode, std::uint64_t last) {
+  if (inode) {
+    make_data_durable(*inode, last);
+    if (inode->is_folder() || inode->created_by != 0) make_names_durable(inode, last);
+    return;
+  }
+  for (const auto& entry : std::map(dirty_)) make_data_durable(*entry.second, last);
+  for (; !names_.empty() && names_.front().number <= last; names_.pop_front()) keep(names_.front());
+}
+
+void SimulatedDisk::make_data_durable(Inode& file, std::uint64_t last) {
+  if (!file.unsynced) return;
+  for (auto& changes = *file.unsynced; !changes.empty() && changes.front().number <= last; changes.pop_front())
+    memory_ -= memory_for_undoing(changes.front());
+  if (!file.unsynced->empty()) return;
+  file.unsynced.reset();
+  dirty_.erase(file.number);
+}
+
+void SimulatedDisk::keep(const NameChange& change) {
+  memory_ -= 2 * memory_of_a_note;
+  for (const NameEdit& edit : change.edits) {
+    if (!edit.after) continue;
+    if (edit.after->created_by == change.number) edit.after->created_by = 0;
+    edit.after->named_by = std::max(edit.after->named_by, change.number);
+  }
+}
+
+/// A change takes along the earlier ones that it builds on: those of the same name, of the same inode, and of the
+/// folders above it. So the others can still be undone, and the result is a tree.
+void SimulatedDisk::make_names_durable(const InodePtr& synced, std::uint64_t last) {
+  std::set<std::uint64_t> inodes;
+  std::set<std::pair<std::uint64_t, std::string>> names;
+  if (synced->created_by != 0) inodes.insert(synced->number);
+  bool takes_all = false;
+  const auto is_needed = [&](const NameEdit& edit) {
+    return edit.folder == synced || names.contains({edit.folder->number, edit.name}) ||
+           (edit.before && inodes.contains(edit.before->number)) || (edit.after && inodes.contains(edit.after->number));
+  };
+  for (auto change = names_.rbegin(); change != names_.rend(); ++change) {
+    if (change->number > last || !(takes_all || std::ranges::any_of(change->edits, is_needed))) continue;
+    for (const NameEdit& edit : change->edits) {
+      names.insert({edit.folder->number, edit.name});
+      for (const InodePtr& inode : {edit.before, edit.after})
+        if (inode) inodes.insert(inode->number);
+      for (InodePtr above = edit.folder; above; above = above->parent.lock()) inodes.insert(above->number);
+      if (edit.before && edit.before->is_folder()) takes_all = true;  // a folder was moved or removed
+    }
+    keep(*change);
+    change->edits.clear();
+  }
+  std::erase_if(names_, [](const NameChange& change) { return change.edits.empty(); });
+}
+
+void SimulatedDisk::write_back() {
+  const Time now = kernel_.clocks.now;
+  for (; !late_.empty() && late_.front().due <= now; late_.pop_front())
+    make_durable(late_.front().inode, late_.front().last);
+  if (now < next_write_back_ && memory_ <= most_memory_for_undoing) return;
+  next_write_back_ = now + 1s;
+
+  std::uint64_t first = count_, last_old = 0;
+  const auto look_at = [&](const auto& changes) {
+    if (!changes.empty()) first = std::min(first, changes.front().number);
+    for (auto at = changes.begin(); at != changes.end() && at->at + age_of_write_back <= now; ++at)
+      last_old = std::max(last_old, at->number);
+  };
+  look_at(names_);
+  for (const auto& entry : dirty_) look_at(*entry.second->unsynced);
+  if (last_old != 0) make_durable(nullptr, last_old);
+  while (memory_ > most_memory_for_undoing) {
+    first += (count_ - first + 1) / 2;
+    make_durable(nullptr, first);
+  }
+}
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,90 @@
+// disk.hpp: what is durable, and what a loss of power leaves.
+//
+// Each change takes effect at once, as in the page cache. The disk notes how to undo it until it is durable. Owners,
+// rights and times are always durable. All functions accept inodes of other volumes, and note nothing for them.
+#pragma once
+#include "nodes/linux/files/tree.hpp"
+
+namespace faultline::nodes::os {
+
+/// A name and what it leads to. Null is no entry.
+struct NameEdit {
+  InodePtr folder;
+  std::string name;
+  InodePtr before, after;
+};
+
+class SimulatedDisk {
+ public:
+  static constexpr std::uint64_t sector = 512, capacity = std::uint64_t{16} << 30;
+
+  SimulatedDisk(Kernel&, Store&);
+
+  DiskCondition condition;
+  std::uint64_t effects = 0;  ///< of the condition
+  bool has_changed = false;   ///< by a program
+
+  // ---- changes. Those that can fail throw Errno
+  void write(const InodePtr& file, std::uint64_t offset, std::string_view bytes);
+  void resize(const InodePtr& file, std::uint64_t size);
+  void punch_hole(const InodePtr& file, ByteRange);
+  void allocate(const InodePtr& file, ByteRange);
+  /// The edits survive a loss of power together, or not at all.
+  void change_names(std::vector<NameEdit>);
+  void require_space(Volume);
+  /// As long as the result exists, the disk looks for changes that came through a mapping.
+  std::shared_ptr<void> watch(const InodePtr& file);
+
+  // ---- durability
+  /// Finishes a call that syncs a file or a folder, or everything if `inode` is null. It returns `result` or -EIO.
+  long sync(Call&, const InodePtr& inode, long result = 0);
+  /// Finishes a call that takes as long as a sync, and makes nothing durable.
+  long wait_as_for_sync(Call&);
+  void sync_at_once();
+  std::string lose_power();  ///< files/power_loss.cpp defines it
+  /// Inverts a bit on the disk, so that no loss of power brings the right one back.
+  void flip_bit(const InodePtr& file, std::uint64_t offset, int bit);
+  void notice_mapped_changes();
+
+ private:
+  class Watch;
+  struct NameChange {
+    std::uint64_t number;
+    Time at;
+    std::vector<NameEdit> edits;
+  };
+  /// A sync that has returned too early.
+  struct LateSync {
+    Time due;
+    InodePtr inode;
+    std::uint64_t last;
+  };
+
+  bool fails();
+  Duration time_of_sync();
+  std::shared_ptr<Watch> watch_of(const Inode&) const;
+  /// Call it before the change, with the bytes as they are.
+  void note(const InodePtr& file, const FileBytes& before, ByteRange, std::uint64_t new_size);
+  void touch(Inode&);
+
+  // `last` is the number of the last change that becomes durable.
+  void make_durable(const InodePtr&, std::uint64_t last);
+  void make_data_durable(Inode&, std::uint64_t last);
+  void make_names_durable(const InodePtr&, std::uint64_t last);
+  void keep(const NameChange&);
+  /// Makes durable what is old, what late syncs have promised, and what takes too much memory.
+  void write_back();
+
+  Kernel& kernel_;
+  Store& store_;
+  Draws draws_;
+  std::uint64_t count_ = 0;   ///< of changes
+  std::uint64_t memory_ = 0;  ///< that the notes take, in bytes
+  Time next_write_back_{};
+  std::map<std::uint64_t, InodePtr> dirty_;  ///< by their numbers: the files with changes that are not durable
+  std::deque<NameChange> names_;
+  std::deque<LateSync> late_;
+  std::map<std::uint64_t, std::weak_ptr<Watch>> watches_;  ///< by the numbers of the files
+};
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,103 @@
+// inode.hpp: a file, a folder, a symbolic link or a device of a machine.
+#pragma once
+#include <deque>
+#include <functional>
+
+#include "nodes/linux/files/store.hpp"
+#include "nodes/linux/kernel/process.hpp"
+
+namespace faultline::nodes::os {
+
+struct Inode;
+struct FifoBuffer;  // files/fifo.cpp
+using InodePtr = std::shared_ptr<Inode>;
+using FolderEntries = std::map<std::string, InodePtr, std::less<>>;
+
+/// Programs see each of these as a file system of its own.
+enum class Volume : std::uint8_t {
+  Disk = 1,
+  Memory,  ///< /run, /dev/shm and memfd
+  MadeUp,  ///< /dev, /proc and /sys, which programs cannot change
+};
+
+/// The minor numbers that Linux has for them.
+enum class Device : std::uint8_t { None = 0, Null = 3, Zero = 5, Full = 7, Random = 8, Urandom = 9 };
+
+/// A write or a change of size that is not yet durable, and what undoes it.
+struct DataChange {
+  struct Bytes {
+    std::uint64_t offset;
+    std::string bytes;
+  };
+  std::uint64_t number;  ///< all changes of a disk are counted
+  Time at;
+  ByteRange range;  ///< that was written or cut off
+  std::uint64_t old_size, new_size;
+  std::vector<Bytes> old_bytes{};  ///< the rest of the range was a hole
+
+  bool shrinks() const { return new_size < old_size; }
+};
+
+struct FileLock {
+  bool is_of_flock;  ///< locks of flock and of fcntl do not see each other
+  /// The owner is a description, or else a process.
+  const Description* description;
+  int process;
+  ByteRange range;
+  bool is_exclusive;
+
+  bool has_owner_of(const FileLock& other) const {
+    return is_of_flock == other.is_of_flock && description == other.description && process == other.process;
+  }
+};
+
+struct Inode {
+  std::uint64_t number = 0;
+  Volume volume = Volume::Disk;
+  mode_t mode = 0;
+  std::uint32_t links = 0;
+  timespec accessed{}, modified{}, changed{};
+  /// The name that it got last.
+  std::weak_ptr<Inode> parent{};
+  std::string name{};
+  bool is_of_host = false;   ///< the host has it at the same path, and no program has changed its bytes or its name
+  bool is_linkable = false;  ///< linkat can give it a name although it has none
+  std::vector<FileLock> locks{};
+
+  // ---- a folder
+  FolderEntries entries{};    ///< null hides a name of the host
+  std::string host_folder{};  ///< has the entries that were not yet looked up
+
+  // ---- a regular file
+  std::unique_ptr<FileBytes> bytes{};
+  int seals = F_SEAL_SEAL;
+  bool has_seals = false;
+  int writers = 0;                     ///< descriptions
+  std::weak_ptr<void> host_mapping{};  ///< exists while a process has a shared mapping of the file of the host
+
+  // ---- for the disk
+  std::unique_ptr<std::deque<DataChange>> unsynced{};
+  std::uint64_t created_by = 0;  ///< the number of the change that gave it its first name, until that is durable
+  std::uint64_t named_by = 0;    ///< the number of the last change of its names that survives a loss of power
+
+  // ---- other kinds
+  std::string target{};  ///< of a symbolic link
+  Device device = Device::None;
+  std::weak_ptr<FifoBuffer> fifo{};
+
+  // ---- in /proc
+  std::function<FolderEntries(Process& reader)> make_entries{};
+  std::function<std::string()> make_text{};
+  std::weak_ptr<Description> description{};  ///< that a link in /proc/PID/fd leads to
+  InodePtr kept_parent{};                    ///< because no folder holds what make_entries() returns
+
+  bool is_folder() const { return S_ISDIR(mode); }
+  bool is_link() const { return S_ISLNK(mode); }
+  bool is_regular() const { return S_ISREG(mode); }
+  /// Throws Errno{EACCES} unless the owner has these rights, such as R_OK | W_OK. The one user owns all files.
+  void require(int rights) const {
+    if ((static_cast<int>(mode >> 6) & rights) != rights) throw Errno{EACCES};
+  }
+};
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,112 @@
+#include "nodes/linux/files/open_file.hpp"
+
+#include <sys/sysmacros.h>
+
+#include "nodes/linux/files/parts.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+/// A longer read returns fewer bytes, because they pass through the memory of the supervisor.
+constexpr std::size_t longest_read_of_file = 256 << 20;
+
+}  // namespace
+
+void describe_inode(const Inode& inode, struct stat& status) {
+  status.st_dev = makedev(0, static_cast<unsigned>(inode.volume));
+  status.st_ino = inode.number;
+  status.st_mode = inode.mode;
+  status.st_nlink = inode.links;
+  status.st_uid = user_id;
+  status.st_gid = user_id;
+  status.st_rdev = inode.device == Device::None ? 0 : makedev(1, static_cast<unsigned>(inode.device));
+  status.st_blksize = FileBytes::block;
+  status.st_size = static_cast<off_t>(inode.is_folder() ? FileBytes::block : inode.target.size());
+  if (inode.bytes) {
+    status.st_size = static_cast<off_t>(inode.bytes->size());
+    status.st_blocks = static_cast<blkcnt_t>(inode.bytes->allocated.size() / 512);
+  }
+  status.st_atim = inode.accessed;
+  status.st_mtim = inode.modified;
+  status.st_ctim = inode.changed;
+}
+
+PathEnd end_at(const std::shared_ptr<Description>& description) {
+  if (const auto* const file = dynamic_cast<const OpenInode*>(description.get())) return {.inode = file->inode};
+  return {.description = description};
+}
+
+OpenInode::~OpenInode() {
+  std::erase_if(inode->locks, [this](const FileLock& lock) { return lock.description == this; });
+}
+
+void OpenInode::describe(struct stat& status) const { describe_inode(*inode, status); }
+
+std::string OpenInode::name() const { return FileTree::path_of(*inode) + (inode->links == 0 ? " (deleted)" : ""); }
+
+void OpenInode::closed_by(int process) {
+  if ((flags & O_PATH) != 0) return;
+  std::erase_if(inode->locks, [&](const FileLock& lock) { return !lock.description && lock.process == process; });
+}
+
+OpenFile::OpenFile(Kernel& kernel, InodePtr opened, int open_flags) : OpenInode(std::move(opened)), kernel_(kernel) {
+  flags = open_flags;
+  if (is_writable()) ++inode->writers;
+}
+
+OpenFile::~OpenFile() {
+  if (is_writable()) --inode->writers;
+}
+
+long OpenFile::read_at(std::uint64_t offset, std::string& out, std::size_t most) {
+  if (inode->is_folder()) return -EISDIR;
+  most = std::min(most, longest_read_of_file);
+  if (inode->bytes) {
+    out = inode->bytes->read(offset, most);
+  } else if (inode->make_text) {
+    if (offset == 0 || !text_) text_ = inode->make_text();
+    out = text_->substr(std::min(offset, text_->size()), most);
+  } else if (inode->device == Device::Random || inode->device == Device::Urandom) {
+    out = random_bytes(kernel_.random, most);
+  } else {
+    out.assign(inode->device == Device::Null ? 0 : most, '\0');
+  }
+  return static_cast<long>(out.size());
+}
+
+long OpenFile::write_at(std::uint64_t offset, std::string_view bytes) {
+  if (inode->device == Device::Full) return -ENOSPC;
+  if (!inode->bytes || bytes.empty()) return static_cast<long>(bytes.size());
+  if (offset >= FileBytes::largest) return -EFBIG;
+  bytes = bytes.substr(0, FileBytes::largest - offset);
+  if ((inode->seals & (F_SEAL_WRITE | F_SEAL_FUTURE_WRITE)) != 0) return -EPERM;
+  if ((inode->seals & F_SEAL_GROW) != 0 && offset + bytes.size() > size()) return -EPERM;
+  try {
+    kernel_.files->parts().disk.write(inode, offset, bytes);
+  } catch (const Errno& error) {
+    return -error.number;
+  }
+  return static_cast<long>(bytes.size());
+}
+
+long OpenFile::read(std::string& out, std::size_t most) {
+  const long count = read_at(position, out, most);
+  if (count > 0 && inode->is_regular()) position += count;
+  return count;
+}
+
+long OpenFile::write(std::string_view bytes) {
+  const std::uint64_t offset = (flags & O_APPEND) != 0 ? size() : position;
+  const long count = write_at(offset, bytes);
+  if (count > 0 && inode->is_regular()) position = offset + count;
+  return count;
+}
+
+long OpenFile::after_write(Call& call, long written) {
+  if (written <= 0 || (flags & O_DSYNC) == 0) return written;  // O_SYNC has this bit too
+  return kernel_.files->parts().disk.sync(call, inode, written);
+}
+
+std::size_t OpenFile::unread() const { return size() - std::min(position, size()); }
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,151 @@
+// What a loss of power leaves of the changes that are not durable.
+//
+// The model is a file system with a journal. Changes of names survive in their order, and so do the sizes of a file.
+// Each sector has one of the contents that it has had since the last sync. Bytes from before a truncation never mix
+// with bytes from after it.
+#include "nodes/linux/files/disk.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+constexpr std::size_t most_files_in_sentence = 3;
+
+/// Which changes of one file survive. They are counted from 0.
+struct Survivors {
+  std::uint64_t size = 0;
+  std::size_t whole = 0;  ///< so many survive in each sector
+  std::size_t most = 0;   ///< no sector has more
+  std::size_t sized = 0;  ///< the truncations among so many survive
+  /// The sectors before this position have `most`. Without it, `key` chooses for each unit.
+  std::optional<std::uint64_t> torn_at{};
+  std::uint64_t key = 0, unit = SimulatedDisk::sector;
+
+  std::size_t in_sector(std::uint64_t offset) const {
+    if (torn_at) return offset < *torn_at ? most : whole;
+    Draws draws(Key(key, stream("sector")).of(offset / unit));
+    return draws.below(2) == 0 ? most : whole + draws.below(most - whole + 1);
+  }
+};
+
+Survivors choose_survivors(const Inode& file, bool loses_all, Draws& draws) {
+  const std::deque<DataChange>& changes = *file.unsynced;
+  const std::size_t count = changes.size();
+  const auto size_after = [&](std::size_t some) { return some < count ? changes[some].old_size : file.bytes->size(); };
+  // The journal has a truncation before a later change of the file's names.
+  std::size_t least = 0;
+  for (std::size_t i = 0; i < count; ++i)
+    if (changes[i].shrinks() && changes[i].number < file.named_by) least = i + 1;
+
+  enum class Fate : std::uint8_t { Lost, Kept, Cut, Torn, Reordered, ReorderedWithLastSize };
+  const Fate fate = loses_all ? Fate::Lost : static_cast<Fate>(draws.below(6));
+  std::size_t cut = least + draws.below(count - least + 1);
+  if (fate == Fate::Lost) cut = least;
+  if (fate == Fate::Kept || fate == Fate::ReorderedWithLastSize) cut = count;
+  if (fate == Fate::Torn && least < count) cut = least + draws.below(count - least);
+  Survivors survivors{.size = size_after(cut), .whole = cut, .most = cut, .sized = cut};
+
+  if (fate == Fate::Torn && cut < count && !changes[cut].shrinks()) {
+    const DataChange& torn = changes[cut];
+    const ByteRange sectors = torn.range.widened(SimulatedDisk::sector);
+    survivors.most = cut + 1;
+    survivors.torn_at = sectors.begin + draws.below(sectors.size() / SimulatedDisk::sector) * SimulatedDisk::sector;
+    const bool has_new_size = draws.below(2) == 0;
+    if (has_new_size) survivors.size = torn.new_size;
+    else if (*survivors.torn_at > torn.range.begin) survivors.size = std::max(survivors.size, *survivors.torn_at);
+  }
+  if (fate == Fate::Reordered || fate == Fate::ReorderedWithLastSize) {
+    survivors.whole = 0;
+    while (survivors.most < count && !changes[survivors.most].shrinks()) ++survivors.most;
+    survivors.key = draws.next();
+    if (draws.below(2) == 0) survivors.unit = FileBytes::block;
+  }
+  return survivors;
+}
+
+void undo_part(FileBytes& bytes, const DataChange& change, ByteRange part) {
+  ByteRanges holes;
+  holes.add(part);
+  for (const auto& [offset, old] : change.old_bytes) {
+    const ByteRange common{std::max(offset, part.begin), std::min(offset + old.size(), part.end)};
+    if (common.begin >= common.end) continue;
+    bytes.write(common.begin, std::string_view(old).substr(common.begin - offset, common.size()));
+    holes.remove(common);
+  }
+  for (const ByteRange hole : holes.within(part)) bytes.clear(hole);
+}
+
+/// Returns how many changes were lost, wholly or in part.
+std::size_t undo_data(Inode& file, const Survivors& survivors) {
+  file.bytes->resize(survivors.size);
+  std::uint64_t limit = survivors.size;  // behind it, a later truncation has removed what a change did
+  std::size_t lost = 0;
+  for (std::size_t i = file.unsynced->size(); i-- > survivors.whole;) {
+    const DataChange& change = (*file.unsynced)[i];
+    if (change.shrinks() && i < survivors.sized) {
+      limit = std::min(limit, change.new_size);
+      continue;
+    }
+    const ByteRange range{change.range.begin, std::min(change.range.end, limit)};
+    ByteRanges undone;
+    if (i >= survivors.most) undone.add(range);
+    for (std::uint64_t at = range.begin; i < survivors.most && at < range.end;) {
+      const std::uint64_t next = (at / SimulatedDisk::sector + 1) * SimulatedDisk::sector;
+      if (i >= survivors.in_sector(at)) undone.add({at, std::min(next, range.end)});
+      at = next;
+    }
+    for (const ByteRange part : undone.within(range)) undo_part(*file.bytes, change, part);
+    const bool lost_size = i >= survivors.sized && change.new_size > std::max(change.old_size, survivors.size);
+    if (i >= survivors.most || undone.size() > 0 || lost_size) ++lost;
+  }
+  return lost;
+}
+
+std::string words_for(const std::vector<NameEdit>& edits) {
+  const NameEdit& edit = edits.back();
+  const char* const what = edits.size() > 1 ? "the rename to " : edit.after ? "the new name " : "the removal of ";
+  return what + FileTree::path_of(PathEnd{edit.folder, edit.name});
+}
+
+}  // namespace
+
+std::string SimulatedDisk::lose_power() {
+  notice_mapped_changes();
+  for (const LateSync& late : late_)
+    if (late.due <= kernel_.clocks.now) make_durable(late.inode, late.last);
+  late_.clear();
+  next_write_back_ = {};
+  write_back();
+
+  const bool loses_all = draws_.below(3) == 0;
+  std::size_t kept = 0;
+  if (!loses_all) kept = draws_.below(2) == 0 ? names_.size() : draws_.below(names_.size() + 1);
+  std::vector<std::string> losses;
+  for (; names_.size() > kept; names_.pop_back()) {
+    const std::vector<NameEdit>& edits = names_.back().edits;
+    losses.push_back(words_for(edits));
+    for (const NameEdit& edit : edits) FileTree::set_entry(edit.folder, edit.name, edit.before);
+  }
+  for (; !names_.empty(); names_.pop_front()) keep(names_.front());
+
+  for (const auto& [number, file] : dirty_) {
+    const std::size_t count = file->unsynced->size();
+    const std::size_t lost = file->links == 0 ? 0 : undo_data(*file, choose_survivors(*file, loses_all, draws_));
+    file->unsynced.reset();
+    if (lost == 0) continue;
+    const std::string share =
+        count == 1 ? "1 change" : std::to_string(lost) + " of " + std::to_string(count) + " changes";
+    losses.push_back(share + " of " + FileTree::path_of(*file));
+  }
+  dirty_.clear();
+  memory_ = 0;
+
+  if (losses.empty()) return {};
+  std::ranges::reverse(losses);
+  std::string sentence = "the disk lost " + losses[0];
+  for (std::size_t i = 1; i < std::min(losses.size(), most_files_in_sentence); ++i) sentence += ", " + losses[i];
+  if (losses.size() > most_files_in_sentence)
+    sentence += ", and " + std::to_string(losses.size() - most_files_in_sentence) + " more";
+  return sentence;
+}
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,68 @@
+// tree.hpp: the folders of a machine, and the search for a path in them. It only reads the host.
+#pragma once
+#include "nodes/linux/files/inode.hpp"
+#include "nodes/linux/kernel/kernel.hpp"
+
+namespace faultline::nodes::os {
+
+/// Where a path leads.
+struct PathEnd {
+  InodePtr folder{};       ///< null if the path ends at a descriptor
+  std::string name{};      ///< in the folder. It may be "." or "..", and is empty for the root
+  InodePtr inode{};        ///< null if the folder has no such name
+  bool has_slash = false;  ///< at its end
+  /// In place of the inode, if a descriptor of a pipe, a socket or the like was named.
+  std::shared_ptr<Description> description{};
+
+  bool exists() const { return inode || description; }
+  bool has_plain_name() const { return folder && !name.empty() && name != "." && name != ".."; }
+};
+
+/// What a search does with a symbolic link at the end of the path.
+enum class LastLink : std::uint8_t {
+  Follow,
+  Keep,  ///< unless a slash follows it
+  Name,  ///< the call is about the name: it is never followed, and a slash is not checked
+};
+
+class FileTree {
+ public:
+  FileTree(Kernel& kernel, Store& store) : kernel_(kernel), store_(store) {}
+
+  InodePtr root;
+
+  /// A tree as it is at the first start. Throws std::runtime_error. files/layout.cpp defines it.
+  InodePtr lay_out();
+  /// A new inode without a name.
+  InodePtr make(mode_t, Volume);
+  InodePtr make_text_file(std::string text, Volume);
+  /// Null unless the host has a regular file, a folder or a symbolic link there.
+  InodePtr import(const std::string& host_path, Volume);
+  timespec now() const { return to_timespec(kernel_.clocks.read(CLOCK_REALTIME)); }
+
+  /// `reader` may be null outside of /proc.
+  InodePtr find(const InodePtr& folder, std::string_view name, Process* reader);
+  FolderEntries list(const InodePtr& folder, Process* reader);
+  /// A relative path begins at `start`. Throws Errno if the folder of the last name cannot be reached.
+  PathEnd search(InodePtr start, std::string_view path, LastLink, Process* reader);
+  /// A relative path begins at the current folder.
+  PathEnd search(Process&, std::string_view path, LastLink);
+  InodePtr parent_of(const InodePtr& folder) const;
+
+  /// Null removes the name. This counts the links, and the disk does not see it.
+  static void set_entry(const InodePtr& folder, const std::string& name, const InodePtr&);
+  static std::string path_of(const Inode&);
+  static std::string path_of(const PathEnd&);
+
+ private:
+  PathEnd search(InodePtr start, std::string_view path, LastLink, Process* reader, int& links_left);
+  void place(const InodePtr& folder, const std::string& name, const InodePtr&);
+  void place(const std::string& path, const InodePtr&);
+  void show_host_path(const std::string& path);
+
+  Kernel& kernel_;
+  Store& store_;
+  std::uint64_t count_ = 1;
+};
+
+}  // namespace faultline::nodes::os
