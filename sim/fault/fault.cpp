@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/fault/kill.hpp"
+
 namespace faultline {
 
 /// For both functions below, whose faults differ in `const`.
@@ -37,6 +39,7 @@ std::vector<Target>* groups_of(Fault& fault) {
 }
 
 const FaultAbout& about(const Fault& fault) {
+  if (is_kill(fault)) return about_kill;
   return std::visit([]<class F>(const F&) -> const FaultAbout& { return F::about; }, fault.what);
 }
 std::string sentence(const Fault& fault) {

@@ -5,6 +5,7 @@
 
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 
 namespace faultline {
@@ -131,10 +132,10 @@ class PlaceholderFiller {
       if (machine.group->name != group) continue;
       if (only_checks_ && machine.index != 0 && machine.index + 1 != machine.group->count) continue;
       out += (is_known ? "," : "") + fill(text, machine, depth);
-      if (out.size() > json_text::max_bytes) break;  // the caller refuses it
       is_known = true;
+      if (out.size() > json_text::max_bytes) break;  // the caller refuses it
     }
-    if (is_known || !out.empty()) return out;
+    if (is_known) return out;
     std::vector<std::string> names;
     for (const PlacedMachine& machine : all_)
       if (machine.index == 0) names.push_back(machine.group->name);
@@ -167,6 +168,11 @@ class PlaceholderFiller {
 };
 
 }  // namespace
+
+std::size_t length_of_placeholder(std::string_view text) {
+  if (!text.starts_with('{') || form_of_placeholder(text.substr(1)).empty()) return 0;
+  return std::min(end_of_placeholder(text, 0), text.size() - 1) + 1;
+}
 
 std::string fill_placeholders(std::string_view text, const PlacedMachine& machine, std::span<const PlacedMachine> all) {
   return PlaceholderFiller(all, false).fill(text, machine);

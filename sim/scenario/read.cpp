@@ -24,6 +24,20 @@ Parsed<std::int64_t> parse_item_size(std::string_view text) {
 void ScenarioReader::scenario(Value root) {
   adds_services_ = adds_services(root);
   const auto entry = [this](auto read) { return [this, read](Value v, auto& out) { (this->*read)(v, out); }; };
+  const bool lists_machines = root.is(JsonType::Object) && root.find("machines");
+  const bool has_machines = lists_machines || has_command_as_protocol(root);
+  const auto unless_machines = [&](const Read& read, std::string_view why) {
+    return has_machines ? not_with_machines(why) : read;
+  };
+  const Read all_processes = [&](Value v) {
+    if (lists_machines) processes_beside_machines(v);
+    else if (has_machines) machines_of_protocol(v, *root.find("protocol"));
+    else processes(out_.processes)(v);
+  };
+  const Read any_protocol = [&](Value v) {
+    if (lists_machines) not_with_machines("whose commands take its place")(v);
+    else if (!has_machines) protocol(out_.protocol)(v);
+  };
   object(root, "a scenario",
          {
              {"$schema", [](Value) {}},  // for editors
@@ -44,22 +58,29 @@ void ScenarioReader::scenario(Value root) {
                 out_.until = Time{length};
               },
               required},
-             {"clients", whole(out_.processes.clients, 0, most_clients)},   // comes before processes are numbered
-             {"twins", [this](Value v) { ids(v, out_.processes.twins); }},  // likewise
-             {"processes", processes(out_.processes), required},
+             {"clients",  // comes before processes are numbered
+              unless_machines(whole(out_.processes.clients, 0, most_clients),
+                              R"(whose clients are a group of "machines" with "client": true)")},
+             {"twins",  // likewise
+              unless_machines([this](Value v) { ids(v, out_.processes.twins); }, "but no machine can exist twice")},
+             {"machines", [this](Value v) { machines(v); }},
+             {"processes", all_processes, !lists_machines},
              {"network", network(out_.network)},  // before all lines that name processes by region
-             {"protocol", protocol(out_.protocol), required},
+             {"protocol", any_protocol, !lists_machines},
              {"clocks", each(out_.clocks, "objects", entry(&ScenarioReader::clock))},
              {"storage", storage(out_.storage)},
-             {"workload", each(out_.workload, "objects", entry(&ScenarioReader::work))},
+             {"workload", unless_machines(each(out_.workload, "objects", entry(&ScenarioReader::work)),
+                                          R"(whose requests come from a group of "machines" with "client": true)")},
              {"faults", each(out_.faults, "faults", entry(&ScenarioReader::fault))},
              {"expect", expect(out_.expect)},
-             {"schedule", schedule(out_.schedule)},
+             {"schedule", unless_machines(schedule(out_.schedule), "but only the seed can choose their events")},
+             {"host", [this](Value v) { host(v); }},
              {"extends",
               [this](Value v) {  // tools/run/extend.cpp has merged the files
                 problem(v.key(), "found \"extends\" in a scenario that was not read from a file");
               }},
          });
+  if (has_machines) refuse_lies_of_machines(root);
   if (const auto twins = root.find("twins")) check_twins(*twins);
   if (!root.find("workload") && find_workload(out_.protocol.algorithm)) {
     Work work;  // a program for Maelstrom needs no more than this

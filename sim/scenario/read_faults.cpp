@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/core/characters.hpp"
+#include "sim/fault/kill.hpp"
 #include "sim/scenario/reader.hpp"
 
 namespace faultline {
@@ -18,6 +19,8 @@ const std::vector<ScenarioReader::FaultKind>& ScenarioReader::fault_kinds() {
   static const std::vector<FaultKind> kinds = [] {
     std::vector<FaultKind> all;
     for_each_fault_kind([&]<class F>() { all.push_back({F::about.name, &ScenarioReader::fault_of_kind<F>}); });
+    all.push_back({about_kill.name, &ScenarioReader::fault_of_kind<CrashFault, true>});
+    std::ranges::sort(all, {}, &FaultKind::name);
     return all;
   }();
   return kinds;
@@ -56,12 +59,14 @@ template <class T> ScenarioReader::Read ScenarioReader::fault_field(T& out, cons
   else return whole(out, rule.least, rule.most);
 }
 
-template <class F> void ScenarioReader::fault_of_kind(Value v, Fault& out) {
-  const std::string kind(F::about.name);
+template <class F, bool as_kill> void ScenarioReader::fault_of_kind(Value v, Fault& out) {
+  const std::string kind(as_kill ? about_kill.name : F::about.name);
   F& fault = out.what.emplace<F>();
+  if constexpr (as_kill) fault.keeps_power = true;
   Members members{{"at", moment_before_end(out.at), !v.find("when")}, {"fault", [](Value) {}}};
   std::vector<std::string> changes;  // the keys of which the fault needs one
   F::fields([&]<class T>(std::string_view name, T F::* field, const FieldRule& rule) {
+    if (as_kill && name == field_of_kill) return;
     const std::size_t first = members.size();
     if constexpr (std::is_same_v<T, LinkModel>) std::ranges::move(link(fault.*field), std::back_inserter(members));
     else members.push_back({name, fault_field(fault.*field, rule), rule.required});

@@ -122,6 +122,26 @@ class ScenarioReader {
   void work(Value v, Work& out);
   void mix(Value v, std::map<std::string, std::uint32_t>& out);
 
+  // ---- read_machines.cpp
+  static bool has_command_as_protocol(Value root);
+  void machines(Value v);
+  void machines_of_protocol(Value processes, Value protocol);
+  void processes_beside_machines(Value v);
+  Read not_with_machines(std::string_view why);
+  void refuse_lies_of_machines(Value root);
+  void place_machines(Value v);
+  /// `members` are the keys that the group has beside the usual ones.
+  void machine_group(Value v, std::string_view what, MachineGroup& out, Members members);
+  std::string machine_text(Value v);
+  void note_machine_text(Value v, const std::string& value);
+  MachineCommand machine_command(Value v);
+  void machine_commands(Value v, std::vector<MachineCommand>& out);
+  void machine_setup(Value v, std::vector<MachineCommand>& out);
+  void machine_environment(Value v, std::map<std::string, std::string>& out);
+  void machine_files(Value v, std::map<std::string, MachineFile>& out);
+  void machine_file(Value v, MachineFile& out);
+  void host(Value v);
+
   // ---- read_expect.cpp
   Read expect(Expect& out);
   Read verdict(Verdict& out);
@@ -141,7 +161,7 @@ class ScenarioReader {
   void repeat(Value v, const Fault&, std::optional<Duration> every, std::optional<std::uint64_t> times);
   /// Adds the repetitions behind all lines of the file, so that the lines keep their places.
   void add_repetitions();
-  template <class F> void fault_of_kind(Value v, Fault& out);
+  template <class F, bool as_kill = false> void fault_of_kind(Value v, Fault& out);
   void check_known(Value v, const Target&, std::string_view kind);
   template <class T> Read fault_field(T& out, const FieldRule&);
   void check_one_process(Value v, const Target&, std::string_view kind);
@@ -182,6 +202,11 @@ class ScenarioReader {
   std::vector<std::uint32_t> seen_;  ///< process -> round
   std::uint32_t round_ = 0;
   bool adds_services_ = false;
+  struct MachineText {
+    Value at;
+    std::string text, group;
+  };
+  std::vector<MachineText> machine_texts_;  ///< their placeholders are checked when all machines are known
 };
 
 template <class E> ScenarioReader::Read ScenarioReader::word(E& out) {

@@ -5,6 +5,7 @@
 
 #include "sim/core/characters.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "sim/scenario/machine_text.hpp"
 
 namespace faultline {
 namespace {
@@ -18,7 +19,9 @@ std::vector<std::string> split_path(std::string_view path) {
   while (true) {
     const bool names_follow =
         keys.size() == 2 && keys[0] == "protocol" && (keys[1] == "uses" || keys[1] == "parameters");
-    const std::size_t dot = names_follow ? path.npos : path.find('.');
+    const bool is_in_group = (keys.size() == 3 && keys[0] == "machines") || (keys.size() == 2 && keys[0] == "protocol");
+    const bool file_follows = is_in_group && keys.back() == "files";
+    const std::size_t dot = names_follow || file_follows ? path.npos : path.find('.');
     keys.emplace_back(path.substr(0, dot));
     if (dot == path.npos) return keys;
     path.remove_prefix(dot + 1);
@@ -29,7 +32,8 @@ std::vector<std::string> split_path(std::string_view path) {
 std::optional<std::string> as_json(std::string_view value) {
   const auto parsed = json_text::parse(value);
   if (const auto* document = std::get_if<json_text::Document>(&parsed)) return json_text::compact(document->root());
-  const bool meant_as_json = value.starts_with('{') || value.starts_with('[') || value.starts_with('"');
+  const bool is_object = value.starts_with('{') && length_of_placeholder(value) == 0;
+  const bool meant_as_json = is_object || value.starts_with('[') || value.starts_with('"');
   if (meant_as_json || value.find('\0') != value.npos) return {};
   return json_text::quote(value);
 }

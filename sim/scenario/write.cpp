@@ -1,5 +1,7 @@
 #include "sim/scenario/write.hpp"
 
+#include "sim/fault/kill.hpp"
+#include "sim/scenario/machines.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "sim/scenario/version.hpp"
 #include "sim/scenario/write_parts.hpp"
@@ -58,8 +60,18 @@ const Distribution at_once{Constant{}, {}, {}};
 
 // ---- processes and groups ----------------------------------------------------------------------------------------
 
+/// Writes a list of processes. Machines have their names if there is a scenario.
+struct WriteProcesses {
+  const Scenario* scenario = nullptr;
+  std::string operator()(const std::vector<ProcessId>& list, bool is_list = false) const {
+    return scenario ? processes_by_name(list, *scenario, is_list) : processes(list);
+  }
+};
+
 struct WriteTarget {
-  std::string operator()(const std::vector<ProcessId>& list) const { return processes(list); }
+  WriteProcesses who;
+  std::string operator()(const Target& t) const { return std::visit(*this, t); }
+  std::string operator()(const std::vector<ProcessId>& list) const { return who(list, true); }
   std::string operator()(const RandomTarget& r) const {
     return r.count == 1 ? "\"random\"" : Object().put("random", whole(r.count)).text();
   }
@@ -68,7 +80,6 @@ struct WriteTarget {
   }
   std::string operator()(const GroupTarget& g) const { return quote(g.group); }
 };
-std::string target(const Target& t) { return std::visit(WriteTarget{}, t); }
 
 template <class Map, class Write> std::string named(const Map& map, Write write) {
   Object o;
@@ -113,21 +124,22 @@ std::string region_link(const RegionLink& l) {
   return o.text();
 }
 
-std::string link_override(const LinkOverride& l) {
+std::string link_override(const LinkOverride& l, WriteProcesses who) {
   Object o;
-  o.put("from", l.from, {}, processes).put("to", l.to, {}, processes).put("both", l.both, false, flag);
+  o.put("from", l.from, {}, who).put("to", l.to, {}, who).put("both", l.both, false, flag);
   put_link(o, l.model);
   return o.text();
 }
 
-std::string network(const Network& n) {
+std::string network(const Network& n, WriteProcesses who) {
+  const auto link = [&](const LinkOverride& l) { return link_override(l, who); };
   Object o;
   put_link(o, n.base);
   o.put("uplink", n.uplink, bandwidth)
       .put("loopback", n.loopback, at_once, distribution)
-      .put("regions", n.regions, {}, [](const auto& r) { return named(r, processes); })
+      .put("regions", n.regions, {}, [&](const auto& r) { return named(r, who); })
       .put("between", n.between, {}, [](const auto& list) { return array(list, region_link); })
-      .put("links", n.links, {}, [](const auto& list) { return array(list, link_override); });
+      .put("links", n.links, {}, [&](const auto& list) { return array(list, link); });
   return o.text();
 }
 
@@ -173,9 +185,9 @@ std::string protocol(const Protocol& p) {
   return o.put("except", p.except, {}, [](const auto& list) { return array(list, protocol_exception); }).text();
 }
 
-std::string clock(const Clock& c) {
+std::string clock(const Clock& c, WriteProcesses who) {
   return Object()
-      .put("processes", processes(c.processes))
+      .put("processes", who(c.processes))
       .put("offset", c.offset, Duration{}, duration)
       .put("drift", c.drift_ppb, std::int64_t{0}, drift)
       .text();
@@ -250,9 +262,7 @@ std::string prose(const std::string& text) {
 
 // ---- faults -------------------------------------------------------------------------------------
 
-/// Each type of field that a fault may have (sim/fault/field.hpp).
-std::string fault_field(const Target& t) { return target(t); }
-std::string fault_field(const std::vector<Target>& groups) { return array(groups, target); }
+/// Each type of field that a fault may have (sim/fault/field.hpp), but for targets and links.
 std::string fault_field(bool b) { return flag(b); }
 std::string fault_field(const std::string& text) { return quote(text); }
 std::string fault_field(Duration d) { return duration(d); }
@@ -266,7 +276,7 @@ std::string fault_field(E value) {
   return word(value);
 }
 
-std::string fault_trigger(const FaultTrigger& t) {
+std::string fault_trigger(const FaultTrigger& t, WriteTarget target) {
   return Object()
       .put("event", quote(name_of(t.event)))
       .put(is_event_of_fault(t.event) ? "fault" : "type", t.what, std::string{}, quote)
@@ -280,21 +290,25 @@ std::string fault_trigger(const FaultTrigger& t) {
       .text();
 }
 
-std::string fault(const Fault& f) {
+std::string fault(const Fault& f, WriteTarget target = {}) {
+  const auto trigger = [&](const FaultTrigger& t) { return fault_trigger(t, target); };
   Object o;
   o.put("name", f.name, std::string{}, quote);
   if (!f.when || f.at != Time{}) o.put("at", time(f.at));
-  o.put("when", f.when, fault_trigger);
+  o.put("when", f.when, trigger);
   std::visit(
       [&]<class F>(const F& what) {
-        o.put("fault", quote(F::about.name));
+        o.put("fault", quote(about(f).name));
         F::fields([&]<class T>(std::string_view name, T F::* field, const FieldRule& rule) {
+          if (name == field_of_kill || (!rule.required && what.*field == F{}.*field)) return;
           if constexpr (std::is_same_v<T, LinkModel>) put_link(o, what.*field);
-          else if (rule.required || what.*field != F{}.*field) o.put(name, fault_field(what.*field));
+          else if constexpr (std::is_same_v<T, Target>) o.put(name, target(what.*field));
+          else if constexpr (std::is_same_v<T, std::vector<Target>>) o.put(name, array(what.*field, target));
+          else o.put(name, fault_field(what.*field));
         });
       },
       f.what);
-  return o.put("for", f.lasts, duration).put("until", f.until, fault_trigger).text();
+  return o.put("for", f.lasts, duration).put("until", f.until, trigger).text();
 }
 
 }  // namespace
@@ -334,23 +348,29 @@ std::string to_json(const Fault& f) {
 }
 
 std::string to_json(const Scenario& s) {
+  const WriteProcesses who{&s};
+  const auto one_clock = [&](const Clock& c) { return clock(c, who); };
+  const auto one_fault = [&](const Fault& f) { return fault(f, {who}); };
   Object o;
   o.put("version", whole(scenario_file_version))
       .put("name", s.name, std::string{}, quote)
       .put("about", s.about, std::string{}, prose)
-      .put("seed", s.seed, std::uint64_t{1}, whole<std::uint64_t>)
-      .put("processes", processes_and_groups(s.processes))
-      .put("twins", s.processes.twins, {}, processes)
-      .put("clients", s.processes.clients, std::uint32_t{0}, whole<std::uint32_t>)
-      .put("protocol", protocol(s.protocol))
-      .put("network", s.network, {}, network)
-      .put("clocks", s.clocks, {}, [](const auto& list) { return array(list, clock); })
+      .put("seed", s.seed, std::uint64_t{1}, whole<std::uint64_t>);
+  if (s.machines.empty()) o.put("processes", processes_and_groups(s.processes));
+  else put_machines(o, s);
+  o.put("twins", s.processes.twins, {}, processes)
+      .put("clients", s.processes.clients, std::uint32_t{0}, whole<std::uint32_t>);
+  if (s.machines.empty() || s.protocol != protocol_of_machines(placed_machines(s)))
+    o.put("protocol", protocol(s.protocol));
+  o.put("network", s.network, {}, [&](const Network& n) { return network(n, who); })
+      .put("clocks", s.clocks, {}, [&](const auto& list) { return array(list, one_clock); })
       .put("storage", s.storage, {}, storage)
       .put("workload", s.workload, {}, [](const auto& list) { return array(list, work); })
-      .put("faults", s.faults, {}, [](const auto& list) { return array(list, fault); })
+      .put("faults", s.faults, {}, [&](const auto& list) { return array(list, one_fault); })
       .put("until", time(s.until))
       .put("expect", s.expect, {}, expect)
-      .put("schedule", s.schedule, {}, schedule);
+      .put("schedule", s.schedule, {}, schedule)
+      .put("host", s.host, {}, host_facts);
   return laid_out(o.text(), json_text::pretty);
 }
 

@@ -51,6 +51,12 @@ inline std::string as_it_is(const std::string& json_text) { return json_text; }
 std::string processes(const std::vector<ProcessId>& list);
 std::string schedule(const Schedule& s);
 
+/// The same as processes(), but machines have their names. With `is_list`, one name is a list too.
+std::string processes_by_name(const std::vector<ProcessId>& list, const Scenario& s, bool is_list = false);
+/// Puts "machines", and what "processes" has to add to them.
+void put_machines(Object& o, const Scenario& s);
+std::string host_facts(const HostFacts& host);
+
 /// Lays out text that these files have made. What is beyond the reader's limits stays on one line.
 template <class Layout> std::string laid_out(const std::string& text, Layout layout) {
   const auto parsed = json_text::parse(text);

@@ -240,6 +240,21 @@ TEST_CASE("a disk that forgets loses the stores that it has acknowledged shortly
   CHECK(world.sim.facts().disks_honest == (lost == 0));
 }
 
+TEST_CASE("a kill keeps what a disk that forgets has cached, and a crash does not", "[engine]") {
+  const auto [faults, left] = GENERATE(table<std::string, std::uint64_t>({
+      {"'kill', 'target': 0, 'for': '200ms'}", 2},
+      {"'crash', 'target': 0, 'for': '200ms'}", 0},
+      {"'kill', 'target': 0, 'for': '200ms'}, {'at': '1600ms', 'fault': 'crash', 'target': 0, 'for': '1s'}", 0},
+  }));
+  INFO(faults);
+  World world(
+      writes("", "{'at': 0, 'fault': 'disk', 'target': 0, 'forgets': '2s'}, {'at': '1500ms', 'fault': " + faults));
+  CHECK(world.told<Lab::Wrote>().size() == 2);
+  CHECK(found(world) == left);
+  CHECK(world.sim.faults()[1].effects == 1);
+  CHECK(world.sim.facts().disks_honest == (left == 2));
+}
+
 TEST_CASE("a store that is taken back brings the flipped bits below it back, as damage", "[engine]") {
   SimulatedDisk disk;
   disk.store("a", "old");

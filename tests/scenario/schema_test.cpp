@@ -104,6 +104,20 @@ TEST_CASE("Whatever can be written passes the schema") {
   }
 }
 
+TEST_CASE("Each form of a scenario with machines passes the schema and the reader") {
+  std::vector<std::string> texts{
+      R"({"processes": 3, "protocol": {"command": ["a", 1], "leader": "b"}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "environment": ["A=b"]}}, "extends": "base.json"})",
+      R"({"machines": {"a": {"count": 2, "commands": ["x y", ["z"]], "setup": "w", "environment": {"A": 1},
+          "files": {"b": "c", "d": {"text": ["e", "f"]}}, "start": "1ms", "restart": "always", "cpus": 1},
+          "b": {"command": "x", "client": true}}, "processes": {"groups": {"rack": ["a0", "b"]}}, "until": "1s",
+          "faults": [{"at": 0, "fault": "kill", "target": "a1"}], "host": {"features": ["avx2"]}})"};
+  CHECK(reader_complaints(texts[0]) == "");
+  REQUIRE(reader_complaints(texts[2]) == "");
+  texts.push_back(to_json(std::get<Scenario>(read_scenario(texts[2], "file"))));
+  CHECK(schema_complaints(texts) == std::vector<std::string>(texts.size()));
+}
+
 TEST_CASE("The schema explains everything") {
   std::size_t seen = 0;
   each_value_schema(schema_document(), "", [&](const std::string& pointer, const nlohmann::json& s) {
@@ -145,7 +159,7 @@ TEST_CASE("The schema and the reader know the same keys and kinds of fault") {
   std::set<std::string> described;
   for (const nlohmann::json& one : fault["oneOf"]) described.insert(one["properties"]["fault"]["const"]);
   CHECK(kinds == described);
-  CHECK(kinds.size() == std::variant_size_v<decltype(Fault::what)::Variant>);
+  CHECK(kinds.size() == std::variant_size_v<decltype(Fault::what)::Variant> + 1);  // "kill" is a CrashFault
   const auto keys_said_for = [](const std::string& member) {
     const std::string said = reader_complaints(R"({"processes": 5, "protocol": "P", "until": "9s", )" + member + "}");
     const auto begin = said.find(" (keys: ") + 8;
@@ -164,6 +178,9 @@ TEST_CASE("The schema and the reader know the same keys and kinds of fault") {
   CHECK(keys_said_for(R"("network": {"?": 0})") == keys_of(schema_document()["properties"]["network"]));
   CHECK(keys_said_for(R"("storage": {"?": 0})") == keys_of(schema_document()["properties"]["storage"]));
   CHECK(keys_said_for(R"("workload": [{"?": 0}])") == keys_of(schema_document()["properties"]["workload"]["items"]));
+  CHECK(keys_said_for(R"("host": {"?": 0})") == keys_of(schema_document()["properties"]["host"]));
+  CHECK(keys_said_for(R"("machines": {"a": {"?": 0}})") ==
+        keys_of(schema_document()["properties"]["machines"]["additionalProperties"]));
   for (const nlohmann::json& one : fault["oneOf"]) {
     const std::string kind = one["properties"]["fault"]["const"];
     INFO(kind);
@@ -190,6 +207,17 @@ TEST_CASE("What is wrong in form is refused by the schema as by the reader") {
       R"({"processes": 5, "protocol": "P", "until": ""})",
       R"({"processes": 5, "protocol": "P", "until": null})",
       R"({"processes": null, "protocol": "P", "until": "1s"})",
+      R"({"machines": {}, "until": "1s"})",
+      R"({"machines": {"a": {}}, "until": "1s"})",
+      R"({"machines": {"1": {"command": "x"}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": []}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "commands": ["y"]}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "restart": "never"}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "environment": ["A"]}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "files": {"b": {}}}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x"}}, "processes": 1, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x"}}, "workload": [], "until": "1s"})",
+      with(R"("machines": {"a": {"command": "x"}})"),
       with(R"("faults": null)"),
       with(R"("network": null)"),
       with(R"("network": {"loss": null})"),

@@ -7,6 +7,7 @@
 #include "tools/report/json_version.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_inputs.hpp"
 #include "tools/run/scenario_files.hpp"
 
 namespace faultline::tools {
@@ -22,7 +23,8 @@ class Check final : public Command {
             .summary = "Says whether scenario files are valid, or what is wrong in which line",
             .details =
                 "A problem has its file, line, column and JSON pointer. All problems of a file are told at once. A "
-                "folder stands for all scenarios in it.",
+                "folder stands for all scenarios in it. It starts no program of a machine, but says which programs and "
+                "files are missing.",
             .examples =
                 "  faultline check scenarios\n"
                 "  faultline check my.json --set network.loss=5%\n"};
@@ -46,7 +48,7 @@ int Check::run(Console& console) {
   ExitCode worst = as_expected;
   ordered_json all = ordered_json::array();
   for (const std::string& file : scenario_files(paths_, console)) {
-    const auto read = try_to_load(file, [&] { return load(file, sets_); });
+    const auto read = try_to_load(file, [&] { return load_with_inputs(file, sets_); });
     const auto* why = std::get_if<NotLoaded>(&read);
     const auto* problems = why ? &why->problems : nullptr;
     if (why && why->code > worst) worst = why->code;

@@ -11,6 +11,7 @@
 #include "check/judge.hpp"
 #include "explore/coverage.hpp"
 #include "faults/near_run.hpp"
+#include "nodes/machines/node_on_machine.hpp"
 #include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
@@ -22,6 +23,7 @@
 #include "tools/report/report.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_inputs.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
 
@@ -158,6 +160,11 @@ int Explore::run(Console& console) {
     return bad_input;
   }
   const Loaded& scenario = std::get<Loaded>(loaded);
+  if (!scenario.scenario.machines.empty() ||
+      std::ranges::any_of(program_files(scenario.scenario), nodes::runs_on_machine)) {
+    print_problems({refusal_of_machines(scenario, "whose states explore cannot copy; use `faultline fuzz`")}, console);
+    return bad_input;
+  }
   try {
     return name_crash(console, [&](Console& to) {
       if (!prevent_.empty()) return prevent(scenario, to);

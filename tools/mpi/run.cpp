@@ -13,6 +13,7 @@
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_inputs.hpp"
 #include "tools/run/output_guard.hpp"
 
 namespace faultline::tools {
@@ -24,10 +25,18 @@ std::string make_temporary_folder() {
   return name;
 }
 
+std::variant<Loaded, std::vector<Problem>> load_without_machines(const std::string& file,
+                                                                 const std::vector<std::string>& sets) {
+  auto read = load(file, sets);
+  const auto* loaded = std::get_if<Loaded>(&read);
+  if (!loaded || loaded->scenario.machines.empty()) return read;
+  return std::vector{refusal_of_machines(*loaded, "which run only in simulated time; use `faultline run`")};
+}
+
 /// Reads the scenario, and refuses one with a schedule, because ranks make a schedule of their own.
 /// Also refuses a fault whose event one rank cannot see.
 std::variant<Loaded, std::vector<Problem>> load_for_ranks(const RunArguments& arguments) {
-  auto read = load(arguments.file, arguments.sets);
+  auto read = load_without_machines(arguments.file, arguments.sets);
   const auto* loaded = std::get_if<Loaded>(&read);
   if (!loaded) return read;
   if (const auto unseen = check_triggers_on_ranks(loaded->scenario); !unseen.empty())
@@ -123,7 +132,7 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
 }
 
 int print_host_faults(const std::string& file, Console& console) {
-  const auto read = load(file);
+  const auto read = load_without_machines(file, {});
   if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
     print_problems(*problems, console);
     return bad_input;

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "check/progress.hpp"
+#include "sim/fault/kill.hpp"
 #include "sim/process/default_algorithm.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/json_document.hpp"
@@ -213,6 +214,8 @@ std::optional<std::string> describe_property(const std::string& name) {
 std::vector<std::string> fault_kinds() {
   std::vector<std::string> kinds;
   for_each_fault_kind([&]<class F>() { kinds.emplace_back(F::about.name); });
+  kinds.emplace_back(about_kill.name);
+  std::ranges::sort(kinds);
   return kinds;
 }
 
@@ -278,6 +281,7 @@ class KeyFinder {
   }
   void visit(const ordered_json& schema, const std::string& place) {
     for (const ordered_json* form : forms(schema)) {
+      if (place == "machines" && form->contains("propertyNames")) visit((*form)["additionalProperties"], place);
       if (!form->contains("properties") || place.starts_with("faults.when.")) continue;
       const ordered_json required = form->value("required", ordered_json::array());
       for (const auto& [name, member] : (*form)["properties"].items()) {

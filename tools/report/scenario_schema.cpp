@@ -1,10 +1,12 @@
 #include "tools/report/scenario_schema.hpp"
 
+#include <map>
 #include <nlohmann/json.hpp>
 #include <set>
 
 #include "sim/core/units.hpp"
 #include "sim/fault/fault.hpp"
+#include "sim/fault/kill.hpp"
 #include "sim/process/algorithm_info.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "tools/report/patch_schema.hpp"
@@ -145,9 +147,24 @@ void add_names(ordered_json& schema) {
   schema["properties"]["expect"]["anyOf"][1]["properties"]["properties"]["properties"] = properties;
 }
 
+ordered_json schema_of_kill() {
+  ordered_json schema = fault_schema<CrashFault>();
+  schema["description"] = about_kill.summary;
+  ordered_json& members = schema["properties"];
+  members["fault"] = explained(about_kill.summary, {{"const", about_kill.name}});
+  members["target"]["description"] =
+      "The processes that are killed. With \"for\" they restart when this and every other kill or crash that names "
+      "them is over.";
+  members.erase(std::string(field_of_kill));
+  return schema;
+}
+
 ordered_json schemas_of_faults() {
+  std::map<std::string_view, ordered_json> by_name;
+  for_each_fault_kind([&]<class F>() { by_name[F::about.name] = fault_schema<F>(); });
+  by_name[about_kill.name] = schema_of_kill();
   ordered_json all = ordered_json::array();
-  for_each_fault_kind([&]<class F>() { all.push_back(fault_schema<F>()); });
+  for (const auto& [name, schema] : by_name) all.push_back(schema);
   return all;
 }
 

@@ -13,6 +13,7 @@
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/version.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_folders.hpp"
 #include "tools/run/read_text.hpp"
 
 namespace faultline::tools {
@@ -104,7 +105,7 @@ std::string merged(const std::vector<ScenarioSource>& sources) {
     documents.push_back(std::get<Document>(json_text::parse(source->text)));
     roots.push_back(documents.back().root());
   }
-  std::string text = *merge_layers(roots, "");
+  std::string text = with_absolute_folders(*merge_layers(roots, ""), sources);
   const auto parsed = json_text::parse(text);
   if (const auto* document = std::get_if<Document>(&parsed)) return json_text::pretty(document->root());
   return text;  // it is beyond a limit, and the reader will say so

@@ -59,7 +59,7 @@ FileKind kind_of_file(const std::string& file) {
   if (!document && text.starts_with('/') && file.ends_with(".json")) return FileKind::Scenario;
   if (!document || !document->root().is(json_text::JsonType::Object)) return FileKind::Other;
   const json_text::Value root = document->root();
-  if (!root.find("protocol") && !root.find("extends")) return FileKind::Other;
+  if (!root.find("protocol") && !root.find("machines") && !root.find("extends")) return FileKind::Other;
   if (root.find("file")) return FileKind::Other;  // what --json says about a scenario
   const auto expect = root.find("expect");
   return expect && expect->text().find("\"violated\"") != text.npos ? FileKind::SavedFailure : FileKind::Scenario;

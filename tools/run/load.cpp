@@ -21,6 +21,8 @@
 #include "sim/scenario/set.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/extend.hpp"
+#include "tools/run/machine_folders.hpp"
+#include "tools/run/machine_inputs.hpp"
 #include "tools/run/output_guard.hpp"
 #include "tools/run/rate_limits.hpp"
 #include "tools/run/read_text.hpp"
@@ -212,12 +214,16 @@ std::variant<std::string, Problem> read_file(const std::string& file) {
 
 std::string file_name(const std::string& file) { return file == "-" ? "<stdin>" : file; }
 
-static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, const std::string& file) {
+static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, const std::string& file,
+                                                           bool needs_inputs) {
   PartlyRead read = read_partly(text, file);
   std::vector<Problem> problems = std::move(read.problems);
   find_programs(read.scenario, file);
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
+  if (problems.empty() && needs_inputs) problems = find_missing_inputs(loaded);
+  if (problems.empty() && !loaded.scenario.machines.empty())  // a trace keeps the text, but not the name of the file
+    loaded.text = with_absolute_folders(loaded.text, {{file, loaded.text}});
   if (problems.empty()) return loaded;
   for (Problem& p : problems)  // a message that quotes a name does not show an invisible character in it
     if (p.message.find("(U+") == std::string::npos) p.message += lookalike_hint(p.message);
@@ -225,8 +231,9 @@ static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, con
   return problems;
 }
 
-std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std::string& file,
-                                                     const std::vector<std::string>& sets) {
+static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text, const std::string& file,
+                                                               const std::vector<std::string>& sets,
+                                                               bool needs_inputs) {
   auto sources = sources_of(text, file);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&sources)) return std::move(*wrong);
   const auto& files = std::get<std::vector<ScenarioSource>>(sources);
@@ -235,7 +242,7 @@ std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std
   for (const std::string& set : sets)
     if (auto problem = apply_set(text, set)) problems.push_back(*std::move(problem));
   if (!problems.empty()) return problems;
-  auto loaded = load_set(std::move(text), file);
+  auto loaded = load_set(std::move(text), file, needs_inputs);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&loaded))
     for (Problem& problem : *wrong) {
       if (files.size() > 1) problem = at_source(files, problem);
@@ -248,14 +255,30 @@ std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std
   return loaded;
 }
 
-std::variant<Loaded, std::vector<Problem>> load(const std::string& file, const std::vector<std::string>& sets) {
+static std::variant<Loaded, std::vector<Problem>> load_scenario_file(const std::string& file,
+                                                                     const std::vector<std::string>& sets,
+                                                                     bool needs_inputs) {
   auto text = read_file(file);
   if (auto* problem = std::get_if<Problem>(&text)) {
     std::error_code none;
     if (file != "-" && !std::filesystem::exists(file, none)) problem->message += where_scenarios_are(file);
     return std::vector<Problem>{std::move(*problem)};
   }
-  return load_text(std::get<std::string>(std::move(text)), file_name(file), sets);
+  return load_sources(std::get<std::string>(std::move(text)), file_name(file), sets, needs_inputs);
+}
+
+std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std::string& file,
+                                                     const std::vector<std::string>& sets) {
+  return load_sources(std::move(text), file, sets, false);
+}
+
+std::variant<Loaded, std::vector<Problem>> load(const std::string& file, const std::vector<std::string>& sets) {
+  return load_scenario_file(file, sets, false);
+}
+
+std::variant<Loaded, std::vector<Problem>> load_with_inputs(const std::string& file,
+                                                            const std::vector<std::string>& sets) {
+  return load_scenario_file(file, sets, true);
 }
 
 }  // namespace faultline::tools

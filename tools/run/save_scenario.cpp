@@ -7,6 +7,7 @@
 #include "sim/scenario/version.hpp"
 #include "tools/run/file_kind.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_folders.hpp"
 #include "tools/run/output_guard.hpp"
 
 namespace faultline::tools {
@@ -40,13 +41,14 @@ SavedScenario save_failure(const std::string& folder, const std::string& name, c
   std::error_code ignored;  // the file then cannot be written
   std::filesystem::create_directories(folder, ignored);
   const std::string stem = folder + "/" + std::string(cut_at_character(name, longest_name));
-  SavedScenario saved = save_under_free_name(stem, text, draft);
+  SavedScenario saved = save_under_free_name(stem, with_folders_relative_to(text, stem), draft);
   if (saved.problem) saved.file = draft;
   if (!draft.empty() && saved.file != draft) std::filesystem::remove(draft, ignored);
   return saved;
 }
 
-std::optional<std::string> write_scenario_file(const std::string& file, const std::string& text) {
+std::optional<std::string> write_scenario_file(const std::string& file, const std::string& scenario) {
+  const std::string text = with_folders_relative_to(scenario, file);
   if (!place_of_output(file) || kind_of_file(file) != FileKind::SavedFailure) return write_file(file, text);
   if (file_has_scenario(file, text)) return {};
   const SavedScenario saved = save_under_free_name(std::filesystem::path(file).replace_extension().string(), text, "");

@@ -23,7 +23,8 @@ bool is_companion(const fs::path& file) {
   if (!text) return false;
   const auto parsed = json_text::parse(*text);
   const auto* document = std::get_if<json_text::Document>(&parsed);
-  return document && !document->root().find("protocol") && !document->root().find("extends");
+  return document && !document->root().find("protocol") && !document->root().find("machines") &&
+         !document->root().find("extends");
 }
 
 struct FolderContents {

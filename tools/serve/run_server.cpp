@@ -47,6 +47,14 @@ ordered_json problems_json(const std::vector<Problem>& problems, const std::stri
   return {{"problems", list}};
 }
 
+/// Machines are no sandbox, so they must be as the file in the folder has them.
+bool changes_machines(const Loaded& asked) {
+  if (asked.scenario.machines.empty()) return false;
+  const auto read = load(asked.file);
+  const auto* const stored = std::get_if<Loaded>(&read);
+  return !stored || stored->scenario.machines != asked.scenario.machines;
+}
+
 /// The work of a worker: makes the run that `task` asks for. Returns the run as its page has it, or why there is none.
 std::string run_for_page(std::string_view task) {
   const RunOrder order = codec::decode<RunOrder>(task).value();
@@ -56,6 +64,8 @@ std::string run_for_page(std::string_view task) {
     const auto read = load_text(order.text, file);
     if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return text_of(problems_json(*problems, file));
     const Loaded& loaded = std::get<Loaded>(read);
+    if (changes_machines(loaded))
+      return text_of({{"error", "There is no run, because a page must not change machines; edit them in the file."}});
     RunLog log;
     const std::uint64_t seed = number_from(order.seed).value_or(loaded.scenario.seed);
     PageRun run;

@@ -1,0 +1,25 @@
+// machine_text.hpp: the short forms that scenario files have for the commands and folders of machines.
+#pragma once
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "sim/scenario/machine_group.hpp"
+
+namespace faultline {
+
+/// The words for MachineGroup::Restart, in the order of its enumerators.
+inline constexpr std::string_view words_of_restart[] = {"no", "on-failure", "always"};
+
+/// The length of the placeholder that the text begins with, or 0. One without a closing brace has the whole text.
+std::size_t length_of_placeholder(std::string_view text);
+
+/// Splits a command at the spaces that are in no quotes, in no placeholder and behind no backslash. Returns the end of
+/// a sentence if a quote is not closed, or if the command needs a shell.
+std::variant<MachineCommand, std::string> split_command(std::string_view text);
+
+/// The absolute folder that `here` means in a scenario file. "." is the folder of the file.
+std::string folder_named_in(const std::string& file, const std::string& here);
+
+}  // namespace faultline

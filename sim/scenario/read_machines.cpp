@@ -1,0 +1,292 @@
+// read_machines.cpp: reads the keys "machines" and "host", and a "protocol" that has a command.
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines.hpp"
+#include "sim/scenario/reader.hpp"
+
+namespace faultline {
+
+using json_text::JsonType;
+
+namespace {
+
+constexpr std::uint32_t most_cpus_of_machine = 64;
+constexpr std::size_t longest_name_of_group = 60;  // with its number, the name of a machine is a label of DNS
+
+std::string quoted_name(std::string_view name) { return json_text::quote(json_text::shorten(name, 40)); }
+
+/// Empty if the name is a good one.
+std::string why_no_name_of_group(const std::string& name) {
+  const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
+  const auto fits = [&](char c) { return is_letter(c) || (c >= '0' && c <= '9') || c == '-' || c == '_'; };
+  if (name.empty() || !is_letter(name[0]) || !std::ranges::all_of(name, fits))
+    return "a letter is expected, then letters, digits, - and _";
+  if (name.size() > longest_name_of_group) return "the name of a machine has at most 60 characters";
+  if (name == "localhost") return "it means each machine itself, choose another";
+  if (name == "all" || name == "random" || name == "leader" || name == RoleTarget::follower)
+    return "it already means something as a target, choose another";
+  return {};
+}
+
+std::string path_on_machine(const std::string& path) {
+  std::string all = (std::filesystem::path(folder_of_machines) / path).lexically_normal().string();
+  if (all.size() > 1 && all.ends_with('/')) all.pop_back();
+  return all;
+}
+
+}  // namespace
+
+bool ScenarioReader::has_command_as_protocol(Value root) {
+  const auto protocol = root.is(JsonType::Object) ? root.find("protocol") : std::nullopt;
+  return protocol && protocol->is(JsonType::Object) && (protocol->find("command") || protocol->find("commands"));
+}
+
+void ScenarioReader::machines(Value v) {
+  if (!v.is(JsonType::Object))
+    return wrong(v, R"(, where an object from names to machines is expected, such as {"db": {"command": "./db"}})");
+  std::uint32_t count = 0;
+  for (const Value member : v.children()) {
+    if (full()) return;
+    MachineGroup group;
+    group.name = member.name();
+    if (const std::string why = why_no_name_of_group(group.name); !why.empty())
+      problem(member.key(), "found " + quoted_name(group.name) + " as a name; " + why);
+    group.is_numbered = member.is(JsonType::Object) && member.find("count");
+    machine_group(member, "a group of machines", group,
+                  {{"count", whole(group.count, 1, most_machines)}, {"client", flag(group.is_client)}});
+    count += group.count;
+    if (count > most_machines) return problem(member.key(), "found more than 1,000 machines in all");
+    out_.machines.push_back(std::move(group));
+  }
+  const auto is_server = [](const MachineGroup& group) { return !group.is_client; };
+  if (std::ranges::none_of(out_.machines, is_server))
+    problem(v, count == 0 ? "found no machine; name one at least" : "found only clients; add a machine that is none");
+  std::ranges::stable_partition(out_.machines, is_server);
+  place_machines(v);
+}
+
+void ScenarioReader::machines_of_protocol(Value processes, Value protocol) {
+  MachineGroup group;
+  group.name = "n";
+  group.is_numbered = true;
+  const auto count = processes.is(JsonType::Object) ? processes.find("count") : processes;
+  if (count) whole(group.count, 1, most_machines)(*count);
+  machine_group(protocol, "a \"protocol\" with a command", group, {});
+  out_.machines.push_back(std::move(group));
+  place_machines(protocol);
+  if (!processes.is(JsonType::Object)) return;
+  object(processes, "\"processes\"",
+         {{"count", [](Value) {}, required},
+          {"groups", named_lists(out_.processes.groups, "groups")},
+          {"step", duration(out_.processes.step)}});
+}
+
+void ScenarioReader::processes_beside_machines(Value v) {
+  const auto count = v.is(JsonType::Object) ? v.find("count") : v;
+  if (count) return wrong(*count, R"( beside "machines", where each group has its own "count")");
+  object(v, R"("processes" beside "machines")",
+         {{"groups", named_lists(out_.processes.groups, "groups")}, {"step", duration(out_.processes.step)}});
+}
+
+ScenarioReader::Read ScenarioReader::not_with_machines(std::string_view why) {
+  return [this, why](Value v) {
+    problem(v.key(), "found " + quoted_name(v.name()) + " in a scenario with machines, " + std::string(why));
+  };
+}
+
+void ScenarioReader::refuse_lies_of_machines(Value root) {
+  const auto faults = root.find("faults");
+  if (!faults || !faults->is(JsonType::Array)) return;
+  for (const Value fault : faults->children()) {
+    const auto kind = fault.is(JsonType::Object) ? fault.find("fault") : std::nullopt;
+    if (kind && kind->is(JsonType::String) && kind->reads(LieFault::about.name))
+      wrong(*kind, " in a scenario with machines, but Faultline does not understand their messages");
+  }
+}
+
+/// Fills in the processes and the protocol, and checks what needs the names of all machines.
+void ScenarioReader::place_machines(Value v) {
+  const std::vector<PlacedMachine> all = placed_machines(out_);
+  out_.processes.count = static_cast<std::uint32_t>(all.size());
+  out_.protocol = protocol_of_machines(all);
+  auto& names = out_.processes.groups;
+  for (const PlacedMachine& machine : all) names[machine.group->name].push_back(machine.process);
+  for (const PlacedMachine& machine : all) {
+    if (!machine.group->is_numbered || names.emplace(machine.name, std::vector{machine.process}).second) continue;
+    problem(v.find(machine.group->name).value_or(v).key(),
+            "found a group whose machine " + quoted_name(machine.name) + " has the name of another machine or group");
+  }
+  for (const MachineText& text : machine_texts_) {
+    std::optional<std::string> why;
+    for (const PlacedMachine& machine : all) {
+      const bool is_first_or_last = machine.index == 0 || machine.index + 1 == machine.group->count;
+      if (!why && is_first_or_last && machine.group->name == text.group)
+        why = why_wrong_placeholders(text.text, machine, all);
+    }
+    if (why) problem(text.at, *why);
+    if (full()) break;
+  }
+  machine_texts_.clear();
+}
+
+void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup& out, Members members) {
+  const std::size_t first_text = machine_texts_.size();
+  const std::size_t before = problems_.size() + more_;
+  std::string here;
+  Time start{};
+  const auto line_of_log = [this](std::string& part) {
+    return [this, &part](Value x) {
+      part = machine_text(x);
+      if (x.is(JsonType::String) && part.empty()) wrong(x, ", where a part of a line of the log is expected");
+    };
+  };
+  const Members others{{"command", [&](Value x) { out.commands.push_back(machine_command(x)); }},
+                       {"commands", [&](Value x) { machine_commands(x, out.commands); }},
+                       {"setup", [&](Value x) { machine_setup(x, out.setup); }},
+                       {"environment", [&](Value x) { machine_environment(x, out.environment); }},
+                       {"files", [&](Value x) { machine_files(x, out.files); }},
+                       {"start", moment_before_end(start)},
+                       {"restart",
+                        [&](Value x) {
+                          const auto* const word =
+                              std::ranges::find(words_of_restart, x.is(JsonType::String) ? x.string() : "");
+                          if (word == std::end(words_of_restart))
+                            wrong(x, R"(, where "no", "on-failure" or "always" is expected)");
+                          else out.restart = static_cast<MachineGroup::Restart>(word - std::begin(words_of_restart));
+                        }},
+                       {"leader", line_of_log(out.leader)},
+                       {"follower", line_of_log(out.follower)},
+                       {"cpus", whole(out.cpus, 1, most_cpus_of_machine)},
+                       {"here", text(here)}};
+  members.insert(members.end(), others.begin(), others.end());
+  object(v, what, members);
+  out.start = start.time_since_epoch();
+  out.here = folder_named_in(file_, here);
+  for (std::size_t i = first_text; i < machine_texts_.size(); ++i) machine_texts_[i].group = out.name;
+  if (problems_.size() + more_ > before) return;
+  if (out.commands.empty()) problem(v, std::string(what) + R"( needs the key "command", which is missing)");
+  if (v.find("command") && v.find("commands"))
+    problem(v.find("commands")->key(), R"(found "commands" beside "command"; keep one of them)");
+  if (v.find("follower") && !v.find("leader"))
+    problem(v.find("follower")->key(), R"(found "follower" without "leader", which says when a leadership begins)");
+}
+
+/// A string that the system gets, or a number in its place.
+std::string ScenarioReader::machine_text(Value v) {
+  if (v.is(JsonType::Number)) return std::string(v.text());
+  std::string value;
+  text(value)(v);
+  note_machine_text(v, value);
+  return value;
+}
+
+void ScenarioReader::note_machine_text(Value v, const std::string& value) {
+  if (value.find('\0') != std::string::npos) wrong(v, ", which has the character NUL");
+  else if (value.find('{') != std::string::npos) machine_texts_.push_back({v, value, {}});
+}
+
+MachineCommand ScenarioReader::machine_command(Value v) {
+  const std::size_t before = problems_.size() + more_;
+  MachineCommand command;
+  if (v.is(JsonType::Array)) {
+    list(v, "arguments", [&](Value argument) { command.push_back(machine_text(argument)); });
+  } else if (v.is(JsonType::String)) {
+    auto split = split_command(v.string());
+    if (const auto* why = std::get_if<std::string>(&split)) wrong(v, *why);
+    else command = std::get<MachineCommand>(std::move(split));
+    for (const std::string& argument : command) note_machine_text(v, argument);
+  } else {
+    wrong(v, R"(, where a command is expected, such as "sleep 5" or ["sleep", "5"])");
+  }
+  if (problems_.size() + more_ > before) return command;
+  if (command.empty() || command[0].empty()) problem(v, "found a command without a program");
+  else if (command[0].starts_with('-'))
+    problem(v, "found " + quoted_name(command[0]) + " as a program; a command is one string, or a list of its own");
+  return command;
+}
+
+void ScenarioReader::machine_commands(Value v, std::vector<MachineCommand>& out) {
+  if (v.is(JsonType::Array) && v.size() == 0) return problem(v, "found an empty list of commands; name one at least");
+  list(v, "commands", [&](Value command) { out.push_back(machine_command(command)); });
+}
+
+void ScenarioReader::machine_setup(Value v, std::vector<MachineCommand>& out) {
+  if (!v.is(JsonType::Array)) return out.push_back(machine_command(v));
+  bool is_flat = v.size() > 1;
+  for (const Value item : v.children()) is_flat = is_flat && !item.is(JsonType::Array);
+  if (is_flat && (*v.children().begin()).text().find(' ') == std::string_view::npos)
+    return problem(v, R"(found a list that may be one command or several; write [["a", "b"]] or [["a"], ["b"]])");
+  list(v, "commands", [&](Value command) { out.push_back(machine_command(command)); });
+}
+
+void ScenarioReader::machine_environment(Value v, std::map<std::string, std::string>& out) {
+  const auto add = [&](Value at, const std::string& name, const std::string& value) {
+    if (name.empty() || name.find_first_of(std::string_view("= \0", 3)) != std::string::npos)
+      problem(at, "found " + quoted_name(name) + " as the name of a variable; a word without = is expected");
+    else if (!out.emplace(name, value).second) problem(at, "found the variable " + quoted_name(name) + " twice");
+  };
+  if (v.is(JsonType::Object)) {
+    for (const Value value : v.children())
+      add(value.key(), value.name(), value.is(JsonType::Boolean) ? std::string(value.text()) : machine_text(value));
+    return;
+  }
+  if (!v.is(JsonType::Array)) return wrong(v, R"(, where {"NAME": "value"} or ["NAME=value"] is expected)");
+  list(v, "variables", [&](Value item) {
+    const std::string line = item.is(JsonType::String) ? item.string() : "";
+    const std::size_t equals = line.find('=');
+    if (equals == std::string::npos)
+      return wrong(item, R"(, where "NAME=value" is expected; "NAME={env NAME}" passes a variable on)");
+    note_machine_text(item, line.substr(equals + 1));
+    add(item, line.substr(0, equals), line.substr(equals + 1));
+  });
+}
+
+void ScenarioReader::machine_files(Value v, std::map<std::string, MachineFile>& out) {
+  if (!v.is(JsonType::Object))
+    return wrong(v, R"(, where an object from paths on the machine to files is expected, such as {"a": "conf/a"})");
+  for (const Value member : v.children()) {
+    if (full()) return;
+    const std::string name = member.name();
+    const std::string path = path_on_machine(name);
+    const std::size_t brace = std::min(name.find('{'), name.size());
+    if (name.empty() || path == "/" || name.find('\0') != std::string::npos)
+      problem(member.key(), "found " + quoted_name(name) + ", where the path of a file on the machine is expected");
+    else if (length_of_placeholder(name.substr(brace)) > 0)
+      problem(member.key(), "found " + quoted_name(name) + ", but a path on the machine can have no placeholder");
+    else if (out.contains(path)) problem(member.key(), "found the file " + quoted_name(path) + " twice");
+    machine_file(member, out[path]);
+  }
+}
+
+void ScenarioReader::machine_file(Value v, MachineFile& out) {
+  if (v.is(JsonType::String) && !v.reads("")) {
+    out.from = machine_text(v);
+    return;
+  }
+  if (!v.is(JsonType::Object)) return wrong(v, R"(, where the path of a file or {"text": "..."} is expected)");
+  const Read contents = [&](Value x) {
+    if (x.is(JsonType::Array)) {
+      list(x, "lines", [&](Value line) {
+        std::string one;
+        text(one)(line);
+        out.text += one + "\n";
+      });
+    } else {
+      text(out.text)(x);
+    }
+    machine_texts_.push_back({x, out.text, {}});
+  };
+  object(v, "a file", {{"text", contents, required}});
+}
+
+void ScenarioReader::host(Value v) {
+  HostFacts& out = out_.host;
+  object(v, "\"host\"",
+         {{"processor", text(out.processor)},
+          {"features", each(out.features, "features", [this](Value x, std::string& feature) { text(feature)(x); })},
+          {"files", texts(out.files, "an object from files to hashes", false)}});
+}
+
+}  // namespace faultline

@@ -1,0 +1,121 @@
+// write_machines.cpp: writes the keys "machines" and "host".
+#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines.hpp"
+#include "sim/scenario/write_parts.hpp"
+
+namespace faultline::writing {
+namespace {
+
+/// A short command that needs no quotes is one string.
+std::string machine_command(const MachineCommand& command) {
+  constexpr std::size_t longest_line = 80;
+  std::string line;
+  for (const std::string& word : command) line += (line.empty() ? "" : " ") + word;
+  if (line.size() > longest_line) return array(command, quote);
+  const auto split = split_command(line);
+  const auto* const same = std::get_if<MachineCommand>(&split);
+  return same != nullptr && *same == command ? quote(line) : array(command, quote);
+}
+
+/// Single words are lists here, because ["a", "b"] looks like one command.
+std::string machine_commands(const std::vector<MachineCommand>& commands) {
+  return array(commands, [](const MachineCommand& c) { return c.size() == 1 ? array(c, quote) : machine_command(c); });
+}
+
+std::string machine_setup(const std::vector<MachineCommand>& setup) {
+  const std::string first = machine_command(setup.front());
+  return setup.size() == 1 && first.starts_with('"') ? first : machine_commands(setup);
+}
+
+std::string machine_file(const MachineFile& file) {
+  if (!file.from.empty()) return quote(file.from);
+  std::vector<std::string> lines(1);
+  for (const char c : file.text) {
+    if (c == '\n') lines.emplace_back();
+    else lines.back() += c;
+  }
+  const bool has_whole_lines = lines.size() > 2 && lines.back().empty();
+  lines.pop_back();
+  return Object().put("text", has_whole_lines ? array(lines, quote) : quote(file.text)).text();
+}
+
+std::string machine_files(const std::map<std::string, MachineFile>& files) {
+  const std::string folder = std::string(folder_of_machines) + "/";
+  Object o;
+  for (const auto& [path, file] : files)
+    o.put(path.starts_with(folder) ? path.substr(folder.size()) : path, machine_file(file));
+  return o.text();
+}
+
+std::string texts_by_name(const std::map<std::string, std::string>& texts) {
+  Object o;
+  for (const auto& [name, text] : texts) o.put(name, quote(text));
+  return o.text();
+}
+
+std::string machine_group(const MachineGroup& group) {
+  const MachineGroup usual;
+  const auto restart = [](MachineGroup::Restart r) { return quote(words_of_restart[static_cast<std::size_t>(r)]); };
+  Object o;
+  if (group.is_numbered || group.count != 1) o.put("count", whole(group.count));
+  o.put("client", group.is_client, false, flag).put("setup", group.setup, {}, machine_setup);
+  if (group.commands.size() == 1) o.put("command", machine_command(group.commands.front()));
+  else o.put("commands", machine_commands(group.commands));
+  return o.put("environment", group.environment, {}, texts_by_name)
+      .put("files", group.files, {}, machine_files)
+      .put("start", group.start, Duration{}, duration)
+      .put("restart", group.restart, usual.restart, restart)
+      .put("leader", group.leader, std::string{}, quote)
+      .put("follower", group.follower, std::string{}, quote)
+      .put("cpus", group.cpus, usual.cpus, whole<std::uint32_t>)
+      .put("here", group.here, std::string{}, quote)
+      .text();
+}
+
+}  // namespace
+
+std::string processes_by_name(const std::vector<ProcessId>& list, const Scenario& s, bool is_list) {
+  if (s.machines.empty() || list.empty()) return processes(list);
+  const std::vector<PlacedMachine> all = placed_machines(s);
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < list.size();) {
+    if (index(list[i]) >= all.size()) return processes(list);
+    const PlacedMachine& machine = all[index(list[i])];
+    std::size_t run = 1;
+    while (i + run < list.size() && index(list[i + run]) == index(list[i]) + run) ++run;
+    const bool is_whole_group = machine.index == 0 && run >= machine.group->count;
+    names.push_back(is_whole_group ? machine.group->name : machine.name);
+    i += is_whole_group ? machine.group->count : 1;
+  }
+  return names.size() == 1 && !is_list ? quote(names.front()) : array(names, quote);
+}
+
+void put_machines(Object& o, const Scenario& s) {
+  Object groups;
+  for (const MachineGroup& group : s.machines) groups.put(group.name, machine_group(group));
+  o.put("machines", groups.text());
+
+  const std::vector<PlacedMachine> all = placed_machines(s);
+  auto others = s.processes.groups;
+  for (const PlacedMachine& machine : all) {
+    others.erase(machine.name);
+    others.erase(machine.group->name);
+  }
+  Object names;
+  for (const auto& [name, list] : others) names.put(name, processes_by_name(list, s));
+  Object rest;
+  if (s.processes.members() != all.size()) rest.put("count", whole(s.processes.members()));  // the reader refuses it
+  if (!others.empty()) rest.put("groups", names.text());
+  rest.put("step", s.processes.step, Duration{}, duration);
+  if (rest.text() != "{}") o.put("processes", rest.text());
+}
+
+std::string host_facts(const HostFacts& host) {
+  return Object()
+      .put("processor", host.processor, std::string{}, quote)
+      .put("features", host.features, {}, [](const auto& features) { return array(features, quote); })
+      .put("files", host.files, {}, texts_by_name)
+      .text();
+}
+
+}  // namespace faultline::writing

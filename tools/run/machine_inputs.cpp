@@ -1,0 +1,172 @@
+#include "tools/run/machine_inputs.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <sstream>
+#include <stdexcept>
+
+#include "sim/scenario/json_text.hpp"
+#include "sim/scenario/machines.hpp"
+#include "sim/scenario/read.hpp"
+
+namespace faultline::tools {
+namespace {
+
+bool lies_in_folder(const std::string& path, std::string_view folder) {
+  return path == folder || path.starts_with(std::string(folder) + "/");
+}
+
+std::string as_key_of_pointer(const std::string& key) {
+  std::string out;
+  for (const char c : key) {
+    if (c == '~') out += "~0";
+    else if (c == '/') out += "~1";
+    else out += c;
+  }
+  return out;
+}
+
+/// Looks at all that each machine needs of the host.
+class MachineInputs {
+ public:
+  struct Missing {
+    std::string group;
+    std::vector<std::string> pointers;  ///< inside the group; the file has the value at one of them
+    std::string message;
+  };
+
+  explicit MachineInputs(const Scenario& scenario) : all_(placed_machines(scenario)) {
+    for (const PlacedMachine& machine : all_) {
+      machine_ = &machine;
+      look_at(*machine.group);
+    }
+  }
+
+  std::vector<Missing> missing;  ///< one for each place, although a group has many machines
+
+ private:
+  void look_at(const MachineGroup& group) {
+    std::optional<std::string> search = default_path_of_machines();
+    for (const auto& [name, value] : group.environment) {
+      place_ = {"/environment/" + as_key_of_pointer(name), "/environment"};
+      const auto text = filled(value);
+      if (name == "PATH") search = text;
+    }
+    for (const auto& [path, file] : group.files) {
+      const std::string relative = std::filesystem::path(path).lexically_relative(folder_of_machines).string();
+      place_ = {"/files/" + as_key_of_pointer(path), "/files/" + as_key_of_pointer(relative), "/files"};
+      filled(file.text);
+      if (const auto from = filled(file.from); from && !file.from.empty()) original(path_from_here(*from, group));
+    }
+    for (std::size_t i = 0; i < group.setup.size(); ++i) {
+      place_ = {"/setup/" + std::to_string(i), "/setup"};
+      command(group.setup[i], search, i > 0);
+    }
+    for (std::size_t i = 0; i < group.commands.size(); ++i) {
+      place_ = {"/commands/" + std::to_string(i), "/command"};
+      command(group.commands[i], search, !group.setup.empty());
+    }
+    place_ = {"/leader"};
+    filled(group.leader);
+    place_ = {"/follower"};
+    filled(group.follower);
+  }
+
+  std::optional<std::string> filled(const std::string& text) {
+    try {
+      return fill_placeholders(text, *machine_, all_);
+    } catch (const std::runtime_error& e) {
+      miss(e.what());
+      return std::nullopt;
+    }
+  }
+
+  void original(const std::string& path) {
+    std::error_code none;
+    if (!std::filesystem::is_regular_file(path, none) && !std::filesystem::is_directory(path, none))
+      miss("there is no file or folder " + path);
+  }
+
+  /// `search` is the PATH; nothing if it is not known.
+  void command(const MachineCommand& words, const std::optional<std::string>& search, bool follows_setup) {
+    for (const std::string& word : words) {
+      const auto program = filled(word);
+      if (!program || &word != &words.front()) continue;
+      if (program->find('/') != std::string::npos) program_at(*program, follows_setup);
+      else if (search) program_named(*program, *search, follows_setup);
+    }
+  }
+
+  void program_at(const std::string& written, bool follows_setup) {
+    const std::string path = path_from_here(written, *machine_->group);
+    if (is_prepared(on_machine(written)) || has_program(path, follows_setup)) return;
+    std::error_code none;
+    if (std::filesystem::exists(path, none)) miss("the program " + path + " is no executable file");
+    else miss("there is no program " + path);
+  }
+
+  void program_named(const std::string& name, const std::string& search, bool follows_setup) {
+    std::istringstream folders(search);
+    for (std::string folder; std::getline(folders, folder, ':');)
+      if (has_program(on_machine(std::filesystem::path(folder) / name), follows_setup)) return;
+    std::error_code none;
+    const bool is_here = std::filesystem::is_regular_file(path_from_here(name, *machine_->group), none);
+    miss("there is no program " + json_text::quote(name) + " in the folders of PATH" +
+         (is_here ? "; write ./" + name + " for the one beside the scenario" : " (" + search + ")"));
+  }
+
+  /// A program among the prepared files counts, and so does one that the setup may have made.
+  bool has_program(const std::string& path, bool follows_setup) const {
+    std::error_code none;
+    if (std::filesystem::is_regular_file(path, none) && access(path.c_str(), X_OK) == 0) return true;
+    return is_prepared(path) || (follows_setup && lies_in_folder(path, folder_of_machines));
+  }
+
+  bool is_prepared(const std::string& path) const {
+    return std::ranges::any_of(machine_->group->files,
+                               [&](const auto& file) { return lies_in_folder(path, file.first); });
+  }
+
+  static std::string on_machine(const std::filesystem::path& path) {
+    return (folder_of_machines / path).lexically_normal().string();
+  }
+
+  void miss(const std::string& message) {
+    if (missing.size() < most_problems && reported_.insert(machine_->group->name + place_.front()).second)
+      missing.push_back({machine_->group->name, place_, message});
+  }
+
+  std::vector<PlacedMachine> all_;
+  const PlacedMachine* machine_ = nullptr;
+  std::vector<std::string> place_;
+  std::set<std::string> reported_;
+};
+
+}  // namespace
+
+std::vector<Problem> find_missing_inputs(const Loaded& loaded) {
+  const MachineInputs inputs(loaded.scenario);
+  if (inputs.missing.empty()) return {};
+  const auto document = std::get<json_text::Document>(json_text::parse(loaded.text));
+  std::vector<Problem> problems;
+  for (const MachineInputs::Missing& missing : inputs.missing) {
+    const std::string group = document.root().find("machines") ? "/machines/" + missing.group : "/protocol";
+    std::string pointer;
+    for (const std::string& inside : missing.pointers) {
+      pointer = group + inside;
+      if (json_text::resolve(document, pointer).exact) break;
+    }
+    problems.push_back(locate(loaded.text, loaded.file, pointer, missing.message));
+  }
+  return problems;
+}
+
+Problem refusal_of_machines(const Loaded& loaded, const std::string& why) {
+  const std::string what = loaded.scenario.machines.empty() ? "native programs, " : "machines, ";
+  return {loaded.file, 0, 0, {}, "it has " + what + why};
+}
+
+}  // namespace faultline::tools

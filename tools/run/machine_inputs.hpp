@@ -1,0 +1,22 @@
+// machine_inputs.hpp: looks for the programs and the prepared files of machines on the host. It starts no program.
+#pragma once
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "tools/run/load.hpp"
+
+namespace faultline::tools {
+
+/// Finds the programs, prepared files and variables that the machines need and that are missing.
+std::vector<Problem> find_missing_inputs(const Loaded&);
+
+/// The same as load(), but the problems of find_missing_inputs() count too.
+std::variant<Loaded, std::vector<Problem>> load_with_inputs(const std::string& file,
+                                                            const std::vector<std::string>& sets = {});
+
+/// The problem of a command that cannot work with the machines or the native programs of the scenario.
+/// `why` ends the sentence.
+Problem refusal_of_machines(const Loaded&, const std::string& why);
+
+}  // namespace faultline::tools
