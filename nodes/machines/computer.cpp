@@ -1,9 +1,22 @@
 #include "nodes/machines/computer.hpp"
 
+#include <utility>
+
+#include "nodes/machines/cannot_start.hpp"
 #include "sim/engine/links.hpp"
 #include "sim/process/context.hpp"
 
 namespace faultline {
+namespace {
+
+thread_local std::function<void(Computer&)> watch_of_new_computers;
+
+}  // namespace
+
+ComputerWatch::ComputerWatch(std::function<void(Computer&)> made)
+    : outer_(std::exchange(watch_of_new_computers, std::move(made))) {}
+
+ComputerWatch::~ComputerWatch() { watch_of_new_computers = std::move(outer_); }
 
 Time monotonic_time_of(const Context& ctx) { return ctx.now() - ctx.step().clock_set_by; }
 
@@ -15,12 +28,14 @@ Computer& Computer::of(Context& ctx, const std::function<nodes::MachineSetup()>&
   if (Computer* known = find(*all, ctx.self())) return *known;
   const Scenario& scenario = all->scenario();
   const Key key = Key(scenario.seed, stream("machine")).of(index(ctx.self()));
-  nodes::MachineSetup setup = make_setup();
+  nodes::MachineSetup setup = starting_machine(make_setup);
   setup.seed = key.value;
   Draws draws(key.of(0));
   const Duration write = scenario.storage.write.sample(draws);
   if (const Duration sync = write + scenario.storage.flush.sample(draws); sync > Duration{}) setup.sync = sync;
-  return static_cast<Computer&>(all->add(ctx.self(), std::make_unique<Computer>(std::move(setup))));
+  auto computer = starting_machine([&] { return std::make_unique<Computer>(std::move(setup)); });
+  if (watch_of_new_computers) watch_of_new_computers(*computer);
+  return static_cast<Computer&>(all->add(ctx.self(), std::move(computer)));
 }
 
 Computer::Computer(nodes::MachineSetup setup) : name_(setup.name), machine_(std::move(setup)) {}

@@ -64,6 +64,17 @@ class Computer final : public Equipment {
   std::vector<std::string> gaps_;  // beside those of the machine
 };
 
+/// While it lives, `made` gets each new computer of this thread, before any of its programs starts.
+class ComputerWatch {
+ public:
+  explicit ComputerWatch(std::function<void(Computer&)> made);
+  ~ComputerWatch();
+  ComputerWatch(const ComputerWatch&) = delete;
+
+ private:
+  std::function<void(Computer&)> outer_;
+};
+
 /// The time of a process without the steps of its clock.
 Time monotonic_time_of(const Context&);
 

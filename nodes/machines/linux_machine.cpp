@@ -4,6 +4,7 @@
 // again, on the same disk. Guarantees: none of its own. The packets of the machine are messages, and each line that its
 // programs write is a note in the trace.
 #include "nodes/last_words.hpp"
+#include "nodes/machines/cannot_start.hpp"
 #include "nodes/machines/computer.hpp"
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
@@ -46,8 +47,10 @@ class MachineStep {
 
   void boot() {
     computer_.forget_timers();
-    state_.leader_text = text_for_machine(scenario(), ctx_.self(), group_.leader);
-    state_.follower_text = text_for_machine(scenario(), ctx_.self(), group_.follower);
+    starting_machine([&] {
+      state_.leader_text = text_for_machine(scenario(), ctx_.self(), group_.leader);
+      state_.follower_text = text_for_machine(scenario(), ctx_.self(), group_.follower);
+    });
     ctx_.report(MachineReport::Booted{computer_.name(), static_cast<std::uint32_t>(group_.commands.size())});
     const Duration wait = Time{group_.start} - monotonic_time_of(ctx_);
     if (wait > Duration{}) ctx_.set_timer(wait, MachineTimer::Begin{});
@@ -62,9 +65,10 @@ class MachineStep {
   }
   void start(std::size_t command) {
     const auto number = static_cast<std::uint32_t>(command);
-    const int started = computer_.at(ctx_).start(command_of_machine(scenario(), ctx_.self(), written(number)));
+    const int started = starting_machine(
+        [&] { return computer_.at(ctx_).start(command_of_machine(scenario(), ctx_.self(), written(number))); });
     state_.running[started] = {number, {}};
-    if (command >= group_.setup.size()) ctx_.report(MachineReport::Started{number});
+    ctx_.report(MachineReport::Started{number, command < group_.setup.size()});
   }
   void receive(const nodes::Packet& packet) { computer_.at(ctx_).receive(packet); }
   void go_on() { carry_out(computer_.go_on(ctx_)); }

@@ -25,7 +25,8 @@ template <class Port> class MachineChecker final : public Checker {
     Seen& machine = machines_[o.process];
     if (const auto* e = o.as<MachineReport::Booted>()) {
       machine = {.name = e->machine, .unfinished = e->commands};
-    } else if (o.as<MachineReport::Started>()) {
+    } else if (const auto* e = o.as<MachineReport::Started>()) {
+      if (e->is_setup) return;
       machine.has_started = true;
       if (!are_clients) tally_.judged(check);
     } else if (const auto* e = o.as<MachineReport::Ended>()) {

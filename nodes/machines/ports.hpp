@@ -32,9 +32,9 @@ struct MachineReport {
     std::string machine;
     std::uint32_t commands;
   };
-  /// Not reported for the set-up.
   struct Started {
     std::uint32_t command;
+    bool is_setup;
   };
   struct Ended {
     std::uint32_t command;

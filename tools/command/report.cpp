@@ -3,17 +3,21 @@
 #include <ostream>
 #include <variant>
 
+#include "nodes/machines/cannot_start.hpp"
 #include "sim/engine/trace_file.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/page/page.hpp"
 #include "tools/page/unjudged_run.hpp"
+#include "tools/report/machines_report.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
+#include "tools/run/machine_options.hpp"
 #include "tools/run/output_guard.hpp"
+#include "tools/run/run_progress.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/standby.hpp"
 #include "tools/trace/text.hpp"
@@ -161,6 +165,7 @@ int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log
   runs_.push_back(page_run(loaded, result, log, note));
   if (has_several_runs()) console.out << title_text(loaded) << ": ";
   print_verdict(loaded, result, console);
+  warn_of_gaps(result.facts.gaps, console);
   if (const std::string failure = handler_failure(result); !failure.empty()) {
     console.out.flush();
     complain(failure, console);
@@ -177,9 +182,17 @@ int Report::add_scenario(const std::string& file, Console& console) {
   const Loaded& loaded = std::get<Loaded>(read);
   const auto work = [&](bool) {
     RunLog log;
-    const RunResult result = run_guarded(loaded, options_for(log, seed_.value_or(loaded.scenario.seed)));
-    return add(loaded, result, log, console);
+    RunProgress progress(loaded.scenario.until, console);
+    ScenarioRunOptions options = options_for(log, seed_.value_or(loaded.scenario.seed));
+    if (console.progress && !names_of_computers(loaded.scenario).empty()) options.sinks.push_back(&progress);
+    try {
+      return add(loaded, run_guarded(loaded, options), log, console);
+    } catch (const MachineCannotStart& error) {
+      complain(error.what(), console);
+      return int{bad_input};
+    }
   };
+  warn_of_changed_host(loaded.scenario, console);
   std::string trouble;
   return guarded(console, may_be_saved_crash(loaded.scenario), work, trouble);
 }
@@ -252,7 +265,9 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
   if (comparison.count_equal_records() == 0 && trace.records.front().at > Time{})
     return "the trace is of a run on ranks, which only its folder of recordings can repeat";
   return "this program makes another run of the scenario, from record #" +
-         std::to_string(comparison.count_equal_records()) + " on (the protocol or the simulator has changed)";
+         std::to_string(comparison.count_equal_records()) + " on (" +
+         (loaded.scenario.machines.empty() ? "the protocol" : "a program, a file, the processor") +
+         " or the simulator has changed)";
 }
 
 Report::Attempt Report::add_replayed(const StoredRun& stored, Console& console) {

@@ -7,20 +7,25 @@
 #include <thread>
 
 #include "check/mark_findings.hpp"
+#include "nodes/machines/cannot_start.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/report/divergence_report.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/junit.hpp"
+#include "tools/report/machines_report.hpp"
 #include "tools/report/no_verdict.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/client_history.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/log.hpp"
+#include "tools/run/machine_outputs.hpp"
 #include "tools/run/output_guard.hpp"
 #include "tools/run/regression.hpp"
+#include "tools/run/run_progress.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/seed_runs.hpp"
 #include "tools/run/seeds_on_ranks.hpp"
@@ -67,7 +72,11 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
 
   if (!trace.begin({loaded.text, seed, version()}, names, options)) return bad_input;
   std::optional<Log> log;
-  if (arguments.log != "off" && !is_again) options.sinks.push_back(&log.emplace(arguments.log, names));
+  if (arguments.log != "off" && !is_again)
+    options.sinks.push_back(&log.emplace(arguments.log, names, MachineNames(loaded.scenario)));
+  RunProgress progress(loaded.scenario.until, console);
+  if (shows_progress(arguments, loaded, console)) options.sinks.push_back(&progress);
+  MachineOutputs machines(arguments.machines, loaded.scenario, console, options);
   const bool text = !arguments.json && !arguments.quiet;
   if (text && !is_again) print_header(loaded, seed, console), console.out.flush();
 
@@ -105,40 +114,30 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
     console.out.flush();
     complain(failure, console);
   }
+  if (arguments.quiet && !arguments.json) warn_of_gaps(result.facts.gaps, console);
+  for (const std::string& problem : machines.problems()) complain(problem, console);
   for (const auto& problem : {no_history, no_series})
     if (problem) {
       complain(*problem, console);
       return bad_input;
     }
-  return exit_code(result);
+  return machines.problems().empty() ? exit_code(result) : bad_input;
 }
 
 int run_twice(const RunArguments& arguments, const Loaded& loaded, std::uint64_t seed, Console& console,
               TestCase& test) {
   std::optional<Divergence> found;
-  rehearsed([&] { found = find_divergence(loaded, seed, Interrupt::asked()); });
+  rehearsed([&] {
+    RunProgress bar(loaded.scenario.until, console);
+    found =
+        find_divergence(loaded, seed, Interrupt::asked(), shows_progress(arguments, loaded, console) ? &bar : nullptr);
+  });
   if (!found) return as_expected;
   test.message = "not deterministic: two runs with seed " + std::to_string(seed) + " differ";
   test.command = command_with_seed(arguments, seed, console) + " --verify";
-  if (arguments.json) {
-    console.out << divergence_json(loaded, seed, *found);
-    return not_expected;
-  }
-  console.out << console.paint(Style::Bad, "not deterministic") << ": two runs with seed " << seed
-              << " part at record #" << found->record << "\n  one:   " << found->a << "\n  other: " << found->b << '\n';
-  if (found->process == nobody) return console.out << "  the states of all processes are the same\n", not_expected;
-  console.out << "  the states of " << process_text(found->process) << " differ at "
-              << (found->path.empty() ? "/" : found->path) << ": " << found->value_a << " and " << found->value_b
-              << "\n  one:   " << found->state_a << "\n  other: " << found->state_b
-              << "\nA handler must depend on nothing but its state, its event and its context.\n";
+  if (arguments.json) console.out << divergence_json(loaded, seed, *found);
+  else print_two_runs(*found, seed, console);
   return not_expected;
-}
-
-/// Draws the progress bar over the previous one.
-void draw_progress(const SeedRuns& all, const Console& console) {
-  const auto bad = all.verdicts[static_cast<std::size_t>(Verdict::Violated)];
-  console.show_progress(progress_text(all.done, all.last - all.first + 1, all.real_seconds) +
-                        (bad > 0 ? ", " + grouped(bad) + " violated" : ""));
 }
 
 int report_seed_runs(const RunArguments& arguments, const Loaded& loaded, const SeedRuns& all, Console& console,
@@ -170,7 +169,8 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again,
                        ? run_seeds_on_ranks(*arguments.ranks, loaded, first, last, progress)
                        : GuardedSeedRuns{run_seeds(loaded, first, last, jobs, Interrupt::asked(), progress)};
   if (progress) console.show_progress("");
-  const int code = all.code == own_failure ? own_failure : report_seed_runs(arguments, loaded, all.runs, console, test);
+  const bool has_no_runs = all.code == own_failure || all.code == bad_input;
+  const int code = has_no_runs ? all.code : report_seed_runs(arguments, loaded, all.runs, console, test);
   if (all.trouble.empty()) return code;
   test.message = all.trouble;
   complain(all.trouble, console);
@@ -198,8 +198,15 @@ int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& c
 }
 
 int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
+  arguments.machines.check(loaded);
+  warn_of_changed_host(loaded.scenario, console);
   try {
     return run_as_asked(arguments, loaded, console, test);
+  } catch (const MachineCannotStart& error) {
+    test.message = error.what();
+    if (arguments.json) console.out << no_verdict_json(loaded, test.message) << std::flush;
+    complain(test.message, console);
+    return bad_input;
   } catch (const std::exception& error) {
     const auto lack = lack_of_memory_in(error);
     if (!lack) throw;
@@ -271,9 +278,11 @@ class Run final : public Command {
                  "For saved failures: a file that expects a violation fails as long as anything is violated, and "
                  "passes when the bug is gone");
     options.flag("--verify", run_.verify, "Run two copies side by side and compare them after each event");
-    options.option("--log", Argument::one_of("LEVEL", log_levels), run_.log,
-                   "Print events with their simulated time on the error stream: off (default), warn (faults and "
-                   "failures), info (also requests and indications), debug (also messages) or trace (everything)");
+    options.option(
+        "--log", Argument::one_of("LEVEL", log_levels), run_.log,
+        "Print events with their simulated time on the error stream: off (default), warn (faults and "
+        "failures), info (also requests, indications and logs), debug (also messages) or trace (everything)");
+    run_.machines.declare(options);
     options.option("--jobs", Argument::number(1, 1024), run_.jobs,
                    "Threads for --seeds; the results do not depend on it. Default: one for each core");
     add_json_flag(options, run_.json);
@@ -307,6 +316,7 @@ class Run final : public Command {
           std::pair(!run_.series.empty(), "--series"), std::pair(run_.verify, "--verify"),
           std::pair(run_.log != "off", "--log")})
       require(!is_given, std::string(option) + " is for one run; " + advice);
+    require(run_.machines.first_given().empty(), run_.machines.first_given() + " is for one run; " + advice);
   }
 
   RunArguments run_;

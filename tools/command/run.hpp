@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/command_line/console.hpp"
+#include "tools/run/machine_options.hpp"
 
 namespace faultline::tools {
 
@@ -24,6 +25,7 @@ struct RunArguments {
   bool verify = false, json = false, brief = false, quiet = false;
   bool regression = false;  ///< a file that expects a violation fails as long as there is one
   const Ranks* ranks{};     ///< if there are any, they make the runs of `seeds`
+  MachineOptions machines{};
 };
 
 /// Runs the scenario and prints the report. Returns an ExitCode.

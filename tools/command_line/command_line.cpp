@@ -6,6 +6,7 @@
 #include <set>
 #include <span>
 
+#include "nodes/machines/cannot_start.hpp"
 #include "nodes/wasm/compile_notice.hpp"
 #include "nodes/wasm/loaded_programs.hpp"
 #include "sim/core/words.hpp"
@@ -243,6 +244,9 @@ int CommandLine::run(int argc, char** argv, Console& console) {
     return parse_and_run(argc, words.data(), console);
   } catch (const ProgramChanged& change) {
     complain(change.what(), console);
+    return bad_input;
+  } catch (const MachineCannotStart& error) {
+    complain(error.what(), console);
     return bad_input;
   } catch (const Misuse& misuse) {
     complain(misuse.sentence, console);

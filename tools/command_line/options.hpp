@@ -36,7 +36,10 @@ enum class Writes : std::uint8_t {
   Scenario,    ///< may replace a scenario; write it with write_scenario_file()
   Failures,    ///< a folder, which may not exist yet; write to it with save_failure()
   Recordings,  ///< a folder for the ranks of one run
+  Logs,        ///< a folder, which may not exist yet; call note_output() for each of its files
+  NewFolder,   ///< a folder that is empty, or does not exist yet
 };
+inline bool writes_folder(Writes writes) { return writes >= Writes::Failures; }
 
 /// A file or a folder that the command line names.
 struct NamedFile {
@@ -62,8 +65,7 @@ struct Argument {
   static Argument folder(std::string name) { return {.name = std::move(name), .kind = Kind::Folder}; }
   /// A file or a folder that the command writes. Its variable is a std::string.
   static Argument output(std::string name, Writes writes = Writes::File) {
-    const bool is_folder = writes == Writes::Failures || writes == Writes::Recordings;
-    return {.name = std::move(name), .kind = is_folder ? Kind::Folder : Kind::File, .writes = writes};
+    return {.name = std::move(name), .kind = writes_folder(writes) ? Kind::Folder : Kind::File, .writes = writes};
   }
   static Argument time() { return {.name = "TIME", .kind = Kind::Time}; }
   static Argument number(std::uint64_t least = 0, std::uint64_t most = std::numeric_limits<std::uint64_t>::max()) {

@@ -7,6 +7,7 @@
 #include "sim/engine/names.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "tools/page/faults.hpp"
+#include "tools/page/machine_page.hpp"
 #include "tools/page/operations.hpp"
 #include "tools/page/page_file.hpp"
 #include "tools/page/page_story.hpp"
@@ -63,7 +64,7 @@ std::vector<int> colours_of_types(const RunLog& log) {
   std::vector<std::uint64_t> sent(log.types.texts().size());
   std::uint64_t all = 0;
   for (const RunLog::Event& e : log.events) {
-    if (e.kind != Kind::Send) continue;
+    if (e.kind != Kind::Send || e.is_routine) continue;
     ++sent[e.type];
     ++all;
   }
@@ -260,6 +261,8 @@ ordered_json document(const Loaded& loaded, const RunResult& result, const RunLo
                {"missedLimits", missed_limits_json(result)},
                {"missing", nullptr},
                {"hasCauses", true}});
+  if (!result.facts.gaps.empty()) data["gaps"] = result.facts.gaps;
+  show_machines(result.machine_names, log, data);
   return data;
 }
 
@@ -276,6 +279,7 @@ ordered_json document(const UnjudgedRun& run) {
                {"missedLimits", ordered_json::array()},
                {"missing", run.missing},
                {"hasCauses", run.has_causes}});
+  show_machines(run.machines, run.log, data);
   return data;
 }
 
@@ -317,7 +321,7 @@ PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& lo
 PageRun page_run(const UnjudgedRun& run) {
   const ordered_json data = document(run);
   return {.name = run.name,
-          .headline = run.story.headline,
+          .headline = data["headline"],
           .verdict = data["verdict"],
           .seed = run.header.seed,
           .data = pack_for_page(text_of(data))};

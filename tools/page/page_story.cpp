@@ -332,8 +332,10 @@ class Storyteller {
     story_.headline = first_lie_ ? first_lie_->sentence : headline_of_outage();
     if (!story_.headline.empty()) return;
     const std::string faults = m_.faults.empty() ? "no fault" : counted(m_.faults.size(), "fault");
-    story_.headline = counted(std::max<std::uint64_t>(m_.operations.size(), result_.counts.requests), "request") +
-                      ", " + faults + ", and no property was violated.";
+    const std::uint64_t requests = std::max<std::uint64_t>(m_.operations.size(), result_.counts.requests);
+    const std::size_t machines = result_.machines.size();
+    story_.headline = (machines > 0 ? counted(machines, "machine") : counted(requests, "request")) + ", " + faults +
+                      ", and no property was violated.";
   }
 
   std::string plain_text(const Violation& violation) const {

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "nodes/node_program.hpp"
+#include "sim/engine/equipment.hpp"
 #include "sim/engine/names.hpp"
+#include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -122,6 +124,7 @@ std::uint32_t TextTable::add(const std::string& text) {
 
 void RunLog::watch(const Simulator& run) {
   runs_.push_back(&run);
+  has_machines_ = !run.equipment().scenario().machines.empty();
   known_.resize(run.processes());
   for (std::uint32_t p = 0; p < run.processes(); ++p) known_[p].role.process = ProcessId{p};
 }
@@ -138,10 +141,25 @@ void RunLog::add(const Record& r) {
     event.peer = receiver_of(r);
   }
   event.cause = index_.find(r.cause).value_or(no_event);
-  add_content(r, event);
+  const bool continues =
+      r.kind == Kind::Deliver || r.kind == Kind::Drop || r.kind == Kind::Duplicate || r.kind == Kind::Fire;
+  event.is_routine = continues ? event.cause != no_event && events[event.cause].is_routine : is_routine_of_machine(r);
+  if (!add_packet(r, event)) add_content(r, event);
   index_.add(r);
   if (begins_step(r.kind)) stepped_ = events.size();
   events.push_back(event);
+}
+
+/// Returns false if the record is no Send of a packet.
+bool RunLog::add_packet(const Record& r, Event& event) {
+  const auto packet = r.kind == Kind::Send ? packet_of(r) : std::nullopt;
+  if (!packet) return false;
+  packets.push_back(
+      {events.size(), packet->kind, packet->from_port, packet->to_port, packet->sequence, packet->bytes.size()});
+  const Type* const known = find_type(r.type);
+  event.type = types.add(known ? std::string(known->name) : "");
+  event.body = bodies.add(event.is_routine ? "" : json_string(packet_text(*packet)));
+  return true;
 }
 
 /// Adds the content of the record to the event, as JSON. If links wrap a message, only the innermost message is shown.
@@ -173,11 +191,12 @@ void RunLog::add_content(const Record& r, Event& event) {
     case Kind::Unreadable:
     case Kind::Failure:
     case Kind::Note:
-      json = json_string(r.body);
+      json = json_string(has_machines_ ? shortened(std::string(r.body), longest_body * 3 / 4) : std::string(r.body));
       break;
     default:
       break;
   }
+  if (event.is_routine) json.clear();
   if (json.size() > longest_body)
     json = json_string(json.substr(0, longest_body / 4) + "... (" + std::to_string(json.size()) + " characters)");
   const Type* const known = find_type(type);
@@ -193,6 +212,7 @@ void RunLog::keep_state() {
   stepped_.reset();
   const Process& process = runs_[runs_.size() == 1 ? 0 : index(p)]->process(p);
   Known& known = known_[index(p)];
+  if (has_machines_) return keep_role(known, at, "", process.leader());
   std::string phase;
   std::string now = shown_state(process, &phase);
   if (known.state.empty()) known.first_phase = phase;

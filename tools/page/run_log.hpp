@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "check/measure/message_names.hpp"
+#include "nodes/linux/machine.hpp"
 #include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
 
@@ -36,8 +37,17 @@ class RunLog final : public Sink {
     std::size_t cause = no_event;               ///< the event that caused it
     std::uint32_t type = 0, body = 0;           ///< in `types` and in `bodies`; a body is JSON
     std::uint64_t number = 0;                   ///< as in the record
+    bool is_routine = false;                    ///< of an acknowledgement, or of a timer with which a machine goes on
   };
   static constexpr std::size_t no_event = ~std::size_t{0};
+
+  /// A packet of a machine, without its bytes.
+  struct SentPacket {
+    std::size_t event = 0;  ///< its Send
+    nodes::Packet::Kind kind{};
+    std::uint16_t from_port = 0, to_port = 0;
+    std::uint64_t sequence = 0, size = 0;
+  };
 
   /// The state of a process after the step that ended before event `events`, as JSON in ASCII. `text` is the whole
   /// state if `keep` is empty. Otherwise it replaces `drop` characters at position `keep` of the state before.
@@ -70,6 +80,7 @@ class RunLog final : public Sink {
   std::string linearization = "null";  ///< JSON, see operations.hpp
   std::optional<Time> states_until;    ///< later states were left out, because they are too large
   std::vector<Role> roles;             ///< each change, in the order of their times
+  std::vector<SentPacket> packets;
 
  private:
   /// What the log knows of a process.
@@ -81,6 +92,7 @@ class RunLog final : public Sink {
   };
 
   void add_content(const Record&, Event&);
+  bool add_packet(const Record&, Event&);
   void keep_state();
   void keep_role(Known&, Time, const std::string& phase, std::optional<ProcessId> leader);
 
@@ -90,6 +102,7 @@ class RunLog final : public Sink {
   std::optional<std::size_t> stepped_;  // the event that began the last step
   std::vector<Known> known_;            // by process
   std::uint64_t state_bytes_ = 0;
+  bool has_machines_ = false;  // their state is in their programs
 };
 
 }  // namespace faultline::tools

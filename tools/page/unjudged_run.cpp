@@ -23,6 +23,7 @@ Scenario scenario_of_records(const Trace& trace) {
   Processes& processes = scenario.processes;
   if (processes.count != count || processes.clients + processes.twins.size() >= count) processes = {};
   processes.count = count;
+  if (MachineNames::in_text(trace.header.scenario).empty()) scenario.machines.clear();
   if (scenario.protocol.algorithm.empty()) scenario.protocol.algorithm = "an unknown protocol";
   return scenario;
 }
@@ -157,6 +158,7 @@ UnjudgedRun make_unjudged_run(const StoredRun& stored, const std::string& why) {
   const Scenario scenario = scenario_of_records(trace);
   UnjudgedRun run;
   run.name = printable(scenario.name.empty() ? stored.path : scenario.name);
+  run.machines = MachineNames::in_text(trace.header.scenario);
   run.system = processes_text(scenario);
   run.header = trace.header;
   run.digest = trace.digest;

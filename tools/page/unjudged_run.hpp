@@ -20,6 +20,7 @@ struct UnjudgedRun {
   Story story;
   std::string missing;     ///< sentences that say what is missing, and why
   bool has_causes = true;  ///< false: an event without a cause may have had one
+  MachineNames machines{};
 };
 
 /// The trace must have a record. `why` says why the run is not executed again, and follows "because" in a sentence.

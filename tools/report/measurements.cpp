@@ -109,22 +109,23 @@ void print_outages(const RunResult& result, const Console& console) {
 
 std::string term_text(const Leadership& l) { return l.term ? "term " + std::to_string(*l.term) : ""; }
 
-void print_leaders(const Measurements& m, const Console& console) {
-  if (!m.knows_leaders && m.leaderships.empty()) return;
+void print_leaders(const Measurements& m, const MachineNames& machines, const Console& console) {
+  if ((!m.knows_leaders || !machines.empty()) && m.leaderships.empty()) return;
   console.heading("Leaders");
   if (m.leaderships.empty()) console.out << "  no process became leader\n";
   constexpr std::size_t most = 6;
   const std::size_t skipped = m.leaderships.size() > most ? m.leaderships.size() - most : 0;
   if (skipped > 0) {
     const auto longest = std::ranges::max_element(m.leaderships, {}, [](const Leadership& l) { return l.to - l.from; });
-    console.out << "  " << grouped(m.leaderships.size()) << " times a process became leader, for at most "
-                << rounded(longest->to - longest->from) << "; the last " << most << ":\n";
+    console.out << "  " << grouped(m.leaderships.size()) << " times a " << (machines.empty() ? "process" : "machine")
+                << " became leader, for at most " << rounded(longest->to - longest->from) << "; the last " << most
+                << ":\n";
   }
   Table table;
   for (std::size_t i = skipped; i < m.leaderships.size(); ++i) {
     const Leadership& l = m.leaderships[i];
     const std::string to = l.to >= m.end ? "to the end" : "to " + rounded(l.to);
-    table.row({{process_name(l.leader)}, {term_text(l)}, {"from " + rounded(l.from)}, {to}});
+    table.row({{machines.put_into(process_name(l.leader))}, {term_text(l)}, {"from " + rounded(l.from)}, {to}});
   }
   table.print(console);
 }
@@ -162,7 +163,7 @@ void print_measurements(const RunResult& result, const Console& console) {
   }
   print_deliveries(m, console);
   if (m.operations.empty()) print_costly_defaults();
-  print_leaders(m, console);
+  print_leaders(m, result.machine_names, console);
   print_detection(result, console);
 }
 

@@ -7,6 +7,7 @@
 
 #include "sim/core/units.hpp"
 #include "tools/report/event_words.hpp"
+#include "tools/report/machines_report.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/trace/live_names.hpp"
@@ -98,7 +99,8 @@ void print_inner(const std::vector<const Finding*>& findings, const Console& con
 void print_findings(const Loaded& loaded, const RunResult& result, const Console& console) {
   std::vector<const Finding*> outermost, inner;
   for (const Finding& f : result.findings) (f.module.empty() ? outermost : inner).push_back(&f);
-  console.heading("Properties of " + std::string(loaded.deployment.main()->root().algorithm->port->name));
+  const std::string port(loaded.deployment.main()->root().algorithm->port->name);
+  console.heading(result.machines.empty() ? "Properties of " + port : "Properties");
   print_properties(outermost, console);
   print_inner(inner, console);
 }
@@ -115,9 +117,22 @@ std::string fault_rest(const nlohmann::ordered_json& fault) {
   return text;
 }
 
+/// The fault with the names of machines in its lists of processes.
+nlohmann::ordered_json with_names(nlohmann::ordered_json fault, const MachineNames& machines) {
+  const auto name = [&](const auto& self, nlohmann::ordered_json& value) -> void {
+    if (value.is_number_unsigned()) value = machines.of(ProcessId{value.get<std::uint32_t>()});
+    if (value.is_array())
+      for (auto& element : value) self(self, element);
+  };
+  for (const char* key : {"target", "from", "to", "groups"})
+    if (fault.contains(key)) name(name, fault[key]);
+  return fault;
+}
+
 void print_messages(const RunResult& result, const Console& console) {
   const RunCounts& c = result.counts;
-  console.heading("Messages");
+  const bool are_packets = !result.machines.empty();
+  console.heading(are_packets ? "Packets" : "Messages");
   std::string line = grouped(c.sent) + " sent";
   if (result.measured && result.measured->between_regions)
     line += " (" + grouped(*result.measured->between_regions) + " between regions)";
@@ -125,7 +140,8 @@ void print_messages(const RunResult& result, const Console& console) {
   const auto also = [&](std::uint64_t n, const char* what) {
     if (n) line += ", " + grouped(n) + " " + what;
   };
-  also(c.lost, "lost"), also(c.cut, "cut off"), also(c.to_down, "to crashed processes");
+  also(c.lost, "lost"), also(c.cut, "cut off"),
+      also(c.to_down, are_packets ? "to crashed machines" : "to crashed processes");
   also(c.queue_full, "dropped by full queues"), also(c.duplicated, "duplicated"), also(c.corrupted, "corrupted");
   also(c.withheld, "withheld by liars");
   const std::uint64_t gone = c.delivered + c.lost + c.cut + c.to_down + c.queue_full + c.withheld;
@@ -136,7 +152,9 @@ void print_messages(const RunResult& result, const Console& console) {
   const std::vector<MessageSum> messages = sum_by_message(result.traffic);
   for (std::size_t i = 0; i < std::min(most, messages.size()); ++i) {
     const MessageSum& m = messages[i];
-    table.row({{grouped(m.sent), Style::Plain, true}, {m.message}, {bytes_text(m.bytes), Style::Plain, true}});
+    table.row({{grouped(m.sent), Style::Plain, true},
+               {are_packets ? readable(m.message) : m.message},
+               {bytes_text(m.bytes), Style::Plain, true}});
   }
   table.print(console);
   if (messages.size() > most)
@@ -195,6 +213,7 @@ std::string title_text(const Loaded& loaded) {
 }
 
 std::string processes_text(const Scenario& s) {
+  if (!s.machines.empty()) return machines_text(s);
   const std::uint32_t clients = s.processes.clients;
   const std::size_t twins = s.processes.twins.size();
   return counted(s.processes.members(), "process") + " of " + s.protocol.algorithm +
@@ -229,6 +248,7 @@ void print_faults(const RunResult& result, const Console& console) {
   console.heading("Faults");
   Table table;
   bool has_idle_slow_disk = false;
+  const MachineNames& machines = result.machine_names;
   for (const FaultReport& report : result.faults) {
     const auto fault = nlohmann::ordered_json::parse(report.fault);
     const auto at = fault.find("at");
@@ -237,7 +257,8 @@ void print_faults(const RunResult& result, const Console& console) {
     Table::Cell effect{report.what + ": " + grouped(report.effects)};
     if (!report.began) effect = {"warning: never began: " + why_never_began(report), Style::Doubt};
     else if (report.effects == 0) effect = {"warning: did nothing (" + report.what + ": 0)", Style::Doubt};
-    table.row({{time, Style::Plain, true}, {fault.value("fault", "")}, {fault_rest(fault)}, effect});
+    const std::string rest = fault_rest(machines.empty() ? fault : with_names(fault, machines));
+    table.row({{time, Style::Plain, true}, {fault.value("fault", "")}, {rest}, effect});
     if (report.began && report.effects == 0 && fault.value("fault", "") == "disk" && fault.contains("slow"))
       has_idle_slow_disk = true;
   }
@@ -248,9 +269,9 @@ void print_faults(const RunResult& result, const Console& console) {
         "fault " + std::to_string(line) + " (" + std::string(about(result.plan[line]).name) + ") ";
     const Style style = report.when.is_missed() || report.until.is_missed() ? Style::Doubt : Style::Plain;
     for (const std::string& text : triggers_in_words(result.plan[line], report))
-      print_wrapped(fault + text, style, console);
+      print_wrapped(fault + machines.put_into(text), style, console);
   }
-  if (has_idle_slow_disk)
+  if (has_idle_slow_disk && machines.empty())
     print_wrapped(
         "a slow disk multiplies the time of a store, which is 0 unless the scenario sets storage.write or "
         "storage.flush",
@@ -258,8 +279,10 @@ void print_faults(const RunResult& result, const Console& console) {
 }
 
 void print_summary(const RunResult& result, const Console& console) {
+  print_machines(result, console);
   print_measurements(result, console);
   print_limits(result, console);
+  print_gaps(result.facts.gaps, console);
 }
 
 void print_details(const Loaded& loaded, const RunResult& result, const Console& console) {
@@ -281,7 +304,7 @@ void print_details(const Loaded& loaded, const RunResult& result, const Console&
   if (open.requests)
     work += "; " + counted(open.requests, "request") + " unanswered, for " +
             approximate(std::chrono::duration<double>(result.facts.end - open.since).count());
-  table.row({{"work", Style::Dim}, {work}});
+  if (result.machines.empty()) table.row({{"work", Style::Dim}, {work}});
   table.row({{"ended", Style::Dim}, {time_text(result.facts.end) + ", " + std::string(ending(result.ended))}});
   if (result.went_on_until)
     table.row({{"went on", Style::Dim},

@@ -3,6 +3,7 @@
 #include "check/assumptions.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/report/json_version.hpp"
+#include "tools/report/machines_report.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"
@@ -84,6 +85,8 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
     report["traffic"].push_back(
         {{"type", t.type}, {"module", t.module}, {"message", t.message}, {"sent", t.sent}, {"bytes", t.bytes}});
   report.update(ordered_json::parse(measurements_json(result)));
+  add_machines_json(result, report);
+  add_host_json(loaded.scenario, report);
   report["unreadable"] = result.unreadable;
   report["counts"] = {{"events", c.events},           {"records", c.records},     {"requests", c.requests},
                       {"skipped", c.skipped},         {"abandoned", c.abandoned}, {"overdue", c.overdue},
@@ -106,6 +109,10 @@ std::string divergence_json(const Loaded& loaded, std::uint64_t seed, const Dive
                       {"record", d.record},
                       {"one", d.a},
                       {"other", d.b}};
+  if (d.call)
+    report["call"] = {
+        {"machine", d.call->machine}, {"number", d.call->number}, {"at_ns", d.call->at.time_since_epoch().count()},
+        {"difference", d.call->what}, {"before", d.call->before}, {"changed_files", d.call->changed_files}};
   if (d.process != nobody)
     report["state"] = {{"process", index(d.process)},
                        {"path", d.path},

@@ -4,6 +4,7 @@
 
 #include "sim/scenario/write.hpp"
 #include "tools/report/json_version.hpp"
+#include "tools/report/machines_report.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/seed_runs.hpp"
 #include "tools/trace/text.hpp"
@@ -90,11 +91,13 @@ void print_idle_faults(const Loaded& loaded, const SeedRuns& all, const Console&
 void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandForSeed& command, bool quiet,
                      const Console& console) {
   const std::uint64_t wanted = all.last - all.first + 1;
+  const std::vector<std::string> gaps(all.gaps.begin(), all.gaps.end());
   if (!quiet) {
     print_properties(all, console);
     print_examples(all, command, Verdict::Violated, "Violated", console);
     print_examples(all, command, Verdict::Inconclusive, "Inconclusive", console);
     print_limits(all, command, console);
+    print_gaps(gaps, console);
     console.out << '\n';
     print_idle_faults(loaded, all, console);
     Table table;
@@ -123,6 +126,7 @@ void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandFor
   if (all.interrupted)
     console.out << ", then interrupted after " << grouped(all.done) << " of " << grouped(wanted) << " runs";
   console.out << '\n';
+  if (quiet) warn_of_gaps(gaps, console);
 }
 
 std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const CommandForSeed& command) {
@@ -167,6 +171,8 @@ std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const Comm
   for (std::size_t i = 0; i < all.runs_with_effect.size(); ++i)
     report["faults"].push_back(
         {{"fault", ordered_json::parse(to_json(loaded.scenario.faults[i]))}, {"runs", all.runs_with_effect[i]}});
+  if (!all.gaps.empty() || !loaded.scenario.machines.empty()) report["gaps"] = all.gaps;
+  add_host_json(loaded.scenario, report);
   report["events"] = all.events, report["messages"] = all.messages;
   report["real_seconds"] = all.real_seconds;
   return report.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";

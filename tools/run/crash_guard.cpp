@@ -104,6 +104,7 @@ RunResult run_guarded(const Loaded& loaded, const ScenarioRunOptions& options) {
   if (!is_rehearsing()) return run_scenario(loaded, options);
   ScenarioRunOptions silent;  // calls the same handlers, and writes no file
   silent.seed = options.seed;
+  silent.stop_at = options.stop_at;
   const auto run_silently = [&] { run_scenario(loaded, silent); };
   const RehearsalOptions how = rehearsal_options();
   if (program_has_crashed && options.explain) {  // the crash may be in a run with other parameters, which is no failure

@@ -7,6 +7,7 @@
 
 #include "sim/engine/observer.hpp"
 #include "tools/trace/live_names.hpp"
+#include "tools/trace/machine_words.hpp"
 
 namespace spdlog {
 class logger;
@@ -19,7 +20,7 @@ namespace faultline::tools {
 class Log final : public Sink {
  public:
   /// `names` must outlive the Log.
-  Log(const std::string& level, const LiveNames& names);
+  Log(const std::string& level, const LiveNames& names, MachineNames machines = {});
   ~Log() override;
   void add(const Record&) override;
 
@@ -31,6 +32,7 @@ class Log final : public Sink {
 
   std::shared_ptr<spdlog::logger> logger_;
   const LiveNames& names_;
+  const MachineNames machines_;
   std::uint64_t records_ = 0;      // so far; verdicts name records by this number
   std::map<RecordId, Sent> sent_;  // without the oldest ones, to save memory
   std::deque<RecordId> in_order_;  // of `sent_`

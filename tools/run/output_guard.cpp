@@ -19,7 +19,7 @@ struct GuardedOutput : NamedFile {
   std::optional<fs::path> place;  ///< nothing: it is written directly, and replaces nothing
   bool is_resumed = false;
 
-  bool is_folder() const { return writes == Writes::Failures || writes == Writes::Recordings; }
+  bool is_folder() const { return writes_folder(writes); }
 
   /// Also by a link, and also if it does not exist yet.
   bool is(const std::string& file) const {
@@ -102,6 +102,9 @@ void check_output_file(const GuardedOutput& output) {
 
 void check_output_folder(const GuardedOutput& output) {
   if (const auto wrong = why_not_writable_folder(output.path)) throw Misuse{*wrong};
+  std::error_code none;
+  require(output.writes != Writes::NewFolder || !fs::exists(output.path, none) || fs::is_empty(output.path, none),
+          output.path + " has files, which would be lost: give " + output.option + " a new or empty folder");
   if (output.writes != Writes::Recordings) return;
   require(!has_recordings(output.path), output.path + " has the recordings of a run, which would be lost: give " +
                                             output.option + " another folder, or remove them");

@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "check/measure/recorder.hpp"
+#include "nodes/machines/cannot_start.hpp"
 #include "tools/cli.hpp"
 #include "tools/run/costly_defaults.hpp"
 #include "tools/trace/live_names.hpp"
@@ -25,6 +26,7 @@ class RunWatcher final : public Sink, public Observer {
     if (!wants_measurements(options, scenario)) return;
     recorder_.emplace(scenario, deployment);
     message_names_.emplace();
+    if (!scenario.machines.empty()) machines_.emplace(scenario);
   }
 
   void watch(const Simulator& run) {
@@ -36,16 +38,19 @@ class RunWatcher final : public Sink, public Observer {
       recorder_->add(r);
       if (r.kind == Kind::Send) count(r);
     }
+    if (machines_) machines_->add(r);
     if (r.kind == Kind::Unreadable) ++result_.unreadable[std::string(r.body)];
     for (Sink* sink : sinks_) sink->add(r);
   }
   void observe(const Observation& o) override {
     if (recorder_) recorder_->observe(o);
+    if (machines_) machines_->observe(o);
   }
 
   /// Stores the measurements in the result, if the run was measured. Call this after the run.
   void finish(const JudgedRun& run) {
     if (!recorder_) return;
+    if (machines_) result_.machines = machines_->summaries();
     result_.traffic = traffic();
     result_.measured = recorder_->finish();
     result_.measured->never_made = run.counts.overdue;
@@ -111,6 +116,7 @@ class RunWatcher final : public Sink, public Observer {
   RunResult& result_;
   std::optional<RunRecorder> recorder_;
   std::optional<MessageNames> message_names_;
+  std::optional<MachineSummarizer> machines_;
   LiveNames names_;
   std::vector<Row> rows_;
   std::map<std::string, std::string> places_;  // by path
@@ -165,9 +171,19 @@ RunResult run_scenario(const Loaded& loaded, const ScenarioRunOptions& options) 
   result.seed = options.seed;
   Scenario scenario = loaded.scenario;
   scenario.seed = options.seed;
+  scenario.until = options.stop_at.value_or(scenario.until);  // no earlier event depends on it
+  result.machine_names = MachineNames(scenario);
 
   RunWatcher watcher(options, scenario, loaded.deployment, result);
-  JudgedRun run = judged_run(scenario, loaded.deployment, judging_options(options, scenario, watcher));
+  JudgedRunOptions judging = judging_options(options, scenario, watcher);
+  if (options.stop_at) judging.go_on = GoOn::Never;
+  JudgedRun run = judged_run(scenario, loaded.deployment, judging);
+  run.failure = result.machine_names.put_into(run.failure);
+  if (is_failed_start(run.failure_code)) throw MachineCannotStart(file_name(loaded.file) + ": " + run.failure);
+  if (options.stop_at && run.ended != EndReason::Failed) {
+    run.ended = EndReason::Interrupted;
+    excuse_unfinished(run.findings);
+  }
   watcher.finish(run);
   conclude(std::move(run), scenario, result);
   result.real_seconds = watch.seconds();

@@ -11,6 +11,7 @@
 #include "sim/recording/replay.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_summary.hpp"
 
 namespace faultline::tools {
 
@@ -22,7 +23,8 @@ struct ScenarioRunOptions {
   std::function<void(const Simulator&)> before;  ///< called before the run, for each of its simulators
   std::function<void()> between;                 ///< called now and then during a replay
   std::function<void(const Judge&)> after;       ///< called when the run has been judged
-  bool explain = false;  ///< look for defaults that dominate a latency; this may take further runs
+  bool explain = false;           ///< look for defaults that dominate a latency; this may take further runs
+  std::optional<Time> stop_at{};  ///< the run is interrupted at this simulated time
 };
 
 /// The messages of one type that one module sent. `message` is the innermost message of a protocol that they carry, for
@@ -44,6 +46,8 @@ struct RunResult : JudgedRun {
   double real_seconds = 0;
   bool is_damaged = false;                   ///< a part of a recording is lost, and may have a violation
   std::vector<std::string> costly_defaults;  ///< a sentence for each default that dominates a latency
+  MachineNames machine_names{};
+  std::vector<MachineSummary> machines{};  ///< only if the run was measured
 };
 
 /// Requests that had no answer when the run ended, though their processes were up.
@@ -53,7 +57,7 @@ struct Unanswered {
 };
 Unanswered unanswered(const RunResult&);
 
-/// Runs the scenario with the seed of the options, and judges the run.
+/// Runs the scenario with the seed of the options, and judges the run. Throws MachineCannotStart.
 RunResult run_scenario(const Loaded&, const ScenarioRunOptions&);
 
 struct Replayed {

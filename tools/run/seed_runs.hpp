@@ -1,6 +1,7 @@
 // seed_runs.hpp: runs a scenario with many seeds.
 #pragma once
 #include <functional>
+#include <set>
 
 #include "tools/command_line/console.hpp"
 #include "tools/run/run_scenario.hpp"
@@ -40,6 +41,7 @@ struct SeedRuns {
   std::uint64_t digest = 0;  ///< of all seeds with their digests
   bool interrupted = false;
   double real_seconds = 0;
+  std::set<std::string> gaps{};  ///< RunFacts::gaps of all runs
 };
 
 /// Runs every seed from first to last on `jobs` threads. The calling thread calls `progress` ten times a second with

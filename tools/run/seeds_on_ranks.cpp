@@ -5,6 +5,7 @@
 #include <chrono>
 #include <sstream>
 
+#include "nodes/machines/cannot_start.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -48,6 +49,7 @@ struct SentSeedRuns {
   Duration took{};
   std::string trouble{};
   std::int32_t code = as_expected;
+  std::set<std::string> gaps{};
 };
 
 SentSeedRuns to_sent(const SeedRuns& all) {
@@ -62,6 +64,7 @@ SentSeedRuns to_sent(const SeedRuns& all) {
     sent.limits.push_back({name, limit, measured, holds, excess, operations_of_worst, {}, seed, missed, operations});
     if (false_pass) sent.limits.back().false_pass = std::bit_cast<std::uint64_t>(*false_pass);
   }
+  sent.gaps = all.gaps;
   sent.took = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(all.real_seconds));
   return sent;
 }
@@ -78,6 +81,7 @@ SeedRuns from_sent(const SentSeedRuns& sent) {
   all.surprise = sent.totals.surprise;
   all.failed = sent.totals.failed;
   all.runs_with_effect = sent.runs_with_effect;
+  all.gaps = sent.gaps;
   for (const SentProperty& p : sent.properties) {
     PropertyRow& row = all.properties.emplace_back();
     row.like = {.module = p.module, .port = p.port, .label = p.label, .check = p.check, .kind = p.kind};
@@ -144,7 +148,7 @@ GuardedSeedRuns run_seeds_on_ranks(const Ranks& ranks, const Loaded& loaded, std
   all.runs.first = first;
   all.runs.last = last;
   SeedTasks tasks(first, last);
-  while (!tasks.is_done() && !Interrupt::asked() && all.code != own_failure) {
+  while (!tasks.is_done() && !Interrupt::asked() && all.code != own_failure && all.code != bad_input) {
     tasks.give(*pool);
     for (const Answer& answer : pool->wait(std::chrono::milliseconds(100))) {
       const SentSeedRuns sent = sent_in(answer);
@@ -165,12 +169,17 @@ std::string answer_for_seeds(const Loaded& loaded, std::string_view task) {
   const SeedRange seeds = codec::decode<SeedRange>(task).value();
   const std::atomic<bool> never = false;
   SentSeedRuns sent;
+  std::string trouble;
   const auto work = [&](bool) {
-    sent = to_sent(run_seeds(loaded, seeds.first, seeds.second, 1, never, {}));
+    try {
+      sent = to_sent(run_seeds(loaded, seeds.first, seeds.second, 1, never, {}));
+    } catch (const MachineCannotStart& error) {
+      trouble = error.what();
+      return bad_input;
+    }
     return as_expected;
   };
   std::ostringstream discarded;
-  std::string trouble;
   const int code = guarded({discarded, discarded}, false, work, trouble);  // after a crash, a copy is the worker
   sent.code = code;
   sent.trouble = trouble;

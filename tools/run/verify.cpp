@@ -21,7 +21,9 @@ class EventRecords final : public Sink {
     kept.push_back({r, std::string(r.path), std::string(r.body)});
     kept.back().record.path = {};
     kept.back().record.body = {};
+    if (watcher) watcher->add(r);
   }
+  Sink* watcher = nullptr;
   std::vector<Kept> kept;
 };
 
@@ -87,17 +89,32 @@ void add_states(const auto& a, const auto& b, ProcessId first, Divergence& d) {
     if (differs(a, b, ProcessId{p}, d)) return;
 }
 
+Divergence divergence_at(CallDivergence call, std::uint64_t record) {
+  Divergence d;
+  d.record = record;
+  d.a = call.a;
+  d.b = call.b;
+  d.process = nobody;
+  d.call = std::move(call);
+  return d;
+}
+
 /// Runs both, one event at a time, until they differ.
 template <class Run>
-std::optional<Divergence> compare(Run& a, EventRecords& event_a, Run& b, EventRecords& event_b,
+std::optional<Divergence> compare(Run& a, EventRecords& event_a, Run& b, EventRecords& event_b, CallComparison& calls,
                                   const std::atomic<bool>& stop) {
   Divergence d;
   for (bool going = true; going && !stop;) {
     event_a.clear();
     event_b.clear();
     const std::uint64_t before = a.counts().records;
-    going = a.step();
-    const bool other = b.step();
+    going = calls.step_one([&] { return a.step(); });
+    const bool other = calls.step_other([&] { return b.step(); });
+    if constexpr (std::is_same_v<Run, Simulator>) {
+      auto call = calls.compare(a);
+      if (!call && !going && !other) call = calls.compare_digests(a, b);
+      if (call) return divergence_at(*std::move(call), before);
+    }
     if (a.digest() == b.digest() && going == other) continue;
     std::size_t i = 0;
     while (i < event_a.kept.size() && i < event_b.kept.size() && same(event_a.kept[i], event_b.kept[i])) ++i;
@@ -119,12 +136,19 @@ std::optional<Divergence> compare(Run& a, EventRecords& event_a, Run& b, EventRe
 }  // namespace
 
 std::optional<Divergence> find_divergence(const Loaded& loaded, std::uint64_t seed, const std::atomic<bool>& stop) {
+  return find_divergence(loaded, seed, stop, nullptr);
+}
+
+std::optional<Divergence> find_divergence(const Loaded& loaded, std::uint64_t seed, const std::atomic<bool>& stop,
+                                          Sink* watcher) {
   Scenario scenario = loaded.scenario;
   scenario.seed = seed;
   EventRecords event_a, event_b;
+  event_a.watcher = watcher;
+  CallComparison calls;
   return with_run(scenario, loaded.deployment, {.sink = &event_a}, [&]<class Run>(Run& a) {
     Run b(scenario, loaded.deployment, {.sink = &event_b});
-    return compare(a, event_a, b, event_b, stop);
+    return compare(a, event_a, b, event_b, calls, stop);
   });
 }
 

@@ -13,6 +13,8 @@ void write_record(const Trace& trace, const TraceText& text, std::size_t number,
   out << R"({"record":)" << number << R"(,"at":)" << r.at.time_since_epoch().count();
   out << R"(,"time":")" << time_text(r.at) << R"(","kind":")" << kind_name(r.kind) << '"';
   if (r.process != nobody) out << R"(,"process":)" << index(r.process);
+  if (r.process != nobody && !text.machines().empty())
+    out << R"(,"machine":)" << json_string(text.machines().of(r.process));
   if (r.peer != nobody) out << R"(,"peer":)" << index(r.peer);
   if (const auto cause = trace.cause_of(r)) out << R"(,"cause":)" << *cause;
   out << R"(,"number":)" << r.number;
@@ -32,6 +34,7 @@ void export_jsonl(const Trace& trace, const Names& live, std::ostream& out) {
   out << R"({"format":)" << trace_format << R"(,"tool":)" << json_string(trace.header.tool);
   if (trace.format != trace_format) out << R"(,"migrated_from":)" << trace.format;
   if (trace.missing) out << R"(,"missing":)" << json_string(*trace.missing);
+  if (!text.machines().empty()) out << R"(,"machines":)" << nlohmann::json(text.machines().all()).dump();
   out << R"(,"seed":)" << trace.header.seed << R"(,"scenario":)";
   const std::string scenario = json_text::plain(trace.header.scenario);
   out << (is_json(scenario) ? nlohmann::ordered_json::parse(scenario).dump() : json_string(scenario));

@@ -80,8 +80,12 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
   const TraceText text(trace, live);
   std::vector<const Record*> rows;
   std::set<ProcessId> processes;
-  std::size_t drawable = 0;
+  std::size_t drawable = 0, acknowledgements = 0;
   for (const Record& r : trace.records) {
+    if (is_message(r) && is_routine_of_machine(text.content(r))) {
+      ++acknowledgements;
+      continue;
+    }
     if (!drawn(r.kind) || ++drawable > most) continue;
     rows.push_back(&r);
     if (!concerns_all(r)) processes.insert(r.process);
@@ -90,7 +94,9 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
   if (processes.empty()) processes.insert(ProcessId{0});
 
   out << "sequenceDiagram\n";
-  for (const ProcessId p : processes) out << "    participant " << process_text(p) << '\n';
+  for (const ProcessId p : processes)
+    out << "    participant " << process_text(p) << (text.machines().empty() ? "" : " as " + text.machines().of(p))
+        << '\n';
   std::string all = process_text(*processes.begin());
   if (processes.size() > 1) all += ',' + process_text(*processes.rbegin());
   for (const Record* row : rows) {
@@ -106,7 +112,8 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
           << plain(at + text.event(r, concerns_all(r) ? 100 : 48)) << '\n';
     }
   }
-  const std::string rest = left_out(trace, rows.size(), drawable);
+  std::string rest = left_out(trace, rows.size(), drawable);
+  if (acknowledgements > 0) rest += " Left out: " + std::to_string(acknowledgements) + " Ack.";
   if (!rest.empty()) out << "    Note over " << all << ": " << plain(rest) << '\n';
 }
 

@@ -58,7 +58,8 @@ class Exporter {
     for (const Record& r : trace_.records) used.insert(track_of(r));
     event("M", "process_name", "run", Time{}, 0) << R"(,"args":{"name":"run"}})";
     for (const std::uint64_t track : used) {
-      const std::string name = track == 0 ? "faults and network" : 'p' + std::to_string(track - 1);
+      const std::string name =
+          track == 0 ? "faults and network" : text_.machines().of(ProcessId{static_cast<std::uint32_t>(track - 1)});
       event("M", "thread_name", "run", Time{}, track) << R"(,"args":{"name":")" << name << "\"}}";
       event("M", "thread_sort_index", "run", Time{}, track) << R"(,"args":{"sort_index":)" << track << "}}";
     }

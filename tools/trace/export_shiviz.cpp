@@ -9,7 +9,8 @@ namespace {
 
 using VectorClock = std::map<std::string, std::uint64_t>;
 
-std::string host_of(const Record& r) {
+std::string host_of(const Record& r, const MachineNames& machines) {
+  const std::string name = machines.of(r.process);
   switch (r.kind) {
     case Kind::Drop:
     case Kind::Duplicate:
@@ -20,7 +21,9 @@ std::string host_of(const Record& r) {
     case Kind::End:
       return "run";
     default:
-      return r.process == nobody ? "run" : process_text(r.process);
+      return r.process == nobody                                    ? "run"
+             : name == "network" || name == "plan" || name == "run" ? "machine-" + name
+                                                                    : name;
   }
 }
 
@@ -49,7 +52,7 @@ void export_shiviz(const Trace& trace, const Names& live, std::ostream& out) {
   out << R"((?<host>\S*) (?<clock>{.*})\n(?<time>\S*) (?<event>.*))" << "\n\n";
   for (std::size_t i = 0; i < trace.records.size(); ++i) {
     const Record& r = trace.records[i];
-    const std::string host = host_of(r);
+    const std::string host = host_of(r, text.machines());
     VectorClock& clock = clocks[host];
     if (const auto cause = trace.cause_of(r)) {
       merge(clock, causes.at(*cause));

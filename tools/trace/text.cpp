@@ -60,6 +60,10 @@ std::string labelled(const std::string& type, const std::string& body_json, std:
   return shortened(type + (body.starts_with('{') ? body : '(' + body + ')'), width);
 }
 
+std::string labelled(const std::string& type, const nodes::Packet& packet, std::size_t width) {
+  return shortened(std::string(tools::short_name(type)) + ", " + packet_text(packet), width);
+}
+
 }  // namespace
 
 std::string shortened(std::string text, std::size_t width) {
@@ -209,12 +213,14 @@ std::string label_text(const Names& names, const Record& r, std::size_t width) {
   if (r.type == 0 && r.body.empty()) return {};
   if (r.type == 0) return labelled("", untyped_json(r), width);
   const std::string name = names.type_name(r.type);
+  if (const auto packet = packet_of(r)) return labelled(name, *packet, width);
   return labelled(name.empty() ? "type " + std::to_string(r.type) : name, names.json(r.type, r.body), width);
 }
 
-std::string event_text(const Record& r, const std::string& about) {
+std::string event_text(const Record& r, const std::string& about) { return event_text(r, about, process_text(r.peer)); }
+
+std::string event_text(const Record& r, const std::string& about, const std::string& peer) {
   const std::string colon = about.empty() ? "" : ": " + about;
-  const std::string peer = process_text(r.peer);
   switch (r.kind) {
     case Kind::Start:
       return "start";
@@ -265,7 +271,10 @@ std::string event_text(const Record& r, const std::string& about) {
   return kind_name(r.kind);
 }
 
-TraceText::TraceText(const Trace& trace, const Names& live) : trace_(trace), live_(live) {}
+TraceText::TraceText(const Trace& trace, const Names& live)
+    : trace_(trace),
+      live_(live),
+      machines_(MachineNames::in_text(trace.header.scenario)) {}
 
 std::string TraceText::type(std::uint32_t type) const {
   if (type == 0) return {};
@@ -303,15 +312,19 @@ const Record& TraceText::content(const Record& record) const {
 std::string TraceText::label(const Record& record, std::size_t width) const {
   const Record& r = content(record);
   if (r.type == 0 && r.body.empty()) return {};
+  if (const auto packet = machines_.empty() ? std::nullopt : packet_of(r))
+    return labelled(type(r.type), *packet, width);
   return labelled(type(r.type), body_json(r), width);
 }
 
-std::string TraceText::event(const Record& r, std::size_t width) const { return event_text(r, label(r, width)); }
+std::string TraceText::event(const Record& r, std::size_t width) const {
+  return event_text(r, label(r, width), machines_.of(r.peer));
+}
 
 std::string TraceText::line(std::size_t number) const {
   const Record& r = trace_.records[number];
   std::string text = "#" + std::to_string(number) + " " + time_text(r.at) + " ";
-  text += process_text(r.process) + " " + event(r);
+  text += machines_.of(r.process) + " " + event(r);
   std::string where;
   if (!r.path.empty()) where = "in " + place_text(module(r.path), r.path);
   if (const auto cause = trace_.cause_of(r))

@@ -4,6 +4,7 @@
 
 #include "sim/engine/trace_file.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "tools/trace/machine_words.hpp"
 
 namespace faultline {
 
@@ -38,6 +39,8 @@ bool is_json(std::string_view text);
 std::string label_text(const Names& names, const Record& record, std::size_t width = 60);
 /// The event without time and process. `about` is the text for its message or timer.
 std::string event_text(const Record& record, const std::string& about);
+/// The same, with this name for the peer.
+std::string event_text(const Record& record, const std::string& about, const std::string& peer);
 
 /// Describes the records of a trace. Names come from the trace. Message contents are decoded if `live` (the
 /// protocols of this build) has a type of the same name, and are hexadecimal otherwise. Trace and `live` must
@@ -60,10 +63,12 @@ class TraceText {
   std::string event(const Record& record, std::size_t width = 60) const;
   /// All of the record on one line: #17 12.345ms p0 send #3 to p1: Data{origin:1} (in rb.beb, after #16)
   std::string line(std::size_t number) const;
+  const MachineNames& machines() const { return machines_; }
 
  private:
   const Trace& trace_;
   const Names& live_;
+  MachineNames machines_;
 };
 
 }  // namespace faultline

@@ -39,7 +39,7 @@ export class Run {
       this.t[i] = now += e.t[i];
       this.cause[i] = e.cause[i] ? i - e.cause[i] : -1;
     }
-    const starts = data.kinds.map((k) => STEPS.has(k));
+    const starts = data.kinds.map((k) => STEPS.has(k) || (k === "Note" && "machines" in data));
     for (let i = n - 1, end = n; i >= 0; --i) {
       this.stepEnd[i] = end;
       if (starts[this.kind[i]]) end = i;
@@ -50,14 +50,31 @@ export class Run {
     this.lanes = data.lanes.map(([process, from, to, what, term, phase]) => ({process, from, to, what, term, phase}));
     this.readMessages();
     this.readStates();
+    if (data.machines) this.readLogs();
     this.broken = data.verdicts.filter((v) => v.verdict === "violated" && v.record !== null);
     delete data.events;
   }
 
   /** "process 3", or "client 7" for a process that is no member of the protocol. */
   nameOf(p) {
+    if (this.about.machines?.[p]) return this.about.machines[p];
     if (this.originalOf(p) !== undefined) return `copy of ${this.originalOf(p)}`;
     return `${p < this.about.members ? "process" : "client"} ${p}`;
+  }
+
+  /** "process 3", "Process 3" or "3", as `word` says. A machine always has its name. */
+  called(p, word = "") { return this.about.machines?.[p] ?? `${word} ${p}`.trim(); }
+
+  /** The events that are lines in the logs of machines. */
+  readLogs() {
+    const of = (...kinds) => [...this.kind.keys()].filter((i) => kinds.includes(this.kindOf(i)));
+    this.lines = of("Note", "Crash", "Restart");
+    this.crashes = of("Crash");
+  }
+
+  lineOf(i) {
+    const kind = this.kindOf(i);
+    return kind === "Note" ? this.bodyOf(i) : kind === "Crash" ? "[the machine crashes]" : "[the machine restarts]";
   }
 
   /** The process of which p is the second copy; undefined if it is no copy. */
@@ -80,7 +97,7 @@ export class Run {
   isLie(i) { return this.kindOf(i) === "Deliver" && this.about.bodies[this.body[i]] !== ""; }
 
   /** A program in another language goes on. That happens too often to be shown. */
-  isWakeUp(i) { return this.typeOf(i) === "NodeTimer::Wake"; }
+  isWakeUp(i) { return ["NodeTimer::Wake", "MachineWake"].includes(this.typeOf(i)); }
 
   bodyOf(i) {
     const text = this.about.bodies[this.body[i]];

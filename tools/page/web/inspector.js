@@ -1,5 +1,6 @@
 // The chosen process at the cursor: what happened, why, what changed, and all of its state.
 import {comparisonOf} from "./comparison.js";
+import {logBefore} from "./machines.js";
 import {make} from "./make.js";
 import {changesOf, fieldTree, withoutAlgorithm} from "./state.js";
 import {whyList} from "./why.js";
@@ -30,7 +31,9 @@ export class Inspector {
       this.goesBack = false;
     }
     this.shown = key;
-    const about = this.compares ? [this.comparison(chosen)] : [...this.why(chosen), ...this.state(chosen)];
+    const about = run.about.machines ? [...logBefore(view, chosen), ...this.why(chosen)] :
+        this.compares                ? [this.comparison(chosen)] :
+                                       [...this.why(chosen), ...this.state(chosen)];
     box.replaceChildren(this.tabs(), ...this.event(chosen), ...this.order(chosen), ...about);
   }
 
@@ -49,12 +52,13 @@ export class Inspector {
       this.set({compares: false});
       view.choose(p);
     };
-    if (count <= 5)
+    if (count <= 5 && !run.about.machines)
       return Array.from({length: count}, (_, p) => {
         const isChosen = !this.compares && p === view.process;
         return make("button", {"aria-pressed": String(isChosen), onclick: () => choose(p)}, `${p}`);
       });
-    const options = Array.from({length: count}, (_, p) => make("option", {selected: p === view.process}, `${p}`));
+    const options =
+        Array.from({length: count}, (_, p) => make("option", {selected: p === view.process}, run.called(p)));
     const list = make("select", {"aria-label": "process"}, ...options);
     list.onchange = () => choose(list.selectedIndex);
     return [list];
@@ -67,11 +71,12 @@ export class Inspector {
       title: "Compare the states of all processes (c)",
       onclick: () => this.set({compares: !this.compares})
     };
+    const {machines} = this.run.about;
     const step = (by, text, name, title) =>
         make("button", {onclick: () => view.step(by), title, "aria-label": name}, text);
     return make(
-        "div", {class: "tabs"}, make("span", {class: "tabname"}, "process"), ...this.processes(),
-        make("button", all, "all"), make("span", {class: "space"}),
+        "div", {class: "tabs"}, make("span", {class: "tabname"}, machines ? "machine" : "process"), ...this.processes(),
+        machines ? null : make("button", all, "all"), make("span", {class: "space"}),
         step(-1, "◀", "previous event", "The event before, at this process (←)"),
         step(1, "▶", "next event", "The next event at this process (→)"));
   }
@@ -80,11 +85,15 @@ export class Inspector {
     const {run} = this;
     const body = run.bodyOf(chosen);
     const isSaid = ["Request", "Indication", "Fault"].includes(run.kindOf(chosen));  // the sentence has the content
-    const says = body !== null && typeof body === "object" && !isSaid ? brief(body, 110) : "";
+    const isPacket = run.typeOf(chosen).startsWith("IpPacket::") && run.kindOf(chosen) !== "Drop";
+    const says = isPacket ? body : body !== null && typeof body === "object" && !isSaid ? brief(body, 110) : "";
+    const title = sentence(run, chosen);
     const number = `${chosen.toLocaleString("en")} of ${run.size.toLocaleString("en")}`;
     return [
-      make("h3", {}, capitalized(sentence(run, chosen))),
-      make("p", {class: "when"}, `at ${moment(run.t[chosen], 1e3)}, record ${number}`),
+      make("h3", {}, run.about.machines ? title : capitalized(title)),
+      make(
+          "p", {class: "when"},
+          `at ${moment(run.t[chosen], 1e3)}, ${run.about.machines ? "event" : "record"} ${number}`),
       ...run.broken.filter((v) => v.record === chosen)
           .map((v) => make("p", {class: "verdict"}, make("b", {}, `${v.check} broken. `), v.text)),
       ...(says ? [make("p", {class: "says"}, says)] : [])

@@ -41,6 +41,8 @@ export function nameLanes(pen, run, chosen, right, isNarrow, place, count = run.
     const isChosen = p === chosen;
     if (!isChosen && (p % every || Math.abs(p - chosen) < every)) continue;
     const style = {size: 12, weight: isChosen ? 700 : 400, colour: isChosen ? theme.ink : theme.soft, align: "right"};
-    write(pen, isNarrow ? `${p}` : run.nameOf(p), right, middle + 4, style);
+    const name = run.nameOf(p);
+    const fitting = run.about.machines && name.length > 10 ? `${name.slice(0, 6)}…${name.slice(-3)}` : name;
+    write(pen, isNarrow ? `${p}` : fitting, right, middle + 4, style);
   }
 }

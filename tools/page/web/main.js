@@ -1,6 +1,7 @@
 // Begins when the page is open: shows the run, or the list of runs, and listens to keys and buttons.
 import {Run, unpack} from "./data.js";
 import {readTheme, theme} from "./draw.js";
+import {showConnections, showLogs} from "./machines.js";
 import {$} from "./make.js";
 import {showOperations} from "./operations.js";
 import {savePicture} from "./picture.js";
@@ -55,8 +56,10 @@ function listenToButtons(view) {
     "/": () => $("search").focus(),
     m: () => $("markevent").click(),
     o: () => showOperations(view),
+    l: () => showLogs(view),
+    n: () => showConnections(view),
     s: () => view.movie(),
-    c: () => view.inspector.set({compares: !view.inspector.compares}),
+    c: () => !view.run.about.machines && view.inspector.set({compares: !view.inspector.compares}),
     b: () => view.tell(story.findIndex((l) => l.tone === "broken"))
   };
   $("closer").onclick = () => view.diagram.zoom(0.5);
@@ -72,6 +75,11 @@ function listenToButtons(view) {
   document.querySelector("main").addEventListener("pointerdown", () => view.showing && view.movie(), true);
   $("operations").hidden = !view.run.about.history;
   $("operations").onclick = keys.o;
+  $("showlogs").hidden = $("showconnections").hidden = !view.run.about.machines;
+  $("showlogs").onclick = keys.l;
+  $("showconnections").onclick = keys.n;
+  if (view.run.about.machines)
+    $("search").placeholder = "Search and filter: a machine, a port, a text, reset, lost (/)";
   listenToSearch(view);
   $("earlier").onclick = keys.k;
   $("later").onclick = keys.j;

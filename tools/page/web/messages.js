@@ -155,6 +155,11 @@ export function drawEvents(diagram, pen) {
   const half = past - first > 500 ? 2.8 : 4;
   for (let i = first; i < past; ++i) {
     const kind = run.kindOf(i);
+    if (kind === "Note" && run.about.machines) {
+      pen.fillStyle = theme.ok;
+      pen.fillRect(diagram.x(run.t[i]) - 1, diagram.y(run.p[i]) - 13, 2, 7);
+      diagram.legend.set("log", {text: "line of the log", colour: theme.ok, sign: "tick"});
+    }
     if (run.p[i] < 0 || !["Deliver", "Fire", "Request", "Indication", "Crash", "Restart"].includes(kind)) continue;
     if (run.isWakeUp(i)) continue;
     const x = diagram.x(run.t[i]);

@@ -320,7 +320,7 @@ export class Overview {
     const p = Math.floor((y - s.lanes.y) / s.lanes.row);
     const lane = this.run.lane(p, at);
     return p >= 0 && p < this.count && lane ?
-        `Process ${p}: ${laneWords(lane)}, from ${moment(lane.from)} to ${moment(lane.to)}` :
+        `${this.run.called(p, "Process")}: ${laneWords(lane)}, from ${moment(lane.from)} to ${moment(lane.to)}` :
         null;
   }
 }

@@ -78,7 +78,7 @@ function tellLegend(run, view) {
   const phases = [...new Set(lanes.filter(({what}) => what === "phase").map(({phase}) => phase))];
   const signs = [
     [waits, "dot", "a client's wait"], [quiet, "busy", "messages received"],
-    [has("leader"), "leader", "leader, by term"], [has("follower"), "follower", "follower"],
+    [has("leader"), "leader", about.machines ? "leader" : "leader, by term"], [has("follower"), "follower", "follower"],
     [phases.length && !quiet, "phase", phases.slice(0, 3).join(", ")], [has("down"), "down", "down"],
     [about.bands.some((band) => !band.crash), "hit", "hit by a fault"]
   ];
@@ -99,6 +99,10 @@ export function tellStory(run, view) {
   $("story").replaceChildren(...about.story.map((line, i) => storyLine(line, i, view)));
   if (about.missing) tellMissing(about.missing);
   else tellVerdicts(about, view);
-  if (about.note) Object.assign($("missing"), {textContent: about.note, hidden: false});
+  const gaps = about.gaps &&
+      `The simulation may differ from Linux: ${about.gaps.slice(0, 5).join("; ")}${
+                   about.gaps.length > 5 ? `; and ${about.gaps.length - 5} more` : ""}.`;
+  const note = [about.note, gaps].filter(Boolean).join(" ");
+  if (note) Object.assign($("missing"), {textContent: note, hidden: false});
   tellLegend(run, view);
 }

@@ -25,9 +25,9 @@ function lostMessages(run, receiver, from, to) {
     senders.add(run.p[m.begin[k]]);
   }
   if (!count) return "";
-  const names = [...senders].sort((a, b) => a - b).join(", ");
-  return `${plural(count, "message")} to it ${count === 1 ? "was" : "were"} lost, from ${
-      senders.size === 1 ? "process" : "processes"} ${names}`;
+  const names = [...senders].sort((a, b) => a - b).map((p) => run.called(p)).join(", ");
+  const noun = run.about.machines ? "" : senders.size === 1 ? "process " : "processes ";
+  return `${plural(count, "message")} to it ${count === 1 ? "was" : "were"} lost, from ${noun}${names}`;
 }
 
 /** How long a timer ran, and what did not arrive meanwhile. */

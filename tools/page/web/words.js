@@ -60,10 +60,10 @@ const reasons = {
 
 /** What a record says. Short: for a list in which every line names processes. */
 export function sentence(run, i, short = false) {
-  const p = short ? `${run.p[i]}` : `Process ${run.p[i]}`;
+  const p = run.called(run.p[i], short ? "" : "Process");
   const name = last(run.typeOf(i));
   const work = ["Execute", "Output"].includes(name) ? "" : `${name} `;
-  const q = short ? `${run.q[i]}` : `process ${run.q[i]}`;
+  const q = run.called(run.q[i], short ? "" : "process");
   const body = () => brief(run.bodyOf(i));
   switch (run.kindOf(i)) {
     case "Start":
@@ -83,9 +83,10 @@ export function sentence(run, i, short = false) {
     case "Indication":
       return `${p} answered: ${work}${body()}`;
     case "Drop":
-      return `${name} from process ${run.p[i]} to ${q} never arrived: ${reasons[run.bodyOf(i)] ?? run.bodyOf(i)}`;
+      return `${name} from ${run.called(run.p[i], "process")} to ${q} never arrived: ${
+          reasons[run.bodyOf(i)] ?? run.bodyOf(i)}`;
     case "Duplicate":
-      return `The network doubled ${name} from process ${run.p[i]} to ${q}`;
+      return `The network doubled ${name} from ${run.called(run.p[i], "process")} to ${q}`;
     case "Fault":
       return `${run.faultOf(i)?.text ?? "a fault"}`;
     case "Heal":
@@ -97,7 +98,7 @@ export function sentence(run, i, short = false) {
     case "Skipped":
       return `${p} was down, so its client could not ask: ${name} ${body()}`;
     case "Note":
-      return `${p} notes: ${body()}`;
+      return `${p} ${run.about.machines ? "logs" : "notes"}: ${body()}`;
     case "Unreadable":
       return `${p} could not read a message: ${body()}`;
     case "Failure":

@@ -1,0 +1,118 @@
+#include "tools/page/machine_page.hpp"
+
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "tools/page/connections.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+using nlohmann::ordered_json;
+
+/// The numbers of the events on a page without routine events.
+class ShownEvents {
+ public:
+  explicit ShownEvents(const RunLog& log) : log_(log), number_(log.events.size()), cause_(log.events.size()) {
+    std::map<ProcessId, std::size_t> last;
+    std::size_t shown = 0;
+    for (std::size_t i = 0; i < log.events.size(); ++i) {
+      const RunLog::Event& e = log.events[i];
+      const bool has_hidden_cause = e.cause != RunLog::no_event && log.events[e.cause].is_routine;
+      cause_[i] = has_hidden_cause ? cause_[e.cause] : e.cause;
+      if (!e.is_routine) last[e.process] = shown++;
+      number_[i] = last[e.process];
+      if (has_hidden_cause && e.kind == Kind::Note) number_[e.cause] = number_[i];
+    }
+  }
+
+  /// A routine step is shown as the last line that it has logged, or else as the event before it at its machine.
+  std::size_t number_of(std::size_t event) const { return number_.at(std::min(event, number_.size() - 1)); }
+  void renumber(ordered_json& event) const {
+    if (!event.is_null()) event = number_of(event.get<std::size_t>());
+  }
+
+  /// Removes the routine events from the columns. Times and causes are differences there.
+  void thin_out(ordered_json& columns) const {
+    ordered_json thin;
+    for (const auto& [name, _] : columns.items()) thin[name] = ordered_json::array();
+    Time before{};
+    for (std::size_t i = 0; i < log_.events.size(); ++i) {
+      const RunLog::Event& e = log_.events[i];
+      if (e.is_routine) continue;
+      for (const auto& [name, column] : columns.items()) thin[name].push_back(column[i]);
+      thin["t"].back() = (e.at - std::exchange(before, e.at)).count();
+      thin["cause"].back() = cause_[i] == RunLog::no_event ? 0 : number_[i] - number_[cause_[i]];
+    }
+    columns = std::move(thin);
+  }
+
+ private:
+  const RunLog& log_;
+  std::vector<std::size_t> number_;  // by event of the log
+  std::vector<std::size_t> cause_;   // the nearest one that is shown, as an event of the log
+};
+
+ordered_json connections_json(const RunLog& log, const ShownEvents& shown) {
+  static constexpr const char* states[] = {"unanswered", "open",    "half-closed", "closed",
+                                           "reset",      "refused", "datagrams"};
+  ordered_json all = ordered_json::array();
+  for (const MachineConnection& c : connections_of(log))
+    all.push_back({{"client", index(c.client)},
+                   {"server", index(c.server)},
+                   {"ports", {c.client_port, c.server_port}},
+                   {"udp", c.is_udp},
+                   {"state", states[static_cast<std::size_t>(c.state)]},
+                   {"first", shown.number_of(c.first_event)},
+                   {"last", shown.number_of(c.last_event)},
+                   {"by", c.ended_by == nobody ? ordered_json() : ordered_json(index(c.ended_by))},
+                   {"bytes", c.bytes},
+                   {"lost", c.lost}});
+  return all;
+}
+
+/// A sentence of a verdict begins with the name of a program or a machine, which must keep its small letter.
+std::string with_first_word_of_verdict(std::string text, const ordered_json& verdicts) {
+  for (const ordered_json& verdict : verdicts) {
+    const std::string said = verdict["text"];
+    const std::string beginning = said.substr(0, said.find(' ') + 4);
+    const bool is_name = beginning.ends_with(" on ") || beginning.ends_with(" had") || beginning.ends_with(" wro");
+    if (is_name && text.starts_with(capitalized(beginning))) text.front() = beginning.front();
+  }
+  return text;
+}
+
+}  // namespace
+
+void show_machines(const MachineNames& names, const RunLog& log, ordered_json& document) {
+  if (names.empty() || log.events.empty()) return;
+  const ShownEvents shown(log);
+  const auto name = [&](ordered_json& text) {
+    text = with_first_word_of_verdict(names.put_into(text), document["verdicts"]);
+  };
+  shown.thin_out(document["events"]);
+  name(document["headline"]);
+  for (ordered_json& line : document["story"]) {
+    shown.renumber(line["record"]);
+    for (ordered_json& part : line["parts"]) {
+      shown.renumber(part["record"]);
+      name(part["text"]);
+    }
+  }
+  for (ordered_json& verdict : document["verdicts"]) shown.renumber(verdict["record"]);
+  for (ordered_json& band : document["bands"]) {
+    shown.renumber(band["record"]);
+    shown.renumber(band["healed"]);
+    name(band["text"]);
+    if (band["hit"].empty()) continue;
+    std::string label = band["label"];
+    label.resize(label.find(' '));
+    for (const ordered_json& p : band["hit"])
+      label += (&p == &band["hit"].front() ? " " : ", ") + names.of(ProcessId{p.get<std::uint32_t>()});
+    band["label"] = label;
+  }
+  document["machines"] = names.all();
+  document["connections"] = connections_json(log, shown);
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,194 @@
+#include "tools/report/machines_report.hpp"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <ostream>
+
+#include "nodes/machines/ports.hpp"
+#include "sim/core/words.hpp"
+#include "tools/command_line/problems.hpp"
+#include "tools/report/measured_text.hpp"
+#include "tools/run/host_facts.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+using nlohmann::ordered_json;
+using CommandState = CommandSummary::State;
+
+Table::Cell state_of_command(const CommandSummary& command, const MachineSummary& machine) {
+  std::string text = "has not started";
+  Style style = Style::Doubt;
+  if (command.state == CommandState::Runs) {
+    text = machine.is_paused ? "is paused" : "runs";
+    if (command.starts > 1) text += "; its last start was at " + rounded(command.since);
+    style = machine.is_client || command.is_setup ? Style::Doubt : Style::Plain;
+  } else if (command.state == CommandState::Crashed) {
+    text = "went down with its machine at " + rounded(command.since);
+    style = Style::Plain;
+  } else if (command.state == CommandState::Ended) {
+    text = words_for_status(command.status) + " at " + rounded(command.since);
+    style = Style::Plain;
+  }
+  const bool has_just_failed = command.state == CommandState::Ended && command.status != 0;
+  if (command.starts > 1) text += "; " + counted(command.starts, "start");
+  if (command.failures > (has_just_failed ? 1u : 0u)) text += "; " + counted(command.failures, "failure");
+  if (command.failure) style = command.failure->is_fatal ? Style::Bad : Style::Doubt;
+  return {text, style};
+}
+
+/// A set-up that has succeeded says nothing, and neither does one that waits for an earlier command.
+bool is_worth_a_row(const CommandSummary& command) {
+  if (!command.is_setup || command.failure) return true;
+  return command.state == CommandState::Runs || command.state == CommandState::Crashed;
+}
+
+bool has_failed_command(const MachineSummary& machine) {
+  return std::ranges::any_of(machine.commands, [](const CommandSummary& c) { return c.failure.has_value(); });
+}
+
+void print_table_of_machines(const std::vector<MachineSummary>& machines, const Console& console) {
+  constexpr std::size_t most = 20;
+  Table table;
+  std::size_t shown = 0;
+  for (const MachineSummary& machine : machines) {
+    if (shown >= most && (!has_failed_command(machine) || shown >= 2 * most)) continue;
+    ++shown;
+    std::string name = machine.name, address = machine.address;
+    for (const CommandSummary& command : machine.commands)
+      if (is_worth_a_row(command))
+        table.row({{std::exchange(name, "")},
+                   {std::exchange(address, ""), Style::Dim},
+                   {printable(command.program) + (command.is_setup ? " (set-up)" : "")},
+                   state_of_command(command, machine)});
+    if (!name.empty()) table.row({{name}, {address, Style::Dim}, {""}, {"has no command"}});
+  }
+  table.print(console);
+  if (shown < machines.size())
+    console.out << "  and " << grouped(machines.size() - shown) << " more (--json names all)\n";
+}
+
+/// Failures after which a command has recovered are left out, unless the verdict is not ok.
+void print_last_lines(const RunResult& result, const Console& console) {
+  constexpr std::size_t most = 3;
+  struct Failed {
+    const MachineSummary* machine;
+    const CommandSummary* command;
+  };
+  std::vector<Failed> all;
+  for (const MachineSummary& machine : result.machines)
+    for (const CommandSummary& command : machine.commands)
+      if (command.failure && (command.failure->is_fatal || result.verdict != Verdict::Ok))
+        all.push_back({&machine, &command});
+  std::ranges::stable_sort(
+      all, {}, [](const Failed& f) { return std::pair(!f.command->failure->is_fatal, f.command->failure->at); });
+  all.resize(std::min(all.size(), most));
+  for (const auto& [machine, command] : all) {
+    console.heading("Log of " + machine->name + " before " + printable(command->program) + " failed");
+    for (const MachineLogLine& line : command->failure->last_lines) {
+      std::string time = rounded(line.at);
+      time.insert(0, 9 - std::min<std::size_t>(9, time.size()), ' ');
+      console.out << "  " << console.paint(Style::Dim, time) << "  " << line.text << '\n';
+    }
+  }
+}
+
+void add_status_json(std::int32_t status, ordered_json& to) {
+  if (WIFEXITED(status)) to["exit_code"] = WEXITSTATUS(status);
+  else to["signal"] = WTERMSIG(status);
+}
+
+ordered_json json_of_command(const CommandSummary& command) {
+  static constexpr const char* states[] = {"not started", "runs", "ended", "crashed"};
+  ordered_json json{{"program", command.program},
+                    {"setup", command.is_setup},
+                    {"state", states[static_cast<std::size_t>(command.state)]},
+                    {"since_ns", command.since.time_since_epoch().count()},
+                    {"starts", command.starts},
+                    {"failures", command.failures}};
+  if (command.state == CommandState::Ended) add_status_json(command.status, json);
+  if (!command.failure) return json;
+  ordered_json failure{{"at_ns", command.failure->at.time_since_epoch().count()}};
+  add_status_json(command.failure->status, failure);
+  failure["last_lines"] = ordered_json::array();
+  for (const MachineLogLine& line : command.failure->last_lines)
+    failure["last_lines"].push_back({{"at_ns", line.at.time_since_epoch().count()}, {"text", line.text}});
+  json["failure"] = std::move(failure);
+  return json;
+}
+
+}  // namespace
+
+std::string machines_text(const Scenario& scenario) {
+  const MachineNames names(scenario);
+  std::string list;
+  std::size_t first = 0;
+  for (const MachineGroup& group : scenario.machines) {
+    if (group.count == 0) continue;
+    list += (list.empty() ? "" : ", ") + names.all()[first];
+    first += group.count;
+    if (group.count > 1) list += (group.count == 2 ? ", " : " to ") + names.all()[first - 1];
+  }
+  return counted(names.all().size(), "machine") + " (" + printable(shortened(list, 100)) + ")";
+}
+
+void print_machines(const RunResult& result, const Console& console) {
+  if (result.machines.empty()) return;
+  console.heading("Machines");
+  print_table_of_machines(result.machines, console);
+  print_last_lines(result, console);
+}
+
+void print_gaps(const std::vector<std::string>& gaps, const Console& console) {
+  constexpr std::size_t most = 12;
+  if (gaps.empty()) return;
+  console.heading("Gaps: here the simulation may differ from Linux");
+  for (std::size_t i = 0; i < std::min(most, gaps.size()); ++i) print_wrapped(gaps[i], Style::Doubt, console);
+  if (gaps.size() > most) console.out << "  and " << grouped(gaps.size() - most) << " more (--json names all)\n";
+}
+
+void warn_of_gaps(const std::vector<std::string>& gaps, const Console& console) {
+  if (gaps.empty()) return;
+  console.out.flush();
+  const std::string more = gaps.size() == 1 ? "" : " (and " + grouped(gaps.size() - 1) + " more)";
+  complain("warning: the simulation may differ from Linux: " + gaps.front() + more, console);
+}
+
+void warn_of_changed_host(const Scenario& scenario, const Console& console) {
+  const std::vector<std::string> changes = sentences_of(changes_since(scenario.host));
+  if (changes.empty()) return;
+  std::string text = "warning: this run may differ from the saved one, because this computer differs:";
+  for (const std::string& change : changes) text += "\n  " + change;
+  console.out.flush();
+  complain(text, console);
+}
+
+void add_machines_json(const RunResult& result, ordered_json& report) {
+  if (!result.machines.empty() || !result.facts.host_files.empty() || !result.facts.gaps.empty())
+    report["gaps"] = result.facts.gaps;
+  if (result.machines.empty()) return;
+  if (report.contains("leaders"))
+    for (ordered_json& leader : report["leaders"])
+      leader["machine"] = result.machine_names.of(ProcessId{leader["process"].get<std::uint32_t>()});
+  for (const MachineSummary& machine : result.machines) {
+    ordered_json json{{"name", machine.name},    {"address", machine.address},  {"client", machine.is_client},
+                      {"down", machine.is_down}, {"paused", machine.is_paused}, {"commands", ordered_json::array()}};
+    for (const CommandSummary& command : machine.commands) json["commands"].push_back(json_of_command(command));
+    report["machines"].push_back(std::move(json));
+  }
+}
+
+void add_host_json(const Scenario& scenario, ordered_json& report) {
+  if (scenario.host == HostFacts{}) return;
+  const HostChanges changes = changes_since(scenario.host);
+  report["host_changes"] = {{"processor", changes.processor.empty() ? ordered_json() : ordered_json(changes.processor)},
+                            {"lost_features", changes.lost_features},
+                            {"new_features", changes.new_features},
+                            {"changed_files", changes.changed_files},
+                            {"missing_files", changes.missing_files}};
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,26 @@
+// machines_report.hpp: the parts of a report that are about machines and real programs.
+#pragma once
+#include <nlohmann/json_fwd.hpp>
+
+#include "tools/command_line/console.hpp"
+#include "tools/run/run_scenario.hpp"
+
+namespace faultline::tools {
+
+/// Such as "4 machines (etcd0 to etcd2, client)".
+std::string machines_text(const Scenario&);
+/// Prints the state of each command, and the last lines before each failure. Prints nothing without machines.
+void print_machines(const RunResult&, const Console&);
+/// Prints where the simulation may have differed from Linux, if there is such a place.
+void print_gaps(const std::vector<std::string>& gaps, const Console&);
+/// The same as warnings on the error stream, for a report of one line.
+void warn_of_gaps(const std::vector<std::string>& gaps, const Console&);
+/// Warns on the error stream if this computer differs from the one that has saved the scenario.
+void warn_of_changed_host(const Scenario&, const Console&);
+
+/// Adds "machines", "gaps" and the names of leaders, if the run has real programs.
+void add_machines_json(const RunResult&, nlohmann::ordered_json& report);
+/// Adds "host_changes", if the scenario has the key "host".
+void add_host_json(const Scenario&, nlohmann::ordered_json& report);
+
+}  // namespace faultline::tools

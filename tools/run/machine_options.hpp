@@ -1,0 +1,30 @@
+// machine_options.hpp: the options of `run` that look into machines.
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/command_line/options.hpp"
+#include "tools/run/load.hpp"
+
+namespace faultline::tools {
+
+struct MachineOptions {
+  std::string logs{}, files{}, cores{};  ///< folders to write; empty: none
+  std::vector<std::string> calls{};      ///< the machines whose system calls are printed
+  std::optional<Duration> stop_at{};
+  bool attach = false;
+
+  void declare(Options&);
+  /// The first of these options that was given, such as "--logs", or "".
+  std::string first_given() const;
+  /// Throws Misuse if the options do not fit the scenario, or if a log would replace something else.
+  void check(const Loaded&) const;
+  std::string log_file_of(const std::string& machine) const { return logs + "/" + machine + ".log"; }
+};
+
+/// The names of the machines, or "n0", "n1", ... for the processes of a native program for Maelstrom. Empty if the
+/// scenario has no real programs.
+std::vector<std::string> names_of_computers(const Scenario&);
+
+}  // namespace faultline::tools

@@ -1,0 +1,68 @@
+#include "tools/run/machine_summary.hpp"
+
+#include <sys/wait.h>
+
+#include "nodes/machines/ports.hpp"
+#include "sim/scenario/machines.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+
+MachineSummarizer::MachineSummarizer(const Scenario& scenario) {
+  for (const PlacedMachine& placed : placed_machines(scenario)) {
+    const MachineGroup& group = *placed.group;
+    MachineSummary machine{
+        .name = placed.name, .address = dotted_address(placed.address), .is_client = group.is_client};
+    for (const auto* commands : {&group.setup, &group.commands})
+      for (const MachineCommand& command : *commands)
+        machine.commands.push_back(
+            {.program = command.front().substr(command.front().rfind('/') + 1), .is_setup = commands == &group.setup});
+    machines_.push_back(std::move(machine));
+  }
+  last_lines_.resize(machines_.size());
+}
+
+void MachineSummarizer::add(const Record& r) {
+  constexpr std::size_t most_lines = 11, longest_line = 500;  // the last line says how the command has ended
+  if (index(r.process) >= machines_.size()) return;
+  MachineSummary& machine = machines_[index(r.process)];
+  if (r.kind == Kind::Note) {
+    std::deque<MachineLogLine>& lines = last_lines_[index(r.process)];
+    lines.push_back({r.at, shortened(std::string(r.body), longest_line)});
+    if (lines.size() > most_lines) lines.pop_front();
+  }
+  if (r.kind == Kind::Pause || r.kind == Kind::Resume) machine.is_paused = r.kind == Kind::Pause;
+  if (r.kind == Kind::Restart) machine.is_down = false;
+  if (r.kind != Kind::Crash) return;
+  machine.is_down = true;
+  machine.is_paused = false;
+  for (CommandSummary& command : machine.commands) {
+    if (command.state != CommandSummary::State::Runs) continue;
+    command.state = CommandSummary::State::Crashed;
+    command.since = r.at;
+  }
+}
+
+void MachineSummarizer::observe(const Observation& o) {
+  if (index(o.process) >= machines_.size()) return;
+  std::vector<CommandSummary>& commands = machines_[index(o.process)].commands;
+  if (const auto* start = o.as<MachineReport::Started>()) {
+    CommandSummary& command = commands.at(start->command);
+    command.state = CommandSummary::State::Runs;
+    command.since = o.at;
+    ++command.starts;
+  }
+  const auto* end = o.as<MachineReport::Ended>();
+  if (!end) return;
+  CommandSummary& command = commands.at(end->command);
+  command.state = CommandSummary::State::Ended;
+  command.since = o.at;
+  command.status = end->status;
+  if (end->status == 0) return;
+  ++command.failures;
+  if (command.failure && command.failure->is_fatal) return;
+  const std::deque<MachineLogLine>& lines = last_lines_[index(o.process)];
+  command.failure = {o.at, end->status, !end->restarts || !WIFEXITED(end->status), {lines.begin(), lines.end()}};
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,55 @@
+// machine_summary.hpp: what became of each machine of a run and of its commands, for the report.
+#pragma once
+#include <deque>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/engine/observer.hpp"
+#include "sim/scenario/scenario.hpp"
+#include "tools/trace/machine_words.hpp"
+
+namespace faultline::tools {
+
+struct MachineLogLine {
+  Time at{};
+  std::string text{};
+};
+
+struct CommandSummary {
+  enum class State : std::uint8_t { NotStarted, Runs, Ended, Crashed };  ///< Crashed: a fault has ended it
+  struct Failure {
+    Time at{};
+    std::int32_t status = 0;                   ///< as wait4 gives it
+    bool is_fatal = false;                     ///< it was a signal, or the command does not restart
+    std::vector<MachineLogLine> last_lines{};  ///< of its machine
+  };
+  std::string program{};  ///< without its folder
+  bool is_setup = false;
+  State state = State::NotStarted;
+  Time since{};             ///< of the state
+  std::int32_t status = 0;  ///< if it has ended
+  std::uint64_t starts = 0, failures = 0;
+  std::optional<Failure> failure{};  ///< the first fatal one, or else the last one
+};
+
+struct MachineSummary {
+  std::string name{}, address{};
+  bool is_client = false, is_down = false, is_paused = false;
+  std::vector<CommandSummary> commands{};  ///< those of the set-up come first
+};
+
+/// Needs the records of the run, and the reports of its machines.
+class MachineSummarizer {
+ public:
+  explicit MachineSummarizer(const Scenario&);
+  void add(const Record&);
+  void observe(const Observation&);
+  const std::vector<MachineSummary>& summaries() const { return machines_; }
+
+ private:
+  std::vector<MachineSummary> machines_;
+  std::vector<std::deque<MachineLogLine>> last_lines_;  // by machine
+};
+
+}  // namespace faultline::tools

@@ -1,0 +1,84 @@
+#include "tools/trace/machine_words.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <regex>
+
+#include "nodes/machines/machine_wake.hpp"
+#include "nodes/machines/ports.hpp"
+#include "sim/core/codec.hpp"
+#include "sim/process/type.hpp"
+#include "sim/scenario/machines.hpp"
+#include "sim/scenario/read.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline {
+
+MachineNames::MachineNames(const Scenario& scenario) {
+  for (const PlacedMachine& machine : placed_machines(scenario)) names_.push_back(machine.name);
+}
+
+MachineNames MachineNames::in_text(const std::string& scenario) {
+  if (scenario.find("\"machines\"") == scenario.npos) return {};
+  const Scenario read = read_partly(scenario, "the trace").scenario;
+  const auto is_plain = [](unsigned char c) { return std::isalnum(c) || c == '-' || c == '_' || c == '.'; };
+  std::uint64_t count = 0;
+  for (const MachineGroup& group : read.machines) {
+    count += group.count;
+    if (count > most_machines || group.name.empty() || !std::ranges::all_of(group.name, is_plain)) return {};
+  }
+  return MachineNames(read);
+}
+
+std::string MachineNames::of(ProcessId p) const {
+  return index(p) < names_.size() ? names_[index(p)] : process_text(p);
+}
+
+std::string MachineNames::put_into(const std::string& sentence) const {
+  if (names_.empty()) return sentence;
+  static const std::regex processes(R"(\b[Pp]rocess (\d{1,9})\b|\b[Pp]rocesses ((?:\d{1,9}, )*\d{1,9} and \d{1,9})\b)");
+  static const std::regex number(R"(\d+)");
+  const std::size_t first_quote = sentence.find('"');
+  const std::size_t last_quote = sentence.rfind('"');
+  std::string text;
+  std::size_t copied = 0;
+  for (std::sregex_iterator found(sentence.begin(), sentence.end(), processes), end; found != end; ++found) {
+    const auto at = static_cast<std::size_t>(found->position());
+    if (at > first_quote && at < last_quote) continue;
+    text += sentence.substr(copied, at - copied);
+    const std::string list = found->str(1) + found->str(2);
+    for (std::sregex_iterator id(list.begin(), list.end(), number); id != end; ++id)
+      text += id->prefix().str() + of(ProcessId{static_cast<std::uint32_t>(std::stoul(id->str()))});
+    copied = at + static_cast<std::size_t>(found->length());
+  }
+  return text + sentence.substr(copied);
+}
+
+std::optional<nodes::Packet> packet_of(const Record& r) {
+  static const std::uint32_t types[] = {type_of<IpPacket::Syn>.id,      type_of<IpPacket::SynAck>.id,
+                                        type_of<IpPacket::Data>.id,     type_of<IpPacket::Ack>.id,
+                                        type_of<IpPacket::Fin>.id,      type_of<IpPacket::Reset>.id,
+                                        type_of<IpPacket::Datagram>.id, type_of<IpPacket::Unreachable>.id};
+  if (std::ranges::count(types, r.type) == 0) return {};
+  auto message = codec::decode<IpPacket::Data>(r.body);  // all these types have the same bytes
+  if (!message) return {};
+  return std::move(message->packet);
+}
+
+std::string packet_text(const nodes::Packet& packet) {
+  constexpr std::size_t most = 80;
+  std::string text = "port " + std::to_string(packet.from_port) + " to " + std::to_string(packet.to_port);
+  if (packet.bytes.empty()) return text;
+  text += ", " + std::to_string(packet.bytes.size()) + (packet.bytes.size() == 1 ? " byte" : " bytes");
+  const std::string_view beginning = std::string_view(packet.bytes).substr(0, most);
+  const auto is_readable = [](char c) { return (c >= ' ' && c <= '~') || c == '\r' || c == '\n' || c == '\t'; };
+  if (!std::ranges::all_of(beginning, is_readable)) return text;
+  return text + " " + json_string(beginning) + (packet.bytes.size() > most ? "..." : "");
+}
+
+bool is_routine_of_machine(const Record& r) {
+  return (r.kind == Kind::Send && r.type == type_of<IpPacket::Ack>.id) ||
+         (r.kind == Kind::SetTimer && r.type == type_of<MachineWake>.id);
+}
+
+}  // namespace faultline

@@ -1,0 +1,39 @@
+// machine_words.hpp: the names of machines and their packets in words, for reports, logs, pages and exports.
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "nodes/linux/machine.hpp"
+#include "sim/engine/record.hpp"
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline {
+
+/// The names of the machines of a scenario. It is empty if the scenario has none.
+class MachineNames {
+ public:
+  MachineNames() = default;
+  explicit MachineNames(const Scenario&);
+  /// For the scenario of a trace, which may be damaged.
+  static MachineNames in_text(const std::string& scenario);
+
+  bool empty() const { return names_.empty(); }
+  const std::vector<std::string>& all() const { return names_; }
+  /// Such as "etcd2". It is "p2" for a process that is no machine.
+  std::string of(ProcessId) const;
+  /// Turns "process 2" into "etcd2", and "processes 0 and 1" into "etcd0 and etcd1". Text in quotes stays.
+  std::string put_into(const std::string& sentence) const;
+
+ private:
+  std::vector<std::string> names_;  // by process
+};
+
+/// The packet of a Send, or of a Deliver that was corrupted. Nothing for any other record.
+std::optional<nodes::Packet> packet_of(const Record&);
+/// Such as: port 40001 to 2379, 1234 bytes "GET /health HTTP/1.1\r\n"... Only readable bytes are shown.
+std::string packet_text(const nodes::Packet&);
+/// Is it the Send of an acknowledgement, or the SetTimer with which a machine goes on? Both are too many to be shown.
+bool is_routine_of_machine(const Record&);
+
+}  // namespace faultline
