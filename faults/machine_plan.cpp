@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/core/random.hpp"
+#include "sim/fault/kill.hpp"
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/machines.hpp"
 
@@ -130,10 +131,10 @@ class MachineFaultDrawer {
   void add_one() {
     Fault fault;
     fault.at = beginning();
-    const std::string kind = one_in(4) && std::ranges::count(kinds_, CrashFault::about.name) > 0
+    const std::string kind = one_in(5) && std::ranges::count(kinds_, CrashFault::about.name) > 0
                                  ? std::string(CrashFault::about.name)
                                  : pick(kinds_);
-    const bool is_crash = kind == CrashFault::about.name;
+    const bool is_crash = kind == CrashFault::about.name || kind == about_kill.name;
     const bool may_wait = is_crash || kind == PauseFault::about.name || kind == PartitionFault::about.name;
     if (may_wait && one_in(is_crash ? 2 : 4)) fault.when = event();
     fault.lasts = length_from(fault.at);
@@ -144,7 +145,7 @@ class MachineFaultDrawer {
       fault.when->latest = std::max<Time>(std::chrono::floor<std::chrono::milliseconds>(latest), fault.at);
     }
     const Target target = fault.when ? event_target(EventRole::Process) : victim();
-    if (is_crash) make_crash(fault, target);
+    if (is_crash) make_crash(fault, target, kind == about_kill.name);
     else if (kind == PartitionFault::about.name) fault.what = PartitionFault{{side_of(target)}};
     else if (kind == CutFault::about.name) fault.what = cut_of(target);
     else if (kind == LinkFault::about.name) fault.what = LinkFault{target, peers(), bad_link(), one_in(2)};
@@ -157,7 +158,7 @@ class MachineFaultDrawer {
   }
 
   /// A fault without `lasts` has one process, which stays down.
-  void make_crash(Fault& fault, Target target) {
+  void make_crash(Fault& fault, Target target, bool keeps_power) {
     const bool restarts = !options_.custom || options_.custom->restarts;
     if (!restarts || (may_stay_down_ > 0 && one_in(3))) {
       fault.lasts.reset();
@@ -165,7 +166,7 @@ class MachineFaultDrawer {
     } else if (one_in(5)) {
       target = servers_;
     }
-    fault.what = CrashFault{std::move(target), one_in(3)};
+    fault.what = CrashFault{std::move(target), keeps_power};
   }
   /// Some clients may stay with the servers that are cut off, but not all, so that there is another side.
   Target side_of(const Target& target) {
@@ -252,6 +253,7 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const
   add_if(model.late, ClockFault::about);
   add_if(model.restarts || model.crashes > 0, CrashFault::about);
   add_if(has_links && model.lost, CutFault::about);
+  add_if(model.restarts || model.crashes > 0, about_kill);
   add_if(has_links && (model.lost || model.late), LinkFault::about);
   add_if(has_links && model.lost, PartitionFault::about);
   add_if(model.late, PauseFault::about);

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "nodes/machines/cannot_start.hpp"
 #include "nodes/machines/computer.hpp"
 #include "nodes/machines/ports.hpp"
 #include "nodes/mark_line.hpp"
@@ -68,7 +69,7 @@ Reaction start_on_machine(Context& ctx, const std::string& file, std::vector<std
   const Command command{.arguments = std::move(arguments),
                         .environment = {"HOME=/data", "HOSTNAME=" + name, "PATH=" + default_path_of_machines()},
                         .has_input = true};
-  computer.node = {computer.at(ctx).start(command), {}};
+  computer.node = {starting_machine([&] { return computer.at(ctx).start(command); }), {}};
   return reaction_of_node(computer, computer.go_on(ctx));
 }
 

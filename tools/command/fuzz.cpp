@@ -26,6 +26,7 @@
 #include "tools/report/report.hpp"
 #include "tools/run/fuzz_target.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/run/program_marks.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
@@ -339,6 +340,8 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
                console);
       return bad_input;
     }
+  std::optional<LeftoversOfMachines> leftovers;
+  if (target->has_real_programs()) leftovers.emplace();
   return FuzzRun(arguments, *target, console).run();
 }
 

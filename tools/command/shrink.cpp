@@ -16,6 +16,7 @@
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
@@ -78,7 +79,7 @@ int complain_of_no_failure(const Loaded& loaded, const TrialOptions& wanted, con
 int Shrink::run(Console& console) {
   require(!file_.empty(), "shrink needs a SCENARIO that violates a property");
   if (!are_properties(properties_, console)) return bad_input;
-  auto read = load(file_);
+  auto read = load_with_inputs(file_);
   if (auto* problems = std::get_if<std::vector<Problem>>(&read)) {
     print_problems(*problems, console);
     return bad_input;
@@ -104,6 +105,7 @@ int Shrink::shrink_real(const Loaded& loaded, const TrialOptions& wanted, Consol
   const Scenario& scenario = loaded.scenario;
   const std::uint64_t programs = hash_of_programs(scenario);
   Interrupt interrupt;
+  const LeftoversOfMachines leftovers;
   const auto goes_on = [] { return !Interrupt::asked(); };
   const auto trial = try_real_programs(scenario, wanted, goes_on);
   if (!trial) {

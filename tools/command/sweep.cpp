@@ -17,6 +17,7 @@
 #include "tools/report/report.hpp"
 #include "tools/report/sweep_report.hpp"
 #include "tools/run/crash_guard.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/run/output_guard.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/sweep_output.hpp"
@@ -160,6 +161,8 @@ void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Co
       const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
       console.show_progress(progress_text(made, sweep.runs() - done.size(), took.count()));
     };
+  std::optional<LeftoversOfMachines> leftovers;
+  if (has_real_programs(sweep.combinations.front().loaded.scenario)) leftovers.emplace();
   try {
     make_missing_runs(sweep, done, options);
   } catch (const std::runtime_error&) {  // the exception of a worker has lost its type

@@ -18,6 +18,7 @@
 #include "mpi_backend/transport.hpp"
 #include "mpi_backend/watchdog.hpp"
 #include "nodes/catalog.hpp"
+#include "nodes/machines/cannot_start.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/cli.hpp"
@@ -53,7 +54,8 @@ int report_exception(const std::exception& e, const Console& console) {
     complain(*lack, console);
     return open_question;
   }
-  if (tells_of_unknown_property(e.what()) || tells_of_changed_program(e.what())) {
+  if (tells_of_unknown_property(e.what()) || tells_of_changed_program(e.what()) ||
+      dynamic_cast<const MachineCannotStart*>(&e)) {
     complain(e.what(), console);
     return bad_input;
   }

@@ -2,13 +2,12 @@
 
 #include <algorithm>
 #include <deque>
-#include <regex>
 
 #include "faults/real_trial.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/safe_text.hpp"
-#include "sim/scenario/machines.hpp"
 #include "tools/report/story.hpp"
+#include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -18,9 +17,9 @@ class MachineStoryteller final : public Sink {
  public:
   MachineStoryteller(const Scenario& scenario, const Failure& failure)
       : scenario_(scenario),
-        machines_(placed_machines(scenario)),
+        names_(scenario),
         last_record_(failure.record > 0 ? failure.record : ~std::uint64_t{0}),
-        logs_(machines_.size()) {
+        logs_(names_.all().size()) {
     plan_ = try_scenario(scenario, {.plan = true, .liveness = false, .sink = this, .has_real_programs = true}).plan;
   }
 
@@ -65,43 +64,29 @@ class MachineStoryteller final : public Sink {
 
   std::string sentence_of(const Told& told) const {
     const Record& r = told.record;
-    if (r.kind == Kind::Note) return machines_[index(r.process)].name + ": " + printable(told.text);
-    if (r.kind == Kind::Restart) return machines_[index(r.process)].name + " is up again";
+    if (r.kind == Kind::Note) return names_.of(r.process) + ": " + printable(told.text);
+    if (r.kind == Kind::Restart) return names_.of(r.process) + " is up again";
     const Fault& fault = plan_.at(r.number);
     if (r.kind == Kind::Heal)
-      return std::holds_alternative<CrashFault>(fault.what) ? "" : "this ends: " + with_names(sentence(fault));
+      return std::holds_alternative<CrashFault>(fault.what) ? "" : "this ends: " + names_.put_into(sentence(fault));
     const auto& when = scenario_.faults[r.number].when;
-    if (!when) return with_names(sentence(fault));
+    if (!when) return names_.put_into(sentence(fault));
     FaultTrigger event{.event = when->event, .what = when->what, .process = event_target(EventRole::Process)};
     event.peer = when->peer;
     event.delay = when->delay;
     event.text = when->text;
     const Target written = first_target_of(scenario_.faults[r.number]);
     if (event_role_of(written) != EventRole::Process) event.process = when->process;
-    return with_names(sentence(fault) + " " + in_words(event));
+    return names_.put_into(sentence(fault) + " " + in_words(event));
   }
   static Target first_target_of(const Fault& fault) {
     std::vector<Target> all;
     for_each_target(fault, [&](const Target& target, std::string_view) { all.push_back(target); });
     return all.empty() ? Target{} : all.front();
   }
-  /// "etcd0 and etcd2 crash" for "processes 0 and 2 crash".
-  std::string with_names(std::string text) const {
-    static const std::regex processes("process(?:es)? ([0-9]{1,4}(?:(?:, | and )[0-9]{1,4})*)\\b");
-    std::string named;
-    for (std::smatch match; std::regex_search(text, match, processes); text = match.suffix()) {
-      named += match.prefix();
-      std::string list = match[1];
-      for (std::smatch id; std::regex_search(list, id, std::regex("[0-9]+")); list = id.suffix()) {
-        const std::size_t p = std::stoul(id.str());
-        named += id.prefix().str() + (p < machines_.size() ? machines_[p].name : id.str());
-      }
-    }
-    return named + text;
-  }
 
   const Scenario& scenario_;
-  const std::vector<PlacedMachine> machines_;
+  const MachineNames names_;
   const std::uint64_t last_record_;
   std::uint64_t records_ = 0;
   Time end_{};

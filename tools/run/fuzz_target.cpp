@@ -4,12 +4,14 @@
 #include <filesystem>
 
 #include "sim/core/words.hpp"
+#include "sim/fault/kill.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/model_file.hpp"
 
@@ -43,7 +45,7 @@ std::string why_unfit_for_machines(const FuzzArguments& arguments, const FuzzTar
 
 }  // namespace
 
-std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& console) {
+static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Console& console) {
   FuzzTarget target;
   target.outside = arguments.model == "outside";
   if (arguments.model == "maelstrom") target.custom = maelstrom_model();
@@ -66,8 +68,8 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
              console);
     return {};
   }
-  auto read =
-      arguments.workload.empty() ? load(arguments.target) : load_text(scenario_of_program(arguments), arguments.target);
+  auto read = arguments.workload.empty() ? load_with_inputs(arguments.target)
+                                         : load_text(scenario_of_program(arguments), arguments.target);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&read)) {
     print_problems(*wrong, console);
     return std::nullopt;
@@ -81,7 +83,16 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
     name = arguments.target == "-" ? "scenario" : std::filesystem::path(arguments.target).stem().string();
   if (has_schedule(*target.scenario, console)) return std::nullopt;
   target.has_native_program = !target.has_machines() && has_real_programs(*target.scenario);
-  const std::string why = target.has_machines() ? why_unfit_for_machines(arguments, target) : "";
+  return target;
+}
+
+std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& console) {
+  auto target = read_target(arguments, console);
+  if (!target) return target;
+  std::string why;
+  if (target->has_machines()) why = why_unfit_for_machines(arguments, *target);
+  else if (target->custom && std::ranges::count(target->custom->only, about_kill.name) > 0)
+    why = "no run would have the fault kill of the model, because only machines get it";
   if (why.empty()) return target;
   complain(why, console);
   return std::nullopt;

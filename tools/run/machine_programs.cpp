@@ -61,4 +61,11 @@ std::vector<std::string> files_of_machine_programs(const Scenario& scenario) {
   return {files.begin(), files.end()};
 }
 
+LeftoversOfMachines::~LeftoversOfMachines() {
+  try {
+    const nodes::Machine removes_them_at_its_start({.name = "machine", .address = first_address_of_machines});
+  } catch (const std::runtime_error&) {  // NOLINT(bugprone-empty-catch): if no machine can exist, none has left files
+  }
+}
+
 }  // namespace faultline::tools

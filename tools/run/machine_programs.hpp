@@ -14,4 +14,11 @@ bool has_real_programs(const Scenario&);
 /// folder of the scenario, such as a script. Also the originals of prepared files, but not of folders. Sorted.
 std::vector<std::string> files_of_machine_programs(const Scenario&);
 
+/// A worker that is ended in the middle of a run leaves the files of its machines. The destructor removes such files.
+struct LeftoversOfMachines {
+  LeftoversOfMachines() = default;
+  LeftoversOfMachines(const LeftoversOfMachines&) = delete;
+  ~LeftoversOfMachines();
+};
+
 }  // namespace faultline::tools

@@ -6,6 +6,7 @@
 #include "sim/core/characters.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/whole_number.hpp"
+#include "sim/fault/kill.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/version.hpp"
@@ -26,6 +27,7 @@ std::string found_in_model(json_text::Value value) {
 std::optional<json_text::Trouble> check_kinds_of_model(json_text::Value list) {
   std::vector<std::string> kinds;
   for_each_fault_kind([&]<class F>() { kinds.emplace_back(F::about.name); });
+  kinds.insert(std::ranges::lower_bound(kinds, about_kill.name), std::string(about_kill.name));
   const std::string allowed = " (kinds: " + enumerate(kinds) + ")";
   if (list.size() == 0)
     return json_text::Trouble{list.begin(), list.pointer(), "found no kind of fault; name one at least" + allowed};
@@ -62,6 +64,7 @@ void check_kinds_are_drawn(json_text::Value list, const CustomModel& model, std:
     for_each_fault_kind([&]<class F>() {
       if (kind.reads(F::about.name)) why = why_never_drawn<F>(model);
     });
+    if (kind.reads(about_kill.name)) why = why_never_drawn<CrashFault>(model);
     if (why.empty() || troubles.size() == most_problems) continue;
     troubles.push_back(
         {kind.begin(), kind.pointer(), found_in_model(kind) + ", which no run would have, because " + why});

@@ -1,0 +1,175 @@
+// fuzz, shrink, sweep and run --seeds with machines. Their programs are scripts of the shell.
+#include <catch2/catch.hpp>
+#include <nlohmann/json.hpp>
+
+#include "faults/real_shrink.hpp"
+#include "faults/real_trial.hpp"
+#include "tests/tools/command.hpp"
+#include "tools/report/failure.hpp"
+#include "tools/run/load.hpp"
+
+using namespace faultline;
+using Catch::Matchers::Contains;
+using command::call;
+using command::Folder;
+using command::Ran;
+
+namespace {
+
+/// A server that notes that its state is safe. That is true only if `make_safe` syncs it.
+std::string scenario_of_keeper(const Folder& folder, const std::string& make_safe, const std::string& more = "") {
+  folder.write("keeper.sh", R"(if [ -e saved ]; then
+  read -r state < state
+  [ "$state" = whole ] || { echo the state is torn; exit 1; }
+else
+  echo whole > state
+  )" + make_safe + R"(
+  : > saved
+  sync saved .
+  echo has saved its state
+fi
+exec sleep 100
+)");
+  return folder.write("keeper.json",
+                      R"({"machines": {"keeper": {"command": "sh {here}/keeper.sh"}}, "until": "4s")" + more + "}");
+}
+
+Ran fuzz_machines(const Folder& folder, const std::string& scenario, const std::string& options) {
+  return call("fuzz " + scenario + " --jobs 2 --out " + (folder / "found") + " " + options);
+}
+
+const std::string losses_of_power = R"(, "faults": [
+    {"at": "500ms", "fault": "pause", "target": "keeper", "for": "100ms"},
+    {"at": "1s", "fault": "crash", "target": "keeper", "for": "1s"},
+    {"at": "3500ms", "fault": "clock", "target": "keeper", "step": "1s"}])";
+
+/// The scenario with these faults, and a seed with which the loss of power tears the state.
+std::pair<Scenario, RealTrial> failing_keeper(const Folder& folder) {
+  Scenario scenario = std::get<tools::Loaded>(tools::load(scenario_of_keeper(folder, "", losses_of_power))).scenario;
+  for (; scenario.seed <= 20; ++scenario.seed)
+    if (auto trial = try_real_programs(scenario, {}, [] { return true; }).value(); !trial.failures.empty())
+      return {scenario, trial};
+  throw std::logic_error("no loss of power tears the state");
+}
+
+}  // namespace
+
+TEST_CASE("fuzz finds a missing fsync, and saves a small scenario that fails again") {
+  const Folder folder;
+  const Ran ran = fuzz_machines(folder, scenario_of_keeper(folder, ""), "--runs 40 --json");
+  REQUIRE(ran.code == 1);
+  const auto failure = nlohmann::json::parse(ran.out).at("failures").at(0);
+  CHECK(failure.at("check") == "RUNS");
+  CHECK(failure.at("faults") == 1);
+  CHECK(failure.at("repeats") == true);
+  const std::string file = failure.at("file");
+  const auto saved = nlohmann::json::parse(command::read(file));
+  CHECK(saved.at("machines").contains("keeper"));
+  CHECK(saved.at("faults").at(0).at("fault") == "crash");
+  CHECK_THAT(saved.at("host").dump(), Contains("keeper.sh"));
+  CHECK_THAT(saved.at("about").dump(), Contains("keeper crashes") && Contains("keeper: the state is torn"));
+  const Ran again = call("run " + file);
+  CHECK(again.code == 0);
+  CHECK_THAT(again.out, Contains("the state is torn"));
+}
+
+TEST_CASE("fuzz finds nothing in the server that syncs, with any number of jobs") {
+  const Folder folder;
+  const std::string line = "fuzz " + scenario_of_keeper(folder, "sync state") + " --runs 12 --json --jobs ";
+  const Ran ran = call(line + "2");
+  CHECK(ran.code == 0);
+  const auto report = nlohmann::json::parse(ran.out);
+  CHECK(report.at("idle") == 0);
+  CHECK_FALSE(report.contains("gaps"));
+  for (const auto& kind : report.at("tried").at("faults"))
+    if (kind.at("fault") == "crash") CHECK(kind.at("had_effect") > 0);
+  CHECK(nlohmann::json::parse(call(line + "1").out).at("digest") == report.at("digest"));
+}
+
+TEST_CASE("a failure after a gap is no finding of fuzz, and no success") {
+  const Folder folder;
+  const auto with_end = [&](const std::string& end) {
+    const std::string machines = R"({"machines": {"odd": {"command": ["sh", "-c", "linux32 true; )" + end;
+    return fuzz_machines(folder, folder.write("odd.json", machines + R"("]}}, "until": "1s"})"), "--runs 2");
+  };
+  const Ran failed = with_end("exit 1");
+  CHECK(failed.code == 3);
+  CHECK_THAT(failed.out, Contains("personality") && Contains("no verdict for 2 runs") && !Contains("no failure"));
+  CHECK_THAT(call("run " + (folder / "found/inconclusive/odd-gap.json")).out, Contains("personality"));
+  const Ran passed = with_end("exit 0");
+  CHECK(passed.code == 0);
+  CHECK_THAT(passed.out, Contains("personality") && Contains("no failure, but see the warnings"));
+}
+
+TEST_CASE("fuzz names a client that never ends") {
+  const Folder folder;
+  const std::string scenario = folder.write("slow.json", R"({"until": "1s", "machines": {
+      "server": {"command": "sleep 9"}, "user": {"command": "sleep 9", "client": true}}})");
+  const Ran ran = fuzz_machines(folder, scenario, "--runs 2 --property CLIENTS");
+  CHECK(ran.code == 3);
+  CHECK_THAT(ran.out, Contains("user had not ended"));
+}
+
+TEST_CASE("a command that cannot start is bad input for fuzz, shrink and sweep") {
+  const Folder folder;
+  const auto with_program = [&](const std::string& program) {
+    return folder.write("wrong.json",
+                        R"({"machines": {"a": {"setup": "true", "command": ")" + program + R"("}}, "until": "1s"})");
+  };
+  const std::string program = GENERATE("no-such-program", "/data/no-such-program");
+  const std::string scenario = with_program(program);
+  for (const Ran& ran : {fuzz_machines(folder, scenario, ""), call("shrink " + scenario), call("sweep " + scenario)}) {
+    CHECK(ran.code == 2);
+    CHECK_THAT(ran.err, Contains("no-such-program"));
+  }
+  CHECK_FALSE(std::filesystem::exists(folder / "found"));
+}
+
+TEST_CASE("fuzz refuses a strategy or a kind of fault that machines do not get") {
+  const Folder folder;
+  const std::string scenario = scenario_of_keeper(folder, "");
+  CHECK_THAT(fuzz_machines(folder, scenario, "--strategy pct").err, Contains("does not go with machines"));
+  const std::string model = folder.write("model.json", R"({"late": true, "only": ["pause", "hold"]})");
+  CHECK_THAT(fuzz_machines(folder, scenario, "--model " + model).err, Contains("no run would have the fault hold"));
+  const std::string kills = folder.write("kills.json", R"({"restarts": true, "only": ["kill"]})");
+  CHECK(fuzz_machines(folder, scenario, "--runs 8 --model " + kills).code == 0);
+  CHECK_THAT(call("fuzz BasicBroadcast --model " + kills).err, Contains("only machines get it"));
+}
+
+TEST_CASE("shrink keeps the machines and the one fault that the failure needs") {
+  const Folder folder;
+  const std::string seed = R"(, "seed": )" + std::to_string(failing_keeper(folder).first.seed);
+  const std::string small = folder / "small.json";
+  REQUIRE(call("shrink " + scenario_of_keeper(folder, "", losses_of_power + seed) + " --out " + small).code == 0);
+  const Scenario shrunk = std::get<tools::Loaded>(tools::load(small)).scenario;
+  REQUIRE(shrunk.faults.size() == 1);
+  CHECK(std::holds_alternative<CrashFault>(shrunk.faults[0].what));
+  CHECK(shrunk.until < Time{std::chrono::seconds(1)});
+  CHECK_FALSE(shrunk.host.files.empty());
+  CHECK(call("run " + small).code == 0);
+}
+
+TEST_CASE("shrinking says if a second run of real programs differs") {
+  const Folder folder;
+  auto [scenario, trial] = failing_keeper(folder);
+  const Failure failure = trial.failures.front();
+  const auto warning = [&failure](const Scenario& s, std::uint64_t digest) {
+    return tools::warning_of_second_run(shrink_real_programs(s, failure, {{.most_trials = 1}, digest}));
+  };
+  CHECK(warning(scenario, trial.digest).empty());
+  CHECK_THAT(warning(scenario, trial.digest + 1), Contains("another digest"));
+  scenario.faults.clear();
+  CHECK_THAT(warning(scenario, trial.digest), Contains("did not have the failure"));
+}
+
+TEST_CASE("sweep and run --seeds work with machines, and a sweep notices a changed script") {
+  const Folder folder;
+  const std::string scenario = scenario_of_keeper(folder, "sync state", losses_of_power);
+  CHECK(call("run " + scenario + " --seeds 1..4 --jobs 2").code == 0);
+  const std::string sweep = "sweep " + scenario + " --vary until=4s,5s --seeds 1..3 --out " + (folder / "runs.csv");
+  CHECK(call(sweep).code == 0);
+  CHECK_THAT(call(sweep).out, Contains("6 of these runs are in"));
+  scenario_of_keeper(folder, "exit 1", losses_of_power);
+  CHECK(call(sweep).code == 1);
+  CHECK(call("run " + scenario + " --seeds 1..2").code == 1);
+}
