@@ -191,6 +191,7 @@ long Tracee::make_new_call(long number, const Arguments& values) {
   const bool needs_quiet = number == SYS_clone || number == SYS_execve;
   if (held != 0 && !needs_quiet) set_signal_mask(signal_mask() & ~held);
   const long result = stop.kind == Stop::Kind::CallEdge ? finish_call() : has_ended_ ? -ESRCH : -EFAULT;
+  if (is_patched) call_instruction_ = 0;
   if (held != 0 && needs_quiet) set_signal_mask(signal_mask() & ~held);
   if (held != 0 && number == SYS_clone && result > 0) held_in_clone_ = held;
   return result;
@@ -263,6 +264,14 @@ std::string Tracee::read_text(Address address) const {
 void Tracee::write(Address address, std::string_view bytes) const {
   const iovec here{const_cast<char*>(bytes.data()), bytes.size()}, there = remote_piece(address, bytes.size());
   if (!bytes.empty() && process_vm_writev(id_, &here, 1, &there, 1, 0) != std::ssize(bytes)) throw Errno{EFAULT};
+}
+
+bool Tracee::write_code(Address address, std::string_view bytes) const {
+  for (std::uint64_t done = 0, word = 0; done < bytes.size(); done += sizeof word) {
+    bytes.copy(reinterpret_cast<char*>(&word), sizeof word, done);
+    if (trace_request(PTRACE_POKETEXT, id_, address + done, word) != 0) return false;
+  }
+  return true;
 }
 
 // ---- signals

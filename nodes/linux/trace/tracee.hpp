@@ -67,6 +67,8 @@ class Tracee {
     return value;
   }
   template <class T> void put(Address address, const T& value) const { write(address, bytes_of(value)); }
+  /// Writes whole words, also where the program cannot. Returns false if that fails.
+  bool write_code(Address, std::string_view bytes) const;
 
   // ---- signals
   std::uint64_t signal_mask() const;

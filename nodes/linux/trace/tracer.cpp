@@ -3,11 +3,13 @@
 #include <sys/syscall.h>
 
 #include <cstring>
+#include <filesystem>
 #include <stdexcept>
 #include <utility>
 
 #include "nodes/linux/files/file_system.hpp"
 #include "nodes/linux/trace/instructions.hpp"
+#include "nodes/linux/trace/random_device.hpp"
 #include "nodes/linux/trace/regions.hpp"
 #include "nodes/linux/trace/shared_memory.hpp"
 #include "nodes/linux/trace/spawn.hpp"
@@ -46,6 +48,20 @@ struct Tracer::State {
   Kernel& kernel;
   std::shared_ptr<Supervisor> supervisor;
   SharedMemory shared;
+  bool traps_cpuid = true;
+  std::map<std::pair<std::string, std::filesystem::file_time_type>, RandomDeviceInFile> random_devices{};
+
+  void hide_random_device(const Tracee& tracee, const std::string& name, const MemoryRegion& region) {
+    if (!region.has_file() || !region.is_executable || region.is_shared) return;
+    std::error_code ignored;
+    const auto [entry, is_new] =
+        random_devices.try_emplace({region.path, std::filesystem::last_write_time(region.path, ignored)});
+    if (is_new) entry->second = find_random_device(region.path);
+    const auto& [offset, is_without_symbol] = entry->second;
+    const bool is_inside = offset && *offset - region.offset < region.to - region.from;
+    if (is_without_symbol || (is_inside && !replace_random_device(tracee, region.from + *offset - region.offset)))
+      kernel.note_gap(name + " has a std::random_device that may use rdrand, which Faultline cannot hide on this host");
+  }
 
   /// Runs the thread until a stop that does not depend on real time. Nothing: it spins, or it computes without end.
   std::optional<Stop> run_to_stop(Thread& thread, int signal) const {
@@ -138,11 +154,20 @@ long Tracer::execute(Thread& thread, const std::string& real_path, const std::ve
   }
   try {
     shared.prepare_program(tracee, state_->kernel.random);
-    trap_cpuid(tracee);
+    state_->traps_cpuid = trap_cpuid(tracee);
+    if (!state_->traps_cpuid)
+      for (const MemoryRegion& region : regions_of(tracee)) state_->hide_random_device(tracee, name, region);
   } catch (const Errno& error) {
     state_->give_up(thread, "Faultline cannot prepare " + name + ": " + std::strerror(error.number));
   }
   return 0;
+}
+
+void Tracer::prepare_code(Thread& thread, Address address) {
+  if (state_->traps_cpuid) return;
+  for (const MemoryRegion& region : regions_of(thread.tracee))
+    if (region.from <= address && address < region.to)
+      state_->hide_random_device(thread.tracee, thread.process.name, region);
 }
 
 Turn Tracer::run(Thread& thread, int signal) {
@@ -156,11 +181,7 @@ Turn Tracer::run(Thread& thread, int signal) {
   const auto looks = std::clamp<std::int64_t>(layout.looks, 0, SharedLayout::looks_in_turn);
   clocks.now += Duration(looks * SharedLayout::cost_of_look);
 
-  if (!stop && thread.tracee.is_spinning) return {Turn::Kind::Spins};
-  if (!stop) {
-    thread.tracee.registers = {};  // they depend on real time
-    return {Turn::Kind::Endless};
-  }
+  if (!stop) return {thread.tracee.is_spinning ? Turn::Kind::Spins : Turn::Kind::Endless};
   if (stop->kind == Stop::Kind::Call) return {Turn::Kind::Call};
   if (stop->kind != Stop::Kind::Signal) return {Turn::Kind::Ended};
   if (state_->answer_signal(thread, stop->signal)) return {Turn::Kind::Instruction};

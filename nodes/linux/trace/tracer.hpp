@@ -44,6 +44,9 @@ class Tracer {
   /// Lets the thread run, with this signal unless it is 0. Its looks at the clock advance Clocks::now.
   Turn run(Thread&, int signal);
 
+  /// Call this after a private mapping of code from a file, at this address.
+  void prepare_code(Thread&, Address);
+
   /// Puts bytes where the real kernel can read them during the current call of any process, and returns the address.
   Address lend(std::string_view bytes);
 
