@@ -7,6 +7,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/mpi/spread.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/run/output_guard.hpp"
 
 namespace faultline::tools {
@@ -64,7 +65,12 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
 
   if (transport.rank() != 0) {
     FuzzTarget target;
-    const auto work = [&](const std::string& encoded) { return make_work(encoded, target); };
+    std::optional<LeftoversOfMachines> leftovers;
+    const auto work = [&](const std::string& encoded) {
+      Workers::Work made = make_work(encoded, target);
+      if (target.has_real_programs()) leftovers.emplace();
+      return made;
+    };
     const auto limits = [&] { return options_for_target({}, target).limits; };
     return mpi::serve_with_limits(transport, workers, work, print_error, limits, can_finalize).value_or(open_question);
   }
