@@ -140,6 +140,10 @@ class MachineStep {
     else if (is_setup && end.status == 0) start_from(ended.command + 1);
   }
 
+  void end_flood() {
+    computer_.give_up(ctx_, "floods the network with 100,000 packets in a second, so its programs were ended");
+    ctx_.report(MachineReport::WasGivenUp{});
+  }
   /// Computing takes no simulated time. So without a limit, a run with a flood would take hours.
   void send(nodes::Packet packet) {
     constexpr std::uint64_t most_in_second = 100'000;
@@ -147,8 +151,7 @@ class MachineStep {
       state_.counted_since = monotonic_time_of(ctx_);
       state_.packets = 0;
     }
-    if (++state_.packets == most_in_second)
-      computer_.give_up(ctx_, "floods the network with 100,000 packets in a second, so its programs were ended");
+    if (++state_.packets == most_in_second) end_flood();
     const ProcessId to = process_at_address(packet.to);
     const auto send_as = [&]<class Message>(Message message) {
       message.packet = std::move(packet);
@@ -193,8 +196,8 @@ template <class P> struct MachineOfPort {
   using Messages = types<IpPacket::Syn, IpPacket::SynAck, IpPacket::Data, IpPacket::Ack, IpPacket::Fin, IpPacket::Reset,
                          IpPacket::Datagram, IpPacket::Unreachable>;
   using Timers = types<MachineWake, MachineTimer::Begin, MachineTimer::Again>;
-  using Reports =
-      types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended, MachineReport::WroteWrongMark>;
+  using Reports = types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended,
+                        MachineReport::WroteWrongMark, MachineReport::WasGivenUp>;
 
   MachinePrograms programs;
 

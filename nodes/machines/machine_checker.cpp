@@ -31,6 +31,9 @@ template <class Port> class MachineChecker final : public Checker {
       if (!are_clients) tally_.judged(check);
     } else if (const auto* e = o.as<MachineReport::Ended>()) {
       see_end(o, *e, machine);
+    } else if (o.as<MachineReport::WasGivenUp>()) {
+      tally_.broken(check, o.record,
+                    [&] { return Violation{"given-up", "the programs of {} were ended at {}", {machine.name, o.at}}; });
     } else if (const auto* e = o.as<MachineReport::WroteWrongMark>()) {
       tally_.broken(check, o.record, [&] {
         return Violation{"wrote-wrong-mark", "{} wrote a mark at {} that {}", {machine.name, o.at, e->why}};

@@ -43,6 +43,7 @@ struct MachineReport {
     std::string last_words;  ///< LastWords::clause()
     bool restarts, is_setup;
   };
+  struct WasGivenUp {};  ///< Computer::give_up() has ended its programs
   struct WroteWrongMark {
     std::string why;
   };
