@@ -1,8 +1,8 @@
 #!/usr/bin/env -S python3 -B
 """check.py PART PROGRAM: tries what docs/outputs.md promises on every output of every command.
 
-PART is simulator or programs, with `faultline`, or ranks, with `faultline-mpi`. The list of outputs comes from what the
-commands declare. So a new output fails this test until it has a row in table.py.
+PART is simulator, programs or machines, with `faultline`, or ranks, with `faultline-mpi`. The list of outputs comes
+from what the commands declare. So a new output fails this test until it has a row in table.py.
 """
 import itertools
 import os
@@ -15,7 +15,7 @@ import xml.parsers.expat
 import stories
 import table
 import trials
-from place import BAD, TRACE, Place, Problem
+from place import BAD, MACHINE, TRACE, Place, Problem
 
 
 def printed(*words):
@@ -76,6 +76,15 @@ def main(part, program):
     outputs, declared, whole_stories = [], set(), stories.PROGRAMS
     if part == "simulator":
         outputs, declared, whole_stories = table.SIMULATOR, paths_of_simulator(start[0]), stories.SIMULATOR
+        declared -= {(output.command, output.option) for output in table.MACHINES}
+    elif part == "machines":
+        with tempfile.TemporaryDirectory() as folder:
+            ran = Place(folder, start).call(["run", MACHINE])
+        if ran.code == 2 and "machines cannot run" in ran.err:
+            print("skipped:", ran.err)
+            return 77
+        outputs, whole_stories = table.MACHINES, []
+        declared = paths_of_simulator(start[0]) & {(output.command, output.option) for output in outputs}
     elif part == "ranks":
         os.environ.update(OMPI_ALLOW_RUN_AS_ROOT="1", OMPI_ALLOW_RUN_AS_ROOT_CONFIRM="1")
         start = ["mpirun", "--oversubscribe", "--bind-to", "none", "-n", "2", *start]
@@ -93,6 +102,6 @@ def main(part, program):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 3 or sys.argv[1] not in ("simulator", "ranks", "programs"):
+    if len(sys.argv) != 3 or sys.argv[1] not in ("simulator", "ranks", "programs", "machines"):
         sys.exit(__doc__)
     sys.exit(main(*sys.argv[1:]))

@@ -17,6 +17,7 @@ NAME = "=\x1b[2J\x9b\u202e<&\udce9"
 FORBIDDEN = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 
 GOOD, BAD, STORE, LARGE = (f"{kind}{NAME}.json" for kind in ("good", "bad", "store", "large"))
+MACHINE = f"machine{NAME}.json"
 HISTORY, TRACE = f"{NAME}.jsonl", f"{NAME}.trace"
 SCENARIOS = {
     "base.json": {"name": TEXT, "about": TEXT, "processes": 2, "protocol": "EagerReliableBroadcast", "until": "100ms",
@@ -29,6 +30,8 @@ SCENARIOS = {
     STORE: {"extends": "middle.json", "protocol": "LogStateMachine", "processes": 3, "until": "2s",
             "workload": [{"request": "Execute", "start": "1s", "every": "100ms", "count": 2}]},
     LARGE: {"extends": "middle.json", "processes": 5},
+    MACHINE: {"name": TEXT, "until": "1s",
+              "machines": {"db": {"command": ["sh", "-c", 'echo "$0"; echo 1 > state.json; exec sleep 9', TEXT]}}},
 }
 
 

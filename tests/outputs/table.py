@@ -2,7 +2,7 @@
 import re
 from typing import NamedTuple
 
-from place import BAD, GOOD, HISTORY, LARGE, STORE, TEXT, TRACE
+from place import BAD, GOOD, HISTORY, LARGE, MACHINE, STORE, TEXT, TRACE
 
 
 class Output(NamedTuple):
@@ -11,7 +11,7 @@ class Output(NamedTuple):
     target: str  # its ending says what it must be
     words: list  # the arguments; the first one is an input
     more_inputs: tuple = ("base.json",)
-    kind: str = "file"  # or scenario, resumed, failures, recordings
+    kind: str = "file"  # or scenario, resumed, failures, recordings, logs, folder
     further: tuple = ()  # makes a resumed file grow
     has_json: bool = False
     is_alone: bool = False  # the command has no other output with these arguments
@@ -47,6 +47,12 @@ SIMULATOR = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [
     Output("explore", "--save", "out.search", [LARGE, "--no-reductions", "--threads", "1", "--memory", "1"],
            kind="resumed"),
     Output("explore", "--out", "found", [BAD, "--threads", "1"], kind="failures", has_json=True),
+]
+
+MACHINES = [
+    Output("run", "--logs", "logs", [MACHINE], kind="logs", has_json=True),
+    Output("run", "--files", "files", [MACHINE], kind="folder"),
+    Output("run", "--core", "cores", [MACHINE], kind="folder"),
 ]
 
 RANKS = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [

@@ -7,7 +7,8 @@ import re
 import stat
 import xml.dom.minidom
 
-from place import expect, expect_text
+from place import Place, expect, expect_text
+from table import Output
 
 LOST = "would be lost"
 OLD = b"an earlier result\n"
@@ -24,6 +25,10 @@ def expect_form(data, name):
         expect(len(rows) > 1 and len(set(map(len, rows))) == 1, f"the rows of {name} differ in length")
         formulas = [cell for row in rows for cell in row if re.match(r"\s*([=@]|[-+](?![\d.]*$))", cell)]
         expect(not formulas, f"{name} has the formulas {formulas!a}")
+    elif name.endswith(".log"):
+        expect(expect_text(data, name).endswith("\n"), f"{name} is not whole")
+    elif name.startswith("cores/"):
+        expect(data.startswith(b"\x7fELF"), f"{name} is no core file")
     elif name.endswith(".html"):
         expect(expect_text(data, name).rstrip().endswith("</html>"), f"{name} is not whole")
     else:
@@ -143,6 +148,24 @@ def keeps_earlier_recordings(place, output):
     place.refuses(output.line(), LOST)
 
 
+def replaces_only_logs(place: Place, output: Output) -> None:
+    log = place / output.target / "db.log"
+    log.parent.mkdir()
+    log.write_bytes(OLD)
+    place.works(output.line())
+    expect(log.read_bytes() != OLD, "the earlier log was not replaced")
+    log.unlink()
+    log.symlink_to(place / output.words[0])
+    place.refuses(output.line(), LOST)
+
+
+def needs_an_empty_folder(place: Place, output: Output) -> None:
+    (place / output.target).mkdir()
+    place.works(output.line())
+    place.refuses(output.line(), LOST)
+    place.refuses(output.line("."), LOST)
+
+
 def is_no_other_output(place, output, other):
     place.refuses([*output.line(), other.option, "./" + output.target], "are the same file")
 
@@ -152,6 +175,8 @@ def trials_of(output, is_on_ranks):
     everywhere, alone = [is_written_as_text], []
     if output.kind == "recordings":
         return everywhere + [keeps_earlier_recordings]
+    if output.kind in ("logs", "folder"):  # no machine starts if no file can grow
+        return everywhere + [replaces_only_logs if output.kind == "logs" else needs_an_empty_folder]
     alone += [stays_on_a_full_disk]
     if output.kind == "failures":
         everywhere += [keeps_earlier_failures]
