@@ -1,0 +1,118 @@
+// What the tracer answers or hides: clocks, instructions, loops without calls, and other ways into the kernel.
+#include <netinet/in.h>
+#include <pthread.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+
+#include <csignal>
+#include <cstdlib>
+#include <ctime>
+#include <random>
+
+#include "tests/linux/cases/case.hpp"
+
+namespace {
+
+volatile int is_released = 0;
+volatile std::sig_atomic_t faults = 0;
+
+long call_of_i386(long number, long first, long second, long third) {
+  asm volatile("int $0x80" : "+a"(number) : "b"(first), "c"(second), "d"(third) : "r8", "r9", "r10", "r11", "memory");
+  return static_cast<int>(number);
+}
+
+long nanoseconds_now() {
+  timespec now{};
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  return now.tv_sec * 1'000'000'000 + now.tv_nsec;
+}
+
+}  // namespace
+
+extern "C" [[gnu::noinline]] void* wait_in_second_thread(void* /*unused*/) {
+  for (;;) pause();
+}
+
+COMPARED(trace_counter_while_faults_are_blocked) {
+  static const auto count_and_read = [](int) { faults = faults + (__builtin_ia32_rdtsc() > 0 ? 1 : 0); };
+  std::signal(SIGSEGV, count_and_read);
+  sigset_t set;
+  sigemptyset(&set);
+  sigaddset(&set, SIGSEGV);
+  sigprocmask(SIG_BLOCK, &set, nullptr);
+  unsigned core = 0;
+  const auto before = __builtin_ia32_rdtsc();
+  SHOW(__builtin_ia32_rdtscp(&core) > before);
+  sigprocmask(SIG_UNBLOCK, &set, &set);
+  SHOW(sigismember(&set, SIGSEGV));
+  raise(SIGSEGV);
+  raise(SIGSEGV);
+  SHOW(faults);
+  __builtin_ia32_rdtsc();
+  sigprocmask(SIG_BLOCK, nullptr, &set);
+  SHOW(sigismember(&set, SIGSEGV));
+}
+
+COMPARED(trace_loop_on_the_clock) {
+  const long first = nanoseconds_now();
+  bool goes_back = false;
+  for (long last = first, now = first; now < first + 200'000; last = now) {
+    now = nanoseconds_now();
+    goes_back = goes_back || now < last;
+  }
+  SHOW(goes_back);
+  SHOW(getauxval(AT_UID) == getuid() && getauxval(AT_EGID) == getegid());
+}
+
+SIMULATED(trace_random) {
+  std::random_device device;
+  std::printf("%u %u\n", device(), device());
+  // NOLINTNEXTLINE(performance-no-int-to-ptr)
+  std::printf("%lx\n", *reinterpret_cast<const unsigned long*>(getauxval(AT_RANDOM)));
+}
+
+SIMULATED(trace_spins) {
+  pthread_t other{};
+  const auto release = [](void*) -> void* {
+    usleep(3000);
+    is_released = 1;
+    return nullptr;
+  };
+  pthread_create(&other, nullptr, release, nullptr);
+  while (is_released == 0) __builtin_ia32_pause();
+  std::puts("released");
+}
+
+SIMULATED(trace_counts_for_ever) {
+  for (volatile unsigned long rounds = 0;;) rounds = rounds + 1;
+}
+
+// The argument is a port on the loopback interface of the host.
+SIMULATED(trace_connects) {
+  void* const low = mmap(nullptr, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_32BIT, -1, 0);
+  const auto port = static_cast<std::uint16_t>(std::strtol(linux_cases::arguments[0], nullptr, 10));
+  *static_cast<sockaddr_in*>(low) = {AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+  const long size = sizeof(sockaddr_in), x32 = 0x4000'0000, socket_of_i386 = 359, connect_of_i386 = 362;
+  const auto show = [](long result) { std::printf("%s ", result >= 0 ? "done" : strerrorname_np(-result)); };
+  const auto call = [](auto... arguments) {
+    const long result = syscall(arguments...);
+    return result < 0 ? -errno : result;
+  };
+  show(call(SYS_connect, socket(AF_INET, SOCK_STREAM, 0), low, size));
+  long made = call(x32 | SYS_socket, AF_INET, SOCK_STREAM, 0);
+  show(made);
+  show(call(x32 | SYS_connect, made, low, size));
+  made = call_of_i386(socket_of_i386, AF_INET, SOCK_STREAM, 0);
+  show(made);
+  show(call_of_i386(connect_of_i386, made, reinterpret_cast<long>(low), size));
+  std::puts("");
+}
+
+// A process, its child and its grandchild, each with two threads.
+SIMULATED(trace_family) {
+  if (fork() == 0) fork();
+  pthread_t other{};
+  pthread_create(&other, nullptr, wait_in_second_thread, nullptr);
+  pthread_join(other, nullptr);
+}
