@@ -97,9 +97,7 @@ void end_thread(Kernel& kernel, Thread& thread) {
   }
   // The first thread stays stopped until its process ends, because the real kernel reports its end only then.
   if (thread.tracee.id() == thread.process.real_id) return;
-  const user_regs_struct registers = thread.tracee.registers;
   thread.tracee.run(SYS_exit, {});
-  thread.tracee.registers = registers;
 }
 
 // Each process ends by a real SIGKILL from here, so its threads never race to their end.
@@ -113,10 +111,12 @@ void end_real_process(Kernel& kernel, Process& process, const Thread* spared) {
   }
   if (process.real_id == 0) return;
   for (Thread* thread : ending) release_robust_futexes(kernel, *thread);
-  ::kill(process.real_id, SIGKILL);
+  const auto found = std::ranges::find(ending, process.real_id, [](const Thread* one) { return one->tracee.id(); });
+  const Tracee first = found == ending.end() ? Tracee(process.real_id) : (*found)->tracee;
+  if (!first.has_ended()) ::kill(process.real_id, SIGKILL);  // else the host may have given its id to another process
   for (const Thread* thread : ending)
     if (thread->tracee.id() != process.real_id) thread->tracee.wait_for_end();
-  Tracee(process.real_id).wait_for_end();
+  first.wait_for_end();
   process.real_id = 0;
 }
 

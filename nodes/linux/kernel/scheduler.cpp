@@ -135,11 +135,10 @@ void Scheduler::give_turn(Thread& thread) {
       break;
     case Turn::Kind::Ended:
       kernel_.note_gap("something outside the simulation ended " + process.name);
-      if (thread.tracee.id() == process.real_id) process.real_id = 0;  // the host may give the id to another process
       break;
   }
   process.status = SIGKILL;
-  thread.tracee.registers.rip = thread.tracee.registers.rsp = 0;  // they depend on real time
+  thread.tracee.registers = {};  // they depend on real time
   record(thread, LastStop, 0, "is ended");
 }
 
