@@ -9,6 +9,9 @@
 
 namespace faultline {
 
+/// The key of a group that has only one command.
+inline constexpr std::string_view key_of_program = "command";
+
 /// The words for MachineGroup::Restart, in the order of its enumerators.
 inline constexpr std::string_view words_of_restart[] = {"no", "on-failure", "always"};
 

@@ -40,7 +40,7 @@ std::string path_on_machine(const std::string& path) {
 
 bool ScenarioReader::has_command_as_protocol(Value root) {
   const auto protocol = root.is(JsonType::Object) ? root.find("protocol") : std::nullopt;
-  return protocol && protocol->is(JsonType::Object) && (protocol->find("command") || protocol->find("commands"));
+  return protocol && protocol->is(JsonType::Object) && (protocol->find(key_of_program) || protocol->find("commands"));
 }
 
 void ScenarioReader::machines(Value v) {
@@ -142,7 +142,7 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
       if (x.is(JsonType::String) && part.empty()) wrong(x, ", where a part of a line of the log is expected");
     };
   };
-  const Members others{{"command", [&](Value x) { out.commands.push_back(machine_command(x)); }},
+  const Members others{{key_of_program, [&](Value x) { out.commands.push_back(machine_command(x)); }},
                        {"commands", [&](Value x) { machine_commands(x, out.commands); }},
                        {"setup", [&](Value x) { machine_setup(x, out.setup); }},
                        {"environment", [&](Value x) { machine_environment(x, out.environment); }},
@@ -167,7 +167,7 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
   for (std::size_t i = first_text; i < machine_texts_.size(); ++i) machine_texts_[i].group = out.name;
   if (problems_.size() + more_ > before) return;
   if (out.commands.empty()) problem(v, std::string(what) + R"( needs the key "command", which is missing)");
-  if (v.find("command") && v.find("commands"))
+  if (v.find(key_of_program) && v.find("commands"))
     problem(v.find("commands")->key(), R"(found "commands" beside "command"; keep one of them)");
   if (v.find("follower") && !v.find("leader"))
     problem(v.find("follower")->key(), R"(found "follower" without "leader", which says when a leadership begins)");
@@ -191,7 +191,7 @@ MachineCommand ScenarioReader::machine_command(Value v) {
   const std::size_t before = problems_.size() + more_;
   MachineCommand command;
   if (v.is(JsonType::Array)) {
-    list(v, "arguments", [&](Value argument) { command.push_back(machine_text(argument)); });
+    list(v, "words", [&](Value argument) { command.push_back(machine_text(argument)); });
   } else if (v.is(JsonType::String)) {
     auto split = split_command(v.string());
     if (const auto* why = std::get_if<std::string>(&split)) wrong(v, *why);

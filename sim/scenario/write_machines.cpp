@@ -59,7 +59,7 @@ std::string machine_group(const MachineGroup& group) {
   Object o;
   if (group.is_numbered || group.count != 1) o.put("count", whole(group.count));
   o.put("client", group.is_client, false, flag).put("setup", group.setup, {}, machine_setup);
-  if (group.commands.size() == 1) o.put("command", machine_command(group.commands.front()));
+  if (group.commands.size() == 1) o.put(key_of_program, machine_command(group.commands.front()));
   else o.put("commands", machine_commands(group.commands));
   return o.put("environment", group.environment, {}, texts_by_name)
       .put("files", group.files, {}, machine_files)

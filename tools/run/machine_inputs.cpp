@@ -114,8 +114,10 @@ class MachineInputs {
       if (has_program(on_machine(std::filesystem::path(folder) / name), follows_setup)) return;
     std::error_code none;
     const bool is_here = std::filesystem::is_regular_file(path_from_here(name, *machine_->group), none);
-    miss("there is no program " + json_text::quote(name) + " in the folders of PATH" +
-         (is_here ? "; write ./" + name + " for the one beside the scenario" : " (" + search + ")"));
+    std::string message = "there is no program " + json_text::quote(name) + " in the folders of PATH";
+    if (machine_->group->environment.contains("PATH")) message += " (" + search + ")";
+    if (is_here) message += "; write ./" + name + " for the one beside the scenario";
+    miss(message);
   }
 
   /// A program among the prepared files counts, and so does one that the setup may have made.
