@@ -1,0 +1,189 @@
+// What a disk keeps at a loss of power, and its faults.
+#include <bit>
+#include <catch2/catch.hpp>
+#include <set>
+#include <sstream>
+
+#include "nodes/linux/files/parts.hpp"
+#include "tests/linux/file_script.hpp"
+
+namespace faultline::linux_test {
+namespace {
+
+using nodes::os::InodePtr;
+using Outcomes = std::set<std::string>;
+
+/// A disk without programs, with one file.
+struct BareDisk {
+  nodes::os::Kernel kernel{MachineSetup{}};
+  nodes::os::FileSystem::Parts& files = kernel.files->parts();
+  nodes::os::SimulatedDisk& disk = files.disk;
+  InodePtr file = files.create(files.tree.search(files.tree.root, "/data/a", {}, nullptr), S_IFREG | 0600);
+
+  std::string bytes() const { return file->bytes->read(0, SIZE_MAX); }
+  /// Each letter stands for a sector.
+  void write(std::uint64_t sector, const std::string& letters) {
+    std::string whole;
+    for (const char letter : letters) whole.append(512, letter);
+    disk.write(file, sector * 512, whole);
+  }
+  Outcomes outcomes(const std::string& synced, const std::function<void()>& change) {
+    Outcomes found;
+    for (int round = 0; round < 250; ++round) {
+      disk.resize(file, 0);
+      write(0, synced);
+      disk.sync_at_once();
+      change();
+      disk.lose_power();
+      const std::string left = bytes();
+      std::string letters;
+      for (std::size_t at = 0; at < left.size(); at += 512) letters += left[at] == 0 ? '.' : left[at];
+      found.insert(letters);
+    }
+    return found;
+  }
+};
+
+TEST_CASE("writes that are not synced are lost, kept, torn or reordered") {
+  BareDisk bare;
+  CHECK(bare.outcomes("aaa", [&] { bare.write(0, "bb"); }) == Outcomes{"aaa", "baa", "aba", "bba"});
+  CHECK(bare.outcomes("a", [&] {
+    bare.write(1, "b");
+    bare.write(2, "c");
+  }) == Outcomes{"a", "ab", "a.", "abc", "ab.", "a.c", "a.."});
+  CHECK(bare.outcomes("aa", [&] {
+    bare.disk.resize(bare.file, 0);
+    bare.write(0, "b");
+  }) == Outcomes{"aa", "", ".", "b"});
+  CHECK(bare.outcomes("a", [&] {
+    bare.write(0, "b");
+    bare.kernel.clocks.now += 29s;
+    bare.write(0, "c");
+    bare.kernel.clocks.now += 1s;
+  }) == Outcomes{"b", "c"});
+}
+
+TEST_CASE("after a loss of power each sector is as it was at some time since the last sync") {
+  BareDisk bare;
+  Draws draws(Key(1, stream("test")));
+  for (int round = 0; round < 500; ++round) {
+    std::vector<std::string> versions{bare.bytes()};
+    for (int step = 0; step < 6; ++step) {
+      const std::uint64_t kind = draws.below(8), at = draws.below(3000), size = 1 + draws.below(1200);
+      if (kind == 0) bare.disk.resize(bare.file, at);
+      else if (kind == 1) bare.disk.sync_at_once();
+      else bare.disk.write(bare.file, at, nodes::os::random_bytes(draws, size));
+      if (kind == 1) versions.clear();
+      versions.push_back(bare.bytes());
+    }
+    const bool has_lost = !bare.disk.lose_power().empty();
+    const std::string left = bare.bytes();
+    REQUIRE((has_lost || left == versions.back()));
+    const std::size_t shortest = std::ranges::min(versions, {}, &std::string::size).size();
+    REQUIRE(left.size() >= shortest);
+    // A truncation cuts each earlier version too.
+    for (std::size_t earlier = 0, count = versions.size(); earlier < count; ++earlier) {
+      for (std::size_t later = earlier + 1; later < count; ++later)
+        versions.push_back(versions[earlier].substr(0, versions[later].size()));
+    }
+    for (std::string& version : versions) version.resize(left.size());
+    for (std::size_t at = 0; at < left.size(); at += 512)
+      REQUIRE(std::ranges::any_of(versions, [&](const auto& old) { return old.compare(at, 512, left, at, 512) == 0; }));
+  }
+}
+
+TEST_CASE("the disk writes back early when undoing would take much memory") {
+  BareDisk bare;
+  for (char letter = 'a'; letter <= 'l'; ++letter) bare.disk.write(bare.file, 0, std::string(4 << 20, letter));
+  CHECK(bare.file->unsynced->size() <= 9);
+}
+
+TEST_CASE("bits rot only in bytes that were written") {
+  BareDisk bare;
+  CHECK(bare.kernel.files->flip_disk_bits(5, Draws(Key(1, stream("test")))) == 0);
+  bare.disk.write(bare.file, 9000, std::string(2, '\0'));
+  bare.disk.resize(bare.file, 20000);
+  CHECK(bare.kernel.files->flip_disk_bits(5, Draws(Key(1, stream("test")))) == 5);
+  const std::string bytes = bare.bytes();
+  CHECK(std::popcount<unsigned char>(bytes[9000]) + std::popcount<unsigned char>(bytes[9001]) == 5);
+  CHECK(std::ranges::count(bytes, 0) >= 19998);
+}
+
+/// The lines that printing these files gives in the folders /data/0, /data/1 and so on.
+Outcomes printed_in_rounds(Cluster& cluster, int rounds, const std::vector<std::string>& files) {
+  std::vector<std::string> steps;
+  for (int round = 0; round < rounds; ++round) {
+    steps.push_back("enter /data/" + std::to_string(round));
+    for (const std::string& file : files) steps.push_back("print " + file);
+  }
+  Outcomes found;
+  std::istringstream lines(run_steps(cluster, steps));
+  for (std::string line; std::getline(lines, line);) found.insert(line);
+  return found;
+}
+
+TEST_CASE("names and mapped bytes need the right sync") {
+  constexpr int rounds = 10;
+  Cluster cluster(1);
+  for (int round = 0; round < rounds; ++round) {
+    const std::string folder = std::to_string(round);
+    CHECK(
+        run_steps(cluster, {"mkdir " + folder, "enter " + folder, "mkdir r", "mkdir s", "mkdir n", "write r/a 1",
+                            "write s/a 1", "write gone 1", "write m 1", "write ms 1", "write o 1", "write w 1", "sync",
+                            // These are durable.
+                            "write s/t 2", "fsync s/t", "rename s/t s/a", "fsync s", "mkdir n/d", "mkdir n/d/e",
+                            "write n/d/e/a 2", "fsync n/d/e/a", "msync ms 2", "write_sync o 2",
+                            // These are not.
+                            "write r/t 2", "fsync r/t", "rename r/t r/a", "remove gone", "map m 2", "write w 2",
+                            "write_out w", "write /dev/shm/a 2", "write /run/a 2"}) == "");
+    cluster[0].lose_power();
+  }
+  CHECK(printed_in_rounds(cluster, rounds,
+                          {"s/a", "n/d/e/a", "ms", "o", "r/a", "gone", "m", "w", "/dev/shm/a", "/run/a"}) ==
+        Outcomes{"s/a=2", "n/d/e/a=2", "ms=2", "o=2", "r/a=1", "r/a=2", "gone=1", "print gone: ENOENT", "m=1", "m=2",
+                 "w=1", "w=2", "print /dev/shm/a: ENOENT", "print /run/a: ENOENT"});
+}
+
+TEST_CASE("a sync keeps only what was written before it began, and a disk that forgets keeps that later") {
+  constexpr int rounds = 5;
+  Cluster cluster(1, 1, [](MachineSetup& setup) { setup.sync = 50ms; });
+  for (int round = 0; round < rounds; ++round) {
+    const std::string folder = std::to_string(round);
+    // The sync of `a` lasts from 50 ms to 100 ms.
+    run_steps(
+        cluster,
+        {"mkdir " + folder, "enter " + folder, "write a 1", "write early 1", "write late 1", "sync", "write a 2",
+         "fsync a", "sleep 100", "write early 2", "fsync early", "sleep 900", "write late 2", "fsync late", "say done"},
+        70ms);
+    run_steps(cluster, {"write " + folder + "/a 3"}, 80ms);
+    cluster[0].set_disk({.forgets = 1s});
+    cluster.run_for(1500ms);
+    CHECK(cluster.output[0] == "done\n");
+    cluster.output[0].clear();
+    cluster[0].set_disk({});
+    cluster[0].lose_power();
+  }
+  CHECK(printed_in_rounds(cluster, rounds, {"a", "early", "late"}) ==
+        Outcomes{"a=2", "a=3", "early=2", "late=1", "late=2"});
+}
+
+TEST_CASE("a disk can be full, failing or slow") {
+  Cluster cluster(1);
+  CHECK(run_steps(cluster, {"allocate log", "write empty"}) == "");
+  CHECK(cluster[0].take_disk_effects() == 0);
+  cluster[0].set_disk({.is_full = true});
+  CHECK(run_steps(cluster, {"write log x", "write empty x", "mkdir d", "write /dev/shm/a x", "remove empty"}) ==
+        "write empty: ENOSPC\nmkdir d: ENOSPC\n");
+  CHECK(cluster[0].take_disk_effects() == 2);
+  cluster[0].set_disk({.errors = Draws::always});
+  CHECK(run_steps(cluster, {"write log x", "fsync log"}) == "write log: EIO\nfsync log: EIO\n");
+  CHECK(cluster[0].take_disk_effects() == 2);
+  cluster[0].set_disk({.slow = 100});
+  CHECK(run_steps(cluster, {"fsync log", "say one", "write_sync log x", "say two"}, 195ms) == "one\n");
+  cluster.run_for(10ms);
+  CHECK(cluster.output[0] == "two\n");
+  CHECK(cluster[0].take_disk_effects() == 2);
+}
+
+}  // namespace
+}  // namespace faultline::linux_test

@@ -1,0 +1,128 @@
+// The files of a machine, and those of the host.
+#include <sys/stat.h>
+
+#include <catch2/catch.hpp>
+#include <filesystem>
+#include <fstream>
+
+#include "nodes/linux/files/store.hpp"
+#include "tests/linux/file_script.hpp"
+
+namespace faultline::linux_test {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct HostFolder {
+  std::string path = fs::temp_directory_path() / "faultline-test-XXXXXX";
+  HostFolder() { REQUIRE(mkdtemp(path.data())); }
+  ~HostFolder() { fs::remove_all(path); }
+  void write(const std::string& name, const std::string& text) const { std::ofstream(path + "/" + name) << text; }
+
+  /// The names, rights and texts of all that it has.
+  std::map<std::string, std::string> state() const {
+    std::map<std::string, std::string> files;
+    for (const auto& entry : fs::recursive_directory_iterator(path)) {
+      std::string text;
+      if (entry.is_regular_file()) std::getline(std::ifstream(entry.path()), text);
+      const bool runs = (entry.symlink_status().permissions() & fs::perms::owner_exec) != fs::perms::none;
+      files[entry.path().lexically_relative(path)] = text + (runs ? "*" : "");
+    }
+    return files;
+  }
+};
+
+TEST_CASE("a program changes no file of the host, however it reaches the file") {
+  const HostFolder host;
+  for (const char* name : {"a", "b", "c", "d", "e", "f", "g"}) host.write(name, "old");
+  fs::create_symlink(host.path + "/b", host.path + "/to_b");
+  REQUIRE(mkfifo((host.path + "/fifo").c_str(), 0600) == 0);
+  const auto before = host.state();
+  Cluster cluster(1, 1, [&](MachineSetup& setup) {
+    setup.visible.push_back(host.path);
+    setup.files = {{"/data/copy", host.path}};
+  });
+  CHECK(
+      run_steps(cluster, {"symlink " + host.path + " h",
+                          "write h/a A",
+                          "replace h/to_b B",
+                          "link h/c c",
+                          "append c C",
+                          "fchmod h/d",
+                          "msync h/e E",
+                          "rename h/f h/moved",
+                          "remove h/g",
+                          "mkdir h/new",
+                          "write h/new/../x X",
+                          "write copy/d D",
+                          "print h/a",
+                          "print h/b",
+                          "print h/c",
+                          "print h/d",
+                          "print h/e",
+                          "print h/moved",
+                          "print h/g",
+                          "print copy/d",
+                          "print h/fifo"}) ==
+      "h/a=Ald\nh/b=B\nh/c=oldC\nh/d=old\nh/e=Eld\nh/moved=old\nprint h/g: ENOENT\ncopy/d=Dld\nprint h/fifo: ENOENT\n");
+  cluster[0].lose_power();
+  CHECK(host.state() == before);
+  CHECK(std::ranges::count(cluster[0].host_files(), host.path + "/d") == 1);
+}
+
+TEST_CASE("a machine has files of its own in place of those that tell about the host") {
+  const HostFolder empty;
+  Cluster cluster(2);
+  CHECK(run_steps(cluster, {"print /etc/hosts", "print /sys/devices/system/cpu/online", "print /proc/self/comm",
+                            "print /etc/localtime", "print /proc/version", "write /dev/new x"}) ==
+        "/etc/hosts=127.0.0.1 localhost\n10.0.0.1 m0\n10.0.0.2 m1\n\n/sys/devices/system/cpu/online=0-1\n\n"
+        "/proc/self/comm=linux_cases\n\nprint /etc/localtime: ENOENT\nprint /proc/version: ENOENT\n"
+        "write /dev/new: EACCES\n");
+  CHECK_THROWS_WITH(Cluster(1, 1, [&](MachineSetup& setup) { setup.files = {{"/data/a", empty.path + "/b"}}; }),
+                    Catch::Contains("there is no file or folder " + empty.path + "/b"));
+}
+
+TEST_CASE("a program that a machine has written can run") {
+  Cluster cluster(1);
+  cluster.start(0, {"sh", "-c", "cat /bin/echo > e; chmod +x e; ./e one; cat /bin/true > e; ./e two"});
+  cluster.run_for(1s);
+  CHECK(cluster.output[0] + cluster.errors[0] == "one\n");
+  CHECK(cluster.statuses[0] == std::vector{0});
+}
+
+TEST_CASE("a wiped disk has the prepared files again, and the saved files are those of the machine") {
+  Cluster cluster(1, 1, [](MachineSetup& setup) { setup.files = {{.path = "/data/given", .text = "first"}}; });
+  CHECK(!cluster[0].wipe_disk());
+  CHECK(run_steps(cluster, {"replace given second", "mkdir d", "write d/a A", "write /dev/shm/m M", "sleep 200",
+                            "print given", "print d/a", "print /dev/shm/m"}) == "");
+  const HostFolder saved;
+  cluster[0].save_files(saved.path);
+  auto files = saved.state();
+  CHECK(files["data/given"] == "second");
+  CHECK(files["data/d/a"] == "A*");
+  CHECK(!files.contains("usr"));
+  CHECK(cluster[0].wipe_disk());
+  cluster.run_for(1s);
+  CHECK(cluster.output[0] == "given=first\nprint d/a: ENOENT\n/dev/shm/m=M\n");
+}
+
+TEST_CASE("a store is removed at its end, and an abandoned one by the next store") {
+  const std::string prefix = fs::temp_directory_path() / nodes::os::Store::prefix;
+  std::string abandoned = prefix + "XXXXXX", foreign = abandoned, ended;
+  REQUIRE(mkdtemp(abandoned.data()));
+  REQUIRE(mkdtemp(foreign.data()));
+  for (const std::string& path : {abandoned + "/1", abandoned + "/store", foreign + "/1"}) std::ofstream(path) << "x";
+  {
+    nodes::os::Store used;
+    const std::string file = used.path() + "/" + used.create();
+    const nodes::os::Store next;
+    CHECK(fs::exists(file));
+    ended = used.path();
+  }
+  CHECK(!fs::exists(ended));
+  CHECK(!fs::exists(abandoned));
+  CHECK(fs::remove_all(foreign) == 2);
+}
+
+}  // namespace
+}  // namespace faultline::linux_test
