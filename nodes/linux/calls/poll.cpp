@@ -5,6 +5,7 @@
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/kernel/countdown.hpp"
 #include "nodes/linux/kernel/epoll.hpp"
+#include "nodes/linux/kernel/signals.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -23,6 +24,7 @@ void poll_with_mask(Call& call, Address mask, std::size_t size) {
 }
 
 long wait_until_ready(Call& call, std::function<bool()> is_ready, PollTimeout timeout) {
+  if (timeout == Duration{}) return find_interruption(call.kernel, call.thread) != 0 ? -EINTR : 0;
   return call.wait(std::move(is_ready), timeout ? call.kernel.clocks.after(*timeout) : std::optional<Deadline>());
 }
 

@@ -32,7 +32,7 @@ long get_system_figures(Call& call) {
   struct sysinfo figures;
   std::fill_n(reinterpret_cast<char*>(&figures), sizeof figures, 0);  // also the padding
   figures.uptime = call.kernel.clocks.read(CLOCK_BOOTTIME) / 1s;
-  figures.totalram = 2UL << 30, figures.freeram = 1UL << 30, figures.mem_unit = 1;
+  figures.totalram = 4UL << 30, figures.freeram = 3UL << 30, figures.mem_unit = 1;  // as in /proc/meminfo
   figures.procs = static_cast<unsigned short>(call.kernel.threads.size());
   call.tracee.put(call.args[0], figures);
   return 0;
