@@ -86,6 +86,14 @@ TEST_CASE("fuzz finds nothing in the server that syncs, with any number of jobs"
   CHECK(nlohmann::json::parse(call(line + "1").out).at("digest") == report.at("digest"));
 }
 
+TEST_CASE("a campaign that ends its workers in their runs leaves no files of machines") {
+  const Folder folder, temporary;
+  const std::string line = "TMPDIR=" + (temporary / "") + " " + FAULTLINE_BINARY + " fuzz " +
+                           scenario_of_keeper(folder, "sync state") + " --for 200ms --jobs 2 >/dev/null";
+  CHECK(std::system(line.c_str()) == 0);
+  CHECK(std::filesystem::is_empty(temporary / ""));
+}
+
 TEST_CASE("a failure after a gap is no finding of fuzz, and no success") {
   const Folder folder;
   const auto with_end = [&](const std::string& end) {

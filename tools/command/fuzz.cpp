@@ -31,6 +31,7 @@
 #include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -199,6 +200,12 @@ class FuzzRun {
       plan = target_.scenario->faults;
     }
     campaign_.tried = summarize_tried(campaign_.report.tried, plan);
+    if (!target_.has_machines()) return;
+    campaign_.tried.messages.clear();  // the kinds of packet say nothing about the programs
+    const std::vector<std::string> possible = kinds_of_machine_faults(*target_.scenario, {});
+    std::erase_if(campaign_.tried.faults, [&](const TriedSummary::FaultRow& row) {
+      return row.planned == 0 && row.kind != DiskFault::about.name && std::ranges::count(possible, row.kind) == 0;
+    });
   }
   /// Returns whether --property names a kind of mark that the protocol does not have.
   bool complain_of_absent_marks() const {
@@ -342,16 +349,18 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
     }
   std::optional<LeftoversOfMachines> leftovers;
   if (target->has_real_programs()) leftovers.emplace();
-  return FuzzRun(arguments, *target, console).run();
+  try {
+    return FuzzRun(arguments, *target, console).run();
+  } catch (const CommandCannotStart& error) {
+    console.show_progress("");
+    complain(arguments.target + ": " + MachineNames(*target->scenario).put_into(error.what()), console);
+    return bad_input;
+  }
 }
 
 int fuzz(const FuzzArguments& arguments, Console& console) {
   try {
     return fuzz_named_target(arguments, console);
-  } catch (const CommandCannotStart& error) {
-    console.show_progress("");
-    complain(arguments.target + ": " + error.what(), console);
-    return bad_input;
   } catch (const std::exception& error) {
     const auto lack = lack_of_memory_in(error);
     if (!lack && !dynamic_cast<const CheckerError*>(&error) && !tells_of_checker_error(error.what())) throw;

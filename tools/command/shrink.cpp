@@ -20,6 +20,7 @@
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
+#include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -114,7 +115,8 @@ int Shrink::shrink_real(const Loaded& loaded, const TrialOptions& wanted, Consol
   }
   if (trial->open) {
     const bool is_bad = trial->open->why == OpenResult::Why::CannotStart;
-    complain(loaded.file + (is_bad ? ": " : " is inconclusive, so there is nothing to shrink: ") + trial->open->text,
+    complain(loaded.file + (is_bad ? ": " : " is inconclusive, so there is nothing to shrink: ") +
+                 MachineNames(scenario).put_into(trial->open->text),
              console);
     return is_bad ? bad_input : open_question;
   }

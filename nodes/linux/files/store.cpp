@@ -31,6 +31,7 @@ void remove_store(const std::string& path, int folder) {
     const std::string name = at->path().filename();
     if (name.find_first_not_of("0123456789") == std::string::npos) unlinkat(folder, name.c_str(), 0);
   }
+  unlinkat(folder, "shared-memory", 0);  // of trace/shared_memory.cpp
   unlinkat(folder, mark_of_store, 0);
   rmdir(path.c_str());
 }
