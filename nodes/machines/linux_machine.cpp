@@ -6,6 +6,7 @@
 #include "nodes/last_words.hpp"
 #include "nodes/machines/cannot_start.hpp"
 #include "nodes/machines/computer.hpp"
+#include "nodes/machines/leader_by_log.hpp"
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
 #include "nodes/mark_line.hpp"
@@ -30,8 +31,7 @@ struct MachinePrograms {
     nodes::LastWords last;
   };
   std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()
-  std::string leader_text, follower_text;
-  std::optional<ProcessId> leader;
+  LeaderByLog leader;
   std::uint64_t packets = 0;  ///< sent in the second that began at `counted_since`
   Time counted_since{};
 };
@@ -47,10 +47,7 @@ class MachineStep {
 
   void boot() {
     computer_.forget_timers();
-    starting_machine([&] {
-      state_.leader_text = text_for_machine(scenario(), ctx_.self(), group_.leader);
-      state_.follower_text = text_for_machine(scenario(), ctx_.self(), group_.follower);
-    });
+    starting_machine([&] { state_.leader = LeaderByLog(*ctx_.step().equipment, ctx_.self()); });
     ctx_.report(MachineReport::Booted{computer_.name(), static_cast<std::uint32_t>(group_.commands.size())});
     const Duration wait = Time{group_.start} - monotonic_time_of(ctx_);
     if (wait > Duration{}) ctx_.set_timer(wait, MachineTimer::Begin{});
@@ -89,7 +86,6 @@ class MachineStep {
     for (nodes::Packet& packet : output.packets) send(std::move(packet));
     const std::size_t left = state_.running.size() - output.ends.size();
     for (const auto& end : output.ends) note_end(end);
-    if (!group_.leader.empty()) state_.leader = find_leader();
     if (!output.ends.empty() && state_.running.size() > left) go_on();  // the next command has started
   }
 
@@ -99,30 +95,13 @@ class MachineStep {
     const auto running = state_.running.find(line.command);
     if (running == state_.running.end()) return;
     if (!line.text.empty()) running->second.last.see(line.text);
-    const auto says = [&](const std::string& text) { return !text.empty() && line.text.find(text) != line.text.npos; };
-    if (says(state_.leader_text)) computer_.leads_since = monotonic_time_of(ctx_);
-    else if (says(state_.follower_text)) computer_.leads_since.reset();
+    state_.leader.see(line.text, monotonic_time_of(ctx_));
   }
   void mark(const std::string& line) {
     const auto read = nodes::read_mark_line(line);
     if (const auto* mark = std::get_if<nodes::MarkLine>(&read))
       return ctx_.step().mark(ctx_.module(), mark->site, mark->outcome);
     ctx_.report(MachineReport::WroteWrongMark{std::get<std::string>(read) + ": " + nodes::shortened(line)});
-  }
-
-  /// The machine whose log has named it the leader last. If logs also say when a leadership ends, a machine holds
-  /// itself for the leader until then.
-  std::optional<ProcessId> find_leader() const {
-    if (computer_.leads_since && !group_.follower.empty()) return ctx_.self();
-    std::optional<ProcessId> newest;
-    Time since = Time::min();
-    for (const auto& [p, _] : ctx_.step().equipment->all()) {
-      const std::optional<Time> leads = Computer::find(*ctx_.step().equipment, p)->leads_since;
-      if (!leads || *leads <= since || &group_of_process(scenario(), p) != &group_) continue;
-      newest = p;
-      since = *leads;
-    }
-    return newest;
   }
 
   void note_end(const nodes::MachineOutput::End& end) {
@@ -201,7 +180,7 @@ template <class P> struct MachineOfPort {
 
   MachinePrograms programs;
 
-  std::optional<ProcessId> leader() const { return programs.leader; }
+  std::optional<ProcessId> leader() const { return programs.leader.leader(); }
   std::optional<std::string> problem(std::uint32_t) const { return nodes::Machine::why_impossible(); }
 
   void on(Context& ctx, const Start&) { MachineStep(ctx, programs).boot(); }

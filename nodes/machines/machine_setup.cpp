@@ -58,11 +58,6 @@ const MachineGroup& group_of_process(const Scenario& scenario, ProcessId p) {
 
 ProcessId process_at_address(std::uint32_t address) { return ProcessId{address - first_address_of_machines}; }
 
-std::string text_for_machine(const Scenario& scenario, ProcessId p, std::string_view text) {
-  const std::vector<PlacedMachine> all = placed_machines(scenario);
-  return fill_placeholders(text, all.at(index(p)), all);
-}
-
 nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   const MachineGroup& group = group_of_process(scenario, p);
   const std::vector<PlacedMachine> all = placed_machines(scenario);

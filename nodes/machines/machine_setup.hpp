@@ -10,7 +10,6 @@ const MachineGroup& group_of_process(const Scenario&, ProcessId);
 ProcessId process_at_address(std::uint32_t address);
 
 // These fill in the placeholders, and throw std::runtime_error if they cannot.
-std::string text_for_machine(const Scenario&, ProcessId, std::string_view text);
 nodes::MachineSetup setup_of_machine(const Scenario&, ProcessId);
 nodes::Command command_of_machine(const Scenario&, ProcessId, const MachineCommand&);
 

@@ -1,0 +1,37 @@
+#include "nodes/machines/leader_by_log.hpp"
+
+#include "nodes/machines/machine_setup.hpp"
+#include "sim/scenario/machines.hpp"
+
+namespace faultline {
+
+LeaderByLog::LeaderByLog(const EquipmentOfRun& all, ProcessId self) : all_(&all), self_(self) {
+  const MachineGroup& group = group_of_process(all.scenario(), self);
+  if (group.leader.empty()) return;
+  const std::vector<PlacedMachine> machines = placed_machines(all.scenario());
+  begins_ = fill_placeholders(group.leader, machines[index(self)], machines);
+  ends_ = fill_placeholders(group.follower, machines[index(self)], machines);
+  for (const PlacedMachine& machine : machines)  // a system may have groups of several roles, which all can lead
+    if (!machine.group->leader.empty()) rivals_.push_back(machine.process);
+}
+
+void LeaderByLog::see(std::string_view line, Time now) const {
+  const auto says = [&](const std::string& text) { return !text.empty() && line.find(text) != line.npos; };
+  if (says(begins_)) Computer::find(*all_, self_)->leads_since = now;
+  else if (says(ends_)) Computer::find(*all_, self_)->leads_since.reset();
+}
+
+std::optional<ProcessId> LeaderByLog::leader() const {
+  std::optional<ProcessId> newest;
+  Time since = Time::min();
+  for (const ProcessId p : rivals_) {
+    const Computer* const computer = Computer::find(*all_, p);
+    if (!computer || !computer->leads_since) continue;
+    if (p == self_ && !ends_.empty()) return p;
+    if (*computer->leads_since > since) newest = p;
+    since = std::max(since, *computer->leads_since);
+  }
+  return newest;
+}
+
+}  // namespace faultline
