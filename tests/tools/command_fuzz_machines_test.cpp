@@ -94,6 +94,21 @@ TEST_CASE("a campaign that ends its workers in their runs leaves no files of mac
   CHECK(std::filesystem::is_empty(temporary / ""));
 }
 
+TEST_CASE("fuzz takes a native program for Maelstrom, and saves its failure with the host") {
+  const Folder folder;
+  const std::string name = GENERATE("node", "node.py");
+  const std::string program = folder.write(name, "#!/bin/sh\nread -r line\necho gives up >&2\nexit 1\n");
+  std::filesystem::permissions(program, std::filesystem::perms::owner_all);
+  CHECK_THAT(call("fuzz " + program).err, Contains("--workload goes with"));
+  const Ran ran = fuzz_machines(folder, program, "--workload echo --runs 2 --json");
+  REQUIRE(ran.code == 1);
+  const auto failure = nlohmann::json::parse(ran.out).at("failures").at(0);
+  CHECK(failure.at("repeats") == true);
+  const std::string file = failure.at("file");
+  CHECK(nlohmann::json::parse(command::read(file)).at("host").at("files").contains(program));
+  CHECK(call("run " + file).code == 0);
+}
+
 TEST_CASE("a failure after a gap is no finding of fuzz, and no success") {
   const Folder folder;
   const auto with_end = [&](const std::string& end) {

@@ -10,6 +10,7 @@
 #include "faults/campaign.hpp"
 #include "faults/real_shrink.hpp"
 #include "faults/shrink.hpp"
+#include "nodes/machines/node_on_machine.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
@@ -282,9 +283,9 @@ std::unique_ptr<Command> fuzz_command() { return std::make_unique<Fuzz>(); }
 void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string& default_jobs) {
   options.argument(Argument::word_or_file("TARGET", algorithm_names), arguments.target,
                    "An algorithm, in random stacks, workloads and networks; or a scenario file, to which faults are "
-                   "added; or a WebAssembly program");
+                   "added; or a program for Maelstrom");
   options.option("--workload", Argument::one_of("NAME", workload_names()), arguments.workload,
-                 "What a WebAssembly program does that was written for Maelstrom, such as broadcast");
+                 "What a program does that was written for Maelstrom, such as broadcast");
   options.option("--runs", Argument::number(1), arguments.runs,
                  "Stop after so many runs. Default: 10000, or no limit if there is --for or a program of Linux");
   options.option("--for", Argument::time(), arguments.time,
@@ -319,8 +320,10 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
 
 void check_usage(const FuzzArguments& arguments) {
   require(!arguments.target.empty(), "fuzz needs a TARGET: an algorithm or a scenario file");
-  require((arguments.target.ends_with(".wasm") || arguments.target.ends_with(".py")) == !arguments.workload.empty(),
-          "--workload goes with a program in a .wasm or .py file, and says what it does");
+  const std::string& target = arguments.target;
+  const bool is_native = !catalog().algorithm(target) && nodes::runs_on_machine(target);
+  require((is_native || target.ends_with(".wasm") || target.ends_with(".py")) == !arguments.workload.empty(),
+          "--workload goes with a program in a .wasm or .py file or an executable file, and says what it does");
   const std::string& model = arguments.model;
   std::error_code none;
   const bool is_file = has_json_ending(model) || std::filesystem::exists(model, none);

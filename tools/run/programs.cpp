@@ -5,6 +5,7 @@
 #include <mutex>
 #include <optional>
 
+#include "nodes/machines/node_on_machine.hpp"
 #include "nodes/wasm/interpreter.hpp"
 #include "nodes/wasm/loaded_programs.hpp"
 #include "sim/core/build_id.hpp"
@@ -54,6 +55,7 @@ std::vector<std::string> program_files(const Scenario& s) {
       const auto* const file = parsed ? std::get_if<std::string>(&parsed->is) : nullptr;
       if (!file) continue;
       files.push_back(*file);
+      if (nodes::runs_on_machine(*file)) continue;
       if (auto interpreter = nodes::interpreter_of(*file)) files.push_back(std::move(*interpreter));
     }
   };
