@@ -31,7 +31,7 @@ SCENARIOS = {
             "workload": [{"request": "Execute", "start": "1s", "every": "100ms", "count": 2}]},
     LARGE: {"extends": "middle.json", "processes": 5},
     MACHINE: {"name": TEXT, "until": "1s",
-              "machines": {"db": {"command": ["sh", "-c", 'echo "$0"; echo 1 > state.json; exec sleep 9', TEXT]}}},
+              "machines": {"db": {"command": ["sh", "-c", 'echo "$0"; echo 1 > state; exec sleep 9', TEXT]}}},
 }
 
 

@@ -15,7 +15,9 @@ OLD = b"an earlier result\n"
 
 
 def expect_form(data, name):
-    if name.endswith((".trace", ".search")):
+    if name.startswith("files/"):  # they have no form, because they are the machine's own
+        expect(not name.endswith("/state") or data == b"1\n", f"{name} is not what the machine wrote")
+    elif name.endswith((".trace", ".search")):
         expect(b"faultlin" in data[:32].lower(), f"{name} does not begin as its format does")
     elif name.endswith((".xml", ".svg")):
         expect_text(data, name)

@@ -60,10 +60,12 @@ class Machines(unittest.TestCase):
     def test_the_report_speaks_of_machines_by_name(self) -> None:
         self.scenario({"db": shell("echo I am {name}; sleep 9", count=3, leader="I am db1"),
                        "user": shell("sleep 1", client=True)},
-                      faults=[{"at": "2s", "fault": "crash", "target": "db2"}])
+                      faults=[{"at": "2s", "fault": "crash", "target": "db2"},
+                              {"at": "2s", "fault": "kill", "target": "db0"}])
         out = self.call("run s.json").stdout
         self.assertIn("s: 4 machines (db0 to db2, user), seed 1\n", out)
-        self.assertRegex(out, r"db0 +10\.0\.0\.1 +sh +runs\n")
+        self.assertRegex(out, r"db0 +10\.0\.0\.1 +sh +was killed at 2\.00 s")
+        self.assertRegex(out, r"db1 +10\.0\.0\.2 +sh +runs\n")
         self.assertRegex(out, r"db2 +10\.0\.0\.3 +sh +went down with its machine at 2\.00 s")
         self.assertRegex(out, r"user +10\.0\.0\.4 +sh +ended with exit code 0 at 1\.\d\d s")
         self.assertRegex(out, r"Leaders\n +db1 +from")
@@ -71,7 +73,7 @@ class Machines(unittest.TestCase):
         self.assertNotRegex(out, r"process \d|Linux|request|indication")
         report = json.loads(self.call("run s.json --json").stdout)
         self.assertEqual([(m["name"], m["down"], m["commands"][0]["state"]) for m in report["machines"]],
-                         [("db0", False, "runs"), ("db1", False, "runs"), ("db2", True, "crashed"),
+                         [("db0", True, "killed"), ("db1", False, "runs"), ("db2", True, "crashed"),
                           ("user", False, "ended")])
         self.assertEqual([leader["machine"] for leader in report["leaders"]], ["db1"])
         self.assertEqual(report["gaps"], [])
@@ -92,11 +94,11 @@ class Machines(unittest.TestCase):
 
     def test_gaps_are_named_also_if_the_verdict_is_ok(self) -> None:
         program = "import ctypes; ctypes.CDLL(None).syscall(999)"
-        self.scenario({"db": {"command": [sys.executable, "-IS", "-c", program]}})
-        self.assertRegex(self.call("run s.json --brief").stdout, r"Gaps.*\n +on db, .*999")
-        self.assertRegex(self.call("run s.json --quiet").stderr, "warning: .*on db, .*999")
-        self.assertRegex(self.call("run s.json --seeds 1..1").stdout, r"Gaps.*\n +on db, .*999")
-        self.assertRegex(json.loads(self.call("run s.json --json").stdout)["gaps"][0], "on db, .*999")
+        self.scenario({"db": {"command": [sys.executable, "-IS", "-c", program], "count": 2}})
+        self.assertRegex(self.call("run s.json --brief").stdout, r"Gaps.*\n +on db0 and db1, .*999")
+        self.assertRegex(self.call("run s.json --quiet").stderr, "warning: .*on db0 and db1, .*999")
+        self.assertRegex(self.call("run s.json --seeds 1..1").stdout, r"Gaps.*\n +on db0 and db1, .*999")
+        self.assertRegex(json.loads(self.call("run s.json --json").stdout)["gaps"][0], "on db0, .*999")
 
     def test_a_saved_run_says_what_has_changed(self) -> None:
         script = self.folder / "script"
@@ -117,7 +119,7 @@ class Machines(unittest.TestCase):
             self.assertRegex((self.folder / f"logs/{name}.log").read_text(), r"^\[    1\.\d{6}s\] written\n$")
             self.assertEqual((self.folder / f"files/{name}/data/state").read_text(), name + "\n")
             self.assertRegex(ran.stderr, rf"ms\] #\d+ {name}: written\n")
-        self.assertRegex(ran.stderr, r"s\] db1: sh, thread \d+: write\(1, \"written")
+        self.assertRegex(ran.stderr, r"s\] db1: \w+, thread \d+: write\(1, \"written")
         self.assertNotRegex(ran.stderr, r"s\] db0: ")
         self.assertIn('did you mean "db1"', self.call("run s.json --calls dbb1", 2).stderr)
         self.assertIn("is for one run", self.call("run s.json --logs logs --seeds 1..2", 2).stderr)
@@ -140,7 +142,7 @@ class Machines(unittest.TestCase):
         self.scenario({"db": shell("while :; do read x < {here}/counter; echo $x; done")})
         out = self.call("run s.json --verify", 1).stdout
         self.assertRegex(out, r"part at call [\d,]+ of db, at .*: the data differ\n")
-        self.assertRegex(out, r"one:   sh, thread \d+: (read|write)\(")
+        self.assertRegex(out, r"one:   \w+, thread \d+: (read|write)\(")
         self.assertIn(str(counter), out)
 
     def test_a_run_stops_for_core_files(self) -> None:

@@ -204,7 +204,7 @@ int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& con
     return run_as_asked(arguments, loaded, console, test);
   } catch (const MachineCannotStart& error) {
     test.message = error.what();
-    if (arguments.json) console.out << no_verdict_json(loaded, test.message) << std::flush;
+    console.out << (arguments.json ? no_verdict_json(loaded, test.message) : "no verdict\n") << std::flush;
     complain(test.message, console);
     return bad_input;
   } catch (const std::exception& error) {
@@ -292,6 +292,7 @@ class Run final : public Command {
 
   int run(Console& console) override {
     require(!paths_.empty(), "run needs a scenario FILE");
+    require(!run_.machines.stop_at || run_.trace.empty(), "--stop-at and --trace do not go together");
     catch_crashes();
     if (!seeds_.empty()) {
       run_.seeds = seeds_from(seeds_);

@@ -111,6 +111,8 @@ void show_machines(const MachineNames& names, const RunLog& log, ordered_json& d
       label += (&p == &band["hit"].front() ? " " : ", ") + names.of(ProcessId{p.get<std::uint32_t>()});
     band["label"] = label;
   }
+  auto& lanes = document["lanes"].get_ref<ordered_json::array_t&>();
+  std::erase_if(lanes, [](const ordered_json& lane) { return lane[3] == "follower"; });  // no log says whom it follows
   document["machines"] = names.all();
   document["connections"] = connections_json(log, shown);
 }

@@ -12,6 +12,7 @@
 #include "tools/page/page_file.hpp"
 #include "tools/page/page_story.hpp"
 #include "tools/page/unjudged_run.hpp"
+#include "tools/report/machines_report.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"
 
@@ -261,7 +262,7 @@ ordered_json document(const Loaded& loaded, const RunResult& result, const RunLo
                {"missedLimits", missed_limits_json(result)},
                {"missing", nullptr},
                {"hasCauses", true}});
-  if (!result.facts.gaps.empty()) data["gaps"] = result.facts.gaps;
+  if (!result.facts.gaps.empty()) data["gaps"] = joined_gaps(result.facts.gaps);
   show_machines(result.machine_names, log, data);
   return data;
 }

@@ -185,6 +185,9 @@ void RunLog::add_content(const Record& r, Event& event) {
       json = json_of(lie);
       break;
     }
+    case Kind::Crash:
+      if (is_kill_record(r)) json = json_string("killed");
+      break;
     case Kind::Drop:
       json = json_string(drop_reason_name(r.number));
       break;

@@ -3,6 +3,7 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <ostream>
 
@@ -24,10 +25,11 @@ Table::Cell state_of_command(const CommandSummary& command, const MachineSummary
   Style style = Style::Doubt;
   if (command.state == CommandState::Runs) {
     text = machine.is_paused ? "is paused" : "runs";
-    if (command.starts > 1) text += "; its last start was at " + rounded(command.since);
+    if (command.starts > 1 && !machine.is_paused) text += " since " + rounded(command.since);
     style = machine.is_client || command.is_setup ? Style::Doubt : Style::Plain;
-  } else if (command.state == CommandState::Crashed) {
-    text = "went down with its machine at " + rounded(command.since);
+  } else if (command.state == CommandState::Crashed || command.state == CommandState::Killed) {
+    text = (command.state == CommandState::Killed ? "was killed at " : "went down with its machine at ") +
+           rounded(command.since);
     style = Style::Plain;
   } else if (command.state == CommandState::Ended) {
     text = words_for_status(command.status) + " at " + rounded(command.since);
@@ -43,7 +45,7 @@ Table::Cell state_of_command(const CommandSummary& command, const MachineSummary
 /// A set-up that has succeeded says nothing, and neither does one that waits for an earlier command.
 bool is_worth_a_row(const CommandSummary& command) {
   if (!command.is_setup || command.failure) return true;
-  return command.state == CommandState::Runs || command.state == CommandState::Crashed;
+  return command.state != CommandState::NotStarted && command.state != CommandState::Ended;
 }
 
 bool has_failed_command(const MachineSummary& machine) {
@@ -102,7 +104,7 @@ void add_status_json(std::int32_t status, ordered_json& to) {
 }
 
 ordered_json json_of_command(const CommandSummary& command) {
-  static constexpr const char* states[] = {"not started", "runs", "ended", "crashed"};
+  static constexpr const char* states[] = {"not started", "runs", "ended", "crashed", "killed"};
   ordered_json json{{"program", command.program},
                     {"setup", command.is_setup},
                     {"state", states[static_cast<std::size_t>(command.state)]},
@@ -142,15 +144,36 @@ void print_machines(const RunResult& result, const Console& console) {
   print_last_lines(result, console);
 }
 
-void print_gaps(const std::vector<std::string>& gaps, const Console& console) {
+std::vector<std::string> joined_gaps(const std::vector<std::string>& gaps) {
+  constexpr std::string_view on = "on ";
+  constexpr std::size_t most_names = 5;
+  std::vector<std::string> rests;  // in the order of their first gaps
+  std::map<std::string, std::vector<std::string>> machines;
+  for (const std::string& gap : gaps) {
+    const std::size_t comma = gap.starts_with(on) ? gap.find(", ") : gap.npos;
+    const auto [rest, is_new] = machines.try_emplace(comma == gap.npos ? gap : gap.substr(comma));
+    if (is_new) rests.push_back(rest->first);
+    if (comma != gap.npos) rest->second.push_back(gap.substr(on.size(), comma - on.size()));
+  }
+  for (std::string& rest : rests) {
+    const std::vector<std::string>& names = machines.at(rest);
+    if (names.empty()) continue;
+    rest.insert(0, std::string(on) + (names.size() > most_names ? counted(names.size(), "machine") : enumerate(names)));
+  }
+  return rests;
+}
+
+void print_gaps(const std::vector<std::string>& all, const Console& console) {
   constexpr std::size_t most = 12;
+  const std::vector<std::string> gaps = joined_gaps(all);
   if (gaps.empty()) return;
   console.heading("Gaps: here the simulation may differ from Linux");
   for (std::size_t i = 0; i < std::min(most, gaps.size()); ++i) print_wrapped(gaps[i], Style::Doubt, console);
   if (gaps.size() > most) console.out << "  and " << grouped(gaps.size() - most) << " more (--json names all)\n";
 }
 
-void warn_of_gaps(const std::vector<std::string>& gaps, const Console& console) {
+void warn_of_gaps(const std::vector<std::string>& all, const Console& console) {
+  const std::vector<std::string> gaps = joined_gaps(all);
   if (gaps.empty()) return;
   console.out.flush();
   const std::string more = gaps.size() == 1 ? "" : " (and " + grouped(gaps.size() - 1) + " more)";

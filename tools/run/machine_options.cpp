@@ -22,7 +22,7 @@ void MachineOptions::declare(Options& options) {
                  "Stop the machines at this simulated time, for --core, --attach or --files; the run counts as "
                  "interrupted");
   options.option("--core", Argument::output("FOLDER", Writes::NewFolder), cores,
-                 "At the end, write a core file of each process of each machine to FOLDER/NAME, and print the "
+                 "At the end, write a core file of each process of each machine to FOLDER, and print the "
                  "commands for gdb; FOLDER must be new or empty");
   options.flag("--attach", attach,
                "At the end, leave all processes of the machines stopped for `gdb -p`, and wait for Enter or Ctrl-C");

@@ -24,13 +24,9 @@ std::string stamp_of_line(Time at) {
   return text;
 }
 
-std::optional<std::string> line_of_machine_log(const Record& r) {
-  if (r.kind == Kind::Note) return std::string(r.body);
-  if (r.kind == Kind::Crash) return "[the machine crashes]";
-  if (r.kind == Kind::Restart) return "[the machine restarts]";
-  if (r.kind == Kind::Pause) return "[the machine stands still]";
-  if (r.kind == Kind::Resume) return "[the machine goes on]";
-  return {};
+/// Such as rdtsc, which is no system call.
+bool is_stop_at_instruction(const nodes::CallRecord& stop) {
+  return stop.number < 0 && stop.text.ends_with("instruction");
 }
 
 /// At the end of the input, such as that of /dev/null, only a signal ends the wait.
@@ -91,7 +87,8 @@ void MachineOutputs::print_calls() {
   for (auto& [name, calls] : calls_) {
     if (calls.empty()) continue;
     std::string lines;
-    for (const nodes::CallRecord& call : calls) lines += stamp_of_line(call.at) + name + ": " + call.text + "\n";
+    for (const nodes::CallRecord& call : calls)
+      if (!is_stop_at_instruction(call)) lines += stamp_of_line(call.at) + name + ": " + call.text + "\n";
     console_.err << lines << std::flush;
     calls.clear();
   }
@@ -115,9 +112,8 @@ void MachineOutputs::finish(Time at) {
 void MachineOutputs::write_cores(Time at) {
   std::string commands;
   for_each_computer("--core", [&](Computer& computer) {
-    const std::string folder = options_.cores + "/" + computer.name();
-    std::filesystem::create_directories(folder);
-    for (const auto& process : computer.machine().write_cores(folder))
+    std::filesystem::create_directories(options_.cores);
+    for (const auto& process : computer.machine().write_cores(options_.cores))
       commands += "  gdb " + quoted(process.program) + " " + quoted(process.core) + "\n";
   });
   if (commands.empty()) console_.err << "There is no core file at " << time_text(at) << ", because no program runs.\n";

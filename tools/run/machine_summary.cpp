@@ -26,9 +26,9 @@ void MachineSummarizer::add(const Record& r) {
   constexpr std::size_t most_lines = 11, longest_line = 500;  // the last line says how the command has ended
   if (index(r.process) >= machines_.size()) return;
   MachineSummary& machine = machines_[index(r.process)];
-  if (r.kind == Kind::Note) {
+  if (const auto line = line_of_machine_log(r)) {
     std::deque<MachineLogLine>& lines = last_lines_[index(r.process)];
-    lines.push_back({r.at, shortened(std::string(r.body), longest_line)});
+    lines.push_back({r.at, shortened(*line, longest_line)});
     if (lines.size() > most_lines) lines.pop_front();
   }
   if (r.kind == Kind::Pause || r.kind == Kind::Resume) machine.is_paused = r.kind == Kind::Pause;
@@ -38,7 +38,7 @@ void MachineSummarizer::add(const Record& r) {
   machine.is_paused = false;
   for (CommandSummary& command : machine.commands) {
     if (command.state != CommandSummary::State::Runs) continue;
-    command.state = CommandSummary::State::Crashed;
+    command.state = is_kill_record(r) ? CommandSummary::State::Killed : CommandSummary::State::Crashed;
     command.since = r.at;
   }
 }

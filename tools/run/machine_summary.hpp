@@ -17,7 +17,7 @@ struct MachineLogLine {
 };
 
 struct CommandSummary {
-  enum class State : std::uint8_t { NotStarted, Runs, Ended, Crashed };  ///< Crashed: a fault has ended it
+  enum class State : std::uint8_t { NotStarted, Runs, Ended, Crashed, Killed };  ///< the last two: by a fault
   struct Failure {
     Time at{};
     std::int32_t status = 0;                   ///< as wait4 gives it

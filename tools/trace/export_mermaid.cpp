@@ -80,10 +80,11 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
   const TraceText text(trace, live);
   std::vector<const Record*> rows;
   std::set<ProcessId> processes;
-  std::size_t drawable = 0, acknowledgements = 0;
+  std::size_t drawable = 0, hidden = 0;
   for (const Record& r : trace.records) {
-    if (is_message(r) && is_routine_of_machine(text.content(r))) {
-      ++acknowledgements;
+    const bool is_logged = r.kind == Kind::Note && !text.machines().empty();
+    if (is_logged || (is_message(r) && is_routine_of_machine(text.content(r)))) {
+      ++hidden;
       continue;
     }
     if (!drawn(r.kind) || ++drawable > most) continue;
@@ -113,7 +114,7 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
     }
   }
   std::string rest = left_out(trace, rows.size(), drawable);
-  if (acknowledgements > 0) rest += " Left out: " + std::to_string(acknowledgements) + " Ack.";
+  if (hidden > 0) rest += " Left out: " + std::to_string(hidden) + " acknowledgements and lines of logs.";
   if (!rest.empty()) out << "    Note over " << all << ": " << plain(rest) << '\n';
 }
 

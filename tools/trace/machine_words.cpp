@@ -76,6 +76,17 @@ std::string packet_text(const nodes::Packet& packet) {
   return text + " " + json_string(beginning) + (packet.bytes.size() > most ? "..." : "");
 }
 
+bool is_kill_record(const Record& r) { return r.kind == Kind::Crash && r.body == "killed by the plan"; }
+
+std::optional<std::string> line_of_machine_log(const Record& r) {
+  if (r.kind == Kind::Note) return std::string(r.body);
+  if (r.kind == Kind::Crash) return is_kill_record(r) ? "[the programs are killed]" : "[the machine loses power]";
+  if (r.kind == Kind::Restart) return "[the machine restarts]";
+  if (r.kind == Kind::Pause) return "[the machine stands still]";
+  if (r.kind == Kind::Resume) return "[the machine goes on]";
+  return {};
+}
+
 bool is_routine_of_machine(const Record& r) {
   return (r.kind == Kind::Send && r.type == type_of<IpPacket::Ack>.id) ||
          (r.kind == Kind::SetTimer && r.type == type_of<MachineWake>.id);

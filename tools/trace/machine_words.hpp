@@ -33,6 +33,10 @@ class MachineNames {
 std::optional<nodes::Packet> packet_of(const Record&);
 /// Such as: port 40001 to 2379, 1234 bytes "GET /health HTTP/1.1\r\n"... Only readable bytes are shown.
 std::string packet_text(const nodes::Packet&);
+/// Is it the Crash of a fault that ends only the programs, and not the power?
+bool is_kill_record(const Record&);
+/// The line that a record adds to the log of its machine, if any. Faultline's own remarks are in square brackets.
+std::optional<std::string> line_of_machine_log(const Record&);
 /// Is it the Send of an acknowledgement, or the SetTimer with which a machine goes on? Both are too many to be shown.
 bool is_routine_of_machine(const Record&);
 

@@ -242,7 +242,7 @@ std::string event_text(const Record& r, const std::string& about, const std::str
     case Kind::Fire:
       return "timer" + colon;
     case Kind::Crash:
-      return "crash";
+      return is_kill_record(r) ? "kill" : "crash";
     case Kind::Restart:
       return "restart";
     case Kind::Pause:

@@ -74,7 +74,9 @@ export class Run {
 
   lineOf(i) {
     const kind = this.kindOf(i);
-    return kind === "Note" ? this.bodyOf(i) : kind === "Crash" ? "[the machine crashes]" : "[the machine restarts]";
+    if (kind === "Crash")
+      return this.bodyOf(i) === "killed" ? "[the programs are killed]" : "[the machine loses power]";
+    return kind === "Note" ? this.bodyOf(i) : "[the machine restarts]";
   }
 
   /** The process of which p is the second copy; undefined if it is no copy. */

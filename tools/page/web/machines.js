@@ -31,11 +31,12 @@ export function logBefore(view, chosen) {
   const lines = run.lines.filter((i) => run.p[i] === process);
   const end = lowerBound(lines, chosen + 1);
   const rows = lines.slice(Math.max(0, end - LINES_BEFORE), end)
+                   .reverse()
                    .map((i) => logLine(run, i, chosen, () => view.select(i), false));
   const all =
       make("button", {class: "more", onclick: () => showLogs(view, process)}, `All ${plural(lines.length, "line")}`);
   return [
-    make("h4", {}, `Log of ${run.nameOf(process)} until then`),
+    make("h4", {}, `Log of ${run.nameOf(process)} until then, latest first`),
     rows.length ? make("ol", {class: "log"}, ...rows) : make("p", {class: "when"}, "It has written nothing yet."),
     ...(lines.length ? [all] : [])
   ];

@@ -104,7 +104,7 @@ export function sentence(run, i, short = false) {
     case "Failure":
       return `${p} failed: ${body()}`;
     case "Crash":
-      return `${p} crashed`;
+      return run.bodyOf(i) === "killed" ? `${p} was killed` : `${p} crashed`;
     case "Restart":
       return `${p} came back`;
     case "End":
