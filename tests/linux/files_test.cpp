@@ -68,6 +68,7 @@ TEST_CASE("a program changes no file of the host, however it reaches the file") 
   cluster[0].lose_power();
   CHECK(host.state() == before);
   CHECK(std::ranges::count(cluster[0].host_files(), host.path + "/d") == 1);
+  CHECK(std::ranges::count(cluster[0].host_files(), fs::canonical("/lib64/ld-linux-x86-64.so.2").string()) == 1);
 }
 
 TEST_CASE("a machine has files of its own in place of those that tell about the host") {
