@@ -1,5 +1,6 @@
 // getsockopt and setsockopt. An option that is not listed here is a gap.
 #include <netinet/tcp.h>
+#include <netinet/udp.h>
 
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/net/socket.hpp"
@@ -96,7 +97,10 @@ class OptionCall {
   }
 
   [[noreturn]] void lack() const {
-    call_.lacks("with the option " + std::to_string(number_) + " of level " + std::to_string(level_));
+    // Programs probe these, because they only save time and old kernels lack them.
+    const bool is_probed = is(SOL_SOCKET, SO_ZEROCOPY) || is(IPPROTO_TCP, TCP_INQ) || is(IPPROTO_UDP, UDP_SEGMENT) ||
+                           is(IPPROTO_UDP, UDP_GRO);
+    if (!is_probed) call_.lacks("with the option " + std::to_string(number_) + " of level " + std::to_string(level_));
     throw Errno{ENOPROTOOPT};
   }
 
@@ -130,6 +134,9 @@ class OptionCall {
         return text(options_.receive_buffer);
       case SO_LINGER:
         return text(options_.lingers);
+      case SO_INCOMING_NAPI_ID:
+      case SO_MARK:
+        return text(0);
       case SO_RCVLOWAT:
       case SO_SNDLOWAT:
         return text(1);

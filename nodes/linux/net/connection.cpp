@@ -71,14 +71,15 @@ long Connection::read(std::string& out, std::size_t most, bool peeks) {
   received_.drop(out.size());
   grow_receive_buffer(out.size());
   const std::uint64_t window = edge_ - std::min(edge_, expected_);
-  if (state == State::Open && !has_fin_ && possible_edge() > expected_ + 2 * window) {
+  const std::uint64_t gain = possible_edge() - edge_;
+  if (state == State::Open && !has_fin_ && gain > std::min<std::uint64_t>(window, options->receive_buffer / 4)) {
     send_ack();
     schedule();
   }
   return static_cast<long>(out.size());
 }
 
-/// The buffer holds twice what the program reads in a round trip.
+/// The buffer holds four times what the program reads in a round trip.
 void Connection::grow_receive_buffer(std::size_t read) {
   if (options->is_receive_buffer_fixed || is_local_) return;
   if (network_.now() - round_began_at_ >= round_trip_.value_or(0s)) {
@@ -86,7 +87,7 @@ void Connection::grow_receive_buffer(std::size_t read) {
     read_in_round_ = 0;
   }
   read_in_round_ += read;
-  const auto wanted = static_cast<int>(std::min(2 * read_in_round_, most_receive_buffer));
+  const auto wanted = static_cast<int>(std::min(4 * read_in_round_, most_receive_buffer));
   options->receive_buffer = std::max(options->receive_buffer, wanted);
 }
 
@@ -166,6 +167,8 @@ std::uint64_t Connection::possible_edge() const {
 }
 
 void Connection::send(Packet::Kind kind, std::uint64_t sequence, std::string_view bytes) {
+  // As a selective acknowledgement does, an Ack tells where a hole ends.
+  if (kind == Packet::Kind::Ack && !early_.empty()) bytes = bytes_of(early_.begin()->first);
   edge_ = possible_edge();
   told_ = expected_;
   ack_at_.reset();

@@ -103,8 +103,8 @@ void Connection::take_acknowledgement(const Packet& packet) {
   }
   peer_edge_ = std::max(peer_edge_, edge);
   if (packet.acknowledged > unacknowledged_) return advance(packet.acknowledged);
-  const bool tells_of_hole = packet.kind == Packet::Kind::Ack && packet.acknowledged == unacknowledged_ &&
-                             highest_ > unacknowledged_ && !opens_window;
+  const bool tells_of_hole = packet.kind == Packet::Kind::Ack && !packet.bytes.empty() &&
+                             packet.acknowledged == unacknowledged_ && highest_ > unacknowledged_;
   if (tells_of_hole && !repair_at_)
     repair_at_ = std::max(network_.now(), sent_at_ + *round_trip_) + *round_trip_ / 4 + 1ms;
 }
@@ -112,7 +112,8 @@ void Connection::take_acknowledgement(const Packet& packet) {
 void Connection::advance(std::uint64_t acknowledged) {
   const bool had_room = has_room();
   const std::uint64_t count = acknowledged - unacknowledged_;
-  if (2 * (next_ - unacknowledged_) >= congestion_window_ && congestion_window_ < most_send_buffer)
+  const std::uint64_t sendable = std::min(end_, peer_edge_) - std::min(end_, unacknowledged_);
+  if (2 * sendable >= congestion_window_ && congestion_window_ < most_send_buffer)
     congestion_window_ += congestion_window_ < slow_start_end_ ? count : count * small_segment / congestion_window_;
   if (!options->is_send_buffer_fixed) {
     const auto wanted = static_cast<int>(std::clamp<std::uint64_t>(4 * congestion_window_, 87040, most_send_buffer));

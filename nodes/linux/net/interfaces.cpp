@@ -64,6 +64,14 @@ std::string netlink_ip6_address() {
          netlink_attribute(IFA_ADDRESS, bytes_of(in6addr_loopback));
 }
 
+/// The only route. There is no default one, because only machines can be reached.
+std::string netlink_route(const NetworkInterface& link) {
+  const rtmsg route{AF_INET, link.prefix, 0, 0, RT_TABLE_MAIN, RTPROT_KERNEL, RT_SCOPE_LINK, RTN_UNICAST, 0};
+  return std::string(bytes_of(route)) + netlink_attribute(RTA_DST, bytes_of(htonl(link.address & link.mask()))) +
+         netlink_attribute(RTA_PREFSRC, bytes_of(htonl(link.address))) +
+         netlink_attribute(RTA_OIF, bytes_of(link.index));
+}
+
 /// Interfaces never change, so the groups that it has joined get no message.
 class NetlinkSocket : public Socket {
  public:
@@ -111,8 +119,9 @@ class NetlinkSocket : public Socket {
       return std::string(bytes_of(header)).append(body);
     };
     ++wakes;
-    const bool wants_links = request.nlmsg_type == RTM_GETLINK;
-    if ((request.nlmsg_flags & NLM_F_DUMP) == 0 || (!wants_links && request.nlmsg_type != RTM_GETADDR)) {
+    const bool wants_links = request.nlmsg_type == RTM_GETLINK, wants_addresses = request.nlmsg_type == RTM_GETADDR,
+               wants_routes = request.nlmsg_type == RTM_GETROUTE;
+    if ((request.nlmsg_flags & NLM_F_DUMP) == 0 || !(wants_links || wants_addresses || wants_routes)) {
       network.kernel.note_gap("a program sent the request " + std::to_string(request.nlmsg_type) +
                               " of netlink, which Faultline lacks");
       return inbox_.push_back(part(NLMSG_ERROR, bytes_of(nlmsgerr{-EOPNOTSUPP, request})));
@@ -120,10 +129,12 @@ class NetlinkSocket : public Socket {
     std::string parts;
     for (const NetworkInterface& link : interfaces_of(network.kernel)) {
       if (wants_links) parts += part(RTM_NEWLINK, netlink_link(link));
-      else if (wanted_family != AF_INET6) parts += part(RTM_NEWADDR, netlink_ip4_address(link));
+      if (wanted_family == AF_INET6) continue;
+      if (wants_addresses) parts += part(RTM_NEWADDR, netlink_ip4_address(link));
+      if (wants_routes && !link.is_loopback()) parts += part(RTM_NEWROUTE, netlink_route(link));
     }
-    if (!wants_links && wanted_family != AF_INET) parts += part(RTM_NEWADDR, netlink_ip6_address());
-    inbox_.push_back(parts);
+    if (wants_addresses && wanted_family != AF_INET) parts += part(RTM_NEWADDR, netlink_ip6_address());
+    if (!parts.empty()) inbox_.push_back(parts);
     inbox_.push_back(part(NLMSG_DONE, bytes_of(0)));
   }
 
