@@ -2,6 +2,8 @@
 #include <catch2/catch.hpp>
 #include <filesystem>
 
+#include "nodes/catalog.hpp"
+#include "sim/process/algorithm_info.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/tools/served.hpp"
 #include "tools/run/load.hpp"
@@ -45,6 +47,8 @@ TEST_CASE("check says which programs, files and variables of machines are missin
 }
 
 TEST_CASE("machines find their folder through extends, in a trace, and when they are saved elsewhere") {
+  const Catalog before = catalog();  // other tests list all algorithms
+  know_nodes();
   const Folder folder;
   const std::string root = std::filesystem::canonical(folder / "");
   std::filesystem::create_directories(root + "/old/base");
@@ -63,6 +67,7 @@ TEST_CASE("machines find their folder through extends, in a trace, and when they
   std::filesystem::rename(root + "/old", root + "/new");
   CHECK(folder_of_group(folder / "new/failures/f.json") == root + "/new/base");
   CHECK(folder_of_group(folder / "new/small.json") == root + "/new/base");
+  catalog() = before;
 }
 
 TEST_CASE("explore refuses machines and native programs") {
