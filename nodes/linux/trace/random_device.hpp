@@ -1,4 +1,4 @@
-// random_device.hpp: keeps std::random_device from rdrand and rdseed on a host that cannot trap cpuid.
+// random_device.hpp: keeps std::random_device from rdrand and rdseed while cpuid is not trapped.
 //
 // The bytes of these instructions also occur inside others, so they cannot be replaced safely. But a table of symbols
 // tells exactly where the function of libstdc++ begins, and the whole function can be replaced.

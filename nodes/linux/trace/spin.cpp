@@ -39,12 +39,13 @@ bool can_step_unseen(const Tracee& tracee) {
 }
 
 /// Makes single steps until the registers are `goal`. Keeps the smallest state on the way.
-Spin step_to_state(Tracee& tracee, const std::string& goal, std::string& smallest) {
+Spin step_to_state(Tracee& tracee, const std::string& goal, std::string& smallest,
+                   int most_steps = longest_spin_cycle) {
   // A step raises SIGTRAP, and the kernel would remove the handler of the program if the signal were blocked.
   const std::uint64_t mask = tracee.signal_mask(), trap = bit_of_signal_number(SIGTRAP);
   if ((mask & trap) != 0) tracee.set_signal_mask(mask & ~trap);
   Spin spin;
-  for (int steps = 0; steps < longest_spin_cycle && !spin.is_cycle && can_step_unseen(tracee); ++steps) {
+  for (int steps = 0; steps < most_steps && !spin.is_cycle && can_step_unseen(tracee); ++steps) {
     const Stop stop = tracee.step();
     if (stop.signal != SIGTRAP) {
       spin.stop = stop;
@@ -65,11 +66,14 @@ Spin follow_cycle(Tracee& tracee) {
   return step_to_state(tracee, state_of_registers(tracee), unused);
 }
 
-Spin find_cycle(Tracee& tracee) {
+Spin find_cycle(Tracee& tracee, int most_steps) {
   if (static_cast<long>(tracee.registers.orig_rax) >= 0) return {};  // it is leaving a call that had no stop
-  if (const Spin first = follow_cycle(tracee); !first.is_cycle) return first;
+  std::string unused;
+  const Spin first =
+      step_to_state(tracee, state_of_registers(tracee), unused, std::min(most_steps, longest_spin_cycle));
+  if (!first.is_cycle) return first;
   const std::uint64_t memory = hash_of_used_memory(tracee);
-  std::string smallest = state_of_registers(tracee), unused;
+  std::string smallest = state_of_registers(tracee);
   if (const Spin second = step_to_state(tracee, state_of_registers(tracee), smallest); !second.is_cycle) return second;
   if (hash_of_used_memory(tracee) != memory) return {};
   return step_to_state(tracee, smallest, unused);

@@ -14,7 +14,7 @@ struct Spin {
 };
 
 /// For a thread that the watchdog has stopped. If it is in a cycle, it ends up in the smallest state of the cycle.
-Spin find_cycle(Tracee&);
+Spin find_cycle(Tracee&, int most_steps);
 /// For a thread that was in a cycle before other threads ran: is it still?
 Spin follow_cycle(Tracee&);
 

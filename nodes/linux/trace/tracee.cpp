@@ -55,6 +55,7 @@ Tracee Tracee::adopt(pid_t id, const Tracee& parent) {
   Tracee child = at_first_stop(id);
   child.set_arguments(parent.arguments());  // it must not see that its call was changed
   if (parent.held_in_clone_ != 0) child.set_signal_mask(child.signal_mask() & ~parent.held_in_clone_);
+  child.calls_with_trapped_cpuid = parent.calls_with_trapped_cpuid;
   child.blocks_faults_ = parent.blocks_faults_;
   if ((parent.clone_flags_ & CLONE_SIGHAND) != 0) child.fault_action_ = parent.fault_action_;
   else *child.fault_action_ = *parent.fault_action_;

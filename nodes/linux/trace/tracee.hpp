@@ -46,7 +46,8 @@ class Tracee {
   void wait_for_end() const;                      ///< the first thread of a process ends after all others
   /// Leaves the thread stopped, and traces it no longer. A call that it wants to make does not run.
   void detach();
-  bool is_spinning = false;  ///< its last turn ended in a cycle (spin.hpp)
+  bool is_spinning = false;                    ///< its last turn ended in a cycle (spin.hpp)
+  std::uint64_t calls_with_trapped_cpuid = 0;  ///< that are left (instructions.hpp)
 
   // ---- at a stop of the kind Call
   Arguments arguments() const;

@@ -48,10 +48,9 @@ struct Tracer::State {
   Kernel& kernel;
   std::shared_ptr<Supervisor> supervisor;
   SharedMemory shared;
-  bool traps_cpuid = true;
   std::map<std::pair<std::string, std::filesystem::file_time_type>, RandomDeviceInFile> random_devices{};
 
-  void hide_random_device(const Tracee& tracee, const std::string& name, const MemoryRegion& region) {
+  void hide_random_device(Tracee& tracee, const std::string& name, const MemoryRegion& region) {
     if (!region.has_file() || !region.is_executable || region.is_shared) return;
     std::error_code ignored;
     const auto [entry, is_new] =
@@ -59,21 +58,24 @@ struct Tracer::State {
     if (is_new) entry->second = find_random_device(region.path);
     const auto& [offset, is_without_symbol] = entry->second;
     const bool is_inside = offset && *offset - region.offset < region.to - region.from;
-    if (is_without_symbol || (is_inside && !replace_random_device(tracee, region.from + *offset - region.offset)))
+    const bool is_left =
+        is_without_symbol || (is_inside && !replace_random_device(tracee, region.from + *offset - region.offset));
+    if (is_left && !trap_cpuid(tracee, UINT64_MAX))
       kernel.note_gap(name + " has a std::random_device that may use rdrand, which Faultline cannot hide on this host");
   }
 
   /// Runs the thread until a stop that does not depend on real time. Nothing: it spins, or it computes without end.
   std::optional<Stop> run_to_stop(Thread& thread, int signal) const {
     Tracee& tracee = thread.tracee;
+    if (tracee.is_before_call()) count_call_for_cpuid(tracee);
     Spin spin;
     if (std::exchange(tracee.is_spinning, false) && signal == 0) spin = follow_cycle(tracee);
     std::optional<Duration> limit;
-    // The search for a cycle is slow, so a long computation is searched less and less often.
+    // The search for a cycle is slow. So it comes less and less often, and only then looks for long cycles.
     for (int patience = 2; !spin.is_cycle && !spin.stop; patience = std::min(patience * 2, 64)) {
       const Stop stop = tracee.resume(std::exchange(signal, 0), patience);
       if (stop.kind != Stop::Kind::Watchdog) return stop;
-      spin = find_cycle(tracee);
+      spin = find_cycle(tracee, 100 * patience);
       const Duration used = real_cpu_time_of(thread.process);
       if (!limit) limit = used + kernel.setup.longest_computation;
       if (used > *limit) break;
@@ -154,9 +156,9 @@ long Tracer::execute(Thread& thread, const std::string& real_path, const std::ve
   }
   try {
     shared.prepare_program(tracee, state_->kernel.random);
-    state_->traps_cpuid = trap_cpuid(tracee);
-    if (!state_->traps_cpuid)
-      for (const MemoryRegion& region : regions_of(tracee)) state_->hide_random_device(tracee, name, region);
+    tracee.calls_with_trapped_cpuid = 0;  // execve has ended the trap
+    trap_cpuid(tracee);
+    for (const MemoryRegion& region : regions_of(tracee)) state_->hide_random_device(tracee, name, region);
   } catch (const Errno& error) {
     state_->give_up(thread, "Faultline cannot prepare " + name + ": " + std::strerror(error.number));
   }
@@ -164,7 +166,7 @@ long Tracer::execute(Thread& thread, const std::string& real_path, const std::ve
 }
 
 void Tracer::prepare_code(Thread& thread, Address address) {
-  if (state_->traps_cpuid) return;
+  trap_cpuid(thread.tracee);
   for (const MemoryRegion& region : regions_of(thread.tracee))
     if (region.from <= address && address < region.to)
       state_->hide_random_device(thread.tracee, thread.process.name, region);

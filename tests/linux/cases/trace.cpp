@@ -66,6 +66,7 @@ COMPARED(trace_loop_on_the_clock) {
 }
 
 SIMULATED(trace_random) {
+  for (int i = 0; i < 300; ++i) getppid();  // so that the trap of cpuid has ended
   std::random_device device;
   std::printf("%u %u\n", device(), device());
   // NOLINTNEXTLINE(performance-no-int-to-ptr)
