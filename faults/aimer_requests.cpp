@@ -41,6 +41,12 @@ Work Aimer::draw_request(ProcessId by, Asks asks) {
   Work work;
   work.request = last_name_of(*request.type);
   work.by = {request.by_first ? ProcessId{0} : by};
+  if (s_.processes.clients > 0 && algorithms_.front()->runs_program) {  // only its remote clients ask a program
+    std::vector<ProcessId> own;
+    for (std::uint32_t p = s_.processes.members(); p < s_.processes.count; ++p)
+      if (p % processes_ == index(by)) own.push_back(ProcessId{p});
+    work.by = {own.empty() ? ProcessId{s_.processes.members()} : own[below(own.size())]};
+  }
   if (!request.process_fields.empty()) work.to = {draw_client()};
   if (!request.has_payload) return work;
   std::vector<const CommandInfo*> commands;

@@ -5,11 +5,16 @@
 
 namespace faultline {
 
-/// How many of the last processes neither take part in the main protocol nor are its remote clients.
+/// How many of the last processes neither take part in the main protocol nor are its remote clients. The remote
+/// clients of programs come after the services, and count too.
 inline std::uint32_t count_services(const Deployment& deployment, std::uint32_t processes) {
   if (deployment.is_uniform()) return 0;
   std::uint32_t count = 0;
-  while (count < processes && deployment.only_serves(ProcessId{processes - 1 - count})) ++count;
+  const bool has_programs = deployment.main()->root().algorithm->runs_program;
+  const auto is_spared = [&](ProcessId p) {
+    return has_programs ? !deployment.takes_part(p) : deployment.only_serves(p);
+  };
+  while (count < processes && is_spared(ProcessId{processes - 1 - count})) ++count;
   return count;
 }
 

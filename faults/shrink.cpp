@@ -145,7 +145,12 @@ class Shrinker {
       }
   }
 
-  void remove_processes() {  // but not those that serve the others
+  void remove_processes() {                    // but not those that serve the others
+    if (process_of_services(best_) != nobody)  // the clients of programs come after it
+      for (auto p = best_.processes.count; p-- > best_.processes.count - best_.processes.clients && !is_over();) {
+        const Scenario smaller = without_process(best_, ProcessId{p});
+        if (!keeps(smaller)) keeps_with_other_seed(smaller);
+      }
     const auto services = count_services(deploy(best_), best_.processes.count);
     for (auto p = best_.processes.count - services; p-- > 0 && best_.processes.count > services + 1 && !is_over();) {
       const Scenario smaller = without_process(best_, ProcessId{p});

@@ -22,6 +22,7 @@ bool is_after_faults(const RunFacts& run, Time asked) {
 bool has_any_crash(const RunFacts& run) { return std::ranges::count(run.correct, false) > 0 || !run.crashes_final; }
 
 void ProgramAnswers::see(const Observation& o) {
+  nodes_.see(o);
   if (const auto* asked = o.as<NodeReport::Asked>()) {
     open_[{o.process, asked->request}] = requests_.size();
     requests_.push_back({o.process, asked->type, asked->purpose, o.at, o.record});
@@ -46,8 +47,22 @@ void ProgramAnswers::judge(Tally& tally, const RunFacts& run) const {
   if (has_ended_) return;  // RUNS says why it does not answer
   judge_greetings(tally, run);
   for (const auto& [type, purpose] : kinds) judge_type(tally, run, type, purpose);
-  for (std::uint32_t p = 0; has_probes_ && p < run.processes; ++p)
-    if (is_correct(run, ProcessId{p})) judge_process(tally, run, ProcessId{p});
+  for (std::uint32_t p = 0; has_probes_ && p < run.correct.size(); ++p)
+    if (nodes_.are_both_correct(run, ProcessId{p})) judge_process(tally, run, ProcessId{p});
+  judge_nothing_served(tally, run);
+}
+
+/// A crash excuses each single request. But a program that has never served one has shown nothing.
+void ProgramAnswers::judge_nothing_served(Tally& tally, const RunFacts& run) const {
+  bool has_failed = false;
+  for (const Request& r : requests_) {
+    if (r.purpose != Purpose::Work) continue;
+    if (r.outcome == Outcome::Served) return;
+    has_failed = has_failed || r.outcome || is_ignored(r, run) || !was_always_up(run, r.process) ||
+                 !was_always_up(run, nodes_.of(r.process));
+  }
+  if (has_failed)
+    tally.open("ANSWERS", Reason::NoProgress, [] { return "no request of the workload was ever served"; });
 }
 
 bool ProgramAnswers::is_ignored(const Request& r, const RunFacts& run) {
@@ -83,7 +98,7 @@ void ProgramAnswers::judge_type(Tally& tally, const RunFacts& run, const std::st
   Requests failed, unexcused;
   for (const Request& r : requests_) {
     if (r.type != type || r.purpose != purpose || (served && r.asked <= *served)) continue;
-    if (!is_correct(run, r.process) || (r.outcome != Outcome::Refused && !is_ignored(r, run))) continue;
+    if (!nodes_.are_both_correct(run, r.process) || (r.outcome != Outcome::Refused && !is_ignored(r, run))) continue;
     failed.push_back(&r);
     if (is_after_faults(run, r.asked) && run.fair && !has_any_crash(run)) unexcused.push_back(&r);
   }
@@ -92,7 +107,7 @@ void ProgramAnswers::judge_type(Tally& tally, const RunFacts& run, const std::st
   const Request &first = *shown.front(), &last = *shown.back();
   Violation unserved{"unserved",
                      "{} refused or ignored a {} at {}, and no process has served one since; {} have failed",
-                     {first.process, type, first.asked, std::to_string(shown.size())}};
+                     {nodes_.of(first.process), type, first.asked, std::to_string(shown.size())}};
   // A program may drop requests while it starts, for example until it has a leader. Later, its silence counts too.
   const bool is_silent = !served && first_served_ && *first_served_ <= first.asked && is_ignored(last, run);
   const Time until = !is_silent ? last.asked : last.outcome ? last.ended : run.end;

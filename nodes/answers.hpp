@@ -1,5 +1,6 @@
 // answers.hpp: judges ANSWERS, which asks a program to serve its clients.
 #pragma once
+#include "check/assumptions.hpp"
 #include "check/check.hpp"
 #include "nodes/node_program.hpp"
 
@@ -9,6 +10,22 @@ namespace faultline {
 inline bool is_too_short_a_wait(const RunFacts& run, Duration wait) {
   return wait / 10 < run.worst_delay_since_disturbance;
 }
+
+/// Which node each client uses.
+class NodesOfClients {
+ public:
+  void see(const Observation& o) {
+    if (const auto* uses = o.as<NodeReport::UsesNode>()) nodes_[o.process] = uses->node;
+  }
+  /// The process itself, unless it is a remote client.
+  ProcessId of(ProcessId client) const { return nodes_.contains(client) ? nodes_.at(client) : client; }
+  bool are_both_correct(const RunFacts& run, ProcessId client) const {
+    return is_correct(run, client) && is_correct(run, of(client));
+  }
+
+ private:
+  std::map<ProcessId, ProcessId> nodes_;
+};
 
 /// A program need not repeat lost messages, and may refuse a request. So single failures violate nothing.
 class ProgramAnswers {
@@ -36,11 +53,13 @@ class ProgramAnswers {
   void judge_greetings(Tally&, const RunFacts&) const;
   void judge_type(Tally&, const RunFacts&, const std::string& type, Purpose) const;
   void judge_process(Tally&, const RunFacts&, ProcessId) const;
+  void judge_nothing_served(Tally&, const RunFacts&) const;
 
   std::vector<Request> requests_;
   std::map<std::pair<ProcessId, std::uint64_t>, std::size_t> open_;  // by process and number: the place in requests_
   std::optional<Time> first_served_;                                 // of all requests but greetings
   bool has_probes_ = false, has_ended_ = false;
+  NodesOfClients nodes_;
 };
 
 /// Has any process crashed, also that of the services? A program has no disk, so a crash may take anything with it.

@@ -26,8 +26,26 @@ void know_isolation_checker();
 void know_machine_checkers();
 void know_message_logs_checker();
 
+/// The remote client has the code of its node, which looks at `client_of`. So it costs no time to compile.
+template <class Workload> static void know_client_of_node() {
+  const Algorithm& node = algorithm<MaelstromNode<Workload>>();
+  if (node.port->usage != Usage::Sequential) return;
+  static const std::string name = std::string(node.name) + "Client";
+  static const Algorithm client = [&] {
+    Algorithm copy = node;
+    copy.name = name;
+    copy.id = node.id ^ id_of("Client");
+    copy.client_of = node.name;
+    copy.properties = {};  // the checker of the node judges its reports
+    copy.about.summary = "Sends the requests of a workload of Maelstrom to the program of one node.";
+    return copy;
+  }();
+  catalog().add(client);
+}
+
 template <class... Workload> static void know_workloads() {
   know<MaelstromNode<Workload>...>();
+  (know_client_of_node<Workload>(), ...);
   (know_node_checkers(algorithm<MaelstromNode<Workload>>().name), ...);
 }
 

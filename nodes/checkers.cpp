@@ -12,6 +12,7 @@ class ProgramChecker final : public Checker {
   explicit ProgramChecker(std::uint32_t) {}
   void see(const Observation& o) override {
     answers_.see(o);
+    nodes_.see(o);
     if (o.as<NodeReport::Started>()) tally_.judged("RUNS");
     else if (auto* e = o.as<NodeReport::UsedService>()) {
       if (!service_) service_ = ServiceUse{e->service, o.process, o.at, o.record};
@@ -22,7 +23,7 @@ class ProgramChecker final : public Checker {
       tally_.broken("RUNS", o.record, [&] {
         return Violation{e->is_message ? "wrote-no-message" : "program-ended",
                          "the program of {} ended at {}: {}",
-                         {o.process, o.at, e->why}};
+                         {nodes_.of(o.process), o.at, e->why}};
       });
   }
   Tally finish(const RunFacts& run) override {
@@ -65,6 +66,7 @@ class ProgramChecker final : public Checker {
   std::map<ProcessId, LastRead> reads_;
   std::optional<ServiceUse> service_;  // the first one
   ProgramAnswers answers_;
+  NodesOfClients nodes_;
   Tally tally_;
 };
 
@@ -75,6 +77,19 @@ class Answers {
   void ask(const Observation& o, std::string text = {}) {
     open_[index(o.process)] = requests_.size();
     requests_.push_back({o.process, o.at, o.record, std::move(text)});
+  }
+  /// Follows the requests of remote clients to their nodes.
+  void follow(const Observation& o) {
+    nodes_.see(o);
+    if (const auto* asked = o.as<NodeReport::Asked>()) {
+      const auto request = open_[index(o.process)];
+      if (!request || nodes_.of(o.process) == o.process) return;
+      remote_[{o.process, asked->request}] = *request;
+      requests_[*request].was_in_network = true;
+    } else if (const auto* relayed = o.as<NodeReport::Relayed>()) {
+      const auto request = remote_.find({relayed->client, relayed->request});
+      if (request != remote_.end()) requests_[request->second].was_in_network = relayed->is_answer;
+    }
   }
   /// Ends the request of that process. Returns its text.
   std::string end(const Observation& o, bool is_answered) {
@@ -88,13 +103,16 @@ class Answers {
   void finish(Tally& tally, const RunFacts& run) const {
     Goals goals(tally, run, "RESP");
     for (const Request& r : requests_) {
-      if (!was_always_up(run, r.process)) continue;
+      if (!was_always_up(run, r.process) || !was_always_up(run, nodes_.of(r.process))) continue;
       const auto missed = [&] {
         return Violation{"never-answered", "{} got no answer to its request of {}", {r.process, r.at}};
       };
       if (r.given_up_after && is_too_short_a_wait(run, *r.given_up_after))
         tally.open("RESP", Reason::NoProgress,
                    [&] { return missed().sentence() + "; but it waited for less than ten message delays"; });
+      else if (r.given_up_after && r.was_in_network && (!run.lossless || r.at < run.last_disturbance))
+        tally.open("RESP", Reason::NoProgress,
+                   [&] { return missed().sentence() + "; but a fault may have kept it from its node"; });
       else goals.add(r.at, r.is_answered, r.record, missed);
     }
     goals.close("no correct process asked for anything");
@@ -108,8 +126,11 @@ class Answers {
     std::string text;
     bool is_answered = false;
     std::optional<Duration> given_up_after{};
+    bool was_in_network = false;  // when it was last seen: on its way to the node, or back
   };
-  std::vector<std::optional<std::size_t>> open_;  // by process
+  NodesOfClients nodes_;
+  std::map<std::pair<ProcessId, std::uint64_t>, std::size_t> remote_;  // by client and number: the place in requests_
+  std::vector<std::optional<std::size_t>> open_;                       // by process
   std::vector<Request> requests_;
 };
 
@@ -117,6 +138,7 @@ class EchoChecker final : public Checker {
  public:
   explicit EchoChecker(std::uint32_t processes) : answers_(processes) {}
   void see(const Observation& o) override {
+    answers_.follow(o);
     if (auto* e = o.as<EchoService::Echo>()) answers_.ask(o, e->text);
     else if (o.as<EchoService::Unknown>()) answers_.end(o, false);
     else if (auto* e = o.as<EchoService::Echoed>()) {
@@ -143,6 +165,7 @@ class UniqueIdChecker final : public Checker {
  public:
   explicit UniqueIdChecker(std::uint32_t processes) : answers_(processes) {}
   void see(const Observation& o) override {
+    answers_.follow(o);
     if (o.as<UniqueIdService::Generate>()) answers_.ask(o);
     else if (o.as<UniqueIdService::Unknown>()) answers_.end(o, false);
     else if (auto* e = o.as<UniqueIdService::Generated>()) {

@@ -18,6 +18,8 @@
 // If it has body_of(const NodeProbe&), the client makes a harmless request of its own in each second in which it has no
 // new one to make: while it waits, after a failure, and while `bool wants_probe()` says so. So a checker can tell a
 // program that is slow from one that is dead or has lost data, also when the workload has ended.
+//
+// A remote client is the same struct without a program (catalog.cpp). It sends its lines to its node.
 #pragma once
 #include "nodes/node_clients.hpp"
 #include "nodes/node_program.hpp"
@@ -97,9 +99,9 @@ template <class Workload> struct MaelstromNode {
     if constexpr (is_set) return std::array{NodeReport::runs, NodeReport::stays, NodeReport::answers};
     else return std::array{NodeReport::runs, NodeReport::answers};
   }();
-  using Reports =
-      types<NodeReport::Started, NodeReport::Ended, NodeReport::Promised, NodeReport::Read, NodeReport::UsedService,
-            NodeReport::Asked, NodeReport::Answered, NodeReport::Found, NodeReport::ReadsRarely>;
+  using Reports = types<NodeReport::Started, NodeReport::Ended, NodeReport::Promised, NodeReport::Read,
+                        NodeReport::UsedService, NodeReport::Asked, NodeReport::Answered, NodeReport::Found,
+                        NodeReport::ReadsRarely, NodeReport::UsesNode, NodeReport::Relayed>;
   using Messages = types<NodeMessage>;
   using Timers = types<NodeTimer::Wake, NodeTimer::GiveUp, NodeTimer::Read, MachineWake>;
   using Purpose = NodeReport::Asked::Purpose;
@@ -155,6 +157,7 @@ template <class Workload> struct MaelstromNode {
   }
 
   void on(Context& ctx, const Start&) {
+    if (is_sequential && is_remote_client(ctx)) return start_as_client(ctx);
     if constexpr (HasIsolation<Workload>) ctx.report(Workload::promise(*isolation));
     node.most_messages = *most_messages;
     hear(ctx, node.route(ctx, node.start(ctx, *program, *arguments)));
@@ -163,10 +166,23 @@ template <class Workload> struct MaelstromNode {
     else if constexpr (has_topology) begin(ctx, Workload::after_init(ctx), Purpose::Greeting);
     if constexpr (reads_again) ctx.set_timer(*read_every, NodeTimer::Read{});
   }
+  /// The numbers of its requests begin at the time, so that no answer from before a crash fits a later request.
+  void start_as_client(Context& ctx) {
+    const Duration time = std::max(node.monotonic_time(ctx).time_since_epoch(), Duration{});
+    greeted = greetings;
+    requests = greetings + static_cast<std::uint64_t>(time / std::chrono::microseconds(1));
+    ctx.report(NodeReport::UsesNode{node_of_client(ctx)});
+  }
   void on(Context& ctx, ProcessId from, const NodeMessage& m) {
+    if (is_sequential && !m.for_client && is_from_remote_client(ctx, from, m.line.text())) {
+      if (!lines.admit(ctx, from, m.line.text())) return;
+      if (greeted < greetings) return early.push_back(m.line.text());
+      return hear(ctx, node.hear_remote_request(ctx, m.line.text()));
+    }
     if (has_topology && greeted < greetings && index(from) < ctx.N() && !m.for_client)
       return early.push_back(m.line.text());
     if (!m.for_client) return hear(ctx, node.hear_message(ctx, m.line.text()));
+    if (is_sequential && lines.relay(ctx, m.line.text())) return;
     const auto message = parse_message(m.line.text());
     if (const auto body = message ? JsonBody(*message).get<json::Object>("body") : std::nullopt) hear(ctx, {*body});
   }
@@ -250,12 +266,15 @@ template <class Workload> struct MaelstromNode {
     std::uint32_t most_clients = ~std::uint32_t{0};
     if constexpr (HasClients<Workload>) most_clients = *clients;
     const auto line = lines.take_line(ctx, unsent, node.monotonic_time(ctx), *timeout, most_clients);
-    if (line) hear(ctx, node.hear_request(ctx, *line));
+    if (line && is_sequential && is_remote_client(ctx))
+      ctx.send(node_of_client(ctx), NodeMessage{JsonLine(*line), false});
+    else if (line) hear(ctx, node.hear_request(ctx, *line));
     return line.has_value();
   }
   void hear(Context& ctx, const NodeProgram::Answers& answers) {
-    for (const json::Object& members : answers) {
-      const JsonBody body(members);
+    for (std::size_t i = 0; i < answers.size(); ++i) {
+      if (is_sequential && i < answers.lines.size() && lines.relay(ctx, answers.lines[i])) continue;
+      const JsonBody body(answers[i]);
       if (const auto request = body.get<std::int64_t>("in_reply_to"))
         end(ctx, static_cast<std::uint64_t>(*request), &body);
     }

@@ -6,10 +6,15 @@ namespace faultline {
 
 /// The lines that the clients of one process write. As in Maelstrom, a client makes one request at a time. So requests
 /// that overlap come from different clients.
+///
+/// A remote client is a process without a program. Process 8 uses node 3 of 5, and has the name c8. Its requests that
+/// overlap come from c5008, c10008 and so on. So each name belongs to the node, and tells it the process.
 struct NodeClients {
   struct Client {
     std::uint64_t request = 0;  ///< for which it waits; 0: none
     Time since{};
+    /// A node keeps only the number of the last request of a remote client.
+    bool is_remote() const { return since == Time::max(); }
   };
   std::map<std::uint64_t, std::string> types;  ///< of the requests that have not ended
   std::vector<Client> clients;
@@ -21,7 +26,19 @@ struct NodeClients {
                                        Duration timeout, std::uint32_t most_clients);
   /// Returns the type of the request, or nothing if it has ended before.
   std::optional<std::string> end(std::uint64_t request);
+
+  /// Is it a request of a remote client that the program must get? The network may repeat a request, but a client of
+  /// Maelstrom never does.
+  bool admit(Context&, ProcessId from, const std::string& line);
+  /// If the answer is for a remote client of this node, sends it there and returns true.
+  bool relay(Context&, const std::string& line) const;
 };
+
+bool is_remote_client(const Context&);
+/// The node of a remote client.
+ProcessId node_of_client(const Context&);
+/// Has a remote client written this line, and no node or service?
+bool is_from_remote_client(const Context&, ProcessId from, const std::string& line);
 
 /// Of a client that reads again and again.
 struct LastReadOfNode {

@@ -121,6 +121,12 @@ NodeProgram::Answers NodeProgram::hear_request(Context& ctx, const std::string& 
   return hear(ctx, line);
 }
 
+NodeProgram::Answers NodeProgram::hear_remote_request(Context& ctx, const std::string& line) {
+  begin_second_if_due(ctx);
+  ++requests;
+  return hear_message(ctx, line);
+}
+
 std::string NodeProgram::react(Context& ctx, const nodes::Reaction& reaction) {
   const auto see = [&](std::string_view line) {
     if (!nodes::is_mark_line(line)) return ctx.note(line);
@@ -160,8 +166,9 @@ void NodeProgram::write(Context& ctx, std::string_view line, Answers& answers) {
     return end(ctx, "it wrote a message that " + wrong + ": " + shortened(line), true);
   const bool for_client = to->starts_with('c');
   if (const auto process = process_of(*to, ctx.N())) {
-    if (for_client && *process == ctx.self()) answers.push_back(*body);
-    else send(ctx, *process, line, for_client);
+    if (!for_client || *process != ctx.self()) return send(ctx, *process, line, for_client);
+    answers.push_back(*body);
+    answers.lines.emplace_back(line);
   } else if (is_service(*to)) {
     if (used_services.insert(*to).second) ctx.report(NodeReport::UsedService{*to});
     send(ctx, ProcessId{static_cast<std::uint32_t>(ctx.N())}, line, false);

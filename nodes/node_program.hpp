@@ -65,6 +65,16 @@ struct NodeReport {
   };
   /// The client has begun to make final reads (node.hpp).
   struct ReadsRarely {};
+  /// This process is a remote client, and runs no program.
+  struct UsesNode {
+    ProcessId node;
+  };
+  /// A node has got a request of a remote client, or has sent the answer.
+  struct Relayed {
+    ProcessId client;
+    std::uint64_t request;
+    bool is_answer;
+  };
   static constexpr Property runs{
       "NODE1", "RUNS", PropertyKind::Safety,
       "The program never ends, does not compute without end, writes only messages, and does not flood the network."};
@@ -78,7 +88,12 @@ struct NodeReport {
 /// The program of a process.
 struct NodeProgram {
   static constexpr bool runs_program = true;  ///< see Algorithm::runs_program
-  using Answers = std::vector<json::Object>;
+  /// The bodies of messages to clients.
+  struct Answers : std::vector<json::Object> {
+    using std::vector<json::Object>::vector;
+    Answers(std::vector<json::Object> bodies) : std::vector<json::Object>(std::move(bodies)) {}
+    std::vector<std::string> lines{};  ///< the whole messages; empty if they are not known
+  };
 
   nodes::RunningProgram running;
   std::string unfinished;     ///< the beginning of a line that the program has not finished
@@ -105,6 +120,8 @@ struct NodeProgram {
   Answers hear_message(Context&, const std::string& line);
   /// The same for a line of a client.
   Answers hear_request(Context&, const std::string& line);
+  /// The same for a line of a remote client, which has no id yet.
+  Answers hear_remote_request(Context&, const std::string& line);
 
   /// The time of the process without the steps of its clock. A native program has the real clocks, so it needs none.
   Time monotonic_time(const Context&) const;

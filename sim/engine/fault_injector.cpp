@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/engine/engine.hpp"
+#include "sim/fault/cut_of_nodes.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/write.hpp"
 
@@ -55,6 +56,12 @@ template <class F> constexpr bool is_lie = requires(F f) { f.says; };
 template <class F>
 constexpr bool hits_processes = requires(F f) { f.target; } && !requires(F f) { f.cut(1); } && !is_lie<F>;
 template <class F> constexpr bool hits_network = requires(F f) { f.from; } || requires(F f) { f.cut(1); };
+
+/// A fault whose links are known.
+struct KnownCut {
+  CutLinks links;
+  CutLinks cut(std::uint32_t) const { return links; }
+};
 
 }  // namespace
 
@@ -217,6 +224,9 @@ void FaultInjector::begin(const ResolvedTargets& resolved) {
           engine_.processes.deliver_now(engine_.network.take_replayed(i, f), i, true);
         } else if constexpr (is_lie<F>) {
           engine_.lies.begin(i, f);
+        } else if constexpr (requires { f.cut(1); }) {
+          const Scenario& s = engine_.scenario;
+          engine_.network.begin(i, KnownCut{cut_of_nodes(f, s.processes.count, process_of_services(s))});
         } else if constexpr (hits_network<F>) {
           engine_.network.begin(i, f);
         } else {

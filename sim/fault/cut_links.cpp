@@ -12,7 +12,8 @@ void CutLinks::put(const Target& target, std::uint32_t value, bool add_bits) {
 
 bool CutLinks::separates(ProcessId from, ProcessId to) const {
   if (kind == Kind::Ring) {
-    const auto a = index(from), b = index(to);
+    const auto place = [&](ProcessId p) { return side.empty() ? index(p) : side[index(p)]; };  // cut_of_nodes.hpp
+    const auto a = place(from), b = place(to);
     auto distance = a > b ? a - b : b - a;
     // On a ring of three, every process would see all others. So three processes stand in a row.
     if (processes > 3) distance = std::min(distance, processes - distance);

@@ -109,11 +109,11 @@ std::vector<const Algorithm*> Catalog::providing(const PortInfo& port) const {
 std::vector<const Algorithm*> Catalog::remote_clients() const {
   std::vector<const Algorithm*> all;
   for (const auto& [_, a] : algorithms_)
-    if (!a->client_of.empty()) all.push_back(a);
+    if (!a->client_of.empty() && !a->runs_program) all.push_back(a);
   return all;
 }
 const Algorithm* Catalog::client_of(const Algorithm& server) const {
-  for (const Algorithm* client : remote_clients())
+  for (const auto& [_, client] : algorithms_)
     if (client->client_of == server.name) return client;
   return nullptr;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/fault/cut_of_nodes.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 
@@ -146,7 +147,7 @@ void CutsAndPauses::begin(std::size_t line, bool is_up) {
   if (std::holds_alternative<HealFault>(what)) cuts_.clear();
   std::visit(
       [&]<class F>(const F& fault) {
-        if constexpr (cuts_links<F>) cuts_.emplace(line, fault.cut(processes_));
+        if constexpr (cuts_links<F>) cuts_.emplace(line, cut_of_nodes(fault, processes_, plan_[line].services));
       },
       what);
 }

@@ -35,6 +35,15 @@ std::map<std::string, std::string> take_parameters(std::string_view algorithm,
   return taken;
 }
 
+/// The remote client of a program has the parameters of its node, such as the time-out.
+std::map<std::string, std::string> parameters_from_node(const Algorithm& client, const Protocol& p) {
+  std::map<std::string, std::string> all;
+  for (const auto& [key, value] : p.parameters)
+    if (client.runs_program && key.starts_with(p.algorithm + "."))
+      all[std::string(client.name) + key.substr(p.algorithm.size())] = value;
+  return all;
+}
+
 /// Marks the processes that lie at some time, and adds the copies of the processes that exist twice.
 void add_liars(const Scenario& s, Deployment& deployment) {
   for (const Fault& fault : s.faults) {
@@ -111,6 +120,7 @@ Deployment deploy_with(const Scenario& s, std::vector<ChoiceProblem>& problems, 
   const auto place_clients = [&](Choice choice, const std::string& place, const std::vector<ProcessId>& clients) {
     const std::size_t before = problems.size();
     choice.parameters.insert(of_clients.begin(), of_clients.end());
+    if (problems.empty()) choice.parameters.merge(parameters_from_node(*client, p));  // or a problem would show twice
     if (const auto problem = choose_answers(choice, deployment.main().get(), processes.members()))
       problems.push_back({place + problem->where, problem->message});
     const auto transport = p.uses.find(std::string(reflect::type_name<Transport>()));
@@ -177,10 +187,31 @@ std::optional<std::vector<ProcessId>> named_processes(const Scenario& s, const T
 }
 
 ProcessId process_of_services(const Scenario& scenario) {
-  const ProcessId last{scenario.processes.count - 1};
+  const ProcessId last{scenario.processes.count - scenario.processes.clients - 1};
   for (const ProtocolException& other : scenario.protocol.except)
     if (other.algorithm == algorithm_of_services && std::ranges::count(other.processes, last) > 0) return last;
   return nobody;
+}
+
+/// The remote clients of a program for Maelstrom.
+static std::optional<std::string> problem_of_clients_of_nodes(const Scenario& s, const Algorithm& node) {
+  constexpr std::uint32_t most = 1000;  // the names of the clients rely on it
+  if (!catalog().client_of(node))
+    return "the workload " + std::string(find_workload(node.name)->name) +
+           " takes no \"clients\", because its requests to one node overlap without them";
+  if (s.processes.count > most)
+    return "found " + std::to_string(s.processes.count) + " processes with the services and the clients; allowed are " +
+           std::to_string(most);
+  if (!s.processes.twins.empty()) return R"(a program for Maelstrom takes "clients" or "twins", but not both)";
+  if (process_of_services(s) == nobody)
+    return R"("clients" come after the process of the services; name the program with "maelstrom", which adds it)";
+  for (const Work& work : s.workload)
+    for (const ProcessId p : work.by)
+      if (index(p) < s.processes.members())
+        return "\"by\" of the workload names process " + std::to_string(index(p)) +
+               ", but only the \"clients\" make requests; the first of them is " +
+               std::to_string(s.processes.members());
+  return {};
 }
 
 /// Remote clients need a protocol that serves them.
@@ -191,6 +222,7 @@ static std::optional<std::string> problem_of_clients(const Scenario& s) {
            std::string(main.client_of) + " here, and the number of clients as \"clients\"";
   if (s.processes.clients > 0 && s.processes.clients >= s.processes.count)
     return "all " + std::to_string(s.processes.count) + " processes are clients; at least one must serve them";
+  if (s.processes.clients > 0 && find_workload(main.name)) return problem_of_clients_of_nodes(s, main);
   if (s.processes.clients == 0 || catalog().client_of(main)) return {};
   std::string servers;
   for (const Algorithm* client : catalog().remote_clients())

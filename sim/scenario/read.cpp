@@ -136,7 +136,9 @@ bool ScenarioReader::adds_services(Value root) {
       const auto algorithm = other.is(JsonType::Object) ? other.find("algorithm") : std::nullopt;
       if (algorithm && algorithm->is(JsonType::String) && algorithm->reads(algorithm_of_services)) return false;
     }
-  return known && (known->has_services || (asked && asked->truth()));
+  const auto clients = root.find("clients");  // they come after the services (sim/fault/cut_of_nodes.hpp)
+  const bool has_clients = clients && clients->text() != "0";
+  return known && (known->has_services || has_clients || (asked && asked->truth()));
 }
 
 /// A program for Maelstrom is a parameter of the algorithm that runs it.
@@ -149,8 +151,10 @@ void ScenarioReader::run_program(Value v, const std::string& program, const std:
     if (const auto asked = v.find("services"); asked && asked->text() == "false" && known->has_services)
       problem(asked->key(), "found \"services\": false, but the workload " + workload + " always has them");
     out.parameters.emplace(program_parameter(known->algorithm), json_text::quote(program));
-    if (adds_services_ && out_.processes.count > 0)
-      out.except.push_back({{ProcessId{out_.processes.count - 1}}, std::string(algorithm_of_services), {}, {}});
+    if (adds_services_ && out_.processes.count > 0) {
+      const ProcessId services{out_.processes.count - out_.processes.clients - 1};
+      out.except.push_back({{services}, std::string(algorithm_of_services), {}, {}});
+    }
   } else if (const auto named = v.find("workload"); named && named->is(JsonType::String)) {
     std::vector<std::string> names;
     for (const MaelstromWorkload& w : all_maelstrom_workloads) names.emplace_back(w.name);

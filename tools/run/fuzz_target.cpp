@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "nodes/machines/node_on_machine.hpp"
 #include "sim/core/words.hpp"
 #include "sim/fault/kill.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -23,7 +24,10 @@ std::string scenario_of_program(const FuzzArguments& arguments) {
   // Requests that must spread end with the faults, because a later request often repairs what a fault has lost.
   const MaelstromWorkload* const known = find_workload(arguments.workload);
   const bool spreads = known && catalog().algorithm(known->algorithm)->port->usage == Usage::Free;
-  return R"({"processes": 5, "network": {"latency": ["1ms", "10ms"]}, "until": "5s", "protocol": {"maelstrom": )" +
+  // The threads of a native program may race if a node has two requests at a time.
+  const bool has_clients = known && !spreads && nodes::runs_on_machine(arguments.target);
+  return std::string(has_clients ? R"({"clients": 10, )" : "{") +
+         R"("processes": 5, "network": {"latency": ["1ms", "10ms"]}, "until": "5s", "protocol": {"maelstrom": )" +
          json_text::quote(arguments.target) + R"(, "workload": )" + json_text::quote(arguments.workload) +
          (spreads ? R"(}, "workload": [{"rate": "5/s", "count": 4}]})" : "}}");
 }
