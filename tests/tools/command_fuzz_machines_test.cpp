@@ -4,17 +4,21 @@
 
 #include "faults/real_shrink.hpp"
 #include "faults/real_trial.hpp"
+#include "nodes/catalog.hpp"
 #include "tests/tools/command.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
 
-using namespace faultline;
-using Catch::Matchers::Contains;
-using command::call;
-using command::Folder;
-using command::Ran;
-
+namespace faultline::command {
 namespace {
+using Catch::Matchers::Contains;
+
+/// Other tests list all algorithms, so those of machines are known only for a while.
+struct WithAlgorithmsOfMachines {
+  WithAlgorithmsOfMachines() { know_nodes(); }
+  ~WithAlgorithmsOfMachines() { catalog() = before; }
+  const Catalog before = catalog();
+};
 
 /// A server that notes that its state is safe. That is true only if `make_safe` syncs it.
 std::string scenario_of_keeper(const Folder& folder, const std::string& make_safe, const std::string& more = "") {
@@ -52,8 +56,6 @@ std::pair<Scenario, RealTrial> failing_keeper(const Folder& folder) {
   throw std::logic_error("no loss of power tears the state");
 }
 
-}  // namespace
-
 TEST_CASE("fuzz finds a missing fsync, and saves a small scenario that fails again") {
   const Folder folder;
   const Ran ran = fuzz_machines(folder, scenario_of_keeper(folder, ""), "--runs 40 --json");
@@ -63,7 +65,7 @@ TEST_CASE("fuzz finds a missing fsync, and saves a small scenario that fails aga
   CHECK(failure.at("faults") == 1);
   CHECK(failure.at("repeats") == true);
   const std::string file = failure.at("file");
-  const auto saved = nlohmann::json::parse(command::read(file));
+  const auto saved = nlohmann::json::parse(read(file));
   CHECK(saved.at("machines").contains("keeper"));
   CHECK(saved.at("faults").at(0).at("fault") == "crash");
   CHECK_THAT(saved.at("host").dump(), Contains("keeper.sh"));
@@ -105,7 +107,7 @@ TEST_CASE("fuzz takes a native program for Maelstrom, and saves its failure with
   const auto failure = nlohmann::json::parse(ran.out).at("failures").at(0);
   CHECK(failure.at("repeats") == true);
   const std::string file = failure.at("file");
-  CHECK(nlohmann::json::parse(command::read(file)).at("host").at("files").contains(program));
+  CHECK(nlohmann::json::parse(read(file)).at("host").at("files").contains(program));
   CHECK(call("run " + file).code == 0);
 }
 
@@ -160,6 +162,7 @@ TEST_CASE("fuzz refuses a strategy or a kind of fault that machines do not get")
 }
 
 TEST_CASE("shrink keeps the machines and the one fault that the failure needs") {
+  const WithAlgorithmsOfMachines known;
   const Folder folder;
   const std::string seed = R"(, "seed": )" + std::to_string(failing_keeper(folder).first.seed);
   const std::string small = folder / "small.json";
@@ -173,6 +176,7 @@ TEST_CASE("shrink keeps the machines and the one fault that the failure needs") 
 }
 
 TEST_CASE("shrinking says if a second run of real programs differs") {
+  const WithAlgorithmsOfMachines known;
   const Folder folder;
   auto [scenario, trial] = failing_keeper(folder);
   const Failure failure = trial.failures.front();
@@ -196,3 +200,6 @@ TEST_CASE("sweep and run --seeds work with machines, and a sweep notices a chang
   CHECK(call(sweep).code == 1);
   CHECK(call("run " + scenario + " --seeds 1..2").code == 1);
 }
+
+}  // namespace
+}  // namespace faultline::command
