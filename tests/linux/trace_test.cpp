@@ -53,6 +53,14 @@ TEST_CASE("a loop without a cycle is ended, and that is a gap") {
   CHECK_THAT(cluster[0].gaps()[0], Catch::Contains("without a system call"));
 }
 
+TEST_CASE("a loop with a few calls is ended too, because the simulated time nearly stands still") {
+  Cluster cluster(1, 1, [](MachineSetup& setup) { setup.longest_computation = 50ms; });
+  cluster.start_case(0, {"trace_counts_between_calls"});
+  cluster.run_for(1s);
+  CHECK(cluster.statuses[0] == std::vector{SIGKILL});
+  CHECK(cluster[0].gaps().size() == 1);
+}
+
 TEST_CASE("std::random_device and AT_RANDOM follow the seed") {
   const TracedRun first = run_traced_case("trace_random"), other = run_traced_case("trace_random", 2);
   REQUIRE(std::ranges::count(first.output, '\n') == 2);

@@ -131,7 +131,8 @@ void Scheduler::give_turn(Thread& thread) {
       thread.wait = Wait{.deadline = kernel_.clocks.after(pause_of_spinner)};
       return record(thread, SpinStop, 0, "spins");
     case Turn::Kind::Endless:
-      kernel_.note_gap(process.name + " computed for long without a system call, so Faultline ended it");
+      kernel_.note_gap(process.name +
+                       " computed for long without a system call, or with only a few, so Faultline ended it");
       break;
     case Turn::Kind::Ended:
       kernel_.note_gap("something outside the simulation ended " + process.name);

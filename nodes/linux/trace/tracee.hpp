@@ -63,7 +63,7 @@ class Tracee {
   std::string read_text(Address) const;
   void write(Address, std::string_view bytes) const;
   template <class T> T get(Address address) const {
-    T value;
+    T value{};
     read(address, sizeof value).copy(reinterpret_cast<char*>(&value), sizeof value);
     return value;
   }

@@ -49,6 +49,21 @@ struct Tracer::State {
   std::shared_ptr<Supervisor> supervisor;
   SharedMemory shared;
   std::map<std::pair<std::string, std::filesystem::file_time_type>, RandomDeviceInFile> random_devices{};
+  Time watched_since{};
+  std::map<int, Duration> cpu_times{};  // of processes, when they were first looked at since then
+  std::uint64_t turns = 0;
+
+  /// Does the process compute so much between its calls that the simulated time nearly stands still?
+  bool holds_time_back(const Process& process) {
+    if (++turns % 64 != 0) return false;
+    if (kernel.clocks.now - watched_since > 100ms) {
+      watched_since = kernel.clocks.now;
+      cpu_times.clear();
+    }
+    const Duration used = real_cpu_time_of(process);
+    const Duration most = std::max<Duration>(3 * kernel.setup.longest_computation, 100ms);
+    return used - cpu_times.try_emplace(process.id, used).first->second > most;
+  }
 
   void hide_random_device(Tracee& tracee, const std::string& name, const MemoryRegion& region) {
     if (!region.has_file() || !region.is_executable || region.is_shared) return;
@@ -173,6 +188,7 @@ void Tracer::prepare_code(Thread& thread, Address address) {
 }
 
 Turn Tracer::run(Thread& thread, int signal) {
+  if (state_->holds_time_back(thread.process)) return {Turn::Kind::Endless};
   Clocks& clocks = state_->kernel.clocks;
   SharedLayout& layout = state_->shared.layout();
   layout.monotonic = clocks.read(CLOCK_MONOTONIC).count();

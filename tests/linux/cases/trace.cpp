@@ -89,6 +89,11 @@ SIMULATED(trace_counts_for_ever) {
   for (volatile unsigned long rounds = 0;;) rounds = rounds + 1;
 }
 
+SIMULATED(trace_counts_between_calls) {
+  for (;; getppid())
+    for (volatile unsigned long rounds = 0; rounds < 500'000;) rounds = rounds + 1;
+}
+
 // The argument is a port on the loopback interface of the host.
 SIMULATED(trace_connects) {
   void* const low = mmap(nullptr, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_32BIT, -1, 0);
