@@ -18,6 +18,7 @@ parts=(
   "sources          each source file of the libraries compiles alone"
   "large            a million processes, and 10,000 runs of each randomized consensus"
   "instructions     three fixed scenarios take at most 3 % more instructions than is recorded"
+  "machines         programs in five languages on machines, with 20 seeds each, twice"
   "packages         the Debian packages, installed on a clean Debian 12"
   "tlc              the specifications and exported runs, where TLC_JAR names TLC"
 )
@@ -45,6 +46,10 @@ run_part() {
       ;;
     clang) run_tests clang all "${other_builds[@]}" ;;
     o0 | o3) run_areas "$1" "${engine[@]}" ;;
+    machines)
+      tools/setup release jdk
+      run_tests release all -L '^machines$'
+      ;;
     parsers) run_tests fuzz fuzz_decode -L '^parsers$' ;;
     *) run_tests release all -L "^$1\$" ;;
   esac
