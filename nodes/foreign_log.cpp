@@ -33,7 +33,7 @@ struct ForeignLog {
   struct Timeout {
     std::uint32_t milliseconds;
   };
-  using Timers = types<Timeout, NodeTimer::Wake, MachineWake>;
+  using Timers = types<Timeout, NodeTimer::Wake>;
   struct ReadMark {
     ProcessId reader;
     std::uint64_t number;
@@ -70,7 +70,6 @@ struct ForeignLog {
   void on(Context& log, ProcessId from, const Data& m) { tell(log, FL_MESSAGE, from, 0, m.bytes); }
   void on(Context& log, const Timeout& t) { tell(log, FL_TIMER, log.self(), t.milliseconds, {}); }
   void on(Context& log, const NodeTimer::Wake& t) { carry_out(log, node.wake(log, t)); }
-  void on(Context& log, const MachineWake& t) { carry_out(log, node.wake(log, t)); }
 
   void tell(Context& log, fl_kind kind, ProcessId process, std::uint64_t number, const std::string& bytes) {
     const fl_frame event{kind, static_cast<std::int32_t>(index(process)), number, bytes.size()};

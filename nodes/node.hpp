@@ -103,7 +103,7 @@ template <class Workload> struct MaelstromNode {
                         NodeReport::UsedService, NodeReport::Asked, NodeReport::Answered, NodeReport::Found,
                         NodeReport::ReadsRarely, NodeReport::UsesNode, NodeReport::Relayed>;
   using Messages = types<NodeMessage>;
-  using Timers = types<NodeTimer::Wake, NodeTimer::GiveUp, NodeTimer::Read, MachineWake>;
+  using Timers = types<NodeTimer::Wake, NodeTimer::GiveUp, NodeTimer::Read>;
   using Purpose = NodeReport::Asked::Purpose;
   using Outcome = NodeReport::Answered::Outcome;
 
@@ -187,7 +187,6 @@ template <class Workload> struct MaelstromNode {
     if (const auto body = message ? JsonBody(*message).get<json::Object>("body") : std::nullopt) hear(ctx, {*body});
   }
   void on(Context& ctx, const NodeTimer::Wake& t) { hear(ctx, node.route(ctx, node.wake(ctx, t))); }
-  void on(Context& ctx, const MachineWake& t) { hear(ctx, node.route(ctx, node.wake(ctx, t))); }
 
   // ---- the clients
   template <class Request>

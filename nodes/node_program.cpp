@@ -97,12 +97,9 @@ std::string NodeProgram::give(Context& ctx, std::string_view input) {
 }
 
 std::string NodeProgram::wake(Context& ctx, const NodeTimer::Wake& timer) {
+  if (!has_ended && nodes::is_on_machine(ctx)) return react(ctx, nodes::wake_on_machine(ctx, timer.at));
   if (wakes == timer.at) wakes.reset();
   return give(ctx, {});
-}
-
-std::string NodeProgram::wake(Context& ctx, const MachineWake& timer) {
-  return has_ended ? std::string() : react(ctx, nodes::wake_on_machine(ctx, timer));
 }
 
 NodeProgram::Answers NodeProgram::hear_message(Context& ctx, const std::string& line) {

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "nodes/json_line.hpp"
-#include "nodes/machines/machine_wake.hpp"
 #include "nodes/wasm/running_program.hpp"
 #include "sim/process/context.hpp"
 
@@ -110,7 +109,6 @@ struct NodeProgram {
   std::string start(Context&, const std::string& file, const std::string& arguments = {});
   std::string give(Context&, std::string_view input);
   std::string wake(Context&, const NodeTimer::Wake&);
-  std::string wake(Context&, const MachineWake&);
 
   /// Sends the messages of Maelstrom in this output. Returns those for the client of this process.
   Answers route(Context&, const std::string& output);

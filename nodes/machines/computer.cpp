@@ -65,7 +65,9 @@ void Computer::wake_at(Context& ctx, Time wanted) {
   const Time at = std::clamp(wanted, now, now + std::chrono::seconds(1));
   if (!timers_.empty() && *timers_.begin() <= at) return;
   timers_.insert(at);
-  ctx.set_timer(at - now, MachineWake{at, machine_.digest()});
+  const MachineWake timer{at, machine_.digest()};
+  if (set_timer) set_timer(ctx, at - now, timer);
+  else ctx.set_timer(at - now, timer);
 }
 
 void Computer::give_up(Context& ctx, const std::string& why) {

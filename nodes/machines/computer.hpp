@@ -34,6 +34,8 @@ class Computer final : public Equipment {
   nodes::Machine& machine() { return machine_; }
   const std::string& name() const { return name_; }
 
+  /// Sets the timer for wake(), if the algorithm has no timer MachineWake.
+  void (*set_timer)(Context&, Duration after, const MachineWake&) = nullptr;
   /// Does it still answer packets after a kill?
   bool listens_after_kill = true;
   bool is_set_up = false;             ///< its set-up commands have succeeded, and its disk was not wiped since

@@ -10,6 +10,7 @@
 #include "nodes/machines/ports.hpp"
 #include "nodes/mark_line.hpp"
 #include "nodes/native_program.hpp"
+#include "nodes/node_program.hpp"
 #include "nodes/wasm/interpreter.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/scenario/machines.hpp"
@@ -64,6 +65,9 @@ Reaction start_on_machine(Context& ctx, const std::string& file, std::vector<std
     return setup;
   });
   computer.listens_after_kill = false;
+  computer.set_timer = [](Context& own, Duration after, const MachineWake& timer) {
+    own.set_timer(after, NodeTimer::Wake{timer.at});
+  };
   computer.forget_timers();
   arguments.insert(arguments.begin(), program);
   const Command command{.arguments = std::move(arguments),
@@ -79,9 +83,9 @@ Reaction give_on_machine(Context& ctx, std::string_view input) {
   return reaction_of_node(computer, computer.go_on(ctx));
 }
 
-Reaction wake_on_machine(Context& ctx, const MachineWake& timer) {
+Reaction wake_on_machine(Context& ctx, Time timer) {
   Computer& computer = computer_of_node(ctx);
-  return reaction_of_node(computer, computer.wake(ctx, timer));
+  return reaction_of_node(computer, computer.wake(ctx, {timer, 0}));
 }
 
 }  // namespace faultline::nodes

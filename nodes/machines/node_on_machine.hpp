@@ -3,7 +3,6 @@
 // Its messages are lines of its standard input and output, as those of a WebAssembly program are. The machine has a
 // disk, and reaches no other machine.
 #pragma once
-#include "nodes/machines/machine_wake.hpp"
 #include "nodes/wasm/running_program.hpp"
 #include "sim/process/context.hpp"
 
@@ -17,9 +16,9 @@ std::optional<std::string> problem_on_machine(const std::string& file);
 /// Has start_on_machine() started the program of this process?
 bool is_on_machine(const Context&);
 
-// These set the timer of the machine themselves, so Reaction::wakes stays empty.
+// These set NodeTimer::Wake themselves, so Reaction::wakes stays empty.
 Reaction start_on_machine(Context&, const std::string& file, std::vector<std::string> arguments);
 Reaction give_on_machine(Context&, std::string_view input);
-Reaction wake_on_machine(Context&, const MachineWake&);
+Reaction wake_on_machine(Context&, Time timer);
 
 }  // namespace faultline::nodes
