@@ -24,7 +24,8 @@ Parsed<std::int64_t> parse_item_size(std::string_view text) {
 void ScenarioReader::scenario(Value root) {
   adds_services_ = adds_services(root);
   const auto entry = [this](auto read) { return [this, read](Value v, auto& out) { (this->*read)(v, out); }; };
-  const bool lists_machines = root.is(JsonType::Object) && root.find("machines");
+  const auto has_key = [&](std::string_view key) { return root.is(JsonType::Object) && root.find(key); };
+  const bool lists_machines = has_key("machines") || (has_key("services") && !has_key("protocol"));  // a usual slip
   const bool has_machines = lists_machines || has_command_as_protocol(root);
   const auto unless_machines = [&](const Read& read, std::string_view why) {
     return has_machines ? not_with_machines(why) : read;

@@ -208,6 +208,11 @@ ScenarioReader::Read ScenarioReader::exactly(std::vector<ProcessId>& out) {
 
 ScenarioReader::Read ScenarioReader::target(Target& out) {
   return [this, &out](Value v) {
+    const Value role = v.is(JsonType::Object) ? v.find("role").value_or(v) : v;
+    const auto can_lead = [](const MachineGroup& group) { return !group.leader.empty(); };
+    const bool lacks_leaders = !out_.machines.empty() && std::ranges::none_of(out_.machines, can_lead);
+    if (lacks_leaders && role.is(JsonType::String) && role.reads("leader"))
+      return wrong(role, R"(, but no machine has the key "leader", which names the line of its log that says so)");
     if (v.is(JsonType::Object)) return target_by_key(v, out);
     if (v.is(JsonType::String)) {
       const std::string s = v.string();

@@ -65,6 +65,15 @@ std::vector<Problem> ScenarioReader::problems() const {
 
 // ---- objects and lists --------------------------------------------------------------------------
 
+/// Turns a key that is usual in tools for containers into ours, if the object has that one. Other keys stay.
+static std::string in_our_words(const std::string& key, const std::vector<std::string>& keys) {
+  constexpr std::pair<std::string_view, std::string_view> words[] = {
+      {"services", "machines"}, {"env", "environment"}, {"cmd", "command"}};
+  for (const auto& [theirs, ours] : words)
+    if (key == theirs && std::ranges::count(keys, ours) > 0) return std::string(ours);
+  return key;
+}
+
 void ScenarioReader::object(Value v, std::string_view what, const Members& members) {
   if (!v.is(JsonType::Object))
     return wrong(v, ", where " + std::string(what) + " is expected, which is an object {...}");
@@ -76,9 +85,10 @@ void ScenarioReader::object(Value v, std::string_view what, const Members& membe
     std::vector<std::string> keys;
     for (const Member& m : members) keys.emplace_back(m.key);
     const std::string name = key.string();
+    const std::string meant = in_our_words(name, keys);
     problem(key, std::string(what) + " has no key " + json_text::quote(json_text::shorten(name, 40)) +
-                     did_you_mean(name, keys) + " (keys: " + enumerate(keys) + ")");
-    slips.emplace(nearest(name, keys), child);
+                     did_you_mean(meant, keys) + " (keys: " + enumerate(keys) + ")");
+    slips.emplace(nearest(meant, keys), child);
   }
   for (const Member& m : members) {
     if (const auto member = v.find(m.key)) m.read(*member);
