@@ -6,7 +6,10 @@
 #include "faults/real_trial.hpp"
 #include "nodes/catalog.hpp"
 #include "tests/tools/command.hpp"
+#include "tests/tools/page_data.hpp"
 #include "tools/report/failure.hpp"
+#include "tools/report/open_runs.hpp"
+#include "tools/run/host_facts.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::command {
@@ -73,6 +76,8 @@ TEST_CASE("fuzz finds a missing fsync, and saves a small scenario that fails aga
   const Ran again = call("run " + file);
   CHECK(again.code == 0);
   CHECK_THAT(again.out, Contains("the state is torn"));
+  call("report " + file + " --out " + (folder / "page.html"));
+  CHECK_THAT(data_of(read(folder / "page.html")).at("story").dump(), Contains("On keeper, the disk lost "));
 }
 
 TEST_CASE("fuzz finds nothing in the server that syncs, with any number of jobs") {
@@ -130,9 +135,81 @@ TEST_CASE("fuzz names a client that never ends") {
   const Folder folder;
   const std::string scenario = folder.write("slow.json", R"({"until": "1s", "machines": {
       "server": {"command": "sleep 9"}, "user": {"command": "sleep 9", "client": true}}})");
-  const Ran ran = fuzz_machines(folder, scenario, "--runs 2 --property CLIENTS");
+  const Ran ran = fuzz_machines(folder, scenario, "--runs 2 --property CLIENTS --junit " + (folder / "junit.xml"));
   CHECK(ran.code == 3);
-  CHECK_THAT(ran.out, Contains("user had not ended"));
+  CHECK_THAT(ran.out, Contains("user had not ended") && Contains("no verdict for 2 runs") && !Contains("no failure"));
+  CHECK_THAT(ran.out, Contains("slow-no-progress.json") && Contains(R"(a later "until")"));
+  CHECK_THAT(read(folder / "junit.xml"), Contains(R"(failures="1")") && Contains("slow-no-progress.json"));
+}
+
+TEST_CASE("one run without progress among many good ones has no verdict") {
+  FuzzReport report;
+  report.runs = 10;
+  OpenRuns& open = report.open.emplace_back();
+  open.result.why = OpenResult::Why::NoProgress;
+  open.times = 1;
+  CHECK(tools::count_runs_without_verdict(report) == 1);
+}
+
+TEST_CASE("a saved failure notices other variables of the shell, and does not have their values") {
+  const Folder folder;
+  const std::string scenario = folder.write("mode.json", R"({"until": "1s", "machines": {
+      "a": {"command": "test {env FAULTLINE_TEST_MODE: safe} = safe"}}})");
+  setenv("FAULTLINE_TEST_MODE", "hidden-word", 1);
+  const Ran found = fuzz_machines(folder, scenario, "--runs 1");
+  const std::string file = folder / "found/mode-RUNS.json";
+  const Ran same = call("run " + file);
+  unsetenv("FAULTLINE_TEST_MODE");
+  CHECK(found.code == 1);
+  CHECK_THAT(found.out, Contains("needs FAULTLINE_TEST_MODE as in this shell"));
+  CHECK(found.out.find("saved as " + file) < found.out.find("RUNS in 1 run"));
+  CHECK_THAT(read(file), Contains("$FAULTLINE_TEST_MODE") && !Contains("hidden-word"));
+  CHECK(same.err.empty());
+  CHECK_THAT(call("run " + file).err, Contains("another value, or none, for FAULTLINE_TEST_MODE"));
+}
+
+TEST_CASE("the variables of the shell are found in all texts of machines") {
+  Scenario scenario;
+  scenario.machines.push_back({.setup = {{"{env A}"}},
+                               .commands = {{"x", "{each a: {env B: {env C}}} ${env NO} {{env NO}}"}},
+                               .environment = {{"N", "{env D}"}},
+                               .files = {{"/a", {.from = "{env E}"}}, {"/b", {.text = "{env F}"}}},
+                               .leader = "{env G}",
+                               .follower = "{env H}"});
+  CHECK(tools::variables_of_shell_in(scenario) == std::vector<std::string>{"A", "B", "C", "D", "E", "F", "G", "H"});
+}
+
+TEST_CASE("usual slips in a scenario with machines get advice") {
+  const Folder folder;
+  const auto said = [&](const std::string& members) {
+    return call("check " + folder.write("s.json", R"({"until": "1s", )" + members + "}")).err;
+  };
+  CHECK_THAT(said(R"("services": {"a": {"cmd": "true", "env": {}}})"),
+             Contains(R"(mean "machines"?)") && Contains(R"(mean "command"?)") && Contains(R"(mean "environment"?)") &&
+                 !Contains("is missing"));
+  for (const std::string target : {R"("leader")", R"({"role": "leader"})"}) {
+    const std::string faults = R"("faults": [{"at": 0, "fault": "kill", "target": )" + target + "}], ";
+    CHECK_THAT(said(faults + R"("machines": {"a": {"command": "true"}})"), Contains(R"(has the key "leader")"));
+    CHECK(said(faults + R"("machines": {"a": {"command": "true", "leader": "leads"}})").empty());
+  }
+}
+
+TEST_CASE("a command that fails without a file beside the scenario gets a hint") {
+  const Folder folder;
+  folder.write("job.sh", "exit 1\n");
+  const auto out = [&](const std::string& more) {
+    const std::string machines = R"({"until": "1s", "machines": {"a": {"setup": "true", "command": "sh job.sh")";
+    return call("run " + folder.write("s.json", machines + more + "}}}")).out;
+  };
+  CHECK_THAT(out(""), Contains("write {here}/job.sh"));
+  CHECK_THAT(out(R"(, "files": {"job.sh": "job.sh"})"), Contains("violated") && !Contains("{here}"));
+}
+
+TEST_CASE("a run that stops where it was asked to is no surprise") {
+  const Folder folder;
+  const Ran ran = call("run " + scenario_of_keeper(folder, "") + " --stop-at 1s");
+  CHECK(ran.code == 3);
+  CHECK_THAT(ran.out, Contains("inconclusive") && !Contains("not as expected"));
 }
 
 TEST_CASE("a command that cannot start is bad input for fuzz, shrink and sweep") {

@@ -63,6 +63,7 @@ class FuzzRun {
     bool written = true;
     write_down_new(report);
     refuse_changed_programs(programs);
+    say_what_was_found();
     const auto began = std::chrono::steady_clock::now();
     for (std::size_t i = 0; i < report.bugs.size(); ++i) written = keep(report.bugs[i], drafts_[i]) && written;
     campaign_.shrinking_seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
@@ -121,6 +122,16 @@ class FuzzRun {
     if (campaign_.model == "maelstrom")
       console_.out << "only partitions, as in Maelstrom; --model inside adds other faults, such as repeated messages"
                    << std::endl;
+  }
+  /// Shrinking real programs takes long, and piped output shows no progress.
+  void say_what_was_found() const {
+    if (arguments_.json || !target_.has_real_programs() || drafts_.empty()) return;
+    for (std::size_t i = 0; i < drafts_.size(); ++i) {
+      const Failure& failure = campaign_.report.bugs[i].failure;
+      console_.out << "found " << name_of(failure) << ": " << readable(failure.text) << '\n';
+      if (!drafts_[i].file.empty()) console_.out << "  saved as " << printable(drafts_[i].file) << '\n';
+    }
+    console_.out << "making a failure smaller takes up to a minute" << std::endl;
   }
   void draw(const FuzzReport& all) {
     const double rate = all.seconds > 0 ? static_cast<double>(all.runs) / all.seconds : 0;

@@ -84,6 +84,8 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   const Expect& expect = loaded.scenario.expect;
   const bool is_regression = arguments.regression && expects_violation(expect);
   const std::string regression = is_regression ? judge_as_regression(expect, result) : "";
+  const bool was_stopped = arguments.machines.stop_at && result.ended == EndReason::Interrupted;
+  if (was_stopped && !arguments.json) result.surprises.clear();  // "expect" is about a whole run
   const auto print_last_line = [&](const Console& to) {
     if (is_regression) to.out << to.paint(result.expected ? Style::Good : Style::Bad, regression) << '\n';
     else print_verdict(loaded, result, to);

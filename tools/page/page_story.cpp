@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <map>
+#include <nlohmann/json.hpp>
 
 #include "check/measure/waits.hpp"
 #include "tools/command_line/console.hpp"
@@ -36,6 +37,7 @@ class Storyteller {
     tell_clients();
     tell_twins();
     tell_faults();
+    tell_losses_of_disks();
     tell_lies();
     tell_outage();
     tell_unlucky_client();
@@ -127,6 +129,16 @@ class Storyteller {
       StoryLine& line = say(e.at, Tone::Fault, {{text}}, 30ms, 120ms);
       line.event = event;
       if (!hit.empty()) line.process = hit.front();
+    }
+  }
+
+  void tell_losses_of_disks() {
+    for (std::size_t event = 0; !result_.machines.empty() && event < log_.events.size(); ++event) {
+      const RunLog::Event& e = log_.events[event];
+      if (e.kind != Kind::Note || !log_.bodies.texts()[e.body].starts_with("\"[the disk lost ")) continue;
+      std::string remark = nlohmann::json::parse(log_.bodies.texts()[e.body]).get<std::string>().substr(1);
+      if (remark.ends_with(']')) remark.back() = '.';
+      say(e.at, Tone::Fault, {{"On " + process_name(e.process) + ", " + remark}}, 30ms, 120ms).event = event;
     }
   }
 

@@ -46,6 +46,7 @@ Scenario with_host(Scenario scenario, const std::vector<std::string>& host_files
   RunFacts facts;
   facts.host_files = host_files;
   scenario.host = host_facts_of(facts);
+  add_variables_of_shell(scenario);
   return scenario;
 }
 

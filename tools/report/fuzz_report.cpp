@@ -3,20 +3,23 @@
 #include <ostream>
 
 #include "sim/core/lack_of_memory.hpp"
+#include "sim/core/words.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/report/open_runs.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/tried_report.hpp"
+#include "tools/run/host_facts.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 
 std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report, const std::string& noun) {
   const double rate = report.seconds > 0 ? static_cast<double>(report.runs) / report.seconds : 0;
-  if (campaign.has_real_programs) return grouped(static_cast<std::uint64_t>(60 * rate)) + noun + " a minute";
-  return grouped(static_cast<std::uint64_t>(rate)) + noun + " a second";
+  const auto runs = static_cast<std::uint64_t>(campaign.has_real_programs ? 60 * rate : rate);
+  return (noun.empty() ? grouped(runs) : counted(runs, noun)) +
+         (campaign.has_real_programs ? " a minute" : " a second");
 }
 
 void print_campaign(const FinishedCampaign& campaign, const Console& console) {
@@ -32,11 +35,13 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
       console.out << "  " << console.paint(Style::Doubt, "warning: ") << warning << '\n';
     if (k.file.empty()) continue;
     console.out << "  " << console.paint(Style::Bold, console.command_for(k.file)) << '\n';
+    if (const auto names = variables_of_shell_in(k.shrunk.scenario); !names.empty())
+      console.out << "  that needs " << enumerate(names) << " as in this shell; the file has no values of variables\n";
   }
   console.out << '\n'
               << counted(report.runs, "run") << ", " << grouped(report.messages) << " messages, "
               << grouped(report.events) << " events" << (report.interrupted ? ", then interrupted" : "") << '\n';
-  console.out << "took " << approximate(report.seconds) << ", " << rate_text(campaign, report, " runs")
+  console.out << "took " << approximate(report.seconds) << ", " << rate_text(campaign, report, "run")
               << (campaign.kept.empty() ? ""
                                         : "; making failures smaller took " + approximate(campaign.shrinking_seconds))
               << '\n';
@@ -92,6 +97,9 @@ std::string campaign_json(const FinishedCampaign& campaign) {
   for (std::size_t i = 0; i < campaign.kept.size(); ++i)
     if (const SecondRun second = campaign.kept[i].shrunk.second_run; second != SecondRun::NotTried)
       all["failures"][i]["repeats"] = second == SecondRun::Exactly;
+  for (std::size_t i = 0; i < campaign.kept.size(); ++i)
+    if (const auto names = variables_of_shell_in(campaign.kept[i].shrunk.scenario); !names.empty())
+      all["failures"][i]["variables"] = names;
   add_open_runs(campaign, all);
   all["tried"] = tried_json(campaign.tried);
   all["real_seconds"] = report.seconds;
@@ -107,8 +115,11 @@ std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode 
                      k.file.empty() ? "" : console.command_for(k.file)});
   if (report.without_memory > 0)
     tests.push_back({"memory", open_question, 0, no_verdict_for_memory(report.lack_of_memory), "", true});
-  for (const OpenRuns& open : report.open)
-    if (code == open_question) tests.push_back({word_for_open_runs(open.result.why), code, 0, open.result.text});
+  for (std::size_t i = 0; code == open_question && i < report.open.size(); ++i) {
+    const OpenResult& open = report.open[i].result;
+    const std::string& file = campaign.files_of_open_runs.at(i);
+    tests.push_back({word_for_open_runs(open.why), code, 0, open.text, file.empty() ? "" : console.command_for(file)});
+  }
   if (tests.empty())
     tests.push_back(
         {counted(report.runs, "run"), code, report.seconds,

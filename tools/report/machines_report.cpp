@@ -3,12 +3,15 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <ostream>
+#include <set>
 
 #include "nodes/machines/ports.hpp"
 #include "sim/core/words.hpp"
+#include "sim/scenario/machines.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/run/host_facts.hpp"
@@ -98,6 +101,15 @@ void print_last_lines(const RunResult& result, const Console& console) {
   }
 }
 
+/// Is the argument a relative path of a file that lies beside the scenario, and that the machine was not given?
+bool lies_only_beside_scenario(const std::string& argument, const MachineGroup& group) {
+  const std::string on_machine = (std::filesystem::path(folder_of_machines) / argument).lexically_normal().string();
+  const auto is_given = [&](const auto& file) { return (on_machine + "/").starts_with(file.first + "/"); };
+  std::error_code none;
+  return !argument.starts_with('/') && std::ranges::none_of(group.files, is_given) &&
+         std::filesystem::is_regular_file(path_from_here(argument, group), none);
+}
+
 void add_status_json(std::int32_t status, ordered_json& to) {
   if (WIFEXITED(status)) to["exit_code"] = WEXITSTATUS(status);
   else to["signal"] = WTERMSIG(status);
@@ -142,6 +154,25 @@ void print_machines(const RunResult& result, const Console& console) {
   console.heading("Machines");
   print_table_of_machines(result.machines, console);
   print_last_lines(result, console);
+}
+
+void print_hints_at_here(const Scenario& scenario, const RunResult& result, const Console& console) {
+  if (result.machines.empty() || result.verdict == Verdict::Ok) return;
+  std::set<std::string> files;
+  for (const PlacedMachine& machine : placed_machines(scenario)) {
+    const MachineGroup& group = *machine.group;
+    const std::vector<CommandSummary>& commands = result.machines.at(index(machine.process)).commands;
+    for (std::size_t i = 0; i < commands.size(); ++i) {
+      if (!commands[i].failure) continue;
+      const MachineCommand& words =
+          commands[i].is_setup ? group.setup.at(i) : group.commands.at(i - group.setup.size());
+      for (std::size_t word = 1; word < words.size(); ++word)
+        if (lies_only_beside_scenario(words[word], group)) files.insert(printable(words[word]));
+    }
+  }
+  for (const std::string& file : files)
+    console.out << "hint: commands start in " << folder_of_machines << "; write {here}/" << file
+                << " for the file beside the scenario\n";
 }
 
 std::vector<std::string> joined_gaps(const std::vector<std::string>& gaps) {
@@ -211,7 +242,8 @@ void add_host_json(const Scenario& scenario, ordered_json& report) {
                             {"lost_features", changes.lost_features},
                             {"new_features", changes.new_features},
                             {"changed_files", changes.changed_files},
-                            {"missing_files", changes.missing_files}};
+                            {"missing_files", changes.missing_files},
+                            {"changed_variables", changes.changed_variables}};
 }
 
 }  // namespace faultline::tools

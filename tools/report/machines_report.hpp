@@ -11,6 +11,8 @@ namespace faultline::tools {
 std::string machines_text(const Scenario&);
 /// Prints the state of each command, and the last lines before each failure. Prints nothing without machines.
 void print_machines(const RunResult&, const Console&);
+/// Names the arguments of failed commands that are files beside the scenario, but not in the folder of their machine.
+void print_hints_at_here(const Scenario&, const RunResult&, const Console&);
 /// Joins the gaps that differ only in their machine: "on db0 and db1, a program made ...".
 std::vector<std::string> joined_gaps(const std::vector<std::string>& gaps);
 /// Prints where the simulation may have differed from Linux, if there is such a place.

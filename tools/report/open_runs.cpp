@@ -18,7 +18,7 @@ WordsForOpenRuns words_for(OpenResult::Why why) {
     case OpenResult::Why::Gap:
       return {"gap", "a property did not hold, but a gap of the simulation may be the cause", true};
     case OpenResult::Why::NoProgress:
-      return {"no-progress", "a command had not succeeded by the end", false};
+      return {"no-progress", "a command had not succeeded by the end", true};
     case OpenResult::Why::BrokenAssumption:
       return {"broken-assumption", "a command failed after a fault of a disk", false};
     case OpenResult::Why::CannotStart:
@@ -51,6 +51,8 @@ void print_open_runs(const FinishedCampaign& campaign, const Console& console) {
     const OpenRuns& open = report.open[i];
     console.out << warning << "in " << counted(open.times, "run") << ' ' << words_for(open.result.why).sentence << '\n';
     print_below_warning("run " + grouped(open.first) + ": " + open.result.text, console);
+    if (open.result.why == OpenResult::Why::NoProgress)
+      print_below_warning("the system may never recover; in case it is only slow, try a later \"until\"", console);
     const std::string& file = campaign.files_of_open_runs.at(i);
     if (!file.empty()) console.out << "  " << console.command_for(file) << '\n';
   }

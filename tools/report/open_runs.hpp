@@ -9,7 +9,7 @@ namespace faultline::tools {
 /// "gap", "no-progress", "broken-assumption", "cannot-start", "not-judged"
 std::string word_for_open_runs(OpenResult::Why);
 
-/// The runs that may hide a failure: all open ones but those that only had no progress or a bad disk.
+/// The runs that may hide a failure: all open ones but those that only had a bad disk.
 std::uint64_t count_runs_without_verdict(const FuzzReport&);
 
 void print_open_runs(const FinishedCampaign&, const Console&);

@@ -288,6 +288,7 @@ void print_summary(const RunResult& result, const Console& console) {
 void print_details(const Loaded& loaded, const RunResult& result, const Console& console) {
   const RunCounts& c = result.counts;
   print_summary(result, console);
+  print_hints_at_here(loaded.scenario, result, console);
   print_findings(loaded, result, console);
   print_faults(result, console);
   print_messages(result, console);
@@ -311,7 +312,7 @@ void print_details(const Loaded& loaded, const RunResult& result, const Console&
                {"until " + time_text(*result.went_on_until) + ", to wait for late answers and messages"}});
   table.row({{"took", Style::Dim},
              {approximate(result.real_seconds) + " for " + counted(c.events, "event") +
-              (ratio >= 1 ? ", " + grouped(static_cast<std::uint64_t>(ratio)) + " times as fast as real time" : "")}});
+              (ratio >= 2 ? ", " + grouped(static_cast<std::uint64_t>(ratio)) + " times as fast as real time" : "")}});
   table.row({{"digest", Style::Dim}, {digest_text(result.digest)}});
   table.print(console);
   console.out << '\n';

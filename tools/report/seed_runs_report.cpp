@@ -105,8 +105,9 @@ void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandFor
                {grouped(all.done) + (all.interrupted ? " of " + grouped(wanted) + ", then interrupted" : "") + "; " +
                 grouped(all.messages) + " messages, " + grouped(all.events) + " events"}});
     const double rate = all.real_seconds > 0 ? static_cast<double>(all.done) / all.real_seconds : 0;
-    table.row({{"took", Style::Dim},
-               {approximate(all.real_seconds) + ", " + grouped(static_cast<std::uint64_t>(rate)) + " runs a second"}});
+    table.row(
+        {{"took", Style::Dim},
+         {approximate(all.real_seconds) + ", " + counted(static_cast<std::uint64_t>(rate), "run") + " a second"}});
     table.row({{"digest", Style::Dim}, {digest_text(all.digest) + " (of all runs)"}});
     table.print(console);
     console.out << '\n';

@@ -4,17 +4,24 @@
 #include <vector>
 
 #include "sim/engine/facts.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline::tools {
 
 /// The processor of this computer, and a hash of each of RunFacts::host_files. Empty if the run has read no such file.
 HostFacts host_facts_of(const RunFacts&);
 
+/// The variables that the machines take from the shell with "{env NAME}". Sorted.
+std::vector<std::string> variables_of_shell_in(const Scenario&);
+/// Adds each of them to HostFacts::files, as "$NAME" with a hash or with "unset". A value may be a secret.
+void add_variables_of_shell(Scenario&);
+
 /// How this computer differs today from the one on which a run was saved.
 struct HostChanges {
   std::string processor{};  ///< the model of today, if it is another one
   std::vector<std::string> lost_features{}, new_features{};
   std::vector<std::string> changed_files{}, missing_files{};
+  std::vector<std::string> changed_variables{};
   bool operator==(const HostChanges&) const = default;
 };
 HostChanges changes_since(const HostFacts& saved);
