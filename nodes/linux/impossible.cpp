@@ -28,6 +28,9 @@ void Machine::set_disk(const DiskCondition&) { refuse_platform(); }
 std::uint32_t Machine::flip_disk_bits(std::uint32_t, Draws) { refuse_platform(); }
 bool Machine::wipe_disk() { refuse_platform(); }
 std::uint64_t Machine::take_disk_effects() { refuse_platform(); }
+bool Machine::has_disk_failed() const { refuse_platform(); }
+void Machine::finish_late_syncs() { refuse_platform(); }
+void Machine::sync_disk() { refuse_platform(); }
 void Machine::save_files(const std::string&) const { refuse_platform(); }
 std::uint64_t Machine::digest() const { refuse_platform(); }
 const std::vector<std::string>& Machine::gaps() const { refuse_platform(); }

@@ -92,6 +92,8 @@ std::uint32_t Machine::flip_disk_bits(std::uint32_t count, Draws draws) {
 }
 bool Machine::wipe_disk() { return parts_->kernel.files->wipe_disk(); }
 std::uint64_t Machine::take_disk_effects() { return parts_->kernel.files->take_disk_effects(); }
+bool Machine::has_disk_failed() const { return parts_->kernel.files->has_disk_failed(); }
+void Machine::finish_late_syncs() { parts_->kernel.files->finish_late_syncs(); }
 void Machine::sync_disk() { parts_->kernel.files->sync_disk(); }
 void Machine::save_files(const std::string& folder) const { parts_->kernel.files->save_files(folder); }
 

@@ -77,13 +77,22 @@ struct MachineOutput {
   /// The first process of a command has ended, and neither kill_programs() nor lose_power() did that.
   struct End {
     int command;
-    int status;  ///< as wait4 gives it
+    int status;                  ///< as wait4 gives it
+    bool leaves_others = false;  ///< other processes of the command still run
+  };
+  /// Another process of a command was ended by a signal that means a bug, such as SIGSEGV or SIGABRT.
+  struct Crash {
+    int command;
+    int status;
+    std::string program;
   };
   std::vector<Packet> packets{};
   std::vector<Text> texts{};
   std::vector<End> ends{};
   std::vector<std::string> gaps{};  ///< the new ones among Machine::gaps()
   std::optional<Time> wakes{};      ///< call go_on() again at this time, which may be now; nothing: only after an input
+  std::vector<Crash> crashes{};
+  std::vector<int> emptied{};  ///< the commands whose last process has ended, after their first one
 };
 
 /// One stop of a thread, for the search for a difference between two runs.
@@ -126,9 +135,12 @@ class Machine {
   // ---- the disk
   void set_disk(const DiskCondition&);
   void sync_disk();                                          ///< makes everything durable at once
+  void finish_late_syncs();                                  ///< those of DiskCondition::forgets
   std::uint32_t flip_disk_bits(std::uint32_t count, Draws);  ///< returns how many bits it flipped
   bool wipe_disk();                                          ///< returns false if programs had written nothing
-  std::uint64_t take_disk_effects();  ///< operations that the condition made slow or fail, since the last call
+  std::uint64_t take_disk_effects();  ///< what the condition made slow, fail or get lost, since the last call
+  /// Has a fault ever made an operation fail, flipped a bit, or lost what was synced? wipe_disk() does not count.
+  bool has_disk_failed() const;
   /// Copies the files that the machine has, and the host has not, into a folder of the host.
   void save_files(const std::string& folder) const;
 

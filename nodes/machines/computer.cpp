@@ -22,6 +22,13 @@ Time monotonic_time_of(const Context& ctx) { return ctx.now() - ctx.step().clock
 
 Computer* Computer::find(const EquipmentOfRun& all, ProcessId p) { return dynamic_cast<Computer*>(all.find(p)); }
 
+bool Computer::has_any_disk_failed(const EquipmentOfRun& all) {
+  return std::ranges::any_of(all.all(), [&](const auto& entry) {
+    const Computer* const computer = find(all, entry.first);
+    return computer && (computer->was_wiped_ || computer->machine_.has_disk_failed());
+  });
+}
+
 Computer& Computer::of(Context& ctx, const std::function<nodes::MachineSetup()>& make_setup) {
   EquipmentOfRun* const all = ctx.step().equipment;
   if (!all) throw std::runtime_error("programs of Linux run only in a simulation from a seed");
@@ -44,6 +51,18 @@ nodes::Machine& Computer::at(const Context& ctx) {
   wall_ahead_ = ctx.step().clock_set_by;
   machine_.set_time(monotonic_time_of(ctx), wall_ahead_);
   return machine_;
+}
+
+std::variant<int, std::string> Computer::start(const Context& ctx, std::uint32_t number,
+                                               const nodes::Command& command) {
+  const bool is_first = started_.insert(number).second;
+  try {
+    return at(ctx).start(command);
+  } catch (const std::runtime_error& error) {
+    const bool is_of_host = !std::string_view(error.what()).starts_with("cannot start");
+    if (is_first || is_of_host) throw MachineCannotStart(error.what());
+    return error.what();
+  }
 }
 
 nodes::MachineOutput Computer::go_on(Context& ctx) {
@@ -97,11 +116,14 @@ void Computer::set_condition(const ProcessCondition& condition) {
                      .is_full = condition.disk_full,
                      .errors = threshold(condition.disk_errors),
                      .forgets = condition.disk_forgets});
+  if (!condition.disk_forgets_by) machine_.finish_late_syncs();  // as the disk of an actor does
 }
 
 bool Computer::wipe_disk() {
   is_set_up = false;
-  return machine_.wipe_disk();
+  const bool had_content = machine_.wipe_disk();
+  was_wiped_ = was_wiped_ || had_content;
+  return had_content;
 }
 
 void Computer::add_facts(std::vector<std::string>& gaps, std::vector<std::string>& host_files) const {

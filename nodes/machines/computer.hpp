@@ -2,6 +2,7 @@
 #pragma once
 #include <functional>
 #include <set>
+#include <variant>
 
 #include "nodes/last_words.hpp"
 #include "nodes/linux/machine.hpp"
@@ -17,6 +18,8 @@ class Computer final : public Equipment {
   static Computer& of(Context&, const std::function<nodes::MachineSetup()>& make_setup);
   /// Null if the process has none.
   static Computer* find(const EquipmentOfRun&, ProcessId);
+  /// Has a fault made the disk of any computer fail, or lose what was synced, so far?
+  static bool has_any_disk_failed(const EquipmentOfRun&);
 
   explicit Computer(nodes::MachineSetup);
 
@@ -26,6 +29,9 @@ class Computer final : public Equipment {
   nodes::MachineOutput go_on(Context&);
   /// The same for that timer.
   nodes::MachineOutput wake(Context&, const MachineWake&);
+  /// Starts the command with this number in its group, and returns the number of Machine::start(). If it cannot start
+  /// the first time, that is bad input, and this throws MachineCannotStart. Later it returns why it cannot.
+  std::variant<int, std::string> start(const Context&, std::uint32_t number, const nodes::Command&);
   /// Must be called when the process starts or restarts, because its earlier timers never fire.
   void forget_timers() { timers_.clear(); }
   /// Ends all programs, because the simulation cannot go on with them. `why` follows the name of the machine.
@@ -39,6 +45,7 @@ class Computer final : public Equipment {
   /// Does it still answer packets after a kill?
   bool listens_after_kill = true;
   bool is_set_up = false;             ///< its set-up commands have succeeded, and its disk was not wiped since
+  bool is_setting_up = false;         ///< its set-up has begun, and has not succeeded yet
   std::optional<Time> leads_since{};  ///< by its log; on its own monotonic clock
   /// The one command of a computer that runs a program for Maelstrom.
   struct Node {
@@ -61,7 +68,9 @@ class Computer final : public Equipment {
 
   const std::string name_;
   nodes::Machine machine_;
-  std::set<Time> timers_;  // that have not fired
+  std::set<Time> timers_;            // that have not fired
+  std::set<std::uint32_t> started_;  // the commands that have ever started
+  bool was_wiped_ = false;
   Duration wall_ahead_{};
   std::vector<std::string> gaps_;  // beside those of the machine
 };

@@ -31,6 +31,7 @@ struct MachinePrograms {
     nodes::LastWords last;
   };
   std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()
+  std::map<std::int32_t, Running> daemons;  ///< the same, of those with MachineReport::Ended::leaves_daemon
   LeaderByLog leader;
   std::uint64_t packets = 0;  ///< sent in the second that began at `counted_since`
   Time counted_since{};
@@ -56,16 +57,27 @@ class MachineStep {
   }
   /// Starts this command of the set-up, or else all the others.
   void start_from(std::size_t command) {
-    if (command < group_.setup.size()) return start(command);
+    if (command == 0 && computer_.is_setting_up) {
+      ctx_.note("[the set-up was interrupted, and begins again on a fresh disk]");
+      computer_.at(ctx_).wipe_disk();
+    }
+    computer_.is_setting_up = command < group_.setup.size();
+    if (computer_.is_setting_up) return start(command);
     if (!std::exchange(computer_.is_set_up, true) && command > 0) computer_.at(ctx_).sync_disk();
     for (std::size_t i = 0; i < group_.commands.size(); ++i) start(command + i);
   }
   void start(std::size_t command) {
     const auto number = static_cast<std::uint32_t>(command);
-    const int started = starting_machine(
-        [&] { return computer_.at(ctx_).start(command_of_machine(scenario(), ctx_.self(), written(number))); });
-    state_.running[started] = {number, {}};
+    const auto started = computer_.start(
+        ctx_, number, starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), written(number)); }));
     ctx_.report(MachineReport::Started{number, command < group_.setup.size()});
+    if (const auto* why = std::get_if<std::string>(&started)) {
+      constexpr int as_in_a_shell = 127 << 8;
+      ctx_.note("[" + *why + "]");
+      report_end(number, as_in_a_shell, ", because the machine " + *why, false);
+    } else {
+      state_.running[std::get<int>(started)] = {number, {}};
+    }
   }
   void receive(const nodes::Packet& packet) { computer_.at(ctx_).receive(packet); }
   void go_on() { carry_out(computer_.go_on(ctx_)); }
@@ -80,43 +92,83 @@ class MachineStep {
     return command < group_.setup.size() ? group_.setup[command] : group_.commands[command - group_.setup.size()];
   }
 
+  bool has_any_disk_failed() const { return Computer::has_any_disk_failed(*ctx_.step().equipment); }
+  /// Null if the command has ended.
+  nodes::LastWords* last_words_of(int started) {
+    for (auto* commands : {&state_.running, &state_.daemons})
+      if (const auto found = commands->find(started); found != commands->end()) return &found->second.last;
+    return nullptr;
+  }
+
   /// Lines come before packets, because a program usually logs what it is going to tell others.
   void carry_out(nodes::MachineOutput output) {
     for (const auto& line : output.texts) log(line);
     for (nodes::Packet& packet : output.packets) send(std::move(packet));
     const std::size_t left = state_.running.size() - output.ends.size();
+    for (const auto& crash : output.crashes) note_crash(crash);
     for (const auto& end : output.ends) note_end(end);
+    for (const int started : output.emptied) note_end_of_daemon(started);
     if (!output.ends.empty() && state_.running.size() > left) go_on();  // the next command has started
   }
 
   void log(const nodes::MachineOutput::Text& line) {
     if (nodes::is_mark_line(line.text)) return mark(line.text);
     ctx_.note(line.text);
-    const auto running = state_.running.find(line.command);
-    if (running == state_.running.end()) return;
-    if (!line.text.empty()) running->second.last.see(line.text);
+    nodes::LastWords* const last = last_words_of(line.command);
+    if (!last) return;
+    if (!line.text.empty()) last->see(line.text);
     state_.leader.see(line.text, monotonic_time_of(ctx_));
   }
   void mark(const std::string& line) {
     const auto read = nodes::read_mark_line(line);
-    if (const auto* mark = std::get_if<nodes::MarkLine>(&read))
-      return ctx_.step().mark(ctx_.module(), mark->site, mark->outcome);
-    ctx_.report(MachineReport::WroteWrongMark{std::get<std::string>(read) + ": " + nodes::shortened(line)});
+    const auto* mark = std::get_if<nodes::MarkLine>(&read);
+    if (!mark) {
+      ctx_.report(MachineReport::WroteWrongMark{std::get<std::string>(read) + ": " + nodes::shortened(line)});
+    } else if (is_violation(mark->site.kind, mark->outcome) && has_any_disk_failed()) {
+      const std::string what = describe_broken_mark(mark->site.kind, mark->site.name);
+      ctx_.note("[after a disk has failed: " + what + "]");
+      ctx_.report(MachineReport::BrokeExcusedMark{what});
+    } else {
+      ctx_.step().mark(ctx_.module(), mark->site, mark->outcome);
+    }
+  }
+
+  void note_crash(const nodes::MachineOutput::Crash& crash) {
+    const nodes::LastWords* const last = last_words_of(crash.command);
+    ctx_.note("[the child " + crash.program + " " + words_for_status(crash.status) + "]");
+    ctx_.report(
+        MachineReport::ChildCrashed{crash.program, crash.status, last ? last->clause() : "", has_any_disk_failed()});
   }
 
   void note_end(const nodes::MachineOutput::End& end) {
-    constexpr Duration before_restart = std::chrono::milliseconds(100);
     const MachinePrograms::Running ended = std::move(state_.running.extract(end.command).mapped());
-    const bool is_setup = ended.command < group_.setup.size();
-    const bool restarts = end.status != 0 ? group_.restart != MachineGroup::Restart::No
-                                          : group_.restart == MachineGroup::Restart::Always && !is_setup;
-    const std::string& path = written(ended.command).front();
+    const bool leaves_daemon = end.leaves_others && end.status == 0 && !group_.is_client &&
+                               ended.command >= group_.setup.size() && group_.restart != MachineGroup::Restart::Always;
+    if (leaves_daemon) state_.daemons[end.command] = ended;
+    report_end(ended.command, end.status, ended.last.clause(), leaves_daemon);
+  }
+  void note_end_of_daemon(int started) {
+    const auto daemon = state_.daemons.extract(started);
+    if (!daemon) return;
+    ctx_.report(MachineReport::DaemonEnded{daemon.mapped().command});
+    resign_if_nothing_runs();
+  }
+  void resign_if_nothing_runs() {
+    if (state_.running.empty() && state_.daemons.empty()) computer_.leads_since.reset();
+  }
+  void report_end(std::uint32_t command, int status, const std::string& last_words, bool leaves_daemon) {
+    constexpr Duration before_restart = std::chrono::milliseconds(100);
+    const bool is_setup = command < group_.setup.size();
+    const bool restarts = status != 0 ? group_.restart != MachineGroup::Restart::No
+                                      : group_.restart == MachineGroup::Restart::Always && !is_setup;
+    const std::string& path = written(command).front();
     const std::string program = path.substr(path.rfind('/') + 1);
-    ctx_.note("[" + program + " " + words_for_status(end.status) + "]");
-    ctx_.report(MachineReport::Ended{ended.command, program, end.status, ended.last.clause(), restarts, is_setup});
-    if (state_.running.empty()) computer_.leads_since.reset();
-    if (restarts) ctx_.set_timer(before_restart, MachineTimer::Again{ended.command});
-    else if (is_setup && end.status == 0) start_from(ended.command + 1);
+    ctx_.note("[" + program + " " + words_for_status(status) + (leaves_daemon ? ", and its children go on]" : "]"));
+    ctx_.report(MachineReport::Ended{command, program, status, last_words, restarts, is_setup, has_any_disk_failed(),
+                                     leaves_daemon});
+    resign_if_nothing_runs();
+    if (restarts) ctx_.set_timer(before_restart, MachineTimer::Again{command});
+    else if (is_setup && status == 0) start_from(command + 1);
   }
 
   void end_flood() {
@@ -176,7 +228,8 @@ template <class P> struct MachineOfPort {
                          IpPacket::Datagram, IpPacket::Unreachable>;
   using Timers = types<MachineWake, MachineTimer::Begin, MachineTimer::Again>;
   using Reports = types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended,
-                        MachineReport::WroteWrongMark, MachineReport::WasGivenUp>;
+                        MachineReport::WroteWrongMark, MachineReport::WasGivenUp, MachineReport::DaemonEnded,
+                        MachineReport::ChildCrashed, MachineReport::BrokeExcusedMark>;
 
   MachinePrograms programs;
 

@@ -24,13 +24,22 @@ template <class Port> class MachineChecker final : public Checker {
   void see(const Observation& o) override {
     Seen& machine = machines_[o.process];
     if (const auto* e = o.as<MachineReport::Booted>()) {
-      machine = {.name = e->machine, .unfinished = e->commands};
+      machine = {.name = e->machine,
+                 .unfinished = e->commands,
+                 .retried = std::move(machine.retried),
+                 .calm_since = o.at,
+                 .longest_calm = machine.longest_calm};
     } else if (const auto* e = o.as<MachineReport::Started>()) {
       if (e->is_setup) return;
       machine.has_started = true;
       if (!are_clients) tally_.judged(check);
     } else if (const auto* e = o.as<MachineReport::Ended>()) {
       see_end(o, *e, machine);
+    } else if (const auto* e = o.as<MachineReport::ChildCrashed>()) {
+      const std::string what = "the child " + e->program + " on " + machine.name + " " + words_for_status(e->status);
+      keep_first({{"child-crashed", "{} at {}{}", {what, o.at, e->last_words}}, o.record, e->after_disk_failure});
+    } else if (const auto* e = o.as<MachineReport::BrokeExcusedMark>()) {
+      keep_first({{"broken-mark", "{} on {} at {}", {e->what, machine.name, o.at}}, o.record, true});
     } else if (o.as<MachineReport::WasGivenUp>()) {
       tally_.broken(check, o.record,
                     [&] { return Violation{"given-up", "the programs of {} were ended at {}", {machine.name, o.at}}; });
@@ -41,8 +50,16 @@ template <class Port> class MachineChecker final : public Checker {
     }
   }
 
+  void crash(ProcessId p, Time at) override {
+    const auto found = machines_.find(p);
+    if (found == machines_.end()) return;
+    Seen& machine = found->second;
+    if (machine.calm_since) machine.longest_calm = std::max(machine.longest_calm, at - *machine.calm_since);
+    machine.calm_since.reset();
+  }
+
   Tally finish(const RunFacts& run) override {
-    if (failure_ && run.disks_honest) tally_.broken(check, failure_->record, [&] { return failure_->violation; });
+    if (failure_ && !failure_->is_excused) tally_.broken(check, failure_->record, [&] { return failure_->violation; });
     else if (failure_)
       tally_.open(check, Reason::BrokenAssumption, [&] {
         return failure_->violation.sentence() + "; that proves nothing, because a disk failed or lost data";
@@ -57,8 +74,8 @@ template <class Port> class MachineChecker final : public Checker {
 
   struct Failure {
     Violation violation;
-    Time at;
     std::uint64_t record;
+    bool is_excused;  // a disk had failed before
   };
   /// A machine since its last start.
   struct Seen {
@@ -66,28 +83,41 @@ template <class Port> class MachineChecker final : public Checker {
     std::uint32_t unfinished = 0;  // commands that have not succeeded yet
     bool has_started = false;
     std::set<std::uint32_t> succeeded{};
+    // These outlast a restart of the machine.
     std::optional<Failure> retried{};  // the last failure after which the command started again
+    std::optional<Time> calm_since{};  // that failure, or a later start of the machine; nothing while it is down
+    Duration longest_calm{};           // the longest time since that failure for which it was up, before it went down
   };
 
-  /// A command that restarts may end with an error, but a signal is always a bug.
+  void keep_first(Failure failure) {
+    if (!failure_) failure_ = std::move(failure);
+  }
+
+  /// A command of a server that restarts may end with an error, but a signal is always a bug.
   void see_end(const Observation& o, const MachineReport::Ended& end, Seen& machine) {
     if (are_clients && !end.is_setup) tally_.judged(check);
     if (end.status == 0) {
       if (!end.is_setup && machine.succeeded.insert(end.command).second) --machine.unfinished;
-      if (are_clients || end.is_setup) machine.retried.reset();
+      if (end.is_setup) machine.retried.reset();
       return;
     }
     const std::string what = end.program + " on " + machine.name + " " + words_for_status(end.status);
     Failure failure{
         {WIFEXITED(end.status) ? "command-failed" : "command-crashed", "{} at {}{}", {what, o.at, end.last_words}},
-        o.at,
-        o.record};
-    if (end.restarts && WIFEXITED(end.status)) machine.retried = std::move(failure);
-    else if (!failure_) failure_ = std::move(failure);
+        o.record,
+        end.after_disk_failure};
+    if (are_clients || !end.restarts || !WIFEXITED(end.status)) return keep_first(std::move(failure));
+    machine.retried = std::move(failure);
+    machine.calm_since = o.at;
+    machine.longest_calm = {};
+  }
+
+  static bool has_recovered(const Seen& machine, const RunFacts& run) {
+    return machine.longest_calm >= grace(run) || (machine.calm_since && is_old(run, *machine.calm_since));
   }
 
   void judge_end_of_run(const Seen& machine, const RunFacts& run) {
-    if (machine.retried && (are_clients || !is_old(run, machine.retried->at)))
+    if (machine.retried && !has_recovered(machine, run))
       tally_.open(check, Reason::NoProgress,
                   [&] { return machine.retried->violation.sentence() + ", and it still failed when the run ended"; });
     else if (are_clients ? machine.unfinished > 0 : !machine.has_started && !failure_)

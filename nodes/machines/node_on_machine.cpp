@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <fstream>
 
-#include "nodes/machines/cannot_start.hpp"
 #include "nodes/machines/computer.hpp"
 #include "nodes/machines/ports.hpp"
 #include "nodes/mark_line.hpp"
@@ -31,6 +30,12 @@ Reaction reaction_of_node(Computer& computer, const MachineOutput& output) {
   for (const MachineOutput::End& end : output.ends) {
     reaction.ended = "it " + words_for_status(end.status);
     reaction.last_words = computer.node.last.clause();
+  }
+  for (const MachineOutput::Crash& crash : output.crashes) {
+    if (crash.command != computer.node.command) continue;
+    reaction.ended = "its child " + crash.program + " " + words_for_status(crash.status);
+    reaction.last_words = computer.node.last.clause();
+    break;
   }
   return reaction;
 }
@@ -73,7 +78,13 @@ Reaction start_on_machine(Context& ctx, const std::string& file, std::vector<std
   const Command command{.arguments = std::move(arguments),
                         .environment = {"HOME=/data", "HOSTNAME=" + name, "PATH=" + default_path_of_machines()},
                         .has_input = true};
-  computer.node = {starting_machine([&] { return computer.at(ctx).start(command); }), {}};
+  const auto started = computer.start(ctx, 0, command);
+  if (const auto* why = std::get_if<std::string>(&started)) {
+    Reaction reaction;
+    reaction.ended = "its machine " + *why;
+    return reaction;
+  }
+  computer.node = {std::get<int>(started), {}};
   return reaction_of_node(computer, computer.go_on(ctx));
 }
 

@@ -273,8 +273,11 @@ class FaultInjector::Site final : public FaultSite {
         cause_(cause) {}
   bool is_up() const override { return processes().is_up(process_); }
   void crash() override {
-    if (is_up()) injector_.count_effect(line_);
+    const bool was_up = is_up();
+    const auto records = injector_.engine_.scheduler.records();
     processes().crash(process_, cause_, "by the plan");
+    // After a kill, the trace gets a record only if the loss of power takes something.
+    if (was_up || injector_.engine_.scheduler.records() > records) injector_.count_effect(line_);
   }
   void kill() {
     if (is_up()) injector_.count_effect(line_);

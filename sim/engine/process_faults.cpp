@@ -16,6 +16,10 @@ void ProcessRunner::crash(ProcessId id, RecordId cause, std::string_view why) {
   if (!lost.empty())
     engine_.scheduler.record({.at = now, .cause = cause, .kind = Kind::Note, .process = id, .body = lost});
   if (!p.extras) return;
+  if (const std::uint64_t synced = equipment ? equipment->take_disk_effects() : 0; synced > 0) {
+    engine_.faults.count_effect(p.extras->condition.disk_forgets_by, synced);
+    engine_.facts.known.disks_honest = false;
+  }
   const std::vector<FaultLine> forgotten = p.extras->disk.lose_cache(now);
   for (const FaultLine& line : forgotten) engine_.faults.count_effect(line);
   if (!forgotten.empty()) {

@@ -53,7 +53,14 @@ void MachineSummarizer::observe(const Observation& o) {
     ++command.starts;
   }
   const auto* end = o.as<MachineReport::Ended>();
-  if (!end) return;
+  if (const auto* daemon = o.as<MachineReport::DaemonEnded>()) {
+    CommandSummary& command = commands.at(daemon->command);
+    if (command.state != CommandSummary::State::Runs) return;  // it was killed
+    command.state = CommandSummary::State::Ended;
+    command.since = o.at;
+    command.status = 0;
+  }
+  if (!end || end->leaves_daemon) return;
   CommandSummary& command = commands.at(end->command);
   command.state = CommandSummary::State::Ended;
   command.since = o.at;
@@ -62,7 +69,8 @@ void MachineSummarizer::observe(const Observation& o) {
   ++command.failures;
   if (command.failure && command.failure->is_fatal) return;
   const std::deque<MachineLogLine>& lines = last_lines_[index(o.process)];
-  command.failure = {o.at, end->status, !end->restarts || !WIFEXITED(end->status), {lines.begin(), lines.end()}};
+  const bool is_fatal = machines_[index(o.process)].is_client || !end->restarts || !WIFEXITED(end->status);
+  command.failure = {o.at, end->status, is_fatal, {lines.begin(), lines.end()}};
 }
 
 }  // namespace faultline::tools

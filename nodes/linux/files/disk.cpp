@@ -105,12 +105,14 @@ void SimulatedDisk::notice_mapped_changes() {
 bool SimulatedDisk::fails() {
   if (condition.errors == 0 || !draws_.chance(condition.errors)) return false;
   ++effects;
+  has_failed = true;
   return true;
 }
 
 void SimulatedDisk::require_space(Volume volume) {
   if (volume == Volume::Disk && condition.is_full) {
     ++effects;
+    has_failed = true;
     throw Errno{ENOSPC};
   }
   if (store_.used < capacity) return;
@@ -201,6 +203,7 @@ void SimulatedDisk::change_names(std::vector<NameEdit> edits) {
 }
 
 void SimulatedDisk::flip_bit(const InodePtr& file, std::uint64_t offset, int bit) {
+  has_failed = true;
   std::string byte = file->bytes->read(offset, 1);
   byte[0] = static_cast<char>(byte[0] ^ 1 << bit);
   file->bytes->write(offset, byte);
@@ -225,12 +228,8 @@ long SimulatedDisk::sync(Call& call, const InodePtr& inode, long result) {
   else if (const auto watch = watch_of(*inode)) watch->look();
   return call.delay(time_of_sync(), [this, inode, result, last = count_](Call& ended) -> long {
     if (fails()) return ended.number == SYS_sync ? 0 : -EIO;
-    if (condition.forgets > Duration{}) {
-      ++effects;
-      late_.push_back({kernel_.clocks.now + condition.forgets, inode, last});
-    } else {
-      make_durable(inode, last);
-    }
+    if (condition.forgets > Duration{}) late_.push_back({kernel_.clocks.now + condition.forgets, inode, last});
+    else make_durable(inode, last);
     return result;
   });
 }
@@ -243,6 +242,10 @@ void SimulatedDisk::sync_at_once() {
   notice_mapped_changes();
   make_durable(nullptr, count_);
   late_.clear();
+}
+
+void SimulatedDisk::finish_late_syncs() {
+  for (; !late_.empty(); late_.pop_front()) make_durable(late_.front().inode, late_.front().last);
 }
 
 void SimulatedDisk::make_durable(const InodePtr& inode, std::uint64_t last) {

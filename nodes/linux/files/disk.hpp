@@ -23,6 +23,7 @@ class SimulatedDisk {
   DiskCondition condition;
   std::uint64_t effects = 0;  ///< of the condition
   bool has_changed = false;   ///< by a program
+  bool has_failed = false;    ///< see Machine::has_disk_failed()
 
   // ---- changes. Those that can fail throw Errno
   void write(const InodePtr& file, std::uint64_t offset, std::string_view bytes);
@@ -41,6 +42,7 @@ class SimulatedDisk {
   /// Finishes a call that takes as long as a sync, and makes nothing durable.
   long wait_as_for_sync(Call&);
   void sync_at_once();
+  void finish_late_syncs();
   std::string lose_power();  ///< files/power_loss.cpp defines it
   /// Inverts a bit on the disk, so that no loss of power brings the right one back.
   void flip_bit(const InodePtr& file, std::uint64_t offset, int bit);
@@ -61,6 +63,8 @@ class SimulatedDisk {
   };
 
   bool fails();
+  /// A loss of power has undone this change of these inodes. That is a failure if a late sync has promised it.
+  void note_loss(std::uint64_t change, const InodePtr& inode, const InodePtr& folder = nullptr);
   Duration time_of_sync();
   std::shared_ptr<Watch> watch_of(const Inode&) const;
   /// Call it before the change, with the bytes as they are.

@@ -191,6 +191,10 @@ std::string FileSystem::lose_power() {
 
 void FileSystem::set_disk(const DiskCondition& condition) { parts_->disk.condition = condition; }
 
+void FileSystem::finish_late_syncs() { parts_->disk.finish_late_syncs(); }
+
+bool FileSystem::has_disk_failed() const { return parts_->disk.has_failed; }
+
 void FileSystem::sync_disk() { parts_->disk.sync_at_once(); }
 
 std::uint64_t FileSystem::take_disk_effects() { return std::exchange(parts_->disk.effects, 0); }

@@ -56,7 +56,9 @@ class FileSystem {
   std::uint32_t flip_disk_bits(std::uint32_t count, Draws);
   bool wipe_disk();
   void sync_disk();
+  void finish_late_syncs();
   std::uint64_t take_disk_effects();
+  bool has_disk_failed() const;
   void save_files(const std::string& folder) const;
   std::vector<std::string> host_files() const;
 

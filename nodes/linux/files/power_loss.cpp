@@ -108,11 +108,19 @@ std::string words_for(const std::vector<NameEdit>& edits) {
 
 }  // namespace
 
+void SimulatedDisk::note_loss(std::uint64_t change, const InodePtr& inode, const InodePtr& folder) {
+  const auto has_promised = [&](const LateSync& late) {
+    return change <= late.last && (!late.inode || late.inode == inode || late.inode == folder);
+  };
+  if (std::ranges::none_of(late_, has_promised)) return;
+  ++effects;
+  has_failed = true;
+}
+
 std::string SimulatedDisk::lose_power() {
   notice_mapped_changes();
   for (const LateSync& late : late_)
     if (late.due <= kernel_.clocks.now) make_durable(late.inode, late.last);
-  late_.clear();
   next_write_back_ = {};
   write_back();
 
@@ -123,13 +131,22 @@ std::string SimulatedDisk::lose_power() {
   for (; names_.size() > kept; names_.pop_back()) {
     const std::vector<NameEdit>& edits = names_.back().edits;
     losses.push_back(words_for(edits));
-    for (const NameEdit& edit : edits) FileTree::set_entry(edit.folder, edit.name, edit.before);
+    for (const NameEdit& edit : edits) {
+      const bool is_new = edit.after && edit.after->created_by != 0;  // then a sync of the file saves its name
+      note_loss(names_.back().number, is_new ? edit.after : nullptr, edit.folder);
+      FileTree::set_entry(edit.folder, edit.name, edit.before);
+    }
   }
   for (; !names_.empty(); names_.pop_front()) keep(names_.front());
 
   for (const auto& [number, file] : dirty_) {
     const std::size_t count = file->unsynced->size();
-    const std::size_t lost = file->links == 0 ? 0 : undo_data(*file, choose_survivors(*file, loses_all, draws_));
+    std::size_t lost = 0;
+    if (file->links > 0) {
+      const Survivors survivors = choose_survivors(*file, loses_all, draws_);
+      lost = undo_data(*file, survivors);
+      if (lost > 0) note_loss((*file->unsynced)[survivors.whole].number, file);
+    }
     file->unsynced.reset();
     if (lost == 0) continue;
     const std::string share =
@@ -137,6 +154,7 @@ std::string SimulatedDisk::lose_power() {
     losses.push_back(share + " of " + FileTree::path_of(*file));
   }
   dirty_.clear();
+  late_.clear();
   memory_ = 0;
 
   if (losses.empty()) return {};

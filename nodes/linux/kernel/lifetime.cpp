@@ -1,6 +1,7 @@
 #include "nodes/linux/kernel/lifetime.hpp"
 
 #include <sys/syscall.h>
+#include <sys/wait.h>
 
 #include "nodes/linux/calls/memory.hpp"
 #include "nodes/linux/kernel/futexes.hpp"
@@ -50,6 +51,19 @@ void destroy_ended_threads(Kernel& kernel) {
   });
 }
 
+bool is_status_of_crash(int status) {
+  constexpr int signals[] = {SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGSYS};
+  return WIFSIGNALED(status) && std::ranges::count(signals, WTERMSIG(status)) > 0;
+}
+
+void add_end_to_output(Kernel& kernel, const Process& zombie, int status) {
+  const bool leaves_others = std::ranges::any_of(
+      kernel.processes, [&](const Process& one) { return one.command == zombie.command && !one.is_zombie; });
+  if (zombie.is_first) return kernel.output.ends.push_back({zombie.command, status, leaves_others});
+  if (is_status_of_crash(status)) kernel.output.crashes.push_back({zombie.command, status, zombie.name});
+  if (!leaves_others) kernel.output.emptied.push_back(zombie.command);
+}
+
 void bury_process(Kernel& kernel, Process& process) {
   end_real_process(kernel, process);
   destroy_ended_threads(kernel);
@@ -60,7 +74,7 @@ void bury_process(Kernel& kernel, Process& process) {
   process.is_zombie = true;
   process.is_stopped = false;
   process.change.reset();
-  if (process.is_first) kernel.output.ends.push_back({process.command, *process.status});
+  add_end_to_output(kernel, process, *process.status);
   hand_over_children(kernel, process);
   if (!announce_zombie(kernel, process))
     kernel.processes.remove_if([&](const Process& one) { return &one == &process; });
