@@ -116,7 +116,8 @@ TEST_CASE("unknown names are told with what may be meant") {
   const Ran ran = call("list protocol");
   CHECK(ran.code == 2);
   CHECK_THAT(ran.err, Contains("did you mean \"protocols\"?"));
-  CHECK(json::parse(call("list faults --json").out)["faults"].size() == std::variant_size_v<faultline::AnyFault>);
+  constexpr std::size_t kinds = std::variant_size_v<faultline::AnyFault> + 1;  // "kill" is a form of CrashFault
+  CHECK(json::parse(call("list faults --json").out)["faults"].size() == kinds);
 }
 
 TEST_CASE("replay says what it wants where there is no recording") {

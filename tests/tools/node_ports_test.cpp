@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "nodes/catalog.hpp"
+#include "nodes/machines/ports.hpp"
 #include "nodes/node.hpp"
 #include "nodes/ports.hpp"
 #include "protocols/catalog.hpp"
@@ -56,6 +57,14 @@ void answer_wrongly(Script<MessageLogs>& h, std::string_view check) {
   h.at(20, p1, Port::Poll{}).at(21, p1, polled);
 }
 
+template <class Port>
+  requires std::is_same_v<Port, LinuxServers> || std::is_same_v<Port, LinuxClients>
+void answer_wrongly(Script<Port>& h, std::string_view /*check*/) {
+  constexpr int exit_code_1 = 256;
+  h.at(0, p0, MachineReport::Booted{"db", 1}).at(0, p0, MachineReport::Started{0, false});
+  h.at(10, p0, MachineReport::Ended{0, "server", exit_code_1, "", false, false});
+}
+
 /// Returns the names of the ports.
 template <class... Ports> std::set<std::string_view> check_each_property_breaks() {
   const auto check_port = []<class Port>(std::type_identity<Port>) {
@@ -89,7 +98,7 @@ std::set<std::string_view> ports_of_programs() {
 TEST_CASE("each property of each port of programs can be violated") {
   const auto all = ports_of_programs();
   const auto tried = check_each_property_breaks<EchoService, UniqueIdService, GrowingCounter, SignedCounter,
-                                                TransactionService, MessageLogs>();
+                                                TransactionService, MessageLogs, LinuxServers, LinuxClients>();
   CHECK(tried == all);
 }
 
