@@ -17,6 +17,6 @@ done
 
 sleep 15
 master=
-until ask smembers numbers >numbers; do sleep 1; done
-echo "$master has $(sort -n numbers | xargs)"
-[ "$(wc -l <numbers)" = 10 ]
+until ask smembers numbers >found; do sleep 1; done
+echo "$master has $(sort -n found | xargs)"
+[ "$(wc -l <found)" = 10 ]

@@ -1,4 +1,5 @@
 // impossible.cpp: Machine on a computer that is not Linux on x86-64. No machine can be made, so no member is called.
+#if !defined(__linux__) || !defined(__x86_64__)
 #include <stdexcept>
 
 #include "nodes/linux/machine.hpp"
@@ -40,3 +41,4 @@ std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string&) { 
 std::vector<Machine::StoppedProcess> Machine::detach() { refuse_platform(); }
 
 }  // namespace faultline::nodes
+#endif

@@ -14,7 +14,7 @@
 
 namespace {
 
-volatile int signals = 0;
+volatile int poll_signals = 0;
 
 int control(int epoll, int operation, int descriptor, unsigned events, int data = 0) {
   epoll_event event{events, {.fd = data}};
@@ -91,7 +91,7 @@ COMPARED(poll_select) {
 COMPARED(poll_signal_masks) {
   sigset_t none, blocked;
   sigemptyset(&none), sigemptyset(&blocked), sigaddset(&blocked, SIGUSR1);
-  signal(SIGUSR1, [](int) { signals = signals + 1; });
+  signal(SIGUSR1, [](int) { poll_signals = poll_signals + 1; });
   sigprocmask(SIG_BLOCK, &blocked, nullptr);
   const int epoll = epoll_create1(0);
   epoll_event event;
@@ -99,10 +99,10 @@ COMPARED(poll_signal_masks) {
   raise(SIGUSR1);
   SHOW(ppoll(nullptr, 0, &shortly, &blocked));
   SHOW(epoll_pwait(epoll, &event, 1, 0, &none));
-  SHOW(signals);
+  SHOW(poll_signals);
   SHOW(ppoll(nullptr, 0, nullptr, &none));
   raise(SIGUSR1);
-  SHOW(signals);
+  SHOW(poll_signals);
   SHOW(pselect(0, nullptr, nullptr, nullptr, nullptr, &none));
   raise(SIGUSR1);
   SHOW(epoll_pwait(epoll, &event, 1, -1, &none));
@@ -112,7 +112,7 @@ COMPARED(poll_signal_masks) {
   SHOW(syscall(SYS_epoll_pwait2, epoll, &event, 1, nullptr, &none, 8));
   raise(SIGUSR1);
   SHOW(ppoll(nullptr, 0, &at_once, &none));
-  SHOW(signals);
+  SHOW(poll_signals);
 }
 
 COMPARED(poll_epoll_errors) {

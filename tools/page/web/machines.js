@@ -28,11 +28,11 @@ function logLine(run, i, now, onclick, hasName) {
  */
 export function logBefore(view, chosen) {
   const {run, process} = view;
-  const lines = run.lines.filter((i) => run.p[i] === process);
+  const lines = run.lines.filter((/** @type {number} */ i) => run.p[i] === process);
   const end = lowerBound(lines, chosen + 1);
   const rows = lines.slice(Math.max(0, end - LINES_BEFORE), end)
                    .reverse()
-                   .map((i) => logLine(run, i, chosen, () => view.select(i), false));
+                   .map((/** @type {number} */ i) => logLine(run, i, chosen, () => view.select(i), false));
   const all =
       make("button", {class: "more", onclick: () => showLogs(view, process)}, `All ${plural(lines.length, "line")}`);
   return [
@@ -42,13 +42,16 @@ export function logBefore(view, chosen) {
   ];
 }
 
+/** @param {string} id */
+function dialogOf(id) { return /** @type {HTMLDialogElement} */ ($(id)); }
+
 /**
  * @param {import("./view.js").View} view
  * @param {string} dialog its id
  * @param {number} i the event to go to
  */
 function leaveFor(view, dialog, i) {
-  $(dialog).close();
+  dialogOf(dialog).close();
   view.select(i);
 }
 
@@ -63,17 +66,18 @@ export function showLogs(view, machine = -1) {
   const names = ["all machines", ...run.about.machines];
   $("logmachine").replaceChildren(...names.map((name, k) => make("option", {selected: k === machine + 1}, name)));
   const find = () => {
-    const p = $("logmachine").selectedIndex - 1;
-    const wanted = $("logfilter").value.toLowerCase();
-    const lines =
-        run.lines.filter((i) => (p < 0 || run.p[i] === p) && (!wanted || run.lineOf(i).toLowerCase().includes(wanted)));
+    const p = /** @type {HTMLSelectElement} */ ($("logmachine")).selectedIndex - 1;
+    const wanted = /** @type {HTMLInputElement} */ ($("logfilter")).value.toLowerCase();
+    const lines = run.lines.filter(
+        (/** @type {number} */ i) =>
+            (p < 0 || run.p[i] === p) && (!wanted || run.lineOf(i).toLowerCase().includes(wanted)));
     const cursor = view.record >= 0 ? view.record + 1 : lowerBound(run.t, view.cursor + 1);
     const now = Math.max(0, lowerBound(lines, cursor) - 1);
     const show = (/** @type {number} */ from) => {
       const first = Math.max(0, Math.min(lines.length - LOG_ROWS, from));
       const some = lines.slice(first, first + LOG_ROWS);
       $("logrows").replaceChildren(
-          ...some.map((i) => logLine(run, i, lines[now], () => leaveFor(view, "logs", i), true)));
+          ...some.map((/** @type {number} */ i) => logLine(run, i, lines[now], () => leaveFor(view, "logs", i), true)));
       $("logpart").textContent =
           some.length ? `${first + 1} to ${first + some.length} of ${plural(lines.length, "line")}` : "no line";
       $("logearlier").onclick = () => show(first - LOG_ROWS);
@@ -84,8 +88,8 @@ export function showLogs(view, machine = -1) {
     $("logrows").querySelector("[data-now]")?.scrollIntoView({block: "center"});
   };
   $("logmachine").onchange = $("logfilter").oninput = find;
-  $("logclose").onclick = () => $("logs").close();
-  $("logs").showModal();
+  $("logclose").onclick = () => dialogOf("logs").close();
+  dialogOf("logs").showModal();
   find();
 }
 
@@ -199,6 +203,6 @@ export function showConnections(view) {
           "Red ones were reset, refused, never answered, or ended by a crash." :
       "No machine has tried to reach another one.";
   $("connectionrows").replaceChildren(...[...groups.values()].map((all) => connectionGroup(view, all)));
-  $("connectionclose").onclick = () => $("connections").close();
-  $("connections").showModal();
+  $("connectionclose").onclick = () => dialogOf("connections").close();
+  dialogOf("connections").showModal();
 }
