@@ -18,7 +18,7 @@ std::map<std::string, std::string> environment_of(const PlacedMachine& machine, 
 /// A program with a slash is a file of the host, unless it is a prepared file or lies in a prepared folder.
 std::string program_of(const std::string& written, const MachineGroup& group) {
   if (written.find('/') == written.npos) return written;
-  const std::string on_machine = (std::filesystem::path(folder_of_machines) / written).lexically_normal();
+  std::string on_machine = (std::filesystem::path(folder_of_machines) / written).lexically_normal();
   for (const auto& [path, _] : group.files)
     if (on_machine == path || on_machine.starts_with(path + "/")) return on_machine;
   return path_from_here(written, group);

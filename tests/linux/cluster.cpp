@@ -15,6 +15,7 @@ Cluster::Cluster(std::size_t count, std::uint64_t seed, const std::function<void
       statuses(count),
       wakes_(count) {
   std::vector<MachineSetup::Host> hosts;
+  hosts.reserve(count);
   for (std::uint32_t i = 0; i < count; ++i) hosts.push_back({"m" + std::to_string(i), first_address + i});
   for (const MachineSetup::Host& host : hosts) {
     MachineSetup setup{.name = host.name, .address = host.address, .hosts = hosts, .seed = mix(seed) + host.address};
