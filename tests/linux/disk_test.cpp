@@ -144,6 +144,21 @@ TEST_CASE("names and mapped bytes need the right sync") {
                  "w=1", "w=2", "print /dev/shm/a: ENOENT", "print /run/a: ENOENT"});
 }
 
+TEST_CASE("a sync of a name takes all earlier changes of names along, and no later one") {
+  constexpr int rounds = 10;
+  const std::string synced = GENERATE("d/new", "d");
+  Cluster cluster(1);
+  for (int round = 0; round < rounds; ++round) {
+    const std::string folder = std::to_string(round);
+    CHECK(run_steps(cluster,
+                    {"mkdir " + folder, "enter " + folder, "mkdir d", "write wal 1", "write gone 1", "write late 1",
+                     "sync", "rename wal old", "remove gone", "write d/new", "remove late", "fsync " + synced}) == "");
+    cluster[0].lose_power();
+  }
+  CHECK(printed_in_rounds(cluster, rounds, {"wal", "old", "gone", "d/new", "late"}) ==
+        Outcomes{"print wal: ENOENT", "old=1", "print gone: ENOENT", "d/new=", "late=1", "print late: ENOENT"});
+}
+
 TEST_CASE("a sync keeps only what was written before it began, and a disk that forgets keeps that later") {
   constexpr int rounds = 5;
   Cluster cluster(1, 1, [](MachineSetup& setup) { setup.sync = 50ms; });

@@ -1,7 +1,5 @@
 #include "nodes/linux/files/disk.hpp"
 
-#include <set>
-
 #include "nodes/linux/calls/call.hpp"
 
 namespace faultline::nodes::os {
@@ -276,30 +274,15 @@ void SimulatedDisk::keep(const NameChange& change) {
   }
 }
 
-/// A change takes along the earlier ones that it builds on: those of the same name, of the same inode, and of the
-/// folders above it. So the others can still be undone, and the result is a tree.
+/// As in a journal, the last change in the folder, or of a name of the new inode, takes all earlier changes along.
 void SimulatedDisk::make_names_durable(const InodePtr& synced, std::uint64_t last) {
-  std::set<std::uint64_t> inodes;
-  std::set<std::pair<std::uint64_t, std::string>> names;
-  if (synced->created_by != 0) inodes.insert(synced->number);
-  bool takes_all = false;
   const auto is_needed = [&](const NameEdit& edit) {
-    return edit.folder == synced || names.contains({edit.folder->number, edit.name}) ||
-           (edit.before && inodes.contains(edit.before->number)) || (edit.after && inodes.contains(edit.after->number));
+    return edit.folder == synced || (synced->created_by != 0 && (edit.before == synced || edit.after == synced));
   };
-  for (auto change = names_.rbegin(); change != names_.rend(); ++change) {
-    if (change->number > last || !(takes_all || std::ranges::any_of(change->edits, is_needed))) continue;
-    for (const NameEdit& edit : change->edits) {
-      names.insert({edit.folder->number, edit.name});
-      for (const InodePtr& inode : {edit.before, edit.after})
-        if (inode) inodes.insert(inode->number);
-      for (InodePtr above = edit.folder; above; above = above->parent.lock()) inodes.insert(above->number);
-      if (edit.before && edit.before->is_folder()) takes_all = true;  // a folder was moved or removed
-    }
-    keep(*change);
-    change->edits.clear();
-  }
-  std::erase_if(names_, [](const NameChange& change) { return change.edits.empty(); });
+  std::uint64_t needed = 0;
+  for (const NameChange& change : names_)
+    if (change.number <= last && std::ranges::any_of(change.edits, is_needed)) needed = change.number;
+  for (; !names_.empty() && names_.front().number <= needed; names_.pop_front()) keep(names_.front());
 }
 
 void SimulatedDisk::write_back() {
