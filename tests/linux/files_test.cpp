@@ -1,5 +1,8 @@
 // The files of a machine, and those of the host.
+#include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <catch2/catch.hpp>
 #include <filesystem>
@@ -107,22 +110,49 @@ TEST_CASE("a wiped disk has the prepared files again, and the saved files are th
   CHECK(cluster.output[0] == "given=first\nprint d/a: ENOENT\n/dev/shm/m=M\n");
 }
 
+/// A new folder that is TMPDIR as long as it exists.
+struct FolderOfStores : HostFolder {
+  std::string before = fs::temp_directory_path();
+  FolderOfStores() { setenv("TMPDIR", path.c_str(), 1); }
+  ~FolderOfStores() { setenv("TMPDIR", before.c_str(), 1); }
+
+  std::string leave(const std::string& suffix, const std::vector<std::string>& files) const {
+    const fs::path folder = path + "/" + std::string(nodes::os::Store::prefix) + suffix;
+    fs::create_directory(folder);
+    for (const std::string& file : files) std::ofstream(folder / file) << "x";
+    return folder;
+  }
+};
+
 TEST_CASE("a store is removed at its end, and an abandoned one by the next store") {
-  const std::string prefix = fs::temp_directory_path() / nodes::os::Store::prefix;
-  std::string abandoned = prefix + "XXXXXX", foreign = abandoned, ended;
-  REQUIRE(mkdtemp(abandoned.data()));
-  REQUIRE(mkdtemp(foreign.data()));
-  for (const std::string& path : {abandoned + "/1", abandoned + "/store", foreign + "/1"}) std::ofstream(path) << "x";
+  const FolderOfStores stores;
+  const std::string abandoned = stores.leave("a", {"1", "store", "shared-memory", "segment-1"});
+  const std::string unfinished = stores.leave("b", {}), foreign = stores.leave("c", {"1"});
+  const std::string dying = stores.leave("d", {"store"});
+  const int lock = open(dying.c_str(), O_RDONLY | O_CLOEXEC);
+  REQUIRE(flock(lock, LOCK_EX) == 0);
   {
     nodes::os::Store used;
+    CHECK(!fs::exists(abandoned));
+    CHECK(!fs::exists(unfinished));
     const std::string file = used.path() + "/" + used.create();
     const nodes::os::Store next;
     CHECK(fs::exists(file));
-    ended = used.path();
+    CHECK(fs::exists(dying));
+    close(lock);
   }
-  CHECK(!fs::exists(ended));
-  CHECK(!fs::exists(abandoned));
   CHECK(fs::remove_all(foreign) == 2);
+  CHECK(fs::is_empty(stores.path));
+}
+
+TEST_CASE("machines that end leave no store") {
+  const FolderOfStores stores;
+  {
+    Cluster cluster(2);
+    CHECK(run_steps(cluster, {"write a 1", "map a 2", "write /dev/shm/a 1"}) == "");
+    CHECK(std::distance(fs::directory_iterator(stores.path), {}) == 2);
+  }
+  CHECK(fs::is_empty(stores.path));
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t most_real_descriptors = 10;
 constexpr std::uint64_t copied_at_once = 1 << 18;
 constexpr int flags_of_store = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
-/// A store gets this file after it is locked. A folder without it is never removed.
+/// A store gets this file after it is locked. A folder without it is only removed if it is empty.
 constexpr const char* mark_of_store = "store";
 
 [[noreturn]] void fail_in_store(const std::string& action) {
@@ -24,14 +24,13 @@ constexpr const char* mark_of_store = "store";
                            ". TMPDIR names the folder for the files of machines.");
 }
 
-/// Removes only the files that a store can have, and follows no link.
+/// Follows no link. The mark goes last, so that another process can finish this if the present one is killed.
 void remove_store(const std::string& path, int folder) {
   std::error_code error;
   for (std::filesystem::directory_iterator at(path, error), end; !error && at != end; at.increment(error)) {
     const std::string name = at->path().filename();
-    if (name.find_first_not_of("0123456789") == std::string::npos) unlinkat(folder, name.c_str(), 0);
+    if (name != mark_of_store) unlinkat(folder, name.c_str(), 0);
   }
-  unlinkat(folder, "shared-memory", 0);  // of trace/shared_memory.cpp
   unlinkat(folder, mark_of_store, 0);
   rmdir(path.c_str());
 }
@@ -49,10 +48,28 @@ void remove_dead_stores(const std::string& parent) {
     if (folder < 0) continue;
     struct stat status{};
     const bool is_ours = fstat(folder, &status) == 0 && status.st_uid == geteuid();
-    if (is_ours && faccessat(folder, mark_of_store, F_OK, 0) == 0 && flock(folder, LOCK_EX | LOCK_NB) == 0)
-      remove_store(at->path(), folder);
+    if (is_ours && flock(folder, LOCK_EX | LOCK_NB) == 0) {
+      if (faccessat(folder, mark_of_store, F_OK, 0) == 0) remove_store(at->path(), folder);
+      else rmdir(at->path().c_str());
+    }
     close(folder);
   }
+}
+
+/// Returns a descriptor of a new folder, which it locks and marks, or -1 if another process has taken it for abandoned.
+int claim_store(const std::string& path) {
+  const int folder = open(path.c_str(), flags_of_store);
+  if (folder < 0 && errno == ENOENT) return -1;
+  if (folder < 0) {
+    const int error = errno;
+    rmdir(path.c_str());
+    errno = error;
+    fail_in_store("open " + path);
+  }
+  if (flock(folder, LOCK_EX | LOCK_NB) == 0 && mknodat(folder, mark_of_store, S_IFREG | 0600, 0) == 0) return folder;
+  if (errno != EWOULDBLOCK && errno != ENOENT) return folder;  // such as a file system without locks
+  close(folder);
+  return -1;
 }
 
 void write_really(int descriptor, std::uint64_t offset, std::string_view bytes) {
@@ -77,22 +94,20 @@ void Store::remove_abandoned() { remove_dead_stores(folder_of_stores()); }
 Store::Store() : owner_(getpid()) {
   const std::string parent = folder_of_stores();
   remove_dead_stores(parent);
-  path_ = parent + "/" + std::string(prefix) + "XXXXXX";
-  if (!mkdtemp(path_.data())) fail_in_store("make a folder in " + parent);
-  path_ = std::filesystem::canonical(path_);
-  folder_ = open(path_.c_str(), flags_of_store);
-  if (folder_ < 0) {
-    const int error = errno;
-    rmdir(path_.c_str());
-    errno = error;
-    fail_in_store("open a folder in " + parent);
+  while (folder_ < 0) {
+    path_ = parent + "/" + std::string(prefix) + "XXXXXX";
+    if (!mkdtemp(path_.data())) fail_in_store("make a folder in " + parent);
+    folder_ = claim_store(path_);
   }
-  if (flock(folder_, LOCK_EX | LOCK_NB) == 0) mknodat(folder_, mark_of_store, S_IFREG | 0600, 0);
+  path_ = std::filesystem::canonical(path_);
 }
 
 Store::~Store() {
   for (const auto& file : open_) close(file.second);
-  if (getpid() == owner_) remove_store(path_, folder_);
+  if (getpid() == owner_) {
+    remove_store(path_, folder_);
+    remove_dead_stores(path_.substr(0, path_.rfind('/') + 1));  // their processes may have been dying at the start
+  }
   close(folder_);
 }
 

@@ -9,12 +9,12 @@
 
 namespace faultline::nodes::os {
 
-/// A temporary folder with numbered files. It is locked as long as it is in use.
+/// A temporary folder with the files of one machine. It is locked as long as it is in use.
 class Store {
  public:
   static constexpr std::string_view prefix = "faultline-store-";
 
-  /// Removes the stores that ended supervisors of this user have left. Each new store does that too.
+  /// Removes the stores that ended processes of this user have left. Each store does that at its start and end.
   static void remove_abandoned();
 
   Store();
