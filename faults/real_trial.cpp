@@ -49,7 +49,9 @@ std::optional<RealTrial> try_real_programs(const Scenario& scenario, const Trial
   const auto answer = answer_of_worker([&] { return codec::encode(real_trial_of(scenario, options)); }, goes_on);
   if (!answer) return {};
   if (answer->how != Answer::How::Done) return RealTrial{.open = open_result_of(*answer)};
-  return codec::decode<RealTrial>(answer->text).value();
+  auto trial = codec::decode<RealTrial>(answer->text);
+  if (!trial) throw std::logic_error("a worker has sent what is no result of a run");
+  return trial;
 }
 
 }  // namespace faultline

@@ -12,9 +12,12 @@
 #include <iostream>
 #include <set>
 #include <utility>  // Boost 1.74 needs it before Asio
-// clang-format off
+
+#ifdef __clang__  // Boost 1.74 does not know that it has coroutines
+#define BOOST_ASIO_HAS_CO_AWAIT 1
+#define BOOST_ASIO_HAS_STD_COROUTINE 1
+#endif
 #include <boost/asio.hpp>
-// clang-format on
 
 namespace asio = boost::asio;
 using asio::use_awaitable;

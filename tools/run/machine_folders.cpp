@@ -78,7 +78,7 @@ std::string with_folders_relative_to(const std::string& text, const std::string&
     const std::filesystem::path here = written->string();
     const std::filesystem::path base = folder_named_in(file, ".");
     const auto end_of_common = std::mismatch(here.begin(), here.end(), base.begin(), base.end()).first;
-    const std::string relative = here.lexically_relative(base).string();
+    std::string relative = here.lexically_relative(base).string();
     if (std::distance(here.begin(), end_of_common) < 2 || folder_named_in(file, relative) != here) return std::nullopt;
     return relative;
   });

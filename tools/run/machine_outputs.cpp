@@ -129,11 +129,13 @@ void MachineOutputs::wait_for_debugger(Time at) {
                   printable(process.program) + ", pid " + std::to_string(process.id) + "\n";
   });
   if (commands.empty()) {
-    console_.err << "There is nothing to attach to at " << time_text(at) << ", because no program runs." << std::endl;
+    console_.err << "There is nothing to attach to at " << time_text(at) << ", because no program runs.\n"
+                 << std::flush;
     return;
   }
   console_.err << "All processes are stopped at " << time_text(at) << ". You can look at them, but they cannot go on:\n"
-               << commands << "Enter or Ctrl-C ends them." << std::endl;
+               << commands << "Enter or Ctrl-C ends them.\n"
+               << std::flush;
   wait_for_enter_or_signal();
 }
 
