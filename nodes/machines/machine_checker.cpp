@@ -28,7 +28,8 @@ template <class Port> class MachineChecker final : public Checker {
                  .unfinished = e->commands,
                  .retried = std::move(machine.retried),
                  .calm_since = o.at,
-                 .longest_calm = machine.longest_calm};
+                 .longest_calm = machine.longest_calm,
+                 .calm_before = machine.calm_before};
     } else if (const auto* e = o.as<MachineReport::Started>()) {
       if (e->is_setup) return;
       machine.has_started = true;
@@ -87,6 +88,7 @@ template <class Port> class MachineChecker final : public Checker {
     std::optional<Failure> retried{};  // the last failure after which the command started again
     std::optional<Time> calm_since{};  // that failure, or a later start of the machine; nothing while it is down
     Duration longest_calm{};           // the longest time since that failure for which it was up, before it went down
+    Duration calm_before{};            // how long it had been calm when that failure came
   };
 
   void keep_first(Failure failure) {
@@ -108,12 +110,15 @@ template <class Port> class MachineChecker final : public Checker {
         end.after_disk_failure};
     if (are_clients || !end.restarts || !WIFEXITED(end.status)) return keep_first(std::move(failure));
     machine.retried = std::move(failure);
+    machine.calm_before = o.at - machine.calm_since.value_or(o.at);
     machine.calm_since = o.at;
     machine.longest_calm = {};
   }
 
   static bool has_recovered(const Seen& machine, const RunFacts& run) {
-    return machine.longest_calm >= grace(run) || (machine.calm_since && is_old(run, *machine.calm_since));
+    // If all machines stay down, the run ends early, and its grace is too short to tell.
+    const Duration enough = std::max(grace(run), run.quiescent ? machine.calm_before : Duration{});
+    return machine.longest_calm >= enough || (machine.calm_since && is_old(run, *machine.calm_since));
   }
 
   void judge_end_of_run(const Seen& machine, const RunFacts& run) {
