@@ -22,9 +22,10 @@ std::string output_of(const std::string& command) {
   return output;
 }
 
+/// The case inherits no descriptor of the program that runs the tests.
 std::string on_real_kernel(const std::string& name) {
   return output_of("umask 022; d=$(mktemp -d) && cd $d && timeout 20 '" + cases_program() + "' " + name +
-                   " </dev/null; s=$?; chmod -R u+rwx $d; rm -r $d; exit $s");
+                   " </dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-; s=$?; chmod -R u+rwx $d; rm -r $d; exit $s");
 }
 
 /// Returns the digest.
