@@ -35,6 +35,7 @@ void Machine::sync_disk() { refuse_platform(); }
 void Machine::save_files(const std::string&) const { refuse_platform(); }
 std::uint64_t Machine::digest() const { refuse_platform(); }
 const std::vector<std::string>& Machine::gaps() const { refuse_platform(); }
+std::vector<std::string> Machine::absent_calls() const { refuse_platform(); }
 std::vector<std::string> Machine::host_files() const { refuse_platform(); }
 void Machine::record_calls(std::vector<CallRecord>*) { refuse_platform(); }
 std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string&) { refuse_platform(); }

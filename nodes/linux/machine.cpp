@@ -99,6 +99,9 @@ void Machine::save_files(const std::string& folder) const { parts_->kernel.files
 
 std::uint64_t Machine::digest() const { return parts_->kernel.digest; }
 const std::vector<std::string>& Machine::gaps() const { return parts_->kernel.gaps; }
+std::vector<std::string> Machine::absent_calls() const {
+  return {parts_->kernel.absent_calls.begin(), parts_->kernel.absent_calls.end()};
+}
 std::vector<std::string> Machine::host_files() const { return parts_->kernel.files->host_files(); }
 void Machine::record_calls(std::vector<CallRecord>* records) { parts_->kernel.scheduler->records = records; }
 

@@ -6,6 +6,7 @@
 #pragma once
 #include <memory>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -60,6 +61,11 @@ struct Command {
   bool has_input = false;
 };
 
+/// The program of a command is missing on the machine, cannot be run, or the like. The text is a sentence for users.
+struct CannotStart : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
 struct DiskCondition {
   std::uint32_t slow = 1;    ///< times as long as usual
   bool is_full = false;      ///< whatever needs more space fails with ENOSPC
@@ -93,6 +99,9 @@ struct MachineOutput {
   std::optional<Time> wakes{};      ///< call go_on() again at this time, which may be now; nothing: only after an input
   std::vector<Crash> crashes{};
   std::vector<int> emptied{};  ///< the commands whose last process has ended, after their first one
+  /// Copies of the lines that have grown and still lack their end, each from its beginning. Such a line is also among
+  /// later `texts`, when it ends or its stream is closed.
+  std::vector<Text> unfinished{};
 };
 
 /// One stop of a thread, for the search for a difference between two runs.
@@ -123,7 +132,7 @@ class Machine {
   MachineOutput go_on();
 
   // ---- inputs. No thread runs before the next go_on()
-  /// Returns the number of the command. Throws std::runtime_error, with a sentence for users, if it cannot start.
+  /// Returns the number of the command. Throws CannotStart, or another std::runtime_error if the host fails.
   int start(const Command&);
   void give_input(int command, std::string_view bytes);
   void receive(const Packet&);
@@ -149,6 +158,9 @@ class Machine {
   std::uint64_t digest() const;
   /// Where the simulation may differ from Linux, such as "etcd made the call ptrace, which Faultline lacks".
   const std::vector<std::string>& gaps() const;
+  /// The sorted names of the calls that gave ENOSYS as on an older kernel, such as "inotify_init". They are no gaps.
+  /// Those that only the C library tries, such as clone3, are left out.
+  std::vector<std::string> absent_calls() const;
   std::vector<std::string> host_files() const;  ///< the regular files of the host that programs have opened or run
   /// From now on, each stop is appended to `records`. Null ends that.
   void record_calls(std::vector<CallRecord>* records);

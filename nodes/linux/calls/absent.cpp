@@ -9,7 +9,7 @@ Handlers absent_calls() {
   for (const long number : {SYS_futex_waitv, SYS_io_uring_setup, SYS_copy_file_range, SYS_inotify_init,
                             SYS_inotify_init1, SYS_sched_getattr, SYS_sched_setattr, SYS_perf_event_open, SYS_bpf,
                             SYS_userfaultfd, SYS_landlock_create_ruleset, SYS_keyctl})
-    handlers.push_back({number, [](Call&) -> long { return -ENOSYS; }});
+    handlers.push_back({number, refuse_as_old_kernel});
   // An ordinary user may not make these.
   for (const long number :
        {SYS_mount, SYS_umount2, SYS_chroot, SYS_sethostname, SYS_setdomainname, SYS_setgroups, SYS_settimeofday})

@@ -40,6 +40,13 @@ long Call::lacks(const std::string& detail, int error) {
   return -error;
 }
 
+long refuse_as_old_kernel(Call& call) {
+  // The C library tries these in each program, and the program sees no difference.
+  const bool is_only_probed = call.number == SYS_clone3 || call.number == SYS_rseq;
+  if (!is_only_probed) call.kernel.absent_calls.insert(name_of_call(call.number));
+  return -ENOSYS;
+}
+
 long Call::wait(std::function<bool()> is_over, std::optional<Deadline> deadline, long at_deadline) {
   if (!thread.wait) thread.wait = Wait{.deadline = deadline};
   Wait& state = *thread.wait;

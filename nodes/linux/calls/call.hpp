@@ -81,6 +81,8 @@ struct CallHandler {
 /// file. The build lists them (cmake/linux.cmake).
 using Handlers = std::vector<CallHandler>;
 Handlers all_handlers();
+/// The handler of a call that older kernels lack. It gives ENOSYS and is no gap, but Machine::absent_calls() names it.
+long refuse_as_old_kernel(Call&);
 /// Such as "openat", or the number as text if it is unknown.
 std::string name_of_call(long number);
 /// Such as: write(7, "abc", 3)

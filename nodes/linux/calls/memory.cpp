@@ -169,7 +169,7 @@ Handlers memory_calls() {
   // As in a kernel without NUMA and without protection keys.
   for (const long number : {SYS_mbind, SYS_get_mempolicy, SYS_set_mempolicy, SYS_migrate_pages, SYS_move_pages,
                             SYS_pkey_alloc, SYS_pkey_free, SYS_pkey_mprotect})
-    handlers.push_back({number, [](Call&) -> long { return -ENOSYS; }});
+    handlers.push_back({number, refuse_as_old_kernel});
   return handlers;
 }
 

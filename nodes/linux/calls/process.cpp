@@ -109,9 +109,6 @@ long yield_to_other_threads(Call& call) {
   return call.delay((yields - yields_without_pause) * 1us, [](Call&) { return 0L; });
 }
 
-/// Programs try these calls, and can do without them.
-long refuse_as_old_kernel(Call&) { return -ENOSYS; }
-
 }  // namespace
 
 Handlers process_calls() {

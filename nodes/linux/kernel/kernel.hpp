@@ -2,6 +2,7 @@
 #pragma once
 #include <csignal>
 #include <list>
+#include <set>
 
 #include "nodes/linux/kernel/process.hpp"
 
@@ -36,6 +37,7 @@ struct Kernel {
   MachineOutput output;
   std::uint64_t digest = 0;
   std::vector<std::string> gaps;
+  std::set<std::string> absent_calls;  ///< see Machine::absent_calls()
   std::vector<std::weak_ptr<Alarm>> alarms;
   int last_id = 99;  ///< of a process or a thread
   std::uint64_t last_ticket = 0;

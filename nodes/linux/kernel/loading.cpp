@@ -89,8 +89,8 @@ void forget_old_program(Thread& thread) {
   process.has_executed = true;
 }
 
-std::runtime_error error_of_start(const Command& command, const std::string& cause) {
-  return std::runtime_error("cannot start \"" + command.arguments[0] + "\": " + cause);
+CannotStart error_of_start(const Command& command, const std::string& cause) {
+  return CannotStart("cannot start \"" + command.arguments[0] + "\": " + cause);
 }
 
 std::string search_program(Kernel& kernel, Process& process, const Command& command) {
@@ -168,7 +168,7 @@ void load_program(Kernel& kernel, Thread& thread, const std::string& path, std::
 }
 
 Process& start_process(Kernel& kernel, const Command& command) {
-  if (command.arguments.empty()) throw std::runtime_error("cannot start a command that names no program");
+  if (command.arguments.empty()) throw CannotStart("cannot start a command that names no program");
   Process& process = add_process(kernel);
   try {
     start_program(kernel, process, command);

@@ -121,11 +121,21 @@ class TextOutput final : public PipeLike {
       if (rest.front() == '\n') rest.remove_prefix(1);
       hand_over();
     }
+    if (!line_.empty() && !bytes.empty()) {
+      withdraw_unfinished();
+      output_.unfinished.push_back({command_, is_error_, line_});
+    }
     return std::ssize(bytes);
   }
 
  private:
+  void withdraw_unfinished() {
+    std::erase_if(output_.unfinished, [this](const MachineOutput::Text& text) {
+      return text.command == command_ && text.is_error == is_error_;
+    });
+  }
   void hand_over() {
+    withdraw_unfinished();
     output_.texts.push_back({command_, is_error_, std::move(line_)});
     line_.clear();
   }

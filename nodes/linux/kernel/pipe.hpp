@@ -19,7 +19,7 @@ long control_pipe_size(Description&, std::optional<std::size_t> wanted);
 std::optional<std::string> peek_at_pipe(const Description&, std::size_t most);
 
 /// A standard output or error, which writes to Kernel::output. It never waits. With `has_lines` it hands over whole
-/// lines, and the rest when it is closed. It cuts a line into parts of 64 KiB.
+/// lines, and the rest when it is closed. It cuts a line into parts of 64 KiB. See MachineOutput::unfinished.
 std::shared_ptr<Description> make_text_output(Kernel&, int command, bool is_error, bool has_lines);
 
 }  // namespace faultline::nodes::os
