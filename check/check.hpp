@@ -58,6 +58,9 @@ struct Finding {
   std::optional<std::uint64_t> record{};  ///< position in the trace of the violation, or of a request without an answer
   bool needs_time = false;                ///< it is inconclusive, and only a longer run can decide it
   std::string mark{};                     ///< if ALWAYS or UNREACHABLE is violated: the name of the mark
+  /// Position in the trace at which the violation was certain. Nothing: only at the end of the run.
+  std::optional<std::uint64_t> certain_at{};
+  bool is_excused = false;  ///< it is inconclusive because of one of RunFacts::excuses
 };
 
 /// The results of a checker: how often each property was judged, and its first violation.
@@ -99,7 +102,7 @@ class Tally {
   friend class Goals;
   struct Entry {
     std::uint64_t judged = 0, breaks = 0;
-    std::optional<std::uint64_t> record;
+    std::optional<std::uint64_t> record, certain_at;
     std::optional<Violation> violation;  // the first one
     std::string open;
     Reason reason{};  // of `open`

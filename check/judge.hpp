@@ -122,6 +122,7 @@ class Judge final : public Observer {
   Places places_;
   std::array<Recent, 32> recent_{};  // a cache, by a hash of the path
   bool may_forget_ = false;
+  std::uint64_t latest_record_ = 0;                             // of the events of the outermost module
   std::vector<StatusChange> status_changes_;                    // so far, for instances that are added later
   std::vector<std::vector<std::pair<Time, Duration>>> bounds_;  // by process: the bound of its detector, and since when
 };

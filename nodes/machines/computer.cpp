@@ -126,10 +126,10 @@ bool Computer::wipe_disk() {
   return had_content;
 }
 
-void Computer::add_facts(std::vector<std::string>& gaps, std::vector<std::string>& host_files) const {
-  for (const std::string& gap : machine_.gaps()) gaps.push_back("on " + name_ + ", " + gap);
-  gaps.insert(gaps.end(), gaps_.begin(), gaps_.end());
-  for (std::string& file : machine_.host_files()) host_files.push_back(std::move(file));
+void Computer::add_facts(RunFacts& facts) const {
+  for (const std::string& gap : machine_.gaps()) facts.gaps.push_back("on " + name_ + ", " + gap);
+  facts.gaps.insert(facts.gaps.end(), gaps_.begin(), gaps_.end());
+  for (std::string& file : machine_.host_files()) facts.host_files.push_back(std::move(file));
 }
 
 }  // namespace faultline

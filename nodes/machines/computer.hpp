@@ -61,7 +61,7 @@ class Computer final : public Equipment {
   }
   bool wipe_disk() override;
   std::uint64_t take_disk_effects() override { return machine_.take_disk_effects(); }
-  void add_facts(std::vector<std::string>& gaps, std::vector<std::string>& host_files) const override;
+  void add_facts(RunFacts&) const override;
 
  private:
   void wake_at(Context&, Time);

@@ -9,12 +9,14 @@
 #include <vector>
 
 #include "sim/core/random.hpp"
+#include "sim/engine/facts.hpp"
 #include "sim/fault/fault_site.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 
 class Context;
+class Scheduler;
 
 class Equipment {
  public:
@@ -30,15 +32,20 @@ class Equipment {
   virtual bool wipe_disk() = 0;                                          ///< returns false if it was empty
   /// How many operations were slow or failed because of the condition of the disk, since the last call.
   virtual std::uint64_t take_disk_effects() = 0;
-  /// Adds to RunFacts::gaps and RunFacts::host_files.
-  virtual void add_facts(std::vector<std::string>& gaps, std::vector<std::string>& host_files) const = 0;
+  /// Appends to the lists of the facts that are about real programs, in any order.
+  virtual void add_facts(RunFacts&) const = 0;
 };
 
 /// The equipment of all processes of a run. A handler finds it in Step::equipment.
 class EquipmentOfRun {
  public:
-  explicit EquipmentOfRun(const Scenario& scenario) : scenario_(scenario) {}
+  EquipmentOfRun(const Scenario& scenario, const Scheduler& scheduler) : scenario_(scenario), scheduler_(scheduler) {}
   const Scenario& scenario() const { return scenario_; }
+  Time now() const;  ///< the time of the run
+  /// Notes that the current event of the run is an excuse.
+  void add_excuse(RunExcuse::Cause, std::string text);
+  /// Adds the excuses, and the facts of all equipment.
+  void add_facts(RunFacts&) const;
 
   /// Null if the process has none.
   Equipment* find(ProcessId p) const {
@@ -59,6 +66,8 @@ class EquipmentOfRun {
 
  private:
   const Scenario& scenario_;
+  const Scheduler& scheduler_;
+  std::vector<RunExcuse> excuses_;
   std::map<ProcessId, std::unique_ptr<Equipment>> all_;
   std::map<ProcessId, ProcessCondition> conditions_;  // of processes whose equipment may still come
 };

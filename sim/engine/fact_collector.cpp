@@ -189,10 +189,9 @@ RunFacts FactCollector::summarize(std::span<Engine* const> parts) {
   }
   f.extension = parts[0]->options.extension;
   f.voters = voters(f, parts);
-  for (const Engine* part : parts)
-    for (const auto& [_, equipment] : part->processes.equipment().all()) equipment->add_facts(f.gaps, f.host_files);
-  std::ranges::sort(f.host_files);
-  f.host_files.erase(std::unique(f.host_files.begin(), f.host_files.end()), f.host_files.end());
+  for (const Engine* part : parts) part->processes.equipment().add_facts(f);
+  if (parts.size() > 1)  // each part counts its own records, so no violation is known to be earlier
+    for (RunExcuse& excuse : f.excuses) excuse.record = 0;
   return f;
 }
 

@@ -9,6 +9,25 @@
 
 namespace faultline {
 
+/// An event after which a violation proves nothing about real programs (check/excuses.hpp).
+struct RunExcuse {
+  enum class Cause : std::uint8_t {
+    Gap,   ///< one of RunFacts::gaps
+    Disk,  ///< a fault made the disk of a machine fail, or lose what was synced
+  };
+  Cause cause{};
+  Time at{};                 ///< the time of the run, not that of a clock
+  std::uint64_t record = 0;  ///< position in the trace of the event; it also orders events of the same time
+  std::string text{};        ///< follows "because"
+};
+
+/// A time in which programs ran on a machine that is no client.
+struct ServerSpan {
+  Time from{};
+  std::optional<Time> to{};  ///< nothing: they still ran at the end
+  bool was_stopped = false;  ///< they did not end by themselves, but by a kill, a crash or a gap
+};
+
 /// The facts by which the judge decides whether an assumption of the system model held.
 ///
 /// A *disturbance* is the beginning or the end of a fault, and every crash and restart.
@@ -61,9 +80,14 @@ struct RunFacts {
   bool services_correct = true;  ///< all processes that only serve the others are correct; the judge fills it in
 
   /// Where the simulation of a real program may differ from Linux, such as "redis0 made the call ptrace, which
-  /// Faultline lacks". A violation proves nothing then.
+  /// Faultline lacks".
   std::vector<std::string> gaps{};
   std::vector<std::string> host_files{};  ///< the files of this computer that real programs have read, sorted
+  std::vector<RunExcuse> excuses{};       ///< in the order in which they happened
+  /// The system calls that failed with ENOSYS as on an older kernel, such as "io_uring_setup", sorted. They are no
+  /// gaps.
+  std::vector<std::string> absent_calls{};
+  std::vector<ServerSpan> server_spans{};
 };
 
 /// How often things happened.

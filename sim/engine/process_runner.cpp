@@ -15,7 +15,7 @@ ProcessRunner::ProcessRunner(Engine& engine)
       has_twins_(engine.deployment.has_twins()),
       members_(engine.deployment.members(engine.scenario.processes.count)),
       marks_(engine.scheduler, engine.options.observer),
-      equipment_(engine.scenario) {
+      equipment_(engine.scenario, engine.scheduler) {
   const Scenario& s = engine.scenario;
   const Key random_key(s.seed, stream("process")), fate_key(s.seed, stream("message"));
   processes_.reserve(engine.ids.size());

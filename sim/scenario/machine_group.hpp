@@ -40,9 +40,10 @@ struct MachineGroup {
 
 /// What a saved run of real programs depends on, beside its scenario.
 struct HostFacts {
-  std::string processor{};                     ///< its model
-  std::vector<std::string> features{};         ///< of the processor, such as "avx2"
-  std::map<std::string, std::string> files{};  ///< the hash of each file of the host that a program has read
+  std::string processor{};                         ///< its model
+  std::vector<std::string> features{};             ///< of the processor, such as "avx2"
+  std::map<std::string, std::string> files{};      ///< the hash of each file of the host that a program has read
+  std::map<std::string, std::string> variables{};  ///< the hash of each variable of the shell that the scenario uses
   bool operator==(const HostFacts&) const = default;
 };
 

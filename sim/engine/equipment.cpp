@@ -1,0 +1,25 @@
+#include "sim/engine/equipment.hpp"
+
+#include <algorithm>
+
+#include "sim/engine/scheduler.hpp"
+
+namespace faultline {
+
+Time EquipmentOfRun::now() const { return scheduler_.now(); }
+
+void EquipmentOfRun::add_excuse(RunExcuse::Cause cause, std::string text) {
+  const std::uint64_t last = std::max<std::uint64_t>(scheduler_.records(), 1) - 1;
+  excuses_.push_back({cause, now(), last, std::move(text)});
+}
+
+void EquipmentOfRun::add_facts(RunFacts& facts) const {
+  facts.excuses.insert(facts.excuses.end(), excuses_.begin(), excuses_.end());
+  for (const auto& [_, equipment] : all_) equipment->add_facts(facts);
+  for (std::vector<std::string>* names : {&facts.host_files, &facts.absent_calls}) {
+    std::ranges::sort(*names);
+    names->erase(std::unique(names->begin(), names->end()), names->end());
+  }
+}
+
+}  // namespace faultline
