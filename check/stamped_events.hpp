@@ -6,7 +6,7 @@
 #pragma once
 #include <deque>
 
-#include "check/forgetting.hpp"
+#include "check/forgetful.hpp"
 #include "check/key_index.hpp"
 #include "protocols/clocks/ports.hpp"
 
@@ -205,6 +205,32 @@ class StampedEvents {
   // position in `events_`.
   std::vector<std::vector<std::size_t>> of_, ranks_, places_;
   bool has_unsent_message_ = false, has_equal_messages_ = false;
+};
+
+/// The base of the checkers of clocks. Derived classes give each observation to `events_`.
+class StampedEventsChecker : public ForgetfulChecker {
+ public:
+  void crash(ProcessId p, Time at) final {
+    ForgetfulChecker::crash(p, at);
+    events_.crash(p);
+  }
+  Tally finish(const RunFacts&) final {
+    if (events_.has_missed_message(forgetting)) note_forgotten_event(tally_, property_);
+    judge_at_end();
+    return std::move(tally_);
+  }
+
+ protected:
+  /// `property` stays open if a forgotten message may have come again. It must be a literal, such as "CLOCK".
+  StampedEventsChecker(std::uint32_t processes, std::string_view property) : events_(processes), property_(property) {}
+
+  virtual void judge_at_end() {}
+
+  StampedEvents events_;
+  Tally tally_;
+
+ private:
+  std::string_view property_;
 };
 
 }  // namespace faultline

@@ -6,18 +6,17 @@
 //
 // These pairs are counted during the run, so that old events can be forgotten. If one of them may be wrong, all pairs
 // are compared at the end, which needs all events.
-#include "check/forgetful.hpp"
 #include "check/goals.hpp"
 #include "check/stamped_events.hpp"
 
 namespace faultline {
 namespace {
 
-template <class Port> class ClockChecker final : public ForgetfulChecker {
+template <class Port> class ClockChecker final : public StampedEventsChecker {
  public:
   explicit ClockChecker(std::uint32_t processes)
-      : processes_(processes),
-        events_(processes),
+      : StampedEventsChecker(processes, "CLOCK"),
+        processes_(processes),
         unchanged_after_(processes) {}
 
   void see(const Observation& o) override {
@@ -38,20 +37,13 @@ template <class Port> class ClockChecker final : public ForgetfulChecker {
     if (const auto sending = events_[*event].sending) check_order(events_[*sending], events_[*event]);
     if (is_causal && !is_suspect_) count_concurrent(events_[*event]);
   }
-  void crash(ProcessId p, Time at) override {
-    ForgetfulChecker::crash(p, at);
-    events_.crash(p);
-  }
-
-  Tally finish(const RunFacts&) override {
-    if (events_.has_missed_message(forgetting)) note_forgotten_event(tally_, "CLOCK");
-    if (is_causal) judge_concurrent();
-    return std::move(tally_);
-  }
 
  private:
   static constexpr bool is_causal = promises(Port::properties, "CONCURRENT");
 
+  void judge_at_end() override {
+    if (is_causal) judge_concurrent();
+  }
   void check_order(const StampedEvent& cause, const StampedEvent& effect) {
     tally_.judged("CLOCK");
     if (is_earlier(cause.time, effect.time)) return;
@@ -115,12 +107,10 @@ template <class Port> class ClockChecker final : public ForgetfulChecker {
   }
 
   const std::uint32_t processes_;
-  StampedEvents events_;
   /// [p][q]: all but so many events of p have seen as much of q as the last event of p.
   std::vector<std::vector<std::uint64_t>> unchanged_after_;
   std::uint64_t concurrent_ = 0;  // pairs
   bool is_suspect_ = false;       // CONCURRENT may be violated
-  Tally tally_;
 };
 
 }  // namespace

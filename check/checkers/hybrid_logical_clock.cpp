@@ -1,14 +1,15 @@
 // The checker of HLC-NEAR, a property of HybridLogicalClock.
-#include "check/forgetful.hpp"
 #include "check/stamped_events.hpp"
 
 namespace faultline {
 namespace {
 
 /// Judges HLC-NEAR from the clock readings that the processes report.
-class HybridClockChecker final : public ForgetfulChecker {
+class HybridClockChecker final : public StampedEventsChecker {
  public:
-  explicit HybridClockChecker(std::uint32_t processes) : readings_(processes), events_(processes) {}
+  explicit HybridClockChecker(std::uint32_t processes)
+      : StampedEventsChecker(processes, "HLC-NEAR"),
+        readings_(processes) {}
 
   void see(const Observation& o) override {
     if (auto* e = o.as<LogicalClock::Reading>()) readings_[index(o.process)] = e->milliseconds;
@@ -34,21 +35,11 @@ class HybridClockChecker final : public ForgetfulChecker {
           {o.process, o.at, physical, latest}};
     });
   }
-  void crash(ProcessId p, Time at) override {
-    ForgetfulChecker::crash(p, at);
-    events_.crash(p);
-  }
-  Tally finish(const RunFacts&) override {
-    if (events_.has_missed_message(forgetting)) note_forgotten_event(tally_, "HLC-NEAR");
-    return std::move(tally_);
-  }
 
  private:
   std::vector<std::uint64_t> readings_;  // by process: the last one, in ms
-  StampedEvents events_;
   /// By event: the latest reading among it and the events before it, in ms.
   std::map<std::size_t, std::uint64_t> latest_;
-  Tally tally_;
 };
 
 }  // namespace

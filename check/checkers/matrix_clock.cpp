@@ -1,14 +1,13 @@
 // The checker of KNOWN, a property of MatrixClock.
-#include "check/forgetful.hpp"
 #include "check/stamped_events.hpp"
 
 namespace faultline {
 namespace {
 
 /// Judges KNOWN: whether the processes have seen what the timestamps say.
-class MatrixClockChecker final : public ForgetfulChecker {
+class MatrixClockChecker final : public StampedEventsChecker {
  public:
-  explicit MatrixClockChecker(std::uint32_t processes) : events_(processes) {}
+  explicit MatrixClockChecker(std::uint32_t processes) : StampedEventsChecker(processes, "KNOWN") {}
 
   void see(const Observation& o) override {
     events_.forget(forgetting, o.at);
@@ -20,14 +19,6 @@ class MatrixClockChecker final : public ForgetfulChecker {
     for (std::uint32_t k = 0; k < n; ++k)
       for (std::uint32_t l = 0; l < n; ++l)
         if (ProcessId{k} != o.process) check(o, ProcessId{k}, ProcessId{l}, matrix[k * n + l]);
-  }
-  void crash(ProcessId p, Time at) override {
-    ForgetfulChecker::crash(p, at);
-    events_.crash(p);
-  }
-  Tally finish(const RunFacts&) override {
-    if (events_.has_missed_message(forgetting)) note_forgotten_event(tally_, "KNOWN");
-    return std::move(tally_);
   }
 
  private:
@@ -45,9 +36,6 @@ class MatrixClockChecker final : public ForgetfulChecker {
           {o.process, o.at, k, count, l, seen}};
     });
   }
-
-  StampedEvents events_;
-  Tally tally_;
 };
 
 }  // namespace
