@@ -8,20 +8,21 @@
 namespace faultline {
 namespace {
 
-std::map<std::string, std::string> environment_of(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
-  std::map<std::string, std::string> variables{
-      {"HOME", std::string(folder_of_machines)}, {"HOSTNAME", machine.name}, {"PATH", default_path_of_machines()}};
-  for (const auto& [name, value] : machine.group->environment) variables[name] = fill_placeholders(value, machine, all);
-  return variables;
+std::map<std::string, std::string> default_variables_of_machine(const std::string& name) {
+  return {{"HOME", std::string(folder_of_machines)}, {"HOSTNAME", name}, {"PATH", default_path_of_machines()}};
 }
 
-/// A program with a slash is a file of the host, unless it is a prepared file or lies in a prepared folder.
-std::string program_of(const std::string& written, const MachineGroup& group) {
-  if (written.find('/') == written.npos) return written;
-  std::string on_machine = (std::filesystem::path(folder_of_machines) / written).lexically_normal();
-  for (const auto& [path, _] : group.files)
-    if (on_machine == path || on_machine.starts_with(path + "/")) return on_machine;
-  return path_from_here(written, group);
+std::vector<std::string> assignments_of_variables(const std::map<std::string, std::string>& variables) {
+  std::vector<std::string> assignments;
+  assignments.reserve(variables.size());
+  for (const auto& [name, value] : variables) assignments.emplace_back(name + "=").append(value);
+  return assignments;
+}
+
+std::map<std::string, std::string> environment_of(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
+  std::map<std::string, std::string> variables = default_variables_of_machine(machine.name);
+  for (const auto& [name, value] : machine.group->environment) variables[name] = fill_placeholders(value, machine, all);
+  return variables;
 }
 
 /// The folders of the host that the scenario names for this machine: its own, those of the programs, and those in
@@ -31,8 +32,8 @@ std::vector<std::string> folders_named_for(const PlacedMachine& machine, std::sp
   std::vector<std::string> folders{group.here};
   for (const auto* commands : {&group.setup, &group.commands})
     for (const MachineCommand& command : *commands)
-      folders.push_back(
-          std::filesystem::path(program_of(fill_placeholders(command.front(), machine, all), group)).parent_path());
+      folders.push_back(std::filesystem::path(path_of_program(fill_placeholders(command.front(), machine, all), group))
+                            .parent_path());
   for (const auto& [name, value] : environment_of(machine, all)) {
     std::istringstream list(name.ends_with("PATH") ? value : "");
     for (std::string folder; std::getline(list, folder, ':');) folders.push_back(folder);
@@ -58,6 +59,10 @@ const MachineGroup& group_of_process(const Scenario& scenario, ProcessId p) {
 
 ProcessId process_at_address(std::uint32_t address) { return ProcessId{address - first_address_of_machines}; }
 
+std::vector<std::string> default_environment_of_machine(const std::string& name) {
+  return assignments_of_variables(default_variables_of_machine(name));
+}
+
 nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   const MachineGroup& group = group_of_process(scenario, p);
   const std::vector<PlacedMachine> all = placed_machines(scenario);
@@ -77,8 +82,8 @@ nodes::Command command_of_machine(const Scenario& scenario, ProcessId p, const M
   const PlacedMachine& machine = all.at(index(p));
   nodes::Command command;
   for (const std::string& word : written) command.arguments.push_back(fill_placeholders(word, machine, all));
-  command.arguments.front() = program_of(command.arguments.front(), *machine.group);
-  for (const auto& [name, value] : environment_of(machine, all)) command.environment.push_back(name + "=" + value);
+  command.arguments.front() = path_of_program(command.arguments.front(), *machine.group);
+  command.environment = assignments_of_variables(environment_of(machine, all));
   return command;
 }
 

@@ -1,5 +1,6 @@
 #include "sim/scenario/machines.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
@@ -43,6 +44,17 @@ std::string default_path_of_machines() {
 std::string path_from_here(std::string_view path, const MachineGroup& group) {
   if (path.starts_with('/')) return std::string(path);
   return (std::filesystem::path(group.here) / path).lexically_normal().string();
+}
+
+bool is_prepared_file(std::string_view path, const MachineGroup& group) {
+  return std::ranges::any_of(
+      group.files, [&](const auto& file) { return path == file.first || path.starts_with(file.first + "/"); });
+}
+
+std::string path_of_program(const std::string& written, const MachineGroup& group) {
+  if (written.find('/') == std::string::npos) return written;
+  const std::string on_machine = (std::filesystem::path(folder_of_machines) / written).lexically_normal().string();
+  return is_prepared_file(on_machine, group) ? on_machine : path_from_here(written, group);
 }
 
 }  // namespace faultline

@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -43,6 +44,13 @@ std::string default_path_of_machines();
 /// The path on the host for a path of the group, such as "./server" or MachineFile::from. An absolute one stays.
 std::string path_from_here(std::string_view path, const MachineGroup&);
 
+/// Is this absolute path on a machine one of the "files" of the group, or does it lie in one of them?
+bool is_prepared_file(std::string_view path, const MachineGroup&);
+
+/// What a machine starts for the first word of a command. A word with a slash is a file of the host, unless it is a
+/// prepared file. A word without one stays, because the machine looks for it in its PATH.
+std::string path_of_program(const std::string& written, const MachineGroup&);
+
 /// Replaces {name}, {address}, {index}, {here}, {address of NAME}, {each GROUP: text}, {env NAME} and
 /// {env NAME: default}. "{{name}}" becomes "{name}". All other braces stay, and so does "${name}". Throws
 /// std::runtime_error, with a sentence for users, if a variable is not set or if a placeholder is wrong.
@@ -51,5 +59,9 @@ std::string fill_placeholders(std::string_view text, const PlacedMachine&, std::
 /// Says what is wrong with the placeholders of the text. It does not look at Faultline's environment.
 std::optional<std::string> why_wrong_placeholders(std::string_view text, const PlacedMachine&,
                                                   std::span<const PlacedMachine> all);
+
+/// The NAME of each {env NAME} of the text, also inside of other placeholders. The search ends at a wrong placeholder.
+std::set<std::string> variables_in_placeholders(std::string_view text, const PlacedMachine&,
+                                                std::span<const PlacedMachine> all);
 
 }  // namespace faultline

@@ -1,6 +1,7 @@
 // placeholders.cpp: fills in "{name}" and the like, and finds those that are misspelt.
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 #include <stdexcept>
 
 #include "sim/core/words.hpp"
@@ -64,7 +65,7 @@ class PlaceholderFiller {
   /// A filler that only checks reads no variable, and looks only at the first and the last machine of a group.
   PlaceholderFiller(std::span<const PlacedMachine> all, bool only_checks) : all_(all), only_checks_(only_checks) {}
 
-  std::string fill(std::string_view text, const PlacedMachine& machine, int depth = 0) const {
+  std::string fill(std::string_view text, const PlacedMachine& machine, int depth = 0) {
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
       const bool may_begin = text[i] == '{' && (i == 0 || text[i - 1] != '$');
@@ -89,6 +90,9 @@ class PlaceholderFiller {
     return out;
   }
 
+  /// The names in the placeholders {env NAME} that fill() has met.
+  const std::set<std::string>& variables() const { return variables_; }
+
  private:
   static constexpr int most_depth = 4;
 
@@ -96,7 +100,7 @@ class PlaceholderFiller {
     throw std::runtime_error("found " + json_text::shorten(placeholder, 60) + why);
   }
 
-  std::string value(std::string_view whole, std::string_view form, const PlacedMachine& machine, int depth) const {
+  std::string value(std::string_view whole, std::string_view form, const PlacedMachine& machine, int depth) {
     const std::string_view inside = whole.substr(1, whole.size() - 2);
     if (inside == "name") return machine.name;
     if (inside == "address") return dotted_address(machine.address);
@@ -125,7 +129,7 @@ class PlaceholderFiller {
     refuse(whole, ", but there is no machine " + json_text::quote(json_text::shorten(name, 40)) + choices(name, names));
   }
 
-  std::string each(std::string_view whole, std::string_view group, std::string_view text, int depth) const {
+  std::string each(std::string_view whole, std::string_view group, std::string_view text, int depth) {
     std::string out;
     bool is_known = false;
     for (const PlacedMachine& machine : all_) {
@@ -142,10 +146,10 @@ class PlaceholderFiller {
     refuse(whole, ", but there is no such group of machines" + choices(group, names));
   }
 
-  std::string variable(std::string_view whole, const std::string& name,
-                       const std::optional<std::string>& otherwise) const {
+  std::string variable(std::string_view whole, const std::string& name, const std::optional<std::string>& otherwise) {
     const auto fits = [](char c) { return is_letter_of_placeholder(c) || (c >= '0' && c <= '9') || c == '_'; };
     if (!std::ranges::all_of(name, fits)) refuse(whole, ", but the name of a variable has only letters, digits and _");
+    variables_.insert(name);
     if (only_checks_) return otherwise.value_or("");
     if (const char* const set = std::getenv(name.c_str())) return set;
     if (!otherwise)
@@ -165,6 +169,7 @@ class PlaceholderFiller {
 
   std::span<const PlacedMachine> all_;
   bool only_checks_;
+  std::set<std::string> variables_;
 };
 
 }  // namespace
@@ -186,6 +191,17 @@ std::optional<std::string> why_wrong_placeholders(std::string_view text, const P
   } catch (const std::runtime_error& e) {
     return e.what();
   }
+}
+
+std::set<std::string> variables_in_placeholders(std::string_view text, const PlacedMachine& machine,
+                                                std::span<const PlacedMachine> all) {
+  PlaceholderFiller filler(all, true);
+  try {
+    filler.fill(text, machine);
+  } catch (const std::runtime_error&) {  // why_wrong_placeholders() reports it
+    return filler.variables();
+  }
+  return filler.variables();
 }
 
 }  // namespace faultline

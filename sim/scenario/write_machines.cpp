@@ -115,6 +115,7 @@ std::string host_facts(const HostFacts& host) {
       .put("processor", host.processor, std::string{}, quote)
       .put("features", host.features, {}, [](const auto& features) { return array(features, quote); })
       .put("files", host.files, {}, texts_by_name)
+      .put("variables", host.variables, {}, texts_by_name)
       .text();
 }
 

@@ -27,7 +27,7 @@ const char* const machines_example = R"({
   "clocks": [{"processes": "etcd2", "offset": "1s"}],
   "faults": [{"at": "5s", "fault": "kill", "target": "etcd1", "for": "1s"},
              {"at": "7s", "fault": "partition", "groups": [["etcd0", "client"]]}],
-  "host": {"processor": "P", "features": ["avx2"], "files": {"/bin/a": "12"}},
+  "host": {"processor": "P", "features": ["avx2"], "files": {"/bin/a": "12"}, "variables": {"V": "34"}},
   "until": "20s"})";
 
 Scenario with_machines(const std::string& text) {
@@ -61,7 +61,7 @@ TEST_CASE("machines are the processes of their scenario, and clients have the la
   CHECK(s.network.regions.at("west").size() == 3);
   CHECK(s.clocks.at(0).processes == std::vector{ProcessId{2}});
   CHECK(std::get<CrashFault>(s.faults.at(0).what) == CrashFault{GroupTarget{"etcd1"}, true});
-  CHECK(s.host == HostFacts{"P", {"avx2"}, {{"/bin/a", "12"}}});
+  CHECK(s.host == HostFacts{"P", {"avx2"}, {{"/bin/a", "12"}}, {{"V", "34"}}});
   CHECK(s.machines.at(0) ==
         MachineGroup{.name = "etcd",
                      .count = 3,
@@ -110,6 +110,24 @@ TEST_CASE("placeholders are filled in, and all other braces stay") {
   CHECK(filled_for_etcd1("{env FAULTLINE_TEST_SET: x} {env FAULTLINE_TEST_UNSET: {index}}") == "{name} 1");
   unsetenv("FAULTLINE_TEST_SET");
   CHECK_THROWS_WITH(filled_for_etcd1("{env FAULTLINE_TEST_UNSET}"), Contains("FAULTLINE_TEST_UNSET is not set"));
+}
+
+TEST_CASE("the variables of a text are those that its placeholders read") {
+  const Scenario s = with_machines(machines_example);
+  const auto all = placed_machines(s);
+  const auto variables = [&](std::string_view text) { return variables_in_placeholders(text, all[0], all); };
+  CHECK(variables("{each etcd: {env A: {env B}}} {env A}") == std::set<std::string>{"A", "B"});
+  CHECK(variables("${env A} {{env B}} {{each etcd: {env C}}}").empty());
+  CHECK(variables("{env A} {adress} {env B}") == std::set<std::string>{"A"});
+}
+
+TEST_CASE("a program with a slash is a file of the host, unless it is prepared") {
+  const MachineGroup group{.files = {{"/data/bin", {"b", ""}}, {"/opt/run", {"", "x"}}}, .here = "/here"};
+  CHECK(path_of_program("bin", group) == "bin");
+  CHECK(path_of_program("./bin/a", group) == "/data/bin/a");
+  CHECK(path_of_program("../opt/run", group) == "/opt/run");
+  CHECK(path_of_program("./binary", group) == "/here/binary");
+  CHECK(path_of_program("/usr/bin/a", group) == "/usr/bin/a");
 }
 
 TEST_CASE("a command is split at the spaces outside of quotes and placeholders") {

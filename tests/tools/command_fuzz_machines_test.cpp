@@ -163,14 +163,18 @@ TEST_CASE("a saved failure notices other variables of the shell, and does not ha
   CHECK(found.code == 1);
   CHECK_THAT(found.out, Contains("needs FAULTLINE_TEST_MODE as in this shell"));
   CHECK(found.out.find("saved as " + file) < found.out.find("RUNS in 1 run"));
-  CHECK_THAT(read(file), Contains("$FAULTLINE_TEST_MODE") && !Contains("hidden-word"));
+  const auto host = nlohmann::json::parse(read(file)).at("host");
+  CHECK(host.at("variables").contains("FAULTLINE_TEST_MODE"));
+  CHECK_THAT(host.at("files").dump(), !Contains("FAULTLINE_TEST_MODE"));
+  CHECK_THAT(read(file), !Contains("hidden-word"));
   CHECK(same.err.empty());
   CHECK_THAT(call("run " + file).err, Contains("another value, or none, for FAULTLINE_TEST_MODE"));
 }
 
 TEST_CASE("the variables of the shell are found in all texts of machines") {
   Scenario scenario;
-  scenario.machines.push_back({.setup = {{"{env A}"}},
+  scenario.machines.push_back({.name = "a",
+                               .setup = {{"{env A}"}},
                                .commands = {{"x", "{each a: {env B: {env C}}} ${env NO} {{env NO}}"}},
                                .environment = {{"N", "{env D}"}},
                                .files = {{"/a", {.from = "{env E}"}}, {"/b", {.text = "{env F}"}}},

@@ -9,7 +9,7 @@
 
 #include "sim/core/hash.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -69,37 +69,27 @@ std::string hash_of_variable(const std::string& name) {
   return value ? digest_text(hash_of(name + "=" + value)) : "unset";
 }
 
-/// Also finds those inside of other placeholders. "${env A}" and "{{env A}}" are plain text.
-void add_variables_in_text(std::string_view text, std::set<std::string>& names) {
-  constexpr std::string_view beginning = "{env ";
-  for (std::size_t at = text.find(beginning); at != text.npos; at = text.find(beginning, at + 1)) {
-    const std::size_t length = length_of_placeholder(text.substr(at));
-    const std::string_view before = text.substr(0, at);
-    const bool is_doubled = before.ends_with('{') && text.substr(at + length).starts_with('}');
-    if (length == 0 || is_doubled || before.ends_with('$')) continue;
-    const std::string_view rest = text.substr(at + beginning.size());
-    names.emplace(rest.substr(0, rest.find_first_of(":}")));
-  }
-}
-
 }  // namespace
 
 std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
   std::set<std::string> names;
-  for (const MachineGroup& group : scenario.machines) {
+  const std::vector<PlacedMachine> all = placed_machines(scenario);
+  for (const PlacedMachine& machine : all) {
+    if (machine.index != 0) continue;  // the machines of a group have the same texts
+    const MachineGroup& group = *machine.group;
     std::vector<std::string_view> texts{group.leader, group.follower};
     for (const auto* commands : {&group.setup, &group.commands})
       for (const MachineCommand& command : *commands) texts.insert(texts.end(), command.begin(), command.end());
     for (const auto& [name, value] : group.environment) texts.emplace_back(value);
     for (const auto& [path, file] : group.files) texts.emplace_back(file.from.empty() ? file.text : file.from);
-    for (const std::string_view text : texts) add_variables_in_text(text, names);
+    for (const std::string_view text : texts) names.merge(variables_in_placeholders(text, machine, all));
   }
   return {names.begin(), names.end()};
 }
 
 void add_variables_of_shell(Scenario& scenario) {
   for (const std::string& name : variables_of_shell_in(scenario))
-    scenario.host.files["$" + name] = hash_of_variable(name);
+    scenario.host.variables[name] = hash_of_variable(name);
 }
 
 HostFacts host_facts_of(const RunFacts& run) {
@@ -121,14 +111,12 @@ HostChanges changes_since(const HostFacts& saved) {
     changes.new_features = words_missing_in(saved.features, today);
   }
   for (const auto& [path, hash] : saved.files) {
-    if (path.starts_with('$')) {
-      if (hash_of_variable(path.substr(1)) != hash) changes.changed_variables.push_back(path.substr(1));
-      continue;
-    }
     const auto today = hash_of_host_file(path);
     if (!today) changes.missing_files.push_back(path);
     else if (*today != hash) changes.changed_files.push_back(path);
   }
+  for (const auto& [name, hash] : saved.variables)
+    if (hash_of_variable(name) != hash) changes.changed_variables.push_back(name);
   return changes;
 }
 

@@ -13,7 +13,7 @@ HostFacts host_facts_of(const RunFacts&);
 
 /// The variables that the machines take from the shell with "{env NAME}". Sorted.
 std::vector<std::string> variables_of_shell_in(const Scenario&);
-/// Adds each of them to HostFacts::files, as "$NAME" with a hash or with "unset". A value may be a secret.
+/// Adds each of them to HostFacts::variables, with a hash or with "unset", because a value may be a secret.
 void add_variables_of_shell(Scenario&);
 
 /// How this computer differs today from the one on which a run was saved.

@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <algorithm>
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -101,8 +100,8 @@ class MachineInputs {
   }
 
   void program_at(const std::string& written, bool follows_setup) {
-    const std::string path = path_from_here(written, *machine_->group);
-    if (is_prepared(on_machine(written)) || has_program(path, follows_setup)) return;
+    const std::string path = path_of_program(written, *machine_->group);
+    if (has_program(path, follows_setup)) return;
     std::error_code none;
     if (std::filesystem::exists(path, none)) miss("the program " + path + " is no executable file");
     else miss("there is no program " + path);
@@ -124,12 +123,7 @@ class MachineInputs {
   bool has_program(const std::string& path, bool follows_setup) const {
     std::error_code none;
     if (std::filesystem::is_regular_file(path, none) && access(path.c_str(), X_OK) == 0) return true;
-    return is_prepared(path) || (follows_setup && lies_in_folder(path, folder_of_machines));
-  }
-
-  bool is_prepared(const std::string& path) const {
-    return std::ranges::any_of(machine_->group->files,
-                               [&](const auto& file) { return lies_in_folder(path, file.first); });
+    return is_prepared_file(path, *machine_->group) || (follows_setup && lies_in_folder(path, folder_of_machines));
   }
 
   static std::string on_machine(const std::filesystem::path& path) {
