@@ -60,6 +60,9 @@ Target wasm_target();
 Target message_target();
 Target frames_target();
 Target mark_target();
+Target machines_target();
+Target command_target();
+Target placeholders_target();
 
 /// The name that the targets give to their input, and that a refusal must mention.
 inline constexpr const char* input_name = "input";
