@@ -4,9 +4,12 @@
 
 #include "check/expected.hpp"
 #include "faults/real_trial.hpp"
+#include "faults/removals.hpp"
 #include "faults/scenario_parts.hpp"
 #include "faults/simpler_triggers.hpp"
 #include "sim/scenario/deploy.hpp"
+#include "sim/scenario/read.hpp"
+#include "sim/scenario/write.hpp"
 
 namespace faultline {
 namespace {
@@ -34,10 +37,11 @@ class RealShrinker {
     for (Scenario before; before != best_.scenario && !is_over();) {
       before = best_.scenario;
       end_at(round_time_after(failed_at_ + failed_at_.time_since_epoch() / 2));  // another seed may fail later
-      remove_faults_without_effect();
+      attempt([&](Scenario& s) { removals::erase_faults_without_effect(s, had_effect_); });
       remove_some(&Scenario::faults);
       remove_some(&Scenario::workload);
       remove_with_other_seeds();
+      remove_clients_and_nodes();
       for (std::size_t line = 0; line < best_.scenario.faults.size(); ++line) simplify_fault(line);
       for (std::size_t line = 0; line < best_.scenario.workload.size(); ++line) halve_requests(line);
     }
@@ -109,29 +113,22 @@ class RealShrinker {
   void end_at(Time until) {
     if (until < best_.scenario.until) attempt([&](Scenario& s) { end_scenario_at(s, until); });
   }
-  void remove_faults_without_effect() {
-    attempt([&](Scenario& s) {
-      for (std::size_t line = s.faults.size(); line-- > 0;)
-        if (!had_effect_.at(line)) s.faults.erase(s.faults.begin() + static_cast<std::ptrdiff_t>(line));
-    });
-  }
-  /// Removes parts of the list, large parts first, beginning at its end.
   template <class T> void remove_some(std::vector<T> Scenario::* list) {
-    for (std::size_t part = (best_.scenario.*list).size(); part > 0; part /= 2)
-      for (std::size_t end = (best_.scenario.*list).size(); end > 0 && !is_over();) {
-        const std::size_t begin = end > part ? end - part : 0;
-        attempt([&](Scenario& s) { erase_lines(s.*list, begin, end); });
-        end = std::min(begin, (best_.scenario.*list).size());
-      }
+    removals::try_parts(
+        best_.scenario, list, [this] { return is_over(); }, [this](const auto& change) { attempt(change); });
   }
   void remove_with_other_seeds() {
-    constexpr std::uint64_t seeds = 3;
-    const std::vector<Fault>& plan = best_.scenario.faults;
-    for (std::size_t line = plan.size(); line-- > 0; line = std::min(line, plan.size()))
-      attempt([&](Scenario& s) { erase_lines(s.faults, line, line + 1); }, seeds);
+    const auto with_other_seeds = [this](const auto& change) { attempt(change, 3); };
+    removals::try_lines(best_.scenario, &Scenario::faults, [this] { return is_over(); }, with_other_seeds);
   }
-  template <class T> static void erase_lines(std::vector<T>& all, std::size_t begin, std::size_t end) {
-    all.erase(all.begin() + static_cast<std::ptrdiff_t>(begin), all.begin() + static_cast<std::ptrdiff_t>(end));
+  /// Machines stay, because their commands name each other.
+  void remove_clients_and_nodes() {
+    if (!best_.scenario.machines.empty()) return;
+    const auto try_candidate = [this](const Scenario& smaller) {
+      if (std::holds_alternative<Scenario>(read_scenario(to_json(smaller), "")))
+        attempt([&](Scenario& s) { s = smaller; }, 2);
+    };
+    removals::try_processes(best_.scenario, [this] { return is_over(); }, try_candidate);
   }
 
   void simplify_fault(std::size_t line) {
@@ -142,7 +139,7 @@ class RealShrinker {
       for (std::size_t p = find_target_list(best_.scenario.faults[line], which)->size(); p-- > 0;)
         change([&](Fault& f) {
           std::vector<ProcessId>& list = *find_target_list(f, which);
-          if (list.size() > 1) erase_lines(list, p, p + 1);
+          if (list.size() > 1) removals::erase_lines(list, p, p + 1);
         });
     for (const int divisor : {10, 10, 2})
       change([&](Fault& f) {

@@ -6,8 +6,8 @@
 
 #include "check/expected.hpp"
 #include "faults/campaign.hpp"
+#include "faults/removals.hpp"
 #include "faults/scenario_parts.hpp"
-#include "faults/services.hpp"
 #include "faults/simpler_triggers.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
@@ -125,37 +125,18 @@ class Shrinker {
     if (ends_process(failure_)) return;
     const Trial trial = try_scenario(best_, {.plan = true, .liveness = false});
     attempt([&](Scenario& s) { s.faults = with_event_targets(trial.plan, s.faults); });
-    attempt([&](Scenario& s) {  // removes all lines without an effect together
-      for (std::size_t i = s.faults.size(); i-- > 0;)
-        if (!trial.had_effect[i]) s.faults.erase(s.faults.begin() + static_cast<std::ptrdiff_t>(i));
-    });
+    attempt([&](Scenario& s) { removals::erase_faults_without_effect(s, trial.had_effect); });
     attempt([&](Scenario& s) { s.workload = spelled_out(best_); });
   }
 
-  /// Delta debugging: removes parts of the list, large parts first, beginning at its end.
   template <class T> void remove_some(std::vector<T> Scenario::* list) {
-    for (std::size_t part = std::max<std::size_t>((best_.*list).size(), 1); part > 0; part /= 2)
-      for (std::size_t end = (best_.*list).size(); end > 0 && !is_over();) {
-        const std::size_t begin = end > part ? end - part : 0;
-        attempt([&](Scenario& s) {
-          auto& all = s.*list;
-          all.erase(all.begin() + static_cast<std::ptrdiff_t>(begin), all.begin() + static_cast<std::ptrdiff_t>(end));
-        });
-        end = std::min(begin, (best_.*list).size());
-      }
+    removals::try_parts(best_, list, [this] { return is_over(); }, [this](const auto& change) { attempt(change); });
   }
-
-  void remove_processes() {                    // but not those that serve the others
-    if (process_of_services(best_) != nobody)  // the clients of programs come after it
-      for (auto p = best_.processes.count; p-- > best_.processes.count - best_.processes.clients && !is_over();) {
-        const Scenario smaller = without_process(best_, ProcessId{p});
-        if (!keeps(smaller)) keeps_with_other_seed(smaller);
-      }
-    const auto services = count_services(deploy(best_), best_.processes.count);
-    for (auto p = best_.processes.count - services; p-- > 0 && best_.processes.count > services + 1 && !is_over();) {
-      const Scenario smaller = without_process(best_, ProcessId{p});
+  void remove_processes() {
+    const auto try_candidate = [this](const Scenario& smaller) {
       if (!keeps(smaller)) keeps_with_other_seed(smaller);
-    }
+    };
+    removals::try_processes(best_, [this] { return is_over(); }, try_candidate);
   }
 
   /// Changes that succeed only with another seed: without a line, a plainer network, three quarters of the time.
@@ -170,9 +151,8 @@ class Shrinker {
     })) {}
   }
   template <class T> void remove_with_other_seed(std::vector<T> Scenario::* list) {
-    for (std::size_t i = (best_.*list).size(); i-- > 0 && !is_over(); i = std::min(i, (best_.*list).size()))
-      attempt_with_other_seed(
-          [&](Scenario& s) { (s.*list).erase((s.*list).begin() + static_cast<std::ptrdiff_t>(i)); });
+    const auto with_other_seed = [this](const auto& change) { attempt_with_other_seed(change); };
+    removals::try_lines(best_, list, [this] { return is_over(); }, with_other_seed);
   }
   /// Takes another algorithm for a part, if the run then has far fewer events.
   void replace_parts() {

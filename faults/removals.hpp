@@ -1,0 +1,53 @@
+// removals.hpp: the order in which shrinking removes lines and processes.
+//
+// `best` is the shrinker's best scenario, which changes when it keeps a candidate. `attempt` gets a function that
+// changes a copy of it. `is_over` ends the search.
+#pragma once
+#include <algorithm>
+#include <vector>
+
+#include "faults/services.hpp"
+#include "faults/shrink.hpp"
+#include "sim/scenario/deploy.hpp"
+
+namespace faultline::removals {
+
+template <class T> void erase_lines(std::vector<T>& all, std::size_t begin, std::size_t end) {
+  all.erase(all.begin() + static_cast<std::ptrdiff_t>(begin), all.begin() + static_cast<std::ptrdiff_t>(end));
+}
+
+inline void erase_faults_without_effect(Scenario& s, const std::vector<bool>& had_effect) {
+  for (std::size_t line = s.faults.size(); line-- > 0;)
+    if (!had_effect.at(line)) erase_lines(s.faults, line, line + 1);
+}
+
+/// Delta debugging: removes parts of the list, large parts first, beginning at its end.
+template <class T>
+void try_parts(const Scenario& best, std::vector<T> Scenario::* list, const auto& is_over, const auto& attempt) {
+  for (std::size_t part = (best.*list).size(); part > 0; part /= 2)
+    for (std::size_t end = (best.*list).size(); end > 0 && !is_over();) {
+      const std::size_t begin = end > part ? end - part : 0;
+      attempt([&](Scenario& s) { erase_lines(s.*list, begin, end); });
+      end = std::min(begin, (best.*list).size());
+    }
+}
+
+/// Removes single lines, beginning at the end of the list.
+template <class T>
+void try_lines(const Scenario& best, std::vector<T> Scenario::* list, const auto& is_over, const auto& attempt) {
+  for (std::size_t line = (best.*list).size(); line-- > 0 && !is_over(); line = std::min(line, (best.*list).size()))
+    attempt([&](Scenario& s) { erase_lines(s.*list, line, line + 1); });
+}
+
+/// Calls `try_candidate` with `best` without one process, for each process but those that serve the others.
+void try_processes(const Scenario& best, const auto& is_over, const auto& try_candidate) {
+  const Processes& processes = best.processes;
+  if (process_of_services(best) != nobody)  // the clients of programs come after it
+    for (auto p = processes.count; p-- > processes.count - processes.clients && !is_over();)
+      try_candidate(without_process(best, ProcessId{p}));
+  const auto services = count_services(deploy(best), processes.count);
+  for (auto p = processes.count - services; p-- > 0 && processes.count > services + 1 && !is_over();)
+    try_candidate(without_process(best, ProcessId{p}));
+}
+
+}  // namespace faultline::removals
