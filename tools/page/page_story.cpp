@@ -243,7 +243,7 @@ class Storyteller {
         continue;
       }
       std::vector<StoryPart> parts{{capitalized(shortened(readable(f->text), 200)) + "."}};
-      if (f->violation) parts = parts_of(*f->violation, log_);
+      if (f->violation) parts = parts_of(*f->violation, log_, longest_value_);
       StoryLine& line = say(log_.events[event].at, Tone::Broken, std::move(parts), 45ms, 25ms);
       if (f->violation) line.at = std::min(time_of_violation(*f->violation, log_.events[event]), m_.end);
       line.to = std::max(line.to, line.at);
@@ -305,7 +305,7 @@ class Storyteller {
     if (headline_finding_) {
       const Finding& f = *headline_finding_;
       const std::string text = f.violation ? plain_text(*f.violation) : readable(f.text);
-      story_.headline = capitalized(shortened(text, 170)) + ".";
+      story_.headline = capitalized(shortened(text, 110 + longest_value_)) + ".";
       return;
     }
     const auto missed = std::ranges::find(result_.limits, false, &LimitFinding::holds);
@@ -352,7 +352,7 @@ class Storyteller {
 
   std::string plain_text(const Violation& violation) const {
     std::string text;
-    for (const StoryPart& part : parts_of(violation, log_)) text += part.text;
+    for (const StoryPart& part : parts_of(violation, log_, longest_value_)) text += part.text;
     text.pop_back();  // the full stop
     return text;
   }
@@ -382,6 +382,7 @@ class Storyteller {
   const RunResult& result_;
   const Measurements& m_;
   const RunLog& log_;
+  const std::size_t longest_value_ = story_lines::longest_value(loaded_.scenario);
   Story story_;
   std::optional<ToldLie> first_lie_;
   std::optional<Outage> outage_;

@@ -6,6 +6,7 @@
 
 #include "tools/command_line/console.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::story_lines {
@@ -63,7 +64,9 @@ void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog& log)
   });
 }
 
-std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log) {
+std::size_t longest_value(const Scenario& scenario) { return has_real_programs(scenario) ? 260 : 60; }
+
+std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log, std::size_t longest) {
   std::vector<StoryPart> parts(1);
   std::optional<ProcessId> process;
   std::string_view rest = violation.text;
@@ -77,7 +80,7 @@ std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log) {
       if (!event) parts.back().text += moment(*at);
       else parts.insert(parts.end(), {StoryPart{moment(*at), event}, StoryPart{}});
     } else {
-      parts.back().text += shortened(value_in_words(text_of(value)), 60);
+      parts.back().text += shortened(value_in_words(text_of(value)), longest);
     }
   }
   parts.back().text += rest;

@@ -15,8 +15,10 @@ std::string with_blank_before_units(std::string_view);
 Time time_of_violation(const Violation&, const RunLog::Event& step);
 /// Removes each sentence about a new leader whose election a violation tells too.
 void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog&);
-/// The sentence of a violation. Its times are links to what happened then.
-std::vector<StoryPart> parts_of(const Violation&, const RunLog&);
+/// The sentence of a violation. Its times are links to what happened then. Values are cut at `longest` bytes.
+std::vector<StoryPart> parts_of(const Violation&, const RunLog&, std::size_t longest);
+/// The `longest` for a scenario. The last words of a real program are one value, and they tell the cause.
+std::size_t longest_value(const Scenario&);
 
 /// Keeps ten sentences, in the order of their times. The outage, three violations, three faults and the sentence about
 /// event `needed` stay. Then one sentence of each tone follows, a second one of each, and so on. Of one tone, those

@@ -95,7 +95,7 @@ export function tellStory(run, view) {
   const {about} = run;
   $("run").textContent = `${about.name}: ${about.system}, seed ${about.seed}`;
   $("headline").textContent = about.headline;
-  $("headline").className = about.headline.length > 78 ? "long" : "";
+  $("headline").className = about.headline.length > 171 ? "longest" : about.headline.length > 78 ? "long" : "";
   $("story").replaceChildren(...about.story.map((line, i) => storyLine(line, i, view)));
   if (about.missing) tellMissing(about.missing);
   else tellVerdicts(about, view);
