@@ -74,6 +74,13 @@ static std::string in_our_words(const std::string& key, const std::vector<std::s
   return key;
 }
 
+/// Advice for a key of the scenario that stands in "protocol". Empty for other keys and objects.
+static std::string hint_of_top_key(std::string_view object, std::string_view key) {
+  constexpr std::string_view keys[] = {"clients", "twins", "processes", "network", "faults", "until", "seed"};
+  if (object != "\"protocol\"" || std::ranges::count(keys, key) == 0) return "";
+  return "; it belongs at the top of the scenario, beside \"protocol\"";
+}
+
 void ScenarioReader::object(Value v, std::string_view what, const Members& members) {
   if (!v.is(JsonType::Object))
     return wrong(v, ", where " + std::string(what) + " is expected, which is an object {...}");
@@ -86,8 +93,9 @@ void ScenarioReader::object(Value v, std::string_view what, const Members& membe
     for (const Member& m : members) keys.emplace_back(m.key);
     const std::string name = key.string();
     const std::string meant = in_our_words(name, keys);
+    const std::string hint = hint_of_top_key(what, name);
     problem(key, std::string(what) + " has no key " + json_text::quote(json_text::shorten(name, 40)) +
-                     did_you_mean(meant, keys) + " (keys: " + enumerate(keys) + ")");
+                     (hint.empty() ? did_you_mean(meant, keys) : hint) + " (keys: " + enumerate(keys) + ")");
     slips.emplace(nearest(meant, keys), child);
   }
   for (const Member& m : members) {

@@ -6,6 +6,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/run/checker_guard.hpp"
+#include "tools/run/dollar_variables.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -48,9 +49,10 @@ int Check::run(Console& console) {
   ExitCode worst = as_expected;
   ordered_json all = ordered_json::array();
   for (const std::string& file : scenario_files(paths_, console)) {
-    const auto read = try_to_load(file, [&] { return load_with_inputs(file, sets_); });
+    const auto read = try_to_load(file, [&] { return load_without_running(file, sets_); });
     const auto* why = std::get_if<NotLoaded>(&read);
     const auto* problems = why ? &why->problems : nullptr;
+    if (!why) warn_of_dollar_variables(std::get<Loaded>(read), console);
     if (why && why->code > worst) worst = why->code;
     if (json_) {
       ordered_json found = ordered_json::array();

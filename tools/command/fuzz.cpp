@@ -10,6 +10,7 @@
 #include "faults/campaign.hpp"
 #include "faults/real_shrink.hpp"
 #include "faults/shrink.hpp"
+#include "nodes/machines/cannot_start.hpp"
 #include "nodes/machines/node_on_machine.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/lack_of_memory.hpp"
@@ -332,11 +333,13 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
 void check_usage(const FuzzArguments& arguments) {
   require(!arguments.target.empty(), "fuzz needs a TARGET: an algorithm or a scenario file");
   const std::string& target = arguments.target;
+  std::error_code none;
+  require(arguments.workload.empty() || catalog().algorithm(target) || std::filesystem::exists(target, none),
+          "there is no program " + target);
   const bool is_native = !catalog().algorithm(target) && nodes::runs_on_machine(target);
   require((is_native || target.ends_with(".wasm") || target.ends_with(".py")) == !arguments.workload.empty(),
           "--workload goes with a program in a .wasm or .py file or an executable file, and says what it does");
   const std::string& model = arguments.model;
-  std::error_code none;
   const bool is_file = has_json_ending(model) || std::filesystem::exists(model, none);
   require(model.empty() || std::ranges::find(known_models, model) != known_models.end() || is_file,
           "--model takes inside, outside, maelstrom or a JSON file, found \"" + model + "\"" +
@@ -365,7 +368,7 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
   if (target->has_real_programs()) leftovers.emplace();
   try {
     return FuzzRun(arguments, *target, console).run();
-  } catch (const CommandCannotStart& error) {
+  } catch (const MachineCannotStart& error) {
     console.show_progress("");
     complain(arguments.target + ": " + MachineNames(*target->scenario).put_into(error.what()), console);
     return bad_input;

@@ -15,6 +15,8 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
+#include "tools/report/report.hpp"
+#include "tools/run/dollar_variables.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
@@ -86,6 +88,7 @@ int Shrink::run(Console& console) {
     return bad_input;
   }
   const Loaded& loaded = std::get<Loaded>(read);
+  warn_of_dollar_variables(loaded, console);
   if (has_schedule(loaded.scenario, console)) return bad_input;
   const std::uint64_t programs = hash_of_programs(loaded.scenario);
   TrialOptions wanted;
@@ -137,7 +140,7 @@ ShrinkOptions Shrink::limits(Console& console) const {
   if (time_) how.time = std::chrono::duration_cast<std::chrono::milliseconds>(*time_);
   if (console.progress)
     how.progress = [&](const Scenario& s, std::uint64_t trials) {
-      console.show_progress(grouped(trials) + " tries: " + counted(s.processes.count, "process") + ", " +
+      console.show_progress(grouped(trials) + " tries: " + count_of_processes_text(s) + ", " +
                             counted(s.faults.size(), "fault") + ", " + counted(s.workload.size(), "request"));
     };
   return how;

@@ -8,6 +8,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/machine_story.hpp"
+#include "tools/report/report.hpp"
 #include "tools/report/story.hpp"
 #include "tools/run/host_facts.hpp"
 #include "tools/run/load.hpp"
@@ -78,8 +79,7 @@ bool write_or_complain(const std::string& file, const std::string& text, const C
 std::string size_text(const Shrunk& s) {
   const bool has_machines = !s.scenario.machines.empty();
   std::string text =
-      counted(s.scenario.processes.count, has_machines ? "machine" : "process") + ", " +
-      counted(s.scenario.faults.size(), "fault") + ", " +
+      count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") + ", " +
       (has_machines ? "until " + time_text(s.scenario.until) : counted(s.scenario.workload.size(), "request")) + ", " +
       grouped(s.events_after) + " of " + counted(s.events_before, "event");
   return text + (s.finished ? "" : " (and could be smaller: shrinking ended before it was done)");

@@ -6,6 +6,7 @@
 #include <ostream>
 
 #include "sim/core/units.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/report/event_words.hpp"
 #include "tools/report/machines_report.hpp"
 #include "tools/report/measured_text.hpp"
@@ -212,12 +213,29 @@ std::string title_text(const Loaded& loaded) {
   return printable(loaded.scenario.name.empty() ? loaded.file : loaded.scenario.name);
 }
 
+/// Such as ", 1 twin, 20 clients".
+static std::string twins_and_clients_text(const Processes& processes) {
+  return (processes.twins.empty() ? "" : ", " + counted(processes.twins.size(), "twin")) +
+         (processes.clients == 0 ? "" : ", " + counted(processes.clients, "client"));
+}
+
+/// The process that runs the services of Maelstrom is no node.
+static std::string nodes_text(const Scenario& s) {
+  std::size_t nodes = s.processes.members();
+  for (const ProtocolException& other : s.protocol.except)
+    if (other.algorithm == algorithm_of_services) nodes -= std::min(nodes, other.processes.size());
+  return counted(nodes, "node");
+}
+
 std::string processes_text(const Scenario& s) {
   if (!s.machines.empty()) return machines_text(s);
-  const std::uint32_t clients = s.processes.clients;
-  const std::size_t twins = s.processes.twins.size();
-  return counted(s.processes.members(), "process") + " of " + s.protocol.algorithm +
-         (twins > 0 ? ", " + counted(twins, "twin") : "") + (clients > 0 ? ", " + counted(clients, "client") : "");
+  return (find_workload(s.protocol.algorithm) ? nodes_text(s) : counted(s.processes.members(), "process")) + " of " +
+         s.protocol.algorithm + twins_and_clients_text(s.processes);
+}
+
+std::string count_of_processes_text(const Scenario& s) {
+  if (find_workload(s.protocol.algorithm)) return nodes_text(s) + twins_and_clients_text(s.processes);
+  return counted(s.processes.count, s.machines.empty() ? "process" : "machine");
 }
 
 void print_header(const Loaded& loaded, std::uint64_t seed, const Console& console) {

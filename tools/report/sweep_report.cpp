@@ -1,6 +1,7 @@
 #include "tools/report/sweep_report.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdio>
 #include <limits>
@@ -79,6 +80,26 @@ void print_downtime_threshold(const Sweep& sweep, const Console& console) {
     return;
   console.out << "Downtime is the sum of the outages of more than " << format_duration(*threshold)
               << ". --set expect.downtime_above=TIME changes that.\n";
+}
+
+/// Says which of the shown values machines cannot have, and why.
+void print_what_machines_lack(const Scenario& scenario, const std::vector<std::size_t>& shown, const Console& console) {
+  constexpr std::array of_packets_and_faults{"messages", "between_regions", "work_between_regions", "lost",
+                                             "traffic",  "skipped_faults",  "idle_faults"};
+  const std::vector<RunValue> known = values_of({});
+  const bool has_leader = std::ranges::any_of(scenario.machines, [](const auto& g) { return !g.leader.empty(); });
+  for (const std::size_t i : shown) {
+    if (i >= known.size() || std::ranges::count(of_packets_and_faults, known[i].name) > 0) continue;
+    const std::string& name = known[i].name;
+    if (name != "leaderships" && name != "without_leader")
+      print_wrapped(name +
+                        " is not measured for machines, because Faultline does not understand their packets. "
+                        "A client can judge it, and exit with 1.",
+                    Style::Doubt, console);
+    else if (!has_leader)
+      print_wrapped(name + R"( is not measured, because no group of machines has the key "leader".)", Style::Doubt,
+                    console);
+  }
 }
 
 /// "50 ok", or "48 ok, 2 violated", or "50 ok (3 not as expected)"
@@ -173,6 +194,8 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
   }
   table.print(console);
   console.out << "Values are medians, with the lower and the upper quartile in brackets.\n";
+  if (const Scenario& scenario = sweep.combinations.front().loaded.scenario; !scenario.machines.empty())
+    print_what_machines_lack(scenario, shown, console);
   if (has_bound)
     console.out << "A value after > is a lower bound, because requests or messages had not arrived at the end.\n";
   if (std::ranges::any_of(shown, [&](std::size_t i) { return values[i].name == "downtime"; }))

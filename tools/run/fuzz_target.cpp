@@ -11,6 +11,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
+#include "tools/run/dollar_variables.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
@@ -75,9 +76,12 @@ static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Con
   auto read = arguments.workload.empty() ? load_with_inputs(arguments.target)
                                          : load_text(scenario_of_program(arguments), arguments.target);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&read)) {
-    print_problems(*wrong, console);
+    if (arguments.workload.empty()) print_problems(*wrong, console);
+    else  // the user has not written that scenario, so its places say nothing
+      for (const Problem& problem : *wrong) complain(problem.message, console);
     return std::nullopt;
   }
+  warn_of_dollar_variables(std::get<Loaded>(read), console);
   target.scenario = std::get<Loaded>(read).scenario;
   // Many writes without an answer can explain any value of a register, so fewer requests often show more.
   target.may_change_workload = arguments.workload == "lin-kv";

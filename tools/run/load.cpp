@@ -10,6 +10,8 @@
 #include <iostream>
 
 #include "check/measure/judge_limits.hpp"
+#include "nodes/linux/machine.hpp"
+#include "nodes/node_program.hpp"
 #include "sim/core/characters.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/engine/workload.hpp"
@@ -23,7 +25,9 @@
 #include "tools/run/extend.hpp"
 #include "tools/run/machine_folders.hpp"
 #include "tools/run/machine_inputs.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/run/output_guard.hpp"
+#include "tools/run/programs.hpp"
 #include "tools/run/rate_limits.hpp"
 #include "tools/run/read_text.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -46,7 +50,7 @@ class NameCheck {
   void run() {
     std::vector<ChoiceProblem> wrong;
     const Deployment deployment = deploy(loaded_.scenario, wrong);
-    for (const ChoiceProblem& w : wrong) problem("/protocol/" + w.where, w.message);
+    for (const ChoiceProblem& w : wrong) problem(written_place("/protocol/" + w.where, w.message), w.message);
     roles();
     message_types();
     const auto plan = std::span(loaded_.scenario.faults).first(lines_);
@@ -71,7 +75,7 @@ class NameCheck {
     } catch (const ScenarioError& e) {
       wrong.push_back(e);
     }
-    for (const ScenarioError& e : wrong) problem(e.pointer, e.message);
+    for (const ScenarioError& e : wrong) problem(written_place(e.pointer, e.message), e.message);
     return wrong.empty();
   }
 
@@ -149,6 +153,18 @@ class NameCheck {
                          (known.empty() ? "" : " (there are " + enumerate(known) + ")"));
   }
 
+  /// "maelstrom" and "workload" stand for an algorithm and its parameter. Returns the key that the file has for them.
+  std::string written_place(const std::string& pointer, const std::string& message) const {
+    const auto document = std::get<json_text::Document>(json_text::parse(loaded_.text));
+    const auto has = [&](const std::string& key) { return json_text::resolve(document, key).exact; };
+    if (!has("/protocol/maelstrom") || has("/protocol/algorithm")) return pointer;
+    if (pointer == "/protocol/algorithm") return has("/clients") ? "/clients" : "/protocol/workload";
+    if (pointer != "/protocol/parameters") return pointer;
+    const std::vector<std::string> programs = program_files(loaded_.scenario);
+    if (!programs.empty() && problem_of_program(programs.front()) == message) return "/protocol/maelstrom";
+    return has(pointer) ? pointer : "/protocol";
+  }
+
   /// Adds a problem, unless there was one at its place before, which probably is its cause.
   void problem(const std::string& pointer, std::string_view message) {
     const auto is_inside = [](const std::string& inner, const std::string& outer) {
@@ -176,6 +192,12 @@ class NameCheck {
 
 /// Far more than a scenario may have, so that the reader of scenarios can say what is wrong with a large one.
 constexpr std::size_t most_bytes = std::size_t{64} << 20;
+
+/// What must be true of this computer.
+struct HostNeeds {
+  bool inputs = false;   ///< it has the programs and the files of the machines
+  bool machines = true;  ///< it can run real programs
+};
 
 Problem unreadable(const std::string& file, const std::string& why) {
   return {file, 0, 0, {}, "cannot be read: " + why};
@@ -214,14 +236,15 @@ std::variant<std::string, Problem> read_file(const std::string& file) {
 
 std::string file_name(const std::string& file) { return file == "-" ? "<stdin>" : file; }
 
-static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, const std::string& file,
-                                                           bool needs_inputs) {
+static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, const std::string& file, HostNeeds needs) {
   PartlyRead read = read_partly(text, file);
   std::vector<Problem> problems = std::move(read.problems);
   find_programs(read.scenario, file);
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
-  if (problems.empty() && needs_inputs) problems = find_missing_inputs(loaded);
+  if (problems.empty() && needs.machines && has_real_programs(loaded.scenario))
+    if (const auto why = nodes::Machine::why_impossible()) problems.push_back({file, 0, 0, {}, *why});
+  if (problems.empty() && needs.inputs) problems = find_missing_inputs(loaded);
   if (problems.empty() && !loaded.scenario.machines.empty())  // a trace keeps the text, but not the name of the file
     loaded.text = with_absolute_folders(loaded.text, {{file, loaded.text}});
   if (problems.empty()) return loaded;
@@ -232,8 +255,7 @@ static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, con
 }
 
 static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text, const std::string& file,
-                                                               const std::vector<std::string>& sets,
-                                                               bool needs_inputs) {
+                                                               const std::vector<std::string>& sets, HostNeeds needs) {
   auto sources = sources_of(text, file);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&sources)) return std::move(*wrong);
   const auto& files = std::get<std::vector<ScenarioSource>>(sources);
@@ -242,7 +264,7 @@ static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text,
   for (const std::string& set : sets)
     if (auto problem = apply_set(text, set)) problems.push_back(*std::move(problem));
   if (!problems.empty()) return problems;
-  auto loaded = load_set(std::move(text), file, needs_inputs);
+  auto loaded = load_set(std::move(text), file, needs);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&loaded))
     for (Problem& problem : *wrong) {
       if (files.size() > 1) problem = at_source(files, problem);
@@ -257,28 +279,33 @@ static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text,
 
 static std::variant<Loaded, std::vector<Problem>> load_scenario_file(const std::string& file,
                                                                      const std::vector<std::string>& sets,
-                                                                     bool needs_inputs) {
+                                                                     HostNeeds needs) {
   auto text = read_file(file);
   if (auto* problem = std::get_if<Problem>(&text)) {
     std::error_code none;
     if (file != "-" && !std::filesystem::exists(file, none)) problem->message += where_scenarios_are(file);
     return std::vector<Problem>{std::move(*problem)};
   }
-  return load_sources(std::get<std::string>(std::move(text)), file_name(file), sets, needs_inputs);
+  return load_sources(std::get<std::string>(std::move(text)), file_name(file), sets, needs);
 }
 
 std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std::string& file,
                                                      const std::vector<std::string>& sets) {
-  return load_sources(std::move(text), file, sets, false);
+  return load_sources(std::move(text), file, sets, {});
 }
 
 std::variant<Loaded, std::vector<Problem>> load(const std::string& file, const std::vector<std::string>& sets) {
-  return load_scenario_file(file, sets, false);
+  return load_scenario_file(file, sets, {});
 }
 
 std::variant<Loaded, std::vector<Problem>> load_with_inputs(const std::string& file,
                                                             const std::vector<std::string>& sets) {
-  return load_scenario_file(file, sets, true);
+  return load_scenario_file(file, sets, {.inputs = true});
+}
+
+std::variant<Loaded, std::vector<Problem>> load_without_running(const std::string& file,
+                                                                const std::vector<std::string>& sets) {
+  return load_scenario_file(file, sets, {.inputs = true, .machines = false});
 }
 
 }  // namespace faultline::tools

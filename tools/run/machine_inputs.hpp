@@ -15,6 +15,10 @@ std::vector<Problem> find_missing_inputs(const Loaded&);
 std::variant<Loaded, std::vector<Problem>> load_with_inputs(const std::string& file,
                                                             const std::vector<std::string>& sets = {});
 
+/// The same as load_with_inputs(), but this computer need not be able to run machines.
+std::variant<Loaded, std::vector<Problem>> load_without_running(const std::string& file,
+                                                                const std::vector<std::string>& sets);
+
 /// The problem of a command that cannot work with the machines or the native programs of the scenario.
 /// `why` ends the sentence.
 Problem refusal_of_machines(const Loaded&, const std::string& why);

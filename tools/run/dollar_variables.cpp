@@ -1,0 +1,58 @@
+#include "tools/run/dollar_variables.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <set>
+
+#include "tools/command_line/problems.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// Adds NAME for each $NAME and ${NAME}.
+void add_dollar_variables(std::string_view text, std::set<std::string>& names) {
+  constexpr std::string_view capitals = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+  const auto is_in_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+  for (std::size_t at = text.find('$'); at != std::string_view::npos; at = text.find('$', at + 1)) {
+    const std::string_view rest = text.substr(at + (text.substr(at).starts_with("${") ? 2 : 1));
+    const std::string name(rest.begin(), std::ranges::find_if_not(rest, is_in_name));
+    const bool has_small_letter = std::ranges::any_of(name, [](unsigned char c) { return std::islower(c) != 0; });
+    if (name.find_first_of(capitals) == 0 && !has_small_letter) names.insert(name);
+  }
+}
+
+/// Stops where another program reads the variables. That may be a later word, as in `timeout 5 sh -c`.
+void add_dollar_variables(const MachineCommand& words, std::set<std::string>& names) {
+  constexpr std::array shells{"sh", "ash", "bash", "dash", "fish", "ksh", "zsh"};
+  constexpr std::array languages{"awk", "gawk", "mawk", "make", "perl", "php"};
+  bool is_in_shell = false;
+  for (const std::string& word : words) {
+    const std::string program = word.substr(word.rfind('/') + 1);
+    const bool has_script = word.starts_with('-') && !word.starts_with("--") && word.find('c') != std::string::npos;
+    if ((is_in_shell && has_script) || std::ranges::count(languages, program) > 0) return;
+    is_in_shell = is_in_shell || std::ranges::count(shells, program) > 0;
+    add_dollar_variables(word, names);
+  }
+}
+
+std::string warning_of_variable(const std::string& name, const MachineGroup& group) {
+  return "warning: no shell replaces $" + name + " for " + group.name + ", so its programs get this text. Write {env " +
+         name + "} for the variable of your shell, or use sh -c for that of the machine";
+}
+
+}  // namespace
+
+void warn_of_dollar_variables(const Loaded& loaded, const Console& console) {
+  for (const MachineGroup& group : loaded.scenario.machines) {
+    std::set<std::string> names;
+    for (const auto* commands : {&group.setup, &group.commands})
+      for (const MachineCommand& command : *commands) add_dollar_variables(command, names);
+    for (const auto& [_, value] : group.environment) add_dollar_variables(value, names);
+    for (const std::string& name : names)
+      complain(printable(loaded.file) + ": " + warning_of_variable(name, group), console);
+  }
+}
+
+}  // namespace faultline::tools
