@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "check/assumptions.hpp"
+#include "check/excuses.hpp"
 #include "check/unknown_property.hpp"
 
 namespace faultline {
@@ -42,6 +43,7 @@ void Tally::broken(std::string_view check, std::optional<std::uint64_t> record, 
   if (e.violation) return;
   e.violation = make();
   e.record = record;
+  e.certain_at = JudgedPosition::current();
 }
 
 void Tally::broken(std::string_view check, std::optional<std::uint64_t> record, const Sentence& sentence) {
@@ -113,6 +115,7 @@ std::vector<Finding> Tally::findings(std::string_view name, std::span<const Prop
       f.violation = e.violation;
       f.text = e.violation->sentence();
       f.record = e.record;
+      f.certain_at = e.certain_at;
       f.missed = property.kind == PropertyKind::Liveness;
       if (e.breaks > 1) f.text += " (the first of " + std::to_string(e.breaks) + ")";
       if (!certain) {

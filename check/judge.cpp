@@ -4,6 +4,7 @@
 
 #include "check/assumptions.hpp"
 #include "check/checker_error.hpp"
+#include "check/excuses.hpp"
 #include "check/mark_findings.hpp"
 #include "check/progress.hpp"
 
@@ -267,16 +268,6 @@ void excuse_idle(std::vector<Finding>& findings) {
   }
 }
 
-/// Makes violated properties inconclusive, because the simulation of a program may have caused the violation.
-void excuse_gap(std::vector<Finding>& findings, const std::string& gap) {
-  for (Finding& f : findings) {
-    if (f.verdict != Verdict::Violated) continue;
-    f.verdict = Verdict::Inconclusive;
-    f.reason = Reason::Gap;
-    f.text += "; that proves nothing, because " + gap;
-  }
-}
-
 /// The property READABLE: modules can read all messages that the network has not changed.
 Finding readable(const RunFacts& run) {
   Finding f{.check = "READABLE", .kind = PropertyKind::Safety, .verdict = Verdict::Ok, .judged = 1};
@@ -343,7 +334,7 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
   progress_->judge(all, run);
   add_mark_findings(marks_, run, all);
   all.push_back(readable(run));
-  if (!run.gaps.empty()) excuse_gap(all, run.gaps.front());
+  excuse_violations(all, run.excuses);
   return all;
 }
 
@@ -356,7 +347,7 @@ Verdict verdict(std::span<const Finding> findings) {
   bool held = false, open = false;
   for (const Finding& f : findings) {
     if (f.verdict == Verdict::Violated) return Verdict::Violated;
-    open = open || f.reason == Reason::Gap;
+    open = open || f.is_excused;
     if (!f.module.empty() || f.port.empty()) continue;
     held = held || f.verdict == Verdict::Ok;
     open = open || (f.verdict == Verdict::Inconclusive && f.reason != Reason::NotExercised);

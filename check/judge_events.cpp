@@ -1,5 +1,6 @@
 // Gives each event of a run to the checkers of its module. This runs several times for each message.
 #include "check/checker_error.hpp"
+#include "check/excuses.hpp"
 #include "check/judge.hpp"
 #include "check/progress.hpp"
 
@@ -26,6 +27,7 @@ void Judge::observe(const Observation& o) {
   if (deployment_.is_liar(o.process)) return;
   const bool is_outermost = o.module->path().empty();
   if (is_outermost) {
+    latest_record_ = std::max(latest_record_, o.record);  // a slow step shows its events after those of later steps
     was_asked_ = was_asked_ || o.request;
     memberships_.see(o);
     progress_->see(o);
@@ -37,6 +39,7 @@ void Judge::observe(const Observation& o) {
   const bool needs_more = is_outermost || *place->has_bound || place->own || place->above || place->family;
   Recent& recent = recent_for(*o.module);
   if (!needs_more && recent.place == place && !deployment_.has_liars()) recent.only = place->checker.get();
+  const JudgedPosition position(is_outermost ? std::optional(latest_record_) : std::nullopt);
   try {
     if (place->own) place->own->see(o);
     if (place->above) place->above->see_below(o);

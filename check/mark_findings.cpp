@@ -15,6 +15,7 @@ Finding finding_of_count(const MarkCount& count, const MarkCount::Broken& first,
   f.violation = std::move(violation);
   f.judged = count.times_true + count.times_false;
   f.record = first.record;
+  f.certain_at = first.record;
   if (run.liars > run.tolerated_liars) {
     f.broken_assumptions = Needs::Honest;
     f.text += "; this is outside the model, because " + why_not(run, Needs::Honest);

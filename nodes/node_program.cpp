@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "nodes/last_words.hpp"
+#include "nodes/machines/computer.hpp"
 #include "nodes/machines/node_on_machine.hpp"
 #include "nodes/mark_line.hpp"
 #include "nodes/native_program.hpp"
@@ -68,9 +69,7 @@ std::string problem_of_envelope(const json::Object& message, std::size_t process
 
 std::string NodeProgram::name_of(ProcessId p) { return "n" + std::to_string(index(p)); }
 
-Time NodeProgram::monotonic_time(const Context& ctx) const {
-  return is_native ? ctx.now() : ctx.now() - ctx.step().clock_set_by;
-}
+Time NodeProgram::monotonic_time(const Context& ctx) const { return is_native ? ctx.now() : monotonic_time_of(ctx); }
 
 /// No two real processes read the same nanosecond in each step. So the wall clocks are about a microsecond apart.
 nodes::ProgramTime NodeProgram::time(const Context& ctx) const {

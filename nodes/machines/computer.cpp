@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "nodes/machines/cannot_start.hpp"
 #include "sim/engine/links.hpp"
 #include "sim/process/context.hpp"
 
@@ -22,30 +21,34 @@ Time monotonic_time_of(const Context& ctx) { return ctx.now() - ctx.step().clock
 
 Computer* Computer::find(const EquipmentOfRun& all, ProcessId p) { return dynamic_cast<Computer*>(all.find(p)); }
 
-bool Computer::has_any_disk_failed(const EquipmentOfRun& all) {
-  return std::ranges::any_of(all.all(), [&](const auto& entry) {
-    const Computer* const computer = find(all, entry.first);
-    return computer && (computer->was_wiped_ || computer->machine_.has_disk_failed());
-  });
+Computer* Computer::find_for(const Context& ctx) { return find(equipment_of(ctx), ctx.self()); }
+
+EquipmentOfRun& Computer::equipment_of(const Context& ctx) {
+  if (!ctx.step().equipment) throw std::runtime_error("programs of Linux run only in a simulation from a seed");
+  return *ctx.step().equipment;
 }
 
-Computer& Computer::of(Context& ctx, const std::function<nodes::MachineSetup()>& make_setup) {
-  EquipmentOfRun* const all = ctx.step().equipment;
-  if (!all) throw std::runtime_error("programs of Linux run only in a simulation from a seed");
-  if (Computer* known = find(*all, ctx.self())) return *known;
-  const Scenario& scenario = all->scenario();
+nodes::MachineSetup Computer::completed(nodes::MachineSetup setup, const Context& ctx) {
+  const Scenario& scenario = equipment_of(ctx).scenario();
   const Key key = Key(scenario.seed, stream("machine")).of(index(ctx.self()));
-  nodes::MachineSetup setup = starting_machine(make_setup);
   setup.seed = key.value;
   Draws draws(key.of(0));
   const Duration write = scenario.storage.write.sample(draws);
   if (const Duration sync = write + scenario.storage.flush.sample(draws); sync > Duration{}) setup.sync = sync;
-  auto computer = starting_machine([&] { return std::make_unique<Computer>(std::move(setup)); });
-  if (watch_of_new_computers) watch_of_new_computers(*computer);
-  return static_cast<Computer&>(all->add(ctx.self(), std::move(computer)));
+  return setup;
 }
 
-Computer::Computer(nodes::MachineSetup setup) : name_(setup.name), machine_(std::move(setup)) {}
+Computer& Computer::add(const Context& ctx, std::unique_ptr<Computer> computer) {
+  Computer& added = *computer;
+  if (watch_of_new_computers) watch_of_new_computers(added);
+  equipment_of(ctx).add(ctx.self(), std::move(computer));
+  return added;
+}
+
+Computer::Computer(EquipmentOfRun& run, nodes::MachineSetup setup)
+    : run_(run),
+      name_(setup.name),
+      machine_(std::move(setup)) {}
 
 nodes::Machine& Computer::at(const Context& ctx) {
   wall_ahead_ = ctx.step().clock_set_by;
@@ -58,15 +61,17 @@ std::variant<int, std::string> Computer::start(const Context& ctx, std::uint32_t
   const bool is_first = started_.insert(number).second;
   try {
     return at(ctx).start(command);
-  } catch (const std::runtime_error& error) {
-    const bool is_of_host = !std::string_view(error.what()).starts_with("cannot start");
-    if (is_first || is_of_host) throw MachineCannotStart(error.what());
+  } catch (const nodes::CannotStart& error) {
+    if (is_first) throw MachineCannotStart(error.what());
     return error.what();
+  } catch (const std::runtime_error& error) {  // the host is the cause
+    throw MachineCannotStart(error.what());
   }
 }
 
 nodes::MachineOutput Computer::go_on(Context& ctx) {
   nodes::MachineOutput output = at(ctx).go_on();
+  note_excuses();
   for (const std::string& gap : output.gaps) ctx.note("[" + gap + "]");
   if (output.wakes) wake_at(ctx, *output.wakes);
   return output;
@@ -84,31 +89,30 @@ void Computer::wake_at(Context& ctx, Time wanted) {
   const Time at = std::clamp(wanted, now, now + std::chrono::seconds(1));
   if (!timers_.empty() && *timers_.begin() <= at) return;
   timers_.insert(at);
-  const MachineWake timer{at, machine_.digest()};
-  if (set_timer) set_timer(ctx, at - now, timer);
-  else ctx.set_timer(at - now, timer);
+  set_timer(ctx, at - now, {at, machine_.digest()});
 }
 
-void Computer::give_up(Context& ctx, const std::string& why) {
-  gaps_.push_back(name_ + " " + why);
-  ctx.note("[" + gaps_.back() + "]");
-  at(ctx).kill_programs();
-  wake_at(ctx, monotonic_time_of(ctx));
+void Computer::add_gap(std::string sentence) {
+  run_.add_excuse(RunExcuse::Cause::Gap, sentence);
+  gaps_.push_back(std::move(sentence));
+}
+
+void Computer::note_excuses() {
+  while (gaps_of_machine_ < machine_.gaps().size()) add_gap("on " + name_ + ", " + machine_.gaps()[gaps_of_machine_++]);
 }
 
 std::string Computer::lose_power(Time monotonic) {
-  leads_since.reset();
   machine_.set_time(monotonic, wall_ahead_);
   const std::string lost = machine_.lose_power();
+  note_excuses();
   return lost.empty() ? lost : "[" + lost + "]";
 }
 
 bool Computer::kill(Context& ctx) {
-  leads_since.reset();
   at(ctx).kill_programs();
+  note_excuses();
   forget_timers();
-  if (listens_after_kill) wake_at(ctx, monotonic_time_of(ctx));
-  return listens_after_kill;
+  return false;
 }
 
 void Computer::set_condition(const ProcessCondition& condition) {
@@ -119,17 +123,16 @@ void Computer::set_condition(const ProcessCondition& condition) {
   if (!condition.disk_forgets_by) machine_.finish_late_syncs();  // as the disk of an actor does
 }
 
-bool Computer::wipe_disk() {
-  is_set_up = false;
-  const bool had_content = machine_.wipe_disk();
-  was_wiped_ = was_wiped_ || had_content;
-  return had_content;
+std::uint32_t Computer::flip_disk_bits(std::uint32_t count, Draws draws) {
+  const std::uint32_t flipped = machine_.flip_disk_bits(count, draws);
+  note_excuses();
+  return flipped;
 }
 
 void Computer::add_facts(RunFacts& facts) const {
-  for (const std::string& gap : machine_.gaps()) facts.gaps.push_back("on " + name_ + ", " + gap);
   facts.gaps.insert(facts.gaps.end(), gaps_.begin(), gaps_.end());
   for (std::string& file : machine_.host_files()) facts.host_files.push_back(std::move(file));
+  for (const std::string& call : machine_.absent_calls()) facts.absent_calls.push_back(call);
 }
 
 }  // namespace faultline

@@ -4,24 +4,30 @@
 #include <set>
 #include <variant>
 
-#include "nodes/last_words.hpp"
 #include "nodes/linux/machine.hpp"
+#include "nodes/machines/cannot_start.hpp"
 #include "nodes/machines/machine_wake.hpp"
 #include "sim/engine/equipment.hpp"
 
 namespace faultline {
 
-class Computer final : public Equipment {
+/// There are two kinds: ComputerOfGroup, and the computer of a program for Maelstrom (node_on_machine.cpp).
+class Computer : public Equipment {
  public:
+  using MakeSetup = std::function<nodes::MachineSetup()>;
   /// The computer of this process. The first call makes it, and adds the seed and the time of a sync to the setup.
   /// Throws std::runtime_error if that fails, or if no simulator runs the step.
-  static Computer& of(Context&, const std::function<nodes::MachineSetup()>& make_setup);
+  template <class Kind> static Kind& of(Context& ctx, const MakeSetup& make_setup) {
+    EquipmentOfRun& all = equipment_of(ctx);
+    Computer* computer = find_for(ctx);
+    if (!computer)
+      computer = &add(ctx, starting_machine([&] { return std::make_unique<Kind>(all, completed(make_setup(), ctx)); }));
+    return dynamic_cast<Kind&>(*computer);
+  }
   /// Null if the process has none.
   static Computer* find(const EquipmentOfRun&, ProcessId);
-  /// Has a fault made the disk of any computer fail, or lose what was synced, so far?
-  static bool has_any_disk_failed(const EquipmentOfRun&);
 
-  explicit Computer(nodes::MachineSetup);
+  Computer(EquipmentOfRun&, nodes::MachineSetup);
 
   /// The machine, whose clocks now show the time of this step. Call go_on() after an input.
   nodes::Machine& at(const Context&);
@@ -34,45 +40,41 @@ class Computer final : public Equipment {
   std::variant<int, std::string> start(const Context&, std::uint32_t number, const nodes::Command&);
   /// Must be called when the process starts or restarts, because its earlier timers never fire.
   void forget_timers() { timers_.clear(); }
-  /// Ends all programs, because the simulation cannot go on with them. `why` follows the name of the machine.
-  void give_up(Context&, const std::string& why);
 
   nodes::Machine& machine() { return machine_; }
   const std::string& name() const { return name_; }
 
-  /// Sets the timer for wake(), if the algorithm has no timer MachineWake.
-  void (*set_timer)(Context&, Duration after, const MachineWake&) = nullptr;
-  /// Does it still answer packets after a kill?
-  bool listens_after_kill = true;
-  bool is_set_up = false;             ///< its set-up commands have succeeded, and its disk was not wiped since
-  bool is_setting_up = false;         ///< its set-up has begun, and has not succeeded yet
-  std::optional<Time> leads_since{};  ///< by its log; on its own monotonic clock
-  /// The one command of a computer that runs a program for Maelstrom.
-  struct Node {
-    int command = 0;
-    nodes::LastWords last{};
-  } node;
-
   std::string lose_power(Time monotonic) override;
   bool kill(Context&) override;
   void set_condition(const ProcessCondition&) override;
-  std::uint32_t flip_disk_bits(std::uint32_t count, Draws draws) override {
-    return machine_.flip_disk_bits(count, draws);
-  }
-  bool wipe_disk() override;
+  std::uint32_t flip_disk_bits(std::uint32_t count, Draws) override;
+  bool wipe_disk() override { return machine_.wipe_disk(); }
   std::uint64_t take_disk_effects() override { return machine_.take_disk_effects(); }
   void add_facts(RunFacts&) const override;
 
- private:
+ protected:
+  EquipmentOfRun& run() const { return run_; }
   void wake_at(Context&, Time);
+  void add_gap(std::string sentence);
+  /// Tells the run about new excuses. It is called after all that can cause one.
+  virtual void note_excuses();
 
+ private:
+  static EquipmentOfRun& equipment_of(const Context&);
+  static Computer* find_for(const Context&);
+  static nodes::MachineSetup completed(nodes::MachineSetup, const Context&);
+  static Computer& add(const Context&, std::unique_ptr<Computer>);
+  /// Sets a timer whose handler calls wake().
+  virtual void set_timer(Context&, Duration after, const MachineWake&) const = 0;
+
+  EquipmentOfRun& run_;
   const std::string name_;
   nodes::Machine machine_;
   std::set<Time> timers_;            // that have not fired
   std::set<std::uint32_t> started_;  // the commands that have ever started
-  bool was_wiped_ = false;
   Duration wall_ahead_{};
-  std::vector<std::string> gaps_;  // beside those of the machine
+  std::vector<std::string> gaps_;
+  std::size_t gaps_of_machine_ = 0;  // how many of Machine::gaps() are in `gaps_`
 };
 
 /// While it lives, `made` gets each new computer of this thread, before any of its programs starts.

@@ -17,15 +17,15 @@ LeaderByLog::LeaderByLog(const EquipmentOfRun& all, ProcessId self) : all_(&all)
 
 void LeaderByLog::see(std::string_view line, Time now) const {
   const auto says = [&](const std::string& text) { return !text.empty() && line.find(text) != line.npos; };
-  if (says(begins_)) Computer::find(*all_, self_)->leads_since = now;
-  else if (says(ends_)) Computer::find(*all_, self_)->leads_since.reset();
+  if (says(begins_)) ComputerOfGroup::find(*all_, self_)->leads_since = now;
+  else if (says(ends_)) ComputerOfGroup::find(*all_, self_)->leads_since.reset();
 }
 
 std::optional<ProcessId> LeaderByLog::leader() const {
   std::optional<ProcessId> newest;
   Time since = Time::min();
   for (const ProcessId p : rivals_) {
-    const Computer* const computer = Computer::find(*all_, p);
+    const ComputerOfGroup* const computer = ComputerOfGroup::find(*all_, p);
     if (!computer || !computer->leads_since) continue;
     if (p == self_ && !ends_.empty()) return p;
     if (*computer->leads_since > since) newest = p;

@@ -1,6 +1,6 @@
 // leader_by_log.hpp: which machine leads, by the texts "leader" and "follower" in the logs.
 #pragma once
-#include "nodes/machines/computer.hpp"
+#include "nodes/machines/computer_of_group.hpp"
 #include "sim/core/json.hpp"
 
 namespace faultline {

@@ -5,11 +5,11 @@
 // programs write is a note in the trace.
 #include "nodes/last_words.hpp"
 #include "nodes/machines/cannot_start.hpp"
-#include "nodes/machines/computer.hpp"
-#include "nodes/machines/leader_by_log.hpp"
+#include "nodes/machines/computer_of_group.hpp"
+#include "nodes/machines/machine_log.hpp"
+#include "nodes/machines/machine_packets.hpp"
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
-#include "nodes/mark_line.hpp"
 #include "sim/process/algorithm.hpp"
 
 namespace faultline {
@@ -32,9 +32,9 @@ struct MachinePrograms {
   };
   std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()
   std::map<std::int32_t, Running> daemons;  ///< the same, of those with MachineReport::Ended::leaves_daemon
-  LeaderByLog leader;
-  std::uint64_t packets = 0;  ///< sent in the second that began at `counted_since`
-  Time counted_since{};
+  std::uint32_t restarting = 0;             ///< commands that wait for MachineTimer::Again
+  MachineLog log;
+  PacketSender sender;
 };
 
 /// What a machine does in one step.
@@ -43,12 +43,12 @@ class MachineStep {
   MachineStep(Context& ctx, MachinePrograms& state)
       : ctx_(ctx),
         state_(state),
-        computer_(Computer::of(ctx, [&] { return setup_of_machine(scenario(), ctx.self()); })),
+        computer_(Computer::of<ComputerOfGroup>(ctx, [&] { return setup_of_machine(scenario(), ctx.self()); })),
         group_(group_of_process(scenario(), ctx.self())) {}
 
   void boot() {
     computer_.forget_timers();
-    starting_machine([&] { state_.leader = LeaderByLog(*ctx_.step().equipment, ctx_.self()); });
+    starting_machine([&] { state_.log.leader = LeaderByLog(*ctx_.step().equipment, ctx_.self()); });
     ctx_.report(MachineReport::Booted{computer_.name(), static_cast<std::uint32_t>(group_.commands.size())});
     const Duration wait = Time{group_.start} - monotonic_time_of(ctx_);
     if (wait > Duration{}) ctx_.set_timer(wait, MachineTimer::Begin{});
@@ -77,7 +77,12 @@ class MachineStep {
       report_end(number, as_in_a_shell, ", because the machine " + *why, false);
     } else {
       state_.running[std::get<int>(started)] = {number, {}};
+      if (!group_.is_client && command >= group_.setup.size()) computer_.note_serving();
     }
+  }
+  void start_again(std::uint32_t command) {
+    --state_.restarting;
+    start(command);
   }
   void receive(const nodes::Packet& packet) { computer_.at(ctx_).receive(packet); }
   void go_on() { carry_out(computer_.go_on(ctx_)); }
@@ -92,7 +97,6 @@ class MachineStep {
     return command < group_.setup.size() ? group_.setup[command] : group_.commands[command - group_.setup.size()];
   }
 
-  bool has_any_disk_failed() const { return Computer::has_any_disk_failed(*ctx_.step().equipment); }
   /// Null if the command has ended.
   nodes::LastWords* last_words_of(int started) {
     for (auto* commands : {&state_.running, &state_.daemons})
@@ -102,8 +106,9 @@ class MachineStep {
 
   /// Lines come before packets, because a program usually logs what it is going to tell others.
   void carry_out(nodes::MachineOutput output) {
-    for (const auto& line : output.texts) log(line);
-    for (nodes::Packet& packet : output.packets) send(std::move(packet));
+    for (const auto& line : output.texts) state_.log.see(ctx_, line, last_words_of(line.command));
+    for (const auto& line : output.unfinished) state_.log.see_unfinished(ctx_, line);
+    for (nodes::Packet& packet : output.packets) state_.sender.send(ctx_, computer_, std::move(packet));
     const std::size_t left = state_.running.size() - output.ends.size();
     for (const auto& crash : output.crashes) note_crash(crash);
     for (const auto& end : output.ends) note_end(end);
@@ -111,33 +116,10 @@ class MachineStep {
     if (!output.ends.empty() && state_.running.size() > left) go_on();  // the next command has started
   }
 
-  void log(const nodes::MachineOutput::Text& line) {
-    if (nodes::is_mark_line(line.text)) return mark(line.text);
-    ctx_.note(line.text);
-    nodes::LastWords* const last = last_words_of(line.command);
-    if (!last) return;
-    if (!line.text.empty()) last->see(line.text);
-    state_.leader.see(line.text, monotonic_time_of(ctx_));
-  }
-  void mark(const std::string& line) {
-    const auto read = nodes::read_mark_line(line);
-    const auto* mark = std::get_if<nodes::MarkLine>(&read);
-    if (!mark) {
-      ctx_.report(MachineReport::WroteWrongMark{std::get<std::string>(read) + ": " + nodes::shortened(line)});
-    } else if (is_violation(mark->site.kind, mark->outcome) && has_any_disk_failed()) {
-      const std::string what = describe_broken_mark(mark->site.kind, mark->site.name);
-      ctx_.note("[after a disk has failed: " + what + "]");
-      ctx_.report(MachineReport::BrokeExcusedMark{what});
-    } else {
-      ctx_.step().mark(ctx_.module(), mark->site, mark->outcome);
-    }
-  }
-
   void note_crash(const nodes::MachineOutput::Crash& crash) {
     const nodes::LastWords* const last = last_words_of(crash.command);
     ctx_.note("[the child " + crash.program + " " + words_for_status(crash.status) + "]");
-    ctx_.report(
-        MachineReport::ChildCrashed{crash.program, crash.status, last ? last->clause() : "", has_any_disk_failed()});
+    ctx_.report(MachineReport::ChildCrashed{crash.program, crash.status, last ? last->clause() : ""});
   }
 
   void note_end(const nodes::MachineOutput::End& end) {
@@ -151,10 +133,12 @@ class MachineStep {
     const auto daemon = state_.daemons.extract(started);
     if (!daemon) return;
     ctx_.report(MachineReport::DaemonEnded{daemon.mapped().command});
-    resign_if_nothing_runs();
+    note_if_nothing_runs();
   }
-  void resign_if_nothing_runs() {
-    if (state_.running.empty() && state_.daemons.empty()) computer_.leads_since.reset();
+  void note_if_nothing_runs() {
+    if (!state_.running.empty() || !state_.daemons.empty()) return;
+    computer_.leads_since.reset();
+    if (state_.restarting == 0) computer_.note_idle();
   }
   void report_end(std::uint32_t command, int status, const std::string& last_words, bool leaves_daemon) {
     constexpr Duration before_restart = std::chrono::milliseconds(100);
@@ -164,53 +148,16 @@ class MachineStep {
     const std::string& path = written(command).front();
     const std::string program = path.substr(path.rfind('/') + 1);
     ctx_.note("[" + program + " " + words_for_status(status) + (leaves_daemon ? ", and its children go on]" : "]"));
-    ctx_.report(MachineReport::Ended{command, program, status, last_words, restarts, is_setup, has_any_disk_failed(),
-                                     leaves_daemon});
-    resign_if_nothing_runs();
+    ctx_.report(MachineReport::Ended{command, program, status, last_words, restarts, is_setup, leaves_daemon});
+    if (restarts) ++state_.restarting;
+    note_if_nothing_runs();
     if (restarts) ctx_.set_timer(before_restart, MachineTimer::Again{command});
     else if (is_setup && status == 0) start_from(command + 1);
   }
 
-  void end_flood() {
-    computer_.give_up(ctx_, "floods the network with 100,000 packets in a second, so its programs were ended");
-    ctx_.report(MachineReport::WasGivenUp{});
-  }
-  /// Computing takes no simulated time. So without a limit, a run with a flood would take hours.
-  void send(nodes::Packet packet) {
-    constexpr std::uint64_t most_in_second = 100'000;
-    if (monotonic_time_of(ctx_) - state_.counted_since >= std::chrono::seconds(1)) {
-      state_.counted_since = monotonic_time_of(ctx_);
-      state_.packets = 0;
-    }
-    if (++state_.packets == most_in_second) end_flood();
-    const ProcessId to = process_at_address(packet.to);
-    const auto send_as = [&]<class Message>(Message message) {
-      message.packet = std::move(packet);
-      ctx_.send(to, message);
-    };
-    switch (packet.kind) {
-      case nodes::Packet::Kind::Syn:
-        return send_as(IpPacket::Syn{});
-      case nodes::Packet::Kind::SynAck:
-        return send_as(IpPacket::SynAck{});
-      case nodes::Packet::Kind::Data:
-        return send_as(IpPacket::Data{});
-      case nodes::Packet::Kind::Ack:
-        return send_as(IpPacket::Ack{});
-      case nodes::Packet::Kind::Fin:
-        return send_as(IpPacket::Fin{});
-      case nodes::Packet::Kind::Reset:
-        return send_as(IpPacket::Reset{});
-      case nodes::Packet::Kind::Datagram:
-        return send_as(IpPacket::Datagram{});
-      case nodes::Packet::Kind::Unreachable:
-        return send_as(IpPacket::Unreachable{});
-    }
-  }
-
   Context& ctx_;
   MachinePrograms& state_;
-  Computer& computer_;
+  ComputerOfGroup& computer_;
   const MachineGroup& group_;
 };
 
@@ -227,14 +174,13 @@ template <class P> struct MachineOfPort {
   using Messages = types<IpPacket::Syn, IpPacket::SynAck, IpPacket::Data, IpPacket::Ack, IpPacket::Fin, IpPacket::Reset,
                          IpPacket::Datagram, IpPacket::Unreachable>;
   using Timers = types<MachineWake, MachineTimer::Begin, MachineTimer::Again>;
-  using Reports = types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended,
-                        MachineReport::WroteWrongMark, MachineReport::WasGivenUp, MachineReport::DaemonEnded,
-                        MachineReport::ChildCrashed, MachineReport::BrokeExcusedMark>;
+  using Reports =
+      types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended, MachineReport::WroteWrongMark,
+            MachineReport::WasGivenUp, MachineReport::DaemonEnded, MachineReport::ChildCrashed>;
 
   MachinePrograms programs;
 
-  std::optional<ProcessId> leader() const { return programs.leader.leader(); }
-  std::optional<std::string> problem(std::uint32_t) const { return nodes::Machine::why_impossible(); }
+  std::optional<ProcessId> leader() const { return programs.log.leader.leader(); }
 
   void on(Context& ctx, const Start&) { MachineStep(ctx, programs).boot(); }
   void on(Context& ctx, const MachineWake& timer) { MachineStep(ctx, programs).wake(timer); }
@@ -245,7 +191,7 @@ template <class P> struct MachineOfPort {
   }
   void on(Context& ctx, const MachineTimer::Again& timer) {
     MachineStep step(ctx, programs);
-    step.start(timer.command);
+    step.start_again(timer.command);
     step.go_on();
   }
   template <class Message>

@@ -38,9 +38,7 @@ template <class Port> class MachineChecker final : public Checker {
       see_end(o, *e, machine);
     } else if (const auto* e = o.as<MachineReport::ChildCrashed>()) {
       const std::string what = "the child " + e->program + " on " + machine.name + " " + words_for_status(e->status);
-      keep_first({{"child-crashed", "{} at {}{}", {what, o.at, e->last_words}}, o.record, e->after_disk_failure});
-    } else if (const auto* e = o.as<MachineReport::BrokeExcusedMark>()) {
-      keep_first({{"broken-mark", "{} on {} at {}", {e->what, machine.name, o.at}}, o.record, true});
+      keep_first(o, {"child-crashed", "{} at {}{}", {what, o.at, e->last_words}});
     } else if (o.as<MachineReport::WasGivenUp>()) {
       tally_.broken(check, o.record,
                     [&] { return Violation{"given-up", "the programs of {} were ended at {}", {machine.name, o.at}}; });
@@ -60,11 +58,6 @@ template <class Port> class MachineChecker final : public Checker {
   }
 
   Tally finish(const RunFacts& run) override {
-    if (failure_ && !failure_->is_excused) tally_.broken(check, failure_->record, [&] { return failure_->violation; });
-    else if (failure_)
-      tally_.open(check, Reason::BrokenAssumption, [&] {
-        return failure_->violation.sentence() + "; that proves nothing, because a disk failed or lost data";
-      });
     for (const auto& [_, machine] : machines_) judge_end_of_run(machine, run);
     return std::move(tally_);
   }
@@ -73,11 +66,6 @@ template <class Port> class MachineChecker final : public Checker {
   static constexpr bool are_clients = std::is_same_v<Port, LinuxClients>;
   static constexpr std::string_view check = Port::properties[0].check;
 
-  struct Failure {
-    Violation violation;
-    std::uint64_t record;
-    bool is_excused;  // a disk had failed before
-  };
   /// A machine since its last start.
   struct Seen {
     std::string name{};
@@ -85,14 +73,15 @@ template <class Port> class MachineChecker final : public Checker {
     bool has_started = false;
     std::set<std::uint32_t> succeeded{};
     // These outlast a restart of the machine.
-    std::optional<Failure> retried{};  // the last failure after which the command started again
-    std::optional<Time> calm_since{};  // that failure, or a later start of the machine; nothing while it is down
-    Duration longest_calm{};           // the longest time since that failure for which it was up, before it went down
-    Duration calm_before{};            // how long it had been calm when that failure came
+    std::optional<Violation> retried{};  // the last failure after which the command started again
+    std::optional<Time> calm_since{};    // that failure, or a later start of the machine; nothing while it is down
+    Duration longest_calm{};             // the longest time since that failure for which it was up, before it went down
+    Duration calm_before{};              // how long it had been calm when that failure came
   };
 
-  void keep_first(Failure failure) {
-    if (!failure_) failure_ = std::move(failure);
+  /// Later failures mostly follow from the first one, so they are not counted.
+  void keep_first(const Observation& o, const Violation& violation) {
+    if (!tally_.is_broken(check)) tally_.broken(check, o.record, [&] { return violation; });
   }
 
   /// A command of a server that restarts may end with an error, but a signal is always a bug.
@@ -104,11 +93,9 @@ template <class Port> class MachineChecker final : public Checker {
       return;
     }
     const std::string what = end.program + " on " + machine.name + " " + words_for_status(end.status);
-    Failure failure{
-        {WIFEXITED(end.status) ? "command-failed" : "command-crashed", "{} at {}{}", {what, o.at, end.last_words}},
-        o.record,
-        end.after_disk_failure};
-    if (are_clients || !end.restarts || !WIFEXITED(end.status)) return keep_first(std::move(failure));
+    Violation failure{
+        WIFEXITED(end.status) ? "command-failed" : "command-crashed", "{} at {}{}", {what, o.at, end.last_words}};
+    if (are_clients || !end.restarts || !WIFEXITED(end.status)) return keep_first(o, failure);
     machine.retried = std::move(failure);
     machine.calm_before = o.at - machine.calm_since.value_or(o.at);
     machine.calm_since = o.at;
@@ -124,15 +111,14 @@ template <class Port> class MachineChecker final : public Checker {
   void judge_end_of_run(const Seen& machine, const RunFacts& run) {
     if (machine.retried && !has_recovered(machine, run))
       tally_.open(check, Reason::NoProgress,
-                  [&] { return machine.retried->violation.sentence() + ", and it still failed when the run ended"; });
-    else if (are_clients ? machine.unfinished > 0 : !machine.has_started && !failure_)
+                  [&] { return machine.retried->sentence() + ", and it still failed when the run ended"; });
+    else if (are_clients ? machine.unfinished > 0 : !machine.has_started)
       tally_.open(check, Reason::NoProgress, [&] {
         return machine.name + (machine.has_started ? " had not ended" : " had not begun") + " when the run ended";
       });
   }
 
   std::map<ProcessId, Seen> machines_;
-  std::optional<Failure> failure_;  // the first one
   Tally tally_;
 };
 

@@ -6,6 +6,8 @@
 #include <fstream>
 
 #include "nodes/machines/computer.hpp"
+#include "nodes/machines/machine_log.hpp"
+#include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
 #include "nodes/mark_line.hpp"
 #include "nodes/native_program.hpp"
@@ -17,24 +19,44 @@
 namespace faultline::nodes {
 namespace {
 
-Computer& computer_of_node(const Context& ctx) { return *Computer::find(*ctx.step().equipment, ctx.self()); }
+/// It runs one command.
+class ComputerOfNode final : public Computer {
+ public:
+  using Computer::Computer;
+  int command = 0;  ///< the number of Machine::start()
+  LastWords last{};
+  EarlyMarks early_marks{};
 
-Reaction reaction_of_node(Computer& computer, const MachineOutput& output) {
+ private:
+  void set_timer(Context& ctx, Duration after, const MachineWake& timer) const override {
+    ctx.set_timer(after, NodeTimer::Wake{timer.at});
+  }
+};
+
+ComputerOfNode& computer_of_node(const Context& ctx) {
+  return dynamic_cast<ComputerOfNode&>(*ctx.step().equipment->find(ctx.self()));
+}
+
+Reaction reaction_of_node(ComputerOfNode& computer, const MachineOutput& output) {
   Reaction reaction;
   for (const MachineOutput::Text& text : output.texts) {
-    if (text.command != computer.node.command) continue;  // it was killed
+    if (text.command != computer.command) continue;  // it was killed
+    if (computer.early_marks.has_judged(text)) continue;
     if (text.is_error) reaction.log += text.text + "\n";
     else reaction.output += text.text;
-    if (text.is_error && !text.text.empty() && !is_mark_line(text.text)) computer.node.last.see(text.text);
+    if (text.is_error && !text.text.empty() && !is_mark_line(text.text)) computer.last.see(text.text);
   }
+  for (const MachineOutput::Text& text : output.unfinished)
+    if (text.command == computer.command && text.is_error && computer.early_marks.judges_now(text))
+      reaction.log += text.text + "\n";
   for (const MachineOutput::End& end : output.ends) {
     reaction.ended = "it " + words_for_status(end.status);
-    reaction.last_words = computer.node.last.clause();
+    reaction.last_words = computer.last.clause();
   }
   for (const MachineOutput::Crash& crash : output.crashes) {
-    if (crash.command != computer.node.command) continue;
+    if (crash.command != computer.command) continue;
     reaction.ended = "its child " + crash.program + " " + words_for_status(crash.status);
-    reaction.last_words = computer.node.last.clause();
+    reaction.last_words = computer.last.clause();
     break;
   }
   return reaction;
@@ -55,7 +77,7 @@ bool runs_on_machine(const std::string& file) {
 std::optional<std::string> problem_on_machine(const std::string& file) {
   if (is_confined()) return file + " is a native program, and a server starts only WebAssembly programs";
   if (access(file.c_str(), X_OK) != 0) return file + " is not executable; `chmod +x` changes that";
-  return Machine::why_impossible();
+  return {};
 }
 
 bool is_on_machine(const Context& ctx) { return ctx.step().equipment && ctx.step().equipment->find(ctx.self()); }
@@ -63,39 +85,35 @@ bool is_on_machine(const Context& ctx) { return ctx.step().equipment && ctx.step
 Reaction start_on_machine(Context& ctx, const std::string& file, std::vector<std::string> arguments) {
   const std::filesystem::path program = std::filesystem::absolute(file).lexically_normal();
   const std::string name = "n" + std::to_string(index(ctx.self()));
-  Computer& computer = Computer::of(ctx, [&] {
+  ComputerOfNode& computer = Computer::of<ComputerOfNode>(ctx, [&] {
     const std::uint32_t address = first_address_of_machines + index(ctx.self());
     MachineSetup setup{.name = name, .address = address, .hosts = {{name, address}}};
     setup.visible = {program.parent_path(), std::filesystem::canonical(program).parent_path()};
     return setup;
   });
-  computer.listens_after_kill = false;
-  computer.set_timer = [](Context& own, Duration after, const MachineWake& timer) {
-    own.set_timer(after, NodeTimer::Wake{timer.at});
-  };
   computer.forget_timers();
   arguments.insert(arguments.begin(), program);
-  const Command command{.arguments = std::move(arguments),
-                        .environment = {"HOME=/data", "HOSTNAME=" + name, "PATH=" + default_path_of_machines()},
-                        .has_input = true};
+  const Command command{
+      .arguments = std::move(arguments), .environment = default_environment_of_machine(name), .has_input = true};
   const auto started = computer.start(ctx, 0, command);
   if (const auto* why = std::get_if<std::string>(&started)) {
     Reaction reaction;
     reaction.ended = "its machine " + *why;
     return reaction;
   }
-  computer.node = {std::get<int>(started), {}};
+  computer.command = std::get<int>(started);
+  computer.last = {};
   return reaction_of_node(computer, computer.go_on(ctx));
 }
 
 Reaction give_on_machine(Context& ctx, std::string_view input) {
-  Computer& computer = computer_of_node(ctx);
-  computer.at(ctx).give_input(computer.node.command, input);
+  ComputerOfNode& computer = computer_of_node(ctx);
+  computer.at(ctx).give_input(computer.command, input);
   return reaction_of_node(computer, computer.go_on(ctx));
 }
 
 Reaction wake_on_machine(Context& ctx, Time timer) {
-  Computer& computer = computer_of_node(ctx);
+  ComputerOfNode& computer = computer_of_node(ctx);
   return reaction_of_node(computer, computer.wake(ctx, {timer, 0}));
 }
 

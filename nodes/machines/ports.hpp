@@ -42,8 +42,7 @@ struct MachineReport {
     std::int32_t status;     ///< as wait4 gives it
     std::string last_words;  ///< LastWords::clause()
     bool restarts, is_setup;
-    bool after_disk_failure = false;  ///< Computer::has_any_disk_failed()
-    bool leaves_daemon = false;       ///< a command of a server has succeeded, and its other processes go on
+    bool leaves_daemon = false;  ///< a command of a server has succeeded, and its other processes go on
   };
   /// The last of those processes has ended.
   struct DaemonEnded {
@@ -54,11 +53,6 @@ struct MachineReport {
     std::string program;
     std::int32_t status;
     std::string last_words;
-    bool after_disk_failure;
-  };
-  /// A mark did not hold, but a disk had failed before.
-  struct BrokeExcusedMark {
-    std::string what;
   };
   struct WasGivenUp {};  ///< Computer::give_up() has ended its programs
   struct WroteWrongMark {

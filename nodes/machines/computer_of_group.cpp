@@ -1,0 +1,73 @@
+#include "nodes/machines/computer_of_group.hpp"
+
+#include <utility>
+
+#include "sim/process/context.hpp"
+
+namespace faultline {
+
+ComputerOfGroup* ComputerOfGroup::find(const EquipmentOfRun& all, ProcessId p) {
+  return dynamic_cast<ComputerOfGroup*>(all.find(p));
+}
+
+void ComputerOfGroup::set_timer(Context& ctx, Duration after, const MachineWake& timer) const {
+  ctx.set_timer(after, timer);
+}
+
+void ComputerOfGroup::give_up(Context& ctx, const std::string& why) {
+  const std::string gap = name() + " " + why;
+  add_gap(gap);
+  ctx.note("[" + gap + "]");
+  end_span(true);
+  at(ctx).kill_programs();
+  wake_at(ctx, monotonic_time_of(ctx));
+}
+
+void ComputerOfGroup::note_serving() {
+  if (spans_.empty() || spans_.back().to) spans_.push_back({.from = run().now()});
+}
+
+void ComputerOfGroup::end_span(bool was_stopped) {
+  if (spans_.empty() || spans_.back().to) return;
+  spans_.back().to = run().now();
+  spans_.back().was_stopped = was_stopped;
+}
+
+std::string ComputerOfGroup::lose_power(Time monotonic) {
+  leads_since.reset();
+  end_span(true);
+  return Computer::lose_power(monotonic);
+}
+
+bool ComputerOfGroup::kill(Context& ctx) {
+  leads_since.reset();
+  end_span(true);
+  Computer::kill(ctx);
+  wake_at(ctx, monotonic_time_of(ctx));
+  return true;
+}
+
+bool ComputerOfGroup::wipe_disk() {
+  is_set_up = false;
+  const bool had_content = Computer::wipe_disk();
+  if (had_content) note_failed_disk();
+  return had_content;
+}
+
+void ComputerOfGroup::note_excuses() {
+  Computer::note_excuses();
+  if (machine().has_disk_failed()) note_failed_disk();
+}
+
+/// Only here is a disk an excuse. Algorithms and programs for Maelstrom are judged by their system model.
+void ComputerOfGroup::note_failed_disk() {
+  if (!std::exchange(has_failed_disk_, true))
+    run().add_excuse(RunExcuse::Cause::Disk, "a disk failed or lost data, on " + name());
+}
+
+void ComputerOfGroup::add_facts(RunFacts& facts) const {
+  Computer::add_facts(facts);
+  facts.server_spans.insert(facts.server_spans.end(), spans_.begin(), spans_.end());
+}
+
+}  // namespace faultline

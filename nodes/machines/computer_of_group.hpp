@@ -1,0 +1,40 @@
+// computer_of_group.hpp: the computer of a machine of the key "machines". It has what outlasts a crash of its process.
+#pragma once
+#include "nodes/machines/computer.hpp"
+
+namespace faultline {
+
+class ComputerOfGroup final : public Computer {
+ public:
+  using Computer::Computer;
+  /// Null if the process has none.
+  static ComputerOfGroup* find(const EquipmentOfRun&, ProcessId);
+
+  /// Ends all programs, because the simulation cannot go on with them. `why` follows the name of the machine.
+  void give_up(Context&, const std::string& why);
+  /// A command of a server has started, which is not of its set-up.
+  void note_serving();
+  /// All programs have ended by themselves, and none will start again.
+  void note_idle() { end_span(false); }
+
+  std::string lose_power(Time monotonic) override;
+  /// It still answers packets afterwards.
+  bool kill(Context&) override;
+  bool wipe_disk() override;
+  void add_facts(RunFacts&) const override;
+
+  bool is_set_up = false;             ///< its set-up commands have succeeded, and its disk was not wiped since
+  bool is_setting_up = false;         ///< its set-up has begun, and has not succeeded yet
+  std::optional<Time> leads_since{};  ///< by its log; on its own monotonic clock
+
+ private:
+  void set_timer(Context&, Duration after, const MachineWake&) const override;
+  void note_excuses() override;
+  void note_failed_disk();
+  void end_span(bool was_stopped);
+
+  bool has_failed_disk_ = false;
+  std::vector<ServerSpan> spans_;
+};
+
+}  // namespace faultline

@@ -1,0 +1,14 @@
+// machine_packets.hpp: sends the packets of a machine as messages, and ends a flood.
+#pragma once
+#include "nodes/machines/computer_of_group.hpp"
+
+namespace faultline {
+
+struct PacketSender {
+  std::uint64_t packets = 0;  ///< sent in the second that began at `counted_since`
+  Time counted_since{};
+
+  void send(Context&, ComputerOfGroup&, nodes::Packet);
+};
+
+}  // namespace faultline
