@@ -33,6 +33,7 @@ struct RunOutcome {
   std::optional<OpenResult> open{};
   std::vector<std::string> gaps{}, host_files{};
   MachineActivity activity{};
+  ServersInRun servers{};
 };
 
 std::uint64_t last_seed_of(const Recipe& recipe) {
@@ -46,6 +47,7 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   TrialOptions options;
   options.properties = properties;
   options.tried = true;
+  options.plan = target.has_machines();
   options.has_real_programs = target.has_real_programs();
   if (target.scenario) options.own_plan = target.scenario->faults;
   if (task->with_coverage) {
@@ -75,6 +77,7 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   if (surveyor) outcome.survey = surveyor->take();
   if (machines) outcome.activity = machines->sample();
   outcome.open = trial.open;
+  outcome.servers = trial.servers;
   outcome.gaps = std::move(trial.gaps);
   if (trial.open || !trial.failures.empty()) outcome.host_files = std::move(trial.host_files);
   outcome.is_cut = trial.is_cut && trial.failures.empty();
@@ -130,6 +133,8 @@ class Campaign {
     }
     report_.seconds = elapsed();
     report_.interrupted = is_stopped();
+    if (options_.has_machines && report_.bugs.empty())
+      report_.missed_servers = why_servers_were_missed(first_servers_, was_server_hit_);
     return report_;
   }
 
@@ -173,6 +178,8 @@ class Campaign {
     if (!outcome.failures.empty()) add(outcome, run);
     if (outcome.open) add_open(outcome, run);
     for (const std::string& gap : outcome.gaps) ++report_.gaps[gap];
+    if (run == 0) first_servers_ = outcome.servers;
+    was_server_hit_ = was_server_hit_ || outcome.servers.were_hit;
     planner_->see_machines(outcome.activity);
     planner_->learn(outcome.features, outcome.survey);
     report_.features = planner_->count_features();
@@ -206,6 +213,8 @@ class Campaign {
   std::uint64_t given_ = 0;                  // the number of runs that were given to workers
   std::map<std::uint64_t, Answer> answers_;  // by run; they wait for the answer of an earlier run
   FuzzReport report_;
+  ServersInRun first_servers_;
+  bool was_server_hit_ = false;
 };
 
 }  // namespace

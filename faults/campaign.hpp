@@ -81,6 +81,7 @@ struct FuzzReport {
   std::uint64_t cut = 0;             ///< runs that are not idle, but have reached the limit of events
   std::vector<OpenRuns> open{};      ///< these runs are neither idle nor cut
   std::map<std::string, std::uint64_t> gaps{};  ///< the number of runs that had each of RunFacts::gaps
+  std::string missed_servers{};                 ///< why_servers_were_missed(), if machines had no failure
 };
 
 /// The scenario is wrong for this host, such as because a program is missing.

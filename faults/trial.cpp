@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/mark_findings.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "sim/scenario/deploy.hpp"
 
@@ -64,8 +65,7 @@ bool has_no_end(const JudgedRun& run, const Scenario& s) {
 /// A machine has no handlers of the user. So if one of them throws, the programs are not to blame.
 std::optional<OpenResult> find_open_end(const JudgedRun& run, const Scenario& s, const TrialOptions& options) {
   const bool has_failed = run.ended == EndReason::Failed;
-  if (run.failure_code.exception.ends_with("MachineCannotStart"))
-    return OpenResult{OpenResult::Why::CannotStart, run.failure};
+  if (is_failed_start(run.failure_code)) return OpenResult{OpenResult::Why::CannotStart, run.failure};
   if (s.machines.empty() && run.failure_code.kind != FailureKind::Exception) return {};
   if (has_failed) return OpenResult{OpenResult::Why::NotJudged, run.failure};
   if (run.ended != EndReason::Limit) return {};
@@ -124,6 +124,7 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
   trial.end = run.facts.end;
   if (!options.plan) return trial;
   trial.plan = run.plan;
+  trial.servers = servers_in_run(run, scenario, options.own_plan.size());
   for (const FaultReport& report : run.faults) trial.had_effect.push_back(report.effects > 0);
   return trial;
 }

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "check/judged_run.hpp"
+#include "faults/hit_servers.hpp"
 #include "faults/tried.hpp"
 
 namespace faultline {
@@ -72,6 +73,7 @@ struct Trial {
   bool has_stalled = false;                       ///< its service has made no progress
   std::optional<OpenResult> open{};               ///< only if there is no failure
   std::vector<std::string> gaps{}, host_files{};  ///< as in RunFacts
+  ServersInRun servers{};                         ///< needs TrialOptions::plan and TrialOptions::own_plan
 };
 
 /// Runs the scenario with its own seed. Throws std::invalid_argument if the scenario does not fit its protocol.

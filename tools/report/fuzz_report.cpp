@@ -120,6 +120,7 @@ std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode 
     const std::string& file = campaign.files_of_open_runs.at(i);
     tests.push_back({word_for_open_runs(open.why), code, 0, open.text, file.empty() ? "" : console.command_for(file)});
   }
+  if (!report.missed_servers.empty()) tests.push_back({"servers", code, 0, report.missed_servers});
   if (tests.empty())
     tests.push_back(
         {counted(report.runs, "run"), code, report.seconds,

@@ -134,6 +134,34 @@ ordered_json json_of_command(const CommandSummary& command) {
   return json;
 }
 
+/// When the last server ended by itself. Nothing if one ran until the end, or until a fault stopped it.
+std::optional<Time> end_of_all_servers(const RunFacts& facts) {
+  const std::vector<ServerSpan>& spans = facts.server_spans;
+  if (spans.empty() || std::ranges::any_of(spans, [](const ServerSpan& span) { return !span.to; })) return {};
+  const ServerSpan& last = *std::ranges::max_element(spans, {}, &ServerSpan::to);
+  return last.was_stopped ? std::nullopt : last.to;
+}
+
+/// Had all servers that had started ended by themselves at this time? A restart may run them again later.
+bool had_all_servers_ended(const RunFacts& facts, Time at) {
+  bool has_any_started = false;
+  for (const ServerSpan& span : facts.server_spans) {
+    if (span.from > at) continue;
+    if (!span.to || *span.to > at || span.was_stopped) return false;
+    has_any_started = true;
+  }
+  return has_any_started;
+}
+
+void print_ended_servers(const RunResult& result, const Console& console) {
+  if (const auto end = end_of_all_servers(result.facts))
+    print_wrapped("no server ran after " + rounded(*end) + ", because all had ended", Style::Doubt, console);
+  const auto late = static_cast<std::uint64_t>(std::ranges::count_if(result.faults, [&](const FaultReport& fault) {
+    return fault.began_at && had_all_servers_ended(result.facts, *fault.began_at);
+  }));
+  if (late > 0) print_wrapped(counted(late, "fault") + " began when all servers had ended", Style::Doubt, console);
+}
+
 }  // namespace
 
 std::string machines_text(const Scenario& scenario) {
@@ -150,9 +178,12 @@ std::string machines_text(const Scenario& scenario) {
 }
 
 void print_machines(const RunResult& result, const Console& console) {
-  if (result.machines.empty()) return;
+  const std::vector<std::string>& absent = result.facts.absent_calls;
+  if (result.machines.empty() && absent.empty()) return;
   console.heading("Machines");
-  print_table_of_machines(result.machines, console);
+  if (!result.machines.empty()) print_table_of_machines(result.machines, console);
+  print_ended_servers(result, console);
+  if (!absent.empty()) print_wrapped("ENOSYS, as on an older kernel: " + enumerate(absent), Style::Plain, console);
   print_last_lines(result, console);
 }
 
@@ -223,6 +254,8 @@ void warn_of_changed_host(const Scenario& scenario, const Console& console) {
 void add_machines_json(const RunResult& result, ordered_json& report) {
   if (!result.machines.empty() || !result.facts.host_files.empty() || !result.facts.gaps.empty())
     report["gaps"] = result.facts.gaps;
+  if (!result.facts.absent_calls.empty()) report["absent_calls"] = result.facts.absent_calls;
+  if (const auto end = end_of_all_servers(result.facts)) report["servers_ended_ns"] = end->time_since_epoch().count();
   if (result.machines.empty()) return;
   if (report.contains("leaders"))
     for (ordered_json& leader : report["leaders"])

@@ -20,7 +20,7 @@ WordsForOpenRuns words_for(OpenResult::Why why) {
     case OpenResult::Why::NoProgress:
       return {"no-progress", "a command had not succeeded by the end", true};
     case OpenResult::Why::BrokenAssumption:
-      return {"broken-assumption", "a command failed after a fault of a disk", false};
+      return {"broken-assumption", "a property did not hold after a fault of a disk", false};
     case OpenResult::Why::CannotStart:
       return {"cannot-start", "a command could not start", true};
     case OpenResult::Why::NotJudged:
@@ -38,6 +38,7 @@ void print_below_warning(const std::string& text, const Console& console) {
 std::string word_for_open_runs(OpenResult::Why why) { return words_for(why).name; }
 
 std::uint64_t count_runs_without_verdict(const FuzzReport& report) {
+  if (!report.missed_servers.empty()) return report.runs - report.without_memory;
   std::uint64_t count = 0;
   for (const OpenRuns& open : report.open) count += words_for(open.result.why).may_hide_failure ? open.times : 0;
   return count;
@@ -56,6 +57,10 @@ void print_open_runs(const FinishedCampaign& campaign, const Console& console) {
     const std::string& file = campaign.files_of_open_runs.at(i);
     if (!file.empty()) console.out << "  " << console.command_for(file) << '\n';
   }
+  if (!report.missed_servers.empty()) {
+    console.out << warning << "this campaign says nothing about faults\n";
+    print_below_warning(report.missed_servers, console);
+  }
   if (!report.gaps.empty())
     console.out << warning << "the simulation has gaps, so programs may act otherwise on Linux\n";
   std::size_t printed = 0;
@@ -65,6 +70,7 @@ void print_open_runs(const FinishedCampaign& campaign, const Console& console) {
 }
 
 void add_open_runs(const FinishedCampaign& campaign, nlohmann::ordered_json& all) {
+  if (!campaign.report.missed_servers.empty()) all["missed_servers"] = campaign.report.missed_servers;
   for (const auto& [gap, runs] : campaign.report.gaps) all["gaps"].push_back({{"text", gap}, {"runs", runs}});
   for (std::size_t i = 0; i < campaign.report.open.size(); ++i) {
     const OpenRuns& open = campaign.report.open[i];

@@ -13,7 +13,7 @@ std::string word_for_open_runs(OpenResult::Why);
 std::uint64_t count_runs_without_verdict(const FuzzReport&);
 
 void print_open_runs(const FinishedCampaign&, const Console&);
-/// Adds the keys "gaps" and "inconclusive", if there are any.
+/// Adds the keys "missed_servers", "gaps" and "inconclusive", if there are any.
 void add_open_runs(const FinishedCampaign&, nlohmann::ordered_json&);
 
 }  // namespace faultline::tools
