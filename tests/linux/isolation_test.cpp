@@ -1,10 +1,7 @@
 // Programs of a machine cannot reach the network of the host, and do not outlive Faultline.
 #include <asm/prctl.h>
 #include <dlfcn.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
 #include <netinet/in.h>
-#include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -17,9 +14,11 @@
 #include "nodes/linux/trace/random_device.hpp"
 #include "nodes/linux/trace/spawn.hpp"
 #include "tests/linux/cluster.hpp"
+#include "tests/support/forbid_call.hpp"
 
 namespace faultline::linux_test {
 namespace {
+using testing::forbid_call;
 
 std::string text_in_proc(int id, const std::string& name) {
   return (std::ostringstream() << std::ifstream("/proc/" + std::to_string(id) + "/" + name).rdbuf()).str();
@@ -55,17 +54,6 @@ std::string text_from_fork(const std::function<void(const std::function<void(con
   kill(child, SIGKILL);
   waitpid(child, nullptr, 0);
   return text;
-}
-
-/// From now on, this call of this process fails with EPERM, if its first argument is at least `least`.
-void forbid_call(std::uint32_t number, std::uint32_t least = 0) {
-  std::array<sock_filter, 6> code{{BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0), BPF_JUMP(BPF_JMP | BPF_JEQ, number, 0, 3),
-                                   BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, args)),
-                                   BPF_JUMP(BPF_JMP | BPF_JGE, least, 0, 1),
-                                   BPF_STMT(BPF_RET, SECCOMP_RET_ERRNO | EPERM), BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW)}};
-  const sock_fprog program{code.size(), code.data()};
-  if (prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) != 0 || prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0)
-    throw std::runtime_error("no filter");
 }
 
 TEST_CASE("no socket call reaches the kernel, also not with the numbers of x32 or i386") {
