@@ -11,6 +11,7 @@
 #include "faults/real_trial.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {
@@ -193,7 +194,7 @@ class Campaign {
   }
   void add_open(const RunOutcome& outcome, std::uint64_t run) {
     const OpenResult& result = *outcome.open;
-    if (run == 0 && result.why == OpenResult::Why::CannotStart) throw CommandCannotStart(result.text);
+    if (run == 0 && result.why == OpenResult::Why::CannotStart) throw MachineCannotStart(result.text);
     auto same = std::ranges::find(report_.open, result.why, [](const OpenRuns& open) { return open.result.why; });
     if (same != report_.open.end()) ++same->times;
     else report_.open.push_back({result, planner_->recipe(run), run + 1, 1, outcome.host_files});

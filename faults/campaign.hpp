@@ -84,11 +84,6 @@ struct FuzzReport {
   std::string missed_servers{};                 ///< why_servers_were_missed(), if machines had no failure
 };
 
-/// The scenario is wrong for this host, such as because a program is missing.
-struct CommandCannotStart : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
-
 struct FuzzOptions {
   std::uint64_t seed = 1;  ///< of the first run
   std::uint64_t runs = 1000;
@@ -106,7 +101,7 @@ struct FuzzOptions {
   bool judges_memory = true;
   bool has_machines = false;  ///< they have a planner of their own, so `strategy` does not count
   /// A run that ends its worker is inconclusive. If a command cannot start in the first run, the campaign throws
-  /// CommandCannotStart.
+  /// MachineCannotStart.
   bool has_real_programs = false;
 };
 
