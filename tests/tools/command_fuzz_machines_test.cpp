@@ -95,9 +95,11 @@ TEST_CASE("fuzz finds nothing in the server that syncs, with any number of jobs"
 
 TEST_CASE("a campaign that ends its workers in their runs leaves no files of machines") {
   const Folder folder, temporary;
-  const std::string line = "TMPDIR=" + (temporary / "") + " " + FAULTLINE_BINARY + " fuzz " +
-                           scenario_of_keeper(folder, "sync state") + " --for 200ms --jobs 2 >/dev/null";
-  CHECK(std::system(line.c_str()) == 0);
+  const std::string scenario = folder.write("endless.json", R"({"until": "4s", "machines": {
+      "server": {"command": ["sh", "-c", "echo a >f; sleep 9"]}, "user": {"command": "sleep 9", "client": true}}})");
+  const std::string line = "TMPDIR=" + (temporary / "") + " " + FAULTLINE_BINARY + " fuzz " + scenario + " --out " +
+                           (folder / "found") + " --for 200ms --jobs 2 >/dev/null; test $? = 3";
+  CHECK(std::system(line.c_str()) == 0);  // no verdict, however many runs there are
   CHECK(std::filesystem::is_empty(temporary / ""));
 }
 
@@ -126,7 +128,7 @@ TEST_CASE("a failure after a gap is no finding of fuzz, and no success") {
   CHECK(failed.code == 3);
   CHECK_THAT(failed.out, Contains("personality") && Contains("no verdict for 2 runs") && !Contains("no failure"));
   CHECK_THAT(call("run " + (folder / "found/inconclusive/odd-gap.json")).out, Contains("personality"));
-  const Ran passed = with_end("exit 0");
+  const Ran passed = with_end("sleep 9");
   CHECK(passed.code == 0);
   CHECK_THAT(passed.out, Contains("personality") && Contains("no failure, but see the warnings"));
 }
