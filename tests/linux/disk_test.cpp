@@ -27,9 +27,9 @@ struct BareDisk {
     for (const char letter : letters) whole.append(512, letter);
     disk.write(file, sector * 512, whole);
   }
-  Outcomes outcomes(const std::string& synced, const std::function<void()>& change) {
+  Outcomes outcomes(const std::string& synced, const std::function<void()>& change, int rounds = 250) {
     Outcomes found;
-    for (int round = 0; round < 250; ++round) {
+    for (int round = 0; round < rounds; ++round) {
       disk.resize(file, 0);
       write(0, synced);
       disk.sync_at_once();
@@ -90,6 +90,51 @@ TEST_CASE("after a loss of power each sector is as it was at some time since the
     for (std::size_t at = 0; at < left.size(); at += 512)
       REQUIRE(std::ranges::any_of(versions, [&](const auto& old) { return old.compare(at, 512, left, at, 512) == 0; }));
   }
+}
+
+TEST_CASE("the pages of a failed sync reach the disk only with a later change of them") {
+  BareDisk bare;
+  const auto after_failure = [&](const std::function<void()>& before, const std::function<void()>& after) {
+    const auto change = [&] {
+      before();
+      const std::string cached = bare.bytes();
+      bare.disk.fail_sync(bare.file);
+      CHECK(bare.bytes() == cached);
+      after();
+      bare.disk.sync_at_once();
+    };
+    return bare.outcomes("aaaaaaaaaa", change, 3);  // a page has 8 sectors
+  };
+  const auto write_two_pages = [&] { bare.write(7, "bbbb"); };
+  const auto cut_and_write = [&] {
+    bare.write(0, "bbb");
+    bare.disk.resize(bare.file, 1024);
+    bare.write(3, "c");
+  };
+  const auto cut_and_grow = [&] {
+    bare.disk.resize(bare.file, 0);
+    bare.disk.resize(bare.file, 1024);
+  };
+  CHECK(after_failure(write_two_pages, [] {}) == Outcomes{"aaaaaaaaaa."});
+  CHECK(after_failure(write_two_pages, [&] { bare.write(0, "c"); }) == Outcomes{"caaaaaabaa."});
+  CHECK(after_failure(write_two_pages, [&] { bare.write(11, "c"); }) == Outcomes{"aaaaaaaabbbc"});
+  CHECK(after_failure(write_two_pages, cut_and_grow) == Outcomes{".."});
+  CHECK(after_failure(cut_and_write, [] {}) == Outcomes{"aa.."});
+  CHECK(after_failure(write_two_pages, [&] {
+          bare.write(0, "c");
+          bare.disk.fail_sync(bare.file);
+        }) == Outcomes{"aaaaaaaaaa."});
+}
+
+TEST_CASE("after a failed fsync the next one succeeds, and a loss of power still loses the data") {
+  Cluster cluster(1);
+  CHECK(run_steps(cluster, {"write a old", "fsync a", "write a new"}) == "");
+  cluster[0].set_disk({.errors = Draws::always});
+  CHECK(run_steps(cluster, {"fsync a"}) == "fsync a: EIO\n");
+  cluster[0].set_disk({});
+  CHECK(run_steps(cluster, {"fsync a", "sync", "print a"}, 60s) == "a=new\n");
+  CHECK(cluster[0].lose_power() == "the disk lost the data of a failed sync of /data/a");
+  CHECK(run_steps(cluster, {"print a"}) == "a=old\n");
 }
 
 TEST_CASE("the disk writes back early when undoing would take much memory") {

@@ -134,7 +134,10 @@ void SimulatedDisk::note(const InodePtr& file, const FileBytes& before, ByteRang
   const std::vector<ByteRange> parts = before.filled.within(range);
   std::uint64_t size = 0;
   for (const ByteRange part : parts) size += part.size();
-  if (size > most_memory_for_undoing) return make_data_durable(*file, count_);
+  if (size > most_memory_for_undoing) {
+    file->forget_unwritten(range);
+    return make_data_durable(*file, count_);
+  }
   for (const ByteRange part : parts) change.old_bytes.push_back({part.begin, before.read(part.begin, part.size())});
   memory_ += memory_for_undoing(change);
   if (!file->unsynced) file->unsynced = std::make_unique<std::deque<DataChange>>();
@@ -225,7 +228,10 @@ long SimulatedDisk::sync(Call& call, const InodePtr& inode, long result) {
   if (!inode) notice_mapped_changes();
   else if (const auto watch = watch_of(*inode)) watch->look();
   return call.delay(time_of_sync(), [this, inode, result, last = count_](Call& ended) -> long {
-    if (fails()) return ended.number == SYS_sync ? 0 : -EIO;
+    if (fails()) {
+      if (inode) fail_sync(inode, last);
+      return ended.number == SYS_sync ? 0 : -EIO;
+    }
     if (condition.forgets > Duration{}) late_.push_back({kernel_.clocks.now + condition.forgets, inode, last});
     else make_durable(inode, last);
     return result;
@@ -258,8 +264,10 @@ void SimulatedDisk::make_durable(const InodePtr& inode, std::uint64_t last) {
 
 void SimulatedDisk::make_data_durable(Inode& file, std::uint64_t last) {
   if (!file.unsynced) return;
-  for (auto& changes = *file.unsynced; !changes.empty() && changes.front().number <= last; changes.pop_front())
+  for (auto& changes = *file.unsynced; !changes.empty() && changes.front().number <= last; changes.pop_front()) {
     memory_ -= memory_for_undoing(changes.front());
+    file.forget_unwritten(changes.front().range);
+  }
   if (!file.unsynced->empty()) return;
   file.unsynced.reset();
   dirty_.erase(file.number);

@@ -41,6 +41,8 @@ class SimulatedDisk {
   long sync(Call&, const InodePtr& inode, long result = 0);
   /// Finishes a call that takes as long as a sync, and makes nothing durable.
   long wait_as_for_sync(Call&);
+  /// The writes up to the change `last` stay in the page cache, and no sync saves them (files/failed_sync.cpp).
+  void fail_sync(const InodePtr& file, std::uint64_t last = UINT64_MAX);
   void sync_at_once();
   void finish_late_syncs();
   std::string lose_power();  ///< files/power_loss.cpp defines it
@@ -65,6 +67,8 @@ class SimulatedDisk {
   bool fails();
   /// A loss of power has undone this change of these inodes. That is a failure if a late sync has promised it.
   void note_loss(std::uint64_t change, const InodePtr& inode, const InodePtr& folder = nullptr);
+  /// Undoes what fail_sync() has left only in the page cache, and adds words about each file to `losses`.
+  void lose_unwritten(std::vector<std::string>& losses);
   Duration time_of_sync();
   std::shared_ptr<Watch> watch_of(const Inode&) const;
   /// Call it before the change, with the bytes as they are.
@@ -86,6 +90,7 @@ class SimulatedDisk {
   std::uint64_t memory_ = 0;  ///< that the notes take, in bytes
   Time next_write_back_{};
   std::map<std::uint64_t, InodePtr> dirty_;  ///< by their numbers: the files with changes that are not durable
+  std::map<std::uint64_t, std::weak_ptr<Inode>> with_unwritten_;  ///< the same, with Inode::unwritten
   std::deque<NameChange> names_;
   std::deque<LateSync> late_;
   std::map<std::uint64_t, std::weak_ptr<Watch>> watches_;  ///< by the numbers of the files

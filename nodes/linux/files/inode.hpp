@@ -77,6 +77,8 @@ struct Inode {
 
   // ---- for the disk
   std::unique_ptr<std::deque<DataChange>> unsynced{};
+  /// By their offsets: what the disk has in place of the pages that a failed sync has left, without zeros at the end.
+  std::map<std::uint64_t, std::string> unwritten{};
   std::uint64_t created_by = 0;  ///< the number of the change that gave it its first name, until that is durable
   std::uint64_t named_by = 0;    ///< the number of the last change of its names that survives a loss of power
 
@@ -94,6 +96,11 @@ struct Inode {
   bool is_folder() const { return S_ISDIR(mode); }
   bool is_link() const { return S_ISLNK(mode); }
   bool is_regular() const { return S_ISREG(mode); }
+  /// A change of this range has reached the disk, and with it the whole of each page that it touches.
+  void forget_unwritten(ByteRange range) {
+    if (range.size() == 0) return;
+    unwritten.erase(unwritten.lower_bound(range.widened(FileBytes::block).begin), unwritten.lower_bound(range.end));
+  }
   /// Throws Errno{EACCES} unless the owner has these rights, such as R_OK | W_OK. The one user owns all files.
   void require(int rights) const {
     if ((static_cast<int>(mode >> 6) & rights) != rights) throw Errno{EACCES};

@@ -145,6 +145,8 @@ std::string SimulatedDisk::lose_power() {
     if (file->links > 0) {
       const Survivors survivors = choose_survivors(*file, loses_all, draws_);
       lost = undo_data(*file, survivors);
+      for (std::size_t i = 0; i < survivors.sized; ++i)
+        if (const DataChange& change = (*file->unsynced)[i]; change.shrinks()) file->forget_unwritten(change.range);
       if (lost > 0) note_loss((*file->unsynced)[survivors.whole].number, file);
     }
     file->unsynced.reset();
@@ -153,6 +155,7 @@ std::string SimulatedDisk::lose_power() {
         count == 1 ? "1 change" : std::to_string(lost) + " of " + std::to_string(count) + " changes";
     losses.push_back(share + " of " + FileTree::path_of(*file));
   }
+  lose_unwritten(losses);
   dirty_.clear();
   late_.clear();
   memory_ = 0;
