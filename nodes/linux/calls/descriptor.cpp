@@ -4,6 +4,7 @@
 
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/files/file_system.hpp"
+#include "nodes/linux/kernel/constant_names.hpp"
 #include "nodes/linux/kernel/pipe.hpp"
 #include "nodes/linux/net/socket.hpp"
 
@@ -96,11 +97,10 @@ long control_descriptor(Call& call) {
     case F_SETOWN_EX:
     case F_GETSIG:
     case F_SETSIG:
-      return call.lacks("for signals about input and output", EINVAL);
     case F_GETLEASE:
     case F_SETLEASE:
     case F_NOTIFY:
-      return call.lacks("for leases or notifications", EINVAL);
+      return call.lacks("with the command " + name_of_fcntl_command(command), EINVAL);
     default:
       return -EINVAL;
   }

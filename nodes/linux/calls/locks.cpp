@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "nodes/linux/calls/paths.hpp"
+#include "nodes/linux/kernel/constant_names.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -126,7 +127,7 @@ long control_locks(Call& call) {
   if (command == F_ADD_SEALS || command == F_GET_SEALS) return control_seals(call);
   const bool is_of_description = command == F_OFD_GETLK || command == F_OFD_SETLK || command == F_OFD_SETLKW;
   if (!is_of_description && command != F_GETLK && command != F_SETLK && command != F_SETLKW)
-    return call.lacks("with the command " + std::to_string(command), EINVAL);
+    return call.lacks("with the command " + name_of_fcntl_command(command), EINVAL);
   const auto file = std::dynamic_pointer_cast<OpenFile>(usable_description(call));
   if (!file) return call.lacks("to lock something that is no file", ENOLCK);
   const auto request = call.tracee.get<struct flock>(call.args[2]);

@@ -2,6 +2,7 @@
 #include <sys/prctl.h>
 
 #include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/kernel/constant_names.hpp"
 #include "nodes/linux/kernel/signals.hpp"
 
 namespace faultline::nodes::os {
@@ -85,7 +86,7 @@ long control_process(Call& call) {
     case PR_SET_SECCOMP:
     case PR_SET_TSC:
     case PR_SET_SYSCALL_USER_DISPATCH:
-      return call.lacks("with the option " + std::to_string(call.integer(0)), EINVAL);
+      return call.lacks("with the option " + name_of_prctl_option(call.integer(0)), EINVAL);
     default:
       return -EINVAL;  // as a kernel that was built without the option
   }

@@ -1,8 +1,10 @@
 // getsockopt and setsockopt. An option that is not listed here is a gap.
+#include <linux/netlink.h>
 #include <netinet/tcp.h>
 #include <netinet/udp.h>
 
 #include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/kernel/constant_names.hpp"
 #include "nodes/linux/net/socket.hpp"
 
 namespace faultline::nodes::os {
@@ -97,10 +99,11 @@ class OptionCall {
   }
 
   [[noreturn]] void lack() const {
-    // Programs probe these, because they only save time and old kernels lack them.
+    // Programs probe these, because they only save time or explain errors, and old kernels lack them.
     const bool is_probed = is(SOL_SOCKET, SO_ZEROCOPY) || is(IPPROTO_TCP, TCP_INQ) || is(IPPROTO_UDP, UDP_SEGMENT) ||
-                           is(IPPROTO_UDP, UDP_GRO);
-    if (!is_probed) call_.lacks("with the option " + std::to_string(number_) + " of level " + std::to_string(level_));
+                           is(IPPROTO_UDP, UDP_GRO) || is(SOL_NETLINK, NETLINK_EXT_ACK) ||
+                           is(SOL_NETLINK, NETLINK_GET_STRICT_CHK);
+    if (!is_probed) call_.lacks("with the option " + name_of_socket_option(level_, number_));
     throw Errno{ENOPROTOOPT};
   }
 

@@ -2,6 +2,7 @@
 #include <cstddef>
 
 #include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/kernel/constant_names.hpp"
 #include "nodes/linux/net/socket.hpp"
 
 namespace faultline::nodes::os {
@@ -167,7 +168,7 @@ class SocketTransfer {
       const auto part = value_in<ControlHeader>(rest);
       if (part.size < sizeof part || part.size > rest.size()) throw Errno{EINVAL};
       if (part.level != SOL_SOCKET || part.type != SCM_RIGHTS) {
-        lacks("the control message " + std::to_string(part.type) + " of level " + std::to_string(part.level));
+        lacks("the control message " + name_of_control_message(part.level, part.type));
         throw Errno{EINVAL};
       }
       for (std::size_t at = sizeof part; socket_->family == AF_UNIX && at + sizeof(int) <= part.size; at += sizeof(int))

@@ -7,6 +7,7 @@
 #include <cstring>
 
 #include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/kernel/constant_names.hpp"
 #include "nodes/linux/net/parts.hpp"
 
 namespace faultline::nodes::os {
@@ -122,7 +123,7 @@ class NetlinkSocket : public Socket {
     const bool wants_links = request.nlmsg_type == RTM_GETLINK, wants_addresses = request.nlmsg_type == RTM_GETADDR,
                wants_routes = request.nlmsg_type == RTM_GETROUTE;
     if ((request.nlmsg_flags & NLM_F_DUMP) == 0 || !(wants_links || wants_addresses || wants_routes)) {
-      network.kernel.note_gap("a program sent the request " + std::to_string(request.nlmsg_type) +
+      network.kernel.note_gap("a program sent the request " + name_of_netlink_request(request.nlmsg_type) +
                               " of netlink, which Faultline lacks");
       return inbox_.push_back(part(NLMSG_ERROR, bytes_of(nlmsgerr{-EOPNOTSUPP, request})));
     }
@@ -209,7 +210,7 @@ long control_interfaces(Call& call, unsigned long request, Address argument) {
   if (request == SIOCGIFCONF) return list_interfaces(call, argument);
   const auto interfaces = interfaces_of(call.kernel);
   if (ifreq unused{}; !describe_interface(interfaces[0], request, unused))
-    return call.lacks("with the request " + std::to_string(request) + " for a socket", ENOTTY);
+    return call.lacks("with the request " + name_of_socket_request(request) + " for a socket", ENOTTY);
   auto entry = call.tracee.get<ifreq>(argument);
   for (const NetworkInterface& link : interfaces) {
     const bool is_meant = request == SIOCGIFNAME ? entry.ifr_ifindex == link.index
