@@ -1,6 +1,7 @@
 // What the real kernel cannot show about outputs, clocks and the settings of a machine.
 #include <catch2/catch.hpp>
 
+#include "nodes/linux/kernel/constant_names.hpp"
 #include "tests/linux/cluster.hpp"
 
 namespace faultline::linux_test {
@@ -13,6 +14,40 @@ TEST_CASE("the output of a command is a pipe that hands over lines of at most 64
   const std::string longest = std::string(65536, 'x') + "\n";
   CHECK((cluster.output[0] == "ab\n\nc\n" + longest + longest + "xx\n"));
   CHECK(cluster.errors[0] == "pipe\n");
+}
+
+TEST_CASE("a line without its end comes out as a copy, and later as a whole") {
+  Cluster cluster(1);
+  const auto lines_in_next_second = [&] {
+    std::string lines;
+    const Time end = cluster.now + 1s;
+    for (std::optional<Time> wakes = cluster.now; wakes && *wakes < end;) {
+      cluster.now = *wakes;
+      const nodes::MachineOutput output = cluster[0].go_on();
+      for (const auto& line : output.texts) lines += line.text + "\n";
+      for (const auto& line : output.unfinished) lines += line.text + "...";
+      wakes = output.wakes;
+    }
+    cluster.now = end;
+    return lines;
+  };
+  cluster.start(0, {"sh", "-c", "printf a; sleep 1.5; printf b; sleep 1; printf 'c\\nd'; sleep 9"});
+  CHECK(lines_in_next_second() == "a...");
+  CHECK(lines_in_next_second() == "ab...");
+  CHECK(lines_in_next_second() == "abc\nd...");
+  cluster[0].kill_programs();
+  CHECK(lines_in_next_second() == "d\n");
+}
+
+TEST_CASE("a gap names the constants that Faultline knows") {
+  CHECK(nodes::os::name_of_socket_option(270, 11) == "NETLINK_EXT_ACK of level SOL_NETLINK");
+  CHECK(nodes::os::name_of_socket_option(6, 999) == "999 of level SOL_TCP");
+  CHECK(nodes::os::name_of_socket_option(999, 1) == "1 of level 999");
+  CHECK(nodes::os::name_of_control_message(1, 2) == "SCM_CREDENTIALS of level SOL_SOCKET");
+  CHECK(nodes::os::name_of_socket_request(0x8946) == "SIOCETHTOOL");
+  CHECK(nodes::os::name_of_netlink_request(26) == "RTM_GETROUTE");
+  CHECK(nodes::os::name_of_fcntl_command(8) == "F_SETOWN");
+  CHECK(nodes::os::name_of_prctl_option(22) == "PR_SET_SECCOMP");
 }
 
 TEST_CASE("a step of the wall clock moves the deadlines on this clock, and no durations") {

@@ -27,6 +27,7 @@ TEST_CASE("a command that cannot start names the program and the cause") {
   cluster.run_for(1s);
   const auto fails = [&](const std::string& program, const std::string& cause) {
     CHECK_THROWS_WITH(cluster.start(0, {program}), "cannot start \"" + program + "\": " + cause);
+    CHECK_THROWS_AS(cluster.start(0, {program}), nodes::CannotStart);
   };
   fails("missing", "it is in no folder of PATH, which is /usr/local/bin:/usr/bin:/bin");
   fails("./missing", "./missing does not exist on the machine");
@@ -69,6 +70,14 @@ TEST_CASE("a step of the wall clock ends a wait of a futex on this clock") {
   CHECK(cluster.output[0].empty());
   cluster.run_for(2s);
   CHECK_THAT(cluster.output[0], Catch::EndsWith("fails with ETIMEDOUT\n"));
+}
+
+TEST_CASE("a machine names the calls of newer kernels that it has refused, but for the probes of the C library") {
+  Cluster cluster(1);
+  cluster.start_case(0, {"process_makes_absent_calls"});
+  cluster.run_for(1s);
+  CHECK(cluster[0].absent_calls() == std::vector<std::string>{"inotify_init", "io_uring_setup", "openat2"});
+  CHECK(cluster[0].gaps().empty());
 }
 
 TEST_CASE("a call without a handler is a gap, and records change no digest") {

@@ -219,3 +219,8 @@ SIMULATED(process_race) {
 }
 
 SIMULATED(process_makes_unknown_call) { SHOW(syscall(SYS_tuxcall)); }
+
+SIMULATED(process_makes_absent_calls) {
+  for (const long number : {SYS_openat2, SYS_io_uring_setup, SYS_clone3, SYS_rseq, SYS_inotify_init, SYS_openat2})
+    syscall(number, 0, 0, 0, 0);
+}
