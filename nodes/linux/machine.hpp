@@ -161,7 +161,8 @@ class Machine {
   /// The sorted names of the calls that gave ENOSYS as on an older kernel, such as "inotify_init". They are no gaps.
   /// Those that only the C library tries, such as clone3, are left out.
   std::vector<std::string> absent_calls() const;
-  std::vector<std::string> host_files() const;  ///< the regular files of the host that programs have opened or run
+  /// The regular files of the host that programs have opened or run, and the folders whose names were read.
+  std::vector<std::string> host_files() const;
   /// From now on, each stop is appended to `records`. Null ends that.
   void record_calls(std::vector<CallRecord>* records);
 

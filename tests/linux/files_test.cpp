@@ -86,6 +86,42 @@ TEST_CASE("a machine has files of its own in place of those that tell about the 
                     Catch::Contains("there is no file or folder " + empty.path + "/b"));
 }
 
+TEST_CASE("a folder that a program lists is an input of the run, and its other files change no number of an inode") {
+  const HostFolder host;
+  host.write("b", "");
+  const auto print_inodes = [&] {
+    Cluster cluster(1, 1, [&](MachineSetup& setup) { setup.visible.push_back(host.path); });
+    cluster.start(0, {"sh", "-c", ": $0/*; : > new; stat -c %i new $0/b", host.path});
+    cluster.run_for(1s);
+    CHECK(cluster.statuses[0] == std::vector{0});
+    CHECK(std::ranges::count(cluster[0].host_files(), host.path) == 1);
+    return cluster.output[0];
+  };
+  const std::string before = print_inodes();
+  host.write("a", "");
+  CHECK(print_inodes() == before);
+}
+
+TEST_CASE("O_DIRECT needs whole sectors") {
+  Cluster cluster(1);
+  cluster.start_case(0, {"files_direct"});
+  cluster.run_for(1s);
+  CHECK(cluster.output[0] ==
+        "write(file, bytes, 7) fails with EINVAL\npwrite(file, bytes, 512, 7) fails with EINVAL\nwrite(file, bytes, "
+        "512) = 512\n"
+        "pread(file, bytes, 7, 0) fails with EINVAL\nftruncate(file, 7) + pread(file, bytes, 512, 0) = 7\n"
+        "pread(file, bytes, 512, 7) = 0\n");
+}
+
+TEST_CASE("it is a gap if a program opens a pipe again to change O_NONBLOCK") {
+  Cluster cluster(2);
+  cluster.start_case(0, {"files_pipe_again"});
+  cluster.start_case(1, {"files_pipe_again", "nonblocking"});
+  cluster.run_for(1s);
+  CHECK(cluster[0].gaps().empty());
+  CHECK(cluster[1].gaps().size() == 1);
+}
+
 TEST_CASE("a program that a machine has written can run") {
   Cluster cluster(1);
   cluster.start(0, {"sh", "-c", "cat /bin/echo > e; chmod +x e; ./e one; cat /bin/true > e; ./e two"});

@@ -40,9 +40,22 @@ std::vector<std::string> features_of_processor() {
   return {features.begin(), features.end()};
 }
 
-/// Nothing if it is no regular file that can be read. A scenario may name any path, such as that of a pipe.
+/// Of the names in it, without the temporary folders of machines, which programs do not see.
+std::string hash_of_host_folder(const std::string& path) {
+  std::set<std::string> names;
+  std::error_code error;
+  for (std::filesystem::directory_iterator at(path, error), end; !error && at != end; at.increment(error))
+    names.insert(at->path().filename());
+  std::string listing;
+  for (const std::string& name : names)
+    if (!name.starts_with("faultline-store-")) listing += name + "/";
+  return digest_text(hash_of(listing));
+}
+
+/// Nothing if it is no folder or readable file. A scenario may name any path, such as that of a pipe.
 std::optional<std::string> hash_of_host_file(const std::string& path) {
   std::error_code error;
+  if (std::filesystem::is_directory(path, error)) return hash_of_host_folder(path);
   if (!std::filesystem::is_regular_file(path, error)) return {};
   std::uintmax_t left = std::filesystem::file_size(path, error);
   std::ifstream file(path, std::ios::binary);

@@ -57,13 +57,13 @@ long read_folder(Call& call) {
 long enter_folder(Call& call, const PathEnd& end) {
   if (!end.inode || !end.inode->is_folder()) return -ENOTDIR;
   end.inode->require(X_OK);
-  call.process.folder = FileTree::path_of(*end.inode);
+  call.process.folder = end.inode;
   return 0;
 }
 
 long put_current_folder(Call& call) {
-  files_of(call).tree.search(call.process, ".", LastLink::Follow);  // throws if it was removed
-  const std::string path = call.process.folder + '\0';
+  if (call.process.folder->links == 0) return -ENOENT;
+  const std::string path = FileTree::path_of(*call.process.folder) + '\0';
   if (path.size() > call.args[1]) return -ERANGE;
   call.tracee.write(call.args[0], path);
   return std::ssize(path);

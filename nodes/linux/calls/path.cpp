@@ -16,8 +16,8 @@ long open_path(Call& call, int folder, Address path, int flags, mode_t mode) {
       std::distance(descriptors.entries.begin(), descriptors.entries.lower_bound(descriptors.limit)) ==
           descriptors.limit)
     return -EMFILE;
-  PathEnd end = search_at(call, folder, call.tracee.read_text(path), FileSystem::Parts::last_link_of_open(flags));
-  const auto opened = files_of(call).open(call.process, std::move(end), flags, mode);
+  const PathEnd end = search_at(call, folder, call.tracee.read_text(path), FileSystem::Parts::last_link_of_open(flags));
+  const auto opened = files_of(call).open(call.process, end, flags, mode);
   // The wait holds this description, so that the other end finds it. The next try opens one for the program.
   const auto fifo = std::dynamic_pointer_cast<OpenFifo>(opened);
   if (fifo && !fifo->is_nonblocking() && !fifo->has_met_other_end()) {
@@ -101,15 +101,6 @@ bool lies_in_folder(InodePtr inner, const InodePtr& folder) {
   return inner != nullptr;
 }
 
-/// Processes keep their current folders when these move.
-void move_current_folders(Kernel& kernel, const std::string& from, const std::string& to, bool exchanges) {
-  for (Process& process : kernel.processes) {
-    const std::string folder = process.folder + "/";
-    if (folder.starts_with(from + "/")) process.folder.replace(0, from.size(), to);
-    else if (exchanges && folder.starts_with(to + "/")) process.folder.replace(0, to.size(), from);
-  }
-}
-
 long rename_at(Call& call, int old_folder, Address old_path, int folder, Address path, int flags) {
   if (flags != 0 && flags != RENAME_NOREPLACE && flags != RENAME_EXCHANGE) return -EINVAL;
   const bool exchanges = flags == RENAME_EXCHANGE;
@@ -128,7 +119,6 @@ long rename_at(Call& call, int old_folder, Address old_path, int folder, Address
     if (end->inode && end->inode->volume != end->folder->volume) return -EBUSY;
   }
   if (to.inode && !exchanges) require_removable(call, to, from.inode->is_folder());
-  move_current_folders(call.kernel, FileTree::path_of(from), FileTree::path_of(to), exchanges);
   files_of(call).disk.change_names({{from.folder, from.name, from.inode, exchanges ? to.inode : nullptr},
                                     {to.folder, to.name, to.inode, from.inode}});
   return 0;

@@ -134,12 +134,12 @@ FoundProgram FileSystem::find_program(Process& process, const std::string& path)
   return program;
 }
 
-std::string FileSystem::find_folder(Process& process, const std::string& path) {
-  const PathEnd end = parts_->tree.search(process, path, LastLink::Follow);
+InodePtr FileSystem::find_folder(Process& process, const std::string& path) {
+  const PathEnd end = parts_->tree.search(parts_->tree.root, path, LastLink::Follow, &process);
   if (!end.exists()) throw Errno{ENOENT};
   if (!end.inode || !end.inode->is_folder()) throw Errno{ENOTDIR};
   end.inode->require(X_OK);
-  return FileTree::path_of(*end.inode);
+  return end.inode;
 }
 
 std::shared_ptr<FileMapping> FileSystem::map(Description& description, bool is_shared, int protection) {
@@ -228,6 +228,13 @@ bool FileSystem::wipe_disk() {
   const InodePtr old = parts_->tree.root;
   parts_->tree.root = parts_->tree.lay_out();
   take_other_volumes(parts_->tree.root, old);
+  for (Process& process : parts_->kernel.processes) {
+    try {
+      if (process.folder) process.folder = find_folder(process, FileTree::path_of(*process.folder));
+    } catch (const Errno&) {
+      continue;  // the new disk lacks its current folder
+    }
+  }
   visit_known_inodes(*old, [](const InodePtr& inode) { inode->links = 0; });
   old->links = 0;
   return true;
@@ -245,7 +252,9 @@ void FileSystem::save_files(const std::string& folder) const {
 }
 
 std::vector<std::string> FileSystem::host_files() const {
-  return {parts_->host_files.begin(), parts_->host_files.end()};
+  std::vector<std::string> paths;
+  std::ranges::set_union(parts_->host_files, parts_->tree.listed_host_folders, std::back_inserter(paths));
+  return paths;
 }
 
 }  // namespace faultline::nodes::os

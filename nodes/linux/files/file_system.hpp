@@ -40,8 +40,8 @@ class FileSystem {
   std::shared_ptr<Description> open(Process&, const std::string& path, int flags, mode_t mode = 0);
   /// Throws Errno, such as ENOENT or EACCES.
   FoundProgram find_program(Process&, const std::string& path);
-  /// The real path of an existing folder on the machine. Throws Errno.
-  std::string find_folder(Process&, const std::string& path);
+  /// A relative path begins at the root. Throws Errno.
+  std::shared_ptr<Inode> find_folder(Process&, const std::string& path);
   /// For mmap. If the mapping is shared and the file is open for writing, the disk watches the file for changes as long
   /// as the result exists. Throws Errno, such as ENODEV or EACCES.
   std::shared_ptr<FileMapping> map(Description&, bool is_shared, int protection);

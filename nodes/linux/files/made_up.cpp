@@ -148,7 +148,7 @@ InodePtr proc_folder_of(Kernel& kernel, int id) {
       });
     };
     return {{"exe", made_up_link(process->program)},
-            {"cwd", made_up_link(process->folder)},
+            {"cwd", made_up_link(process->folder ? FileTree::path_of(*process->folder) : "/")},
             {"root", made_up_link("/")},
             {"fd", proc_descriptors_of(kernel, id)},
             {"maps", file(proc_maps_of)},

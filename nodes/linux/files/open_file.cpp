@@ -42,7 +42,13 @@ OpenInode::~OpenInode() {
 
 void OpenInode::describe(struct stat& status) const { describe_inode(*inode, status); }
 
-std::string OpenInode::name() const { return FileTree::path_of(*inode) + (inode->links == 0 ? " (deleted)" : ""); }
+std::string OpenInode::name() const {
+  if (const InodePtr above = folder.lock()) {
+    const auto found = above->entries.find(entry);
+    if (found != above->entries.end() && found->second == inode) return FileTree::path_of(PathEnd{above, entry});
+  }
+  return FileTree::path_of(*inode) + (inode->links == 0 ? " (deleted)" : "");
+}
 
 void OpenInode::closed_by(int process) {
   if ((flags & O_PATH) != 0) return;
@@ -58,10 +64,15 @@ OpenFile::~OpenFile() {
   if (is_writable()) --inode->writers;
 }
 
+bool OpenFile::is_misaligned(std::uint64_t offset, std::size_t count) const {
+  return (flags & O_DIRECT) != 0 && inode->volume == Volume::Disk && (offset | count) % SimulatedDisk::sector != 0;
+}
+
 long OpenFile::read_at(std::uint64_t offset, std::string& out, std::size_t most) {
   if (inode->is_folder()) return -EISDIR;
   most = std::min(most, longest_read_of_file);
   if (inode->bytes) {
+    if (offset < size() && most > 0 && is_misaligned(offset, most)) return -EINVAL;
     out = inode->bytes->read(offset, most);
   } else if (inode->make_text) {
     if (offset == 0 || !text_) text_ = inode->make_text();
@@ -77,6 +88,7 @@ long OpenFile::read_at(std::uint64_t offset, std::string& out, std::size_t most)
 long OpenFile::write_at(std::uint64_t offset, std::string_view bytes) {
   if (inode->device == Device::Full) return -ENOSPC;
   if (!inode->bytes || bytes.empty()) return static_cast<long>(bytes.size());
+  if (is_misaligned(offset, bytes.size())) return -EINVAL;
   if (offset >= FileBytes::largest) return -EFBIG;
   bytes = bytes.substr(0, FileBytes::largest - offset);
   if ((inode->seals & (F_SEAL_WRITE | F_SEAL_FUTURE_WRITE)) != 0) return -EPERM;

@@ -17,6 +17,9 @@ class OpenInode : public Description {
   void closed_by(int process) override;
 
   const InodePtr inode;
+  /// Where it was opened, because the inode may have other names too.
+  std::weak_ptr<Inode> folder;
+  std::string entry;
 };
 
 class OpenFile : public OpenInode {
@@ -39,6 +42,8 @@ class OpenFile : public OpenInode {
   std::vector<std::string> names;  ///< of a folder, as they were when the program began to read it
 
  private:
+  bool is_misaligned(std::uint64_t offset, std::size_t count) const;
+
   Kernel& kernel_;
   std::optional<std::string> text_;  ///< of a file in /proc, as it was when the program read its beginning
 };

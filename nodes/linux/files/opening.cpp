@@ -14,14 +14,25 @@ constexpr int flags_that_stay =
     O_ACCMODE | O_APPEND | O_NONBLOCK | O_SYNC | O_ASYNC | O_DIRECT | O_NOATIME | O_NOFOLLOW | O_TMPFILE;
 
 /// Opens a pipe or the like through /proc/PID/fd.
-std::shared_ptr<Description> open_again(const std::shared_ptr<Description>& description, int flags) {
+std::shared_ptr<Description> open_again(Kernel& kernel, const std::shared_ptr<Description>& description, int flags) {
   struct stat status{};
   description->describe(status);
   if ((flags & O_DIRECTORY) != 0) throw Errno{ENOTDIR};
   if (!S_ISFIFO(status.st_mode) && !S_ISCHR(status.st_mode)) throw Errno{ENXIO};
   if ((flags & O_ACCMODE) == O_RDONLY && !description->is_readable()) throw Errno{EACCES};
   if ((flags & O_ACCMODE) == O_WRONLY && !description->is_writable()) throw Errno{EACCES};
+  // A write to the log of a machine never waits.
+  const bool may_wait = description->is_readable() || description->most_to_write() != SIZE_MAX;
+  if (may_wait && ((flags ^ description->flags) & O_NONBLOCK) != 0)
+    kernel.note_gap("a program opened a pipe again through /proc, but cannot change O_NONBLOCK in that way");
   return description;
+}
+
+std::shared_ptr<OpenFile> open_named_file(Kernel& kernel, const PathEnd& end, const InodePtr& inode, int flags) {
+  auto file = std::make_shared<OpenFile>(kernel, inode, flags);
+  file->folder = end.folder;
+  file->entry = end.name;
+  return file;
 }
 
 }  // namespace
@@ -59,7 +70,7 @@ void FileSystem::Parts::prepare_for_writing(Inode& file) {
                     " for writing, but its mappings keep the old bytes");
 }
 
-std::shared_ptr<Description> FileSystem::Parts::open(Process& process, PathEnd end, int flags, mode_t mode) {
+std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const PathEnd& end, int flags, mode_t mode) {
   if ((flags & O_PATH) != 0) flags &= O_PATH | O_DIRECTORY | O_NOFOLLOW;
   const bool writes = (flags & O_ACCMODE) != O_RDONLY, creates = (flags & O_CREAT) != 0;
   const bool is_nameless = (flags & O_TMPFILE) == O_TMPFILE;
@@ -68,11 +79,11 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, PathEnd e
   mode = S_IFREG | (mode & 07777 & ~process.umask);
   if (creates && end.has_slash) throw Errno{EISDIR};
   if (creates && (!end.exists() || (flags & O_EXCL) != 0))
-    return std::make_shared<OpenFile>(kernel, create(end, mode), kept_flags);
-  if (end.description) return open_again(end.description, flags);
+    return open_named_file(kernel, end, create(end, mode), kept_flags);
+  if (end.description) return open_again(kernel, end.description, flags);
   if (!end.inode) throw Errno{ENOENT};
 
-  const InodePtr inode = std::move(end.inode);
+  const InodePtr inode = end.inode;
   if ((flags & O_DIRECTORY) != 0 && !inode->is_folder()) throw Errno{ENOTDIR};
   if ((flags & O_PATH) != 0) return std::make_shared<OpenFile>(kernel, inode, kept_flags);
   if (is_nameless) {
@@ -99,7 +110,7 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, PathEnd e
     if ((inode->seals & F_SEAL_SHRINK) != 0 && inode->bytes->size() > 0) throw Errno{EPERM};
     disk.resize(inode, 0);
   }
-  return std::make_shared<OpenFile>(kernel, inode, kept_flags);
+  return open_named_file(kernel, end, inode, kept_flags);
 }
 
 }  // namespace faultline::nodes::os

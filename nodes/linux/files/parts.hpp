@@ -17,7 +17,7 @@ struct FileSystem::Parts {
 
   // files/opening.cpp defines these. They throw Errno.
   static LastLink last_link_of_open(int flags);
-  std::shared_ptr<Description> open(Process&, PathEnd, int flags, mode_t);
+  std::shared_ptr<Description> open(Process&, const PathEnd&, int flags, mode_t);
   /// Checks that programs may add, remove or replace a name in this folder.
   static void require_changeable(const Inode& folder);
   /// Checks that a new name can be made there.

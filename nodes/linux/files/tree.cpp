@@ -7,6 +7,7 @@
 #include <set>
 
 #include "nodes/linux/files/open_file.hpp"
+#include "sim/core/hash.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -17,11 +18,18 @@ std::string path_below(const std::string& folder, std::string_view name) {
   return (folder == "/" ? folder : folder + "/") + std::string(name);
 }
 
+/// It does not depend on other files of the host. It lies above all counted numbers, and a double can hold it.
+std::uint64_t number_of_host_inode(const Inode& folder, std::string_view name) {
+  return mix(folder.number + hash_of(name)) >> 13 | std::uint64_t{1} << 51;
+}
+
 }  // namespace
 
-InodePtr FileTree::make(mode_t mode, Volume volume) {
+InodePtr FileTree::make(mode_t mode, Volume volume) { return make(mode, volume, ++count_); }
+
+InodePtr FileTree::make(mode_t mode, Volume volume, std::uint64_t number) {
   auto inode = std::make_shared<Inode>();
-  inode->number = ++count_;
+  inode->number = number;
   inode->volume = volume;
   inode->mode = mode;
   inode->accessed = inode->modified = inode->changed = now();
@@ -35,11 +43,11 @@ InodePtr FileTree::make_text_file(std::string text, Volume volume) {
   return file;
 }
 
-InodePtr FileTree::import(const std::string& host_path, Volume volume) {
+InodePtr FileTree::import(const std::string& host_path, Volume volume, std::optional<std::uint64_t> number) {
   struct stat status{};
   if (lstat(host_path.c_str(), &status) != 0) return nullptr;
   if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode) && !S_ISLNK(status.st_mode)) return nullptr;
-  InodePtr inode = make(status.st_mode & (S_IFMT | 0777), volume);
+  InodePtr inode = make(status.st_mode & (S_IFMT | 0777), volume, number ? *number : ++count_);
   if (inode->is_regular()) {
     inode->bytes = std::make_unique<FileBytes>(store_, host_path, status.st_size);
     inode->modified = {status.st_mtim.tv_sec, 0};  // Python compares it with that in a compiled file
@@ -77,7 +85,7 @@ InodePtr FileTree::find(const InodePtr& folder, std::string_view name, Process* 
     return found == entries.end() ? nullptr : found->second;
   }
   if (folder->host_folder.empty() || name.starts_with(Store::prefix)) return nullptr;
-  InodePtr inode = import(path_below(folder->host_folder, name), folder->volume);
+  InodePtr inode = import(path_below(folder->host_folder, name), folder->volume, number_of_host_inode(*folder, name));
   if (!inode) return nullptr;
   inode->is_of_host = folder->is_of_host;
   if (!folder->is_of_host) inode->mode |= S_IRUSR | S_IWUSR;  // a prepared file belongs to the machine
@@ -93,6 +101,7 @@ FolderEntries FileTree::list(const InodePtr& folder, Process* reader) {
          at.increment(error))
       names.insert(at->path().filename());
     for (const std::string& name : names) find(folder, name, reader);
+    listed_host_folders.insert(folder->host_folder);
     folder->host_folder.clear();
     std::erase_if(folder->entries, [](const auto& entry) { return !entry.second; });
   }
@@ -115,10 +124,7 @@ InodePtr FileTree::parent_of(const InodePtr& folder) const {
 }
 
 PathEnd FileTree::search(Process& process, std::string_view path, LastLink last) {
-  if (path.starts_with('/')) return search(root, path, last, &process);
-  const InodePtr start = search(root, process.folder + "/", LastLink::Follow, &process).inode;
-  if (!start) throw Errno{ENOENT};
-  return search(start, path, last, &process);
+  return search(process.folder, path, last, &process);
 }
 
 PathEnd FileTree::search(InodePtr start, std::string_view path, LastLink last, Process* reader) {

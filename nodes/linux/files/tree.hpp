@@ -1,5 +1,7 @@
 // tree.hpp: the folders of a machine, and the search for a path in them. It only reads the host.
 #pragma once
+#include <set>
+
 #include "nodes/linux/files/inode.hpp"
 #include "nodes/linux/kernel/kernel.hpp"
 
@@ -30,14 +32,16 @@ class FileTree {
   FileTree(Kernel& kernel, Store& store) : kernel_(kernel), store_(store) {}
 
   InodePtr root;
+  std::set<std::string> listed_host_folders;  ///< their names are an input of the run
 
   /// A tree as it is at the first start. Throws std::runtime_error. files/layout.cpp defines it.
   InodePtr lay_out();
   /// A new inode without a name.
   InodePtr make(mode_t, Volume);
   InodePtr make_text_file(std::string text, Volume);
-  /// Null unless the host has a regular file, a folder or a symbolic link there.
-  InodePtr import(const std::string& host_path, Volume);
+  /// Null unless the host has a regular file, a folder or a symbolic link there. Without a number, it gets the next
+  /// one.
+  InodePtr import(const std::string& host_path, Volume, std::optional<std::uint64_t> number = {});
   timespec now() const { return to_timespec(kernel_.clocks.read(CLOCK_REALTIME)); }
 
   /// `reader` may be null outside of /proc.
@@ -55,6 +59,7 @@ class FileTree {
   static std::string path_of(const PathEnd&);
 
  private:
+  InodePtr make(mode_t, Volume, std::uint64_t number);
   PathEnd search(InodePtr start, std::string_view path, LastLink, Process* reader, int& links_left);
   void place(const InodePtr& folder, const std::string& name, const InodePtr&);
   void place(const std::string& path, const InodePtr&);

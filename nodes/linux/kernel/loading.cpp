@@ -123,7 +123,6 @@ std::string why_not_runnable(int error) {
 }
 
 void start_program(Kernel& kernel, Process& process, const Command& command) {
-  process.folder = "/";
   try {
     process.folder = kernel.files->find_folder(process, command.folder);
   } catch (const Errno&) {

@@ -10,6 +10,7 @@
 namespace faultline::nodes::os {
 
 struct AddressSpace;     // calls/memory.hpp
+struct Inode;            // files/inode.hpp
 struct ProcessSignals;   // kernel/signals.hpp
 struct ThreadSignals;    // kernel/signals.hpp
 struct ProcessSettings;  // calls/system.cpp
@@ -23,7 +24,7 @@ struct Process {
   std::string name{};                    ///< the last part of `program`
   std::string program{};                 ///< its absolute path on the machine, without symbolic links
   std::vector<std::string> arguments{};  ///< of its last execve
-  std::string folder{};                  ///< the current one, absolute and without symbolic links
+  std::shared_ptr<Inode> folder{};       ///< the current one. It may have been removed
   mode_t umask = 022;
   Descriptors descriptors{};
   std::optional<int> status{};  ///< as for wait4. Once it is set, no thread runs again

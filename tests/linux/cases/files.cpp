@@ -39,6 +39,36 @@ int lock_file_range(int file, int command, short type, long start, long size) {
 
 }  // namespace
 
+COMPARED(files_removed_names) {
+  const int start = open(".", O_RDONLY);
+  SHOW(mkdir("d", 0755) + chdir("d") + unlinkat(start, "d", AT_REMOVEDIR) + mkdirat(start, "d", 0755));
+  SHOW(creat("new", 0600));
+  char path[4096] = {};
+  SHOW(syscall(SYS_getcwd, path, sizeof path));
+  SHOW(chdir(".."));
+  SHOW(dup2(creat("first", 0600), 50) + link("first", "other") + unlink("other"));
+  SHOW(readlink("/proc/self/fd/50", path, sizeof path - 1) > 0);
+  std::puts(std::strrchr(path, '/'));
+}
+
+SIMULATED(files_direct) {
+  alignas(4096) static char bytes[1024];
+  const int file = open("a", O_RDWR | O_CREAT | O_DIRECT, 0600);
+  SHOW(write(file, bytes, 7));
+  SHOW(pwrite(file, bytes, 512, 7));
+  SHOW(write(file, bytes, 512));
+  SHOW(pread(file, bytes, 7, 0));
+  SHOW(ftruncate(file, 7) + pread(file, bytes, 512, 0));
+  SHOW(pread(file, bytes, 512, 7));
+}
+
+SIMULATED(files_pipe_again) {
+  int ends[2];
+  SHOW(pipe(ends) + dup2(ends[0], 50));
+  SHOW(open("/dev/stdout", O_WRONLY | O_NONBLOCK) > 0);
+  SHOW(open("/proc/self/fd/50", *linux_cases::arguments ? O_NONBLOCK : 0) > 0);
+}
+
 COMPARED(files_open) {
   SHOW(syscall(SYS_creat, "a", 0666));
   SHOW(syscall(SYS_mkdir, "d", 0777));
