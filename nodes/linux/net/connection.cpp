@@ -9,6 +9,9 @@ namespace {
 // What tcp_retries2 = 15 and tcp_orphan_retries = 8 come to.
 constexpr Duration retransmission_limit = 924'600ms, orphan_retransmission_limit = 102'200ms;
 constexpr int most_window_probes = 15, syn_ack_retries = 5;
+// The payload of a frame of Ethernet, if TCP has timestamps.
+constexpr std::uint64_t payload_of_frame = 1448, one_split_in = 8;
+constexpr Duration pause_between_bursts = 100us;
 constexpr std::uint64_t most_receive_buffer = 6 << 20;
 
 }  // namespace
@@ -70,8 +73,8 @@ long Connection::read(std::string& out, std::size_t most, bool peeks) {
   if (peeks) return static_cast<long>(out.size());
   received_.drop(out.size());
   grow_receive_buffer(out.size());
-  const std::uint64_t window = edge_ - std::min(edge_, expected_);
-  const std::uint64_t gain = possible_edge() - edge_;
+  const std::uint64_t window = window_end_ - std::min(window_end_, expected_);
+  const std::uint64_t gain = possible_window_end() - window_end_;
   if (state == State::Open && !has_fin_ && gain > std::min<std::uint64_t>(window, options->receive_buffer / 4)) {
     send_ack();
     schedule();
@@ -160,17 +163,17 @@ void Connection::describe(tcp_info& info) const {
 // ---- sending
 
 /// The window never shrinks, and it grows only by a useful amount.
-std::uint64_t Connection::possible_edge() const {
+std::uint64_t Connection::possible_window_end() const {
   const auto buffer = static_cast<std::uint64_t>(options->receive_buffer);
   const std::uint64_t room = buffer - std::min(buffer, received_.size());
-  return std::max(edge_, expected_ + (room < std::min(buffer / 2, small_segment) ? 0 : room));
+  return std::max(window_end_, expected_ + (room < std::min(buffer / 2, small_segment) ? 0 : room));
 }
 
 void Connection::send(Packet::Kind kind, std::uint64_t sequence, std::string_view bytes) {
   // As a selective acknowledgement does, an Ack tells where a hole ends.
   if (kind == Packet::Kind::Ack && !early_.empty()) bytes = bytes_of(early_.begin()->first);
-  edge_ = possible_edge();
-  told_ = expected_;
+  window_end_ = possible_window_end();
+  last_ack_sent_ = expected_;
   ack_at_.reset();
   network_.send({.kind = kind,
                  .from = key.address,
@@ -179,7 +182,7 @@ void Connection::send(Packet::Kind kind, std::uint64_t sequence, std::string_vie
                  .to_port = key.peer_port,
                  .sequence = sequence,
                  .acknowledged = expected_,
-                 .window = static_cast<std::uint32_t>(edge_ - expected_),
+                 .window = static_cast<std::uint32_t>(window_end_ - expected_),
                  .bytes = std::string(bytes)});
 }
 
@@ -212,13 +215,27 @@ std::uint64_t Connection::send_from(std::uint64_t sequence, std::uint64_t limit)
 
 void Connection::send_first_again() { next_ = std::max(next_, send_from(unacknowledged_, highest_)); }
 
+/// On a real path, a segment is many frames, and the peer may read between any two. That matters for the last segment.
+std::uint64_t Connection::end_of_first_burst() {
+  const std::uint64_t size = end_ - next_;
+  const bool may_split = !is_local_ && next_ == highest_ && size > payload_of_frame && size <= segment_size();
+  if (!may_split || network_.draws.below(one_split_in) != 0) return end_;
+  resume_at_ = network_.now() + pause_between_bursts;
+  return next_ + (1 + network_.draws.below((size - 1) / payload_of_frame)) * payload_of_frame;
+}
+
+void Connection::resume() {
+  resume_at_.reset();
+  transmit();
+}
+
 void Connection::transmit() {
   if (state != State::Open) return;
-  const std::uint64_t limit = std::min(peer_edge_, unacknowledged_ + congestion_window_);
-  while (next_ < std::min(end_, limit)) {
+  const std::uint64_t limit = std::min(peer_window_end_, unacknowledged_ + congestion_window_);
+  while (next_ < std::min(end_, limit) && !resume_at_) {
     const bool is_cut_short = limit < std::min(end_, next_ + segment_size());
     if (is_cut_short && next_ > unacknowledged_) break;  // the next acknowledgement makes room for a whole segment
-    next_ = send_from(next_, limit);
+    next_ = send_from(next_, std::min(limit, end_of_first_burst()));
   }
   if (next_ == end_ && is_write_shut_) next_ = send_from(next_, limit);
 }
@@ -250,7 +267,7 @@ void Connection::schedule() {
   std::optional<Time> due;
   if (state == State::TimeWait) due = end_at_;
   if (!is_over())
-    for (const auto& time : {retry_at_, repair_at_, ack_at_, end_at_, keepalive_time(), user_deadline()})
+    for (const auto& time : {resume_at_, retry_at_, repair_at_, ack_at_, end_at_, keepalive_time(), user_deadline()})
       keep_earliest(due, time);
   if (due == scheduled_at_) return;
   if (scheduled_at_) network_.timers->waiting.erase({*scheduled_at_, key});
@@ -262,6 +279,7 @@ void Connection::ring() {
   const auto has_come = [this](std::optional<Time> time) { return time && *time <= network_.now(); };
   if (has_come(end_at_)) finish(0);
   else if (has_come(user_deadline())) finish(ETIMEDOUT);
+  else if (has_come(resume_at_)) resume();
   else if (has_come(retry_at_)) retry();
   else if (has_come(repair_at_)) repair();
   else if (has_come(keepalive_time())) keep_alive();

@@ -87,13 +87,15 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::uint64_t send_from(std::uint64_t sequence, std::uint64_t limit);
   void send_first_again();
   void transmit();
+  std::uint64_t end_of_first_burst();
+  void resume();
   void finish(int error_for_socket);
   void retry();
   void repair();
   void keep_alive();
   void grow_receive_buffer(std::size_t read);
   std::uint64_t segment_size() const;
-  std::uint64_t possible_edge() const;
+  std::uint64_t possible_window_end() const;
   Duration timeout() const;
   std::optional<Time> keepalive_time() const;
   std::optional<Time> user_deadline() const;
@@ -120,7 +122,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   // ---- sending. The Syn has the first sequence number, and the Fin has `end_`
   ByteQueue sending_;  ///< from `unacknowledged_` to `end_`
   std::uint64_t unacknowledged_, next_, highest_, end_;
-  std::uint64_t peer_edge_ = 0;  ///< the end of the window of the peer
+  std::uint64_t peer_window_end_ = 0;  ///< the end of the window of the peer
   std::uint64_t congestion_window_, slow_start_end_ = UINT64_MAX;
   std::uint64_t repair_end_ = 0;  ///< each acknowledgement below it shows another lost segment
 
@@ -128,7 +130,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   ByteQueue received_;
   std::map<std::uint64_t, std::string> early_;  ///< segments after a hole
   std::uint64_t peer_start_ = 0, expected_ = 0;
-  std::uint64_t told_ = 0, edge_ = 0;  ///< the last acknowledgement that was sent, and the end of its window
+  std::uint64_t last_ack_sent_ = 0,
+                window_end_ = 0;  ///< the last acknowledgement that was sent, and the end of its window
   std::optional<std::uint64_t> peer_end_;
   std::uint64_t read_in_round_ = 0;
 
@@ -138,7 +141,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::optional<Timed> timed_;
   std::optional<Time> resent_at_;
   Time sent_at_{}, heard_at_{}, probed_at_{}, stalled_at_{}, round_began_at_{};
-  int backoff_ = 0, probes_ = 0;  ///< doublings of the time-out; probes without an answer
+  int backoff_ = 0, probes_ = 0;   ///< doublings of the time-out; probes without an answer
+  std::optional<Time> resume_at_;  ///< of sending, between two parts of a write
   std::optional<Time> retry_at_, repair_at_, ack_at_, end_at_, scheduled_at_;
 };
 

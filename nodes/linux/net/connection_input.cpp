@@ -31,7 +31,7 @@ void Connection::take(const Packet& packet) {
     take_syn(packet);
   } else if (!is_opening() || take_handshake(packet)) {
     const bool is_of_this_connection =
-        packet.sequence >= peer_start_ && packet.sequence <= edge_ + 1 && packet.acknowledged <= highest_;
+        packet.sequence >= peer_start_ && packet.sequence <= window_end_ + 1 && packet.acknowledged <= highest_;
     if (is_of_this_connection) {
       heard_at_ = network_.now();
       probes_ = 0;
@@ -63,7 +63,7 @@ void Connection::take_reset(const Packet& packet) {
   } else if (packet.sequence == expected_ || (has_fin_ && packet.sequence + 1 == expected_)) {
     if (state == State::TimeWait) finish(0);
     else finish(has_fin_ && !is_write_shut_ ? EPIPE : ECONNRESET);
-  } else if (packet.sequence > expected_ && packet.sequence <= edge_ + 1) {
+  } else if (packet.sequence > expected_ && packet.sequence <= window_end_ + 1) {
     send_ack();  // the answer is a Reset with the exact number (RFC 5961)
   }
 }
@@ -79,7 +79,7 @@ bool Connection::take_handshake(const Packet& packet) {
   if (state == State::SynSent) {
     if (packet.kind != Packet::Kind::SynAck) return false;
     peer_start_ = packet.sequence;
-    expected_ = edge_ = packet.sequence + 1;
+    expected_ = window_end_ = packet.sequence + 1;
   }
   if (backlog) {
     if (backlog->is_full()) return false;
@@ -96,12 +96,12 @@ bool Connection::take_handshake(const Packet& packet) {
 void Connection::take_acknowledgement(const Packet& packet) {
   if (state != State::Open) return;
   const std::uint64_t edge = packet.acknowledged + packet.window;
-  const bool opens_window = edge > peer_edge_;
+  const bool opens_window = edge > peer_window_end_;
   if (opens_window && highest_ == unacknowledged_ && retry_at_) {  // the probes are over
     retry_at_.reset();
     backoff_ = 0;
   }
-  peer_edge_ = std::max(peer_edge_, edge);
+  peer_window_end_ = std::max(peer_window_end_, edge);
   if (packet.acknowledged > unacknowledged_) return advance(packet.acknowledged);
   const bool tells_of_hole = packet.kind == Packet::Kind::Ack && !packet.bytes.empty() &&
                              packet.acknowledged == unacknowledged_ && highest_ > unacknowledged_;
@@ -112,7 +112,7 @@ void Connection::take_acknowledgement(const Packet& packet) {
 void Connection::advance(std::uint64_t acknowledged) {
   const bool had_room = has_room();
   const std::uint64_t count = acknowledged - unacknowledged_;
-  const std::uint64_t sendable = std::min(end_, peer_edge_) - std::min(end_, unacknowledged_);
+  const std::uint64_t sendable = std::min(end_, peer_window_end_) - std::min(end_, unacknowledged_);
   if (2 * sendable >= congestion_window_ && congestion_window_ < most_send_buffer)
     congestion_window_ += congestion_window_ < slow_start_end_ ? count : count * small_segment / congestion_window_;
   if (!options->is_send_buffer_fixed) {
@@ -162,7 +162,7 @@ void Connection::take_data(const Packet& packet) {
   }
   if (expected_ != before) ++wakes;
   const bool may_delay = expected_ != before && !had_hole && !is_local_ && !(has_fin_ && is_write_shut_) &&
-                         expected_ - told_ < 2 * small_segment && expected_ + small_segment <= edge_;
+                         expected_ - last_ack_sent_ < 2 * small_segment && expected_ + small_segment <= window_end_;
   if (!may_delay) send_ack();
   else if (!ack_at_) ack_at_ = network_.now() + ack_delay;
 }
