@@ -139,8 +139,62 @@ TEST_CASE("after a failed fsync the next one succeeds, and a loss of power still
 
 TEST_CASE("the disk writes back early when undoing would take much memory") {
   BareDisk bare;
+  const InodePtr other =
+      bare.files.create(bare.files.tree.search(bare.files.tree.root, "/data/b", {}, nullptr), S_IFREG);
+  bare.disk.write(other, 0, "x");
   for (char letter = 'a'; letter <= 'l'; ++letter) bare.disk.write(bare.file, 0, std::string(4 << 20, letter));
   CHECK(bare.file->unsynced->size() <= 9);
+  CHECK(bare.file->unsynced->size() >= 6);
+  CHECK(other->unsynced);
+}
+
+TEST_CASE("a sync of a range saves its pages and the size that they need, and nothing else") {
+  BareDisk bare;
+  const auto sync_second_page = [&] { bare.disk.sync_at_once({bare.file, {4096, 4097}}); };
+  CHECK(bare.outcomes("aaaaaaaa",
+                      [&] {
+                        bare.write(7, "bbbbbbbbbb");
+                        sync_second_page();
+                      }) == Outcomes{"aaaaaaaabbbbbbbb", "aaaaaaabbbbbbbbb", "aaaaaaaabbbbbbbb.", "aaaaaaabbbbbbbbb.",
+                                     "aaaaaaaabbbbbbbbb", "aaaaaaabbbbbbbbbb"});
+  CHECK(bare.outcomes("aaaaaaaaaa", [&] {
+    bare.disk.resize(bare.file, 0);
+    bare.write(0, "b");
+    bare.write(8, "c");
+    sync_second_page();
+  }) == Outcomes{"........c", "b.......c"});
+}
+
+TEST_CASE("a full disk takes the part of a write that needs no new block") {
+  BareDisk bare;
+  bare.write(0, "a");
+  bare.disk.condition.is_full = true;
+  CHECK(bare.disk.write(bare.file, 100, std::string(8000, 'b')) == 3996);
+  CHECK(bare.disk.has_failed);
+  CHECK_THROWS_AS(bare.disk.write(bare.file, 4096, "b"), nodes::os::Errno);
+}
+
+TEST_CASE("on a full disk, zeros need space before they replace data, and a mapping that needs space is a gap") {
+  Cluster cluster(1);
+  CHECK(run_steps(cluster, {"write a 1", "write sparse", "truncate sparse 4096"}) == "");
+  cluster[0].set_disk({.is_full = true});
+  CHECK(run_steps(cluster, {"zero a 8192", "print a", "zero a 4096", "print a", "msync a 2"}) ==
+        "zero a: ENOSPC\na=1\na=\n");
+  CHECK(cluster[0].gaps().empty());
+  CHECK(run_steps(cluster, {"msync sparse 2"}) == "");
+  CHECK(cluster[0].gaps().size() == 1);
+}
+
+TEST_CASE("a synchronous write and msync save only their range") {
+  const std::string how = GENERATE("O_DSYNC", "RWF_DSYNC", "RWF_SYNC", "msync");
+  Cluster cluster(1);
+  Outcomes found;
+  for (int round = 0; round < 8; ++round) {
+    CHECK(run_steps(cluster, {"replace a 1", "truncate a 8192", "sync", "sync_page a " + how}) == "");
+    cluster[0].lose_power();
+    found.insert(run_steps(cluster, {"print_pages a"}));
+  }
+  CHECK(found == Outcomes{"12\n", "22\n"});
 }
 
 TEST_CASE("bits rot only in bytes that were written") {
@@ -187,6 +241,37 @@ TEST_CASE("names and mapped bytes need the right sync") {
                           {"s/a", "n/d/e/a", "ms", "o", "r/a", "gone", "m", "w", "/dev/shm/a", "/run/a"}) ==
         Outcomes{"s/a=2", "n/d/e/a=2", "ms=2", "o=2", "r/a=1", "r/a=2", "gone=1", "print gone: ENOENT", "m=1", "m=2",
                  "w=1", "w=2", "print /dev/shm/a: ENOENT", "print /run/a: ENOENT"});
+}
+
+TEST_CASE("fsync of a file saves its rename, and fdatasync does so only with a new size") {
+  constexpr int rounds = 10;
+  Cluster cluster(1);
+  for (int round = 0; round < rounds; ++round) {
+    const std::string folder = std::to_string(round);
+    CHECK(run_steps(cluster, {"mkdir " + folder, "enter " + folder, "write t 1", "write u 1", "write v 1", "sync",
+                              "rename t a", "fsync a"}) == "");
+    cluster[0].lose_power();
+    CHECK(run_steps(cluster, {"enter " + folder, "append u 2", "rename u b", "fdatasync b", "write v 2", "rename v c",
+                              "fdatasync c"}) == "");
+    cluster[0].lose_power();
+  }
+  CHECK(printed_in_rounds(cluster, rounds, {"a", "b", "c"}) == Outcomes{"a=1", "b=12", "c=2", "print c: ENOENT"});
+}
+
+TEST_CASE("a loss of power can undo MADV_REMOVE, and can leave what stood in a mapping for a second") {
+  constexpr int rounds = 20;
+  Cluster cluster(1);
+  for (int round = 0; round < rounds; ++round) {
+    const std::string folder = std::to_string(round);
+    run_steps(cluster,
+              {"mkdir " + folder, "enter " + folder, "write hole 1", "write flag 1", "sync", "remove_page hole",
+               "map flag 2", "sleep 1000", "map flag 3"},
+              2s);
+    cluster[0].lose_power();
+  }
+  const Outcomes found = printed_in_rounds(cluster, rounds, {"hole", "flag"});
+  CHECK(found.contains("hole=1"));
+  CHECK(found.contains("flag=2"));
 }
 
 TEST_CASE("a sync of a name takes all earlier changes of names along, and no later one") {

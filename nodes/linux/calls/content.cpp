@@ -75,15 +75,14 @@ long read_file_at(Call& call, const Pieces& pieces) {
 long write_file_at(Call& call, const Pieces& pieces, std::optional<std::uint64_t> given, int flags = 0) {
   const auto file = usable_file(call, ESPIPE);
   if (!file->is_writable()) return -EBADF;
-  const bool appends = (file->flags & O_APPEND) != 0 || (flags & RWF_APPEND) != 0;
-  const std::uint64_t offset = appends ? file->size() : given.value_or(file->position);
+  const std::uint64_t offset = file->start_of_write(given, (flags & RWF_APPEND) != 0);
   const long count = transfer_in_steps(size_of(pieces), [&](std::size_t done, std::size_t size) {
     return file->write_at(offset + done, gather(call, pieces, done, size));
   });
   if (count <= 0) return count;
   if (!given) file->position = offset + count;
-  if ((flags & (RWF_SYNC | RWF_DSYNC)) != 0) return files_of(call).disk.sync(call, file->inode, count);
-  return file->after_write(call, count);
+  const int sync_flags = ((flags & RWF_SYNC) != 0 ? O_SYNC : 0) | ((flags & RWF_DSYNC) != 0 ? O_DSYNC : 0);
+  return file->sync_written(call, count, file->flags | sync_flags);
 }
 
 Pieces listed_file_pieces(const Call& call) { return pieces_at(call, call.args[1], call.args[2]); }
@@ -141,8 +140,9 @@ long allocate_in_file(Call& call) {
   if (range.end > FileBytes::largest) return -EFBIG;
   if (mode != 0 && (file->seals & (F_SEAL_WRITE | F_SEAL_FUTURE_WRITE)) != 0) return -EPERM;
   SimulatedDisk& disk = files_of(call).disk;
-  if (mode != 0) disk.punch_hole(file, range);
-  if (!punches) disk.allocate(file, range);
+  if (punches) disk.punch_hole(file, range);
+  else if (mode != 0) disk.write_zeros(file, range);
+  else disk.allocate(file, range);
   return keeps_size || range.end <= file->bytes->size() ? 0 : resize_file(call, file, range.end);
 }
 

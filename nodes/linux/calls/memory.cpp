@@ -72,13 +72,19 @@ long sync_memory(Call& call) {
   if (const long error = check_mapped_range(call, from, call.args[1]); error != 0) return error;
   if ((flags & MS_SYNC) == 0 || from == to) return 0;
   std::vector<std::shared_ptr<FileMapping>> files;
+  ByteRanges synced;
   for (const MemoryRegion& region : regions_of(call.tracee)) {
     if (!region.is_shared || region.to <= from || to <= region.from) continue;
     const std::shared_ptr<FileMapping> file = memory_of(call.process).find(region.path);
-    if (file && std::ranges::find(files, file) == files.end()) files.push_back(file);
+    if (!file) continue;
+    if (std::ranges::find(files, file) == files.end()) files.push_back(file);
+    synced.add({region.offset + (std::max(from, region.from) - region.from),
+                region.offset + (std::min(to, region.to) - region.from)});
   }
   if (files.size() > 1) return call.lacks("over several files", EINVAL);
-  return files.empty() ? 0 : files[0]->sync(call);
+  const std::vector<ByteRange> parts = synced.within({0, UINT64_MAX});
+  if (parts.size() > 1) return call.lacks("over separate parts of a file", EINVAL);
+  return parts.empty() ? 0 : files[0]->sync(call, parts[0]);
 }
 
 // The filter lets the usual kinds of advice pass.

@@ -6,12 +6,13 @@ namespace {
 
 long sync_one_file(Call& call) {
   const InodePtr inode = usable_file(call, EINVAL)->inode;
-  return inode->volume == Volume::MadeUp ? -EINVAL : files_of(call).disk.sync(call, inode);
+  if (inode->volume == Volume::MadeUp) return -EINVAL;
+  return files_of(call).disk.sync(call, {.inode = inode, .is_for_data = call.number == SYS_fdatasync});
 }
 
 long sync_volume_of_file(Call& call) {
   const InodePtr inode = end_at(usable_description(call)).inode;
-  return inode && inode->volume == Volume::Disk ? files_of(call).disk.sync(call, nullptr) : 0;
+  return inode && inode->volume == Volume::Disk ? files_of(call).disk.sync(call, {}) : 0;
 }
 
 /// It makes nothing durable, because it writes neither the journal nor the cache of the device.
@@ -30,7 +31,7 @@ Handlers sync_calls() {
   return {
       {SYS_fsync, sync_one_file},
       {SYS_fdatasync, sync_one_file},
-      {SYS_sync, [](Call& c) { return files_of(c).disk.sync(c, nullptr); }},
+      {SYS_sync, [](Call& c) { return files_of(c).disk.sync(c, {}); }},
       {SYS_syncfs, sync_volume_of_file},
       {SYS_sync_file_range, write_out_file_range},
   };

@@ -5,14 +5,7 @@
 namespace faultline::nodes::os {
 namespace {
 
-constexpr Duration age_of_write_back = 30s, time_between_looks_at_mappings = 5s;
-constexpr std::uint64_t most_memory_for_undoing = 32 << 20, memory_of_a_note = 200, compared_at_once = 1 << 16;
-
-std::uint64_t memory_for_undoing(const DataChange& change) {
-  std::uint64_t memory = memory_of_a_note;
-  for (const DataChange::Bytes& old : change.old_bytes) memory += old.bytes.size();
-  return memory;
-}
+constexpr std::uint64_t compared_at_once = 1 << 16;
 
 }  // namespace
 
@@ -24,14 +17,14 @@ class SimulatedDisk::Watch : public Alarm {
     known.move_to_store();
     file_->bytes->copy_to(disk.store_.descriptor(known.stored_name()));
     known.filled = file_->bytes->filled;
-    next_ = disk_.kernel_.clocks.now + time_between_looks_at_mappings;
+    schedule();
   }
   Watch(const Watch&) = delete;
   Watch& operator=(const Watch&) = delete;
   ~Watch() override {
     disk_.watches_.erase(file_->number);
     try {
-      look();
+      record_differences();
     } catch (const std::runtime_error&) {
       disk_.kernel_.note_gap("the host failed while Faultline read a mapped file");
     }
@@ -39,17 +32,18 @@ class SimulatedDisk::Watch : public Alarm {
 
   std::optional<Time> due() const override { return next_; }
   void ring() override {
-    look();
-    next_ = disk_.kernel_.clocks.now + time_between_looks_at_mappings;
+    record_differences();
+    schedule();
   }
 
-  void look() {
+  void record_differences() {
     ByteRanges sectors;
     for (const ByteRange extent : file_->bytes->real_extents()) sectors.add(extent.widened(sector));
-    for (const ByteRange range : sectors.within({0, FileBytes::largest})) look(range);
+    for (const ByteRange part : known.filled.within({0, known.size()})) sectors.add(part.widened(sector));  // holes
+    for (const ByteRange range : sectors.within({0, FileBytes::largest})) record_differences(range);
   }
 
-  void look(ByteRange range) {
+  void record_differences(ByteRange range) {
     range = range.widened(sector);
     range.end = std::min(range.end, known.size());
     for (std::uint64_t at = range.begin; at < range.end; at += compared_at_once) {
@@ -59,7 +53,10 @@ class SimulatedDisk::Watch : public Alarm {
       for (std::uint64_t i = 0; i < size; i += sector) {
         const std::string_view part = std::string_view(now).substr(i, sector);
         if (before.compare(i, sector, part) == 0) continue;
-        disk_.note(file_, known, {at + i, at + i + part.size()}, known.size());
+        if (disk_.condition.is_full && !file_->bytes->allocated.contains({at + i, at + i + part.size()}))
+          disk_.kernel_.note_gap("a mapping of " + FileTree::path_of(*file_) +
+                                 " took space on a full disk, without SIGBUS");
+        disk_.record_change(file_, known, {at + i, at + i + part.size()}, known.size());
         known.write(at + i, part);
         file_->bytes->note_written({at + i, at + i + part.size()});
       }
@@ -69,6 +66,12 @@ class SimulatedDisk::Watch : public Alarm {
   FileBytes known;  ///< the file with the changes that the disk has noted
 
  private:
+  /// A larger file is compared less often, because that takes longer.
+  void schedule() {
+    const std::uint64_t longest = std::clamp<std::uint64_t>(known.filled.size() / 1024, 500, 10'000);
+    next_ = disk_.kernel_.clocks.now + static_cast<int>(1 + disk_.draws_of_watches_.below(longest)) * 1ms;
+  }
+
   SimulatedDisk& disk_;
   InodePtr file_;
   Time next_;
@@ -77,7 +80,8 @@ class SimulatedDisk::Watch : public Alarm {
 SimulatedDisk::SimulatedDisk(Kernel& kernel, Store& store)
     : kernel_(kernel),
       store_(store),
-      draws_(Key(kernel.setup.seed, stream("disk of a machine"))) {}
+      draws_(Key(kernel.setup.seed, stream("disk of a machine"))),
+      draws_of_watches_(Key(kernel.setup.seed, stream("mappings of a machine"))) {}
 
 std::shared_ptr<SimulatedDisk::Watch> SimulatedDisk::watch_of(const Inode& file) const {
   const auto found = watches_.find(file.number);
@@ -95,7 +99,7 @@ std::shared_ptr<void> SimulatedDisk::watch(const InodePtr& file) {
 }
 
 void SimulatedDisk::notice_mapped_changes() {
-  for (const auto& entry : watches_) entry.second.lock()->look();
+  for (const auto& entry : watches_) entry.second.lock()->record_differences();
 }
 
 // ---- changes
@@ -124,7 +128,8 @@ void SimulatedDisk::touch(Inode& inode) {
   inode.modified = inode.changed = to_timespec(kernel_.clocks.read(CLOCK_REALTIME));
 }
 
-void SimulatedDisk::note(const InodePtr& file, const FileBytes& before, ByteRange range, std::uint64_t new_size) {
+void SimulatedDisk::record_change(const InodePtr& file, const FileBytes& before, ByteRange range,
+                                  std::uint64_t new_size) {
   touch(*file);
   if (file->volume != Volume::Disk) return;
   has_changed = true;
@@ -145,15 +150,25 @@ void SimulatedDisk::note(const InodePtr& file, const FileBytes& before, ByteRang
   dirty_[file->number] = file;
 }
 
-void SimulatedDisk::write(const InodePtr& file, std::uint64_t offset, std::string_view bytes) {
-  const ByteRange range{offset, offset + bytes.size()};
+std::size_t SimulatedDisk::write(const InodePtr& file, std::uint64_t offset, std::string_view bytes) {
+  ByteRange range{offset, offset + bytes.size()};
+  if (file->volume == Volume::Disk && condition.is_full && !file->bytes->allocated.contains(range)) {
+    const std::vector<ByteRange> allocated = file->bytes->allocated.within(range);
+    if (!allocated.empty() && allocated.front().begin == offset) {
+      range = allocated.front();
+      bytes = bytes.substr(0, range.size());
+      ++effects;
+      has_failed = true;
+    }
+  }
   if (!file->bytes->allocated.contains(range)) require_space(file->volume);
   if (file->volume == Volume::Disk && fails()) throw Errno{EIO};
   const auto watch = watch_of(*file);
-  if (watch) watch->look(range);
-  note(file, *file->bytes, range, std::max(file->bytes->size(), range.end));
+  if (watch) watch->record_differences(range);
+  record_change(file, *file->bytes, range, std::max(file->bytes->size(), range.end));
   file->bytes->write(offset, bytes);
   if (watch) watch->known.write(offset, bytes);
+  return bytes.size();
 }
 
 void SimulatedDisk::resize(const InodePtr& file, std::uint64_t size) {
@@ -161,18 +176,25 @@ void SimulatedDisk::resize(const InodePtr& file, std::uint64_t size) {
   if (size == old_size) return touch(*file);
   const ByteRange cut_off{size, std::max(size, old_size)};
   const auto watch = watch_of(*file);
-  if (watch && size < old_size) watch->look();
-  note(file, *file->bytes, cut_off, size);
+  if (watch && size < old_size) watch->record_differences();
+  record_change(file, *file->bytes, cut_off, size);
   file->bytes->resize(size);
   if (watch) watch->known.resize(size);
 }
 
 void SimulatedDisk::punch_hole(const InodePtr& file, ByteRange range) {
   const auto watch = watch_of(*file);
-  if (watch) watch->look();
-  for (const ByteRange part : file->bytes->filled.within(range)) note(file, *file->bytes, part, file->bytes->size());
+  if (watch) watch->record_differences();
+  for (const ByteRange part : file->bytes->filled.within(range))
+    record_change(file, *file->bytes, part, file->bytes->size());
   file->bytes->clear(range);
   if (watch) watch->known.clear(range);
+}
+
+void SimulatedDisk::write_zeros(const InodePtr& file, ByteRange range) {
+  allocate(file, range);
+  punch_hole(file, range);
+  file->bytes->allocated.add(range.widened(FileBytes::block));
 }
 
 void SimulatedDisk::allocate(const InodePtr& file, ByteRange range) {
@@ -188,7 +210,7 @@ void SimulatedDisk::change_names(std::vector<NameEdit> edits) {
     ++count_;
   }
   for (const NameEdit& edit : edits)
-    if (is_on_disk && edit.after && edit.after->links == 0) edit.after->created_by = count_;
+    if (is_on_disk && edit.after && edit.after->links == 0) edit.after->creation_change = count_;
   for (const NameEdit& edit : edits) {
     FileTree::set_entry(edit.folder, edit.name, edit.after);
     touch(*edit.folder);
@@ -199,7 +221,6 @@ void SimulatedDisk::change_names(std::vector<NameEdit> edits) {
   }
   if (!is_on_disk) return;
   has_changed = true;
-  memory_ += 2 * memory_of_a_note;
   names_.push_back({count_, kernel_.clocks.now, std::move(edits)});
 }
 
@@ -223,17 +244,18 @@ Duration SimulatedDisk::time_of_sync() {
   return kernel_.setup.sync * condition.slow;
 }
 
-long SimulatedDisk::sync(Call& call, const InodePtr& inode, long result) {
+long SimulatedDisk::sync(Call& call, const SyncScope& scope, long result) {
+  const InodePtr& inode = scope.inode;
   if (inode && inode->volume != Volume::Disk) return result;
   if (!inode) notice_mapped_changes();
-  else if (const auto watch = watch_of(*inode)) watch->look();
-  return call.delay(time_of_sync(), [this, inode, result, last = count_](Call& ended) -> long {
+  else if (const auto watch = watch_of(*inode)) watch->record_differences();
+  return call.delay(time_of_sync(), [this, scope, result, last = count_](Call& ended) -> long {
     if (fails()) {
-      if (inode) fail_sync(inode, last);
+      if (scope.inode) fail_sync(scope.inode, last, scope.range);
       return ended.number == SYS_sync ? 0 : -EIO;
     }
-    if (condition.forgets > Duration{}) late_.push_back({kernel_.clocks.now + condition.forgets, inode, last});
-    else make_durable(inode, last);
+    if (condition.forgets > Duration{}) late_.push_back({kernel_.clocks.now + condition.forgets, scope, last});
+    else make_durable(scope, last);
     return result;
   });
 }
@@ -242,77 +264,14 @@ long SimulatedDisk::wait_as_for_sync(Call& call) {
   return call.delay(time_of_sync(), [this](Call&) -> long { return fails() ? -EIO : 0; });
 }
 
-void SimulatedDisk::sync_at_once() {
+void SimulatedDisk::sync_at_once(const SyncScope& scope) {
   notice_mapped_changes();
-  make_durable(nullptr, count_);
-  late_.clear();
+  make_durable(scope, count_);
+  if (!scope.inode) late_.clear();
 }
 
 void SimulatedDisk::finish_late_syncs() {
-  for (; !late_.empty(); late_.pop_front()) make_durable(late_.front().inode, late_.front().last);
-}
-
-void SimulatedDisk::make_durable(const InodePtr& inode, std::uint64_t last) {
-  if (inode) {
-    make_data_durable(*inode, last);
-    if (inode->is_folder() || inode->created_by != 0) make_names_durable(inode, last);
-    return;
-  }
-  for (const auto& entry : std::map(dirty_)) make_data_durable(*entry.second, last);
-  for (; !names_.empty() && names_.front().number <= last; names_.pop_front()) keep(names_.front());
-}
-
-void SimulatedDisk::make_data_durable(Inode& file, std::uint64_t last) {
-  if (!file.unsynced) return;
-  for (auto& changes = *file.unsynced; !changes.empty() && changes.front().number <= last; changes.pop_front()) {
-    memory_ -= memory_for_undoing(changes.front());
-    file.forget_unwritten(changes.front().range);
-  }
-  if (!file.unsynced->empty()) return;
-  file.unsynced.reset();
-  dirty_.erase(file.number);
-}
-
-void SimulatedDisk::keep(const NameChange& change) {
-  memory_ -= 2 * memory_of_a_note;
-  for (const NameEdit& edit : change.edits) {
-    if (!edit.after) continue;
-    if (edit.after->created_by == change.number) edit.after->created_by = 0;
-    edit.after->named_by = std::max(edit.after->named_by, change.number);
-  }
-}
-
-/// As in a journal, the last change in the folder, or of a name of the new inode, takes all earlier changes along.
-void SimulatedDisk::make_names_durable(const InodePtr& synced, std::uint64_t last) {
-  const auto is_needed = [&](const NameEdit& edit) {
-    return edit.folder == synced || (synced->created_by != 0 && (edit.before == synced || edit.after == synced));
-  };
-  std::uint64_t needed = 0;
-  for (const NameChange& change : names_)
-    if (change.number <= last && std::ranges::any_of(change.edits, is_needed)) needed = change.number;
-  for (; !names_.empty() && names_.front().number <= needed; names_.pop_front()) keep(names_.front());
-}
-
-void SimulatedDisk::write_back() {
-  const Time now = kernel_.clocks.now;
-  for (; !late_.empty() && late_.front().due <= now; late_.pop_front())
-    make_durable(late_.front().inode, late_.front().last);
-  if (now < next_write_back_ && memory_ <= most_memory_for_undoing) return;
-  next_write_back_ = now + 1s;
-
-  std::uint64_t first = count_, last_old = 0;
-  const auto look_at = [&](const auto& changes) {
-    if (!changes.empty()) first = std::min(first, changes.front().number);
-    for (auto at = changes.begin(); at != changes.end() && at->at + age_of_write_back <= now; ++at)
-      last_old = std::max(last_old, at->number);
-  };
-  look_at(names_);
-  for (const auto& entry : dirty_) look_at(*entry.second->unsynced);
-  if (last_old != 0) make_durable(nullptr, last_old);
-  while (memory_ > most_memory_for_undoing) {
-    first += (count_ - first + 1) / 2;
-    make_durable(nullptr, first);
-  }
+  for (; !late_.empty(); late_.pop_front()) make_durable(late_.front().scope, late_.front().last);
 }
 
 }  // namespace faultline::nodes::os

@@ -14,9 +14,17 @@ struct NameEdit {
   InodePtr before, after;
 };
 
+/// What a call asks to make durable.
+struct SyncScope {
+  InodePtr inode{};  ///< null: everything
+  ByteRange range{0, FileBytes::largest};
+  bool is_for_data = false;  ///< as fdatasync
+};
+
 class SimulatedDisk {
  public:
   static constexpr std::uint64_t sector = 512, capacity = std::uint64_t{16} << 30;
+  static constexpr std::uint64_t most_memory_for_undoing = 32 << 20;
 
   SimulatedDisk(Kernel&, Store&);
 
@@ -26,9 +34,11 @@ class SimulatedDisk {
   bool has_failed = false;    ///< see Machine::has_disk_failed()
 
   // ---- changes. Those that can fail throw Errno
-  void write(const InodePtr& file, std::uint64_t offset, std::string_view bytes);
+  /// Returns how many bytes it has written. A full disk takes only those that need no new block.
+  std::size_t write(const InodePtr& file, std::uint64_t offset, std::string_view bytes);
   void resize(const InodePtr& file, std::uint64_t size);
   void punch_hole(const InodePtr& file, ByteRange);
+  void write_zeros(const InodePtr& file, ByteRange);
   void allocate(const InodePtr& file, ByteRange);
   /// The edits survive a loss of power together, or not at all.
   void change_names(std::vector<NameEdit>);
@@ -37,13 +47,13 @@ class SimulatedDisk {
   std::shared_ptr<void> watch(const InodePtr& file);
 
   // ---- durability
-  /// Finishes a call that syncs a file or a folder, or everything if `inode` is null. It returns `result` or -EIO.
-  long sync(Call&, const InodePtr& inode, long result = 0);
+  /// Finishes a call that syncs. It returns `result` or -EIO.
+  long sync(Call&, const SyncScope&, long result = 0);
   /// Finishes a call that takes as long as a sync, and makes nothing durable.
   long wait_as_for_sync(Call&);
   /// The writes up to the change `last` stay in the page cache, and no sync saves them (files/failed_sync.cpp).
-  void fail_sync(const InodePtr& file, std::uint64_t last = UINT64_MAX);
-  void sync_at_once();
+  void fail_sync(const InodePtr& file, std::uint64_t last = UINT64_MAX, ByteRange synced = {0, FileBytes::largest});
+  void sync_at_once(const SyncScope& = {});
   void finish_late_syncs();
   std::string lose_power();  ///< files/power_loss.cpp defines it
   /// Inverts a bit on the disk, so that no loss of power brings the right one back.
@@ -60,10 +70,11 @@ class SimulatedDisk {
   /// A sync that has returned too early.
   struct LateSync {
     Time due;
-    InodePtr inode;
+    SyncScope scope;
     std::uint64_t last;
   };
 
+  static std::uint64_t memory_for_undoing(const DataChange& change) { return 200 + change.count_old_bytes(); }
   bool fails();
   /// A loss of power has undone this change of these inodes. That is a failure if a late sync has promised it.
   void note_loss(std::uint64_t change, const InodePtr& inode, const InodePtr& folder = nullptr);
@@ -72,22 +83,24 @@ class SimulatedDisk {
   Duration time_of_sync();
   std::shared_ptr<Watch> watch_of(const Inode&) const;
   /// Call it before the change, with the bytes as they are.
-  void note(const InodePtr& file, const FileBytes& before, ByteRange, std::uint64_t new_size);
+  void record_change(const InodePtr& file, const FileBytes& before, ByteRange, std::uint64_t new_size);
   void touch(Inode&);
 
-  // `last` is the number of the last change that becomes durable.
-  void make_durable(const InodePtr&, std::uint64_t last);
+  // `last` is the number of the last change that becomes durable. files/durability.cpp defines these.
+  void make_durable(const SyncScope&, std::uint64_t last);
   void make_data_durable(Inode&, std::uint64_t last);
+  void make_range_durable(Inode&, ByteRange, std::uint64_t last);
   void make_names_durable(const InodePtr&, std::uint64_t last);
-  void keep(const NameChange&);
+  void commit_names(const NameChange&);
   /// Makes durable what is old, what late syncs have promised, and what takes too much memory.
   void write_back();
+  void write_back_largest_files();
 
   Kernel& kernel_;
   Store& store_;
-  Draws draws_;
+  Draws draws_, draws_of_watches_;
   std::uint64_t count_ = 0;   ///< of changes
-  std::uint64_t memory_ = 0;  ///< that the notes take, in bytes
+  std::uint64_t memory_ = 0;  ///< that the changes of data take, in bytes
   Time next_write_back_{};
   std::map<std::uint64_t, InodePtr> dirty_;  ///< by their numbers: the files with changes that are not durable
   std::map<std::uint64_t, std::weak_ptr<Inode>> with_unwritten_;  ///< the same, with Inode::unwritten

@@ -36,7 +36,7 @@ std::string page_before_changes(const FileBytes& bytes, std::uint64_t begin,
 
 }  // namespace
 
-void SimulatedDisk::fail_sync(const InodePtr& file, std::uint64_t last) {
+void SimulatedDisk::fail_sync(const InodePtr& file, std::uint64_t last, ByteRange synced) {
   if (!file->unsynced) return;
   std::map<std::uint64_t, std::vector<const DataChange*>> pages;
   for (const DataChange& change : *file->unsynced) {
@@ -44,7 +44,8 @@ void SimulatedDisk::fail_sync(const InodePtr& file, std::uint64_t last) {
     if (change.shrinks()) file->forget_unwritten(change.range);
     if (change.shrinks() || change.range.size() == 0) continue;
     const ByteRange range = change.range.widened(FileBytes::block);
-    for (std::uint64_t at = range.begin; at < range.end; at += FileBytes::block) pages[at];
+    const std::uint64_t first = std::max(range.begin, synced.widened(FileBytes::block).begin);
+    for (std::uint64_t at = first; at < std::min(range.end, synced.end); at += FileBytes::block) pages[at];
   }
   for (const DataChange& change : *file->unsynced) {
     if (change.range.size() == 0) continue;
@@ -55,7 +56,7 @@ void SimulatedDisk::fail_sync(const InodePtr& file, std::uint64_t last) {
   auto unwritten = std::exchange(file->unwritten, {});
   for (const auto& [begin, changes] : pages)
     unwritten.try_emplace(begin, page_before_changes(*file->bytes, begin, changes, last));
-  make_data_durable(*file, last);
+  make_range_durable(*file, synced, last);
   file->unwritten = std::move(unwritten);
   with_unwritten_[file->number] = file;
 }

@@ -26,7 +26,7 @@ class MappedInode : public FileMapping {
 
   std::string real_path() const override { return real_path_; }
   std::string path() const override { return FileTree::path_of(*file_); }
-  long sync(Call& call) override { return is_shared_ ? disk_.sync(call, file_) : 0; }
+  long sync(Call& call, ByteRange range) override { return is_shared_ ? disk_.sync(call, {file_, range, true}) : 0; }
 
  private:
   SimulatedDisk& disk_;
@@ -189,7 +189,10 @@ std::string FileSystem::lose_power() {
   return sentence;
 }
 
-void FileSystem::set_disk(const DiskCondition& condition) { parts_->disk.condition = condition; }
+void FileSystem::set_disk(const DiskCondition& condition) {
+  if (condition.is_full != parts_->disk.condition.is_full) parts_->disk.notice_mapped_changes();
+  parts_->disk.condition = condition;
+}
 
 void FileSystem::finish_late_syncs() { parts_->disk.finish_late_syncs(); }
 

@@ -6,6 +6,7 @@
 #pragma once
 #include <vector>
 
+#include "nodes/linux/files/ranges.hpp"
 #include "nodes/linux/kernel/kernel.hpp"
 
 namespace faultline::nodes::os {
@@ -18,8 +19,8 @@ class FileMapping {
   /// name in the store. It is the same in each run. Empty for /dev/zero.
   virtual std::string real_path() const = 0;
   virtual std::string path() const = 0;  ///< on the machine
-  /// Finishes msync with MS_SYNC, which takes time.
-  virtual long sync(Call&) = 0;
+  /// Finishes msync with MS_SYNC for this part of the file, which takes time.
+  virtual long sync(Call&, ByteRange) = 0;
 };
 
 /// A program that can be run.

@@ -36,6 +36,11 @@ struct DataChange {
   std::vector<Bytes> old_bytes{};  ///< the rest of the range was a hole
 
   bool shrinks() const { return new_size < old_size; }
+  std::uint64_t count_old_bytes() const {
+    std::uint64_t count = 0;
+    for (const Bytes& old : old_bytes) count += old.bytes.size();
+    return count;
+  }
 };
 
 struct FileLock {
@@ -79,8 +84,8 @@ struct Inode {
   std::unique_ptr<std::deque<DataChange>> unsynced{};
   /// By their offsets: what the disk has in place of the pages that a failed sync has left, without zeros at the end.
   std::map<std::uint64_t, std::string> unwritten{};
-  std::uint64_t created_by = 0;  ///< the number of the change that gave it its first name, until that is durable
-  std::uint64_t named_by = 0;    ///< the number of the last change of its names that survives a loss of power
+  std::uint64_t creation_change = 0;   ///< the number of the change that gave it its first name, until that is durable
+  std::uint64_t last_name_change = 0;  ///< the number of the last change of its names that survives a loss of power
 
   // ---- other kinds
   std::string target{};  ///< of a symbolic link

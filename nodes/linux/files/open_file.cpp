@@ -94,11 +94,15 @@ long OpenFile::write_at(std::uint64_t offset, std::string_view bytes) {
   if ((inode->seals & (F_SEAL_WRITE | F_SEAL_FUTURE_WRITE)) != 0) return -EPERM;
   if ((inode->seals & F_SEAL_GROW) != 0 && offset + bytes.size() > size()) return -EPERM;
   try {
-    kernel_.files->parts().disk.write(inode, offset, bytes);
+    end_of_last_write_ = offset + kernel_.files->parts().disk.write(inode, offset, bytes);
   } catch (const Errno& error) {
     return -error.number;
   }
-  return static_cast<long>(bytes.size());
+  return static_cast<long>(end_of_last_write_ - offset);
+}
+
+std::uint64_t OpenFile::start_of_write(std::optional<std::uint64_t> given, bool appends) const {
+  return appends || (flags & O_APPEND) != 0 ? size() : given.value_or(position);
 }
 
 long OpenFile::read(std::string& out, std::size_t most) {
@@ -108,15 +112,18 @@ long OpenFile::read(std::string& out, std::size_t most) {
 }
 
 long OpenFile::write(std::string_view bytes) {
-  const std::uint64_t offset = (flags & O_APPEND) != 0 ? size() : position;
+  const std::uint64_t offset = start_of_write();
   const long count = write_at(offset, bytes);
   if (count > 0 && inode->is_regular()) position = offset + count;
   return count;
 }
 
-long OpenFile::after_write(Call& call, long written) {
-  if (written <= 0 || (flags & O_DSYNC) == 0) return written;  // O_SYNC has this bit too
-  return kernel_.files->parts().disk.sync(call, inode, written);
+long OpenFile::after_write(Call& call, long written) { return sync_written(call, written, flags); }
+
+long OpenFile::sync_written(Call& call, long written, int sync_flags) {
+  if (written <= 0 || (sync_flags & O_DSYNC) == 0) return written;  // O_SYNC has this bit too
+  const ByteRange range{end_of_last_write_ - written, end_of_last_write_};
+  return kernel_.files->parts().disk.sync(call, {inode, range, (sync_flags & O_SYNC) != O_SYNC}, written);
 }
 
 std::size_t OpenFile::unread() const { return size() - std::min(position, size()); }

@@ -36,6 +36,10 @@ class OpenFile : public OpenInode {
   /// These are like read() and write(), and do not move the position. write_at() ignores O_APPEND.
   long read_at(std::uint64_t offset, std::string& out, std::size_t most);
   long write_at(std::uint64_t offset, std::string_view bytes);
+  /// Where a write begins. Without `given`, that is the position. `appends` has the effect of O_APPEND.
+  std::uint64_t start_of_write(std::optional<std::uint64_t> given = {}, bool appends = false) const;
+  /// As after_write(), with O_SYNC or O_DSYNC of `sync_flags` in place of those of the description.
+  long sync_written(Call&, long written, int sync_flags);
   std::uint64_t size() const { return inode->bytes ? inode->bytes->size() : 0; }
 
   std::uint64_t position = 0;      ///< in a folder it is an index of `names`
@@ -45,6 +49,7 @@ class OpenFile : public OpenInode {
   bool is_misaligned(std::uint64_t offset, std::size_t count) const;
 
   Kernel& kernel_;
+  std::uint64_t end_of_last_write_ = 0;
   std::optional<std::string> text_;  ///< of a file in /proc, as it was when the program read its beginning
 };
 

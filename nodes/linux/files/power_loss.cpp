@@ -13,17 +13,17 @@ constexpr std::size_t most_files_in_sentence = 3;
 /// Which changes of one file survive. They are counted from 0.
 struct Survivors {
   std::uint64_t size = 0;
-  std::size_t whole = 0;  ///< so many survive in each sector
-  std::size_t most = 0;   ///< no sector has more
-  std::size_t sized = 0;  ///< the truncations among so many survive
-  /// The sectors before this position have `most`. Without it, `key` chooses for each unit.
+  std::size_t in_every_sector = 0;
+  std::size_t in_some_sector = 0;  ///< no sector has more
+  std::size_t in_journal = 0;      ///< the truncations among so many survive
+  /// The sectors before this position have `in_some_sector`. Without it, `key` chooses for each unit.
   std::optional<std::uint64_t> torn_at{};
   std::uint64_t key = 0, unit = SimulatedDisk::sector;
 
   std::size_t in_sector(std::uint64_t offset) const {
-    if (torn_at) return offset < *torn_at ? most : whole;
+    if (torn_at) return offset < *torn_at ? in_some_sector : in_every_sector;
     Draws draws(Key(key, stream("sector")).of(offset / unit));
-    return draws.below(2) == 0 ? most : whole + draws.below(most - whole + 1);
+    return draws.below(2) == 0 ? in_some_sector : in_every_sector + draws.below(in_some_sector - in_every_sector + 1);
   }
 };
 
@@ -34,7 +34,7 @@ Survivors choose_survivors(const Inode& file, bool loses_all, Draws& draws) {
   // The journal has a truncation before a later change of the file's names.
   std::size_t least = 0;
   for (std::size_t i = 0; i < count; ++i)
-    if (changes[i].shrinks() && changes[i].number < file.named_by) least = i + 1;
+    if (changes[i].shrinks() && changes[i].number < file.last_name_change) least = i + 1;
 
   enum class Fate : std::uint8_t { Lost, Kept, Cut, Torn, Reordered, ReorderedWithLastSize };
   const Fate fate = loses_all ? Fate::Lost : static_cast<Fate>(draws.below(6));
@@ -42,20 +42,20 @@ Survivors choose_survivors(const Inode& file, bool loses_all, Draws& draws) {
   if (fate == Fate::Lost) cut = least;
   if (fate == Fate::Kept || fate == Fate::ReorderedWithLastSize) cut = count;
   if (fate == Fate::Torn && least < count) cut = least + draws.below(count - least);
-  Survivors survivors{.size = size_after(cut), .whole = cut, .most = cut, .sized = cut};
+  Survivors survivors{.size = size_after(cut), .in_every_sector = cut, .in_some_sector = cut, .in_journal = cut};
 
   if (fate == Fate::Torn && cut < count && !changes[cut].shrinks()) {
     const DataChange& torn = changes[cut];
     const ByteRange sectors = torn.range.widened(SimulatedDisk::sector);
-    survivors.most = cut + 1;
+    survivors.in_some_sector = cut + 1;
     survivors.torn_at = sectors.begin + draws.below(sectors.size() / SimulatedDisk::sector) * SimulatedDisk::sector;
     const bool has_new_size = draws.below(2) == 0;
     if (has_new_size) survivors.size = torn.new_size;
     else if (*survivors.torn_at > torn.range.begin) survivors.size = std::max(survivors.size, *survivors.torn_at);
   }
   if (fate == Fate::Reordered || fate == Fate::ReorderedWithLastSize) {
-    survivors.whole = 0;
-    while (survivors.most < count && !changes[survivors.most].shrinks()) ++survivors.most;
+    survivors.in_every_sector = 0;
+    while (survivors.in_some_sector < count && !changes[survivors.in_some_sector].shrinks()) ++survivors.in_some_sector;
     survivors.key = draws.next();
     if (draws.below(2) == 0) survivors.unit = FileBytes::block;
   }
@@ -79,23 +79,23 @@ std::size_t undo_data(Inode& file, const Survivors& survivors) {
   file.bytes->resize(survivors.size);
   std::uint64_t limit = survivors.size;  // behind it, a later truncation has removed what a change did
   std::size_t lost = 0;
-  for (std::size_t i = file.unsynced->size(); i-- > survivors.whole;) {
+  for (std::size_t i = file.unsynced->size(); i-- > survivors.in_every_sector;) {
     const DataChange& change = (*file.unsynced)[i];
-    if (change.shrinks() && i < survivors.sized) {
+    if (change.shrinks() && i < survivors.in_journal) {
       limit = std::min(limit, change.new_size);
       continue;
     }
     const ByteRange range{change.range.begin, std::min(change.range.end, limit)};
     ByteRanges undone;
-    if (i >= survivors.most) undone.add(range);
-    for (std::uint64_t at = range.begin; i < survivors.most && at < range.end;) {
+    if (i >= survivors.in_some_sector) undone.add(range);
+    for (std::uint64_t at = range.begin; i < survivors.in_some_sector && at < range.end;) {
       const std::uint64_t next = (at / SimulatedDisk::sector + 1) * SimulatedDisk::sector;
       if (i >= survivors.in_sector(at)) undone.add({at, std::min(next, range.end)});
       at = next;
     }
     for (const ByteRange part : undone.within(range)) undo_part(*file.bytes, change, part);
-    const bool lost_size = i >= survivors.sized && change.new_size > std::max(change.old_size, survivors.size);
-    if (i >= survivors.most || undone.size() > 0 || lost_size) ++lost;
+    const bool lost_size = i >= survivors.in_journal && change.new_size > std::max(change.old_size, survivors.size);
+    if (i >= survivors.in_some_sector || undone.size() > 0 || lost_size) ++lost;
   }
   return lost;
 }
@@ -110,7 +110,8 @@ std::string words_for(const std::vector<NameEdit>& edits) {
 
 void SimulatedDisk::note_loss(std::uint64_t change, const InodePtr& inode, const InodePtr& folder) {
   const auto has_promised = [&](const LateSync& late) {
-    return change <= late.last && (!late.inode || late.inode == inode || late.inode == folder);
+    const InodePtr& synced = late.scope.inode;
+    return change <= late.last && (!synced || synced == inode || synced == folder);
   };
   if (std::ranges::none_of(late_, has_promised)) return;
   ++effects;
@@ -120,7 +121,7 @@ void SimulatedDisk::note_loss(std::uint64_t change, const InodePtr& inode, const
 std::string SimulatedDisk::lose_power() {
   notice_mapped_changes();
   for (const LateSync& late : late_)
-    if (late.due <= kernel_.clocks.now) make_durable(late.inode, late.last);
+    if (late.due <= kernel_.clocks.now) make_durable(late.scope, late.last);
   next_write_back_ = {};
   write_back();
 
@@ -132,12 +133,11 @@ std::string SimulatedDisk::lose_power() {
     const std::vector<NameEdit>& edits = names_.back().edits;
     losses.push_back(words_for(edits));
     for (const NameEdit& edit : edits) {
-      const bool is_new = edit.after && edit.after->created_by != 0;  // then a sync of the file saves its name
-      note_loss(names_.back().number, is_new ? edit.after : nullptr, edit.folder);
+      note_loss(names_.back().number, edit.after, edit.folder);
       FileTree::set_entry(edit.folder, edit.name, edit.before);
     }
   }
-  for (; !names_.empty(); names_.pop_front()) keep(names_.front());
+  for (; !names_.empty(); names_.pop_front()) commit_names(names_.front());
 
   for (const auto& [number, file] : dirty_) {
     const std::size_t count = file->unsynced->size();
@@ -145,9 +145,9 @@ std::string SimulatedDisk::lose_power() {
     if (file->links > 0) {
       const Survivors survivors = choose_survivors(*file, loses_all, draws_);
       lost = undo_data(*file, survivors);
-      for (std::size_t i = 0; i < survivors.sized; ++i)
+      for (std::size_t i = 0; i < survivors.in_journal; ++i)
         if (const DataChange& change = (*file->unsynced)[i]; change.shrinks()) file->forget_unwritten(change.range);
-      if (lost > 0) note_loss((*file->unsynced)[survivors.whole].number, file);
+      if (lost > 0) note_loss((*file->unsynced)[survivors.in_every_sector].number, file);
     }
     file->unsynced.reset();
     if (lost == 0) continue;
