@@ -43,6 +43,29 @@ Packet corrupted(Packet packet, Draws& draws) {
   return packet;
 }
 
+TEST_CASE("a write of more than a frame sometimes arrives in two parts") {
+  const auto short_reads = [](const std::string& size) {
+    Cluster cluster(2);
+    cluster.start_case(0, {"network_read_messages", size});
+    cluster.run_for(100ms);
+    cluster.start_case(1, {"network_send_messages", size});
+    cluster.run_for(1s);
+    CHECK(cluster.statuses[0] == std::vector{0});
+    return cluster.output[0];
+  };
+  CHECK(short_reads("1448") == "");
+  const std::string reads = short_reads("2000");
+  CHECK(reads.starts_with("1448 552\n"));
+  CHECK(std::ranges::count(reads, '\n') < 30);
+}
+
+TEST_CASE("with TCP_DEFER_ACCEPT a connection waits for its first data, or for the time") {
+  Cluster cluster(1);
+  cluster.start_case(0, {"network_defer_accept"});
+  cluster.run_for(10s);
+  CHECK(cluster.output[0] == "accept: done after 0 s\naccept: done after 3 s\n");
+}
+
 TEST_CASE("megabytes arrive intact although packets are lost, repeated, reordered and changed") {
   ClientAndServer both("0", {"2000000"});
   Draws draws(Key(GENERATE(1, 2), stream("test")));

@@ -35,7 +35,7 @@ constexpr auto number_options = std::to_array<NumberOption>({
     {IPPROTO_TCP, TCP_CORK},
     {IPPROTO_TCP, TCP_QUICKACK, nullptr, 0, 0, 1},
     {IPPROTO_TCP, TCP_MAXSEG, nullptr, 0, 32767, 1460},
-    {IPPROTO_TCP, TCP_DEFER_ACCEPT, nullptr, INT_MIN, INT_MAX},
+    {IPPROTO_TCP, TCP_DEFER_ACCEPT, &SocketOptions::defer_accept, INT_MIN, INT_MAX},
     {IPPROTO_TCP, TCP_FASTOPEN, nullptr, 0, INT_MAX},
     {IPPROTO_TCP, TCP_FASTOPEN_CONNECT},
     {IPPROTO_TCP, TCP_NOTSENT_LOWAT, nullptr, INT_MIN, INT_MAX},

@@ -3,6 +3,7 @@
 
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/kernel/constant_names.hpp"
+#include "nodes/linux/kernel/signals.hpp"
 #include "nodes/linux/net/socket.hpp"
 
 namespace faultline::nodes::os {
@@ -146,12 +147,7 @@ class SocketTransfer {
 
   void raise_broken_pipe() const {
     if ((flags & MSG_NOSIGNAL) != 0 || socket_->type != SOCK_STREAM) return;
-    siginfo_t info{};
-    info.si_signo = SIGPIPE;
-    info.si_code = SI_USER;
-    info.si_pid = call_.process.id;
-    info.si_uid = user_id;
-    call_.kernel.send_signal(call_.thread, info);
+    call_.kernel.send_signal(call_.thread, signal_from(call_.process.id, SIGPIPE, SI_USER));
   }
 
   MessageHeader header_at(Address address) const {

@@ -8,7 +8,7 @@ namespace {
 
 // What tcp_retries2 = 15 and tcp_orphan_retries = 8 come to.
 constexpr Duration retransmission_limit = 924'600ms, orphan_retransmission_limit = 102'200ms;
-constexpr int most_window_probes = 15, syn_ack_retries = 5;
+constexpr int most_window_probes = 15;
 // The payload of a frame of Ethernet, if TCP has timestamps.
 constexpr std::uint64_t payload_of_frame = 1448, one_split_in = 8;
 constexpr Duration pause_between_bursts = 100us;

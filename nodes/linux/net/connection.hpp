@@ -73,6 +73,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
  private:
   static constexpr std::uint64_t small_segment = 1460, large_segment = 65536;
+  static constexpr int syn_ack_retries = 5;
   static constexpr Duration least_timeout = 200ms, most_timeout = 120s;
 
   struct Timed {

@@ -82,7 +82,9 @@ bool Connection::take_handshake(const Packet& packet) {
     expected_ = window_end_ = packet.sequence + 1;
   }
   if (backlog) {
-    if (backlog->is_full()) return false;
+    // The answer to a later SynAck ends the wait for data.
+    const bool waits_for_data = backoff_ < syn_ack_retries && (1 << backoff_) <= options->defer_accept;
+    if (backlog->is_full() || (waits_for_data && packet.kind == Packet::Kind::Ack)) return false;
     backlog->ready.push_back(shared_from_this());
     ++backlog->wakes;
   }

@@ -21,6 +21,7 @@ struct SocketOptions {
   int keeps_alive = 0, keepalive_idle = 7200, keepalive_interval = 75, keepalive_count = 9;
   int user_timeout = 0;  ///< in milliseconds
   int syn_retries = 6;
+  int defer_accept = 0;  ///< in seconds
   linger lingers{};
   std::map<std::pair<int, int>, int> others{};  ///< by level and number: those that change nothing
 };

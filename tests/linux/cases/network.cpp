@@ -66,6 +66,38 @@ SIMULATED(network_client) {
   if (has_argument("linger")) timed("close", [&] { return close(connection); });
 }
 
+/// Arguments: the size of each message. It waits for an answer to each.
+SIMULATED(network_send_messages) {
+  const int connection = socket(AF_INET, SOCK_STREAM, 0);
+  connect_to(connection, name_at("10.0.0.1", 7000));
+  for (int i = 0; i < 100; ++i)
+    if (write(connection, payload, std::atol(arguments[0])) < 0 || read(connection, payload, 1) != 1) return;
+}
+
+/// Prints the size of each read that is no whole message.
+SIMULATED(network_read_messages) {
+  const int listener = bound_socket(SOCK_STREAM, name_at("::", 7000));
+  listen(listener, 5);
+  const int connection = accept(listener, nullptr, nullptr);
+  const long size = std::atol(arguments[0]);
+  for (long got = read(connection, payload, size); got > 0; got = read(connection, payload, size)) {
+    if (got < size) std::printf("%ld %ld\n", got, recv(connection, payload, size - got, MSG_WAITALL));
+    send(connection, "x", 1, 0);
+  }
+}
+
+SIMULATED(network_defer_accept) {
+  const int listener = bound_socket(SOCK_STREAM, name_at("::", 7000));
+  set_option(listener, IPPROTO_TCP, TCP_DEFER_ACCEPT, 3);
+  listen(listener, 5);
+  for (const int size : {1, 0}) {
+    const int own = socket(AF_INET, SOCK_STREAM, 0);
+    connect_to(own, name_at("127.0.0.1", 7000));
+    send(own, "x", size, 0);
+    timed("accept", [&] { return accept(listener, nullptr, nullptr); });
+  }
+}
+
 void show_name(const char* what, const sockaddr* name) {
   char text[INET6_ADDRSTRLEN] = "";
   getnameinfo(name, sizeof(sockaddr_in6), text, sizeof text, nullptr, 0, NI_NUMERICHOST);
