@@ -59,7 +59,7 @@ std::pair<Scenario, RealTrial> failing_keeper(const Folder& folder) {
   throw std::logic_error("no loss of power tears the state");
 }
 
-TEST_CASE("fuzz finds a missing fsync, and saves a small scenario that fails again") {
+TEST_CASE("fuzz finds a missing fsync, and saves a small scenario that fails again", "[.machines]") {
   const Folder folder;
   const Ran ran = fuzz_machines(folder, scenario_of_keeper(folder, ""), "--runs 40 --json");
   REQUIRE(ran.code == 1);
@@ -80,7 +80,7 @@ TEST_CASE("fuzz finds a missing fsync, and saves a small scenario that fails aga
   CHECK_THAT(data_of(read(folder / "page.html")).at("story").dump(), Contains("On keeper, the disk lost "));
 }
 
-TEST_CASE("fuzz finds nothing in the server that syncs, with any number of jobs") {
+TEST_CASE("fuzz finds nothing in the server that syncs, with any number of jobs", "[.machines]") {
   const Folder folder;
   const std::string line = "fuzz " + scenario_of_keeper(folder, "sync state") + " --runs 12 --json --jobs ";
   const Ran ran = call(line + "2");
@@ -93,7 +93,7 @@ TEST_CASE("fuzz finds nothing in the server that syncs, with any number of jobs"
   CHECK(nlohmann::json::parse(call(line + "1").out).at("digest") == report.at("digest"));
 }
 
-TEST_CASE("a campaign that ends its workers in their runs leaves no files of machines") {
+TEST_CASE("a campaign that ends its workers in their runs leaves no files of machines", "[.machines]") {
   const Folder folder, temporary;
   const std::string scenario = folder.write("endless.json", R"({"until": "4s", "machines": {
       "server": {"command": ["sh", "-c", "echo a >f; sleep 9"]}, "user": {"command": "sleep 9", "client": true}}})");
@@ -103,7 +103,7 @@ TEST_CASE("a campaign that ends its workers in their runs leaves no files of mac
   CHECK(std::filesystem::is_empty(temporary / ""));
 }
 
-TEST_CASE("fuzz takes a native program for Maelstrom, and saves its failure with the host") {
+TEST_CASE("fuzz takes a native program for Maelstrom, and saves its failure with the host", "[.machines]") {
   const Folder folder;
   const std::string name = GENERATE("node", "node.py");
   const std::string program = folder.write(name, "#!/bin/sh\nread -r line\necho gives up >&2\nexit 1\n");
@@ -118,7 +118,7 @@ TEST_CASE("fuzz takes a native program for Maelstrom, and saves its failure with
   CHECK(call("run " + file).code == 0);
 }
 
-TEST_CASE("a failure after a gap is no finding of fuzz, and no success") {
+TEST_CASE("a failure after a gap is no finding of fuzz, and no success", "[.machines]") {
   const Folder folder;
   const auto with_end = [&](const std::string& end) {
     const std::string machines = R"({"machines": {"odd": {"command": ["sh", "-c", "linux32 true; )" + end;
@@ -133,7 +133,7 @@ TEST_CASE("a failure after a gap is no finding of fuzz, and no success") {
   CHECK_THAT(passed.out, Contains("personality") && Contains("no failure, but see the warnings"));
 }
 
-TEST_CASE("fuzz names a client that never ends") {
+TEST_CASE("fuzz names a client that never ends", "[.machines]") {
   const Folder folder;
   const std::string scenario = folder.write("slow.json", R"({"until": "1s", "machines": {
       "server": {"command": "sleep 9"}, "user": {"command": "sleep 9", "client": true}}})");
@@ -153,7 +153,7 @@ TEST_CASE("one run without progress among many good ones has no verdict") {
   CHECK(tools::count_runs_without_verdict(report) == 1);
 }
 
-TEST_CASE("a saved failure notices other variables of the shell, and does not have their values") {
+TEST_CASE("a saved failure notices other variables of the shell, and does not have their values", "[.machines]") {
   const Folder folder;
   const std::string scenario = folder.write("mode.json", R"({"until": "1s", "machines": {
       "a": {"command": "test {env FAULTLINE_TEST_MODE: safe} = safe"}}})");
@@ -200,7 +200,7 @@ TEST_CASE("usual slips in a scenario with machines get advice") {
   }
 }
 
-TEST_CASE("a command that fails without a file beside the scenario gets a hint") {
+TEST_CASE("a command that fails without a file beside the scenario gets a hint", "[.machines]") {
   const Folder folder;
   folder.write("job.sh", "exit 1\n");
   const auto out = [&](const std::string& more) {
@@ -211,14 +211,14 @@ TEST_CASE("a command that fails without a file beside the scenario gets a hint")
   CHECK_THAT(out(R"(, "files": {"job.sh": "job.sh"})"), Contains("violated") && !Contains("{here}"));
 }
 
-TEST_CASE("a run that stops where it was asked to is no surprise") {
+TEST_CASE("a run that stops where it was asked to is no surprise", "[.machines]") {
   const Folder folder;
   const Ran ran = call("run " + scenario_of_keeper(folder, "") + " --stop-at 1s");
   CHECK(ran.code == 3);
   CHECK_THAT(ran.out, Contains("inconclusive") && !Contains("not as expected"));
 }
 
-TEST_CASE("a command that cannot start is bad input for fuzz, shrink and sweep") {
+TEST_CASE("a command that cannot start is bad input for fuzz, shrink and sweep", "[.machines]") {
   const Folder folder;
   const auto with_program = [&](const std::string& program) {
     return folder.write("wrong.json",
@@ -233,7 +233,7 @@ TEST_CASE("a command that cannot start is bad input for fuzz, shrink and sweep")
   CHECK_FALSE(std::filesystem::exists(folder / "found"));
 }
 
-TEST_CASE("fuzz refuses a strategy or a kind of fault that machines do not get") {
+TEST_CASE("fuzz refuses a strategy or a kind of fault that machines do not get", "[.machines]") {
   const Folder folder;
   const std::string scenario = scenario_of_keeper(folder, "");
   CHECK_THAT(fuzz_machines(folder, scenario, "--strategy pct").err, Contains("does not go with machines"));
@@ -244,7 +244,7 @@ TEST_CASE("fuzz refuses a strategy or a kind of fault that machines do not get")
   CHECK_THAT(call("fuzz BasicBroadcast --model " + kills).err, Contains("only machines get it"));
 }
 
-TEST_CASE("shrink keeps the machines and the one fault that the failure needs") {
+TEST_CASE("shrink keeps the machines and the one fault that the failure needs", "[.machines]") {
   const WithAlgorithmsOfMachines known;
   const Folder folder;
   const std::string seed = R"(, "seed": )" + std::to_string(failing_keeper(folder).first.seed);
@@ -258,7 +258,7 @@ TEST_CASE("shrink keeps the machines and the one fault that the failure needs") 
   CHECK(call("run " + small).code == 0);
 }
 
-TEST_CASE("shrinking says if a second run of real programs differs") {
+TEST_CASE("shrinking says if a second run of real programs differs", "[.machines]") {
   const WithAlgorithmsOfMachines known;
   const Folder folder;
   auto [scenario, trial] = failing_keeper(folder);
@@ -272,7 +272,7 @@ TEST_CASE("shrinking says if a second run of real programs differs") {
   CHECK_THAT(warning(scenario, trial.digest), Contains("did not have the failure"));
 }
 
-TEST_CASE("sweep and run --seeds work with machines, and a sweep notices a changed script") {
+TEST_CASE("sweep and run --seeds work with machines, and a sweep notices a changed script", "[.machines]") {
   const Folder folder;
   const std::string scenario = scenario_of_keeper(folder, "sync state", losses_of_power);
   CHECK(call("run " + scenario + " --seeds 1..4 --jobs 2").code == 0);

@@ -66,7 +66,7 @@ TEST_CASE("a problem of a program for Maelstrom has the place of a key that the 
   CHECK_THAT(call("fuzz ./gone --workload echo").err, Contains("there is no program ./gone"));
 }
 
-TEST_CASE("reports count nodes and clients, and shrinking removes those of a native program") {
+TEST_CASE("reports count nodes and clients, and shrinking removes those of a native program", "[.machines]") {
   const Folder folder;
   std::filesystem::permissions(folder.write("node", "#!/bin/sh\nexit 1\n"), std::filesystem::perms::owner_all);
   const std::string file = file_with_node(folder, R"("maelstrom": "node", "workload": "echo")", R"("clients": 2, )");
@@ -76,7 +76,7 @@ TEST_CASE("reports count nodes and clients, and shrinking removes those of a nat
   CHECK(call("run " + small).code == 0);
 }
 
-TEST_CASE("the headline of a page has all the last words of a program") {
+TEST_CASE("the headline of a page has all the last words of a program", "[.machines]") {
   const Folder folder;
   const std::string words = "error: " + std::string(180, 'x') + " the end";
   const std::string file = file_with_machine(folder, R"("command": ["sh", "-c", "echo )" + words + R"(; exit 1"])");
@@ -84,7 +84,7 @@ TEST_CASE("the headline of a page has all the last words of a program") {
   CHECK_THAT(data_of(read(folder / "page.html")).at("headline").get<std::string>(), Contains(words));
 }
 
-TEST_CASE("a variable with a dollar that no shell reads gets a warning") {
+TEST_CASE("a variable with a dollar that no shell reads gets a warning", "[.machines]") {
   const Folder folder;
   const auto said = [&](const std::string& members, const std::string& command = "check ") {
     const Ran ran = call(command + file_with_machine(folder, members));
@@ -99,7 +99,7 @@ TEST_CASE("a variable with a dollar that no shell reads gets a warning") {
     CHECK(said(R"("command": ")" + fine + "\"").empty());
 }
 
-TEST_CASE("a sweep says why machines lack a value") {
+TEST_CASE("a sweep says why machines lack a value", "[.machines]") {
   const Folder folder;
   const std::string sweep = "sweep " + file_with_machine(folder, R"("command": "true")") + " --seeds 1..1 --show ";
   CHECK_THAT(call(sweep + "outage").out, Contains("outage is not measured for machines"));

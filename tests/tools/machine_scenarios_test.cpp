@@ -46,7 +46,7 @@ TEST_CASE("check says which programs, files and variables of machines are missin
   CHECK_THAT(said(R"("command": "sh {env FAULTLINE_TEST_UNSET}")"), Contains("FAULTLINE_TEST_UNSET is not set"));
 }
 
-TEST_CASE("machines find their folder through extends, in a trace, and when they are saved elsewhere") {
+TEST_CASE("machines find their folder through extends, in a trace, and when they are saved elsewhere", "[.machines]") {
   const Catalog before = catalog();  // other tests list all algorithms
   know_nodes();
   const Folder folder;
@@ -70,7 +70,7 @@ TEST_CASE("machines find their folder through extends, in a trace, and when they
   catalog() = before;
 }
 
-TEST_CASE("explore refuses machines and native programs") {
+TEST_CASE("explore refuses machines and native programs", "[.machines]") {
   const Folder folder;
   const Ran machines = call("explore " + folder.write("s.json", machine_with(R"("command": "sh")")));
   CHECK(machines.code == 2);
@@ -81,7 +81,7 @@ TEST_CASE("explore refuses machines and native programs") {
   CHECK_THAT(native.err, Contains("it has native programs"));
 }
 
-TEST_CASE("serve starts no program that a request names or changes") {
+TEST_CASE("serve starts no program that a request names or changes", "[.machines]") {
   const Folder folder;
   folder.write("s.json", machine_with(R"("command": "true")"));
   folder.write("actors.json", R"({"processes": 2, "protocol": "EagerReliableBroadcast", "until": "1s"})");

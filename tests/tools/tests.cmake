@@ -7,3 +7,8 @@ set_tests_properties(histories_public PROPERTIES LABELS quick SKIP_REGULAR_EXPRE
 
 add_test(NAME machines_on_command_line COMMAND ${CMAKE_CURRENT_LIST_DIR}/machines.py $<TARGET_FILE:faultline>)
 set_tests_properties(machines_on_command_line PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)
+
+# The hidden cases that run machines. Where this computer cannot, the test says so and is skipped.
+add_test(NAME machines_in_commands WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+  COMMAND ${PROJECT_SOURCE_DIR}/tests/machines/needs $<TARGET_FILE:faultline> $<TARGET_FILE:test_tools> [machines])
+set_tests_properties(machines_in_commands PROPERTIES LABELS quick SKIP_RETURN_CODE 77)
