@@ -20,6 +20,7 @@ struct Machine::Parts {
   /// No two real machines have the same clock, and many programs take their seed from it.
   Duration wall_at_start = std::chrono::seconds(1'700'000'000) +
                            Duration(Draws(Key(kernel.setup.seed, stream("wall clock"))).below(1'000'000));
+  Draws ids_at_boot{Key(kernel.setup.seed, stream("ids at boot"))};
   Time given_time{};
   int commands = 0;
   std::map<int, std::shared_ptr<os::Description>> inputs;  ///< the writing ends of pipes, by command
@@ -79,7 +80,10 @@ void Machine::kill_programs() {
 
 std::string Machine::lose_power() {
   os::Kernel& kernel = parts_->kernel;
+  for (os::Thread& thread : kernel.threads) thread.robust_list = 0;  // without power, nothing can release a mutex
   kill_programs();
+  // So a file with an id from before may name the new process itself, another one, or none.
+  kernel.last_id = os::Kernel::first_id - 1 + static_cast<int>(parts_->ids_at_boot.below(3));
   kernel.network->lose_power();
   kernel.output.packets.clear();
   kernel.clocks.monotonic_offset = os::Clocks{}.monotonic_offset - kernel.clocks.now.time_since_epoch();

@@ -17,6 +17,17 @@ std::vector<Handler> make_table_of_handlers() {
   return table;
 }
 
+Wait first_wait_of(const Call& call, std::optional<Deadline> deadline) {
+  constexpr long failing_after_stop[] = {SYS_epoll_wait, SYS_epoll_pwait, SYS_epoll_pwait2, SYS_rt_sigtimedwait};
+  // In Linux too, select and a wait for a lock of a record look their descriptors up again.
+  constexpr long looking_up_again[] = {SYS_select, SYS_pselect6, SYS_fcntl};
+  Wait wait{.deadline = deadline, .fails_after_stop = std::ranges::count(failing_after_stop, call.number) > 0};
+  if (std::ranges::count(looking_up_again, call.number) > 0) return wait;
+  for (const auto& [descriptor, used] : call.used_descriptions)
+    if (!used.expired()) wait.descriptions.emplace(descriptor, used.lock());
+  return wait;
+}
+
 }  // namespace
 
 long Call::dispatch() {
@@ -48,7 +59,7 @@ long refuse_as_old_kernel(Call& call) {
 }
 
 long Call::wait(std::function<bool()> is_over, std::optional<Deadline> deadline, long at_deadline) {
-  if (!thread.wait) thread.wait = Wait{.deadline = deadline};
+  if (!thread.wait) thread.wait = first_wait_of(*this, deadline);
   Wait& state = *thread.wait;
   if (state.deadline && kernel.clocks.is_over(*state.deadline)) return at_deadline;
   state.is_over = std::move(is_over);
@@ -81,8 +92,10 @@ void Call::use_signal_mask(Address address) {
 }
 
 std::shared_ptr<Description> Call::description(int descriptor) const {
+  if (thread.wait && thread.wait->descriptions.contains(descriptor)) return thread.wait->descriptions.at(descriptor);
   std::shared_ptr<Description> found = process.descriptors.find(descriptor);
   if (!found) throw Errno{EBADF};
+  used_descriptions.emplace_back(descriptor, found);
   return found;
 }
 

@@ -21,6 +21,7 @@ struct Call {
   Tracee& tracee;  ///< reads and writes the memory of the program
   long number;
   Arguments args;
+  mutable std::vector<std::pair<int, std::weak_ptr<Description>>> used_descriptions{};  ///< in this try
 
   /// Runs the handler.
   long dispatch();
@@ -47,7 +48,7 @@ struct Call {
   void use_signal_mask(Address);
 
   // ---- descriptors
-  /// Throws Errno{EBADF} if the descriptor is not open.
+  /// Throws Errno{EBADF} if the descriptor is not open. After a wait, it returns the same as in the first try.
   std::shared_ptr<Description> description(int descriptor) const;
   /// Also throws Errno{error} if it is something else.
   template <class T> std::shared_ptr<T> description_as(int descriptor, int error) const {

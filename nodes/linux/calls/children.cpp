@@ -23,24 +23,25 @@ struct WantedChildren {
     if (child.is_zombie && !(options & WEXITED)) return false;
     return kind == P_ALL || id == (kind == P_PID ? child.id : child.group);
   }
-  bool has_news(const Process& child) const {
+  bool has_status_to_report(const Process& child) const {
     if (!includes(child)) return false;
     return child.is_zombie || (child.change && (options & (child.is_stopped ? WSTOPPED : WCONTINUED)));
   }
 };
 
 /// Calls `report` with a child and its status, and returns the id of the child. Returns 0 if WNOHANG finds none.
-template <class Report> long wait_for_news_of_child(Call& call, WantedChildren wanted, Address usage, Report report) {
+template <class Report> long wait_for_status_of_child(Call& call, WantedChildren wanted, Address usage, Report report) {
   std::list<Process>& processes = call.kernel.processes;
-  const auto has_news = [wanted](const Process& child) { return wanted.has_news(child); };
-  const auto is_hopeless = [wanted, &processes] {
+  const auto has_status_to_report = [wanted](const Process& child) { return wanted.has_status_to_report(child); };
+  const auto has_no_such_child = [wanted, &processes] {
     return std::ranges::none_of(processes, [&](const Process& child) { return wanted.includes(child); });
   };
-  const auto child = std::ranges::find_if(processes, has_news);
+  const auto child = std::ranges::find_if(processes, has_status_to_report);
   if (child == processes.end()) {
-    if (is_hopeless()) return -ECHILD;
+    if (has_no_such_child()) return -ECHILD;
     if (wanted.options & WNOHANG) return 0;
-    return call.wait_or_repeat([=, &processes] { return std::ranges::any_of(processes, has_news) || is_hopeless(); });
+    return call.wait_or_repeat(
+        [=, &processes] { return std::ranges::any_of(processes, has_status_to_report) || has_no_such_child(); });
   }
   const int id = child->id, status = child->is_zombie ? *child->status : *child->change;
   const siginfo_t info = signal_about(*child, status);
@@ -60,7 +61,7 @@ long wait_with_status(Call& call) {
   WantedChildren wanted{call.process.id, P_PGID, id == 0 ? call.process.group : std::abs(id), options | WEXITED};
   if (id > 0) wanted.kind = P_PID;
   if (id == -1) wanted.kind = P_ALL;
-  return wait_for_news_of_child(call, wanted, call.args[3], [&](int status, const siginfo_t&) {
+  return wait_for_status_of_child(call, wanted, call.args[3], [&](int status, const siginfo_t&) {
     if (call.args[1] != 0) call.tracee.put(call.args[1], status);
   });
 }
@@ -73,7 +74,7 @@ long wait_with_info(Call& call) {
   const WantedChildren wanted{call.process.id, static_cast<idtype_t>(kind), id == 0 ? call.process.group : id, options};
   siginfo_t info{};
   const long result =
-      wait_for_news_of_child(call, wanted, call.args[4], [&](int, const siginfo_t& news) { info = news; });
+      wait_for_status_of_child(call, wanted, call.args[4], [&](int, const siginfo_t& news) { info = news; });
   if (result < 0) return result;
   constexpr std::size_t end_of_status = 28;  // Linux leaves the rest as it is
   if (call.args[2] != 0) call.tracee.write(call.args[2], bytes_of(info).substr(0, end_of_status));

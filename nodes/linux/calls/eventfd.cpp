@@ -11,14 +11,14 @@ class EventCounter final : public Description {
   EventCounter(std::uint64_t count, bool is_semaphore) : count_(count), is_semaphore_(is_semaphore) {}
 
   unsigned events() const override { return (count_ > 0 ? POLLIN : 0) | (count_ < largest ? POLLOUT : 0); }
-  std::uint64_t edges() const override { return edges_; }
+  Edges edges(unsigned wanted) const override { return edges_.of(wanted); }
   std::string name() const override { return "anon_inode:[eventfd]"; }
 
   long read(std::string& out, std::size_t most) override {
     if (most < sizeof count_) return -EINVAL;
     if (count_ == 0) return -EAGAIN;
     const std::uint64_t taken = is_semaphore_ ? 1 : count_;
-    if (count_ == largest) ++edges_;
+    ++edges_.room;
     count_ -= taken;
     out = bytes_of(taken);
     return sizeof taken;
@@ -30,13 +30,15 @@ class EventCounter final : public Description {
     bytes.copy(reinterpret_cast<char*>(&added), sizeof added);
     if (added > largest) return -EINVAL;
     if (added > largest - count_) return -EAGAIN;
-    count_ += added, ++edges_;
+    count_ += added;
+    ++edges_.input;
     return sizeof added;
   }
 
  private:
   static constexpr std::uint64_t largest = UINT64_MAX - 1;
-  std::uint64_t count_, edges_ = 0;
+  std::uint64_t count_;
+  DirectedEdges edges_;
   bool is_semaphore_;
 };
 

@@ -2,6 +2,7 @@
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/files/file_system.hpp"
 #include "nodes/linux/kernel/loading.hpp"
+#include "nodes/linux/trace/tracer.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -29,7 +30,7 @@ std::vector<std::string> read_list_of_texts(const Call& call, Address list, long
 }
 
 long execute_path(Call& call, const std::string& path, Address arguments, Address environment) {
-  long room = 2 << 20;
+  long room = Tracer::most_argument_bytes;
   std::vector<std::string> words = read_list_of_texts(call, arguments, room);
   load_program(call.kernel, call.thread, path, std::move(words), read_list_of_texts(call, environment, room));
   return 0;

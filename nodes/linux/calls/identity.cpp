@@ -45,7 +45,7 @@ long get_capabilities(Call& call) {
   if (call.args[1] == 0) return 0;
   const int id = call.tracee.get<__user_cap_header_struct>(call.args[0]).pid;
   if (size == 0 || id < 0) return -EINVAL;
-  if (id != 0 && !call.kernel.find_thread(id)) return -ESRCH;
+  if (id != 0 && !call.kernel.find_process_of_thread(id)) return -ESRCH;
   call.tracee.write(call.args[1], std::string(size, 0));
   return 0;
 }

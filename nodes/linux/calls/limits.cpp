@@ -46,15 +46,15 @@ void apply_limit(Call& call, Process& process, int resource, rlim_t value) {
 
 long exchange_limit(Call& call, int id, int resource, std::optional<Address> wanted_at, std::optional<Address> old_at) {
   const auto wanted = wanted_at ? call.tracee.get<rlimit>(*wanted_at) : rlimit{};
-  const Thread* const thread = id == 0 ? &call.thread : call.kernel.find_thread(id);
-  if (!thread) return -ESRCH;
+  Process* const process = id == 0 ? &call.process : call.kernel.find_process_of_thread(id);
+  if (!process) return -ESRCH;
   if (resource < 0 || resource >= RLIMIT_NLIMITS) return -EINVAL;
-  const rlimit old = limit_of(thread->process, resource);
+  const rlimit old = limit_of(*process, resource);
   if (wanted_at) {
     if (wanted.rlim_cur > wanted.rlim_max) return -EINVAL;
     if (wanted.rlim_max > old.rlim_max) return -EPERM;
-    change_settings(thread->process).limits[resource] = wanted;
-    apply_limit(call, thread->process, resource, wanted.rlim_cur);
+    change_settings(*process).limits[resource] = wanted;
+    apply_limit(call, *process, resource, wanted.rlim_cur);
   }
   if (old_at) call.tracee.put(*old_at, old);
   return 0;
@@ -70,14 +70,15 @@ long get_resource_usage(Call& call) {
   const int whose = call.integer(0);
   if (whose != RUSAGE_SELF && whose != RUSAGE_THREAD && whose != RUSAGE_CHILDREN) return -EINVAL;
   rusage usage{};
-  if (whose != RUSAGE_CHILDREN) usage.ru_utime = to_timeval(call.kernel.clocks.read(CLOCK_PROCESS_CPUTIME_ID));
+  if (whose == RUSAGE_SELF) usage.ru_utime = to_timeval(call.process.cpu_time);
+  if (whose == RUSAGE_THREAD) usage.ru_utime = to_timeval(call.thread.cpu_time);
   call.tracee.put(call.args[1], usage);
   return 0;
 }
 
 long get_process_times(Call& call) {
   const Clocks& clocks = call.kernel.clocks;
-  if (call.args[0]) call.tracee.put(call.args[0], tms{clocks.read(CLOCK_PROCESS_CPUTIME_ID) / 10ms, 0, 0, 0});
+  if (call.args[0]) call.tracee.put(call.args[0], tms{call.process.cpu_time / 10ms, 0, 0, 0});
   return clocks.read(CLOCK_MONOTONIC) / 10ms;
 }
 

@@ -8,6 +8,7 @@
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/files/file_system.hpp"
 #include "nodes/linux/trace/regions.hpp"
+#include "nodes/linux/trace/spawn.hpp"
 #include "nodes/linux/trace/tracer.hpp"
 
 namespace faultline::nodes::os {
@@ -33,11 +34,23 @@ void forget_unmapped_files(AddressSpace& memory, const Tracee& tracee) {
   memory.files_before_cleaning = 2 * memory.files.size() + 64;
 }
 
+// A machine grants any size, as Linux does with vm.overcommit_memory = 1. So the host must not count the mapping.
+long map_anonymous_memory(Call& call) {
+  constexpr std::uint64_t half_of_addresses = std::uint64_t{1} << 46;
+  const std::uint64_t size = call.args[1];
+  if (size < large_mapping || size >= half_of_addresses || (call.args[3] & MAP_32BIT) != 0) return call.pass();
+  call.args[3] |= MAP_NORESERVE;
+  const long result = call.pass();
+  if (result == -ENOMEM && (call.args[2] & PROT_WRITE) != 0)
+    return call.lacks("for more memory than the host grants", ENOMEM);
+  return result;
+}
+
 long map_memory(Call& call) {
   std::uint64_t& flags = call.args[3];
   if (call.args[5] % size_of_memory_page != 0) return -EINVAL;
   flags &= ~std::uint64_t{MAP_LOCKED};  // the host has a limit for it
-  if ((flags & MAP_ANONYMOUS) != 0) return (flags & MAP_HUGETLB) != 0 ? -ENOMEM : call.pass();
+  if ((flags & MAP_ANONYMOUS) != 0) return (flags & MAP_HUGETLB) != 0 ? -ENOMEM : map_anonymous_memory(call);
 
   const std::shared_ptr<Description> description = call.description(call.integer(4));
   if ((description->flags & O_PATH) != 0) return -EBADF;
@@ -152,7 +165,7 @@ void forget_memory(Process& process) { process.memory.reset(); }
 long map_real_file(Call& call, const std::string& real_path, bool is_writable, Arguments arguments) {
   if (is_writable && real_path.starts_with('/')) throw std::logic_error("a program could write to " + real_path);
   const std::uint64_t flags = (is_writable ? O_RDWR : O_RDONLY) | O_CLOEXEC | O_NONBLOCK | O_NOCTTY;
-  const long file = call.tracee.run(SYS_open, {call.kernel.tracer->lend(real_path), flags});
+  const long file = call.tracee.run(SYS_open, {call.kernel.tracer->copy_to_scratch(real_path), flags});
   if (file < 0) return call.lacks("of a file that the host cannot open", static_cast<int>(-file));
   arguments[4] = file;
   const long result = call.tracee.run(SYS_mmap, arguments);
@@ -163,20 +176,15 @@ long map_real_file(Call& call, const std::string& real_path, bool is_writable, A
 }
 
 Handlers memory_calls() {
-  Handlers handlers = {{SYS_mmap, map_memory},
-                       {SYS_msync, sync_memory},
-                       {SYS_madvise, advise_memory},
-                       {SYS_mlock, lock_memory},
-                       {SYS_mlock2, lock_memory},
-                       {SYS_munlock, lock_memory},
-                       {SYS_mlockall, lock_all_memory},
-                       {SYS_munlockall, [](Call&) { return 0L; }},
-                       {SYS_mincore, find_resident_pages}};
-  // As in a kernel without NUMA and without protection keys.
-  for (const long number : {SYS_mbind, SYS_get_mempolicy, SYS_set_mempolicy, SYS_migrate_pages, SYS_move_pages,
-                            SYS_pkey_alloc, SYS_pkey_free, SYS_pkey_mprotect})
-    handlers.push_back({number, refuse_as_old_kernel});
-  return handlers;
+  return {{SYS_mmap, map_memory},
+          {SYS_msync, sync_memory},
+          {SYS_madvise, advise_memory},
+          {SYS_mlock, lock_memory},
+          {SYS_mlock2, lock_memory},
+          {SYS_munlock, lock_memory},
+          {SYS_mlockall, lock_all_memory},
+          {SYS_munlockall, [](Call&) { return 0L; }},
+          {SYS_mincore, find_resident_pages}};
 }
 
 }  // namespace faultline::nodes::os

@@ -118,12 +118,7 @@ Handlers process_calls() {
           {SYS_exit, exit_thread},
           {SYS_exit_group, exit_process},
           {SYS_set_tid_address, set_address_of_thread_id},
-          {SYS_sched_yield, yield_to_other_threads},
-          {SYS_clone3, refuse_as_old_kernel},
-          {SYS_rseq, refuse_as_old_kernel},
-          {SYS_pidfd_open, refuse_as_old_kernel},
-          {SYS_pidfd_send_signal, refuse_as_old_kernel},
-          {SYS_pidfd_getfd, refuse_as_old_kernel}};
+          {SYS_sched_yield, yield_to_other_threads}};
 }
 
 }  // namespace faultline::nodes::os

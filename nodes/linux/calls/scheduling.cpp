@@ -5,33 +5,40 @@
 namespace faultline::nodes::os {
 namespace {
 
-const Thread& scheduled_thread(const Call& call, int id) {
-  const Thread* const thread = id == 0 ? &call.thread : call.kernel.find_thread(id);
-  if (!thread) throw Errno{ESRCH};
-  return *thread;
+/// It may be the first thread of a process, and have ended.
+struct ScheduledThread {
+  Process& process;
+  int id;
+};
+
+ScheduledThread scheduled_thread(const Call& call, int id) {
+  if (id == 0) return {call.process, call.thread.id};
+  Process* const process = call.kernel.find_process_of_thread(id);
+  if (!process) throw Errno{ESRCH};
+  return {*process, id};
 }
 
 // The calls whose names begin with sched_ refuse a negative id.
-const Thread& first_argument_thread(const Call& call) {
+ScheduledThread first_argument_thread(const Call& call) {
   if (call.integer(0) < 0) throw Errno{EINVAL};
   return scheduled_thread(call, call.integer(0));
 }
 
-const SchedulingWishes& wishes_of(const Thread& thread) {
+const SchedulingAttributes& attributes_of(const ScheduledThread& thread) {
   const ProcessSettings& settings = settings_of(thread.process);
-  const auto found = settings.thread_wishes.find(thread.id);
-  return found == settings.thread_wishes.end() ? settings.wishes : found->second;
+  const auto found = settings.thread_attributes.find(thread.id);
+  return found == settings.thread_attributes.end() ? settings.attributes : found->second;
 }
 
-SchedulingWishes& change_wishes(const Call& call, const Thread& thread) {
+SchedulingAttributes& change_attributes(const Call& call, const ScheduledThread& thread) {
   ProcessSettings& settings = change_settings(thread.process);
-  std::erase_if(settings.thread_wishes, [&](const auto& entry) { return !call.kernel.find_thread(entry.first); });
+  std::erase_if(settings.thread_attributes, [&](const auto& entry) { return !call.kernel.find_thread(entry.first); });
   if (thread.id != thread.process.id)
-    return settings.thread_wishes.try_emplace(thread.id, settings.wishes).first->second;
+    return settings.thread_attributes.try_emplace(thread.id, settings.attributes).first->second;
   for (const Thread& other : call.kernel.threads)
-    if (&other.process == &thread.process && &other != &thread)
-      settings.thread_wishes.try_emplace(other.id, settings.wishes);
-  return settings.wishes;
+    if (&other.process == &thread.process && other.id != thread.id)
+      settings.thread_attributes.try_emplace(other.id, settings.attributes);
+  return settings.attributes;
 }
 
 // ---- processors
@@ -43,8 +50,8 @@ std::string mask_of_all_cpus(const Call& call) {
   return mask;
 }
 
-std::string cpu_mask_of(const Call& call, const Thread& thread) {
-  return wishes_of(thread).cpus.empty() ? mask_of_all_cpus(call) : wishes_of(thread).cpus;
+std::string cpu_mask_of(const Call& call, const ScheduledThread& thread) {
+  return attributes_of(thread).cpus.empty() ? mask_of_all_cpus(call) : attributes_of(thread).cpus;
 }
 
 long get_affinity(Call& call) {
@@ -60,15 +67,15 @@ long set_affinity(Call& call) {
   std::string wanted =
       call.tracee.read(call.args[2], std::min<std::size_t>(static_cast<unsigned>(call.args[1]), mask.size()));
   wanted.resize(mask.size());
-  const Thread& thread = scheduled_thread(call, call.integer(0));
+  const ScheduledThread thread = scheduled_thread(call, call.integer(0));
   for (std::size_t i = 0; i < mask.size(); ++i) mask[i] = static_cast<char>(mask[i] & wanted[i]);
   if (mask.find_first_not_of('\0') == std::string::npos) return -EINVAL;
-  change_wishes(call, thread).cpus = mask;
+  change_attributes(call, thread).cpus = mask;
   return 0;
 }
 
 long get_current_cpu(Call& call) {
-  const std::string mask = cpu_mask_of(call, call.thread);
+  const std::string mask = cpu_mask_of(call, scheduled_thread(call, 0));
   unsigned cpu = 0;
   while (cpu + 1 < call.kernel.setup.cpus && (mask[cpu / 8] >> cpu % 8 & 1) == 0) ++cpu;
   if (call.args[0]) call.tracee.put(call.args[0], cpu);
@@ -88,15 +95,15 @@ bool is_real_time_policy(int policy) {
 long set_policy(Call& call, int policy, Address parameters) {
   if (parameters == 0) return -EINVAL;
   const int priority = call.tracee.get<int>(parameters), plain = policy & ~SCHED_RESET_ON_FORK;
-  const Thread& thread = first_argument_thread(call);
+  const ScheduledThread thread = first_argument_thread(call);
   if (is_real_time_policy(plain)) return priority >= 1 && priority <= 99 ? -EPERM : -EINVAL;
   if (priority != 0 || plain == SCHED_DEADLINE) return -EINVAL;
-  change_wishes(call, thread).policy = policy;
+  change_attributes(call, thread).policy = policy;
   return 0;
 }
 
 long set_policy_parameters(Call& call) {
-  return set_policy(call, wishes_of(first_argument_thread(call)).policy, call.args[1]);
+  return set_policy(call, attributes_of(first_argument_thread(call)).policy, call.args[1]);
 }
 
 long get_policy_parameters(Call& call) {
@@ -115,14 +122,14 @@ long get_time_slice(Call& call) {
 // ---- priorities
 
 // `kind` is PRIO_PROCESS, PRIO_PGRP or PRIO_USER. The result is not empty.
-std::vector<const Thread*> prioritized_threads(const Call& call, int kind, int id) {
-  if (kind == PRIO_PROCESS) return {&scheduled_thread(call, id)};
+std::vector<ScheduledThread> prioritized_threads(const Call& call, int kind, int id) {
+  if (kind == PRIO_PROCESS) return {scheduled_thread(call, id)};
   if (kind != PRIO_PGRP && kind != PRIO_USER) throw Errno{EINVAL};
-  std::vector<const Thread*> found;
+  std::vector<ScheduledThread> found;
   for (const Thread& thread : call.kernel.threads) {
     const bool is_meant =
         kind == PRIO_USER ? id == 0 || id == user_id : thread.process.group == (id == 0 ? call.process.group : id);
-    if (is_meant && !thread.has_ended) found.push_back(&thread);
+    if (is_meant && !thread.has_ended) found.push_back({thread.process, thread.id});
   }
   if (found.empty()) throw Errno{ESRCH};
   return found;
@@ -130,23 +137,23 @@ std::vector<const Thread*> prioritized_threads(const Call& call, int kind, int i
 
 long get_nice(Call& call) {
   int least = 19;
-  for (const Thread* thread : prioritized_threads(call, call.integer(0), call.integer(1)))
-    least = std::min(least, wishes_of(*thread).nice);
+  for (const ScheduledThread& thread : prioritized_threads(call, call.integer(0), call.integer(1)))
+    least = std::min(least, attributes_of(thread).nice);
   return 20 - least;
 }
 
 long set_nice(Call& call) {
   const int nice = std::clamp(call.integer(2), -20, 19);
   long result = 0;
-  for (const Thread* thread : prioritized_threads(call, call.integer(0), call.integer(1))) {
-    if (nice < wishes_of(*thread).nice) result = -EACCES;
-    else change_wishes(call, *thread).nice = nice;
+  for (const ScheduledThread& thread : prioritized_threads(call, call.integer(0), call.integer(1))) {
+    if (nice < attributes_of(thread).nice) result = -EACCES;
+    else change_attributes(call, thread).nice = nice;
   }
   return result;
 }
 
 // The calls for the priority at the disk count their kinds from 1.
-std::vector<const Thread*> disk_prioritized_threads(const Call& call) {
+std::vector<ScheduledThread> disk_prioritized_threads(const Call& call) {
   return prioritized_threads(call, static_cast<int>(call.args[0] - 1), call.integer(1));
 }
 
@@ -155,7 +162,8 @@ long set_disk_priority(Call& call) {
   const int priority = call.integer(2) & 0xffff, kind = priority >> 13;
   if (kind == real_time) return -EPERM;
   if (kind > idle || (kind == 0 && priority != 0)) return -EINVAL;
-  for (const Thread* thread : disk_prioritized_threads(call)) change_wishes(call, *thread).disk_priority = priority;
+  for (const ScheduledThread& thread : disk_prioritized_threads(call))
+    change_attributes(call, thread).disk_priority = priority;
   return 0;
 }
 
@@ -166,7 +174,7 @@ Handlers scheduling_calls() {
       {SYS_sched_getaffinity, get_affinity},
       {SYS_sched_setaffinity, set_affinity},
       {SYS_getcpu, get_current_cpu},
-      {SYS_sched_getscheduler, [](Call& call) -> long { return wishes_of(first_argument_thread(call)).policy; }},
+      {SYS_sched_getscheduler, [](Call& call) -> long { return attributes_of(first_argument_thread(call)).policy; }},
       {SYS_sched_setscheduler, [](Call& call) { return set_policy(call, call.integer(1), call.args[2]); }},
       {SYS_sched_getparam, get_policy_parameters},
       {SYS_sched_setparam, set_policy_parameters},
@@ -175,7 +183,8 @@ Handlers scheduling_calls() {
       {SYS_sched_rr_get_interval, get_time_slice},
       {SYS_getpriority, get_nice},
       {SYS_setpriority, set_nice},
-      {SYS_ioprio_get, [](Call& call) -> long { return wishes_of(*disk_prioritized_threads(call)[0]).disk_priority; }},
+      {SYS_ioprio_get,
+       [](Call& call) -> long { return attributes_of(disk_prioritized_threads(call)[0]).disk_priority; }},
       {SYS_ioprio_set, set_disk_priority}};
 }
 

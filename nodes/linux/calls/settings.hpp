@@ -1,4 +1,4 @@
-// settings.hpp: the limits of a process, and how its threads wish to be scheduled.
+// settings.hpp: the limits of a process, and how its threads are to be scheduled.
 #pragma once
 #include <sched.h>
 #include <sys/resource.h>
@@ -8,7 +8,7 @@
 namespace faultline::nodes::os {
 
 /// A program can read these again. They do not change the order of threads, which only the seed chooses.
-struct SchedulingWishes {
+struct SchedulingAttributes {
   int nice = 0;
   int policy = SCHED_OTHER;
   int disk_priority = 0;
@@ -16,9 +16,9 @@ struct SchedulingWishes {
 };
 
 struct ProcessSettings {
-  std::map<int, rlimit> limits{};                   ///< by resource: those that were set
-  SchedulingWishes wishes{};                        ///< of the first thread. New threads have them too
-  std::map<int, SchedulingWishes> thread_wishes{};  ///< by id: of the threads that differ
+  std::map<int, rlimit> limits{};                           ///< by resource: those that were set
+  SchedulingAttributes attributes{};                        ///< of the first thread. New threads have them too
+  std::map<int, SchedulingAttributes> thread_attributes{};  ///< by id: of the threads that differ
   unsigned personality = 0;
 };
 

@@ -25,7 +25,7 @@ long set_signal_action(Call& call) {
     if (set_of(signal) & unblockable_signals) return -EINVAL;
     action.flags &= known_flags;
     action.mask &= ~unblockable_signals;
-    // The real kernel needs only handlers. It must also drop its pokes when a signal becomes ignored.
+    // The real kernel needs only handlers. It must also drop its real signals when a signal becomes ignored.
     const bool is_same_for_kernel = !old.has_handler() && action.handler == SignalAction::by_default;
     if (!is_same_for_kernel) {
       const long result = call.tracee.run(SYS_rt_sigaction, {call.args[0], call.args[1], 0, sizeof(SignalSet)});
@@ -69,10 +69,12 @@ Process* process_to_signal(Call& call, int id) {
 }
 
 /// `process` is 0 if it does not matter.
-Thread* thread_to_signal(Call& call, int process, int id) {
-  if (id <= 0) throw Errno{EINVAL};
-  Thread* const thread = call.kernel.find_thread(id);
-  return thread && (process == 0 || thread->process.id == process) ? thread : nullptr;
+long send_signal_to_thread(Call& call, int process, int id, const siginfo_t& info) {
+  if (id <= 0) return -EINVAL;
+  const Process* const owner = call.kernel.find_process_of_thread(id);
+  if (!owner || (process != 0 && owner->id != process)) return -ESRCH;
+  if (Thread* const thread = call.kernel.find_thread(id)) return send_checked_signal(call, thread, info);
+  return info.si_signo < 0 || info.si_signo > last_signal ? -EINVAL : 0;  // a thread that has ended never takes it
 }
 
 long signal_processes(Call& call) {
@@ -88,14 +90,13 @@ long signal_processes(Call& call) {
 }
 
 long signal_any_thread(Call& call) {
-  return send_checked_signal(call, thread_to_signal(call, 0, call.integer(0)),
-                             signal_from(call.process.id, call.integer(1), SI_TKILL));
+  return send_signal_to_thread(call, 0, call.integer(0), signal_from(call.process.id, call.integer(1), SI_TKILL));
 }
 
 long signal_thread_of_process(Call& call) {
   if (call.integer(0) <= 0) return -EINVAL;
-  return send_checked_signal(call, thread_to_signal(call, call.integer(0), call.integer(1)),
-                             signal_from(call.process.id, call.integer(2), SI_TKILL));
+  return send_signal_to_thread(call, call.integer(0), call.integer(1),
+                               signal_from(call.process.id, call.integer(2), SI_TKILL));
 }
 
 /// The arguments from `first` on are the id of the receiver, the signal, and its information.
@@ -113,9 +114,8 @@ long queue_signal_for_process(Call& call) {
 }
 
 long queue_signal_for_thread(Call& call) {
-  if (call.integer(0) <= 0) return -EINVAL;
-  Thread* const thread = thread_to_signal(call, call.integer(0), call.integer(1));
-  return send_checked_signal(call, thread, queued_signal_info(call, 1));
+  if (call.integer(0) <= 0 || call.integer(1) <= 0) return -EINVAL;
+  return send_signal_to_thread(call, call.integer(0), call.integer(1), queued_signal_info(call, 1));
 }
 
 // ---- waiting
@@ -159,9 +159,9 @@ class SignalReader : public Description {
     const Thread* const thread = scheduler_.caller();
     return thread && (pending_for(*thread) & wanted) ? POLLIN : 0;
   }
-  std::uint64_t edges() const override {
+  Edges edges(unsigned /*wanted*/) const override {
     const Thread* const thread = scheduler_.caller();
-    return thread ? thread->process.signals->arrivals : 0;
+    return thread ? thread->process.signals->arrivals : Edges{};
   }
   long read(std::string& out, std::size_t most) override {
     if (most < sizeof(signalfd_siginfo)) return -EINVAL;

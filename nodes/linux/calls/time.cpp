@@ -10,8 +10,21 @@ namespace {
 // Linux lets a sleep last 50 us longer. Without that, the monitor thread of Go would wake three times as often.
 constexpr Duration sleep_slack = 50us;
 
+// A negative clock has the id of a thread (bit 2) or of a process, and the kind of CPU time (bits 0 and 1).
+int id_in_cpu_clock(int clock) { return ~(clock >> 3); }
+
+/// The clock is a result of clock_argument().
+Duration read_cpu_clock(const Call& call, int clock) {
+  const bool is_of_thread = clock < 0 ? (clock & 4) != 0 : clock == CLOCK_THREAD_CPUTIME_ID;
+  const int id = clock < 0 ? id_in_cpu_clock(clock) : 0;
+  if (id == 0) return is_of_thread ? call.thread.cpu_time : call.process.cpu_time;
+  return is_of_thread ? call.kernel.find_thread(id)->cpu_time : call.kernel.find_process(id)->cpu_time;
+}
+
 long read_clock_call(Call& call) {
-  call.tracee.put(call.args[1], to_timespec(call.kernel.clocks.read(clock_argument(call, 0))));
+  const int clock = clock_argument(call, 0);
+  const Duration shown = is_cpu_clock(clock) ? read_cpu_clock(call, clock) : call.kernel.clocks.read(clock);
+  call.tracee.put(call.args[1], to_timespec(shown));
   return 0;
 }
 
@@ -85,8 +98,7 @@ int clock_argument(const Call& call, std::size_t index) {
   // The clocks that wake a computer need a device which machines do not have.
   if (clock > CLOCK_BOOTTIME && clock != CLOCK_TAI) throw Errno{EINVAL};
   if (clock >= 0) return clock;
-  // A negative number has the id of a thread (bit 2) or of a process, and the kind of CPU time (bits 0 and 1).
-  const int id = ~(clock >> 3);
+  const int id = id_in_cpu_clock(clock);
   const Thread* const thread = call.kernel.find_thread(id);
   const bool exists = clock & 4 ? thread && &thread->process == &call.process : call.kernel.find_process(id) != nullptr;
   if ((clock & 3) == 3 || (id != 0 && !exists)) throw Errno{EINVAL};

@@ -14,7 +14,9 @@ class TimerDescription final : public Description, public Alarm {
   TimerDescription(const Clocks& clocks, int clock) : clocks_(clocks), clock_(clock) {}
 
   unsigned events() const override { return expired_ > 0 || is_about_to_ring() || is_cancelled() ? POLLIN : 0; }
-  std::uint64_t edges() const override { return edges_ + (is_about_to_ring() ? 1 : 0) + (is_cancelled() ? 1 : 0); }
+  Edges edges(unsigned /*wanted*/) const override {
+    return {edges_.count + (is_about_to_ring() ? 1 : 0) + (is_cancelled() ? 1 : 0), expired_ > 0 ? edges_.latest : 0};
+  }
   std::string name() const override { return "anon_inode:[timerfd]"; }
 
   // A timer that has expired wakes nobody again before it is read.
@@ -46,7 +48,7 @@ class TimerDescription final : public Description, public Alarm {
     const bool is_absolute = (how & TFD_TIMER_ABSTIME) != 0;
     countdown_ = Countdown::start(clocks_, clock_, is_absolute, wanted);
     expired_ = 0;
-    edges_ += 3;  // more than edges() has added
+    edges_.count += 3;  // more than edges() has added
     watched_offset_.reset();
     if (is_absolute && (how & TFD_TIMER_CANCEL_ON_SET) && Clocks::is_wall(clock_))
       watched_offset_ = clocks_.wall_offset;
@@ -59,7 +61,8 @@ class TimerDescription final : public Description, public Alarm {
   const Clocks& clocks_;
   int clock_;
   Countdown countdown_;
-  std::uint64_t expired_ = 0, edges_ = 0;
+  std::uint64_t expired_ = 0;
+  Edges edges_;
   std::optional<Duration> watched_offset_;  // of the wall clock, if its next step cancels the timer
 };
 

@@ -12,7 +12,8 @@ struct FifoBuffer {
   };
   std::string bytes;
   Side readers, writers;
-  std::uint64_t edges = 0;
+  Edges closings;
+  DirectedEdges transfers;
 };
 
 OpenFifo::OpenFifo(InodePtr opened, int open_flags) : OpenInode(std::move(opened)), buffer_(inode->fifo.lock()) {
@@ -29,7 +30,7 @@ OpenFifo::OpenFifo(InodePtr opened, int open_flags) : OpenInode(std::move(opened
 OpenFifo::~OpenFifo() {
   if (is_readable()) ++buffer_->readers.closed;
   if (is_writable()) ++buffer_->writers.closed;
-  ++buffer_->edges;
+  ++buffer_->closings;
 }
 
 bool OpenFifo::has_met_other_end() const {
@@ -45,14 +46,14 @@ unsigned OpenFifo::events() const {
   return events;
 }
 
-std::uint64_t OpenFifo::edges() const { return buffer_->edges; }
+Edges OpenFifo::edges(unsigned wanted) const { return buffer_->closings + buffer_->transfers.of(wanted); }
 
 std::size_t OpenFifo::unread() const { return buffer_->bytes.size(); }
 
 long OpenFifo::read(std::string& out, std::size_t most) {
   if (most > 0 && buffer_->bytes.empty() && buffer_->writers.is_open()) return -EAGAIN;
   out = buffer_->bytes.substr(0, most);
-  if (!out.empty() && buffer_->bytes.size() + PIPE_BUF > FifoBuffer::capacity) ++buffer_->edges;
+  if (!out.empty() && buffer_->bytes.size() + PIPE_BUF > FifoBuffer::capacity) ++buffer_->transfers.room;
   buffer_->bytes.erase(0, most);
   return static_cast<long>(out.size());
 }
@@ -63,7 +64,7 @@ long OpenFifo::write(std::string_view bytes) {
   const std::size_t count = std::min(bytes.size(), FifoBuffer::capacity - buffer_->bytes.size());
   if (count == 0 || (count < bytes.size() && bytes.size() <= PIPE_BUF)) return -EAGAIN;
   buffer_->bytes += bytes.substr(0, count);
-  ++buffer_->edges;
+  ++buffer_->transfers.input;
   return static_cast<long>(count);
 }
 

@@ -14,7 +14,7 @@ class OpenFifo : public OpenInode {
   bool has_met_other_end() const;
 
   unsigned events() const override;
-  std::uint64_t edges() const override;
+  Edges edges(unsigned wanted) const override;
   long read(std::string& out, std::size_t most) override;
   long write(std::string_view bytes) override;
   std::size_t unread() const override;

@@ -28,7 +28,7 @@ struct Clocks {
   static bool is_wall(int clock) {
     return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
   }
-  /// Clocks of CPU time run like the monotonic one.
+  /// Not for clocks of CPU time, which belong to threads and processes.
   Duration read(int clock) const { return now.time_since_epoch() + (is_wall(clock) ? wall_offset : monotonic_offset); }
   Deadline after(Duration time) const { return {now + time}; }
   Deadline when_shows(int clock, Duration shown) const {

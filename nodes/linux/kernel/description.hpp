@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "nodes/linux/basics.hpp"
+#include "nodes/linux/kernel/edges.hpp"
 
 namespace faultline::nodes::os {
 
@@ -19,9 +20,9 @@ class Description {
   virtual ~Description() = default;
   /// POLLIN, POLLOUT and so on. epoll has the same numbers.
   virtual unsigned events() const = 0;
-  /// Grows whenever Linux would wake a waiter: when something arrives, when there is room again, and at an error. An
-  /// edge-triggered epoll reports the description again then.
-  virtual std::uint64_t edges() const { return 0; }
+  /// Grows whenever Linux would wake a waiter for these events: when something arrives, when there is room again, and
+  /// at an error. An edge-triggered epoll reports the description again then.
+  virtual Edges edges(unsigned /*wanted*/) const { return {}; }
   /// These never wait. They return the number of bytes, or a negative error number: -EAGAIN if the caller would have to
   /// wait. The caller has checked the access mode. read() sets `out`.
   virtual long read(std::string& /*out*/, std::size_t /*most*/) { return -EINVAL; }

@@ -12,8 +12,12 @@ constexpr int longest_epoll_chain = 5;
 
 unsigned Epoll::Entry::ready() const {
   if (wanted == 0 || life.expired()) return 0;
-  if ((wanted & EPOLLET) && reported == target->edges()) return 0;
+  if ((wanted & EPOLLET) && reported == edges().count) return 0;
   return all_events(*target) & wanted;
+}
+
+void Epoll::Entry::queue(std::uint64_t moment) {
+  if (!queued && ready() != 0) queued = moment != 0 ? moment : next_moment();
 }
 
 unsigned Epoll::events() const {
@@ -22,10 +26,10 @@ unsigned Epoll::events() const {
   return 0;
 }
 
-std::uint64_t Epoll::edges() const {
+Edges Epoll::edges(unsigned /*wanted*/) const {
   for (const Entry& entry : entries_) {
-    if (entry.ready() == 0 || entry.counted == entry.target->edges()) continue;
-    entry.counted = entry.target->edges();
+    if (entry.ready() == 0 || entry.counted == entry.edges().count) continue;
+    entry.counted = entry.edges().count;
     ++edges_;
   }
   return edges_;
@@ -62,6 +66,7 @@ long Epoll::add(int descriptor, const std::shared_ptr<Description>& target, epol
   }
   std::erase_if(entries_, [](const Entry& entry) { return entry.life.expired(); });
   entries_.push_back({descriptor, target, target.get(), wanted.events | EPOLLERR | EPOLLHUP, wanted.data.u64});
+  entries_.back().queue();
   return 0;
 }
 
@@ -69,7 +74,12 @@ long Epoll::modify(int descriptor, const Description& target, epoll_event wanted
   const auto entry = find(descriptor, target);
   if (entry == entries_.end()) return -ENOENT;
   if (entry->wanted & EPOLLEXCLUSIVE) return -EINVAL;
-  *entry = {descriptor, entry->life, &target, wanted.events | EPOLLERR | EPOLLHUP, wanted.data.u64};
+  entry->queue(entry->edges().latest);
+  entry->wanted = wanted.events | EPOLLERR | EPOLLHUP;
+  entry->data = wanted.data.u64;
+  entry->reported.reset();
+  entry->counted.reset();
+  entry->queue();
   return 0;
 }
 
@@ -83,16 +93,25 @@ long Epoll::remove(int descriptor, const Description& target) {
 }
 
 std::vector<epoll_event> Epoll::take(std::size_t most) {
-  std::vector<epoll_event> found;
-  auto entry = entries_.begin();
-  for (; entry != entries_.end() && found.size() < most; ++entry) {
-    const unsigned ready = entry->ready();
-    if (ready == 0) continue;
-    found.push_back({ready, {.u64 = entry->data}});
-    if (entry->wanted & EPOLLET) entry->reported = entry->target->edges();
-    if (entry->wanted & EPOLLONESHOT) entry->wanted = 0;
+  std::vector<Entry*> ready;
+  for (Entry& entry : entries_) {
+    if (entry.ready() == 0) {
+      entry.queued.reset();
+      continue;
+    }
+    entry.queue(entry.edges().latest);
+    ready.push_back(&entry);
   }
-  std::rotate(entries_.begin(), entry, entries_.end());
+  std::ranges::stable_sort(ready, {}, &Entry::queued);
+  ready.resize(std::min(ready.size(), most));
+  std::vector<epoll_event> found;
+  for (Entry* const entry : ready) {
+    found.push_back({entry->ready(), {.u64 = entry->data}});
+    if (entry->wanted & EPOLLET) entry->reported = entry->edges().count;
+    if (entry->wanted & EPOLLONESHOT) entry->wanted = 0;
+    entry->queued.reset();
+    entry->queue();
+  }
   return found;
 }
 

@@ -17,7 +17,7 @@ inline unsigned all_events(const Description& description) {
 class Epoll final : public Description, public std::enable_shared_from_this<Epoll> {
  public:
   unsigned events() const override;
-  std::uint64_t edges() const override;
+  Edges edges(unsigned wanted) const override;
   std::string name() const override { return "anon_inode:[eventpoll]"; }
 
   /// These return 0 or a negative error number. An entry lives as long as its description, even if the descriptor is
@@ -26,7 +26,7 @@ class Epoll final : public Description, public std::enable_shared_from_this<Epol
   long modify(int descriptor, const Description&, epoll_event wanted);
   long remove(int descriptor, const Description&);
 
-  /// Reports entries that are ready. If more than `most` are, the next call begins with those that were left out.
+  /// Reports entries in the order in which they became ready. The next call begins with those that were left out.
   std::vector<epoll_event> take(std::size_t most);
 
  private:
@@ -38,8 +38,12 @@ class Epoll final : public Description, public std::enable_shared_from_this<Epol
     std::uint64_t data;
     std::optional<std::uint64_t> reported{};         ///< the edges of the target at the last report
     mutable std::optional<std::uint64_t> counted{};  ///< the same at the last call of edges()
+    std::optional<std::uint64_t> queued{};           ///< the moment that gives its place among the ready entries
 
+    Edges edges() const { return target->edges(wanted); }
     unsigned ready() const;
+    /// Gives it a place if it is ready and has none. The moment 0 means now.
+    void queue(std::uint64_t moment = 0);
   };
 
   std::vector<Entry>::iterator find(int descriptor, const Description&);
@@ -49,7 +53,7 @@ class Epoll final : public Description, public std::enable_shared_from_this<Epol
 
   std::vector<Entry> entries_;
   std::vector<std::weak_ptr<Epoll>> watchers_;  ///< one for each entry that refers to this epoll
-  mutable std::uint64_t edges_ = 0;
+  mutable Edges edges_;
 };
 
 }  // namespace faultline::nodes::os

@@ -35,6 +35,12 @@ Process* Kernel::find_process(int id) {
   return found == processes.end() ? nullptr : &*found;
 }
 
+Process* Kernel::find_process_of_thread(int id) {
+  if (Thread* const thread = find_thread(id)) return &thread->process;
+  Process* const process = find_process(id);
+  return process && !process->is_zombie ? process : nullptr;
+}
+
 Thread* Kernel::find_thread(int id) {
   const auto found = std::ranges::find_if(threads, [id](const Thread& one) { return one.id == id && !one.has_ended; });
   return found == threads.end() ? nullptr : &*found;

@@ -26,6 +26,8 @@ struct Kernel {
 
   Process* find_process(int id);
   Thread* find_thread(int id);
+  /// The first thread of a process keeps its id until the process ends, even if the thread has ended before.
+  Process* find_process_of_thread(int id);
   /// `info` has the number of the signal, and what its handler will see. The signal takes effect after the current
   /// call.
   void send_signal(Process&, const siginfo_t& info);
@@ -39,7 +41,8 @@ struct Kernel {
   std::vector<std::string> gaps;
   std::set<std::string> absent_calls;  ///< see Machine::absent_calls()
   std::vector<std::weak_ptr<Alarm>> alarms;
-  int last_id = 99;  ///< of a process or a thread
+  static constexpr int first_id = 100;
+  int last_id = first_id - 1;  ///< of a process or a thread
   std::uint64_t last_ticket = 0;
 
   // A part may use those above it in its constructor and its destructor.

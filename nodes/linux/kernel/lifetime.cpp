@@ -64,7 +64,7 @@ void add_end_to_output(Kernel& kernel, const Process& zombie, int status) {
   if (!leaves_others) kernel.output.emptied.push_back(zombie.command);
 }
 
-void bury_process(Kernel& kernel, Process& process) {
+void make_zombie(Kernel& kernel, Process& process) {
   end_real_process(kernel, process);
   destroy_ended_threads(kernel);
   forget_memory(process);
@@ -134,13 +134,13 @@ void end_real_process(Kernel& kernel, Process& process, const Thread* spared) {
   process.real_id = 0;
 }
 
-bool remove_the_dead(Kernel& kernel) {
+bool reap_ended_processes(Kernel& kernel) {
   destroy_ended_threads(kernel);
-  for (bool has_buried = false;; has_buried = true) {
-    const auto dead =
+  for (bool has_reaped = false;; has_reaped = true) {
+    const auto ended =
         std::ranges::find_if(kernel.processes, [](const Process& one) { return one.status && !one.is_zombie; });
-    if (dead == kernel.processes.end()) return has_buried;
-    bury_process(kernel, *dead);
+    if (ended == kernel.processes.end()) return has_reaped;
+    make_zombie(kernel, *ended);
   }
 }
 
@@ -150,7 +150,7 @@ void kill_all_processes(Kernel& kernel) {
     process.status = SIGKILL;
     process.is_first = false;
   }
-  remove_the_dead(kernel);
+  reap_ended_processes(kernel);
 }
 
 }  // namespace faultline::nodes::os

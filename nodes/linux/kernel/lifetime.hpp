@@ -15,7 +15,7 @@ void end_thread(Kernel&, Thread&);
 void end_real_process(Kernel&, Process&, const Thread* spared = nullptr);
 /// Ends the processes that have a status, and destroys the threads that have ended. Returns whether a process has
 /// ended. No call may be running.
-bool remove_the_dead(Kernel&);
+bool reap_ended_processes(Kernel&);
 /// Leaves no process, and reports no end of a command.
 void kill_all_processes(Kernel&);
 

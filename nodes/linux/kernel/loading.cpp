@@ -1,5 +1,7 @@
 #include "nodes/linux/kernel/loading.hpp"
 
+#include <sys/resource.h>
+
 #include <cstring>
 #include <stdexcept>
 #include <utility>
@@ -43,6 +45,11 @@ FoundProgram find_binary(Kernel& kernel, Process& process, std::string& path, st
   throw Errno{ELOOP};
 }
 
+bool copy_real_stack_limit(pid_t from, pid_t to) {
+  rlimit limit{};
+  return prlimit(from, RLIMIT_STACK, nullptr, &limit) == 0 && prlimit(to, RLIMIT_STACK, &limit, nullptr) == 0;
+}
+
 /// The other threads may be stopped anywhere, so they cannot be made to exit. The program gets a new real process.
 long execute_in_new_process(Kernel& kernel, Thread& thread, const std::string& real_path,
                             const std::vector<std::string>& arguments, const std::vector<std::string>& environment) {
@@ -56,6 +63,8 @@ long execute_in_new_process(Kernel& kernel, Thread& thread, const std::string& r
   }
   Process& process = thread.process;
   const pid_t old_id = std::exchange(process.real_id, thread.tracee.id());
+  if (!copy_real_stack_limit(old_id, process.real_id))
+    kernel.note_gap("the host did not let " + process.name + " keep the limit of its stack in execve");
   const long result = kernel.tracer->execute(thread, real_path, arguments, environment);
   process.real_id = old_id;
   if (result != 0) {
@@ -68,7 +77,7 @@ long execute_in_new_process(Kernel& kernel, Thread& thread, const std::string& r
   end_real_process(kernel, process, &thread);
   process.real_id = thread.tracee.id();
   thread.id = process.id;
-  thread.signals->poked = 0;
+  thread.signals->really_pending = 0;
   thread.signals->known_mask.reset();
   set_mask(thread, mask);
   return 0;
@@ -173,7 +182,7 @@ Process& start_process(Kernel& kernel, const Command& command) {
     start_program(kernel, process, command);
   } catch (const std::runtime_error&) {
     process.status = SIGKILL;
-    remove_the_dead(kernel);
+    reap_ended_processes(kernel);
     throw;
   }
   process.is_first = true;

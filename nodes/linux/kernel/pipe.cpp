@@ -19,7 +19,7 @@ struct PipeBuffer {
   std::size_t taken = 0;  // of the first page
   std::size_t size = 0;
   bool has_reader = true, has_writer = true;
-  std::uint64_t reader_edges = 0, writer_edges = 0;
+  Edges reader_edges{}, writer_edges{};
 
   bool is_full() const { return pages.size() >= most_pages; }
 };
@@ -50,7 +50,7 @@ class PipeReadingEnd final : public PipeEnd {
   ~PipeReadingEnd() override { pipe->has_reader = false, ++pipe->writer_edges; }
 
   unsigned events() const override { return (pipe->size > 0 ? POLLIN : 0) | (pipe->has_writer ? 0 : POLLHUP); }
-  std::uint64_t edges() const override { return pipe->reader_edges; }
+  Edges edges(unsigned /*wanted*/) const override { return pipe->reader_edges; }
 
   long read(std::string& out, std::size_t most) override {
     out.clear();
@@ -75,7 +75,7 @@ class PipeWritingEnd final : public PipeEnd {
   ~PipeWritingEnd() override { pipe->has_writer = false, ++pipe->reader_edges; }
 
   unsigned events() const override { return (pipe->is_full() ? 0 : POLLOUT) | (pipe->has_reader ? 0 : POLLERR); }
-  std::uint64_t edges() const override { return pipe->writer_edges; }
+  Edges edges(unsigned /*wanted*/) const override { return pipe->writer_edges; }
   std::size_t most_to_write() const override {
     return (std::min(pipe->most_pages - pipe->pages.size(), largest_pipe_size / pipe_page) + 1) * pipe_page;
   }

@@ -13,7 +13,7 @@ struct AddressSpace;     // calls/memory.hpp
 struct Inode;            // files/inode.hpp
 struct ProcessSignals;   // kernel/signals.hpp
 struct ThreadSignals;    // kernel/signals.hpp
-struct ProcessSettings;  // calls/system.cpp
+struct ProcessSettings;  // calls/settings.hpp
 struct ProcessTimers;    // calls/timers.cpp
 
 struct Process {
@@ -27,6 +27,7 @@ struct Process {
   std::shared_ptr<Inode> folder{};       ///< the current one. It may have been removed
   mode_t umask = 022;
   Descriptors descriptors{};
+  Duration cpu_time{};          ///< of all its threads, also of those that have ended
   std::optional<int> status{};  ///< as for wait4. Once it is set, no thread runs again
 
   // Each of these may be null until its first use.
@@ -53,6 +54,9 @@ struct Wait {
   std::optional<Deadline> deadline{};
   std::function<long(Call&)> then{};  ///< of Call::delay()
   bool is_interrupted = false;        ///< by a signal that has a handler
+  bool fails_after_stop = false;      ///< with EINTR, when a signal has stopped the process and SIGCONT comes
+  /// By descriptor: those of the first try. The call keeps them, even if another thread closes the descriptor.
+  std::map<int, std::shared_ptr<Description>> descriptions{};
 };
 
 /// The place of a thread in the queue of a futex.
@@ -70,6 +74,7 @@ struct Thread {
   std::string name{};
   std::optional<Wait> wait{};
   std::uint64_t progress = 0;  ///< for a handler that waits, such as the bytes that it has written; 0 in a new call
+  Duration cpu_time{};         ///< the simulated time that has passed in its turns
   bool has_ended = false;
   std::shared_ptr<ThreadSignals> signals{};
   std::optional<FutexWait> futex{};

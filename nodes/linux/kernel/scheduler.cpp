@@ -43,7 +43,7 @@ std::optional<Time> Scheduler::run(Time limit) {
   WatchedWork work(*kernel_.tracer);
   for (;;) {
     std::optional<Time> wakes = ring_alarms();
-    if (remove_the_dead(kernel_)) continue;  // closing their descriptors may have set alarms
+    if (reap_ended_processes(kernel_)) continue;  // closing their descriptors may have set alarms
     Thread* const thread = choose_thread();
     if (!thread) {
       for (const Thread& waiting : kernel_.threads)
@@ -111,13 +111,17 @@ void Scheduler::give_turn(Thread& thread) {
   if (thread.wait) return make_call(thread);
 
   Process& process = thread.process;
-  poke(kernel_, thread);
+  send_real_signals(kernel_, thread);
+  const Time begin = kernel_.clocks.now;
   Turn turn{};
   do {
     turn = kernel_.tracer->run(thread, std::exchange(thread.signals->delivered, 0));
     thread.signals->known_mask.reset();
   } while (turn.kind == Turn::Kind::Signal && !take_signal(kernel_, thread, turn.signal));
   kernel_.clocks.now += cost_of_stop;
+  const Duration used = kernel_.clocks.now - begin + (turn.kind == Turn::Kind::Spins ? pause_of_spinner : 0ms);
+  thread.cpu_time += used;
+  process.cpu_time += used;
 
   switch (turn.kind) {
     case Turn::Kind::Call:

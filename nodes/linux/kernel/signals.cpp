@@ -6,7 +6,6 @@
 
 #include <bit>
 #include <cstring>
-#include <fstream>
 
 #include "nodes/linux/trace/tracer.hpp"
 
@@ -35,18 +34,18 @@ void drop_signals(Kernel& kernel, Process& process, SignalSet set) {
     if (&thread.process == &process) thread.signals->pending.drop(set);
 }
 
-void forget_pokes(const Kernel& kernel, const Process& process, SignalSet set) {
+void forget_real_signals(const Kernel& kernel, const Process& process, SignalSet set) {
   for (const Thread& thread : kernel.threads)
-    if (&thread.process == &process) thread.signals->poked &= ~set;
+    if (&thread.process == &process) thread.signals->really_pending &= ~set;
 }
 
-void send_poke(const Kernel& kernel, Thread& thread, int signal) {
-  if (thread.signals->poked & set_of(signal)) return;
+void send_real_signal(const Kernel& kernel, Thread& thread, int signal) {
+  if (thread.signals->really_pending & set_of(signal)) return;
   // In the real kernel too, SIGCONT and the stopping signals remove each other.
-  if (signal == SIGCONT) forget_pokes(kernel, thread.process, stopping_signals);
-  if (stopping_signals & set_of(signal)) forget_pokes(kernel, thread.process, set_of(SIGCONT));
+  if (signal == SIGCONT) forget_real_signals(kernel, thread.process, stopping_signals);
+  if (stopping_signals & set_of(signal)) forget_real_signals(kernel, thread.process, set_of(SIGCONT));
   if (syscall(SYS_tgkill, thread.process.real_id, thread.tracee.id(), signal) == 0)
-    thread.signals->poked |= set_of(signal);
+    thread.signals->really_pending |= set_of(signal);
 }
 
 void report_stop_or_continuation(Kernel& kernel, Process& process, int status) {
@@ -72,26 +71,27 @@ void act_without_handler(Kernel& kernel, Process& process, int signal) {
     report_stop_or_continuation(kernel, process, W_STOPCODE(signal));
 }
 
+void interrupt_stopped_waits(Kernel& kernel, const Process& process) {
+  for (Thread& thread : kernel.threads)
+    if (&thread.process == &process && thread.wait && thread.wait->fails_after_stop)
+      thread.wait = Wait{.is_over = [] { return true; }, .then = [](Call&) -> long { return -EINTR; }};
+}
+
 void post_signal(Kernel& kernel, Process& process, PendingSignals& pending, const siginfo_t& info, bool is_blocked) {
   const int signal = info.si_signo;
   if (stopping_signals & set_of(signal)) drop_signals(kernel, process, set_of(SIGCONT));
   if (signal == SIGCONT) {
     drop_signals(kernel, process, stopping_signals);
-    if (process.is_stopped) report_stop_or_continuation(kernel, process, status_of_continuation);
+    if (process.is_stopped) {
+      interrupt_stopped_waits(kernel, process);
+      report_stop_or_continuation(kernel, process, status_of_continuation);
+    }
   }
   const bool must_wait = is_blocked || process.signals->actions[signal].has_handler() ||
                          (process.is_stopped && signal != SIGKILL && !ignores_signal(process, signal));
   if (!must_wait) return act_without_handler(kernel, process, signal);
   pending.add(info);
   ++process.signals->arrivals;
-}
-
-/// The real kernel removes the handler of a fault that is blocked, such as of one inside this handler.
-bool has_real_handler(const Thread& thread, int signal) {
-  std::ifstream status(thread.tracee.proc("status"));
-  for (std::string line; std::getline(status, line);)
-    if (line.starts_with("SigCgt:")) return (std::stoull(line.substr(7), nullptr, 16) & set_of(signal)) != 0;
-  return false;
 }
 
 void begin_handler(Thread& thread, int signal) {
@@ -109,7 +109,7 @@ void PendingSignals::add(const siginfo_t& info) {
       earlier.si_overrun = static_cast<int>(std::min<long>(1L + earlier.si_overrun + info.si_overrun, INT32_MAX));
       return;
     }
-    if (info.si_signo < first_queued_signal || is_full()) return;
+    if (info.si_code != SI_TIMER && (info.si_signo < first_queued_signal || is_full())) return;
   }
   queue_.push_back(info);
   set_ |= set_of(info.si_signo);
@@ -172,7 +172,7 @@ void change_action(Kernel& kernel, Process& process, int signal, const SignalAct
   process.signals->actions[signal] = action;
   if (!ignores_signal(process, signal)) return;
   drop_signals(kernel, process, set_of(signal));
-  forget_pokes(kernel, process, set_of(signal));
+  forget_real_signals(kernel, process, set_of(signal));
 }
 
 void Kernel::send_signal(Process& process, const siginfo_t& info) {
@@ -220,23 +220,23 @@ int find_interruption(Kernel& kernel, Thread& thread) {
 }
 
 // Only the real sigsuspend can run a handler with one mask, and let it return to another. It ends at once, because the
-// poke is pending.
+// real signal is pending.
 void end_temporary_mask(Kernel& kernel, Thread& thread, bool is_interrupted) {
   if (!thread.signals->temporary_mask) return;
   const SignalSet mask = *thread.signals->temporary_mask;
   const int signal = is_interrupted ? find_interruption(kernel, thread) : 0;
   thread.signals->temporary_mask.reset();
   if (signal == 0 || mask == mask_of(thread)) return;
-  send_poke(kernel, thread, signal);
-  if (thread.signals->poked & set_of(signal))
-    thread.tracee.run(SYS_rt_sigsuspend, {kernel.tracer->lend(bytes_of(mask)), sizeof mask});
+  send_real_signal(kernel, thread, signal);
+  if (thread.signals->really_pending & set_of(signal))
+    thread.tracee.run(SYS_rt_sigsuspend, {kernel.tracer->copy_to_scratch(bytes_of(mask)), sizeof mask});
 }
 
-void poke(const Kernel& kernel, Thread& thread) {
-  const SignalSet unpoked = pending_for(thread) & ~thread.signals->poked & ~unblockable_signals;
-  if (unpoked == 0) return;
-  for (SignalSet set = unpoked & (mask_of(thread) | signals_to_take(kernel, thread)); set != 0; set &= set - 1)
-    send_poke(kernel, thread, first_signal_of(set));
+void send_real_signals(const Kernel& kernel, Thread& thread) {
+  const SignalSet unsent = pending_for(thread) & ~thread.signals->really_pending & ~unblockable_signals;
+  if (unsent == 0) return;
+  for (SignalSet set = unsent & (mask_of(thread) | signals_to_take(kernel, thread)); set != 0; set &= set - 1)
+    send_real_signal(kernel, thread, first_signal_of(set));
 }
 
 bool take_signal(Kernel& kernel, Thread& thread, int signal) {
@@ -245,12 +245,13 @@ bool take_signal(Kernel& kernel, Thread& thread, int signal) {
   constexpr SignalSet faults =
       set_of(SIGSEGV) | set_of(SIGBUS) | set_of(SIGILL) | set_of(SIGFPE) | set_of(SIGTRAP) | set_of(SIGSYS);
   if ((faults & set_of(signal)) && thread.tracee.signal_info().si_code > 0) {
-    if (has_handler && has_real_handler(thread, signal)) begin_handler(thread, signal);
+    // The real kernel removes the handler of a fault that is blocked, such as of one inside this handler.
+    if (has_handler && thread.tracee.has_real_handler(signal)) begin_handler(thread, signal);
     else process.status = signal;
     return true;
   }
-  if (!(thread.signals->poked & set_of(signal))) return false;
-  thread.signals->poked &= ~set_of(signal);
+  if (!(thread.signals->really_pending & set_of(signal))) return false;
+  thread.signals->really_pending &= ~set_of(signal);
   const std::optional<siginfo_t> info = take_pending(thread, set_of(signal));
   if (!info) return true;  // another thread has taken it
   if (has_handler) {

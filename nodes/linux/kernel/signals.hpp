@@ -1,29 +1,16 @@
 // signals.hpp: the signals of a machine.
 //
 // The supervisor keeps the actions and the pending signals, and performs the default actions. The real kernel keeps the
-// masks, and builds the frames of handlers. Before a thread runs, it gets a *poke* for each pending signal: a real
-// signal of the same number. It stops as soon as its mask lets the poke through, and then takes the pending signal.
+// masks, and builds the frames of handlers. Before a thread runs, it gets a real signal of the same number for each
+// pending one. It stops as soon as its mask lets the real signal through, and then takes the pending one.
 #pragma once
 #include "nodes/linux/kernel/kernel.hpp"
 
 namespace faultline::nodes::os {
 
-using SignalSet = std::uint64_t;
 constexpr int last_signal = 64;
 constexpr int first_queued_signal = 32;  ///< signals from here on can be pending several times
-constexpr SignalSet set_of(int signal) { return SignalSet{1} << (signal - 1); }
 constexpr SignalSet unblockable_signals = set_of(SIGKILL) | set_of(SIGSTOP);
-
-/// It has the layout that rt_sigaction uses.
-struct SignalAction {
-  static constexpr Address by_default = 0, ignore = 1;
-  Address handler = by_default;
-  std::uint64_t flags = 0;
-  Address restorer = 0;
-  SignalSet mask = 0;
-
-  bool has_handler() const { return handler > ignore; }
-};
 
 class PendingSignals {
  public:
@@ -46,14 +33,14 @@ class PendingSignals {
 struct ProcessSignals {
   std::array<SignalAction, last_signal + 1> actions{};
   PendingSignals pending{};
-  std::uint64_t arrivals = 0;  ///< for the process and for its threads
+  Edges arrivals{};  ///< for the process and for its threads
 };
 
 struct ThreadSignals {
   PendingSignals pending{};
   std::optional<SignalSet> known_mask{};      ///< the real mask, if the thread has not run since it was read
   std::optional<SignalSet> temporary_mask{};  ///< of Call::use_signal_mask()
-  SignalSet poked = 0;                        ///< pending in the real kernel
+  SignalSet really_pending = 0;               ///< pending in the real kernel
   int delivered = 0;                          ///< the signal whose handler begins when the thread goes on
 };
 
@@ -80,7 +67,7 @@ int find_interruption(Kernel&, Thread&);
 /// Ends the temporary mask at the end of a call. If a signal has interrupted the call, its handler still has this mask.
 void end_temporary_mask(Kernel&, Thread&, bool is_interrupted);
 /// Call this before a thread runs.
-void poke(const Kernel&, Thread&);
+void send_real_signals(const Kernel&, Thread&);
 /// Handles a stop of the kind Signal. Returns false if the signal comes from outside the simulation, and is dropped.
 bool take_signal(Kernel&, Thread&, int signal);
 

@@ -28,7 +28,7 @@ struct Backlog {
 
   std::size_t most = 0;
   std::deque<std::shared_ptr<Connection>> ready{};
-  std::uint64_t wakes = 0;
+  Edges wakes{};
 };
 
 /// The caller of each function holds a shared pointer to the connection, and calls deliver_local() afterwards.
@@ -69,7 +69,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   const std::shared_ptr<SocketOptions> options;
   State state = State::SynSent;
   int error = 0;
-  std::uint64_t wakes = 0;
+  Edges wakes;  ///< changes of the state, which wake all waiters
+  DirectedEdges transfers;
 
  private:
   static constexpr std::uint64_t small_segment = 1460, large_segment = 65536;

@@ -128,7 +128,7 @@ void Connection::advance(std::uint64_t acknowledged) {
   retry_at_.reset();
   repair_at_.reset();
   if (acknowledged < repair_end_) send_first_again();
-  if (!had_room && has_room()) ++wakes;
+  if (!had_room && has_room()) ++transfers.room;
 }
 
 /// As in RFC 6298. After a retransmission only a lower bound is known, so the time-out stays doubled until the next
@@ -162,7 +162,7 @@ void Connection::take_data(const Packet& packet) {
     ++expected_;
     has_fin_ = is_read_shut_ = true;
   }
-  if (expected_ != before) ++wakes;
+  if (expected_ != before) ++(has_fin_ ? wakes : transfers.input);
   const bool may_delay = expected_ != before && !had_hole && !is_local_ && !(has_fin_ && is_write_shut_) &&
                          expected_ - last_ack_sent_ < 2 * small_segment && expected_ + small_segment <= window_end_;
   if (!may_delay) send_ack();

@@ -243,7 +243,7 @@ class LocalSocket : public Socket {
   void hand_to(LocalSocket& other, std::string bytes, std::vector<std::shared_ptr<Description>> rights) {
     used_ += cost_of(bytes.size());
     other.inbox_.push_back({{std::move(bytes), path_.empty() ? "" : own_name(), std::move(rights)}, self()});
-    ++other.wakes;
+    ++other.transfers.input;
   }
 
   void drop_first() {
@@ -252,7 +252,7 @@ class LocalSocket : public Socket {
     const auto sender = letter.sender.lock();
     if (!sender) return;
     sender->used_ -= cost_of(letter.message.bytes.size());
-    if (sender->has_room()) ++sender->wakes;
+    if (sender->has_room()) ++sender->transfers.room;
   }
 
   long send_stream(const SocketMessage& message) {

@@ -65,7 +65,7 @@ class Socket : public Description, public std::enable_shared_from_this<Socket> {
   /// With SO_LINGER, what close() waits for. It works after the socket is gone.
   virtual std::function<bool()> end_of_lingering() const { return {}; }
 
-  std::uint64_t edges() const override { return wakes; }
+  Edges edges(unsigned wanted) const override { return wakes + transfers.of(wanted); }
   long read(std::string& out, std::size_t most) override;
   long write(std::string_view bytes) override { return send({std::string(bytes)}, nullptr); }
   long control(Call&, unsigned long request, Address argument) override;
@@ -82,7 +82,8 @@ class Socket : public Description, public std::enable_shared_from_this<Socket> {
   Network::Parts& network;
   const std::uint64_t inode;
   int error = 0;
-  std::uint64_t wakes = 0;
+  Edges wakes;  ///< changes of the state, which wake all waiters
+  DirectedEdges transfers;
 };
 
 std::shared_ptr<Socket> make_tcp_socket(Network::Parts&, int family);

@@ -104,8 +104,9 @@ class TcpSocket : public InetSocket {
     return writable | POLLHUP | (error != 0 ? POLLERR : 0);
   }
 
-  std::uint64_t edges() const override {
-    return wakes + (connection_ ? connection_->wakes : 0) + (backlog_ ? backlog_->wakes : 0);
+  Edges edges(unsigned wanted) const override {
+    if (connection_) return wakes + connection_->wakes + connection_->transfers.of(wanted);
+    return backlog_ ? wakes + backlog_->wakes : wakes;
   }
 
   void describe_tcp(tcp_info& info) const override {
@@ -170,7 +171,8 @@ class TcpSocket : public InetSocket {
 
   void disconnect() {
     if (!backlog_ && !connection_) return;
-    wakes = edges() + 1;
+    wakes = edges(readable | writable);
+    ++wakes;
     stop_listening();
     if (connection_ && !connection_->is_over()) {
       connection_->abort(0);

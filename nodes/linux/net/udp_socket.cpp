@@ -81,7 +81,7 @@ class UdpSocket : public InetSocket {
       used_ += cost_of(packet.bytes.size());
       inbox_.push_back({packet.bytes, name_of(Endpoint::at(packet.from, packet.from_port), family)});
     }
-    ++wakes;
+    ++(error != 0 ? wakes : transfers.input);
   }
 
  private:

@@ -79,13 +79,13 @@ SharedMemory::SharedMemory(const std::string& store) {
 
 SharedMemory::~SharedMemory() { munmap(layout_, sizeof *layout_); }
 
-Address SharedMemory::lend(std::string_view bytes) {
-  if (bytes.size() >= sizeof layout_->lent) throw Errno{E2BIG};
-  if (lent_ + bytes.size() >= sizeof layout_->lent) lent_ = 0;
-  const Address address = SharedLayout::address + offsetof(SharedLayout, lent) + lent_;
-  bytes.copy(layout_->lent + lent_, bytes.size());
-  layout_->lent[lent_ + bytes.size()] = 0;
-  lent_ += (bytes.size() + 16) / 16 * 16;
+Address SharedMemory::copy_to_scratch(std::string_view bytes) {
+  if (bytes.size() >= sizeof layout_->scratch) throw Errno{E2BIG};
+  if (used_scratch_ + bytes.size() >= sizeof layout_->scratch) used_scratch_ = 0;
+  const Address address = SharedLayout::address + offsetof(SharedLayout, scratch) + used_scratch_;
+  bytes.copy(layout_->scratch + used_scratch_, bytes.size());
+  layout_->scratch[used_scratch_ + bytes.size()] = 0;
+  used_scratch_ += (bytes.size() + 16) / 16 * 16;
   return address;
 }
 

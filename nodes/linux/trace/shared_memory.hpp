@@ -21,15 +21,15 @@ class SharedMemory {
 
   SharedLayout& layout() const { return *layout_; }
   /// Adds a null byte. Throws Errno{E2BIG}. When the memory is full, it overwrites the oldest bytes.
-  Address lend(std::string_view bytes);
-  void take_back() { lent_ = 0; }
+  Address copy_to_scratch(std::string_view bytes);
+  void clear_scratch() { used_scratch_ = 0; }
   /// For a program before its first instruction: maps this memory and the vDSO, and replaces all in the auxiliary
   /// vector that comes from the host. Throws Errno.
   void prepare_program(Tracee&, Draws& random) const;
 
  private:
   SharedLayout* layout_;
-  std::size_t lent_ = 0;
+  std::size_t used_scratch_ = 0;
 };
 
 }  // namespace faultline::nodes::os

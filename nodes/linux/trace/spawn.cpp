@@ -50,7 +50,11 @@ std::vector<sock_filter> make_call_filter() {
        {SYS_munmap, SYS_mprotect, SYS_mremap, SYS_brk, SYS_rt_sigreturn, SYS_sigaltstack, SYS_arch_prctl})
     end_if(BPF_JEQ, number, SECCOMP_RET_ALLOW);
 
-  jump(BPF_JEQ, SYS_mmap, 0, 6);
+  jump(BPF_JEQ, SYS_mmap, 0, 12);
+  load(arguments + 8 + 4);  // the upper half of the size
+  end_if(BPF_JGT, 0, SECCOMP_RET_TRACE);
+  load(arguments + 8);
+  end_if(BPF_JGE, large_mapping, SECCOMP_RET_TRACE);
   load(arguments + 3 * 8);
   end_if(BPF_JSET, MAP_HUGETLB | MAP_LOCKED, SECCOMP_RET_TRACE);
   end_if(BPF_JSET, MAP_ANONYMOUS, SECCOMP_RET_ALLOW);

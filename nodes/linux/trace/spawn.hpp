@@ -4,6 +4,9 @@
 
 namespace faultline::nodes::os {
 
+/// An anonymous mapping of this size or more stops the thread, because the host might find it too large for its memory.
+constexpr std::uint32_t large_mapping = 1U << 30;
+
 /// The process is stopped at a call, and has `shared`, a SharedLayout of this process, at its usual address. Both
 /// arguments may be null. Throws std::runtime_error with one sentence that names what the host forbids.
 Tracee spawn_isolated(const char* folder, void* shared);

@@ -42,7 +42,7 @@ bool can_step_unseen(const Tracee& tracee) {
 Spin step_to_state(Tracee& tracee, const std::string& goal, std::string& smallest,
                    int most_steps = longest_spin_cycle) {
   // A step raises SIGTRAP, and the kernel would remove the handler of the program if the signal were blocked.
-  const std::uint64_t mask = tracee.signal_mask(), trap = bit_of_signal_number(SIGTRAP);
+  const std::uint64_t mask = tracee.signal_mask(), trap = set_of(SIGTRAP);
   if ((mask & trap) != 0) tracee.set_signal_mask(mask & ~trap);
   Spin spin;
   for (int steps = 0; steps < most_steps && !spin.is_cycle && can_step_unseen(tracee); ++steps) {

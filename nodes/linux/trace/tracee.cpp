@@ -16,7 +16,7 @@ namespace {
 
 constexpr long kernel_restarts_call = -513;  // ERESTARTNOINTR
 constexpr std::uint64_t no_real_call = ~std::uint64_t{0};
-constexpr std::uint64_t fault_bit = bit_of_signal_number(SIGSEGV);
+constexpr std::uint64_t fault_bit = set_of(SIGSEGV);
 
 long trace_request(int request, pid_t id, std::uint64_t address = 0, std::uint64_t data = 0) {
   return syscall(SYS_ptrace, request, id, address, data);
@@ -64,19 +64,19 @@ Tracee Tracee::adopt(pid_t id, const Tracee& parent) {
 
 // ---- running
 
-pid_t Tracee::wait_for_status(int& status, int patience) {
+pid_t Tracee::wait_for_status(int& status, int watchdog_ticks) {
   for (int ticks = 1;; ++ticks) {
     const pid_t found = waitpid(id_, &status, __WALL);
     if (found > 0 || errno != EINTR) return found;
-    if (ticks == patience) is_interrupted_ = trace_request(PTRACE_INTERRUPT, id_) == 0;
+    if (ticks == watchdog_ticks) is_interrupted_ = trace_request(PTRACE_INTERRUPT, id_) == 0;
     // The kernel does not report the end of a first thread while the others are not reaped.
     if (ticks % 8 == 0 && field_of_real_thread(id_, 3) == "Z") return 0;
   }
 }
 
-Stop Tracee::wait(int patience) {
+Stop Tracee::wait(int watchdog_ticks) {
   int status = 0;
-  const pid_t found = wait_for_status(status, patience);
+  const pid_t found = wait_for_status(status, watchdog_ticks);
   is_before_call_ = false;
   if (found <= 0 || !WIFSTOPPED(status)) {
     has_ended_ = true;
@@ -96,21 +96,21 @@ Stop Tracee::wait(int patience) {
   return signal == (SIGTRAP | 0x80) ? Stop{Stop::Kind::CallEdge} : Stop{Stop::Kind::Signal, signal};
 }
 
-Stop Tracee::go(int request, int signal, int patience) {
+Stop Tracee::go(int request, int signal, int watchdog_ticks) {
   if (has_ended_) return {Stop::Kind::Ended};
   if (bytes_of(registers) != bytes_of(real_registers_)) trace_request(PTRACE_SETREGS, id_, 0, &registers);
   trace_request(request, id_, 0, signal);
-  return wait(patience);
+  return wait(watchdog_ticks);
 }
 
-Stop Tracee::resume(int signal, int patience) {
+Stop Tracee::resume(int signal, int watchdog_ticks) {
   if (is_before_call_) registers.orig_rax = no_real_call;  // only run() lets a call reach the kernel
   if (signal == SIGSEGV && (fault_action_->flags & SA_RESETHAND) != 0) fault_action_->handler = 0;
   call_instruction_ = 0;
   is_interrupted_ = false;
-  Stop stop = go(PTRACE_CONT, signal, patience);
+  Stop stop = go(PTRACE_CONT, signal, watchdog_ticks);
   // If the watchdog comes when the thread is already stopped, its stop comes in the next turn.
-  while (stop.kind == Stop::Kind::Watchdog && !is_interrupted_) stop = go(PTRACE_CONT, 0, patience);
+  while (stop.kind == Stop::Kind::Watchdog && !is_interrupted_) stop = go(PTRACE_CONT, 0, watchdog_ticks);
   return stop;
 }
 
@@ -181,8 +181,8 @@ long Tracee::make_new_call(long number, const Arguments& values) {
   Stop stop = go(PTRACE_SYSCALL);
   while (stop.kind != Stop::Kind::CallEdge && stop.kind != Stop::Kind::Ended) {
     if (stop.kind == Stop::Kind::Signal) {
-      if ((held & bit_of_signal_number(stop.signal)) != 0) break;  // the instruction is no longer mapped
-      held |= bit_of_signal_number(stop.signal);
+      if ((held & set_of(stop.signal)) != 0) break;  // the instruction is no longer mapped
+      held |= set_of(stop.signal);
       set_signal_mask(signal_mask() | held);
     }
     stop = go(PTRACE_SYSCALL, stop.signal);
@@ -199,9 +199,9 @@ long Tracee::make_new_call(long number, const Arguments& values) {
 }
 
 long Tracee::run(long number, const Arguments& values) {
-  std::optional<Action> action;
+  std::optional<SignalAction> action;
   if (number == SYS_rt_sigaction && static_cast<int>(values[0]) == SIGSEGV && values[1] != 0)
-    action = get<Action>(values[1]);
+    action = get<SignalAction>(values[1]);
   if (number == SYS_clone) clone_flags_ = values[0], held_in_clone_ = 0;
 
   const user_regs_struct saved = registers;
@@ -215,8 +215,8 @@ long Tracee::run(long number, const Arguments& values) {
 
   if (number == SYS_execve && result == 0) {
     call_instruction_ = 0;
-    fault_action_ =
-        std::make_shared<Action>(Action{.handler = fault_action_->handler == 1 ? 1U : 0U});  // SIG_IGN stays
+    const Address handler = fault_action_->has_handler() ? SignalAction::by_default : fault_action_->handler;
+    fault_action_ = std::make_shared<SignalAction>(SignalAction{.handler = handler});
     return 0;
   }
   registers = saved;
@@ -296,14 +296,14 @@ siginfo_t Tracee::signal_info() const {
 
 void Tracee::set_signal_info(const siginfo_t& info) const { trace_request(PTRACE_SETSIGINFO, id_, 0, &info); }
 
-bool Tracee::catches_faults() const {
-  return (std::strtoull(field_of_real_thread(id_, 34).c_str(), nullptr, 10) & fault_bit) != 0;
+bool Tracee::has_real_handler(int signal) const {
+  return (std::strtoull(field_of_real_thread(id_, 34).c_str(), nullptr, 10) & set_of(signal)) != 0;
 }
 
 void Tracee::undo_fault(Address spare) {
-  const bool has_handler = fault_action_->handler > 1;
-  const bool was_blocked = has_handler ? !catches_faults() : blocks_faults_;
-  if (has_handler ? was_blocked : fault_action_->handler == 1) {
+  const bool has_handler = fault_action_->has_handler();
+  const bool was_blocked = has_handler ? !has_real_handler(SIGSEGV) : blocks_faults_;
+  if (has_handler ? was_blocked : fault_action_->handler == SignalAction::ignore) {
     put(spare, *fault_action_);
     run(SYS_rt_sigaction, {SIGSEGV, spare, 0, sizeof fault_bit});
   }

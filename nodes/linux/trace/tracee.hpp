@@ -6,7 +6,7 @@
 #include <csignal>
 #include <memory>
 
-#include "nodes/linux/basics.hpp"
+#include "nodes/linux/trace/signal_action.hpp"
 
 namespace faultline::nodes::os {
 
@@ -24,8 +24,6 @@ struct Stop {
   int signal = 0;
 };
 
-constexpr std::uint64_t bit_of_signal_number(int signal) { return std::uint64_t{1} << (signal - 1); }
-
 class Tracee {
  public:
   /// The thread must be traced.
@@ -41,9 +39,9 @@ class Tracee {
   user_regs_struct registers{};  ///< changes take effect when the thread goes on
 
   // ---- running
-  Stop resume(int signal = 0, int patience = 2);  ///< the watchdog stops it after so many ticks
-  Stop step();                                    ///< one instruction
-  void wait_for_end() const;                      ///< the first thread of a process ends after all others
+  Stop resume(int signal = 0, int watchdog_ticks = 2);  ///< the watchdog stops it after so many ticks
+  Stop step();                                          ///< one instruction
+  void wait_for_end() const;                            ///< the first thread of a process ends after all others
   /// Leaves the thread stopped, and traces it no longer. A call that it wants to make does not run.
   void detach();
   bool is_spinning = false;                    ///< its last turn ended in a cycle (spin.hpp)
@@ -74,6 +72,7 @@ class Tracee {
   // ---- signals
   std::uint64_t signal_mask() const;
   void set_signal_mask(std::uint64_t) const;
+  bool has_real_handler(int signal) const;  ///< only for the signals below 32
   siginfo_t signal_info() const;
   void set_signal_info(const siginfo_t&) const;
 
@@ -86,19 +85,12 @@ class Tracee {
   std::string proc(const std::string& name) const { return "/proc/" + std::to_string(id_) + "/" + name; }
 
  private:
-  /// The argument of rt_sigaction.
-  struct Action {
-    Address handler = 0;
-    std::uint64_t flags = 0, restorer = 0, mask = 0;
-  };
-
-  Stop go(int request, int signal = 0, int patience = 0);
-  Stop wait(int patience);
-  pid_t wait_for_status(int& status, int patience);
+  Stop go(int request, int signal = 0, int watchdog_ticks = 0);
+  Stop wait(int watchdog_ticks);
+  pid_t wait_for_status(int& status, int watchdog_ticks);
   void set_arguments(const Arguments&);
   long finish_call();
   long make_new_call(long number, const Arguments&);
-  bool catches_faults() const;
 
   pid_t id_;
   user_regs_struct real_registers_{};  ///< as the kernel has them
@@ -109,9 +101,9 @@ class Tracee {
   bool is_reaped_ = false;
   bool is_detached_ = false;
   mutable bool blocks_faults_ = false;  ///< as far as calls tell, because rt_sigreturn does not stop
-  std::shared_ptr<Action> fault_action_ = std::make_shared<Action>();  ///< for SIGSEGV; threads share it
-  std::uint64_t clone_flags_ = 0;                                      ///< of the last clone that it ran
-  std::uint64_t held_in_clone_ = 0;                                    ///< signals that were blocked only for that call
+  std::shared_ptr<SignalAction> fault_action_ = std::make_shared<SignalAction>();  ///< for SIGSEGV; threads share it
+  std::uint64_t clone_flags_ = 0;                                                  ///< of the last clone that it ran
+  std::uint64_t held_in_clone_ = 0;  ///< signals that were blocked only for that call
 };
 
 }  // namespace faultline::nodes::os

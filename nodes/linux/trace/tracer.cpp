@@ -27,10 +27,10 @@ Duration real_cpu_time_of(const Process& process) {
 }
 
 /// Returns the address of a list of pointers that ends with null.
-Address lend_list_of_texts(SharedMemory& shared, const std::vector<std::string>& texts) {
+Address copy_texts_to_scratch(SharedMemory& shared, const std::vector<std::string>& texts) {
   std::string pointers;
-  for (const std::string& text : texts) pointers += bytes_of(shared.lend(text));
-  return shared.lend(pointers += bytes_of(Address{0}));
+  for (const std::string& text : texts) pointers += bytes_of(shared.copy_to_scratch(text));
+  return shared.copy_to_scratch(pointers += bytes_of(Address{0}));
 }
 
 bool can_inspect(const Tracee& tracee) {
@@ -87,10 +87,10 @@ struct Tracer::State {
     if (std::exchange(tracee.is_spinning, false) && signal == 0) spin = follow_cycle(tracee);
     std::optional<Duration> limit;
     // The search for a cycle is slow. So it comes less and less often, and only then looks for long cycles.
-    for (int patience = 2; !spin.is_cycle && !spin.stop; patience = std::min(patience * 2, 64)) {
-      const Stop stop = tracee.resume(std::exchange(signal, 0), patience);
+    for (int watchdog_ticks = 2; !spin.is_cycle && !spin.stop; watchdog_ticks = std::min(watchdog_ticks * 2, 64)) {
+      const Stop stop = tracee.resume(std::exchange(signal, 0), watchdog_ticks);
       if (stop.kind != Stop::Kind::Watchdog) return stop;
-      spin = find_cycle(tracee, 100 * patience);
+      spin = find_cycle(tracee, 100 * watchdog_ticks);
       const Duration used = real_cpu_time_of(thread.process);
       if (!limit) limit = used + kernel.setup.longest_computation;
       if (used > *limit) break;
@@ -109,8 +109,8 @@ struct Tracer::State {
       return true;
     }
     if (signal != SIGSEGV || !answer_instruction(tracee, kernel.clocks.read(CLOCK_MONOTONIC).count())) return false;
-    kernel.clocks.now += Duration(SharedLayout::cost_of_look);
-    tracee.undo_fault(shared.lend(std::string(32, 0)));
+    kernel.clocks.now += Duration(SharedLayout::cost_of_clock_read);
+    tracee.undo_fault(shared.copy_to_scratch(std::string(32, 0)));
     return true;
   }
 
@@ -143,23 +143,23 @@ Tracer::~Tracer() = default;
 
 void Tracer::begin_work() { state_->supervisor->begin_work(); }
 void Tracer::end_work() { state_->supervisor->end_work(); }
-Address Tracer::lend(std::string_view bytes) { return state_->shared.lend(bytes); }
+Address Tracer::copy_to_scratch(std::string_view bytes) { return state_->shared.copy_to_scratch(bytes); }
 
 Tracee Tracer::spawn() { return spawn_isolated(state_->kernel.files->store().c_str(), &state_->shared.layout()); }
 
 long Tracer::execute(Thread& thread, const std::string& real_path, const std::vector<std::string>& arguments,
                      const std::vector<std::string>& environment) {
-  constexpr std::size_t most_bytes = 2 << 20;  // as in Linux, a quarter of the stack
   std::size_t size = 0, count = 0;
   for (const auto* texts : {&arguments, &environment})
     for (const std::string& text : *texts) size += text.size() + 1 + sizeof(Address), ++count;
-  if (size > most_bytes || size + 16 * count > sizeof(SharedLayout::lent) - 8192) return -E2BIG;
+  if (size > most_argument_bytes || size + 16 * count > sizeof(SharedLayout::scratch) - 8192) return -E2BIG;
 
   SharedMemory& shared = state_->shared;
   Tracee& tracee = thread.tracee;
-  shared.take_back();
-  const long result = tracee.run(SYS_execve, {shared.lend(real_path), lend_list_of_texts(shared, arguments),
-                                              lend_list_of_texts(shared, environment)});
+  shared.clear_scratch();
+  const long result =
+      tracee.run(SYS_execve, {shared.copy_to_scratch(real_path), copy_texts_to_scratch(shared, arguments),
+                              copy_texts_to_scratch(shared, environment)});
   if (result != 0) return result;
   tracee.answer(0);
 
@@ -193,11 +193,11 @@ Turn Tracer::run(Thread& thread, int signal) {
   SharedLayout& layout = state_->shared.layout();
   layout.monotonic = clocks.read(CLOCK_MONOTONIC).count();
   layout.wall = clocks.read(CLOCK_REALTIME).count();
-  layout.looks = 0;
-  state_->shared.take_back();
+  layout.clock_reads = 0;
+  state_->shared.clear_scratch();
   const std::optional<Stop> stop = state_->run_to_stop(thread, signal);
-  const auto looks = std::clamp<std::int64_t>(layout.looks, 0, SharedLayout::looks_in_turn);
-  clocks.now += Duration(looks * SharedLayout::cost_of_look);
+  const auto clock_reads = std::clamp<std::int64_t>(layout.clock_reads, 0, SharedLayout::clock_reads_in_turn);
+  clocks.now += Duration(clock_reads * SharedLayout::cost_of_clock_read);
 
   if (!stop) return {thread.tracee.is_spinning ? Turn::Kind::Spins : Turn::Kind::Endless};
   if (stop->kind == Stop::Kind::Call) return {Turn::Kind::Call};

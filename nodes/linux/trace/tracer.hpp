@@ -26,6 +26,9 @@ struct Turn {
 
 class Tracer {
  public:
+  /// Of the arguments and the environment of a program together. As in Linux, it is a quarter of the usual stack.
+  static constexpr std::size_t most_argument_bytes = 2 << 20;
+
   static std::optional<std::string> why_impossible();
   explicit Tracer(Kernel&);
   ~Tracer();
@@ -41,14 +44,14 @@ class Tracer {
   /// before its first instruction, or a negative error number. `real_path` is that of FileSystem::find_program().
   long execute(Thread&, const std::string& real_path, const std::vector<std::string>& arguments,
                const std::vector<std::string>& environment);
-  /// Lets the thread run, with this signal unless it is 0. Its looks at the clock advance Clocks::now.
+  /// Lets the thread run, with this signal unless it is 0. Its reads of the clock advance Clocks::now.
   Turn run(Thread&, int signal);
 
   /// Call this after a private mapping of code from a file, at this address.
   void prepare_code(Thread&, Address);
 
   /// Puts bytes where the real kernel can read them during the current call of any process, and returns the address.
-  Address lend(std::string_view bytes);
+  Address copy_to_scratch(std::string_view bytes);
 
   std::shared_ptr<Segments> segments;  ///< the shared memory of System V; null until its first use
 

@@ -18,14 +18,14 @@ int read_clock(long clock, timespec* result) {
   const bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE;
   const bool is_monotonic = clock == CLOCK_MONOTONIC || clock == CLOCK_MONOTONIC_COARSE ||
                             clock == CLOCK_MONOTONIC_RAW || clock == CLOCK_BOOTTIME;
-  const std::int64_t looks = shared.looks + 1;
-  const std::int64_t time = (is_wall ? shared.wall : shared.monotonic) + looks * SharedLayout::cost_of_look;
-  if (looks > SharedLayout::looks_in_turn || !(is_wall || is_monotonic) || time < 0) {
+  const std::int64_t clock_reads = shared.clock_reads + 1;
+  const std::int64_t time = (is_wall ? shared.wall : shared.monotonic) + clock_reads * SharedLayout::cost_of_clock_read;
+  if (clock_reads > SharedLayout::clock_reads_in_turn || !(is_wall || is_monotonic) || time < 0) {
     long number = SYS_clock_gettime;
     asm volatile("syscall" : "+a"(number) : "D"(clock), "S"(result) : "rcx", "r11", "memory");
     return static_cast<int>(number);
   }
-  shared.looks = looks;
+  shared.clock_reads = clock_reads;
   *result = {time / second, time % second};
   return 0;
 }

@@ -7,13 +7,13 @@ namespace faultline::nodes::os {
 struct SharedLayout {
   static constexpr std::uint64_t vdso_address = 0x6fff'0000'0000, vdso_size = 8192;  ///< a private copy of clock.cpp
   static constexpr std::uint64_t address = vdso_address + vdso_size;
-  /// After so many looks at the clock a thread makes a call, so that others get a turn.
-  static constexpr std::int64_t looks_in_turn = 100;
-  static constexpr std::int64_t cost_of_look = 50;  ///< in nanoseconds, so that a loop on the clock ends
+  /// After so many reads of the clock a thread makes a call, so that others get a turn.
+  static constexpr std::int64_t clock_reads_in_turn = 100;
+  static constexpr std::int64_t cost_of_clock_read = 50;  ///< in nanoseconds, so that a loop on the clock ends
 
-  std::int64_t monotonic, wall;      ///< what these clocks showed at the beginning of the turn
-  std::int64_t looks;                ///< in this turn
-  alignas(4096) char lent[4 << 20];  ///< for Tracer::lend()
+  std::int64_t monotonic, wall;         ///< what these clocks showed at the beginning of the turn
+  std::int64_t clock_reads;             ///< in this turn
+  alignas(4096) char scratch[4 << 20];  ///< for Tracer::copy_to_scratch()
 };
 
 }  // namespace faultline::nodes::os
