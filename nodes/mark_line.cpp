@@ -53,6 +53,8 @@ bool has_placeholder(std::string_view name) {
 
 bool is_mark_line(std::string_view line) { return line.find(mark_keyword) != std::string_view::npos; }
 
+bool has_several_marks(std::string_view line) { return line.find(mark_keyword) != line.rfind(mark_keyword); }
+
 std::variant<MarkLine, std::string> read_mark_line(std::string_view line) {
   const std::size_t begin = line.find(mark_keyword);
   std::string_view rest = line.substr(begin + mark_keyword.size());
@@ -65,6 +67,7 @@ std::variant<MarkLine, std::string> read_mark_line(std::string_view line) {
   const bool is_quoted = begin > 0 && line[begin - 1] == '"';  // by a logger, which may also write "\n" and more fields
   if (is_quoted) rest = rest.substr(0, rest.find_first_of("\"\\"));
   const std::string_view value = without_blanks_around(rest);
+  if (is_mark_line(value)) return "has no line break before the next one";
   if (is_declaration || kind == MarkKind::Unreachable) {
     if (!value.empty()) return "has text after its name";
     return MarkLine{site, is_declaration ? MarkOutcome::Declared : MarkOutcome::False};

@@ -22,6 +22,8 @@ struct MarkLine {
 };
 
 bool is_mark_line(std::string_view line);
+/// Does a second mark begin in the line? A program that forgets its line breaks writes such lines.
+bool has_several_marks(std::string_view line);
 /// Returns the mark, or what is wrong with the line. is_mark_line() must hold for it.
 std::variant<MarkLine, std::string> read_mark_line(std::string_view line);
 

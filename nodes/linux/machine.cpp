@@ -74,7 +74,10 @@ void Machine::give_input(int command, std::string_view bytes) {
 void Machine::receive(const Packet& packet) { parts_->kernel.network->receive(packet); }
 
 void Machine::kill_programs() {
+  std::vector<MachineOutput::Text>& texts = parts_->kernel.output.texts;
+  const std::size_t whole_lines = texts.size();
   os::kill_all_processes(parts_->kernel);
+  for (std::size_t i = whole_lines; i < texts.size(); ++i) texts[i].is_cut = true;
   parts_->inputs.clear();
 }
 

@@ -13,11 +13,12 @@ void judge_mark_of_machine(Context& ctx, const std::string& line) {
   else ctx.report(MachineReport::WroteWrongMark{std::get<std::string>(read) + ": " + nodes::shortened(line)});
 }
 
+/// Is it a failure, however the line goes on?
 bool is_line_of_broken_mark(std::string_view line) {
   if (!nodes::is_mark_line(line)) return false;
   const auto read = nodes::read_mark_line(line);
   const auto* mark = std::get_if<nodes::MarkLine>(&read);
-  return mark && is_violation(mark->site.kind, mark->outcome);
+  return mark ? is_violation(mark->site.kind, mark->outcome) : nodes::has_several_marks(line);
 }
 
 std::int32_t stream_of_line(const nodes::MachineOutput::Text& line) {
@@ -36,7 +37,8 @@ bool EarlyMarks::has_judged(const nodes::MachineOutput::Text& line) {
 
 void MachineLog::see(Context& ctx, const nodes::MachineOutput::Text& line, nodes::LastWords* last) {
   if (early_marks.has_judged(line)) return;
-  if (nodes::is_mark_line(line.text)) return judge_mark_of_machine(ctx, line.text);
+  const bool is_whole = !line.is_cut || is_line_of_broken_mark(line.text);
+  if (is_whole && nodes::is_mark_line(line.text)) return judge_mark_of_machine(ctx, line.text);
   ctx.note(line.text);
   if (!last) return;
   if (!line.text.empty()) last->see(line.text);
