@@ -365,7 +365,11 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
       return bad_input;
     }
   std::optional<LeftoversOfMachines> leftovers;
-  if (target->has_real_programs()) leftovers.emplace();
+  std::optional<EarlyFolder> folder;
+  if (target->has_real_programs()) {
+    leftovers.emplace();
+    folder.emplace(arguments.out);
+  }
   try {
     return FuzzRun(arguments, *target, console).run();
   } catch (const MachineCannotStart& error) {

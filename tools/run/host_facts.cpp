@@ -146,7 +146,11 @@ std::vector<std::string> sentences_of(const HostChanges& changes) {
   if (!changes.processor.empty()) add("the processor is now ", {changes.processor});
   add("the processor lacks ", changes.lost_features);
   add("the processor also has ", changes.new_features);
-  add("changed: ", changes.changed_files);
+  std::vector<std::string> changed = changes.changed_files;
+  std::error_code none;
+  for (std::string& path : changed)
+    if (std::filesystem::is_directory(path, none)) path.insert(0, "the names in ");
+  add("changed: ", changed);
   add("missing: ", changes.missing_files);
   add("the shell had another value, or none, for ", changes.changed_variables);
   return sentences;

@@ -1,5 +1,7 @@
 #include "tools/run/save_scenario.hpp"
 
+#include <unistd.h>
+
 #include <filesystem>
 
 #include "sim/core/output_file.hpp"
@@ -45,6 +47,19 @@ SavedScenario save_failure(const std::string& folder, const std::string& name, c
   if (saved.problem) saved.file = draft;
   if (!draft.empty() && saved.file != draft) std::filesystem::remove(draft, ignored);
   return saved;
+}
+
+EarlyFolder::EarlyFolder(const std::string& folder) {
+  std::error_code ignored;  // save_failure() reports it
+  for (std::filesystem::path path = folder;
+       path.has_relative_path() && !std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
+       path = path.parent_path())
+    made_.push_back(path);
+  std::filesystem::create_directories(folder, ignored);
+}
+
+EarlyFolder::~EarlyFolder() {
+  for (const std::filesystem::path& path : made_) rmdir(path.c_str());  // fails if it has anything
 }
 
 std::optional<std::string> write_scenario_file(const std::string& file, const std::string& scenario) {

@@ -1,7 +1,9 @@
 // save_scenario.hpp: writes scenarios, and never in the place of a saved failure.
 #pragma once
+#include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace faultline::tools {
 
@@ -15,6 +17,19 @@ struct SavedScenario {
 /// `draft` is a new file of this function for the same failure, which the scenario replaces.
 SavedScenario save_failure(const std::string& folder, const std::string& name, const std::string& text,
                            const std::string& draft = {});
+
+/// Makes the folder for save_failure() early, and removes it again if it stays empty. Real programs may list the folder
+/// in which it lies, so their runs would change when it appears.
+class EarlyFolder {
+ public:
+  explicit EarlyFolder(const std::string& folder);
+  ~EarlyFolder();
+  EarlyFolder(const EarlyFolder&) = delete;
+  EarlyFolder& operator=(const EarlyFolder&) = delete;
+
+ private:
+  std::vector<std::filesystem::path> made_;  // the innermost one first
+};
 
 /// Writes the scenario to the file that the user has named. If that is another saved failure, the scenario gets a name
 /// beside it, as from save_failure(). Returns a sentence if the scenario is not in `file`.
