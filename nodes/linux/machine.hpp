@@ -77,8 +77,8 @@ struct DiskCondition {
 struct MachineOutput {
   struct Text {
     int command;
-    bool is_error;     ///< of the standard error
-    std::string text;  ///< a line without its end; but see Command::has_input
+    bool is_error;        ///< of the standard error
+    std::string text;     ///< a line without its end; but see Command::has_input
     bool is_cut = false;  ///< kill_programs() or lose_power() came before the end of the line
   };
   /// The first process of a command has ended, and neither kill_programs() nor lose_power() did that.
