@@ -2,6 +2,7 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,55 @@ struct MachineFile {
   bool operator==(const MachineFile&) const = default;
 };
 
+/// Requests that the machines of a group make without a program. Each machine is one client.
+struct MachineWorkload {
+  enum class Kind : std::uint8_t { Register, KeyValue, Set, Counter, Queue, ListAppend };
+  /// A request that is written out. It is made at its time, or as soon as its client is free.
+  struct Request {
+    Time at{};
+    std::uint32_t client = 0;  ///< the index of its machine in the group
+    std::string function{};    ///< as in a history, such as "write"
+    std::string key{};         ///< empty if the workload has one object
+    std::string value{};       ///< the argument as JSON text; empty if there is none
+    bool operator==(const Request&) const = default;
+  };
+  Kind kind{};
+  std::vector<std::string> to{};               ///< each is a group or a machine with a port, such as "db:6379"
+  std::string resp{}, http{};                  ///< one of them, as JSON text (request_templates.hpp)
+  std::map<std::string, std::uint32_t> mix{};  ///< function -> weight; empty: all that have a template, alike
+  std::uint32_t keys = 3;
+  Duration think = std::chrono::milliseconds(50);  ///< the mean time between an answer and the next request
+  Duration timeout = std::chrono::seconds(1);
+  std::optional<std::uint64_t> most_requests{};    ///< of each client, without the final reads
+  std::optional<std::vector<Request>> requests{};  ///< in place of random ones
+  bool operator==(const MachineWorkload&) const = default;
+};
+
+/// How the history of the clients is judged.
+struct HistoryRules {
+  std::string model{};    ///< as for `history check`; empty: that of the workload, or else there is no history
+  std::string level{};    ///< of isolation; empty: the strictest
+  std::string initial{};  ///< as JSON text; empty: as the model says
+  std::optional<Duration> recovers_within{};  ///< after the last fault, the system must answer again so soon
+  bool operator==(const HistoryRules&) const = default;
+};
+
+/// From `at` on, the machines of a group take other commands, one after the other.
+struct MachineUpgrade {
+  Time at{};
+  Duration every = std::chrono::seconds(2);  ///< between two machines
+  std::vector<MachineCommand> commands{};
+  bool operator==(const MachineUpgrade&) const = default;
+};
+
+/// Threads that stand still for a while, as on a busy computer.
+struct ThreadStalls {
+  std::uint32_t one_in = 0;  ///< of the calls and the looks at the clock; 0: none
+  Duration longest{};
+  Time from{}, to = Time::max();
+  bool operator==(const ThreadStalls&) const = default;
+};
+
 /// Machines that run the same commands. Each is one process of the scenario. The groups take the ids in their order.
 struct MachineGroup {
   enum class Restart : std::uint8_t { No, OnFailure, Always };
@@ -28,13 +78,22 @@ struct MachineGroup {
   std::vector<MachineCommand> setup{};     ///< run one after the other before `commands`, until they have all succeeded
   std::vector<MachineCommand> commands{};  ///< run at the same time, after each start of the machine
   std::map<std::string, std::string> environment{};
-  std::map<std::string, MachineFile> files{};  ///< by their path on the machine
-  Duration start{};                            ///< the first start of the commands waits for so long
-  Restart restart = Restart::No;               ///< of a command that has ended by itself
-  std::string leader{}, follower{};            ///< a line of the log with this text begins, or ends, the leadership
-  bool is_client = false;                      ///< random faults spare it
-  std::uint32_t cpus = 2;                      ///< that programs see
-  std::string here{};                          ///< the absolute path for "{here}" and for relative paths
+  std::map<std::string, MachineFile> files{};    ///< by their path on the machine
+  Duration start{};                              ///< the first start of the commands waits for so long
+  Restart restart = Restart::No;                 ///< of a command that has ended by itself
+  std::string leader{}, follower{};              ///< a line of the log with this text begins, or ends, the leadership
+  bool is_client = false;                        ///< random faults spare it
+  std::uint32_t cpus = 2;                        ///< that programs see
+  std::string here{};                            ///< the absolute path for "{here}" and for relative paths
+  std::string ready{};                           ///< a machine is ready when a line of its log has this text
+  std::vector<std::string> after{};              ///< the first start waits until these groups are ready
+  std::vector<std::string> forbidden{};          ///< no line of the log may have one of these texts
+  std::vector<MachineCommand> final_commands{};  ///< run at finale_of() the scenario, and must succeed
+  std::vector<MachineUpgrade> upgrades{};        ///< in the order of their times
+  std::vector<std::string> tolerated{};          ///< these faults of its disks excuse nothing, such as "rot"
+  ThreadStalls stalls{};
+  std::optional<MachineWorkload> workload{};  ///< in place of `commands`; the group is then a client
+  HistoryRules history{};
   bool operator==(const MachineGroup&) const = default;
 };
 

@@ -32,6 +32,9 @@ struct PlacedMachine {
 /// Returns the machines in the order of their ids. They point into the scenario.
 std::vector<PlacedMachine> placed_machines(const Scenario&);
 
+/// The beginning of the last fifth of the run. Workloads then read everything, and the final commands start.
+inline Time finale_of(const Scenario& scenario) { return scenario.until - scenario.until.time_since_epoch() / 5; }
+
 /// Such as "10.0.0.1".
 std::string dotted_address(std::uint32_t address);
 
