@@ -9,6 +9,7 @@ constinit const std::span<const MaelstromWorkload> all_maelstrom_workloads = mae
 constinit const std::string_view algorithm_of_services = maelstrom_services;
 constinit const std::string_view algorithm_of_machines = "LinuxMachine";
 constinit const std::string_view algorithm_of_client_machines = "LinuxClient";
+constinit const std::string_view algorithm_of_workload_machines = "WorkloadClient";
 
 std::string program_parameter(std::string_view algorithm) { return std::string(algorithm) + ".program"; }
 

@@ -25,6 +25,11 @@ void Machine::give_input(int, std::string_view) { refuse_platform(); }
 void Machine::receive(const Packet&) { refuse_platform(); }
 void Machine::kill_programs() { refuse_platform(); }
 std::string Machine::lose_power() { refuse_platform(); }
+void Machine::signal_command(int, int) { refuse_platform(); }
+int Machine::connect(std::uint32_t, std::uint16_t) { refuse_platform(); }
+void Machine::send(int, std::string_view) { refuse_platform(); }
+void Machine::close(int) { refuse_platform(); }
+bool Machine::is_listening() const { refuse_platform(); }
 void Machine::set_disk(const DiskCondition&) { refuse_platform(); }
 std::uint32_t Machine::flip_disk_bits(std::uint32_t, Draws) { refuse_platform(); }
 bool Machine::wipe_disk() { refuse_platform(); }

@@ -93,6 +93,14 @@ struct MachineOutput {
     int status;
     std::string program;
   };
+  /// What has happened to a connection of Machine::connect(). After Refused or Closed, its number means nothing.
+  struct Transfer {
+    enum class Kind : std::uint8_t { Connected, Refused, Received, Closed };
+    int connection;
+    Kind kind;
+    std::string bytes{};    ///< that were received
+    bool is_reset = false;  ///< it was closed by an error, and not by a Fin of the peer
+  };
   std::vector<Packet> packets{};
   std::vector<Text> texts{};
   std::vector<End> ends{};
@@ -103,6 +111,7 @@ struct MachineOutput {
   /// Copies of the lines that have grown and still lack their end, each from its beginning. Such a line is also among
   /// later `texts`, when it ends or its stream is closed.
   std::vector<Text> unfinished{};
+  std::vector<Transfer> transfers{};
 };
 
 /// One stop of a thread, for the search for a difference between two runs.
@@ -141,6 +150,16 @@ class Machine {
   void kill_programs();
   /// Peers see nothing, and the disk loses a part of what is not durable. Returns a sentence about that, or "".
   std::string lose_power();
+  /// Sends the signal to all processes of the command.
+  void signal_command(int command, int signal);
+
+  // ---- connections of TCP that belong to no process. kill_programs() and lose_power() end them without a Transfer
+  /// Returns the number of the connection. The address is that of another machine.
+  int connect(std::uint32_t address, std::uint16_t port);
+  /// The bytes wait until the connection can take them.
+  void send(int connection, std::string_view bytes);
+  /// As a program closes a socket: what TCP has taken may still arrive.
+  void close(int connection);
 
   // ---- the disk
   void set_disk(const DiskCondition&);
@@ -155,6 +174,8 @@ class Machine {
   void save_files(const std::string& folder) const;
 
   // ---- what has happened
+  /// Does a program listen on a port of TCP?
+  bool is_listening() const;
   /// Of the time, thread, result, instruction and stack pointer of each stop, and of each byte that was written.
   std::uint64_t digest() const;
   /// Where the simulation may differ from Linux, such as "etcd made the call ptrace, which Faultline lacks".

@@ -20,6 +20,7 @@ inline constexpr std::string_view folder_of_machines = "/data";
 // nodes/workload_names.cpp defines these, because nodes/ has the algorithms.
 extern const std::string_view algorithm_of_machines;
 extern const std::string_view algorithm_of_client_machines;
+extern const std::string_view algorithm_of_workload_machines;
 
 struct PlacedMachine {
   ProcessId process{};
