@@ -9,6 +9,7 @@
 #include "nodes/linux/kernel/pipe.hpp"
 #include "nodes/linux/kernel/scheduler.hpp"
 #include "nodes/linux/net/network.hpp"
+#include "nodes/linux/net/own_connections.hpp"
 #include "nodes/linux/trace/tracer.hpp"
 
 namespace faultline::nodes {
@@ -24,6 +25,7 @@ struct Machine::Parts {
   Time given_time{};
   int commands = 0;
   std::map<int, std::shared_ptr<os::Description>> inputs;  ///< the writing ends of pipes, by command
+  os::OwnConnections connections{kernel.network->parts()};
 };
 
 std::optional<std::string> Machine::why_impossible() { return os::Tracer::why_impossible(); }
@@ -45,7 +47,9 @@ void Machine::set_time(Time monotonic, Duration wall_ahead) {
 
 MachineOutput Machine::go_on() {
   os::Kernel& kernel = parts_->kernel;
+  parts_->connections.transfer();
   kernel.output.wakes = kernel.scheduler->run(parts_->given_time + std::chrono::microseconds(200));
+  parts_->connections.transfer();  // a timer of TCP may have ended one
   return std::exchange(kernel.output, {});
 }
 
@@ -73,12 +77,17 @@ void Machine::give_input(int command, std::string_view bytes) {
 
 void Machine::receive(const Packet& packet) { parts_->kernel.network->receive(packet); }
 
+int Machine::connect(std::uint32_t address, std::uint16_t port) { return parts_->connections.connect(address, port); }
+void Machine::send(int connection, std::string_view bytes) { parts_->connections.send(connection, bytes); }
+void Machine::close(int connection) { parts_->connections.close(connection); }
+
 void Machine::kill_programs() {
   std::vector<MachineOutput::Text>& texts = parts_->kernel.output.texts;
   const std::size_t whole_lines = texts.size();
   os::kill_all_processes(parts_->kernel);
   for (std::size_t i = whole_lines; i < texts.size(); ++i) texts[i].is_cut = true;
   parts_->inputs.clear();
+  parts_->connections.close_all();
 }
 
 std::string Machine::lose_power() {
