@@ -30,6 +30,7 @@ struct MachineWorkload {
     std::string function{};    ///< as in a history, such as "write"
     std::string key{};         ///< empty if the workload has one object
     std::string value{};       ///< the argument as JSON text; empty if there is none
+    std::string node{};        ///< the machine of `to` that gets it; empty: the one that the client uses
     bool operator==(const Request&) const = default;
   };
   Kind kind{};
