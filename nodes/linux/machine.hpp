@@ -27,6 +27,9 @@ struct Packet {
   std::string bytes{};
 };
 
+/// A file of each machine whose lines become MachineOutput::texts. Programs may truncate it, and that does nothing.
+inline constexpr std::string_view path_of_sdk_output = "/dev/antithesis";
+
 struct MachineSetup {
   struct Host {
     std::string name;
@@ -77,9 +80,10 @@ struct DiskCondition {
 struct MachineOutput {
   struct Text {
     int command;
-    bool is_error;        ///< of the standard error
-    std::string text;     ///< a line without its end; but see Command::has_input
-    bool is_cut = false;  ///< kill_programs() or lose_power() came before the end of the line
+    bool is_error;           ///< of the standard error
+    std::string text;        ///< a line without its end; but see Command::has_input
+    bool is_cut = false;     ///< kill_programs() or lose_power() came before the end of the line
+    bool is_of_sdk = false;  ///< it was written to path_of_sdk_output
   };
   /// The first process of a command has ended, and neither kill_programs() nor lose_power() did that.
   struct End {
@@ -170,6 +174,8 @@ class Machine {
   std::uint64_t take_disk_effects();  ///< what the condition made slow, fail or get lost, since the last call
   /// Has a fault ever made an operation fail, flipped a bit, or lost what was synced? wipe_disk() does not count.
   bool has_disk_failed() const;
+  /// The sorted names of the faults that did so, among "errors", "forgets", "full" and "rot".
+  std::vector<std::string> disk_failures() const;
   /// Copies the files that the machine has, and the host has not, into a folder of the host.
   void save_files(const std::string& folder) const;
 
