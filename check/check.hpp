@@ -121,10 +121,12 @@ namespace history {
 struct History;
 struct Model;
 }  // namespace history
+struct MachineHistory;
 /// The requests of clients with their results, and the model of the object that they used.
 struct ClientHistory {
   const history::History* history;
   const history::Model* model;
+  const MachineHistory* of_machines{};  ///< null unless the clients are machines (machine_history.hpp)
 };
 
 /// Judges one module at all processes of a run. It may also judge all instances of a field together; see Scope.

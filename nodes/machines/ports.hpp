@@ -13,7 +13,8 @@ struct LinuxServers {
   static constexpr std::string_view source = "Linux";
   static constexpr std::string_view summary = "Machines whose programs are the system under test.";
   static constexpr Property properties[] = {
-      {"M1", "RUNS", PropertyKind::Safety, "No command ends by a signal, or with an exit code other than 0."}};
+      {"M1", "RUNS", PropertyKind::Safety, "No command ends by a signal, or with an exit code other than 0."},
+      {"M3", "LOGS", PropertyKind::Safety, "No line of a log has a text that the scenario forbids."}};
 };
 
 struct LinuxClients {
@@ -22,7 +23,10 @@ struct LinuxClients {
   static constexpr std::string_view source = "Linux";
   static constexpr std::string_view summary = "Machines whose programs use the system under test, and check it.";
   static constexpr Property properties[] = {
-      {"M2", "CLIENTS", PropertyKind::Safety, "Each command of a client ends, with the exit code 0."}};
+      {"M2", "CLIENTS", PropertyKind::Safety, "Each command of a client ends, with the exit code 0."},
+      {"M3", "LOGS", PropertyKind::Safety, "No line of a log has a text that the scenario forbids."},
+      {"M4", "HISTORY", PropertyKind::Safety, "The answers that clients got are possible in the model of the history."},
+      {"M5", "RECOVERS", PropertyKind::Safety, "After the last fault, the system serves its clients again in time."}};
 };
 
 /// Commands are numbered within their machine; those of the set-up come first.

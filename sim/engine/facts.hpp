@@ -88,6 +88,7 @@ struct RunFacts {
   /// gaps.
   std::vector<std::string> absent_calls{};
   std::vector<ServerSpan> server_spans{};
+  bool has_lasting_fault{};  ///< a fault that lasts, such as a loss or a full disk, has begun and has not ended
 };
 
 /// How often things happened.

@@ -1,0 +1,48 @@
+// history_lines.hpp: the events of the history of a run. Clients print them, or a workload makes them, as lines of
+// JSON:
+// {"process": 0, "type": "invoke", "f": "write", "key": "k0", "value": 3}
+#pragma once
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "sim/core/types.hpp"
+
+namespace faultline {
+
+class Context;
+
+/// What a client tells the checker of the history. The algorithm of the client must list all three among its Reports.
+struct HistoryReport {
+  /// The machine is on. Its operations from before are unknown.
+  struct Declared {
+    std::string machine;
+    std::string model, level, initial;  ///< as in HistoryRules; `model` is never empty
+    Duration recovers_within;           ///< 0: the scenario has no limit
+    bool needs_final_reads;
+    Time calm_from;  ///< the upgrades and stalls of the scenario are over then
+    Time finale;
+  };
+  struct Line {
+    std::int32_t command;
+    std::string text;
+  };
+  /// The open operations of the command are unknown.
+  struct CommandEnded {
+    std::int32_t command;
+  };
+};
+
+/// Must be called at each start of a client, before its first line. Does nothing if its group has neither a history nor
+/// a workload.
+void declare_history(Context&);
+
+/// Is this line in the log of a group with "history" meant as an event? It may still be unreadable. A line that a kill
+/// has cut is no event, and the caller must not ask for it.
+bool is_history_line(std::string_view line);
+
+/// Notes the line as it is in the trace, and gives it to the checker. `command` is the number of Machine::start(),
+/// because each command has its own "process" numbers.
+void report_history_line(Context&, std::string_view line, std::int32_t command = 0);
+
+}  // namespace faultline
