@@ -6,6 +6,7 @@
 #include "check/program_lacks_memory.hpp"
 #include "faults/aimer.hpp"
 #include "faults/coverage.hpp"
+#include "faults/machine_activity.hpp"
 #include "faults/planner.hpp"
 #include "faults/process_end.hpp"
 #include "faults/real_trial.hpp"

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "faults/machine_activity.hpp"
 #include "sim/core/random.hpp"
 #include "sim/fault/kill.hpp"
 #include "sim/process/type_names.hpp"
@@ -98,7 +99,7 @@ class MachineFaultDrawer {
       if (at <= last_beginning_) return std::max(at, ready_);
     }
     const MachineActivity& seen = options_.activity;
-    std::vector<Time> busy = !seen.answers.empty() ? seen.answers : one_in(2) ? seen.packets : seen.lines;
+    std::vector<Time> busy = !seen.answers.empty() ? seen.answers : seen.packets;
     std::erase_if(busy, [&](Time t) { return t < ready_ || t > last_beginning_; });
     if (!busy.empty() && !one_in(5)) return pick(busy);
     const Time at = ready_ + between({}, last_beginning_ - ready_);
@@ -118,7 +119,7 @@ class MachineFaultDrawer {
     std::vector<FaultTrigger> all;
     if (!seen.answers.empty()) all.assign(3, {.event = TriggerEvent::Sends, .what = data, .peer = clients_});
     if (!seen.packets.empty()) all.push_back({.event = TriggerEvent::Sends, .what = data, .peer = servers_});
-    if (!seen.lines.empty()) all.push_back({.event = TriggerEvent::Logs});
+    if (!seen.kinds.empty()) all.push_back({.event = TriggerEvent::Logs});
     if (has_leader_ && !plan_.empty()) all.push_back({.event = TriggerEvent::Leads});
     if (all.empty()) return {};
     FaultTrigger when = pick(all);
@@ -232,13 +233,12 @@ MachineActivityWatch::MachineActivityWatch(const Scenario& scenario) : types_wit
 
 void MachineActivityWatch::add(const Record& r) {
   if (r.process == nobody || is_client_.at(index(r.process))) return;
-  if (r.kind == Kind::Note) all_.lines.push_back(r.at);
   if (r.kind != Kind::Send || r.peer == r.process || std::ranges::count(types_with_data_, r.type) == 0) return;
   (is_client_.at(index(r.peer)) ? all_.answers : all_.packets).push_back(r.at);
 }
 
 MachineActivity MachineActivityWatch::sample() const {
-  return {sample_of_times(all_.answers), sample_of_times(all_.packets), sample_of_times(all_.lines)};
+  return {sample_of_times(all_.answers), sample_of_times(all_.packets)};
 }
 
 std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const std::optional<CustomModel>& custom) {

@@ -1,30 +1,27 @@
 // machine_plan.hpp: random plans of faults for a scenario with machines (docs/machines.md).
 //
 // A run of real programs takes seconds, so a campaign has few runs. Its first run has no random faults, and shows when
-// the machines work. The faults of all other runs begin at these times.
+// what the machines do, and when. The faults of all other runs aim at these moments.
 #pragma once
 #include "faults/generate.hpp"
-#include "sim/engine/observer.hpp"
 
 namespace faultline {
 
-/// When the servers worked in one run. Each list is a sample of the times, in their order.
+/// Events of servers that are alike, such as the syncs of one file, or lines that differ only in their digits.
+struct KindOfMoment {
+  TriggerEvent event{};       ///< Logs, or an event of machines
+  std::string text{};         ///< that each of them has, for FaultTrigger::text
+  std::vector<Time> times{};  ///< a sample, in their order
+  std::uint64_t count = 0;    ///< at all servers, in the run that had it first
+  bool needs_fault = false;   ///< the run without random faults had none after the clients began
+};
+
+/// When the servers worked in one run. Each list of times is a sample, in their order.
 struct MachineActivity {
   std::vector<Time> answers{};  ///< a server sent data to a client
   std::vector<Time> packets{};  ///< to another server
-  std::vector<Time> lines{};    ///< of the logs of servers
-};
-
-class MachineActivityWatch final : public Sink {
- public:
-  explicit MachineActivityWatch(const Scenario&);
-  void add(const Record&) override;
-  MachineActivity sample() const;
-
- private:
-  std::vector<bool> is_client_;
-  std::vector<std::uint32_t> types_with_data_;
-  MachineActivity all_;
+  std::vector<KindOfMoment> kinds{};
+  std::optional<Time> clients_begin{};  ///< when the last group of clients sent its first packet
 };
 
 struct MachinePlanOptions {
@@ -37,7 +34,7 @@ struct MachinePlanOptions {
 std::vector<std::string> kinds_of_machine_faults(const Scenario&, const std::optional<CustomModel>&);
 
 /// Returns the scenario with that seed and a few more faults. They spare the clients, but not their links. They begin
-/// when the servers are ready, and leave the last two fifths of the time from then on for the recovery.
+/// when the clients have begun, and leave time for the recovery before finale_of() the scenario.
 Scenario with_machine_faults(const Scenario&, std::uint64_t seed, const MachinePlanOptions&);
 
 }  // namespace faultline

@@ -52,6 +52,11 @@ struct MachineSetup {
   Duration sync = std::chrono::milliseconds(1);  ///< the time that fsync takes
   /// A thread that uses so much real CPU time without a call is ended, and that is a gap.
   Duration longest_computation = std::chrono::seconds(5);
+  /// Between these times, a thread stands still at about one in so many calls and looks at the clock. 0: never.
+  std::uint32_t stalls_one_in = 0;
+  Duration longest_stall{};
+  Time stalls_from{}, stalls_to = Time::max();
+  bool stops_at_events = false;  ///< see MachineOutput::events
 };
 
 struct Command {
@@ -105,6 +110,11 @@ struct MachineOutput {
     std::string bytes{};    ///< that were received
     bool is_reset = false;  ///< it was closed by an error, and not by a Fin of the peer
   };
+  struct Event {
+    enum class Kind : std::uint8_t { Syncs, Synced, Renames, Accepts };
+    Kind kind;
+    std::string text;  ///< as in sim/fault/machine_event.hpp
+  };
   std::vector<Packet> packets{};
   std::vector<Text> texts{};
   std::vector<End> ends{};
@@ -116,6 +126,7 @@ struct MachineOutput {
   /// later `texts`, when it ends or its stream is closed.
   std::vector<Text> unfinished{};
   std::vector<Transfer> transfers{};
+  std::vector<Event> events{};  ///< only with MachineSetup::stops_at_events. No thread has run since the last one
 };
 
 /// One stop of a thread, for the search for a difference between two runs.

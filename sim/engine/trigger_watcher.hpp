@@ -85,7 +85,7 @@ class TriggerWatcher final : public Sink {
 
   Engine& engine_;
   std::vector<Line> lines_;
-  std::array<std::vector<Watch*>, static_cast<std::size_t>(TriggerEvent::Ends) + 1> waiting_;  // by event
+  std::array<std::vector<Watch*>, number_of_trigger_events> waiting_;  // by event
   std::optional<Seen> input_;  // of the step that runs; nothing for the first step of a process
   RecordId last_store_;        // since the last call of see_stored()
   ProcessId last_started_{};

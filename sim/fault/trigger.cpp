@@ -13,7 +13,7 @@ struct EventWords {
   std::string_view name;
   std::string_view without_what, before_what;
 };
-constexpr std::array<EventWords, 12> event_words{{
+constexpr std::array<EventWords, number_of_trigger_events> event_words{{
     {"sends", "sends a message", "sends "},
     {"receives", "receives a message", "receives "},
     {"request", "gets a request", "gets the request "},
@@ -26,6 +26,10 @@ constexpr std::array<EventWords, 12> event_words{{
     {"restarts", "restarts", ""},
     {"begins", "begins", ""},
     {"ends", "ends", ""},
+    {"syncs", "begins a sync", ""},
+    {"synced", "completes a sync", ""},
+    {"renames", "renames a file", ""},
+    {"accepts", "accepts a connection", ""},
 }};
 
 std::string as_ordinal(std::uint64_t n) {

@@ -28,6 +28,11 @@ enum class TriggerEvent : std::uint8_t {
   Restarts,
   Begins,  ///< another fault begins
   Ends,    ///< another fault ends
+  // Only machines have these events, and they stand still at them (docs/machines.md).
+  Syncs,    ///< a program begins a sync, and nothing of it is durable yet
+  Synced,   ///< the data of a sync are durable, and the program does not know it yet
+  Renames,  ///< a program has renamed a file or a folder
+  Accepts,  ///< a program has accepted a connection
 };
 
 struct FaultTrigger {
@@ -43,7 +48,7 @@ struct FaultTrigger {
   Duration delay{};              ///< between the event and the beginning or the end of the fault
   std::optional<Time> latest{};  ///< later events do not count; nor do events after the end of the scenario
   std::string after{};           ///< events count only after the fault with this `name` has begun
-  std::string text{};            ///< Logs, and the events with a type: only those whose line or JSON has this text
+  std::string text{};            ///< see has_content(): only events whose line, path or JSON has this text
   bool operator==(const FaultTrigger&) const = default;
 };
 
@@ -67,7 +72,9 @@ constexpr bool is_event_of_fault(TriggerEvent e) { return e == TriggerEvent::Beg
 constexpr bool has_type(TriggerEvent e) {
   return has_peer(e) || e == TriggerEvent::Request || e == TriggerEvent::Answers || e == TriggerEvent::Timer;
 }
-constexpr bool has_content(TriggerEvent e) { return has_type(e) || e == TriggerEvent::Logs; }
+constexpr bool is_event_of_machine(TriggerEvent e) { return e >= TriggerEvent::Syncs; }
+constexpr bool has_content(TriggerEvent e) { return has_type(e) || e == TriggerEvent::Logs || is_event_of_machine(e); }
+inline constexpr std::size_t number_of_trigger_events = static_cast<std::size_t>(TriggerEvent::Accepts) + 1;
 
 /// "3ms after process 1 sends a Vote for the 2nd time", or "when ..." without a delay.
 std::string in_words(const FaultTrigger&);

@@ -1,0 +1,18 @@
+// machine_event.hpp: syncs, renames and accepted connections of a machine. They are notes of the trace, and no lines of
+// its log.
+#pragma once
+#include "sim/fault/trigger.hpp"
+
+namespace faultline {
+
+struct MachineEvent {
+  TriggerEvent event{};     ///< is_event_of_machine()
+  std::string_view text{};  ///< the path; for a rename "OLD to NEW"; for a connection "port 2379"
+};
+
+/// Such as "[begins a sync: /data/wal]".
+std::string note_of(const MachineEvent&);
+/// Nothing if the note of a machine is something else, such as a line of its log. The result points into `note`.
+std::optional<MachineEvent> machine_event_in(std::string_view note);
+
+}  // namespace faultline
