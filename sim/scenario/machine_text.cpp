@@ -1,6 +1,7 @@
 #include "sim/scenario/machine_text.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
 
 namespace faultline {
@@ -40,6 +41,16 @@ bool take_word_of_command(std::string_view& text, std::string& word) {
 }
 
 }  // namespace
+
+std::optional<NameAndPort> split_name_and_port(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  if (colon == 0 || colon == std::string_view::npos) return std::nullopt;
+  const std::string_view digits = text.substr(colon + 1);
+  std::uint16_t port = 0;
+  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), port);
+  if (error != std::errc{} || end != digits.data() + digits.size() || port == 0) return std::nullopt;
+  return NameAndPort{std::string(text.substr(0, colon)), port};
+}
 
 std::variant<MachineCommand, std::string> split_command(std::string_view text) {
   MachineCommand words;

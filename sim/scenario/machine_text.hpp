@@ -1,6 +1,8 @@
 // machine_text.hpp: the short forms that scenario files have for the commands and folders of machines.
 #pragma once
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -14,6 +16,21 @@ inline constexpr std::string_view key_of_program = "command";
 
 /// The words for MachineGroup::Restart, in the order of its enumerators.
 inline constexpr std::string_view words_of_restart[] = {"no", "on-failure", "always"};
+
+/// The faults of disks that a group can tolerate.
+inline constexpr std::string_view words_of_tolerated_faults[] = {"rot", "wiped", "errors", "full", "forgets"};
+
+/// The words for MachineWorkload::Kind, in the order of its enumerators.
+inline constexpr std::string_view words_of_machine_workloads[] = {"register", "key-value", "set",
+                                                                  "counter",  "queue",     "list-append"};
+
+/// One entry of MachineWorkload::to.
+struct NameAndPort {
+  std::string name;
+  std::uint16_t port = 0;
+};
+/// Splits "db:6379". Nothing if the name is empty, or if the port is no number from 1 to 65535.
+std::optional<NameAndPort> split_name_and_port(std::string_view text);
 
 /// The length of the placeholder that the text begins with, or 0. One without a closing brace has the whole text.
 std::size_t length_of_placeholder(std::string_view text);

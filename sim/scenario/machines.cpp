@@ -29,9 +29,14 @@ Protocol protocol_of_machines(std::span<const PlacedMachine> all) {
   protocol.algorithm = algorithm_of_machines;
   ProtocolException clients;
   clients.algorithm = algorithm_of_client_machines;
-  for (const PlacedMachine& machine : all)
-    if (machine.group->is_client) clients.processes.push_back(machine.process);
+  ProtocolException workloads;
+  workloads.algorithm = algorithm_of_workload_machines;
+  for (const PlacedMachine& machine : all) {
+    if (machine.group->workload) workloads.processes.push_back(machine.process);
+    else if (machine.group->is_client) clients.processes.push_back(machine.process);
+  }
   if (!clients.processes.empty()) protocol.except.push_back(std::move(clients));
+  if (!workloads.processes.empty()) protocol.except.push_back(std::move(workloads));
   return protocol;
 }
 

@@ -1,6 +1,7 @@
 // read_machines.cpp: reads the keys "machines" and "host", and a "protocol" that has a command.
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
@@ -53,9 +54,7 @@ void ScenarioReader::machines(Value v) {
     group.name = member.name();
     if (const std::string why = why_no_name_of_group(group.name); !why.empty())
       problem(member.key(), "found " + quoted_name(group.name) + " as a name; " + why);
-    group.is_numbered = member.is(JsonType::Object) && member.find("count");
-    machine_group(member, "a group of machines", group,
-                  {{"count", whole(group.count, 1, most_machines)}, {"client", flag(group.is_client)}});
+    named_group(member, group);
     count += group.count;
     if (count > most_machines) return problem(member.key(), "found more than 1,000 machines in all");
     out_.machines.push_back(std::move(group));
@@ -65,6 +64,7 @@ void ScenarioReader::machines(Value v) {
     problem(v, count == 0 ? "found no machine; name one at least" : "found only clients; add a machine that is none");
   std::ranges::stable_partition(out_.machines, is_server);
   place_machines(v);
+  check_names_of_groups(v);
 }
 
 void ScenarioReader::machines_of_protocol(Value processes, Value protocol) {
@@ -131,46 +131,85 @@ void ScenarioReader::place_machines(Value v) {
   machine_texts_.clear();
 }
 
+void ScenarioReader::named_group(Value v, MachineGroup& out) {
+  const std::size_t before = problems_.size() + more_;
+  const auto has = [&](std::string_view key) { return v.is(JsonType::Object) && v.find(key); };
+  out.is_numbered = has("count");
+  out.is_client = has("workload") || has("history");
+  MachineWorkload unused;
+  MachineWorkload& workload = has("workload") ? out.workload.emplace() : unused;
+  Members members{{"count", whole(out.count, 1, most_machines)},
+                  {"client", flag(out.is_client)},
+                  {"after", distinct_texts(out.after, "the name of a group", [](Value) {})},
+                  {"history", [&](Value x) { history_rules(x, out.history); }},
+                  {"recovers_within", optional(out.history.recovers_within, &ScenarioReader::positive)},
+                  {"workload", kind_of_workload(workload.kind)}};
+  std::ranges::move(keys_of_workload(workload), std::back_inserter(members));
+  machine_group(v, "a group of machines", out, std::move(members));
+  if (problems_.size() + more_ == before) check_client(v, out);
+}
+
+ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
+  const Read restart = [this, &out](Value x) {
+    const auto* const word = std::ranges::find(words_of_restart, x.is(JsonType::String) ? x.string() : "");
+    if (word == std::end(words_of_restart)) wrong(x, R"(, where "no", "on-failure" or "always" is expected)");
+    else out.restart = static_cast<MachineGroup::Restart>(word - std::begin(words_of_restart));
+  };
+  return {
+      {key_of_program, [this, &out](Value x) { out.commands.push_back(machine_command(x)); }},
+      {"commands", [this, &out](Value x) { machine_commands(x, out.commands); }},
+      {"setup", [this, &out](Value x) { machine_setup(x, out.setup); }},
+      {"environment", [this, &out](Value x) { machine_environment(x, out.environment); }},
+      {"files", [this, &out](Value x) { machine_files(x, out.files); }},
+      {"restart", restart},
+      {"leader", line_of_log(out.leader)},
+      {"follower", line_of_log(out.follower)},
+      {"cpus", whole(out.cpus, 1, most_cpus_of_machine)},
+      {"ready", line_of_log(out.ready)},
+      {"forbid", forbidden_texts(out.forbidden)},
+      {"finally", [this, &out](Value x) { machine_setup(x, out.final_commands); }},
+      {"upgrade", [this, &out](Value x) { one_or_list(x, [&](Value one) { machine_upgrade(one, out.upgrades); }); }},
+      {"tolerates", tolerated_faults(out.tolerated)},
+      {"stalls", [this, &out](Value x) { machine_stalls(x, out.stalls); }}};
+}
+
 void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup& out, Members members) {
   const std::size_t first_text = machine_texts_.size();
   const std::size_t before = problems_.size() + more_;
   std::string here;
   Time start{};
-  const auto line_of_log = [this](std::string& part) {
-    return [this, &part](Value x) {
-      part = machine_text(x);
-      if (x.is(JsonType::String) && part.empty()) wrong(x, ", where a part of a line of the log is expected");
-    };
-  };
-  const Members others{{key_of_program, [&](Value x) { out.commands.push_back(machine_command(x)); }},
-                       {"commands", [&](Value x) { machine_commands(x, out.commands); }},
-                       {"setup", [&](Value x) { machine_setup(x, out.setup); }},
-                       {"environment", [&](Value x) { machine_environment(x, out.environment); }},
-                       {"files", [&](Value x) { machine_files(x, out.files); }},
-                       {"start", moment_before_end(start)},
-                       {"restart",
-                        [&](Value x) {
-                          const auto* const word =
-                              std::ranges::find(words_of_restart, x.is(JsonType::String) ? x.string() : "");
-                          if (word == std::end(words_of_restart))
-                            wrong(x, R"(, where "no", "on-failure" or "always" is expected)");
-                          else out.restart = static_cast<MachineGroup::Restart>(word - std::begin(words_of_restart));
-                        }},
-                       {"leader", line_of_log(out.leader)},
-                       {"follower", line_of_log(out.follower)},
-                       {"cpus", whole(out.cpus, 1, most_cpus_of_machine)},
-                       {"here", text(here)}};
-  members.insert(members.end(), others.begin(), others.end());
+  for (Member& member : keys_of_programs(out)) {
+    if (out.workload)
+      member.read = [this](Value x) {
+        problem(x.key(),
+                "found " + quoted_name(x.name()) +
+                    R"( beside "workload", whose machines run no program; give the program a group of its own)");
+      };
+    members.push_back(std::move(member));
+  }
+  members.push_back({"start", moment_before_end(start)});
+  members.push_back({"here", text(here)});
   object(v, what, members);
   out.start = start.time_since_epoch();
   out.here = folder_named_in(file_, here);
   for (std::size_t i = first_text; i < machine_texts_.size(); ++i) machine_texts_[i].group = out.name;
-  if (problems_.size() + more_ > before) return;
-  if (out.commands.empty()) problem(v, std::string(what) + R"( needs the key "command", which is missing)");
+  if (problems_.size() + more_ > before || out.workload) return;
+  const bool has_requests = v.find("to") || v.find("resp") || v.find("http");
+  if (out.commands.empty())
+    problem(v, std::string(what) + " needs the key " + (has_requests ? R"("workload")" : R"("command")") +
+                   ", which is missing");
   if (v.find(key_of_program) && v.find("commands"))
     problem(v.find("commands")->key(), R"(found "commands" beside "command"; keep one of them)");
   if (v.find("follower") && !v.find("leader"))
     problem(v.find("follower")->key(), R"(found "follower" without "leader", which says when a leadership begins)");
+}
+
+ScenarioReader::Read ScenarioReader::line_of_log(std::string& out) {
+  return [this, &out](Value v) {
+    out = machine_text(v);
+    if (v.is(JsonType::String) && (out.empty() || out.find('\n') != std::string::npos))
+      wrong(v, ", where a part of a line of the log is expected");
+  };
 }
 
 /// A string that the system gets, or a number in its place.

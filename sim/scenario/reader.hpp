@@ -130,8 +130,11 @@ class ScenarioReader {
   Read not_with_machines(std::string_view why);
   void refuse_lies_of_machines(Value root);
   void place_machines(Value v);
-  /// `members` are the keys that the group has beside the usual ones.
+  void named_group(Value v, MachineGroup& out);
+  /// `members` are the keys that the group has beside those of programs.
   void machine_group(Value v, std::string_view what, MachineGroup& out, Members members);
+  Members keys_of_programs(MachineGroup& out);
+  Read line_of_log(std::string& out);
   std::string machine_text(Value v);
   void note_machine_text(Value v, const std::string& value);
   MachineCommand machine_command(Value v);
@@ -141,6 +144,34 @@ class ScenarioReader {
   void machine_files(Value v, std::map<std::string, MachineFile>& out);
   void machine_file(Value v, MachineFile& out);
   void host(Value v);
+
+  // ---- read_machine_rules.cpp: when the programs of a group run, and what they must not do
+  /// A list, or one item in its place.
+  void one_or_list(Value v, const Read& item);
+  /// Strings that differ. `check` gets each of them after it is known to be a string.
+  Read distinct_texts(std::vector<std::string>& out, std::string_view expected, const Read& check);
+  Read forbidden_texts(std::vector<std::string>& out);
+  Read tolerated_faults(std::vector<std::string>& out);
+  void machine_upgrade(Value v, std::vector<MachineUpgrade>& out);
+  void machine_stalls(Value v, ThreadStalls& out);
+  /// Checks "after" and "to" of all groups. `v` is the value of "machines".
+  void check_names_of_groups(Value v);
+  void check_awaited_group(Value name);
+  void check_server_of_workload(Value to);
+  void refuse_cycle_of_groups(Value v);
+
+  // ---- read_machine_clients.cpp: workloads and histories
+  /// The keys that need "workload".
+  Members keys_of_workload(MachineWorkload& out);
+  Read kind_of_workload(MachineWorkload::Kind& out);
+  void workload_request(Value v, MachineWorkload::Request& out);
+  void history_rules(Value v, HistoryRules& out);
+  /// These three get a group whose keys have been read without a problem.
+  void check_client(Value v, const MachineGroup&);
+  void check_workload(Value v, const MachineGroup&);
+  void check_request(Value v, const MachineWorkload::Request&, const MachineGroup&);
+  /// Needs all machines.
+  void check_nodes_of_requests(Value requests, const MachineWorkload&);
 
   // ---- read_expect.cpp
   Read expect(Expect& out);

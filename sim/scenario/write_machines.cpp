@@ -53,18 +53,95 @@ std::string texts_by_name(const std::map<std::string, std::string>& texts) {
   return o.text();
 }
 
+std::string one_text_or_list(const std::vector<std::string>& texts) {
+  return texts.size() == 1 ? quote(texts.front()) : array(texts, quote);
+}
+
+void put_machine_commands(Object& o, const std::vector<MachineCommand>& commands) {
+  if (commands.size() == 1) o.put(key_of_program, machine_command(commands.front()));
+  else o.put("commands", machine_commands(commands));
+}
+
+std::string machine_upgrade(const MachineUpgrade& upgrade) {
+  Object o;
+  o.put("at", time(upgrade.at)).put("every", upgrade.every, MachineUpgrade{}.every, duration);
+  put_machine_commands(o, upgrade.commands);
+  return o.text();
+}
+
+std::string machine_upgrades(const std::vector<MachineUpgrade>& upgrades) {
+  return upgrades.size() == 1 ? machine_upgrade(upgrades.front()) : array(upgrades, machine_upgrade);
+}
+
+std::string machine_stalls(const ThreadStalls& stalls) {
+  const ThreadStalls usual;
+  return Object()
+      .put("one_in", whole(stalls.one_in))
+      .put("for", duration(stalls.longest))
+      .put("from", stalls.from, usual.from, time)
+      .put("to", stalls.to, usual.to, time)
+      .text();
+}
+
+std::string workload_request(const MachineWorkload::Request& request) {
+  return Object()
+      .put("at", time(request.at))
+      .put("client", whole(request.client))
+      .put("f", quote(request.function))
+      .put("key", request.key, std::string{}, quote)
+      .put("value", request.value, std::string{}, as_it_is)
+      .put("node", request.node, std::string{}, quote)
+      .text();
+}
+
+void put_machine_workload(Object& o, const MachineWorkload& workload) {
+  const MachineWorkload usual;
+  Object mix;
+  for (const auto& [function, weight] : workload.mix) mix.put(function, whole(weight));
+  o.put("workload", quote(words_of_machine_workloads[static_cast<std::size_t>(workload.kind)]))
+      .put("to", one_text_or_list(workload.to))
+      .put("resp", workload.resp, std::string{}, as_it_is)
+      .put("http", workload.http, std::string{}, as_it_is)
+      .put("mix", mix.text(), Object().text(), as_it_is)
+      .put("keys", workload.keys, usual.keys, whole<std::uint32_t>)
+      .put("think", workload.think, usual.think, duration)
+      .put("timeout", workload.timeout, usual.timeout, duration);
+  if (workload.requests) o.put("requests", array(*workload.requests, workload_request));
+  else o.put("requests", workload.most_requests, whole<std::uint64_t>);
+}
+
+void put_history_rules(Object& o, const HistoryRules& history) {
+  Object all;
+  all.put("model", history.model, std::string{}, quote)
+      .put("level", history.level, std::string{}, quote)
+      .put("initial", history.initial, std::string{}, as_it_is);
+  if (history.level.empty() && history.initial.empty()) o.put("history", history.model, std::string{}, quote);
+  else o.put("history", all.text());
+  o.put("recovers_within", history.recovers_within, duration);
+}
+
 std::string machine_group(const MachineGroup& group) {
   const MachineGroup usual;
   const auto restart = [](MachineGroup::Restart r) { return quote(words_of_restart[static_cast<std::size_t>(r)]); };
+  const bool is_client_anyway = group.workload || !group.history.model.empty();
   Object o;
   if (group.is_numbered || group.count != 1) o.put("count", whole(group.count));
-  o.put("client", group.is_client, false, flag).put("setup", group.setup, {}, machine_setup);
-  if (group.commands.size() == 1) o.put(key_of_program, machine_command(group.commands.front()));
-  else o.put("commands", machine_commands(group.commands));
+  if (group.is_client && !is_client_anyway) o.put("client", flag(true));
+  o.put("setup", group.setup, {}, machine_setup);
+  if (group.workload) put_machine_workload(o, *group.workload);
+  else put_machine_commands(o, group.commands);
+  put_history_rules(o, group.history);
+  if (group.stalls.one_in != 0) o.put("stalls", machine_stalls(group.stalls));
   return o.put("environment", group.environment, {}, texts_by_name)
       .put("files", group.files, {}, machine_files)
       .put("start", group.start, Duration{}, duration)
+      .put("after", group.after, {}, one_text_or_list)
+      .put("ready", group.ready, std::string{}, quote)
       .put("restart", group.restart, usual.restart, restart)
+      .put("upgrade", group.upgrades, {}, machine_upgrades)
+      .put("finally", group.final_commands, {}, machine_setup)
+      .put("forbid", group.forbidden, {}, one_text_or_list)
+      .put("tolerates", group.tolerated, {}, one_text_or_list)
       .put("leader", group.leader, std::string{}, quote)
       .put("follower", group.follower, std::string{}, quote)
       .put("cpus", group.cpus, usual.cpus, whole<std::uint32_t>)
