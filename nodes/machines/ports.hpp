@@ -29,16 +29,35 @@ struct LinuxClients {
       {"M5", "RECOVERS", PropertyKind::Safety, "After the last fault, the system serves its clients again in time."}};
 };
 
-/// Commands are numbered within their machine; those of the set-up come first.
+/// Commands are numbered within their machine; see numbered_commands.hpp.
 struct MachineReport {
   /// The machine is on, and is going to start these commands.
   struct Booted {
     std::string machine;
     std::uint32_t commands;
+    std::uint32_t final_commands = 0;
+    bool need_not_end = false;  ///< a client whose commands may run until the end
+    bool forbids_texts = false;
+    std::string ready{};  ///< the text that it must log
+  };
+  /// It cannot start yet. The text is what_machine_awaits(), and empty when the wait is over.
+  struct Waits {
+    std::string what;
+  };
+  struct BecameReady {};
+  /// The commands were told to end, because an upgrade is due.
+  struct BeganUpgrade {};
+  /// It is going to start these commands in place of the earlier ones.
+  struct Upgraded {
+    std::uint32_t commands;
+  };
+  struct WroteForbiddenText {
+    std::string text, line;
   };
   struct Started {
     std::uint32_t command;
     bool is_setup;
+    bool is_final = false;
   };
   struct Ended {
     std::uint32_t command;
@@ -47,6 +66,8 @@ struct MachineReport {
     std::string last_words;  ///< LastWords::clause()
     bool restarts, is_setup;
     bool leaves_daemon = false;  ///< a command of a server has succeeded, and its other processes go on
+    bool is_final = false;
+    bool was_told = false;  ///< an upgrade or the finale has told it to end, and no signal that means a bug ended it
   };
   /// The last of those processes has ended.
   struct DaemonEnded {
