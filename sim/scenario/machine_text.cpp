@@ -64,6 +64,15 @@ std::variant<MachineCommand, std::string> split_command(std::string_view text) {
   }
 }
 
+std::vector<MachineCommand> all_commands_of(const MachineGroup& group) {
+  std::vector<MachineCommand> all = group.setup;
+  all.insert(all.end(), group.commands.begin(), group.commands.end());
+  for (const MachineUpgrade& upgrade : group.upgrades)
+    all.insert(all.end(), upgrade.commands.begin(), upgrade.commands.end());
+  all.insert(all.end(), group.final_commands.begin(), group.final_commands.end());
+  return all;
+}
+
 std::string folder_named_in(const std::string& file, const std::string& here) {
   namespace fs = std::filesystem;
   fs::path folder = here.empty() ? "." : here;

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "sim/scenario/machine_group.hpp"
 
@@ -38,6 +39,9 @@ std::size_t length_of_placeholder(std::string_view text);
 /// Splits a command at the spaces that are in no quotes, in no placeholder and behind no backslash. Returns the end of
 /// a sentence if a quote is not closed, or if the command needs a shell.
 std::variant<MachineCommand, std::string> split_command(std::string_view text);
+
+/// The commands of "setup", "command", each upgrade and "finally", in this order.
+std::vector<MachineCommand> all_commands_of(const MachineGroup&);
 
 /// The absolute folder that `here` means in a scenario file. "." is the folder of the file.
 std::string folder_named_in(const std::string& file, const std::string& here);

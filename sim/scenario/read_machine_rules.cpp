@@ -33,6 +33,11 @@ std::string hint_of_other_groups(const std::string& name, const Scenario& scenar
   return did_you_mean(name, names) + (names.empty() ? "" : " (there are " + enumerate(names) + ")");
 }
 
+bool ends_before(Time end, const MachineUpgrade& upgrade, std::uint32_t machines) {
+  if (upgrade.at >= end) return false;
+  return machines == 1 || upgrade.every <= (end - upgrade.at - Duration{1}) / (machines - 1);
+}
+
 /// The groups that must be ready before a group starts.
 class GroupWaits {
  public:
@@ -111,7 +116,7 @@ ScenarioReader::Read ScenarioReader::tolerated_faults(std::vector<std::string>& 
   });
 }
 
-void ScenarioReader::machine_upgrade(Value v, std::vector<MachineUpgrade>& out) {
+void ScenarioReader::machine_upgrade(Value v, MachineGroup& group) {
   const std::size_t before = problems_.size() + more_;
   MachineUpgrade upgrade;
   object(v, "an upgrade",
@@ -123,9 +128,13 @@ void ScenarioReader::machine_upgrade(Value v, std::vector<MachineUpgrade>& out) 
   if (upgrade.commands.empty()) problem(v, R"(an upgrade needs the key "command", which is missing)");
   if (v.find(key_of_program) && v.find("commands"))
     problem(v.find("commands")->key(), R"(found "commands" beside "command"; keep one of them)");
-  if (!out.empty() && upgrade.at <= out.back().at)
+  if (!group.upgrades.empty() && upgrade.at <= group.upgrades.back().at)
     wrong(*v.find("at"), ", which is not after the upgrade before; list them in the order of their times");
-  out.push_back(std::move(upgrade));
+  if (out_.until > Time{} && !ends_before(out_.until, upgrade, group.count))
+    problem(v, "found an upgrade that does not reach the last machine before the end of the run (\"every\" is " +
+                   format_duration(upgrade.every) + ", and \"until\" is " +
+                   format_duration(out_.until.time_since_epoch()) + ")");
+  group.upgrades.push_back(std::move(upgrade));
 }
 
 void ScenarioReader::machine_stalls(Value v, ThreadStalls& out) {

@@ -152,7 +152,7 @@ class ScenarioReader {
   Read distinct_texts(std::vector<std::string>& out, std::string_view expected, const Read& check);
   Read forbidden_texts(std::vector<std::string>& out);
   Read tolerated_faults(std::vector<std::string>& out);
-  void machine_upgrade(Value v, std::vector<MachineUpgrade>& out);
+  void machine_upgrade(Value v, MachineGroup& group);
   void machine_stalls(Value v, ThreadStalls& out);
   /// Checks "after" and "to" of all groups. `v` is the value of "machines".
   void check_names_of_groups(Value v);

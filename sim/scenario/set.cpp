@@ -51,6 +51,18 @@ void append(std::string& text, json_text::Value container, const std::string& ad
   text.insert(at, container.size() > 0 ? ", " + addition : addition);
 }
 
+bool is_key_of_machine_group(std::string_view pointer, std::string_view key) {
+  const std::vector<std::string> keys = json_text::split_pointer(pointer);
+  return keys.size() == 3 && keys[0] == "machines" && keys[2] == key;
+}
+
+std::optional<std::string> object_for_short_form(json_text::Value value) {
+  if (value.truth() && is_key_of_machine_group(value.pointer(), "resp")) return "{}";
+  const auto key = key_of_shorthand(value.pointer());
+  if (!key) return std::nullopt;
+  return "{" + json_text::quote(*key) + ": " + std::string(value.text()) + "}";
+}
+
 /// One try on the text. Gives an error, or done, or not done: a shorthand was written out, try again.
 struct Outcome {
   std::string error;
@@ -84,12 +96,10 @@ Outcome assign(std::string& text, const std::vector<std::string>& keys, const st
                 "- to append"};
       at = *item;
     } else {
-      for (const Shorthand& shorthand : shorthands)
-        if (shorthand.pointer == at.pointer()) {
-          const std::string object = "{" + json_text::quote(shorthand.key) + ": " + std::string(at.text()) + "}";
-          text.replace(at.begin(), at.end() - at.begin(), object);
-          return {"", false};
-        }
+      if (const auto object = object_for_short_form(at)) {
+        text.replace(at.begin(), at.end() - at.begin(), *object);
+        return {"", false};
+      }
       return {at.pointer() + " is " + json_text::shorten(at.text(), 40) + ", which has no " + json_text::quote(key) +
               " inside; set " + at.pointer() + " itself"};
     }
@@ -99,6 +109,13 @@ Outcome assign(std::string& text, const std::vector<std::string>& keys, const st
 }
 
 }  // namespace
+
+std::optional<std::string_view> key_of_shorthand(std::string_view pointer) {
+  for (const Shorthand& shorthand : shorthands)
+    if (shorthand.pointer == pointer) return shorthand.key;
+  if (is_key_of_machine_group(pointer, "history")) return "model";
+  return std::nullopt;
+}
 
 std::optional<Problem> apply_set(std::string& text, std::string_view assignment) {
   const auto problem = [](std::size_t column, std::string message) {

@@ -14,6 +14,9 @@ struct Shorthand {
 };
 inline constexpr Shorthand shorthands[] = {{"/processes", "count"}, {"/protocol", "algorithm"}, {"/expect", "verdict"}};
 
+/// The key for which a value that is no object is short. It knows `shorthands`, and the "history" of machines.
+std::optional<std::string_view> key_of_shorthand(std::string_view pointer);
+
 /// Carries out `path=value` on the text of a scenario, before it is read:
 ///
 ///     processes.count=7    /network/loss=5%    network.latency=["1ms","2ms"]    faults.0.at=3s

@@ -46,18 +46,94 @@ std::string draw_keys_of_group(Draws& draws, MachineGroup& group) {
   return text;
 }
 
+/// The same for the keys that say when a server is ready, how it changes, and what it must not do.
+std::string draw_rules_of_group(Draws& draws, MachineGroup& group) {
+  std::string text;
+  if (draws.below(2) == 0) {
+    group.ready = "{name} is up";
+    group.forbidden = {"panic:"};
+    group.tolerated = {"rot"};
+    text += R"(, "ready": "{name} is up", "forbid": )" + one_of(draws, {R"("panic:")", R"(["panic:"])"});
+    text += R"(, "tolerates": )" + one_of(draws, {R"("rot")", R"(["rot"])"});
+  }
+  if (draws.below(2) == 0) {
+    group.final_commands = {{"./audit", "all"}};
+    group.upgrades = {{Time{std::chrono::seconds(5)}, std::chrono::seconds(1), {{"./new", "1"}}}};
+    text += ",\n\"finally\": " + one_of(draws, {R"("./audit all")", R"([["./audit", "all"]])"});
+    text += ",\n\"upgrade\": " + one_of(draws, {R"({"at": "5s", "every": "1s", "command": "./new 1"})",
+                                                R"([{"at": "5s", "every": "1s", "commands": [["./new", 1]]}])"});
+  }
+  if (draws.below(2) == 0) {
+    group.stalls = {static_cast<std::uint32_t>(1 + draws.below(999)), std::chrono::milliseconds(100),
+                    Time{std::chrono::seconds(2)}, Time{std::chrono::seconds(9)}};
+    text += ",\n\"stalls\": {\"one_in\": " + std::to_string(group.stalls.one_in) +
+            R"(, "for": "100ms", "from": "2s", "to": "9s"})";
+  }
+  return text;
+}
+
+std::string draw_history_of_group(Draws& draws, MachineGroup& group) {
+  if (draws.below(2) == 0) return "";
+  group.after = {"n"};
+  group.history = {.model = "cas-register", .recovers_within = std::chrono::seconds(5)};
+  const std::string text = R"(, "recovers_within": "5s", "after": )" + one_of(draws, {R"("n")", R"(["n"])"});
+  if (draws.below(2) == 0)
+    return text + R"(, "history": )" + one_of(draws, {R"("cas-register")", R"({"model": "cas-register"})"});
+  group.history.initial = "0";
+  return text + R"(, "history": {"model": "cas-register", "initial": 0})";
+}
+
+/// All keys of a group of two clients without a program.
+std::string draw_workload_of_group(Draws& draws, MachineGroup& group) {
+  MachineWorkload& workload = group.workload.emplace();
+  group.here = "/srv";
+  workload.to = {"n:7000"};
+  std::string text = R"("count": 2, "here": "/srv", "workload": "register", "to": )";
+  text += one_of(draws, {R"("n:7000")", R"(["n:7000"])"});
+  if (draws.below(2) == 0) {
+    workload.resp = one_of(draws, {"true", R"({"write":"SET {key} {value}","confirm":"WAIT 1 500"})"});
+    text += ",\n\"resp\": " + workload.resp;
+  } else {
+    workload.http = R"({"read":{"get":"/{url key}","result":"/value"},"write":{"put":"/{key}","body":["{value}"]}})";
+    text += ",\n\"http\": " + workload.http;
+  }
+  if (draws.below(2) == 0) {
+    workload.mix = {{"read", 1}, {"write", 1}};
+    workload.keys = 5;
+    workload.think = std::chrono::milliseconds(7);
+    workload.timeout = std::chrono::seconds(2);
+    text += R"(, "keys": 5, "think": "7ms", "timeout": "2s", "mix": )" +
+            one_of(draws, {R"(["write", "read"])", R"({"read": 1, "write": 1})"});
+  }
+  if (draws.below(2) == 0) {
+    workload.most_requests = draws.below(100);
+    text += ",\n\"requests\": " + std::to_string(*workload.most_requests);
+  } else if (draws.below(2) == 0) {
+    workload.requests = {{Time{std::chrono::seconds(1)}, 1, "write", "k0", "3", "n0"}, {{}, 0, "read", "k1"}};
+    text += R"(, "requests": [{"at": "1s", "client": 1, "f": "write", "key": "k0", "value": 3, "node": "n0"},
+                              {"at": 0, "f": "read", "key": "k1"}])";
+  }
+  return text + draw_history_of_group(draws, group);
+}
+
 Sample sample_machines(Draws& draws) {
   Scenario s;
   s.until = Time{std::chrono::seconds(20)};
   s.machines.push_back({.name = "n", .count = static_cast<std::uint32_t>(1 + draws.below(5)), .is_numbered = true});
   const std::string count = std::to_string(s.machines.front().count);
-  const std::string keys = draw_keys_of_group(draws, s.machines.front());
+  std::string keys = draw_keys_of_group(draws, s.machines.front());
+  keys += draw_rules_of_group(draws, s.machines.front());
   std::string text = "{\"until\": \"20s\",\n";
   if (draws.below(4) == 0) {
     text += R"("processes": )" + count + R"(, "protocol": {)" + keys + "}";
   } else {
     s.machines.push_back({.name = "check", .is_client = true});
-    text += R"("machines": {"check": {"client": true, )" + draw_keys_of_group(draws, s.machines.back()) + "},\n";
+    text += R"("machines": {"check": {"client": true, )" + draw_keys_of_group(draws, s.machines.back());
+    text += draw_history_of_group(draws, s.machines.back()) + "},\n";
+    if (draws.below(2) == 0) {
+      s.machines.push_back({.name = "load", .count = 2, .is_numbered = true, .is_client = true});
+      text += R"("load": {)" + draw_workload_of_group(draws, s.machines.back()) + "},\n";
+    }
     text += R"("n": {"count": )" + count + ", " + keys + "}}";
   }
   if (draws.below(2) == 0) {

@@ -5,6 +5,7 @@
 #include <cctype>
 #include <set>
 
+#include "sim/scenario/machine_text.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/trace/text.hpp"
 
@@ -47,8 +48,7 @@ std::string warning_of_variable(const std::string& name, const MachineGroup& gro
 void warn_of_dollar_variables(const Loaded& loaded, const Console& console) {
   for (const MachineGroup& group : loaded.scenario.machines) {
     std::set<std::string> names;
-    for (const auto* commands : {&group.setup, &group.commands})
-      for (const MachineCommand& command : *commands) add_dollar_variables(command, names);
+    for (const MachineCommand& command : all_commands_of(group)) add_dollar_variables(command, names);
     for (const auto& [_, value] : group.environment) add_dollar_variables(value, names);
     for (const std::string& name : names)
       complain(printable(loaded.file) + ": " + warning_of_variable(name, group), console);

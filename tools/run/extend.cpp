@@ -22,6 +22,13 @@ namespace {
 using json_text::Document;
 using json_text::JsonType;
 
+/// There, a null that has nothing to remove is a part of the request.
+bool lies_in_http_template(const std::string& pointer) {
+  if (!pointer.starts_with("/machines/")) return false;
+  const std::vector<std::string> keys = json_text::split_pointer(pointer);
+  return keys.size() > 4 && keys[2] == "http";
+}
+
 /// Applies `layers` to each other, the base first. They are the values that the files have at `pointer`. Returns JSON
 /// in which each number is as it was written, or nothing if the value is removed.
 std::optional<std::string> merge_layers(std::span<const json_text::Value> layers, const std::string& pointer) {
@@ -29,15 +36,15 @@ std::optional<std::string> merge_layers(std::span<const json_text::Value> layers
   if (!layers.back().is(JsonType::Object)) return json_text::compact(layers.back());
   std::size_t first = layers.size() - 1;  // what is no object replaces all layers before it
   while (first > 0 && layers[first - 1].is(JsonType::Object)) --first;
+  if (first + 1 == layers.size() && lies_in_http_template(pointer)) return json_text::compact(layers.back());
   std::vector<std::string> keys;
   std::map<std::string, std::vector<json_text::Value>> members;
   const auto add = [&](const std::string& key, json_text::Value value) {
     if (!members.contains(key)) keys.push_back(key);
     members[key].push_back(value);
   };
-  for (const Shorthand& shorthand : shorthands)
-    if (shorthand.pointer == pointer && first > 0 && !layers[first - 1].is(JsonType::Null))
-      add(std::string(shorthand.key), layers[first - 1]);
+  if (first > 0 && !layers[first - 1].is(JsonType::Null))
+    if (const auto key = key_of_shorthand(pointer)) add(std::string(*key), layers[first - 1]);
   for (const json_text::Value layer : layers.subspan(first))
     for (const json_text::Value member : layer.children()) add(member.name(), member);
   std::string all;

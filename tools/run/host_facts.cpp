@@ -9,6 +9,7 @@
 
 #include "sim/core/hash.hpp"
 #include "sim/core/words.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
 
@@ -90,9 +91,10 @@ std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
   for (const PlacedMachine& machine : all) {
     if (machine.index != 0) continue;  // the machines of a group have the same texts
     const MachineGroup& group = *machine.group;
-    std::vector<std::string_view> texts{group.leader, group.follower};
-    for (const auto* commands : {&group.setup, &group.commands})
-      for (const MachineCommand& command : *commands) texts.insert(texts.end(), command.begin(), command.end());
+    std::vector<std::string> texts = group.forbidden;
+    texts.insert(texts.end(), {group.leader, group.follower, group.ready});
+    for (const MachineCommand& command : all_commands_of(group))
+      texts.insert(texts.end(), command.begin(), command.end());
     for (const auto& [name, value] : group.environment) texts.emplace_back(value);
     for (const auto& [path, file] : group.files) texts.emplace_back(file.from.empty() ? file.text : file.from);
     for (const std::string_view text : texts) names.merge(variables_in_placeholders(text, machine, all));

@@ -68,10 +68,36 @@ class MachineInputs {
       place_ = {"/commands/" + std::to_string(i), "/command"};
       command(group.commands[i], search, !group.setup.empty());
     }
+    later_commands(group, search);
+    lines_of_log(group);
+  }
+
+  void later_commands(const MachineGroup& group, const std::optional<std::string>& search) {
+    for (std::size_t i = 0; i < group.upgrades.size(); ++i) {
+      const std::string item = "/upgrade/" + std::to_string(i);
+      for (std::size_t j = 0; j < group.upgrades[i].commands.size(); ++j) {
+        const std::string of_several = "/commands/" + std::to_string(j);
+        place_ = {item + of_several, item + "/command", "/upgrade" + of_several, "/upgrade/command"};
+        command(group.upgrades[i].commands[j], search, !group.setup.empty());
+      }
+    }
+    for (std::size_t i = 0; i < group.final_commands.size(); ++i) {
+      place_ = {"/finally/" + std::to_string(i), "/finally"};
+      command(group.final_commands[i], search, !group.setup.empty());
+    }
+  }
+
+  void lines_of_log(const MachineGroup& group) {
     place_ = {"/leader"};
     filled(group.leader);
     place_ = {"/follower"};
     filled(group.follower);
+    place_ = {"/ready"};
+    filled(group.ready);
+    for (std::size_t i = 0; i < group.forbidden.size(); ++i) {
+      place_ = {"/forbid/" + std::to_string(i), "/forbid"};
+      filled(group.forbidden[i]);
+    }
   }
 
   std::optional<std::string> filled(const std::string& text) {

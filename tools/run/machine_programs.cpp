@@ -7,6 +7,7 @@
 
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/node_on_machine.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/run/programs.hpp"
 
@@ -33,13 +34,12 @@ std::string program_on_path(const nodes::Command& command) {
 
 void add_files_of_machine(const Scenario& scenario, const PlacedMachine& machine, std::set<std::string>& files) {
   const MachineGroup& group = *machine.group;
-  for (const auto* commands : {&group.setup, &group.commands})
-    for (const MachineCommand& written : *commands) {
-      const nodes::Command command = command_of_machine(scenario, machine.process, written);
-      files.insert(program_on_path(command));
-      for (const std::string& word : command.arguments)
-        if (!group.here.empty() && word.starts_with(group.here + "/")) files.insert(word);
-    }
+  for (const MachineCommand& written : all_commands_of(group)) {
+    const nodes::Command command = command_of_machine(scenario, machine.process, written);
+    files.insert(program_on_path(command));
+    for (const std::string& word : command.arguments)
+      if (!group.here.empty() && word.starts_with(group.here + "/")) files.insert(word);
+  }
   for (const auto& file : setup_of_machine(scenario, machine.process).files) files.insert(file.from);
 }
 
