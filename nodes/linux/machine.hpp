@@ -111,9 +111,9 @@ struct MachineOutput {
     bool is_reset = false;  ///< it was closed by an error, and not by a Fin of the peer
   };
   struct Event {
-    enum class Kind : std::uint8_t { Syncs, Synced, Renames, Accepts };
+    enum class Kind : std::uint8_t { Syncs, Synced, Renames, Accepts, Stalls };
     Kind kind;
-    std::string text;  ///< as in sim/fault/machine_event.hpp
+    std::string text;  ///< as in sim/fault/machine_event.hpp; for a stall, a sentence
   };
   std::vector<Packet> packets{};
   std::vector<Text> texts{};
