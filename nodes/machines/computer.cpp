@@ -3,12 +3,30 @@
 #include <utility>
 
 #include "sim/engine/links.hpp"
+#include "sim/fault/machine_event.hpp"
 #include "sim/process/context.hpp"
 
 namespace faultline {
 namespace {
 
 thread_local std::function<void(Computer&)> watch_of_new_computers;
+
+std::string note_about_event(const nodes::MachineOutput::Event& event) {
+  using Kind = nodes::MachineOutput::Event::Kind;
+  switch (event.kind) {
+    case Kind::Syncs:
+      return note_of({TriggerEvent::Syncs, event.text});
+    case Kind::Synced:
+      return note_of({TriggerEvent::Synced, event.text});
+    case Kind::Renames:
+      return note_of({TriggerEvent::Renames, event.text});
+    case Kind::Accepts:
+      return note_of({TriggerEvent::Accepts, event.text});
+    case Kind::Stalls:
+      break;
+  }
+  return "[" + event.text + "]";
+}
 
 }  // namespace
 
@@ -73,6 +91,7 @@ nodes::MachineOutput Computer::go_on(Context& ctx) {
   nodes::MachineOutput output = at(ctx).go_on();
   note_excuses();
   for (const std::string& gap : output.gaps) ctx.note("[" + gap + "]");
+  for (const auto& event : output.events) ctx.note(note_about_event(event));
   if (output.wakes) wake_at(ctx, *output.wakes);
   return output;
 }

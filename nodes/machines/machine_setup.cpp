@@ -73,6 +73,11 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
     if (file.from.empty()) setup.files.push_back({path, {}, fill_placeholders(file.text, machine, all)});
     else setup.files.push_back({path, path_from_here(fill_placeholders(file.from, machine, all), group)});
   }
+  setup.stalls_one_in = group.stalls.one_in;
+  setup.longest_stall = group.stalls.longest;
+  setup.stalls_from = group.stalls.from;
+  setup.stalls_to = group.stalls.to;
+  setup.stops_at_events = true;
   setup.visible = folders_named_for(machine, all);
   return setup;
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/engine/engine.hpp"
+#include "sim/fault/machine_event.hpp"
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/check_triggers.hpp"
 
@@ -91,6 +92,8 @@ void TriggerWatcher::add(const Record& r) {
     case Kind::Indication:
       return see_indication(as(TriggerEvent::Answers));
     case Kind::Note:
+      if (const auto of_machine = engine_.scenario.machines.empty() ? std::nullopt : machine_event_in(r.body))
+        return see({of_machine->event, r.id(), r.process, r.peer, 0, of_machine->text});
       return see(as(TriggerEvent::Logs));
     case Kind::Crash:
       last_store_ = no_cause;  // a real disk may have refused it

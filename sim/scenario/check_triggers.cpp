@@ -78,6 +78,9 @@ class TriggerChecker {
 
   /// `base` is the fault to whose event the targets of the trigger refer, or null.
   void check_trigger(const FaultTrigger& trigger, const std::string& key, const Fault* base) {
+    if (is_event_of_machine(trigger.event) && scenario_.machines.empty())
+      add({key, "event"},
+          "found the event " + in_quotes_for_problem(name_of(trigger.event)) + R"(, which only "machines" have)");
     if (trigger.nth == 0) add({key, "nth"}, "found 0, but events count from 1");
     if (trigger.latest && *trigger.latest < plan_[line_].at)
       add({key, "latest"}, R"(found a "latest" before "at", so no event would count)");

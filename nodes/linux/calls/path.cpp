@@ -6,6 +6,7 @@
 
 #include "nodes/linux/calls/paths.hpp"
 #include "nodes/linux/files/fifo.hpp"
+#include "nodes/linux/kernel/scheduler.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -119,8 +120,10 @@ long rename_at(Call& call, int old_folder, Address old_path, int folder, Address
     if (end->inode && end->inode->volume != end->folder->volume) return -EBUSY;
   }
   if (to.inode && !exchanges) require_removable(call, to, from.inode->is_folder());
+  const std::string names = FileTree::path_of(from) + " to " + FileTree::path_of(to);
   files_of(call).disk.change_names({{from.folder, from.name, from.inode, exchanges ? to.inode : nullptr},
                                     {to.folder, to.name, to.inode, from.inode}});
+  if (to.folder->volume == Volume::Disk) call.kernel.scheduler->stop_at(EventKind::Renames, names);
   return 0;
 }
 

@@ -4,6 +4,8 @@
 #include <linux/netlink.h>
 
 #include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/kernel/scheduler.hpp"
+#include "nodes/linux/net/endpoint.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -81,6 +83,10 @@ long accept_connection(Call& call) {
   const std::shared_ptr<Socket> socket = listener->accept(name);
   if (!socket) return call.wait_for(listener, POLLIN);
   if (call.args[1] != 0) write_socket_name(call, name, call.args[1], call.args[2]);
+  if (listener->family != AF_UNIX) {
+    const std::uint16_t port = endpoint_of(listener->own_name(), listener->family).port;
+    call.kernel.scheduler->stop_at(EventKind::Accepts, "port " + std::to_string(port));
+  }
   return call.add_descriptor(socket, flags);
 }
 

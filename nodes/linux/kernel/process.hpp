@@ -80,6 +80,7 @@ struct Thread {
   std::optional<FutexWait> futex{};
   Address cleared_at_end = 0, robust_list = 0;
   bool is_spinning = false;  ///< then `wait` is only a pause, and the thread is not in a call
+  bool is_stalled = false;   ///< the same, but no signal ends this pause
   int yields = 0;            ///< calls of sched_yield since its last other call
 };
 

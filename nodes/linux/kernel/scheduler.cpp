@@ -6,6 +6,7 @@
 #include "nodes/linux/kernel/lifetime.hpp"
 #include "nodes/linux/kernel/signals.hpp"
 #include "nodes/linux/trace/tracer.hpp"
+#include "sim/core/units.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -37,11 +38,15 @@ class WatchedWork {
 
 }  // namespace
 
-Scheduler::Scheduler(Kernel& kernel) : kernel_(kernel), order_(Key(kernel.setup.seed, stream("order of threads"))) {}
+Scheduler::Scheduler(Kernel& kernel)
+    : kernel_(kernel),
+      order_(Key(kernel.setup.seed, stream("order of threads"))),
+      stalls_(kernel) {}
 
 std::optional<Time> Scheduler::run(Time limit) {
   WatchedWork work(*kernel_.tracer);
   for (;;) {
+    if (!kernel_.output.events.empty()) return kernel_.clocks.now;
     std::optional<Time> wakes = ring_alarms();
     if (reap_ended_processes(kernel_)) continue;  // closing their descriptors may have set alarms
     Thread* const thread = choose_thread();
@@ -55,6 +60,10 @@ std::optional<Time> Scheduler::run(Time limit) {
     work.begin();
     give_turn(*thread);
   }
+}
+
+void Scheduler::stop_at(EventKind kind, std::string text) {
+  if (kernel_.setup.stops_at_events) kernel_.output.events.push_back({kind, std::move(text)});
 }
 
 void Scheduler::forget(const Thread& thread) {
@@ -85,7 +94,7 @@ bool Scheduler::can_run(Thread& thread) {
   if (!thread.wait) return true;
   const Wait& wait = *thread.wait;
   if (wait.deadline && kernel_.clocks.is_over(*wait.deadline)) return true;
-  if (!wait.then && signals_to_take(kernel_, thread) != 0) return true;
+  if (!wait.then && !thread.is_stalled && signals_to_take(kernel_, thread) != 0) return true;
   caller_ = &thread;
   return wait.is_over && wait.is_over();
 }
@@ -108,6 +117,7 @@ bool Scheduler::has_output() const {
 void Scheduler::give_turn(Thread& thread) {
   caller_ = &thread;
   if (std::exchange(thread.is_spinning, false)) thread.wait.reset();
+  if (std::exchange(thread.is_stalled, false)) thread.wait.reset();
   if (thread.wait) return make_call(thread);
 
   Process& process = thread.process;
@@ -115,7 +125,7 @@ void Scheduler::give_turn(Thread& thread) {
   const Time begin = kernel_.clocks.now;
   Turn turn{};
   do {
-    turn = kernel_.tracer->run(thread, std::exchange(thread.signals->delivered, 0));
+    turn = kernel_.tracer->run(thread, std::exchange(thread.signals->delivered, 0), stalls_.free_clock_reads());
     thread.signals->known_mask.reset();
   } while (turn.kind == Turn::Kind::Signal && !take_signal(kernel_, thread, turn.signal));
   kernel_.clocks.now += cost_of_stop;
@@ -125,6 +135,8 @@ void Scheduler::give_turn(Thread& thread) {
 
   switch (turn.kind) {
     case Turn::Kind::Call:
+      stalls_.count_clock_reads(turn.clock_reads);
+      if (const auto stall = stalls_.draw_at_call(thread)) return make_call_with_stall(thread, *stall);
       return make_call(thread);
     case Turn::Kind::Signal:
       return record(thread, SignalStop, turn.signal, records ? "signal " + std::to_string(turn.signal) : "");
@@ -167,6 +179,21 @@ void Scheduler::make_call(Thread& thread) {
   end_temporary_mask(kernel_, thread, result == -EINTR);
   if (result == Call::repeats) tracee.repeat_call(number);
   else tracee.answer(result);
+}
+
+void Scheduler::make_call_with_stall(Thread& thread, Stalls::Stall stall) {
+  const auto number = static_cast<long>(thread.tracee.registers.orig_rax);
+  const Deadline end = kernel_.clocks.after(stall.lasts);
+  if (stall.is_before_call) {
+    thread.wait = Wait{.deadline = end, .then = [](Call& call) { return call.dispatch(); }};
+  } else {
+    make_call(thread);
+    if (thread.wait || thread.has_ended || thread.process.status) return;
+    thread.wait = Wait{.deadline = end};
+    thread.is_stalled = true;
+  }
+  stop_at(EventKind::Stalls, "a thread of " + thread.process.name + " stalls for " + format_duration(stall.lasts) +
+                                 (stall.is_before_call ? " before " : " after ") + name_of_call(number));
 }
 
 void Scheduler::record(const Thread& thread, long number, long result, const std::string& text) {

@@ -1,8 +1,10 @@
 // scheduler.hpp: lets one thread run at a time. Threads change only at stops that are the same in each run.
 #pragma once
-#include "nodes/linux/kernel/kernel.hpp"
+#include "nodes/linux/kernel/stalls.hpp"
 
 namespace faultline::nodes::os {
+
+using EventKind = MachineOutput::Event::Kind;
 
 class Scheduler {
  public:
@@ -12,6 +14,8 @@ class Scheduler {
   std::optional<Time> run(Time limit);
   /// The seed chooses a thread after the current call.
   void end_turn() { current_ = nullptr; }
+  /// With MachineSetup::stops_at_events, run() returns after the current call.
+  void stop_at(EventKind, std::string text);
   /// Call this before a thread is destroyed.
   void forget(const Thread&);
   /// The thread whose call runs, or whose wait is being checked. It may be null.
@@ -26,10 +30,12 @@ class Scheduler {
   bool has_output() const;
   void give_turn(Thread&);
   void make_call(Thread&);
+  void make_call_with_stall(Thread&, Stalls::Stall);
   void record(const Thread&, long number, long result, const std::string& text);
 
   Kernel& kernel_;
   Draws order_;
+  Stalls stalls_;
   Thread* current_ = nullptr;
   Thread* caller_ = nullptr;
   std::vector<Thread*> ready_;

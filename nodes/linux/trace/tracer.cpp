@@ -187,20 +187,21 @@ void Tracer::prepare_code(Thread& thread, Address address) {
       state_->hide_random_device(thread.tracee, thread.process.name, region);
 }
 
-Turn Tracer::run(Thread& thread, int signal) {
+Turn Tracer::run(Thread& thread, int signal, std::int64_t free_clock_reads) {
   if (state_->holds_time_back(thread.process)) return {Turn::Kind::Endless};
   Clocks& clocks = state_->kernel.clocks;
   SharedLayout& layout = state_->shared.layout();
   layout.monotonic = clocks.read(CLOCK_MONOTONIC).count();
   layout.wall = clocks.read(CLOCK_REALTIME).count();
   layout.clock_reads = 0;
+  layout.free_clock_reads = free_clock_reads;
   state_->shared.clear_scratch();
   const std::optional<Stop> stop = state_->run_to_stop(thread, signal);
   const auto clock_reads = std::clamp<std::int64_t>(layout.clock_reads, 0, SharedLayout::clock_reads_in_turn);
   clocks.now += Duration(clock_reads * SharedLayout::cost_of_clock_read);
 
   if (!stop) return {thread.tracee.is_spinning ? Turn::Kind::Spins : Turn::Kind::Endless};
-  if (stop->kind == Stop::Kind::Call) return {Turn::Kind::Call};
+  if (stop->kind == Stop::Kind::Call) return {Turn::Kind::Call, 0, clock_reads};
   if (stop->kind != Stop::Kind::Signal) return {Turn::Kind::Ended};
   if (state_->answer_signal(thread, stop->signal)) return {Turn::Kind::Instruction};
   return {Turn::Kind::Signal, stop->signal};

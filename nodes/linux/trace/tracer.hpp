@@ -22,6 +22,7 @@ struct Turn {
   };
   Kind kind;
   int signal = 0;
+  std::int64_t clock_reads = 0;  ///< before a Call
 };
 
 class Tracer {
@@ -44,8 +45,9 @@ class Tracer {
   /// before its first instruction, or a negative error number. `real_path` is that of FileSystem::find_program().
   long execute(Thread&, const std::string& real_path, const std::vector<std::string>& arguments,
                const std::vector<std::string>& environment);
-  /// Lets the thread run, with this signal unless it is 0. Its reads of the clock advance Clocks::now.
-  Turn run(Thread&, int signal);
+  /// Lets the thread run, with this signal unless it is 0. Its reads of the clock advance Clocks::now. After
+  /// `free_clock_reads` of them, the next one is a call.
+  Turn run(Thread&, int signal, std::int64_t free_clock_reads);
 
   /// Call this after a private mapping of code from a file, at this address.
   void prepare_code(Thread&, Address);

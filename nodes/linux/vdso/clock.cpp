@@ -20,7 +20,7 @@ int read_clock(long clock, timespec* result) {
                             clock == CLOCK_MONOTONIC_RAW || clock == CLOCK_BOOTTIME;
   const std::int64_t clock_reads = shared.clock_reads + 1;
   const std::int64_t time = (is_wall ? shared.wall : shared.monotonic) + clock_reads * SharedLayout::cost_of_clock_read;
-  if (clock_reads > SharedLayout::clock_reads_in_turn || !(is_wall || is_monotonic) || time < 0) {
+  if (clock_reads > shared.free_clock_reads || !(is_wall || is_monotonic) || time < 0) {
     long number = SYS_clock_gettime;
     asm volatile("syscall" : "+a"(number) : "D"(clock), "S"(result) : "rcx", "r11", "memory");
     return static_cast<int>(number);

@@ -13,6 +13,7 @@ struct SharedLayout {
 
   std::int64_t monotonic, wall;         ///< what these clocks showed at the beginning of the turn
   std::int64_t clock_reads;             ///< in this turn
+  std::int64_t free_clock_reads;        ///< a later read of this turn is a call; at most `clock_reads_in_turn`
   alignas(4096) char scratch[4 << 20];  ///< for Tracer::copy_to_scratch()
 };
 

@@ -1,0 +1,74 @@
+#include "nodes/linux/kernel/stalls.hpp"
+
+#include "nodes/linux/vdso/layout.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+constexpr std::uint32_t samples_for_stall = 16;  // on average
+
+/// The call and its callers, by the chain of frame pointers. Without one, the stack pointer tells callers apart. It is
+/// of no use in Go, whose stacks move, but Go has frame pointers.
+std::uint64_t place_of_call(const Tracee& tracee) {
+  constexpr int most_callers = 6;
+  constexpr Address largest_frame = 1 << 16;
+  struct Frame {
+    Address outer, returns_to;
+  };
+  const user_regs_struct& registers = tracee.registers;
+  std::uint64_t place = mix(mix(registers.rip) + registers.orig_rax);
+  int callers = 0;
+  try {
+    for (Address at = registers.rbp; callers < most_callers; ++callers) {
+      const auto frame = tracee.get<Frame>(at);
+      if (frame.outer <= at || frame.outer - at > largest_frame) break;
+      place = mix(place + frame.returns_to);
+      at = frame.outer;
+    }
+  } catch (const Errno&) {
+    if (callers == 0) return mix(place + registers.rsp);
+  }
+  return callers < 2 ? mix(place + registers.rsp) : place;
+}
+
+}  // namespace
+
+Stalls::Stalls(const Kernel& kernel)
+    : kernel_(kernel),
+      draws_(Key(kernel.setup.seed, stream("stalls"))),
+      mean_gap_(std::max(kernel.setup.stalls_one_in / samples_for_stall, 1U)) {
+  wind_up();
+}
+
+bool Stalls::is_on() const {
+  const MachineSetup& setup = kernel_.setup;
+  const Time now = kernel_.clocks.now;
+  return setup.stalls_one_in > 0 && setup.longest_stall > Duration{} && setup.stalls_from <= now &&
+         now < setup.stalls_to;
+}
+
+void Stalls::wind_up() { countdown_ = static_cast<std::int64_t>(1 + draws_.below(2 * mean_gap_ - 1)); }
+
+std::int64_t Stalls::free_clock_reads() const {
+  return is_on() ? std::min(countdown_ - 1, SharedLayout::clock_reads_in_turn) : SharedLayout::clock_reads_in_turn;
+}
+
+void Stalls::count_clock_reads(std::int64_t reads) {
+  if (is_on()) countdown_ = std::max<std::int64_t>(countdown_ - reads, 1);
+}
+
+std::optional<Stalls::Stall> Stalls::draw_at_call(const Thread& thread) {
+  if (!is_on() || --countdown_ > 0) return std::nullopt;
+  wind_up();
+  const MachineSetup& setup = kernel_.setup;
+  const std::uint64_t here = ++samples_by_place_[place_of_call(thread.tracee)];
+  const std::uint64_t usual = std::max<std::uint64_t>(++samples_ / samples_by_place_.size(), 1);
+  // A place with the usual number of samples stalls at mean_gap_ of stalls_one_in of them.
+  if (draws_.below(here * setup.stalls_one_in) >= usual * mean_gap_) return std::nullopt;
+  const Duration drawn(1 + static_cast<std::int64_t>(draws_.below(setup.longest_stall.count())));
+  const Duration whole = std::chrono::floor<std::chrono::milliseconds>(drawn);
+  return Stall{std::min(whole > Duration{} ? whole : drawn, setup.stalls_to - kernel_.clocks.now),
+               draws_.below(2) == 0};
+}
+
+}  // namespace faultline::nodes::os
