@@ -1,15 +1,15 @@
+// A run takes up to seconds, so the order of the attempts matters. First come those that make later runs cheap, and
+// those that leave the run the same up to the failure. Other seeds are tried when the own seed brings nothing more.
 #include "faults/real_shrink.hpp"
 
 #include <algorithm>
 
-#include "check/expected.hpp"
-#include "faults/real_trial.hpp"
+#include "check/checks_of_clients.hpp"
+#include "faults/real_attempts.hpp"
 #include "faults/removals.hpp"
 #include "faults/scenario_parts.hpp"
-#include "faults/simpler_triggers.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "faults/smaller_machines.hpp"
+#include "faults/smaller_requests.hpp"
 
 namespace faultline {
 namespace {
@@ -23,120 +23,158 @@ Time round_time_after(Time time) {
 class RealShrinker {
  public:
   RealShrinker(const Scenario& scenario, const Failure& failure, const RealShrinkOptions& options)
-      : options_(options),
-        best_{.scenario = scenario, .failure = failure, .host_files = options.host_files},
-        digest_(options.digest) {
-    best_.scenario.expect = expect_violation(deploy(scenario), failure.module, failure.check);
-  }
+      : attempts_(scenario, failure, options) {}
 
   Shrunk run() {
-    const bool comes_again = repeat();
-    best_.events_before = best_.events_after;
-    if (!comes_again) return best_;
-    const Scenario given = best_.scenario;
-    for (Scenario before; before != best_.scenario && !is_over();) {
-      before = best_.scenario;
-      end_at(round_time_after(failed_at_ + failed_at_.time_since_epoch() / 2));  // another seed may fail later
-      attempt([&](Scenario& s) { removals::erase_faults_without_effect(s, had_effect_); });
-      remove_some(&Scenario::faults);
-      remove_some(&Scenario::workload);
-      remove_with_other_seeds();
-      remove_clients_and_nodes();
-      for (std::size_t line = 0; line < best_.scenario.faults.size(); ++line) simplify_fault(line);
-      for (std::size_t line = 0; line < best_.scenario.workload.size(); ++line) halve_requests(line);
-    }
-    best_.finished = !is_over();
-    is_ending_ = true;
-    end_at(round_time_after(failed_at_));
-    if (best_.scenario != given) repeat();
-    return best_;
+    const bool comes_again = attempts_.repeat();
+    const std::uint64_t events_before = attempts_.best().events_after;
+    const bool finished = comes_again && shrink();
+    Shrunk shrunk = attempts_.best();
+    shrunk.events_before = events_before;
+    shrunk.finished = finished;
+    return shrunk;
   }
 
  private:
-  using Clock = std::chrono::steady_clock;
-
-  bool is_stopped() const { return options_.limits.stop && *options_.limits.stop; }
-  bool is_late() const { return !is_ending_ && Clock::now() - began_ > options_.limits.time; }
-  bool is_over() const {
-    return is_stopped() || is_late() || (!is_ending_ && best_.trials >= options_.limits.most_trials);
+  const Scenario& best() const { return attempts_.best().scenario; }
+  const RealCourse& course() const { return attempts_.trial().course; }
+  Time failed_at() const { return attempts_.failed_at(); }
+  auto is_over() const {
+    return [this] { return attempts_.is_over(); };
+  }
+  bool has_workloads() const {
+    return std::ranges::any_of(best().machines, [](const MachineGroup& group) { return group.workload.has_value(); });
   }
 
-  std::optional<RealTrial> run_once(const Scenario& scenario, bool may_be_late) {
-    ++best_.trials;
-    return try_real_programs(scenario, {.liveness = best_.failure.liveness}, [&] {
-      if (options_.waiting) options_.waiting();
-      return !is_stopped() && (may_be_late || !is_late());
+  /// Returns whether all attempts were made.
+  bool shrink() {
+    const Scenario given = best();
+    for (const std::uint64_t other_seeds : {0, 2}) {
+      for (Scenario before; before != best() && !attempts_.is_over();) {
+        before = best();
+        make_round(other_seeds);
+      }
+    }
+    const bool finished = !attempts_.is_over();
+    attempts_.ignore_limits();
+    if (!end_at(round_time_after(failed_at())) && has_workloads())
+      end_at(smaller_machines::end_for_finale(failed_at()));
+    if (best() != given) attempts_.repeat();
+    return finished;
+  }
+
+  void make_round(std::uint64_t other_seeds) {
+    const bool may_lack_requests = attempts_.best().failure.check != check_of_recovery;
+    remove_what_came_too_late();
+    remove_some(&Scenario::faults);
+    remove_stalls_and_upgrades(other_seeds);
+    end_soon_after_faults();
+    remove_some(&Scenario::workload);
+    removals::try_lines(best(), &Scenario::faults, is_over(),
+                        [&](const auto& change) { attempts_.attempt(change, 1 + other_seeds); });
+    remove_clients_and_nodes();
+    if (may_lack_requests) {
+      shrink_random_requests(attempts_, other_seeds);
+      begin_earlier(other_seeds);
+      shrink_written_requests(attempts_, other_seeds);
+      cut_out_idle_times(other_seeds);
+    }
+    for (std::size_t line = 0; line < best().faults.size(); ++line) simplify_fault(line);
+    for (std::size_t line = 0; line < best().workload.size(); ++line) halve_requests(line);
+  }
+
+  bool end_at(Time until) {
+    return until < best().until && attempts_.attempt([&](Scenario& s) { smaller_machines::end_at(s, until); });
+  }
+  void remove_what_came_too_late() {
+    const Time until = round_time_after(failed_at() + failed_at().time_since_epoch() / 2);  // for other seeds
+    const auto remove_faults = [&](Scenario& s) {
+      std::vector<bool> matters = attempts_.trial().had_effect;
+      for (std::size_t line = 0; line < matters.size(); ++line)
+        if (course().beginnings.at(line) > failed_at()) matters[line] = false;
+      removals::erase_faults_without_effect(s, matters);
+    };
+    const bool has_both = attempts_.attempt([&](Scenario& s) {
+      remove_faults(s);
+      if (until < s.until) smaller_machines::end_at(s, until);
+    });
+    if (has_both) return;
+    end_at(until);
+    attempts_.attempt(remove_faults);
+  }
+  /// The final reads of workloads then come earlier, and so does a failure that they show.
+  void end_soon_after_faults() {
+    const Time calm = course().calm_before(failed_at());
+    if (!has_workloads() || calm > failed_at()) return;
+    for (const Duration rest : {0ms, 500ms, 2000ms, 8000ms}) {
+      const Time until = smaller_machines::end_for_finale(calm + rest);
+      if (until.time_since_epoch() > best().until.time_since_epoch() / 10 * 9 || end_at(until)) return;
+    }
+  }
+
+  template <class T> void remove_some(std::vector<T> Scenario::* list) {
+    removals::try_parts(best(), list, is_over(), [this](const auto& change) { attempts_.attempt(change); });
+  }
+  void remove_stalls_and_upgrades(std::uint64_t other_seeds) {
+    for (std::size_t group = 0; group < best().machines.size(); ++group) {
+      attempts_.attempt([&](Scenario& s) { s.machines[group].stalls = {}; }, 1 + other_seeds);
+      attempts_.attempt([&](Scenario& s) { s.machines[group].upgrades.clear(); }, other_seeds);
+      if (best().machines[group].stalls.one_in > 0) halve_stalls(group, other_seeds);
+    }
+  }
+  void halve_stalls(std::size_t group, std::uint64_t other_seeds) {
+    const ThreadStalls had = best().machines[group].stalls;
+    const Duration half = (std::min(had.to, failed_at()) - had.from) / 2;
+    if (half < 50ms) return;
+    const Time middle = std::chrono::floor<std::chrono::milliseconds>(had.from + half);
+    if (!attempts_.attempt([&](Scenario& s) { s.machines[group].stalls.to = middle; }, other_seeds))
+      attempts_.attempt([&](Scenario& s) { s.machines[group].stalls.from = middle; }, other_seeds);
+  }
+  /// Machines with commands stay, because their commands name each other.
+  void remove_clients_and_nodes() {
+    if (!best().machines.empty()) return;
+    removals::try_processes(best(), is_over(), [this](const Scenario& smaller) {
+      attempts_.attempt([&](Scenario& s) { s = smaller; }, 2);
     });
   }
-  /// Takes the scenario as the best one if its run has the same bug.
-  bool take(const Scenario& scenario, const RealTrial& trial) {
-    const auto same = std::ranges::find_if(trial.failures, [&](const Failure& f) { return f.is_like(best_.failure); });
-    if (same == trial.failures.end()) return false;
-    best_.scenario = scenario;
-    best_.failure = *same;
-    best_.events_after = trial.events;
-    best_.host_files = trial.host_files;
-    digest_ = trial.digest;
-    had_effect_ = trial.had_effect;
-    failed_at_ = trial.times.at(static_cast<std::size_t>(same - trial.failures.begin()));
-    if (options_.limits.progress) options_.limits.progress(best_.scenario, best_.trials);
-    return true;
-  }
-  /// Runs the best scenario again. Returns whether it has the failure.
-  bool repeat() {
-    const auto trial = run_once(best_.scenario, true);
-    if (!trial) return false;
-    const bool is_same = trial->digest == digest_;
-    const bool fails = take(Scenario(best_.scenario), *trial);
-    if (!fails) best_.second_run = SecondRun::WithoutFailure;
-    else if (!is_same) best_.second_run = SecondRun::WithOtherDigest;
-    else if (best_.second_run == SecondRun::NotTried) best_.second_run = SecondRun::Exactly;
-    return fails;
-  }
 
-  /// Tries the best scenario with a change, first with its own seed.
-  template <class Change> bool attempt(const Change& change, std::uint64_t other_seeds = 0) {
-    Scenario candidate = best_.scenario;
-    change(candidate);
-    mend_triggers(candidate.faults);
-    if (candidate == best_.scenario) return false;
-    for (std::uint64_t i = 0; i <= other_seeds && !is_over(); ++i) {
-      candidate.seed = i == 0 ? best_.scenario.seed : i + (i >= best_.scenario.seed ? 1 : 0);
-      const bool is_new = std::ranges::count(refused_, candidate) == 0;
-      const auto trial = is_new ? run_once(candidate, false) : std::nullopt;
-      if (trial && take(candidate, *trial)) return true;
-      if (is_new) refused_.push_back(candidate);
+  /// Tries to cut out nine tenths of the time between two moments, or else half of it.
+  bool cut_between(Time from, Time to, std::uint64_t other_seeds) {
+    constexpr Duration least_gain = 20ms;
+    for (const int tenths : {9, 5}) {
+      const Duration length = rounded((to - from) / 10 * tenths, 2);
+      if (length < std::max(least_gain, best().until.time_since_epoch() / 20)) return false;
+      const Time begin = std::chrono::floor<std::chrono::milliseconds>(from + (to - from - length) / 2);
+      const auto cut = [&](Scenario& s) { smaller_machines::cut_out(s, course(), begin, length); };
+      if (attempts_.attempt(cut, other_seeds)) return true;
     }
     return false;
   }
-
-  void end_at(Time until) {
-    if (until < best_.scenario.until) attempt([&](Scenario& s) { end_scenario_at(s, until); });
+  /// Moves the start of the clients towards the boot, and the faults towards the first answer.
+  void begin_earlier(std::uint64_t other_seeds) {
+    for (std::size_t group = 0; group < best().machines.size(); ++group)
+      if (best().machines[group].workload) cut_between(Time{}, Time{best().machines[group].start}, other_seeds);
+    if (smaller_machines::count_written_requests(best()) > 0 || course().disturbances.empty()) return;
+    if (const auto ready = course().first_answer) cut_between(*ready, course().disturbances.front().from, other_seeds);
   }
-  template <class T> void remove_some(std::vector<T> Scenario::* list) {
-    removals::try_parts(
-        best_.scenario, list, [this] { return is_over(); }, [this](const auto& change) { attempt(change); });
-  }
-  void remove_with_other_seeds() {
-    const auto with_other_seeds = [this](const auto& change) { attempt(change, 3); };
-    removals::try_lines(best_.scenario, &Scenario::faults, [this] { return is_over(); }, with_other_seeds);
-  }
-  /// Machines stay, because their commands name each other.
-  void remove_clients_and_nodes() {
-    if (!best_.scenario.machines.empty()) return;
-    const auto try_candidate = [this](const Scenario& smaller) {
-      if (std::holds_alternative<Scenario>(read_scenario(to_json(smaller), "")))
-        attempt([&](Scenario& s) { s = smaller; }, 2);
-    };
-    removals::try_processes(best_.scenario, [this] { return is_over(); }, try_candidate);
+  /// Late times go first, because the run stays the same before them.
+  void cut_out_idle_times(std::uint64_t other_seeds) {
+    if (smaller_machines::count_written_requests(best()) == 0) return;
+    std::vector<Time> moments{Time{}};
+    for (const RealCourse::Request& request : course().requests) moments.push_back(request.written.at);
+    for (const auto& [from, to] : course().disturbances) moments.insert(moments.end(), {from, to});
+    std::erase_if(moments, [&](Time moment) { return moment > failed_at(); });
+    std::ranges::sort(moments);
+    for (std::size_t i = moments.size(); i-- > 1;) cut_between(moments[i - 1], moments[i], other_seeds);
   }
 
   void simplify_fault(std::size_t line) {
     const auto change = [&](const auto& of_fault, std::uint64_t other_seeds = 0) {
-      return attempt([&](Scenario& s) { of_fault(s.faults[line]); }, other_seeds);
+      return attempts_.attempt([&](Scenario& s) { of_fault(s.faults[line]); }, other_seeds);
     };
-    for (std::size_t which = 0; find_target_list(best_.scenario.faults[line], which); ++which)
-      for (std::size_t p = find_target_list(best_.scenario.faults[line], which)->size(); p-- > 0;)
+    Fault had = best().faults[line];
+    for (std::size_t which = 0; find_target_list(had, which); ++which)
+      for (std::size_t p = find_target_list(had, which)->size(); p-- > 0;)
         change([&](Fault& f) {
           std::vector<ProcessId>& list = *find_target_list(f, which);
           if (list.size() > 1) removals::erase_lines(list, p, p + 1);
@@ -146,26 +184,19 @@ class RealShrinker {
         if (f.lasts && *f.lasts / divisor >= 10ms) f.lasts = rounded(*f.lasts / divisor, 1);
       });
     change([](Fault& f) { f.at = f.at >= Time{200ms} ? Time{rounded(f.at.time_since_epoch() / 2, 2)} : f.at; }, 1);
-    if (!best_.scenario.faults[line].when) return;
+    if (!had.when) return;
     change([](Fault& f) { f.when->nth = 1; });
     change([](Fault& f) { f.when->delay = {}; });
     change([](Fault& f) { f.when->latest.reset(); });
   }
   void halve_requests(std::size_t line) {
-    attempt([&](Scenario& s) {
+    attempts_.attempt([&](Scenario& s) {
       Work& work = s.workload[line];
       if (work.count > 1 && work.count != work.default_count()) work.count /= 2;
     });
   }
 
-  const RealShrinkOptions& options_;
-  const Clock::time_point began_ = Clock::now();
-  bool is_ending_ = false;  // the last runs are made whatever the limits say
-  Shrunk best_;
-  std::uint64_t digest_;
-  std::vector<bool> had_effect_;
-  Time failed_at_{};
-  std::vector<Scenario> refused_;
+  RealAttempts attempts_;
 };
 
 }  // namespace

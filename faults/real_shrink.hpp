@@ -11,10 +11,10 @@ struct RealShrinkOptions {
   std::function<void()> waiting{};        ///< called ten times a second
 };
 
-/// Removes and shortens faults and requests, and shortens the run. It removes clients and nodes of a program for
-/// Maelstrom. Machines, programs and the network stay. One fault less changes all later bytes, so it tries a few seeds
-/// for a change. It runs the given scenario and the result once more, also after `limits.time`, and sets
-/// Shrunk::second_run. If the failure does not come again, nothing changes.
+/// Removes and shortens faults and requests, and shortens the run. It removes stalls, upgrades, keys and clients of
+/// workloads, and clients and nodes of a program for Maelstrom. Other machines and the network stay. One fault less
+/// changes all later bytes, so it tries a few seeds for a change. It runs the given scenario and the result once more,
+/// also after `limits.time`, and sets Shrunk::second_run. If the failure does not come again, nothing changes.
 Shrunk shrink_real_programs(const Scenario&, const Failure&, const RealShrinkOptions&);
 
 }  // namespace faultline

@@ -5,23 +5,19 @@
 namespace faultline {
 namespace {
 
-struct TimesOfRecords final : Sink {
-  std::vector<Time> all;
-  void add(const Record& r) override { all.push_back(r.at); }
-};
-
 RealTrial real_trial_of(const Scenario& scenario, const TrialOptions& wanted) {
-  TimesOfRecords times;
+  RealCourseWatch watch(scenario);
   const Trial trial = try_scenario(scenario, {.properties = wanted.properties,
                                               .plan = true,
                                               .liveness = wanted.liveness,
-                                              .sink = &times,
+                                              .sink = &watch,
                                               .has_real_programs = true});
   RealTrial real{trial.failures, {}, trial.open, trial.digest, trial.counts.events, trial.had_effect, trial.host_files};
   for (const Failure& failure : trial.failures) {
-    const bool has_time = !failure.liveness && failure.record > 0 && failure.record < times.all.size();
-    real.times.push_back(has_time ? times.all[failure.record] : scenario.until);
+    const bool has_time = !failure.liveness && failure.record > 0 && failure.record < watch.times.size();
+    real.times.push_back(has_time ? watch.times[failure.record] : scenario.until);
   }
+  real.course = std::move(watch.course);
   return real;
 }
 

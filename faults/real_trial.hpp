@@ -1,5 +1,6 @@
 // real_trial.hpp: one run of real programs in a worker. It takes seconds, so it can be given up.
 #pragma once
+#include "faults/real_course.hpp"
 #include "faults/trial.hpp"
 #include "faults/workers.hpp"
 
@@ -21,6 +22,7 @@ struct RealTrial {
   std::uint64_t digest = 0, events = 0;
   std::vector<bool> had_effect{};  ///< by line of the plan
   std::vector<std::string> host_files{};
+  RealCourse course{};
 };
 
 /// Tries the scenario with answer_of_worker(). Of the options, only `properties` and `liveness` count.

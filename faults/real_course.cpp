@@ -1,0 +1,74 @@
+#include "faults/real_course.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+namespace faultline {
+namespace {
+
+/// Crashes and pauses have records of their own. A step of a clock and a flipped bit are over at once.
+bool lasts_until_heal(const Fault& fault) {
+  if (std::holds_alternative<CrashFault>(fault.what) || std::holds_alternative<PauseFault>(fault.what)) return false;
+  if (const auto* disk = std::get_if<DiskFault>(&fault.what)) return disk->slow > 1 || disk->full || disk->errors > 0;
+  return about(fault).lasts && !std::holds_alternative<ClockFault>(fault.what);
+}
+
+std::string text_in_event(const nlohmann::json& event, const char* member) {
+  const auto found = event.find(member);
+  return found != event.end() && found->is_string() ? found->get<std::string>() : "";
+}
+
+}  // namespace
+
+Time RealCourse::calm_before(Time at) const {
+  Time calm{};
+  for (const Disturbance& disturbance : disturbances)
+    if (disturbance.from <= at) calm = std::max(calm, disturbance.to);
+  return calm;
+}
+
+RealCourseWatch::RealCourseWatch(const Scenario& scenario) : scenario_(scenario), machines_(placed_machines(scenario)) {
+  course.beginnings.resize(scenario.faults.size());
+}
+
+void RealCourseWatch::add(const Record& r) {
+  times.push_back(r.at);
+  if (r.kind != Kind::Note) add_fault(r);
+  else if (index(r.process) < machines_.size()) add_line(r, machines_[index(r.process)]);
+}
+
+void RealCourseWatch::add_fault(const Record& r) {
+  std::vector<RealCourse::Disturbance>& all = course.disturbances;
+  if (r.kind == Kind::Fault && r.number < scenario_.faults.size()) {
+    course.beginnings[r.number] = r.at;
+    const bool lasts = lasts_until_heal(scenario_.faults[r.number]);
+    if (lasts) of_line_[r.number] = all.size();
+    all.push_back({r.at, lasts ? Time::max() : r.at});
+  } else if (r.kind == Kind::Heal && of_line_.contains(r.number)) {
+    all[of_line_[r.number]].to = r.at;
+  } else if ((r.kind == Kind::Crash || r.kind == Kind::Pause) && !of_machine_.contains(r.process)) {
+    of_machine_[r.process] = all.size();
+    all.push_back({r.at});
+  } else if ((r.kind == Kind::Restart || r.kind == Kind::Resume) && of_machine_.contains(r.process)) {
+    all[of_machine_.extract(r.process).mapped()].to = r.at;
+  }
+}
+
+void RealCourseWatch::add_line(const Record& r, const PlacedMachine& machine) {
+  if (!machine.group->workload || !r.body.starts_with('{')) return;
+  const auto event = nlohmann::json::parse(r.body, nullptr, false);
+  if (!event.is_object()) return;
+  const std::string type = text_in_event(event, "type");
+  if (type == "ok" && !course.first_answer) course.first_answer = r.at;
+  if (type != "invoke" || event.contains("final?")) return;
+  const auto value = event.find("value");
+  course.requests.push_back({machine.group->name,
+                             {.at = r.at,
+                              .client = machine.index,
+                              .function = text_in_event(event, "f"),
+                              .key = text_in_event(event, "key"),
+                              .value = value == event.end() || value->is_null() ? "" : value->dump(),
+                              .node = text_in_event(event, "node")}});
+}
+
+}  // namespace faultline

@@ -1,0 +1,50 @@
+// real_course.hpp: when the faults and the requests of a run of real programs were. Shrinking aims with that.
+#pragma once
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "sim/engine/observer.hpp"
+#include "sim/scenario/machines.hpp"
+
+namespace faultline {
+
+struct RealCourse {
+  /// A fault that has begun, or a time in which a machine was down.
+  struct Disturbance {
+    Time from{};
+    Time to = Time::max();  ///< Time::max() if it has not ended
+  };
+  struct Request {
+    std::string group{};
+    MachineWorkload::Request written{};
+  };
+  std::vector<std::optional<Time>> beginnings{};  ///< by line of the plan
+  std::vector<Disturbance> disturbances{};
+  std::vector<Request> requests{};     ///< of workloads, in their order, without the final reads
+  std::optional<Time> first_answer{};  ///< that a workload got
+
+  /// When the last disturbance that began before `at` ends. It is later than `at` if one is in force then.
+  Time calm_before(Time at) const;
+};
+
+class RealCourseWatch final : public Sink {
+ public:
+  /// The scenario must outlive it.
+  explicit RealCourseWatch(const Scenario&);
+  void add(const Record&) override;
+
+  RealCourse course;
+  std::vector<Time> times;  ///< of all records
+
+ private:
+  void add_fault(const Record&);
+  void add_line(const Record&, const PlacedMachine&);
+
+  const Scenario& scenario_;
+  const std::vector<PlacedMachine> machines_;
+  std::map<std::uint64_t, std::size_t> of_line_;  // the disturbance of a line of the plan
+  std::map<ProcessId, std::size_t> of_machine_;   // of a machine that is down
+};
+
+}  // namespace faultline
