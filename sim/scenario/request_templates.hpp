@@ -62,8 +62,8 @@ struct HttpTemplate {
 /// By function.
 using HttpTemplates = std::map<std::string, HttpTemplate>;
 
-/// Each adds what is wrong with `json` to `problems`. The result is usable only if nothing was added.
-RespTemplates read_resp_templates(MachineWorkload::Kind, std::string_view json, std::vector<TemplateProblem>& problems);
-HttpTemplates read_http_templates(MachineWorkload::Kind, std::string_view json, std::vector<TemplateProblem>& problems);
+/// Each adds what is wrong with its key of the workload to `problems`. The result is usable only if nothing was added.
+RespTemplates read_resp_templates(const MachineWorkload&, std::vector<TemplateProblem>& problems);
+HttpTemplates read_http_templates(const MachineWorkload&, std::vector<TemplateProblem>& problems);
 
 }  // namespace faultline
