@@ -1,7 +1,7 @@
 // Reads the key "resp" of a workload, and has the commands that Redis gets by default.
 #include <algorithm>
+#include <stdexcept>
 
-#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/request_templates.hpp"
 #include "sim/scenario/template_reader.hpp"
 
@@ -76,12 +76,12 @@ class RespTemplateReader : request_text::TemplateReader {
     allow_placeholders(placeholders);
     RespCommand words;
     if (v.is(json_text::JsonType::String)) {
-      const auto split = split_command(v.string());
-      if (const auto* why = std::get_if<std::string>(&split)) {
-        problem(v, "found " + json_text::shorten(v.text(), 40) + *why);
+      try {
+        words = request_text::split_words(v.string());
+      } catch (const std::invalid_argument& e) {
+        problem(v, e.what());
         return {};
       }
-      words = std::get<MachineCommand>(split);
     } else if (v.is(json_text::JsonType::Array)) {
       for (const Value word : v.children()) {
         if (!word.is(json_text::JsonType::String) && !word.is(json_text::JsonType::Number)) wrong(word, "a word");

@@ -25,7 +25,7 @@ std::string_view leading_word(std::string_view text) {
   return text.substr(0, text.find_first_not_of(letters_and_digits));
 }
 
-[[noreturn]] void refuse_placeholder(std::string_view whole, const std::string& why) {
+[[noreturn]] void refuse_request_text(std::string_view whole, const std::string& why) {
   throw std::invalid_argument("found " + json_text::shorten(whole, 40) + why);
 }
 
@@ -39,7 +39,7 @@ std::optional<RequestPlaceholder> leading_placeholder(std::string_view text) {
   if (text.substr(end).starts_with(" '")) {
     const std::size_t close = text.find('\'', end + 2);
     if (close == std::string_view::npos || !text.substr(close).starts_with("'}"))
-      refuse_placeholder(text, ", where a quoted text must end with '}");
+      refuse_request_text(text, ", where a quoted text must end with '}");
     return RequestPlaceholder{text.substr(0, close + 2), first, text.substr(end + 2, close - end - 2), true};
   }
   if (!text.substr(end).starts_with(' ')) return {};
@@ -55,7 +55,7 @@ const std::string& json_of_placeholder(const RequestPlaceholder& p, const Values
     std::vector<std::string> names;
     for (const auto& entry : values) names.push_back("{" + entry.first + "}");
     const std::string known = names.empty() ? "no placeholder" : enumerate(names, "or");
-    refuse_placeholder(p.whole, ", where " + known + " is expected; two braces, {{ and }}, stand for one");
+    refuse_request_text(p.whole, ", where " + known + " is expected; two braces, {{ and }}, stand for one");
   }
   if (used) used->insert(found->first);
   return found->second;
@@ -76,7 +76,7 @@ std::string text_of_placeholder(const RequestPlaceholder& p, const Values& value
   if (p.form.empty()) return text;
   if (p.form == "base64") return to_base64(text);
   if (p.form == "url") return percent_encoded(text);
-  refuse_placeholder(p.whole, ", where the form base64, url or json is expected");
+  refuse_request_text(p.whole, ", where the form base64, url or json is expected");
 }
 
 }  // namespace
@@ -117,6 +117,27 @@ std::string fill_json(json_text::Value v, const Values& values, std::set<std::st
     inside += fill_json(child, values, used);
   }
   return is_object ? '{' + inside + '}' : '[' + inside + ']';
+}
+
+std::vector<std::string> split_words(std::string_view command) {
+  std::vector<std::string> words;
+  char quote = 0;
+  bool is_in_word = false;
+  for (std::string_view rest = command; !rest.empty();) {
+    const auto placeholder = leading_placeholder(rest);
+    const std::string_view piece = placeholder ? placeholder->whole : rest.substr(0, 1);
+    const char c = piece.front();
+    rest.remove_prefix(piece.size());
+    const bool is_space = quote == 0 && (c == ' ' || c == '\t' || c == '\n');
+    if (!is_space && !is_in_word) words.emplace_back();
+    is_in_word = !is_space;
+    if (is_space) continue;
+    if (quote == 0 && (c == '"' || c == '\'')) quote = c;
+    else if (quote != 0 && c == quote) quote = 0;
+    else words.back() += piece;
+  }
+  if (quote != 0) refuse_request_text(command, ", in which a quote is not closed");
+  return words;
 }
 
 std::optional<json_text::Document> document_of(std::string_view json) {

@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/scenario/json_text.hpp"
 
@@ -17,6 +18,8 @@ using Values = std::map<std::string, std::string, std::less<>>;
 std::string fill(std::string_view text, const Values&, std::set<std::string>* used = nullptr);
 /// The same for all strings of a JSON value. A string that is only "{json NAME}" becomes that value.
 std::string fill_json(json_text::Value, const Values&, std::set<std::string>* used = nullptr);
+/// Splits a command at the spaces that are neither in quotes nor in a placeholder. Throws std::invalid_argument.
+std::vector<std::string> split_words(std::string_view command);
 
 /// Nothing if the text is not JSON. The text must outlive the document.
 std::optional<json_text::Document> document_of(std::string_view json);

@@ -1,0 +1,176 @@
+#include "nodes/workloads/http_format.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <span>
+
+#include "nodes/workloads/http_response.hpp"
+#include "nodes/workloads/wire_values.hpp"
+
+namespace faultline::workloads {
+namespace {
+
+using json_text::JsonType;
+
+std::string filled_json_template(const std::string& json, const request_text::Values& values) {
+  return request_text::fill_json(request_text::document_of(json).value().root(), values);
+}
+
+bool has_http_header(const HttpTemplate& request, std::string_view in_lower_case) {
+  const auto is_same = [](char a, char b) { return (a >= 'A' && a <= 'Z' ? a - 'A' + 'a' : a) == b; };
+  return std::ranges::any_of(
+      request.headers, [&](const auto& header) { return std::ranges::equal(header.first, in_lower_case, is_same); });
+}
+
+/// A string, a number or an object is one value. Nothing is lost, so a wrong value stays visible.
+StoredValue stored_value_of_json(json_text::Value v) {
+  if (v.is(JsonType::Null)) return {};
+  if (!v.is(JsonType::Array)) return {StoredValue::Kind::Text, request_text::stored_text(v)};
+  StoredValue list{StoredValue::Kind::List};
+  for (const json_text::Value item : v.children()) list.items.push_back(stored_value_of_json(item));
+  return list;
+}
+
+/// Missing if a member or an item on the way is absent or null. Nothing if the answer has another shape.
+std::optional<StoredValue> follow_result_pointer(json_text::Value v, std::span<const std::string> keys) {
+  if (keys.empty() || v.is(JsonType::Null)) return stored_value_of_json(v);
+  const std::string& key = keys.front();
+  if (key != "*" && v.is(JsonType::Object)) {
+    const auto member = v.find(key);
+    return member ? follow_result_pointer(*member, keys.subspan(1)) : StoredValue{};
+  }
+  if (!v.is(JsonType::Array) || (key != "*" && !request_text::is_whole_number(key))) return {};
+  StoredValue out{key == "*" ? StoredValue::Kind::List : StoredValue::Kind::Missing};
+  std::size_t index = 0;
+  for (const json_text::Value item : v.children()) {
+    if (key == std::to_string(index++)) return follow_result_pointer(item, keys.subspan(1));
+    if (key != "*") continue;
+    auto value = follow_result_pointer(item, keys.subspan(1));
+    if (!value) return {};
+    out.items.push_back(std::move(*value));
+  }
+  return out;
+}
+
+/// Returns false if a text is not base64.
+bool decode_stored_value(StoredValue& value) {
+  auto bytes = request_text::from_base64(value.text);
+  if (!bytes) return false;
+  value.text = std::move(*bytes);
+  return std::all_of(value.items.begin(), value.items.end(), decode_stored_value);
+}
+
+/// Servers say that there is no error with null, false, the empty text or an empty list.
+bool reports_error(json_text::Value root, const std::string& pointer) {
+  const auto error = follow_result_pointer(root, json_text::split_pointer(pointer));
+  return error && (!error->items.empty() || (!error->text.empty() && error->text != "false"));
+}
+
+class HttpFormat final : public WireFormat {
+ public:
+  HttpFormat(MachineWorkload::Kind kind, HttpTemplates templates) : kind_(kind), templates_(std::move(templates)) {}
+
+  std::string request(const WireOperation& operation, std::string_view host) const override {
+    constexpr std::string_view kept_in_path = "-._~!$&'()*+,;=:@/?%[]";
+    constexpr std::string_view kept_in_header = " !\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~";
+    const HttpTemplate& t = templates_.at(operation.function);
+    const request_text::Values values = placeholders(t, operation);
+    const auto filled = [&](const std::string& text, std::string_view kept) {
+      return request_text::percent_encoded(request_text::fill(text, values), kept);
+    };
+    std::string body;
+    if (t.text) body = request_text::fill(*t.text, values);
+    else if (!t.body.empty()) body = filled_json_template(t.body, values);
+
+    std::string head = t.method + ' ' + filled(t.path, kept_in_path) + " HTTP/1.1\r\n";
+    if (!has_http_header(t, "host")) head += "Host: " + std::string(host) + "\r\n";
+    if (!t.body.empty() && !has_http_header(t, "content-type")) head += "Content-Type: application/json\r\n";
+    for (const auto& [name, value] : t.headers) head += name + ": " + filled(value, kept_in_header) + "\r\n";
+    if (!body.empty() || t.method != "GET") head += "Content-Length: " + std::to_string(body.size()) + "\r\n";
+    return head + "\r\n" + body;
+  }
+
+  WireAnswer read_answer(const WireOperation& operation, std::string_view received, bool is_closed) const override {
+    const HttpResponse response = parse_http_response(received, is_closed);
+    if (response.state == HttpResponse::State::Incomplete) return partial_answer(received, is_closed);
+    if (response.state == HttpResponse::State::Malformed) {
+      WireAnswer answer = unknown_answer("the answer is not HTTP/1.1: " + response.body);
+      answer.wants_other_server = true;
+      return answer;
+    }
+    WireAnswer answer = answer_of_response(templates_.at(operation.function), operation, response);
+    const std::uint32_t status = response.status;
+    const bool is_not_serving = status / 100 == 3 || status == 421 || status == 429 || status >= 500;
+    answer.wants_other_server = answer.kind != WireAnswer::Kind::Ok && is_not_serving;
+    answer.is_reusable = response.is_reusable && !answer.wants_other_server;
+    return answer;
+  }
+
+ private:
+  request_text::Values placeholders(const HttpTemplate& t, const WireOperation& operation) const {
+    if (operation.function != "txn") return placeholders_of_operation(kind_, operation);
+    std::string steps;
+    for (const TransactionStep& step : steps_of_transaction(operation)) {
+      if (!steps.empty()) steps += ',';
+      steps += filled_json_template(step.is_append ? t.append_step : t.read_step, step.values);
+    }
+    return {{"steps", '[' + steps + ']'}};
+  }
+
+  WireAnswer answer_of_response(const HttpTemplate& t, const WireOperation& operation,
+                                const HttpResponse& response) const {
+    const auto document = request_text::document_of(response.body);
+    const bool is_error = response.status >= 300 || (t.error && document && reports_error(document->root(), *t.error));
+    // A value may contain any text, so texts count only in errors.
+    const auto matches = [&](const HttpAnswerPattern& pattern) {
+      return std::ranges::count(pattern.statuses, response.status) > 0 ||
+             (is_error && has_one_of_texts(response.body, pattern.texts));
+    };
+    const std::string shown = "HTTP " + std::to_string(response.status) + " " + response.body.substr(0, 400);
+    if (matches(t.missing) || matches(t.mismatch)) return answer_with_value(kind_, operation, {});
+    if (matches(t.failed)) return failed_answer(shown);
+    if (is_error) return unknown_answer(shown);
+
+    const bool has_result = needs_stored_value(kind_, operation) && (t.result || t.is_result_text);
+    const bool may_lack_json = t.is_result_text || (!has_result && (!t.error || response.status == 204));
+    if (!document && !may_lack_json) return unknown_answer("the answer is not JSON: " + shown);
+    if (!has_result) {
+      const bool is_cas = operation.function == "cas";
+      return answer_with_value(kind_, operation, is_cas ? StoredValue{StoredValue::Kind::Text, "true"} : StoredValue{});
+    }
+    if (!response.has_length && (t.is_result_text || document->root().is(JsonType::Number)))
+      return unknown_answer("the answer has no Content-Length, so its value may be cut: " + shown);
+    auto value = t.is_result_text ? value_of_whole_body(response.body)
+                                  : follow_result_pointer(document->root(), json_text::split_pointer(*t.result));
+    if (!value) return unknown_answer("the answer does not have the shape of " + t.result.value_or("") + ": " + shown);
+    if (t.is_base64 && !decode_result(operation, *value)) return unknown_answer("the result is not base64: " + shown);
+    WireAnswer answer = answer_with_value(kind_, operation, *value);
+    return answer.kind == WireAnswer::Kind::Ok ? answer : unknown_answer(answer.error + ": " + shown);
+  }
+
+  static StoredValue value_of_whole_body(std::string_view body) {
+    if (body.ends_with('\n')) body.remove_suffix(body.ends_with("\r\n") ? 2 : 1);
+    return {StoredValue::Kind::Text, std::string(body)};
+  }
+
+  /// What a server answers to the append in a transaction is no value, so it is not decoded.
+  static bool decode_result(const WireOperation& operation, StoredValue& value) {
+    if (operation.function == "txn") {
+      const std::vector<TransactionStep> steps = steps_of_transaction(operation);
+      for (std::size_t i = 0; steps.size() == value.items.size() && i < steps.size(); ++i)
+        if (steps[i].is_append) value.items[i] = {};
+    }
+    return decode_stored_value(value);
+  }
+
+  MachineWorkload::Kind kind_;
+  HttpTemplates templates_;
+};
+
+}  // namespace
+
+std::shared_ptr<const WireFormat> make_http_format(MachineWorkload::Kind kind, HttpTemplates templates) {
+  return std::make_shared<HttpFormat>(kind, std::move(templates));
+}
+
+}  // namespace faultline::workloads

@@ -1,0 +1,68 @@
+#include "nodes/workloads/http_response.hpp"
+
+#include <boost/beast/http/basic_parser.hpp>
+
+#include "nodes/workloads/wire_values.hpp"
+
+namespace faultline::workloads {
+namespace {
+
+/// Keeps the status and the body. Beast's own parser would reserve as much memory as a header claims.
+class ResponseCollector final : public boost::beast::http::basic_parser<false> {
+ public:
+  HttpResponse response;
+
+ private:
+  using Error = boost::beast::error_code;
+  using Text = boost::beast::string_view;
+
+  void on_response_impl(int status, Text, int, Error&) override { response.status = status; }
+  std::size_t on_body_impl(Text bytes, Error&) override {
+    response.body.append(bytes.data(), bytes.size());
+    return bytes.size();
+  }
+  std::size_t on_chunk_body_impl(std::uint64_t, Text bytes, Error& error) override {
+    return on_body_impl(bytes, error);
+  }
+  void on_request_impl(boost::beast::http::verb, Text, Text, int, Error&) override {}
+  void on_field_impl(boost::beast::http::field, Text, Text, Error&) override {}
+  void on_header_impl(Error&) override {}
+  void on_body_init_impl(const boost::optional<std::uint64_t>&, Error&) override {}
+  void on_chunk_header_impl(std::uint64_t, Text, Error&) override {}
+  void on_finish_impl(Error&) override {}
+};
+
+/// Removes the response from `bytes`.
+HttpResponse take_http_response(std::string_view& bytes, bool is_closed) {
+  constexpr std::uint32_t most_bytes_of_header = 65536;
+  const std::string_view version = "HTTP/";
+  if (!version.starts_with(bytes.substr(0, version.size())))
+    return {.state = HttpResponse::State::Malformed, .body = std::string(bytes.substr(0, 60))};
+  ResponseCollector parser;
+  parser.header_limit(most_bytes_of_header);
+  parser.body_limit(most_bytes_of_answer);
+  while (!parser.is_done() && !bytes.empty()) {
+    boost::beast::error_code error;
+    const std::size_t taken = parser.put(boost::asio::const_buffer(bytes.data(), bytes.size()), error);
+    if (error == boost::beast::http::error::need_more) return {};
+    if (error) return {.state = HttpResponse::State::Malformed, .body = error.message()};
+    bytes.remove_prefix(taken);
+  }
+  HttpResponse response = std::move(parser.response);
+  response.has_length = parser.is_done();
+  if (!response.has_length && !(is_closed && parser.is_header_done() && parser.need_eof())) return {};
+  response.state = HttpResponse::State::Complete;
+  response.is_reusable = response.has_length && parser.keep_alive() && bytes.empty() && !is_closed;
+  return response;
+}
+
+}  // namespace
+
+HttpResponse parse_http_response(std::string_view bytes, bool is_closed) {
+  while (true) {
+    HttpResponse response = take_http_response(bytes, is_closed);
+    if (response.state != HttpResponse::State::Complete || response.status >= 200) return response;
+  }
+}
+
+}  // namespace faultline::workloads
