@@ -25,6 +25,12 @@ inline constexpr std::string_view words_of_tolerated_faults[] = {"rot", "wiped",
 inline constexpr std::string_view words_of_machine_workloads[] = {"register", "key-value", "set",
                                                                   "counter",  "queue",     "list-append"};
 
+/// The other workloads have one object.
+inline bool uses_several_keys(MachineWorkload::Kind kind) {
+  using Kind = MachineWorkload::Kind;
+  return kind == Kind::Register || kind == Kind::KeyValue || kind == Kind::ListAppend;
+}
+
 /// One entry of MachineWorkload::to.
 struct NameAndPort {
   std::string name;

@@ -27,6 +27,24 @@ std::vector<std::string> servers_named_in(const MachineWorkload& workload, const
   return names;
 }
 
+std::string words_for_workload(const MachineWorkload& workload) {
+  return "the workload " + std::string(words_of_machine_workloads[static_cast<std::size_t>(workload.kind)]);
+}
+
+/// The value at the pointer, which begins at `at`, or else the last one on the way to it.
+json_text::Value innermost_value_at(json_text::Value at, std::string_view pointer) {
+  for (const std::string& key : json_text::split_pointer(pointer)) {
+    if (!at.is(JsonType::Object) && !at.is(JsonType::Array)) break;
+    std::optional<json_text::Value> next;
+    std::size_t position = 0;
+    for (const json_text::Value child : at.children())
+      if (key == (at.is(JsonType::Object) ? child.name() : std::to_string(position++))) next = child;
+    if (!next) break;
+    at = *next;
+  }
+  return at;
+}
+
 }  // namespace
 
 ScenarioReader::Read ScenarioReader::kind_of_workload(MachineWorkload::Kind& out) {
@@ -114,15 +132,54 @@ void ScenarioReader::check_workload(Value v, const MachineGroup& group) {
     return problem(v, R"(a workload needs "resp": true for a server like Redis, or "http" with its requests)");
   if (!workload.resp.empty() && !workload.http.empty())
     return problem(v.find("http")->key(), R"(found "http" beside "resp"; keep one of them)");
+  if (const auto keys = v.find("keys"); keys && !uses_several_keys(workload.kind))
+    problem(keys->key(), R"(found "keys", but )" + words_for_workload(workload) + " has one object; remove this key");
+  if (!check_templates(*v.find(workload.http.empty() ? "resp" : "http"), workload)) return;
+  const std::vector<std::string> offered = functions_with_template(workload);
+  if (const auto mix = v.find("mix"))
+    for (const Value entry : mix->children())
+      check_function(mix->is(JsonType::Object) ? entry.key() : entry, workload, offered);
   if (!workload.requests) return;
   auto request = workload.requests->begin();
-  for (const Value written : v.find("requests")->children()) check_request(written, *request++, group);
+  for (const Value written : v.find("requests")->children()) {
+    if (full()) return;
+    if (check_function(*written.find("f"), workload, offered)) check_request(written, *request, group);
+    ++request;
+  }
+}
+
+bool ScenarioReader::check_templates(Value v, const MachineWorkload& workload) {
+  const std::vector<TemplateProblem> problems = check_request_templates(workload);
+  for (const TemplateProblem& found : problems) problem(innermost_value_at(v, found.pointer), found.message);
+  return problems.empty();
+}
+
+bool ScenarioReader::check_function(Value name, const MachineWorkload& workload,
+                                    const std::vector<std::string>& offered) {
+  const std::string function = name.string();
+  if (std::ranges::count(offered, function) > 0) return true;
+  const std::vector<std::string> all = functions_of_workload(workload.kind);
+  if (std::ranges::count(all, function) > 0)
+    wrong(name, std::string(", for which ") + (workload.http.empty() ? R"("resp")" : R"("http")") +
+                    " has no template; add one, or choose among " + enumerate(offered));
+  else
+    wrong(name, ", which is no function of " + words_for_workload(workload) + did_you_mean(function, all) +
+                    " (it has " + enumerate(all) + ")");
+  return false;
 }
 
 void ScenarioReader::check_request(Value v, const MachineWorkload::Request& request, const MachineGroup& group) {
   if (request.client >= group.count)
     wrong(*v.find("client"), ", but the last client of " + group.name + " is " + std::to_string(group.count - 1) +
                                  R"(; they begin at 0, and "count" says how many there are)");
+  const MachineWorkload& workload = *group.workload;
+  const bool needs_key = uses_several_keys(workload.kind) && workload.kind != MachineWorkload::Kind::ListAppend;
+  if (needs_key && request.key.empty())
+    problem(v, "a request of " + words_for_workload(workload) + R"( needs a key, such as "key": "k0")");
+  if (!needs_key && !request.key.empty())
+    wrong(*v.find("key"), ", but a request of " + words_for_workload(workload) + " has no key; remove it");
+  if (std::string why = check_request_value(workload.kind, request.function, request.value); !why.empty())
+    problem(v.find("value").value_or(v), std::move(why));
 }
 
 void ScenarioReader::check_nodes_of_requests(Value requests, const MachineWorkload& workload) {

@@ -166,9 +166,12 @@ class ScenarioReader {
   Read kind_of_workload(MachineWorkload::Kind& out);
   void workload_request(Value v, MachineWorkload::Request& out);
   void history_rules(Value v, HistoryRules& out);
-  /// These three get a group whose keys have been read without a problem.
+  /// These get a group whose keys have been read without a problem.
   void check_client(Value v, const MachineGroup&);
   void check_workload(Value v, const MachineGroup&);
+  bool check_templates(Value v, const MachineWorkload&);
+  /// `offered` are the functions that have a template. Returns false if there is a problem.
+  bool check_function(Value name, const MachineWorkload&, const std::vector<std::string>& offered);
   void check_request(Value v, const MachineWorkload::Request&, const MachineGroup&);
   /// Needs all machines.
   void check_nodes_of_requests(Value requests, const MachineWorkload&);

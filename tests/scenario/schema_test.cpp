@@ -10,6 +10,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
+#include "tests/scenario/machine_keys.hpp"
 #include "tests/scenario/validator.hpp"
 
 using namespace faultline;
@@ -115,6 +116,9 @@ TEST_CASE("Each form of a scenario with machines passes the schema and the reade
   CHECK(reader_complaints(texts[0]) == "");
   REQUIRE(reader_complaints(texts[2]) == "");
   texts.push_back(to_json(std::get<Scenario>(read_scenario(texts[2], "file"))));
+  texts.emplace_back(testing::scenario_with_all_keys_of_machines);
+  texts.push_back(to_json(std::get<Scenario>(read_scenario(texts.back(), "file"))));
+  texts.emplace_back(R"({"machines": {"a": {"http": {"cas": null}, "upgrade": {"at": "1s"}}}, "extends": "b.json"})");
   CHECK(schema_complaints(texts) == std::vector<std::string>(texts.size()));
 }
 
@@ -215,6 +219,12 @@ TEST_CASE("What is wrong in form is refused by the schema as by the reader") {
       R"({"machines": {"a": {"command": "x", "restart": "never"}}, "until": "1s"})",
       R"({"machines": {"a": {"command": "x", "environment": ["A"]}}, "until": "1s"})",
       R"({"machines": {"a": {"command": "x", "files": {"b": {}}}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "think": "1s"}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "tolerates": ["crash"]}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "upgrade": {"at": 0}}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x"}, "b": {"workload": "set", "to": "a:1"}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x"}, "b": {"workload": "set", "to": "a", "resp": true}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x", "workload": "set", "to": "a:1", "resp": true}}, "until": "1s"})",
       R"({"machines": {"a": {"command": "x"}}, "processes": 1, "until": "1s"})",
       R"({"machines": {"a": {"command": "x"}}, "workload": [], "until": "1s"})",
       with(R"("machines": {"a": {"command": "x"}})"),
