@@ -8,7 +8,7 @@
 namespace faultline::nodes::os {
 namespace {
 
-constexpr std::size_t most_files_in_sentence = 3;
+constexpr std::size_t most_files_in_sentence = 5;
 
 /// Which changes of one file survive. They are counted from 0.
 struct Survivors {
@@ -74,11 +74,15 @@ void undo_part(FileBytes& bytes, const DataChange& change, ByteRange part) {
   for (const ByteRange hole : holes.within(part)) bytes.clear(hole);
 }
 
-/// Returns how many changes were lost, wholly or in part.
-std::size_t undo_data(Inode& file, const Survivors& survivors) {
+struct LostData {
+  std::size_t changes = 0;  ///< wholly or in part
+  ByteRanges written{};
+};
+
+LostData undo_data(Inode& file, const Survivors& survivors) {
   file.bytes->resize(survivors.size);
   std::uint64_t limit = survivors.size;  // behind it, a later truncation has removed what a change did
-  std::size_t lost = 0;
+  LostData lost;
   for (std::size_t i = file.unsynced->size(); i-- > survivors.in_every_sector;) {
     const DataChange& change = (*file.unsynced)[i];
     if (change.shrinks() && i < survivors.in_journal) {
@@ -95,9 +99,20 @@ std::size_t undo_data(Inode& file, const Survivors& survivors) {
     }
     for (const ByteRange part : undone.within(range)) undo_part(*file.bytes, change, part);
     const bool lost_size = i >= survivors.in_journal && change.new_size > std::max(change.old_size, survivors.size);
-    if (i >= survivors.in_some_sector || undone.size() > 0 || lost_size) ++lost;
+    if (i >= survivors.in_some_sector || undone.size() > 0 || lost_size) ++lost.changes;
+    if (change.shrinks()) continue;
+    for (const ByteRange part : undone.within(range)) lost.written.add(part);
+    if (i >= survivors.in_journal) lost.written.add({std::max(change.range.begin, survivors.size), change.range.end});
   }
   return lost;
+}
+
+/// Such as " (120 bytes from offset 4096 on)". Empty if only a size was lost.
+std::string words_for_bytes(const ByteRanges& lost) {
+  if (lost.size() == 0) return {};
+  const std::uint64_t first = lost.within({0, ~std::uint64_t{0}}).front().begin;
+  return " (" + std::to_string(lost.size()) + (lost.size() == 1 ? " byte" : " bytes") + " from offset " +
+         std::to_string(first) + " on)";
 }
 
 std::string words_for(const std::vector<NameEdit>& edits) {
@@ -141,19 +156,19 @@ std::string SimulatedDisk::lose_power() {
 
   for (const auto& [number, file] : dirty_) {
     const std::size_t count = file->unsynced->size();
-    std::size_t lost = 0;
+    LostData lost;
     if (file->links > 0) {
       const Survivors survivors = choose_survivors(*file, loses_all, draws_);
       lost = undo_data(*file, survivors);
       for (std::size_t i = 0; i < survivors.in_journal; ++i)
         if (const DataChange& change = (*file->unsynced)[i]; change.shrinks()) file->forget_unwritten(change.range);
-      if (lost > 0) note_loss((*file->unsynced)[survivors.in_every_sector].number, file);
+      if (lost.changes > 0) note_loss((*file->unsynced)[survivors.in_every_sector].number, file);
     }
     file->unsynced.reset();
-    if (lost == 0) continue;
+    if (lost.changes == 0) continue;
     const std::string share =
-        count == 1 ? "1 change" : std::to_string(lost) + " of " + std::to_string(count) + " changes";
-    losses.push_back(share + " of " + FileTree::path_of(*file));
+        count == 1 ? "1 change" : std::to_string(lost.changes) + " of " + std::to_string(count) + " changes";
+    losses.push_back(share + " of " + FileTree::path_of(*file) + words_for_bytes(lost.written));
   }
   lose_unwritten(losses);
   dirty_.clear();
