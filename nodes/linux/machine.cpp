@@ -8,6 +8,8 @@
 #include "nodes/linux/kernel/loading.hpp"
 #include "nodes/linux/kernel/pipe.hpp"
 #include "nodes/linux/kernel/scheduler.hpp"
+#include "nodes/linux/kernel/signals.hpp"
+#include "nodes/linux/net/inet_socket.hpp"
 #include "nodes/linux/net/network.hpp"
 #include "nodes/linux/net/own_connections.hpp"
 #include "nodes/linux/trace/tracer.hpp"
@@ -90,6 +92,13 @@ void Machine::kill_programs() {
   parts_->connections.close_all();
 }
 
+void Machine::signal_command(int command, int signal) {
+  os::Kernel& kernel = parts_->kernel;
+  kernel.signalled_commands.insert(command);
+  for (os::Process& process : kernel.processes)
+    if (process.command == command) kernel.send_signal(process, os::signal_from(1, signal, SI_USER));
+}
+
 std::string Machine::lose_power() {
   os::Kernel& kernel = parts_->kernel;
   for (os::Thread& thread : kernel.threads) thread.robust_list = 0;  // without power, nothing can release a mutex
@@ -109,10 +118,15 @@ std::uint32_t Machine::flip_disk_bits(std::uint32_t count, Draws draws) {
 bool Machine::wipe_disk() { return parts_->kernel.files->wipe_disk(); }
 std::uint64_t Machine::take_disk_effects() { return parts_->kernel.files->take_disk_effects(); }
 bool Machine::has_disk_failed() const { return parts_->kernel.files->has_disk_failed(); }
+std::vector<std::string> Machine::disk_failures() const { return parts_->kernel.files->disk_failures(); }
 void Machine::finish_late_syncs() { parts_->kernel.files->finish_late_syncs(); }
 void Machine::sync_disk() { parts_->kernel.files->sync_disk(); }
 void Machine::save_files(const std::string& folder) const { parts_->kernel.files->save_files(folder); }
 
+bool Machine::is_listening() const {
+  return std::ranges::any_of(parts_->kernel.network->parts().tcp_ports,
+                             [](const auto& port) { return port.second->is_listening(); });
+}
 std::uint64_t Machine::digest() const { return parts_->kernel.digest; }
 const std::vector<std::string>& Machine::gaps() const { return parts_->kernel.gaps; }
 std::vector<std::string> Machine::absent_calls() const {

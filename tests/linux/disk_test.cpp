@@ -170,7 +170,7 @@ TEST_CASE("a full disk takes the part of a write that needs no new block") {
   bare.write(0, "a");
   bare.disk.condition.is_full = true;
   CHECK(bare.disk.write(bare.file, 100, std::string(8000, 'b')) == 3996);
-  CHECK(bare.disk.has_failed);
+  CHECK(bare.disk.failures == std::set<std::string>{"full"});
   CHECK_THROWS_AS(bare.disk.write(bare.file, 4096, "b"), nodes::os::Errno);
 }
 

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "nodes/linux/calls/paths.hpp"
+#include "nodes/linux/files/sdk_output.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -121,6 +122,7 @@ long truncate_by_path(Call& call) {
 
 long truncate_by_descriptor(Call& call) {
   const std::uint64_t size = file_offset(call.args[1]);
+  if (dynamic_cast<const SdkOutput*>(usable_description(call).get())) return 0;  // else the SDK of Go stays silent
   const auto file = usable_file(call, EINVAL);
   if (!file->inode->bytes || !file->is_writable()) return -EINVAL;
   return resize_file(call, file->inode, size);

@@ -107,14 +107,14 @@ void SimulatedDisk::notice_mapped_changes() {
 bool SimulatedDisk::fails() {
   if (condition.errors == 0 || !draws_.chance(condition.errors)) return false;
   ++effects;
-  has_failed = true;
+  failures.insert("errors");
   return true;
 }
 
 void SimulatedDisk::require_space(Volume volume) {
   if (volume == Volume::Disk && condition.is_full) {
     ++effects;
-    has_failed = true;
+    failures.insert("full");
     throw Errno{ENOSPC};
   }
   if (store_.used < capacity) return;
@@ -158,7 +158,7 @@ std::size_t SimulatedDisk::write(const InodePtr& file, std::uint64_t offset, std
       range = allocated.front();
       bytes = bytes.substr(0, range.size());
       ++effects;
-      has_failed = true;
+      failures.insert("full");
     }
   }
   if (!file->bytes->allocated.contains(range)) require_space(file->volume);
@@ -225,7 +225,7 @@ void SimulatedDisk::change_names(std::vector<NameEdit> edits) {
 }
 
 void SimulatedDisk::flip_bit(const InodePtr& file, std::uint64_t offset, int bit) {
-  has_failed = true;
+  failures.insert("rot");
   std::string byte = file->bytes->read(offset, 1);
   byte[0] = static_cast<char>(byte[0] ^ 1 << bit);
   file->bytes->write(offset, byte);

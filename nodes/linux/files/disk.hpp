@@ -3,6 +3,8 @@
 // Each change takes effect at once, as in the page cache. The disk notes how to undo it until it is durable. Owners,
 // rights and times are always durable. All functions accept inodes of other volumes, and note nothing for them.
 #pragma once
+#include <set>
+
 #include "nodes/linux/files/tree.hpp"
 
 namespace faultline::nodes::os {
@@ -31,7 +33,8 @@ class SimulatedDisk {
   DiskCondition condition;
   std::uint64_t effects = 0;  ///< of the condition
   bool has_changed = false;   ///< by a program
-  bool has_failed = false;    ///< see Machine::has_disk_failed()
+  /// See Machine::disk_failures().
+  std::set<std::string> failures;
 
   // ---- changes. Those that can fail throw Errno
   /// Returns how many bytes it has written. A full disk takes only those that need no new block.

@@ -196,7 +196,11 @@ void FileSystem::set_disk(const DiskCondition& condition) {
 
 void FileSystem::finish_late_syncs() { parts_->disk.finish_late_syncs(); }
 
-bool FileSystem::has_disk_failed() const { return parts_->disk.has_failed; }
+bool FileSystem::has_disk_failed() const { return !parts_->disk.failures.empty(); }
+
+std::vector<std::string> FileSystem::disk_failures() const {
+  return {parts_->disk.failures.begin(), parts_->disk.failures.end()};
+}
 
 void FileSystem::sync_disk() { parts_->disk.sync_at_once(); }
 

@@ -60,6 +60,7 @@ class FileSystem {
   void finish_late_syncs();
   std::uint64_t take_disk_effects();
   bool has_disk_failed() const;
+  std::vector<std::string> disk_failures() const;
   void save_files(const std::string& folder) const;
   std::vector<std::string> host_files() const;
 

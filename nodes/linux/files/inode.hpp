@@ -20,8 +20,8 @@ enum class Volume : std::uint8_t {
   MadeUp,  ///< /dev, /proc and /sys, which programs cannot change
 };
 
-/// The minor numbers that Linux has for them.
-enum class Device : std::uint8_t { None = 0, Null = 3, Zero = 5, Full = 7, Random = 8, Urandom = 9 };
+/// The minor numbers that Linux has for them. Sdk is path_of_sdk_output, which Linux lacks.
+enum class Device : std::uint8_t { None = 0, Null = 3, Zero = 5, Full = 7, Random = 8, Urandom = 9, Sdk = 200 };
 
 /// A write or a change of size that is not yet durable, and what undoes it.
 struct DataChange {

@@ -191,6 +191,9 @@ void make_up_dev(FileTree& tree, const InodePtr& folder) {
     link->target = std::string("/proc/self/fd") + end;
     FileTree::set_entry(folder, name, link);
   }
+  const InodePtr sdk = made_up_inode(S_IFCHR | 0666);
+  sdk->device = Device::Sdk;
+  FileTree::set_entry(folder, std::string(path_of_sdk_output.substr(path_of_sdk_output.rfind('/') + 1)), sdk);
 }
 
 void make_up_etc(FileTree& tree, Kernel& kernel, const InodePtr& folder) {

@@ -5,6 +5,7 @@
 
 #include "nodes/linux/files/fifo.hpp"
 #include "nodes/linux/files/parts.hpp"
+#include "nodes/linux/files/sdk_output.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -100,6 +101,7 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   if (inode->is_folder() && (writes || creates || truncates)) throw Errno{EISDIR};
   inode->require(((flags & O_ACCMODE) != O_WRONLY ? R_OK : 0) | (writes || truncates ? W_OK : 0));
   if (S_ISSOCK(inode->mode)) throw Errno{ENXIO};
+  if (inode->device == Device::Sdk) return std::make_shared<SdkOutput>(kernel, process.command, kept_flags);
   if (S_ISFIFO(inode->mode)) return std::make_shared<OpenFifo>(inode, kept_flags);
   if (inode->bytes && !inode->bytes->host_path().empty()) {
     store.descriptor(inode->bytes->host_path());

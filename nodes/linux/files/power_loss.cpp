@@ -130,7 +130,7 @@ void SimulatedDisk::note_loss(std::uint64_t change, const InodePtr& inode, const
   };
   if (std::ranges::none_of(late_, has_promised)) return;
   ++effects;
-  has_failed = true;
+  failures.insert("forgets");
 }
 
 std::string SimulatedDisk::lose_power() {

@@ -40,6 +40,7 @@ struct Kernel {
   std::uint64_t digest = 0;
   std::vector<std::string> gaps;
   std::set<std::string> absent_calls;  ///< see Machine::absent_calls()
+  std::set<int> signalled_commands;    ///< by Machine::signal_command(), which may cut their last lines
   std::vector<std::weak_ptr<Alarm>> alarms;
   static constexpr int first_id = 100;
   int last_id = first_id - 1;  ///< of a process or a thread

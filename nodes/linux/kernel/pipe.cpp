@@ -102,11 +102,14 @@ class TextOutput final : public PipeLike {
   TextOutput(Kernel& kernel, int command, bool is_error, bool has_lines)
       : PipeLike(O_WRONLY, 2 * command + (is_error ? 3 : 2)),
         output_(kernel.output),
+        signalled_commands_(kernel.signalled_commands),
         command_(command),
         is_error_(is_error),
         has_lines_(has_lines) {}
   ~TextOutput() override {
-    if (!line_.empty()) hand_over();
+    if (line_.empty()) return;
+    hand_over();
+    output_.texts.back().is_cut = signalled_commands_.contains(command_);
   }
 
   unsigned events() const override { return POLLOUT; }
@@ -141,6 +144,7 @@ class TextOutput final : public PipeLike {
   }
 
   MachineOutput& output_;
+  const std::set<int>& signalled_commands_;
   int command_;
   bool is_error_, has_lines_;
   std::string line_;

@@ -1,0 +1,46 @@
+#include "nodes/linux/files/sdk_output.hpp"
+
+#include <utility>
+
+#include "nodes/linux/kernel/scheduler.hpp"
+
+namespace faultline::nodes::os {
+
+SdkOutput::SdkOutput(Kernel& kernel, int command, int open_flags) : kernel_(kernel), command_(command) {
+  flags = open_flags;
+}
+
+SdkOutput::~SdkOutput() {
+  // A process may end while another of its threads is within a line.
+  for (auto& [_, line] : unfinished_) hand_over(std::move(line), true);
+}
+
+long SdkOutput::read(std::string& out, std::size_t /*most*/) {
+  out.clear();
+  return 0;
+}
+
+long SdkOutput::write(std::string_view bytes) {
+  constexpr std::size_t longest_line = 16 << 20;
+  const Thread* const writer = kernel_.scheduler->caller();
+  const int thread = writer ? writer->id : 0;
+  std::string& line = unfinished_[thread];
+  for (const char byte : bytes) {
+    if (byte != '\n') line += byte;
+    if (byte == '\n' || line.size() == longest_line) hand_over(std::exchange(line, {}), false);
+  }
+  if (line.empty()) unfinished_.erase(thread);
+  return std::ssize(bytes);
+}
+
+void SdkOutput::describe(struct stat& status) const {
+  status.st_mode = S_IFCHR | 0666;
+  status.st_nlink = 1;
+}
+
+void SdkOutput::hand_over(std::string line, bool is_cut) {
+  kernel_.output.texts.push_back(
+      {.command = command_, .is_error = false, .text = std::move(line), .is_cut = is_cut, .is_of_sdk = true});
+}
+
+}  // namespace faultline::nodes::os

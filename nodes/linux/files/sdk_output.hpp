@@ -1,0 +1,29 @@
+// sdk_output.hpp: the device at path_of_sdk_output, to which the SDKs of Antithesis write their lines.
+#pragma once
+#include "nodes/linux/kernel/kernel.hpp"
+
+namespace faultline::nodes::os {
+
+/// It hands over the lines of each thread apart, because an SDK may write a line in many calls and without a lock.
+class SdkOutput final : public Description {
+ public:
+  SdkOutput(Kernel&, int command, int open_flags);
+  ~SdkOutput() override;
+  SdkOutput(const SdkOutput&) = delete;
+  SdkOutput& operator=(const SdkOutput&) = delete;
+
+  unsigned events() const override { return POLLIN | POLLOUT; }
+  long read(std::string& out, std::size_t most) override;
+  long write(std::string_view bytes) override;
+  void describe(struct stat&) const override;
+  std::string name() const override { return std::string(path_of_sdk_output); }
+
+ private:
+  void hand_over(std::string line, bool is_cut);
+
+  Kernel& kernel_;
+  int command_;
+  std::map<int, std::string> unfinished_;  // by thread
+};
+
+}  // namespace faultline::nodes::os
