@@ -1,10 +1,16 @@
 #include "nodes/machines/computer_of_group.hpp"
 
+#include <algorithm>
 #include <utility>
 
+#include "nodes/machines/machine_setup.hpp"
 #include "sim/process/context.hpp"
 
 namespace faultline {
+
+ComputerOfGroup::ComputerOfGroup(EquipmentOfRun& run, const nodes::MachineSetup& setup)
+    : Computer(run, setup),
+      group_(group_of_process(run.scenario(), process_at_address(setup.address))) {}
 
 ComputerOfGroup* ComputerOfGroup::find(const EquipmentOfRun& all, ProcessId p) {
   return dynamic_cast<ComputerOfGroup*>(all.find(p));
@@ -19,6 +25,7 @@ void ComputerOfGroup::give_up(Context& ctx, const std::string& why) {
   add_gap(gap);
   ctx.note("[" + gap + "]");
   end_span(true);
+  has_lost_programs = true;
   at(ctx).kill_programs();
   wake_at(ctx, monotonic_time_of(ctx));
 }
@@ -42,6 +49,7 @@ std::string ComputerOfGroup::lose_power(Time monotonic) {
 bool ComputerOfGroup::kill(Context& ctx) {
   leads_since.reset();
   end_span(true);
+  has_lost_programs = true;
   Computer::kill(ctx);
   wake_at(ctx, monotonic_time_of(ctx));
   return true;
@@ -50,23 +58,25 @@ bool ComputerOfGroup::kill(Context& ctx) {
 bool ComputerOfGroup::wipe_disk() {
   is_set_up = false;
   const bool had_content = Computer::wipe_disk();
-  if (had_content) note_failed_disk();
+  if (had_content) note_failed_disk("wiped");
   return had_content;
 }
 
 void ComputerOfGroup::note_excuses() {
   Computer::note_excuses();
-  if (machine().has_disk_failed()) note_failed_disk();
+  for (const std::string& fault : machine().disk_failures()) note_failed_disk(fault);
 }
 
 /// Only here is a disk an excuse. Algorithms and programs for Maelstrom are judged by their system model.
-void ComputerOfGroup::note_failed_disk() {
+void ComputerOfGroup::note_failed_disk(const std::string& fault) {
+  if (std::ranges::count(group_.tolerated, fault) > 0) return;
   if (!std::exchange(has_failed_disk_, true))
     run().add_excuse(RunExcuse::Cause::Disk, "a disk failed or lost data, on " + name());
 }
 
 void ComputerOfGroup::add_facts(RunFacts& facts) const {
   Computer::add_facts(facts);
+  facts.last_disturbance = std::max(facts.last_disturbance, last_upgrade_);
   facts.server_spans.insert(facts.server_spans.end(), spans_.begin(), spans_.end());
 }
 

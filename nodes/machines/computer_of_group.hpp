@@ -4,9 +4,13 @@
 
 namespace faultline {
 
+namespace workloads {
+struct WorkloadPlan;
+}
+
 class ComputerOfGroup final : public Computer {
  public:
-  using Computer::Computer;
+  ComputerOfGroup(EquipmentOfRun&, const nodes::MachineSetup&);
   /// Null if the process has none.
   static ComputerOfGroup* find(const EquipmentOfRun&, ProcessId);
 
@@ -16,6 +20,8 @@ class ComputerOfGroup final : public Computer {
   void note_serving();
   /// All programs have ended by themselves, and none will start again.
   void note_idle() { end_span(false); }
+  /// An upgrade begins or ends now. That is a disturbance of the run.
+  void note_upgrade() { last_upgrade_ = run().now(); }
 
   std::string lose_power(Time monotonic) override;
   /// It still answers packets afterwards.
@@ -26,14 +32,23 @@ class ComputerOfGroup final : public Computer {
   bool is_set_up = false;             ///< its set-up commands have succeeded, and its disk was not wiped since
   bool is_setting_up = false;         ///< its set-up has begun, and has not succeeded yet
   std::optional<Time> leads_since{};  ///< by its log; on its own monotonic clock
+  bool was_ready = false;             ///< at any time of the run (readiness.hpp)
+  bool has_listened = false;          ///< on a port of TCP, at any time of the run
+  bool has_lost_programs = false;     ///< by a kill or by give_up(), since its last start
+  std::size_t upgrades = 0;           ///< that it has taken
+  std::set<std::uint32_t> ended_finals{};
+  std::shared_ptr<const workloads::WorkloadPlan> workload{};  ///< null if the machine runs programs
+  std::uint64_t requests_made = 0;                            ///< by its workload
 
  private:
   void set_timer(Context&, Duration after, const MachineWake&) const override;
   void note_excuses() override;
-  void note_failed_disk();
+  void note_failed_disk(const std::string& fault);
   void end_span(bool was_stopped);
 
+  const MachineGroup& group_;
   bool has_failed_disk_ = false;
+  Time last_upgrade_{};
   std::vector<ServerSpan> spans_;
 };
 

@@ -1,10 +1,11 @@
-// The checker of machines: RUNS of servers, and CLIENTS of clients. It judges how their commands end.
+// The checker of machines: RUNS of servers, CLIENTS of clients, and LOGS of both. It judges how their commands end.
 #include <sys/wait.h>
 
 #include <cstring>
 
 #include "check/assumptions.hpp"
 #include "check/check.hpp"
+#include "nodes/machines/history_checker.hpp"
 #include "nodes/machines/ports.hpp"
 
 namespace faultline {
@@ -22,18 +23,33 @@ template <class Port> class MachineChecker final : public Checker {
   explicit MachineChecker(std::uint32_t) {}
 
   void see(const Observation& o) override {
+    if (are_clients) history_.see(o, tally_);
     Seen& machine = machines_[o.process];
     if (const auto* e = o.as<MachineReport::Booted>()) {
       machine = {.name = e->machine,
                  .unfinished = e->commands,
+                 .unfinished_finals = e->final_commands,
+                 .need_not_end = e->need_not_end,
+                 .forbids_texts = e->forbids_texts,
+                 .missing_text = e->ready,
+                 .has_ever_started = machine.has_ever_started,
                  .retried = std::move(machine.retried),
                  .calm_since = o.at,
                  .longest_calm = machine.longest_calm,
                  .calm_before = machine.calm_before};
     } else if (const auto* e = o.as<MachineReport::Started>()) {
-      if (e->is_setup) return;
-      machine.has_started = true;
-      if (!are_clients) tally_.judged(check);
+      see_start(*e, machine);
+    } else if (const auto* e = o.as<MachineReport::Waits>()) {
+      machine.awaited = e->what;
+    } else if (o.as<MachineReport::BecameReady>()) {
+      machine.missing_text.clear();
+    } else if (o.as<MachineReport::BeganUpgrade>()) {
+      machine.is_upgrading = true;
+    } else if (const auto* e = o.as<MachineReport::Upgraded>()) {
+      machine.is_upgrading = false;
+      machine.unfinished = e->commands;
+    } else if (const auto* e = o.as<MachineReport::WroteForbiddenText>()) {
+      see_forbidden_text(o, *e, machine);
     } else if (const auto* e = o.as<MachineReport::Ended>()) {
       see_end(o, *e, machine);
     } else if (const auto* e = o.as<MachineReport::ChildCrashed>()) {
@@ -50,6 +66,7 @@ template <class Port> class MachineChecker final : public Checker {
   }
 
   void crash(ProcessId p, Time at) override {
+    if (are_clients) history_.crash(p, at);
     const auto found = machines_.find(p);
     if (found == machines_.end()) return;
     Seen& machine = found->second;
@@ -57,8 +74,15 @@ template <class Port> class MachineChecker final : public Checker {
     machine.calm_since.reset();
   }
 
+  void restart(ProcessId p, Time at) override {
+    if (are_clients) history_.restart(p, at);
+  }
+
+  std::optional<ClientHistory> history() const override { return history_.history(); }
+
   Tally finish(const RunFacts& run) override {
     for (const auto& [_, machine] : machines_) judge_end_of_run(machine, run);
+    if (are_clients) history_.finish(run, tally_);
     return std::move(tally_);
   }
 
@@ -70,9 +94,14 @@ template <class Port> class MachineChecker final : public Checker {
   struct Seen {
     std::string name{};
     std::uint32_t unfinished = 0;  // commands that have not succeeded yet
-    bool has_started = false;
+    std::uint32_t unfinished_finals = 0;
+    bool need_not_end = false, forbids_texts = false;
+    std::string missing_text{};  // that would make it ready
+    std::string awaited{};
+    bool has_started = false, is_upgrading = false;
     std::set<std::uint32_t> succeeded{};
     // These outlast a restart of the machine.
+    bool has_ever_started = false;
     std::optional<Violation> retried{};  // the last failure after which the command started again
     std::optional<Time> calm_since{};    // that failure, or a later start of the machine; nothing while it is down
     Duration longest_calm{};             // the longest time since that failure for which it was up, before it went down
@@ -84,15 +113,33 @@ template <class Port> class MachineChecker final : public Checker {
     if (!tally_.is_broken(check)) tally_.broken(check, o.record, [&] { return violation; });
   }
 
+  void see_start(const MachineReport::Started& start, Seen& machine) {
+    if (machine.forbids_texts) tally_.judged("LOGS");
+    if (start.is_final && are_clients) machine.is_upgrading = false;
+    if (start.is_setup || start.is_final) return;
+    machine.has_started = machine.has_ever_started = true;
+    if (!are_clients || machine.need_not_end) tally_.judged(check);
+  }
+
+  void see_forbidden_text(const Observation& o, const MachineReport::WroteForbiddenText& wrote, const Seen& machine) {
+    if (tally_.is_broken("LOGS")) return;  // an unfinished line comes again when it grows
+    tally_.broken("LOGS", o.record, [&] {
+      return Violation{"forbidden-text", "{} logged \"{}\" at {}: {}", {machine.name, wrote.text, o.at, wrote.line}};
+    });
+  }
+
   /// A command of a server that restarts may end with an error, but a signal is always a bug.
   void see_end(const Observation& o, const MachineReport::Ended& end, Seen& machine) {
+    if (end.was_told) return;
     if (are_clients && !end.is_setup) tally_.judged(check);
+    if (end.is_final) --machine.unfinished_finals;
     if (end.status == 0) {
-      if (!end.is_setup && machine.succeeded.insert(end.command).second) --machine.unfinished;
+      if (!end.is_setup && !end.is_final && machine.succeeded.insert(end.command).second) --machine.unfinished;
       if (end.is_setup) machine.retried.reset();
       return;
     }
-    const std::string what = end.program + " on " + machine.name + " " + words_for_status(end.status);
+    const std::string what = (end.is_final ? "the final command " : "") + end.program + " on " + machine.name + " " +
+                             words_for_status(end.status);
     Violation failure{
         WIFEXITED(end.status) ? "command-failed" : "command-crashed", "{} at {}{}", {what, o.at, end.last_words}};
     if (are_clients || !end.restarts || !WIFEXITED(end.status)) return keep_first(o, failure);
@@ -108,16 +155,27 @@ template <class Port> class MachineChecker final : public Checker {
     return machine.longest_calm >= enough || (machine.calm_since && is_old(run, *machine.calm_since));
   }
 
+  /// Empty if the machine has come as far as it should.
+  static std::string what_is_undone(const Seen& machine) {
+    if (!machine.awaited.empty()) return " still waited for " + machine.awaited;
+    const bool must_end = are_clients && !machine.need_not_end;
+    if (must_end && machine.unfinished > 0) return machine.has_started ? " had not ended" : " had not begun";
+    if (are_clients ? machine.unfinished > 0 && !machine.has_ever_started : !machine.has_started)
+      return " had not begun";
+    if (!machine.missing_text.empty()) return " had never logged \"" + machine.missing_text + "\"";
+    if (machine.is_upgrading) return " had not started the commands of its upgrade";
+    return machine.unfinished_finals > 0 ? " had not finished its final commands" : "";
+  }
+
   void judge_end_of_run(const Seen& machine, const RunFacts& run) {
     if (machine.retried && !has_recovered(machine, run))
       tally_.open(check, Reason::NoProgress,
                   [&] { return machine.retried->sentence() + ", and it still failed when the run ended"; });
-    else if (are_clients ? machine.unfinished > 0 : !machine.has_started)
-      tally_.open(check, Reason::NoProgress, [&] {
-        return machine.name + (machine.has_started ? " had not ended" : " had not begun") + " when the run ended";
-      });
+    else if (const std::string undone = what_is_undone(machine); !undone.empty())
+      tally_.open(check, Reason::NoProgress, [&] { return machine.name + undone + " when the run ended"; });
   }
 
+  MachineHistoryChecker history_;  // of clients only
   std::map<ProcessId, Seen> machines_;
   Tally tally_;
 };

@@ -1,8 +1,12 @@
 #include "nodes/machines/machine_log.hpp"
 
+#include "nodes/machines/antithesis_line.hpp"
+#include "nodes/machines/history_lines.hpp"
+#include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
 #include "nodes/mark_line.hpp"
 #include "sim/process/context.hpp"
+#include "sim/scenario/machines.hpp"
 
 namespace faultline {
 namespace {
@@ -25,6 +29,15 @@ std::int32_t stream_of_line(const nodes::MachineOutput::Text& line) {
   return 2 * line.command + (line.is_error ? 1 : 0);
 }
 
+bool is_main_writer(const MachineLog::Writer& writer) { return writer.last && writer.role == CommandRole::Main; }
+
+/// So much of a long line that the text at this position can be seen.
+std::string part_of_line_around(std::string_view line, std::size_t at) {
+  constexpr std::size_t most_before = 100;
+  if (at <= most_before) return nodes::shortened(line);
+  return "..." + nodes::shortened(line.substr(cut_at_character(line, at - most_before).size()));
+}
+
 }  // namespace
 
 bool EarlyMarks::judges_now(const nodes::MachineOutput::Text& line) {
@@ -35,18 +48,59 @@ bool EarlyMarks::has_judged(const nodes::MachineOutput::Text& line) {
   return streams.erase(stream_of_line(line)) > 0 && is_line_of_broken_mark(line.text);
 }
 
-void MachineLog::see(Context& ctx, const nodes::MachineOutput::Text& line, nodes::LastWords* last) {
-  if (early_marks.has_judged(line)) return;
-  const bool is_whole = !line.is_cut || is_line_of_broken_mark(line.text);
-  if (is_whole && nodes::is_mark_line(line.text)) return judge_mark_of_machine(ctx, line.text);
-  ctx.note(line.text);
-  if (!last) return;
-  if (!line.text.empty()) last->see(line.text);
-  leader.see(line.text, monotonic_time_of(ctx));
+MachineLog MachineLog::of_machine(const EquipmentOfRun& run, ProcessId self) {
+  const MachineGroup& group = group_of_process(run.scenario(), self);
+  const std::vector<PlacedMachine> all = placed_machines(run.scenario());
+  MachineLog log{.leader = LeaderByLog(run, self), .has_history = !group.history.model.empty()};
+  log.ready = fill_placeholders(group.ready, all.at(index(self)), all);
+  for (const std::string& text : group.forbidden)
+    log.forbidden.push_back(fill_placeholders(text, all.at(index(self)), all));
+  return log;
 }
 
-void MachineLog::see_unfinished(Context& ctx, const nodes::MachineOutput::Text& line) {
+void MachineLog::see(Context& ctx, const nodes::MachineOutput::Text& line, Writer writer) {
+  if (line.is_of_sdk) return see_line_of_sdk(ctx, line, writer);
+  if (early_marks.has_judged(line)) return;
+  if (nodes::begins_as_antithesis_line(line.text)) return see_line_of_sdk(ctx, line, writer);
+  const bool is_whole = !line.is_cut || is_line_of_broken_mark(line.text);
+  if (is_whole && nodes::is_mark_line(line.text)) {
+    judge_mark_of_machine(ctx, line.text);
+  } else if (has_history && !line.is_cut && is_history_line(line.text)) {
+    report_history_line(ctx, line.text, line.command);
+  } else {
+    ctx.note(line.text);
+    if (writer.last && !line.text.empty()) writer.last->see(line.text);
+    if (writer.last && writer.role != CommandRole::Final) leader.see(line.text, monotonic_time_of(ctx));
+  }
+  look_for_texts(ctx, line.text, writer);
+}
+
+void MachineLog::see_unfinished(Context& ctx, const nodes::MachineOutput::Text& line, Writer writer) {
+  if (nodes::begins_as_antithesis_line(line.text)) return;
   if (early_marks.judges_now(line)) judge_mark_of_machine(ctx, line.text);
+  look_for_texts(ctx, line.text, writer);
+}
+
+/// The name of an assertion may have a forbidden text, so only other lines are searched.
+void MachineLog::see_line_of_sdk(Context& ctx, const nodes::MachineOutput::Text& line, Writer writer) {
+  using Kind = nodes::AntithesisLine::Kind;
+  const nodes::AntithesisLine read = nodes::read_antithesis_line(line.text);
+  if (read.kind == Kind::Needless || line.text.empty()) return;
+  if (read.kind == Kind::Mark) {
+    if (!read.text.empty()) ctx.note(read.text);
+    return ctx.step().mark(ctx.module(), MarkSite{read.mark, read.name}, read.outcome);
+  }
+  ctx.note(line.text);
+  if (read.kind == Kind::Setup && is_main_writer(writer)) has_said_ready = true;
+  if (read.kind != Kind::Wrong) look_for_texts(ctx, line.text, writer);
+  else if (!line.is_cut) ctx.report(MachineReport::WroteWrongMark{read.text + ": " + nodes::shortened(line.text)});
+}
+
+void MachineLog::look_for_texts(Context& ctx, std::string_view line, Writer writer) {
+  if (is_main_writer(writer) && !ready.empty() && line.find(ready) != line.npos) has_said_ready = true;
+  for (const std::string& text : forbidden)
+    if (const std::size_t at = text.empty() ? line.npos : line.find(text); at != line.npos)
+      return ctx.report(MachineReport::WroteForbiddenText{text, part_of_line_around(line, at)});
 }
 
 }  // namespace faultline

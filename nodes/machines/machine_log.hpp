@@ -1,8 +1,10 @@
-// machine_log.hpp: what a line in the log of a machine means: a note of the trace, a mark, or a change of the leader.
+// machine_log.hpp: what a line in the log of a machine means: a note of the trace, a mark, an event of the history, a
+// forbidden text, that the machine is ready, or a change of the leader.
 #pragma once
 #include <set>
 
 #include "nodes/last_words.hpp"
+#include "nodes/machines/command_numbers.hpp"
 #include "nodes/machines/leader_by_log.hpp"
 
 namespace faultline {
@@ -19,12 +21,27 @@ struct EarlyMarks {
 };
 
 struct MachineLog {
-  LeaderByLog leader;
-  EarlyMarks early_marks;
+  /// The command that wrote a line.
+  struct Writer {
+    nodes::LastWords* last = nullptr;  ///< null if it has ended
+    CommandRole role{};
+  };
+  /// Throws std::runtime_error if it cannot fill the placeholders of a text.
+  static MachineLog of_machine(const EquipmentOfRun&, ProcessId);
 
-  /// `last` is of the command that wrote the line; null if that has ended.
-  void see(Context&, const nodes::MachineOutput::Text&, nodes::LastWords* last);
-  void see_unfinished(Context&, const nodes::MachineOutput::Text&);
+  void see(Context&, const nodes::MachineOutput::Text&, Writer);
+  void see_unfinished(Context&, const nodes::MachineOutput::Text&, Writer);
+
+  LeaderByLog leader{};
+  EarlyMarks early_marks{};
+  std::string ready{};
+  std::vector<std::string> forbidden{};
+  bool has_history = false;
+  bool has_said_ready = false;  ///< a main command has logged `ready`, or its SDK has said so
+
+ private:
+  void see_line_of_sdk(Context&, const nodes::MachineOutput::Text&, Writer);
+  void look_for_texts(Context&, std::string_view line, Writer);
 };
 
 }  // namespace faultline

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 
 namespace faultline {
@@ -21,6 +22,7 @@ std::vector<std::string> assignments_of_variables(const std::map<std::string, st
 
 std::map<std::string, std::string> environment_of(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
   std::map<std::string, std::string> variables = default_variables_of_machine(machine.name);
+  variables["ANTITHESIS_SDK_LOCAL_OUTPUT"] = nodes::path_of_sdk_output;
   for (const auto& [name, value] : machine.group->environment) variables[name] = fill_placeholders(value, machine, all);
   return variables;
 }
@@ -30,10 +32,9 @@ std::map<std::string, std::string> environment_of(const PlacedMachine& machine, 
 std::vector<std::string> folders_named_for(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
   const MachineGroup& group = *machine.group;
   std::vector<std::string> folders{group.here};
-  for (const auto* commands : {&group.setup, &group.commands})
-    for (const MachineCommand& command : *commands)
-      folders.push_back(std::filesystem::path(path_of_program(fill_placeholders(command.front(), machine, all), group))
-                            .parent_path());
+  for (const MachineCommand& command : all_commands_of(group))
+    folders.push_back(
+        std::filesystem::path(path_of_program(fill_placeholders(command.front(), machine, all), group)).parent_path());
   for (const auto& [name, value] : environment_of(machine, all)) {
     std::istringstream list(name.ends_with("PATH") ? value : "");
     for (std::string folder; std::getline(list, folder, ':');) folders.push_back(folder);

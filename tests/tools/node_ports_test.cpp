@@ -59,9 +59,10 @@ void answer_wrongly(Script<MessageLogs>& h, std::string_view check) {
 
 template <class Port>
   requires std::is_same_v<Port, LinuxServers> || std::is_same_v<Port, LinuxClients>
-void answer_wrongly(Script<Port>& h, std::string_view /*check*/) {
+void answer_wrongly(Script<Port>& h, std::string_view check) {
   constexpr int exit_code_1 = 256;
   h.at(0, p0, MachineReport::Booted{"db", 1}).at(0, p0, MachineReport::Started{0, false});
+  if (check == "LOGS") h.at(5, p0, MachineReport::WroteForbiddenText{"panic", "panic: no log"});
   h.at(10, p0, MachineReport::Ended{0, "server", exit_code_1, "", false, false});
 }
 

@@ -11,6 +11,7 @@
 
 #include "nodes/machines/ports.hpp"
 #include "sim/core/words.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/measured_text.hpp"
@@ -34,6 +35,9 @@ Table::Cell state_of_command(const CommandSummary& command, const MachineSummary
     text = (command.state == CommandState::Killed ? "was killed at " : "went down with its machine at ") +
            rounded(command.since);
     style = Style::Plain;
+  } else if (command.state == CommandState::Stopped) {
+    text = "was stopped at " + rounded(command.since);
+    style = Style::Plain;
   } else if (command.state == CommandState::Ended) {
     text = words_for_status(command.status) + " at " + rounded(command.since);
     style = Style::Plain;
@@ -49,6 +53,12 @@ Table::Cell state_of_command(const CommandSummary& command, const MachineSummary
 bool is_worth_a_row(const CommandSummary& command) {
   if (!command.is_setup || command.failure) return true;
   return command.state != CommandState::NotStarted && command.state != CommandState::Ended;
+}
+
+std::string role_in_brackets(const CommandSummary& command) {
+  if (command.upgrade > 0) return " (upgrade " + std::to_string(command.upgrade) + ")";
+  if (command.is_final) return " (finally)";
+  return command.is_setup ? " (set-up)" : "";
 }
 
 bool has_failed_command(const MachineSummary& machine) {
@@ -67,7 +77,7 @@ void print_table_of_machines(const std::vector<MachineSummary>& machines, const 
       if (is_worth_a_row(command))
         table.row({{std::exchange(name, "")},
                    {std::exchange(address, ""), Style::Dim},
-                   {printable(command.program) + (command.is_setup ? " (set-up)" : "")},
+                   {printable(command.program) + role_in_brackets(command)},
                    state_of_command(command, machine)});
     if (!name.empty()) table.row({{name}, {address, Style::Dim}, {""}, {"has no command"}});
   }
@@ -116,13 +126,15 @@ void add_status_json(std::int32_t status, ordered_json& to) {
 }
 
 ordered_json json_of_command(const CommandSummary& command) {
-  static constexpr const char* states[] = {"not started", "runs", "ended", "crashed", "killed"};
+  static constexpr const char* states[] = {"not started", "runs", "ended", "crashed", "killed", "stopped"};
   ordered_json json{{"program", command.program},
                     {"setup", command.is_setup},
                     {"state", states[static_cast<std::size_t>(command.state)]},
                     {"since_ns", command.since.time_since_epoch().count()},
                     {"starts", command.starts},
                     {"failures", command.failures}};
+  if (command.is_final) json["finally"] = true;
+  if (command.upgrade > 0) json["upgrade"] = command.upgrade;
   if (command.state == CommandState::Ended) add_status_json(command.status, json);
   if (!command.failure) return json;
   ordered_json failure{{"at_ns", command.failure->at.time_since_epoch().count()}};
@@ -195,8 +207,7 @@ void print_hints_at_here(const Scenario& scenario, const RunResult& result, cons
     const std::vector<CommandSummary>& commands = result.machines.at(index(machine.process)).commands;
     for (std::size_t i = 0; i < commands.size(); ++i) {
       if (!commands[i].failure) continue;
-      const MachineCommand& words =
-          commands[i].is_setup ? group.setup.at(i) : group.commands.at(i - group.setup.size());
+      const MachineCommand words = all_commands_of(group).at(i);
       for (std::size_t word = 1; word < words.size(); ++word)
         if (lies_only_beside_scenario(words[word], group)) files.insert(printable(words[word]));
     }

@@ -2,7 +2,9 @@
 
 #include <sys/wait.h>
 
+#include "nodes/machines/command_numbers.hpp"
 #include "nodes/machines/ports.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
 
@@ -13,10 +15,15 @@ MachineSummarizer::MachineSummarizer(const Scenario& scenario) {
     const MachineGroup& group = *placed.group;
     MachineSummary machine{
         .name = placed.name, .address = dotted_address(placed.address), .is_client = group.is_client};
-    for (const auto* commands : {&group.setup, &group.commands})
-      for (const MachineCommand& command : *commands)
-        machine.commands.push_back(
-            {.program = command.front().substr(command.front().rfind('/') + 1), .is_setup = commands == &group.setup});
+    for (const MachineCommand& command : all_commands_of(group)) {
+      const auto number = static_cast<std::uint32_t>(machine.commands.size());
+      const CommandRole role = role_of_command(group, number);
+      machine.commands.push_back({.program = command.front().substr(command.front().rfind('/') + 1),
+                                  .is_setup = role == CommandRole::Setup,
+                                  .is_final = role == CommandRole::Final});
+      for (std::size_t upgrade = 1; role == CommandRole::Main && upgrade <= group.upgrades.size(); ++upgrade)
+        if (number >= numbers_of_version(group, upgrade).begin) machine.commands.back().upgrade = upgrade;
+    }
     machines_.push_back(std::move(machine));
   }
   last_lines_.resize(machines_.size());
@@ -65,7 +72,8 @@ void MachineSummarizer::observe(const Observation& o) {
   command.state = CommandSummary::State::Ended;
   command.since = o.at;
   command.status = end->status;
-  if (end->status == 0) return;
+  if (end->was_told) command.state = CommandSummary::State::Stopped;
+  if (end->status == 0 || end->was_told) return;
   ++command.failures;
   if (command.failure && command.failure->is_fatal) return;
   const std::deque<MachineLogLine>& lines = last_lines_[index(o.process)];

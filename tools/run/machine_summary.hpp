@@ -17,7 +17,8 @@ struct MachineLogLine {
 };
 
 struct CommandSummary {
-  enum class State : std::uint8_t { NotStarted, Runs, Ended, Crashed, Killed };  ///< the last two: by a fault
+  /// Crashed and Killed: by a fault. Stopped: by an upgrade, or for the final commands.
+  enum class State : std::uint8_t { NotStarted, Runs, Ended, Crashed, Killed, Stopped };
   struct Failure {
     Time at{};
     std::int32_t status = 0;                   ///< as wait4 gives it
@@ -31,12 +32,14 @@ struct CommandSummary {
   std::int32_t status = 0;  ///< if it has ended
   std::uint64_t starts = 0, failures = 0;
   std::optional<Failure> failure{};  ///< the first fatal one, or else the last one
+  bool is_final = false;
+  std::size_t upgrade = 0;  ///< that it belongs to, from 1
 };
 
 struct MachineSummary {
   std::string name{}, address{};
   bool is_client = false, is_down = false, is_paused = false;
-  std::vector<CommandSummary> commands{};  ///< those of the set-up come first
+  std::vector<CommandSummary> commands{};  ///< in the order of all_commands_of()
 };
 
 /// Needs the records of the run, and the reports of its machines.
