@@ -21,6 +21,7 @@ struct LinuxClients;
 struct LinuxServers;
 struct MaelstromServices;
 struct UniqueIdsWorkload;
+struct WorkloadClient;
 void know_node_checkers(std::string_view algorithm);
 void know_isolation_checker();
 void know_machine_checkers();
@@ -52,7 +53,7 @@ template <class... Workload> static void know_workloads() {
 void know_nodes() {
   know<MaelstromServices, ForeignLog>();
   know_node_checkers(algorithm<ForeignLog>().name);
-  know<MachineOfPort<LinuxServers>, MachineOfPort<LinuxClients>>();
+  know<MachineOfPort<LinuxServers>, MachineOfPort<LinuxClients>, WorkloadClient>();
   know_machine_checkers();
   know_isolation_checker();
   know_message_logs_checker();

@@ -1,0 +1,23 @@
+// random_requests.hpp: draws the requests of a workload. Each has random numbers of its own, so it stays the same if
+// the run has fewer requests or clients.
+#pragma once
+#include "nodes/workloads/workload_plan.hpp"
+
+namespace faultline::workloads {
+
+/// The last value that a client has read or written at each key, as JSON text.
+using SeenValues = std::map<std::string, std::string>;
+
+struct RandomRequest {
+  Duration think{};           ///< before it
+  std::uint32_t skipped = 0;  ///< the client first moves on by so many servers
+  WireOperation operation{};
+};
+
+/// Request `i` of the client, counted from 0. Only the value that a cas expects depends on `seen`.
+RandomRequest draw_request(const WorkloadPlan&, std::uint64_t i, const SeenValues& seen);
+
+/// Call this for each operation that has succeeded, with WireAnswer::result.
+void remember_value(SeenValues&, const WireOperation&, const std::string& result);
+
+}  // namespace faultline::workloads

@@ -1,0 +1,94 @@
+#include "nodes/workloads/server_exchange.hpp"
+
+#include <utility>
+
+namespace faultline::workloads {
+
+void ServerExchange::begin(nodes::Machine& machine, const WorkloadPlan& plan, std::uint32_t to_server,
+                           WireOperation next) {
+  operation = std::move(next);
+  if (std::exchange(server, to_server) == to_server && stage == Stage::Idle) return send_operation(machine, plan);
+  const bool is_sentinel = !plan.wire->question_for_master().empty();
+  connect(machine, plan.servers.at(server), is_sentinel ? Stage::ConnectingToSentinel : Stage::Connecting);
+}
+
+std::optional<WireAnswer> ServerExchange::see(nodes::Machine& machine, const WorkloadPlan& plan,
+                                              const nodes::MachineOutput::Transfer& transfer) {
+  using Kind = nodes::MachineOutput::Transfer::Kind;
+  constexpr std::size_t longest_answer = 4 << 20;
+  if (stage == Stage::Closed || transfer.connection != connection) return std::nullopt;
+  if (stage == Stage::Idle) {  // bytes that come now must not be taken for the next answer
+    close(machine);
+    return std::nullopt;
+  }
+  switch (transfer.kind) {
+    case Kind::Refused:
+      return give_up(machine, "the connection was refused");
+    case Kind::Closed:
+      if (transfer.is_reset) return give_up(machine, "the connection was reset");
+      return read(machine, plan, true);
+    case Kind::Received:
+      received += transfer.bytes;
+      if (received.size() > longest_answer) return give_up(machine, "the answer has more than 4 MiB");
+      return read(machine, plan, false);
+    case Kind::Connected:
+      if (stage == Stage::ConnectingToSentinel) send(machine, plan.wire->question_for_master(), Stage::AskingSentinel);
+      else if (!plan.wire->greeting().empty()) send(machine, plan.wire->greeting(), Stage::Greeting);
+      else send_operation(machine, plan);
+  }
+  return std::nullopt;
+}
+
+WireAnswer ServerExchange::give_up(nodes::Machine& machine, std::string why) {
+  const bool may_have_effect = stage == Stage::Sent && !only_reads(operation);
+  close(machine);
+  return {.kind = may_have_effect ? WireAnswer::Kind::Unknown : WireAnswer::Kind::Failed, .error = std::move(why)};
+}
+
+std::optional<WireAnswer> ServerExchange::read(nodes::Machine& machine, const WorkloadPlan& plan, bool is_closed) {
+  WireAnswer answer = stage == Stage::AskingSentinel ? plan.wire->read_master(received, is_closed)
+                      : stage == Stage::Greeting     ? plan.wire->read_greeting(received, is_closed)
+                                                     : plan.wire->read_answer(operation, received, is_closed);
+  if (answer.kind == WireAnswer::Kind::Incomplete) return std::nullopt;
+  if (stage == Stage::Sent) {
+    if (answer.kind == WireAnswer::Kind::Unknown && only_reads(operation)) answer.kind = WireAnswer::Kind::Failed;
+    stage = Stage::Idle;
+    received.clear();
+    if (is_closed || !answer.is_reusable) close(machine);
+    return answer;
+  }
+  if (answer.kind != WireAnswer::Kind::Ok) return give_up(machine, std::move(answer.error));
+  if (stage == Stage::Greeting) {
+    if (is_closed) return give_up(machine, "the server closed the connection");
+    send_operation(machine, plan);
+    return std::nullopt;
+  }
+  const std::optional<WorkloadServer> master = plan.find_server(answer.master_host, answer.master_port);
+  if (!master) return give_up(machine, "the Sentinel named " + answer.master_host + ", which is no other machine");
+  connect(machine, *master, Stage::Connecting);
+  return std::nullopt;
+}
+
+void ServerExchange::connect(nodes::Machine& machine, const WorkloadServer& to, Stage next) {
+  close(machine);
+  peer = to;
+  connection = machine.connect(peer.address, peer.port);
+  stage = next;
+}
+
+void ServerExchange::send(nodes::Machine& machine, const std::string& bytes, Stage next) {
+  received.clear();
+  machine.send(connection, bytes);
+  stage = next;
+}
+
+void ServerExchange::send_operation(nodes::Machine& machine, const WorkloadPlan& plan) {
+  send(machine, plan.wire->request(operation, peer.name + ":" + std::to_string(peer.port)), Stage::Sent);
+}
+
+void ServerExchange::close(nodes::Machine& machine) {
+  if (std::exchange(stage, Stage::Closed) != Stage::Closed) machine.close(connection);
+  received.clear();
+}
+
+}  // namespace faultline::workloads

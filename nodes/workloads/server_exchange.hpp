@@ -1,0 +1,37 @@
+// server_exchange.hpp: carries one operation at a time to a server. It connects, asks a Sentinel and greets if needed.
+#pragma once
+#include "nodes/linux/machine.hpp"
+#include "nodes/workloads/workload_plan.hpp"
+
+namespace faultline::workloads {
+
+/// An answer that it returns is Ok, Failed or Unknown. It is Unknown only if the operation may have had an effect.
+struct ServerExchange {
+  enum class Stage : std::uint8_t { Closed, Idle, ConnectingToSentinel, AskingSentinel, Connecting, Greeting, Sent };
+
+  Stage stage = Stage::Closed;
+  std::int32_t connection = 0;
+  std::uint32_t server = 0;  ///< the index in WorkloadPlan::servers
+  WorkloadServer peer{};     ///< that server, or the master that it has named
+  WireOperation operation{};
+  std::string received{};
+
+  bool is_busy() const { return stage != Stage::Closed && stage != Stage::Idle; }
+
+  /// It must not be busy. The connection of the last operation is used again if it leads to the same server.
+  void begin(nodes::Machine&, const WorkloadPlan&, std::uint32_t to_server, WireOperation);
+  /// Returns the answer if the operation has ended.
+  std::optional<WireAnswer> see(nodes::Machine&, const WorkloadPlan&, const nodes::MachineOutput::Transfer&);
+  /// Ends the operation and the connection.
+  WireAnswer give_up(nodes::Machine&, std::string why);
+  /// The next operation gets a new connection.
+  void close(nodes::Machine&);
+
+ private:
+  void connect(nodes::Machine&, const WorkloadServer&, Stage);
+  void send(nodes::Machine&, const std::string& bytes, Stage);
+  void send_operation(nodes::Machine&, const WorkloadPlan&);
+  std::optional<WireAnswer> read(nodes::Machine&, const WorkloadPlan&, bool is_closed);
+};
+
+}  // namespace faultline::workloads

@@ -1,0 +1,245 @@
+// Workload Client: a machine without programs that makes the requests of a workload (docs/real_clients.md).
+//
+// Model: fail-recovery. It has one open request at a time. After a crash or a kill it goes on with its next request.
+// Guarantees: none of its own. Its history says "fail" only of a request that has certainly had no effect.
+#include "nodes/machines/computer_of_group.hpp"
+#include "nodes/machines/history_lines.hpp"
+#include "nodes/machines/machine_packets.hpp"
+#include "nodes/machines/machine_setup.hpp"
+#include "nodes/machines/ports.hpp"
+#include "nodes/machines/readiness.hpp"
+#include "nodes/workloads/random_requests.hpp"
+#include "nodes/workloads/server_exchange.hpp"
+#include "nodes/workloads/workload_events.hpp"
+#include "sim/process/algorithm.hpp"
+
+namespace faultline {
+
+struct WorkloadAlarm {
+  Time at;
+};
+
+struct WorkloadProgress {
+  static constexpr bool runs_program = true;  ///< see Algorithm::runs_program
+  /// What the client does at `due`.
+  enum class Next : std::uint8_t { Start, Request, FinalRead, TimeOut, Nothing };
+
+  Next next = Next::Start;
+  Time due{};
+  std::string awaited = "the time of its \"start\"";  ///< the last MachineReport::Waits
+  std::set<Time> alarms;                              ///< that have not fired
+  std::uint32_t server = 0;                           ///< that gets the next request
+  std::uint32_t failures = 0;                         ///< since the last success
+  workloads::SeenValues seen;
+  std::vector<std::uint32_t> final_reads_done;  ///< by server; empty before the first final read
+  workloads::ServerExchange exchange;
+  PacketSender sender;
+};
+
+namespace workloads {
+
+/// What a client does in one step.
+class WorkloadStep {
+ public:
+  WorkloadStep(Context& ctx, WorkloadProgress& state)
+      : ctx_(ctx),
+        state_(state),
+        computer_(Computer::of<ComputerOfGroup>(ctx, [&] { return setup_of_machine(run().scenario(), ctx.self()); })),
+        plan_(plan_of_computer()),
+        now_(run().now()) {}
+
+  void boot() {
+    computer_.forget_timers();
+    ctx_.report(MachineReport::Booted{.machine = computer_.name(), .commands = 0, .need_not_end = true});
+    declare_history(ctx_);
+    ctx_.report(MachineReport::Waits{state_.awaited});
+    state_.server = plan_.number % count_servers();
+    wait(Next::Start, Time{plan_.self.group->start});
+    go_on(computer_.go_on(ctx_));
+  }
+  void ring(const WorkloadAlarm& alarm) {
+    state_.alarms.erase(alarm.at);
+    if (state_.next == Next::Nothing) return;
+    if (now_ < state_.due) return wait(state_.next, state_.due);
+    if (state_.next == Next::Start) start();
+    else if (state_.next == Next::Request) make_request();
+    else if (state_.next == Next::FinalRead) make_final_read();
+    else complete(state_.exchange.give_up(computer_.at(ctx_), "timed out"));
+    go_on(computer_.go_on(ctx_));
+  }
+  void receive(const nodes::Packet& packet) {
+    computer_.at(ctx_).receive(packet);
+    go_on(computer_.go_on(ctx_));
+  }
+  void wake(const MachineWake& timer) { go_on(computer_.wake(ctx_, timer)); }
+
+ private:
+  using Next = WorkloadProgress::Next;
+  /// So that time passes, even if the network has no latency.
+  static constexpr Duration least_pause = std::chrono::microseconds(100);
+
+  const EquipmentOfRun& run() const { return *ctx_.step().equipment; }
+  const WorkloadPlan& plan_of_computer() {
+    if (!computer_.workload) computer_.workload = std::make_shared<WorkloadPlan>(run().scenario(), ctx_.self());
+    return *computer_.workload;
+  }
+  std::uint32_t count_servers() const { return static_cast<std::uint32_t>(plan_.servers.size()); }
+  void move_on(std::uint32_t servers) { state_.server = (state_.server + servers) % count_servers(); }
+
+  /// A killed client still gets packets, but it has no connection and no alarm. So it does nothing.
+  void go_on(nodes::MachineOutput output) {
+    for (;;) {
+      for (nodes::Packet& packet : output.packets) state_.sender.send(ctx_, computer_, std::move(packet));
+      if (output.transfers.empty()) return;
+      for (const auto& transfer : output.transfers)
+        if (const auto answer = state_.exchange.see(computer_.at(ctx_), plan_, transfer)) complete(*answer);
+      output = computer_.go_on(ctx_);
+    }
+  }
+
+  /// A long wait is cut into seconds, as in Computer::wake_at().
+  void wait(Next next, Time due) {
+    state_.next = next;
+    state_.due = due;
+    const Time at = std::clamp(due, now_ + std::chrono::microseconds(1), now_ + std::chrono::seconds(1));
+    if (!state_.alarms.empty() && *state_.alarms.begin() <= at) return;
+    state_.alarms.insert(at);
+    ctx_.set_timer(at - now_, WorkloadAlarm{at});
+  }
+
+  void start() {
+    const std::string awaited = what_machine_awaits(ctx_);
+    if (std::exchange(state_.awaited, awaited) != awaited) ctx_.report(MachineReport::Waits{awaited});
+    if (!may_start(ctx_)) return wait(Next::Start, now_ + between_looks_at_readiness);
+    plan_request(now_);
+  }
+
+  Duration back_off() const {
+    constexpr Duration first = std::chrono::milliseconds(10);
+    constexpr std::uint32_t most_doublings = 5;
+    return state_.failures == 0 ? Duration{} : first * (1 << std::min(state_.failures - 1, most_doublings));
+  }
+
+  /// Nothing if only the final reads are left.
+  std::optional<Time> time_of_next_request(Time earliest) const {
+    const std::uint64_t i = computer_.requests_made;
+    if (plan_.workload.requests)
+      return i < plan_.written.size() ? std::optional(std::max(plan_.written[i].at, earliest)) : std::nullopt;
+    if (i >= plan_.workload.most_requests.value_or(UINT64_MAX)) return std::nullopt;
+    const Duration pause = back_off() + draw_request(plan_, i, state_.seen).think;
+    const Time at = std::chrono::ceil<std::chrono::microseconds>(earliest + pause);  // as logs show times
+    return at < plan_.finale ? std::optional(at) : std::nullopt;
+  }
+
+  void plan_request(Time earliest) {
+    if (const auto at = time_of_next_request(earliest)) return wait(Next::Request, *at);
+    note_machine_ready(ctx_);
+    // On a connection that has died unseen, the first dequeue would be unknown, and would excuse a lost element.
+    state_.exchange.close(computer_.at(ctx_));
+    state_.final_reads_done.assign(count_servers(), 0);
+    state_.failures = 0;
+    wait(Next::FinalRead, std::max(earliest, plan_.final_reads_from));
+  }
+
+  void make_request() {
+    if (!plan_.workload.requests) {
+      if (now_ >= plan_.finale) return plan_request(now_);  // a pause has delayed it
+      RandomRequest request = draw_request(plan_, computer_.requests_made++, state_.seen);
+      move_on(request.skipped);
+      return invoke(std::move(request.operation), plan_.workload.timeout);
+    }
+    const MachineWorkload::Request& request = plan_.written[computer_.requests_made++];
+    if (!request.node.empty())
+      for (std::uint32_t i = 0; i < count_servers() && plan_.servers[state_.server].name != request.node; ++i)
+        move_on(1);
+    invoke({request.function, request.key, request.value}, plan_.workload.timeout);
+  }
+
+  bool is_read_out(std::uint32_t done) const { return done == plan_.final_reads.size(); }
+  std::int64_t count_unread_servers() const {
+    return std::ranges::count_if(state_.final_reads_done, [&](std::uint32_t done) { return !is_read_out(done); });
+  }
+
+  /// A server that is silent must leave time for the others.
+  void make_final_read() {
+    while (is_read_out(state_.final_reads_done[state_.server])) move_on(1);
+    const Duration share = (plan_.end - now_) / count_unread_servers();
+    const Duration timeout = std::min(plan_.workload.timeout, std::max(share, plan_.workload.timeout / 10));
+    invoke(plan_.final_reads[state_.final_reads_done[state_.server]], timeout);
+  }
+
+  void plan_final_read(const WireAnswer& answer) {
+    const bool leaves_more = state_.exchange.operation.function == "dequeue" && answer.result != "null";
+    if (answer.kind == WireAnswer::Kind::Ok && !leaves_more) ++state_.final_reads_done[state_.exchange.server];
+    if (count_unread_servers() == 0) state_.next = Next::Nothing;
+    else wait(Next::FinalRead, now_ + least_pause + back_off());
+  }
+
+  void invoke(WireOperation operation, Duration timeout) {
+    report("invoke", operation, plan_.servers[state_.server].name, {});
+    state_.exchange.begin(computer_.at(ctx_), plan_, state_.server, std::move(operation));
+    wait(Next::TimeOut, now_ + std::min(timeout, plan_.end - now_ + least_pause));
+  }
+
+  void complete(const WireAnswer& answer) {
+    WireOperation operation = state_.exchange.operation;
+    const std::string& node = state_.exchange.peer.name;
+    if (answer.kind == WireAnswer::Kind::Ok) {
+      remember_value(state_.seen, operation, answer.result);
+      operation.value = answer.result;
+      report("ok", operation, node, {});
+      state_.failures = 0;
+    } else {
+      report(answer.kind == WireAnswer::Kind::Failed ? "fail" : "info", operation, node, answer.error);
+      ++state_.failures;
+      move_on(1);
+    }
+    if (is_in_finale()) plan_final_read(answer);
+    else plan_request(now_ + least_pause);
+  }
+
+  bool is_in_finale() const { return !state_.final_reads_done.empty(); }
+  void report(std::string_view type, const WireOperation& operation, const std::string& node,
+              const std::string& error) {
+    report_history_line(ctx_, history_line_of({plan_.number, type, operation, node, is_in_finale(), error}));
+  }
+
+  Context& ctx_;
+  WorkloadProgress& state_;
+  ComputerOfGroup& computer_;
+  const WorkloadPlan& plan_;
+  const Time now_;  // of the run
+};
+
+}  // namespace workloads
+
+struct WorkloadClient {
+  using Port = LinuxClients;
+  static constexpr std::string_view name = "WorkloadClient";
+  static constexpr About about{.title = "Workload Client",
+                               .source = "Linux",
+                               .model = Model::FailRecovery,
+                               .tolerates = "N",
+                               .summary = "Sends the requests of a workload to real servers, in RESP or HTTP."};
+  using Messages = types<IpPacket::Syn, IpPacket::SynAck, IpPacket::Data, IpPacket::Ack, IpPacket::Fin, IpPacket::Reset,
+                         IpPacket::Datagram, IpPacket::Unreachable>;
+  using Timers = types<MachineWake, WorkloadAlarm>;
+  using Reports =
+      types<MachineReport::Booted, MachineReport::Waits, MachineReport::BecameReady, MachineReport::WasGivenUp,
+            HistoryReport::Declared, HistoryReport::Line, HistoryReport::CommandEnded>;
+
+  WorkloadProgress progress;
+
+  void on(Context& ctx, const Start&) { workloads::WorkloadStep(ctx, progress).boot(); }
+  void on(Context& ctx, const MachineWake& timer) { workloads::WorkloadStep(ctx, progress).wake(timer); }
+  void on(Context& ctx, const WorkloadAlarm& alarm) { workloads::WorkloadStep(ctx, progress).ring(alarm); }
+  template <class Message>
+    requires listed<Message, Messages>
+  void on(Context& ctx, ProcessId, const Message& m) {
+    workloads::WorkloadStep(ctx, progress).receive(m.packet);
+  }
+};
+
+template const Algorithm& algorithm<WorkloadClient>();
+
+}  // namespace faultline

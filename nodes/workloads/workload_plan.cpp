@@ -1,0 +1,109 @@
+#include "nodes/workloads/workload_plan.hpp"
+
+#include <algorithm>
+
+#include "nodes/workloads/workload_events.hpp"
+#include "sim/core/json.hpp"
+#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/request_templates.hpp"
+
+namespace faultline::workloads {
+namespace {
+
+/// Each step is a list such as ["append", "k0", 3].
+std::vector<json::Array> steps_of_transaction(std::string_view text) {
+  const std::optional<json::Value> parsed = json::parse(text);
+  std::vector<json::Array> steps;
+  for (const json::Value& step : std::get<json::Array>(parsed.value().is))
+    steps.push_back(std::get<json::Array>(step.is));
+  return steps;
+}
+
+std::vector<WorkloadServer> servers_named_in(const MachineWorkload& workload, std::span<const PlacedMachine> all) {
+  std::vector<WorkloadServer> servers;
+  for (const std::string& target : workload.to) {
+    const auto [name, port] = split_name_and_port(target).value();
+    for (const PlacedMachine& machine : all)
+      if (machine.name == name || machine.group->name == name) servers.push_back({machine.name, machine.address, port});
+  }
+  if (servers.empty()) throw std::logic_error("a workload has no server");
+  return servers;
+}
+
+std::vector<std::pair<std::string, std::uint32_t>> weights_of_functions(const MachineWorkload& workload) {
+  std::vector<std::pair<std::string, std::uint32_t>> weights;
+  for (const std::string& function : functions_with_template(workload)) {
+    const auto named = workload.mix.find(function);
+    if (workload.mix.empty()) weights.emplace_back(function, 1);
+    else if (named != workload.mix.end() && named->second > 0) weights.emplace_back(*named);
+  }
+  if (weights.empty()) throw std::logic_error("a workload has no function");
+  return weights;
+}
+
+/// The keys of random requests, and those of written ones. For transactions they are JSON texts.
+std::set<std::string> keys_to_read(const MachineWorkload& workload) {
+  const bool are_in_steps = workload.kind == MachineWorkload::Kind::ListAppend;
+  std::set<std::string> keys;
+  for (std::uint32_t i = 0; i < workload.keys; ++i)
+    keys.insert(are_in_steps ? json::encode(name_of_key(i)) : name_of_key(i));
+  if (!workload.requests) return keys;
+  for (const MachineWorkload::Request& request : *workload.requests) {
+    if (!are_in_steps) keys.insert(request.key);
+    else
+      for (const json::Array& step : steps_of_transaction(request.value)) keys.insert(text_of_argument(step.at(1)));
+  }
+  return keys;
+}
+
+std::vector<WireOperation> reads_of_everything(const MachineWorkload& workload) {
+  using Kind = MachineWorkload::Kind;
+  if (workload.kind == Kind::Set || workload.kind == Kind::Counter) return {{"read"}};
+  if (workload.kind == Kind::Queue) return {{"dequeue"}};
+  std::vector<WireOperation> reads;
+  for (const std::string& key : keys_to_read(workload)) {
+    if (workload.kind == Kind::ListAppend) reads.push_back({"txn", {}, "[[\"r\"," + key + ",null]]"});
+    else reads.push_back({workload.kind == Kind::KeyValue ? "get" : "read", key});
+  }
+  return reads;
+}
+
+}  // namespace
+
+WorkloadPlan::WorkloadPlan(const Scenario& scenario, ProcessId p)
+    : machines(placed_machines(scenario)),
+      self(machines.at(index(p))),
+      workload(self.group->workload.value()),
+      wire(make_wire_format(workload)),
+      key(Key(scenario.seed, stream("workload of machines")).of(self.group - scenario.machines.data(), self.index)),
+      servers(servers_named_in(workload, machines)),
+      mix(weights_of_functions(workload)),
+      final_reads(reads_of_everything(workload)),
+      finale(finale_of(scenario)),
+      final_reads_from(finale + (scenario.until - finale) / 4),  // the last writes need time to reach all replicas
+      end(scenario.until) {
+  for (const PlacedMachine& machine : machines)
+    if (machine.process < p && machine.group->workload) ++number;
+  if (!workload.requests) return;
+  for (const MachineWorkload::Request& request : *workload.requests)
+    if (request.client == self.index && request.at < end) written.push_back(request);
+  std::ranges::stable_sort(written, {}, &MachineWorkload::Request::at);
+}
+
+std::optional<WorkloadServer> WorkloadPlan::find_server(std::string_view host, std::uint16_t port) const {
+  for (const PlacedMachine& machine : machines)
+    if (machine.process != self.process && (machine.name == host || dotted_address(machine.address) == host))
+      return WorkloadServer{machine.name, machine.address, port};
+  return std::nullopt;
+}
+
+std::string name_of_key(std::uint64_t index) { return "k" + std::to_string(index); }
+
+bool only_reads(const WireOperation& operation) {
+  if (operation.function != "txn")
+    return operation.function == "read" || operation.function == "get" || operation.function == "contains";
+  return std::ranges::all_of(steps_of_transaction(operation.value),
+                             [](const json::Array& step) { return std::get<std::string>(step.at(0).is) == "r"; });
+}
+
+}  // namespace faultline::workloads

@@ -1,0 +1,43 @@
+// workload_plan.hpp: what a scenario says about one client of a workload. It does not change during a run.
+#pragma once
+#include <vector>
+
+#include "nodes/workloads/wire_format.hpp"
+#include "sim/core/random.hpp"
+#include "sim/scenario/machines.hpp"
+
+namespace faultline::workloads {
+
+struct WorkloadServer {
+  std::string name{};  ///< of its machine
+  std::uint32_t address = 0;
+  std::uint16_t port = 0;
+};
+
+struct WorkloadPlan {
+  /// The process must be a machine of a group with a workload. The plan points into the scenario.
+  WorkloadPlan(const Scenario&, ProcessId);
+
+  /// `host` is the name or the address of another machine.
+  std::optional<WorkloadServer> find_server(std::string_view host, std::uint16_t port) const;
+
+  std::vector<PlacedMachine> machines;
+  PlacedMachine self;
+  const MachineWorkload& workload;
+  std::shared_ptr<const WireFormat> wire;
+  std::uint32_t number = 0;  ///< among the clients of all workloads
+  Key key;                   ///< of its random numbers
+  std::vector<WorkloadServer> servers;
+  std::vector<std::pair<std::string, std::uint32_t>> mix;  ///< functions with their weights, none of which is 0
+  std::vector<MachineWorkload::Request> written;           ///< of this client, by time, without those after the run
+  std::vector<WireOperation> final_reads;                  ///< for each server; never empty
+  Time finale, final_reads_from, end;
+};
+
+/// Such as "k0".
+std::string name_of_key(std::uint64_t index);
+
+/// Can the operation change nothing?
+bool only_reads(const WireOperation&);
+
+}  // namespace faultline::workloads
