@@ -224,9 +224,8 @@ struct WorkloadClient {
   using Messages = types<IpPacket::Syn, IpPacket::SynAck, IpPacket::Data, IpPacket::Ack, IpPacket::Fin, IpPacket::Reset,
                          IpPacket::Datagram, IpPacket::Unreachable>;
   using Timers = types<MachineWake, WorkloadAlarm>;
-  using Reports =
-      types<MachineReport::Booted, MachineReport::Waits, MachineReport::BecameReady, MachineReport::WasGivenUp,
-            HistoryReport::Declared, HistoryReport::Line, HistoryReport::CommandEnded>;
+  using Reports = types<MachineReport::Booted, MachineReport::Waits, MachineReport::WasGivenUp, HistoryReport::Declared,
+                        HistoryReport::Line, HistoryReport::CommandEnded>;
 
   WorkloadProgress progress;
 
