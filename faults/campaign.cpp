@@ -7,6 +7,7 @@
 #include "faults/aimer.hpp"
 #include "faults/coverage.hpp"
 #include "faults/machine_activity.hpp"
+#include "faults/machine_stalls.hpp"
 #include "faults/planner.hpp"
 #include "faults/process_end.hpp"
 #include "faults/real_trial.hpp"
@@ -64,7 +65,7 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
     options.after_event = [&](const Simulator& run) { surveyor->see_state(run); };
   }
   std::optional<MachineActivityWatch> machines;
-  if (target.has_machines() && !task->recipe.activity) options.sink = &machines.emplace(scenario);
+  if (target.has_machines()) options.sink = &machines.emplace(scenario);
   if (target.scenario && scenario.until > target.scenario->until)  // a longer run may have more events
     options.most_events *= static_cast<std::uint64_t>(
         1 + scenario.until.time_since_epoch() / std::max(target.scenario->until.time_since_epoch(), Duration(1000)));
@@ -80,6 +81,10 @@ std::string work(const FuzzTarget& target, const std::vector<std::string>& prope
   if (machines) outcome.activity = machines->sample();
   outcome.open = trial.open;
   outcome.servers = trial.servers;
+  if (machines && scenario.machines != target.scenario->machines) {  // the plan has given them stalls
+    outcome.tried.plan.push_back({tried_kind_of_stalls, machines->has_thread_stalled()});
+    outcome.servers.were_hit = outcome.servers.were_hit || machines->has_thread_stalled();
+  }
   outcome.gaps = std::move(trial.gaps);
   if (trial.open || !trial.failures.empty()) outcome.host_files = std::move(trial.host_files);
   outcome.is_cut = trial.is_cut && trial.failures.empty();

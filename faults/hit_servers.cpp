@@ -24,7 +24,8 @@ std::string why_servers_were_missed(const ServersInRun& first, bool was_any_hit)
     return "all servers end by themselves within a tenth of the run, so faults find almost nothing to hit; keep them "
            "running, or shorten \"until\"";
   return was_any_hit ? ""
-                     : "no random fault has hit a running server; make more runs, and see that the servers stay up";
+                     : "no random fault has hit a running server; make more runs, and see that the servers stay up and "
+                       "that the clients begin early";
 }
 
 }  // namespace faultline

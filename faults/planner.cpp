@@ -4,6 +4,7 @@
 #include <set>
 
 #include "faults/aim_search.hpp"
+#include "faults/machine_activity.hpp"
 
 namespace faultline {
 namespace {
@@ -55,25 +56,33 @@ class CoveragePlanner final : public RunPlanner {
   std::uint64_t seen_ = 0;
 };
 
-/// The first run has no random faults. All others aim their faults at its activity.
+/// The first run has no random faults. All others aim their faults at its activity, and at the kinds of moment that
+/// earlier runs with faults had. A run learns from at most half of the runs before it, so workers rarely wait.
 class MachinePlanner final : public RunPlanner {
  public:
   explicit MachinePlanner(const FuzzOptions& options) : options_(options) {}
 
-  bool may_plan(std::uint64_t run) const override { return run == 0 || activity_; }
+  bool may_plan(std::uint64_t run) const override { return runs_known_to(run) <= kinds_after_run_.size(); }
   Recipe recipe(std::uint64_t run) const override {
-    return {.seed = seed_of_run(options_, run), .changes = {}, .activity = run == 0 ? std::nullopt : activity_};
+    Recipe recipe{.seed = seed_of_run(options_, run), .changes = {}};
+    if (run > 0) recipe.activity.emplace(activity_).kinds.resize(kinds_after_run_.at(runs_known_to(run) - 1));
+    return recipe;
   }
   bool needs_coverage(std::uint64_t /*run*/) const override { return false; }
   void learn(std::span<const std::uint32_t> /*coverage*/, const RunSurvey& /*survey*/) override {}
   void see_machines(const MachineActivity& activity) override {
-    if (!activity_) activity_ = activity;
+    if (kinds_after_run_.empty()) activity_ = activity;
+    else add_new_kinds_of_moment(activity_, activity);
+    kinds_after_run_.push_back(activity_.kinds.size());
   }
   std::uint64_t count_features() const override { return 0; }
 
  private:
+  static std::uint64_t runs_known_to(std::uint64_t run) { return run < 16 ? std::min<std::uint64_t>(run, 1) : run / 2; }
+
   const FuzzOptions& options_;
-  std::optional<MachineActivity> activity_;
+  MachineActivity activity_;
+  std::vector<std::size_t> kinds_after_run_;
 };
 
 }  // namespace

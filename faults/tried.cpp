@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "faults/machine_stalls.hpp"
+#include "sim/fault/kill.hpp"
+
 namespace faultline {
 namespace {
 
@@ -53,7 +56,9 @@ TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const 
   for (std::size_t line = 0; line < scenario.faults.size(); ++line) {
     const Fault& fault = scenario.faults[line];
     const bool had_effect = run.fault_effects.at(line) > 0;
-    tried.plan.push_back({static_cast<std::uint8_t>(fault.what.index()), had_effect});
+    const bool is_own_kind = is_kill(fault) && !scenario.machines.empty();
+    tried.plan.push_back(
+        {is_own_kind ? tried_kind_of_kills : static_cast<std::uint8_t>(fault.what.index()), had_effect});
     if (!had_effect) continue;
     // Of several equal lines, the n-th of the run is the n-th of the user.
     auto equal_before = own.empty() ? 0 : std::ranges::count(std::span(scenario.faults).first(line), fault);

@@ -4,6 +4,9 @@
 #include <set>
 #include <tuple>
 
+#include "faults/machine_stalls.hpp"
+#include "sim/fault/kill.hpp"
+
 namespace faultline {
 namespace {
 
@@ -94,6 +97,10 @@ TriedSummary summarize_tried(const TriedByCampaign& tried, std::span<const Fault
     constexpr bool only_ends_others = requires { typename F::Ends; } || requires { F::ends_cuts; };
     summary.faults.push_back({std::string(F::about.name), runs.with, runs.effective, only_ends_others});
   });
+  for (const auto& [kind, name] :
+       {std::pair{tried_kind_of_kills, about_kill.name}, std::pair{tried_kind_of_stalls, name_of_stalls}})
+    if (const auto runs = value_or_zero(tried.kinds_of_fault, kind); runs.with > 0)
+      summary.faults.push_back({std::string(name), runs.with, runs.effective});
   for (std::size_t line = 0; line < own_plan.size(); ++line)
     summary.plan.push_back(
         {sentence_with_events(own_plan[line]), line < tried.own_lines.size() ? tried.own_lines[line] : 0});

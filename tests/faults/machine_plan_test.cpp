@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 #include <set>
 
+#include "faults/machine_activity.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 
@@ -24,7 +25,12 @@ Scenario three_machines_and_client() {
 }
 
 MachineActivity answers_from_two_seconds() {
-  return {.answers = {Time{2s}, Time{3s}, Time{20s}}, .packets = {Time{1ms}, Time{4s}}, .lines = {Time{}}};
+  return {.answers = {Time{2s}, Time{3s}, Time{20s}},
+          .packets = {Time{1ms}, Time{4s}},
+          .kinds = {{.event = TriggerEvent::Logs, .text = "often", .times = {Time{3s}}, .count = 9000},
+                    {.event = TriggerEvent::Logs, .text = "rare", .times = {Time{3s}}, .count = 1},
+                    {.event = TriggerEvent::Syncs, .text = "/wal", .times = {Time{3s}}, .count = 900},
+                    {.event = TriggerEvent::Renames, .text = "/snap", .count = 1, .needs_fault = true}}};
 }
 
 std::vector<Fault> drawn_machine_faults(std::uint64_t seed, const MachinePlanOptions& options) {
@@ -42,7 +48,7 @@ bool may_name_client(const Target& target, const Fault& fault) {
 
 }  // namespace
 
-TEST_CASE("a plan for machines changes only the seed and adds faults, and can be read again") {
+TEST_CASE("a plan for machines changes only the seed and adds faults and stalls, and can be read again") {
   const Scenario base = three_machines_and_client();
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     Scenario drawn = with_machine_faults(base, seed, {answers_from_two_seconds(), {}, seed % 2 == 0});
@@ -51,6 +57,9 @@ TEST_CASE("a plan for machines changes only the seed and adds faults, and can be
     REQUIRE(std::holds_alternative<Scenario>(read));
     CHECK(std::get<Scenario>(read).faults == drawn.faults);
     CHECK(drawn.seed == seed);
+    CHECK(std::get<Scenario>(read).machines == drawn.machines);
+    CHECK(drawn.machines[1].stalls == ThreadStalls{});
+    drawn.machines[0].stalls = {};
     REQUIRE(drawn.faults.size() > 1);
     drawn.faults.resize(1);
     drawn.seed = base.seed;
@@ -65,7 +74,7 @@ TEST_CASE("faults of machines spare the clients, the boot and the recovery") {
       INFO(to_json(fault));
       const Time latest = fault.when ? fault.when->latest.value() + fault.when->delay : fault.at;
       REQUIRE(fault.at >= Time{2s});
-      REQUIRE(latest + fault.lasts.value() <= Time{14s});
+      REQUIRE(latest + fault.lasts.value() <= Time{13s});
       for_each_target(fault, [&](const Target& target, std::string_view field) {
         if (field == "target") REQUIRE_FALSE(may_name_client(target, fault));
       });
@@ -73,7 +82,7 @@ TEST_CASE("faults of machines spare the clients, the boot and the recovery") {
       if (fault.when) seen.emplace(name_of(fault.when->event));
     }
   CHECK(seen == std::set<std::string>{"clock", "crash", "cut", "kill", "leads", "link", "logs", "partition", "pause",
-                                      "sends", "slow"});
+                                      "renames", "sends", "slow", "syncs"});
 }
 
 TEST_CASE("a model limits the faults of machines") {
@@ -90,4 +99,81 @@ TEST_CASE("a model limits the faults of machines") {
       CHECK(std::get<CrashFault>(fault.what).keeps_power);
     CHECK(std::ranges::count_if(drawn_machine_faults(seed, {.has_bad_disk = true}), is_of_disk) == 1);
   }
+}
+
+TEST_CASE("a rare kind of line is aimed at as often as a frequent one, and a kind of the recovery only after a fault") {
+  std::map<std::string, int> runs;
+  for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
+    const std::vector<Fault> plan = drawn_machine_faults(seed, {answers_from_two_seconds()});
+    std::set<std::string> texts;
+    for (const Fault& fault : plan) {
+      if (!fault.when) continue;
+      texts.insert(fault.when->peer == Target{std::vector{client_of_machines}} ? "answer" : fault.when->text);
+      if (fault.when->text == "/snap") CHECK(plan.size() > 1);
+    }
+    for (const std::string& text : texts) ++runs[text];
+  }
+  CHECK(runs["rare"] > runs["often"] / 2);
+  CHECK(runs["often"] > 30);
+  CHECK(runs["answer"] > 200);
+}
+
+TEST_CASE("lines and paths that differ only in words with digits are of one kind") {
+  CHECK(steady_part_of("12:00:01 INFO 8e9e05c5 became leader at term 2") == "became leader at term");
+  CHECK(steady_part_of("/data/member/wal/0000-00af.wal") == "/data/member/wal/");
+  CHECK(steady_part_of("a \xc3\xa4 longer part") == "longer part");
+  CHECK(steady_part_of("42").empty());
+  CHECK(steady_part_of(std::string(99, 'x')).size() == 60);
+}
+
+TEST_CASE("only a minority of a group gets the faults of disks that it tolerates") {
+  Scenario base = three_machines_and_client();
+  base.machines[0].tolerated = {"rot"};
+  int damaged_runs = 0, restarted_runs = 0;
+  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+    const std::vector<Fault> plan = with_machine_faults(base, seed, {answers_from_two_seconds()}).faults;
+    std::set<ProcessId> damaged;
+    bool restarts = false;
+    for (const Fault& fault : plan) {
+      const auto* disk = std::get_if<DiskFault>(&fault.what);
+      if (!disk) continue;
+      REQUIRE(*disk == DiskFault{.target = disk->target, .rot = disk->rot});
+      damaged.insert(resolved(disk->target).begin(), resolved(disk->target).end());
+      restarts = restarts || std::ranges::any_of(plan, [&](const Fault& other) {
+                   return other.at == fault.at && std::holds_alternative<CrashFault>(other.what);
+                 });
+    }
+    REQUIRE(damaged.size() <= 1);
+    damaged_runs += damaged.empty() ? 0 : 1;
+    restarted_runs += restarts ? 1 : 0;
+  }
+  CHECK(damaged_runs > 60);
+  CHECK(restarted_runs > damaged_runs / 4 * 3);
+}
+
+TEST_CASE("a model can ask for stalls alone") {
+  const Scenario base = three_machines_and_client();
+  const CustomModel model{.late = true, .only = {"stall"}};
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    const Scenario drawn = with_machine_faults(base, seed, {answers_from_two_seconds(), model});
+    CHECK(drawn.faults == base.faults);
+    CHECK(drawn.machines[0].stalls.one_in > 0);
+    CHECK(drawn.machines[0].stalls.from == Time{2s});
+    CHECK(drawn.machines[0].stalls.to <= Time{13s});
+  }
+}
+
+TEST_CASE("an early fault waits for the clients if another client prepares the system") {
+  const Scenario base = std::get<Scenario>(read_scenario(R"({"until": "22s", "machines": {
+    "server": {"count": 3, "command": "true"}, "client": {"command": "true", "client": true, "after": "init"},
+    "init": {"command": "true", "client": true}}})",
+                                                         "machines.json"));
+  const Target working{std::vector{client_of_machines}};
+  for (std::uint64_t seed = 1; seed <= 200; ++seed)
+    for (const Fault& fault : with_machine_faults(base, seed, {answers_from_two_seconds()}).faults) {
+      INFO(to_json(fault));
+      if (fault.at >= Time{5s}) continue;
+      REQUIRE(fault.when);
+      CHECK((fault.when->process == working || fault.when->peer == working));
+    }
 }

@@ -219,6 +219,9 @@ class FuzzRun {
     std::erase_if(campaign_.tried.faults, [&](const TriedSummary::FaultRow& row) {
       return row.planned == 0 && row.kind != DiskFault::about.name && std::ranges::count(possible, row.kind) == 0;
     });
+    for (const std::string& kind : possible)
+      if (std::ranges::count(campaign_.tried.faults, kind, &TriedSummary::FaultRow::kind) == 0)
+        campaign_.tried.faults.push_back({kind});
   }
   /// Returns whether --property names a kind of mark that the protocol does not have.
   bool complain_of_absent_marks() const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "faults/machine_stalls.hpp"
 #include "nodes/machines/node_on_machine.hpp"
 #include "sim/core/words.hpp"
 #include "sim/fault/kill.hpp"
@@ -40,7 +41,9 @@ std::string why_unfit_for_machines(const FuzzArguments& arguments, const FuzzTar
   const std::vector<std::string> kinds = kinds_of_machine_faults(*target.scenario, target.custom);
   const std::vector<std::string> possible = kinds_of_machine_faults(*target.scenario, {});
   if (possible.empty()) return "all machines are clients, which get no random faults; `run --seeds` tries many seeds";
-  const std::string allowed = "; these machines can get " + enumerate(possible);
+  std::string allowed = "; these machines can get " + enumerate(possible);
+  if (target.custom && std::ranges::count(target.custom->only, DiskFault::about.name) > 0)
+    allowed += R"( (disk needs a group of at least 3 with "tolerates", and no fault of a disk in the scenario))";
   if (kinds.empty()) return "the model " + arguments.model + " allows no fault" + allowed;
   if (!target.custom || arguments.model == "maelstrom") return {};
   for (const std::string& kind : target.custom->only)
@@ -99,8 +102,10 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
   if (!target) return target;
   std::string why;
   if (target->has_machines()) why = why_unfit_for_machines(arguments, *target);
-  else if (target->custom && std::ranges::count(target->custom->only, about_kill.name) > 0)
-    why = "no run would have the fault kill of the model, because only machines get it";
+  else if (target->custom)
+    for (const std::string& kind : target->custom->only)
+      if (kind == about_kill.name || kind == name_of_stalls || kind == DiskFault::about.name)
+        why = "no run would have the fault " + kind + " of the model, because only machines get it";
   if (why.empty()) return target;
   complain(why, console);
   return std::nullopt;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "faults/machine_stalls.hpp"
 #include "sim/core/characters.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/whole_number.hpp"
@@ -28,6 +29,7 @@ std::optional<json_text::Trouble> check_kinds_of_model(json_text::Value list) {
   std::vector<std::string> kinds;
   for_each_fault_kind([&]<class F>() { kinds.emplace_back(F::about.name); });
   kinds.insert(std::ranges::lower_bound(kinds, about_kill.name), std::string(about_kill.name));
+  kinds.insert(std::ranges::lower_bound(kinds, name_of_stalls), std::string(name_of_stalls));
   const std::string allowed = " (kinds: " + enumerate(kinds) + ")";
   if (list.size() == 0)
     return json_text::Trouble{list.begin(), list.pointer(), "found no kind of fault; name one at least" + allowed};
@@ -43,6 +45,8 @@ std::optional<json_text::Trouble> check_kinds_of_model(json_text::Value list) {
 template <class F> std::string why_never_drawn(const CustomModel& model) {
   if constexpr (std::is_same_v<F, CrashFault>) {
     return model.crashes > 0 || model.restarts ? "" : R"(it needs "crashes" or "restarts")";
+  } else if constexpr (std::is_same_v<F, DiskFault>) {
+    return {};  // it depends on "tolerates" of the machines
   } else if constexpr (requires { F::breaks; }) {
     std::vector<std::string> keys;
     for (const Breaks breaks : F::breaks) {
@@ -65,6 +69,7 @@ void check_kinds_are_drawn(json_text::Value list, const CustomModel& model, std:
       if (kind.reads(F::about.name)) why = why_never_drawn<F>(model);
     });
     if (kind.reads(about_kill.name)) why = why_never_drawn<CrashFault>(model);
+    if (kind.reads(name_of_stalls) && !model.late) why = R"(it needs "late": true)";
     if (why.empty() || troubles.size() == most_problems) continue;
     troubles.push_back(
         {kind.begin(), kind.pointer(), found_in_model(kind) + ", which no run would have, because " + why});
