@@ -1,6 +1,7 @@
 #include "nodes/linux/files/disk.hpp"
 
 #include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/kernel/scheduler.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -249,13 +250,16 @@ long SimulatedDisk::sync(Call& call, const SyncScope& scope, long result) {
   if (inode && inode->volume != Volume::Disk) return result;
   if (!inode) notice_mapped_changes();
   else if (const auto watch = watch_of(*inode)) watch->record_differences();
-  return call.delay(time_of_sync(), [this, scope, result, last = count_](Call& ended) -> long {
+  const std::string path = inode ? FileTree::path_of(*inode) : "all files";
+  kernel_.scheduler->stop_at(EventKind::Syncs, path);
+  return call.delay(time_of_sync(), [this, scope, result, path, last = count_](Call& ended) -> long {
     if (fails()) {
       if (scope.inode) fail_sync(scope.inode, last, scope.range);
       return ended.number == SYS_sync ? 0 : -EIO;
     }
     if (condition.forgets > Duration{}) late_.push_back({kernel_.clocks.now + condition.forgets, scope, last});
     else make_durable(scope, last);
+    kernel_.scheduler->stop_at(EventKind::Synced, path);
     return result;
   });
 }

@@ -211,16 +211,24 @@ std::uint32_t FileSystem::flip_disk_bits(std::uint32_t count, Draws draws) {
   // The written bytes of all files are counted through. Each range is found by the count at its end.
   std::map<std::uint64_t, std::pair<InodePtr, ByteRange>> ranges;
   std::set<std::uint64_t> files;
+  std::vector<ByteRange> counts_of_files;
   std::uint64_t total = 0;
   visit_known_inodes(*parts_->tree.root, [&](const InodePtr& inode) {
     if (!inode->bytes || !files.insert(inode->number).second) return;
+    const std::uint64_t before = total;
     for (const ByteRange range : inode->bytes->written().within({0, FileBytes::largest})) {
       total += range.size();
       ranges[total] = {inode, range};
     }
+    if (total > before) counts_of_files.push_back({before, total});
   });
   std::set<std::uint64_t> bits;
-  while (bits.size() < std::min<std::uint64_t>(count, total * 8)) bits.insert(draws.below(total * 8));
+  while (bits.size() < std::min<std::uint64_t>(count, total * 8)) {
+    // Half of the bits choose a file first, because a small file matters as much as a large one.
+    const bool is_by_file = draws.below(2) == 0;
+    const ByteRange among = is_by_file ? counts_of_files[draws.below(counts_of_files.size())] : ByteRange{0, total};
+    bits.insert(among.begin * 8 + draws.below(among.size() * 8));
+  }
   for (const std::uint64_t bit : bits) {
     const auto& [end, place] = *ranges.upper_bound(bit / 8);
     parts_->disk.flip_bit(place.first, place.second.end - (end - bit / 8), static_cast<int>(bit % 8));
