@@ -191,6 +191,7 @@ class FuzzRun {
     const Scenario told = is_real ? with_story_and_host(kept.shrunk, title_, goes_on) : with_story(kept.shrunk, title_);
     const SavedScenario saved = save(bug, told, draft.is_new ? draft.file : "");
     kept.file = saved.file;
+    if (target_.has_machines()) kept.story = told.about;
     return !saved.problem;
   }
   /// Writes the scenario of the first of these runs, because no seed of the user's file makes it again.

@@ -15,6 +15,7 @@
 #include "tools/report/divergence_report.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/junit.hpp"
+#include "tools/report/machine_story.hpp"
 #include "tools/report/machines_report.hpp"
 #include "tools/report/no_verdict.hpp"
 #include "tools/report/report.hpp"
@@ -68,8 +69,11 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   options.before = [&](const Simulator& run) { names.watch(&run); };
 
   std::optional<std::string> no_history;
-  if (!arguments.history.empty())
-    options.after = [&](const Judge& judge) { no_history = write_history_file(judge.history(), arguments.history); };
+  std::optional<MachineStoryteller> story;
+  options.after = [&](const Judge& judge) {
+    if (!arguments.history.empty()) no_history = write_history_file(judge.history(), arguments.history);
+    if (story) story->see(judge);
+  };
 
   if (!trace.begin({loaded.text, seed, version()}, names, options)) return bad_input;
   std::optional<Log> log;
@@ -79,6 +83,8 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (shows_progress(arguments, loaded, console)) options.sinks.push_back(&progress);
   MachineOutputs machines(arguments.machines, loaded.scenario, console, options);
   const bool text = !arguments.json && !arguments.quiet;
+  if (text && !arguments.brief && !loaded.scenario.machines.empty())
+    options.sinks.push_back(&story.emplace(loaded.scenario));
   if (text && !is_again) print_header(loaded, seed, console), console.out.flush();
 
   RunResult result = run_guarded(loaded, options);
@@ -106,6 +112,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
 
   if (arguments.json) console.out << report_json(loaded, result);
   if (text && !arguments.brief) print_details(loaded, result, console);
+  if (story) print_machine_story(*story, result, console);
   if (text && arguments.brief) {
     print_summary(result, console);
     if (std::ranges::count(result.faults, 0u, &FaultReport::effects) > 0) print_faults(result, console);

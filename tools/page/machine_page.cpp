@@ -82,13 +82,19 @@ std::string with_first_word_of_verdict(std::string text, const ordered_json& ver
   return text;
 }
 
+std::string with_small_name(std::string text, const MachineNames& names) {
+  for (const std::string& name : names.all())
+    if (text.starts_with(capitalized(name) + " ") || text.starts_with(capitalized(name) + "'")) text.front() = name[0];
+  return text;
+}
+
 }  // namespace
 
 void show_machines(const MachineNames& names, const RunLog& log, ordered_json& document) {
   if (names.empty() || log.events.empty()) return;
   const ShownEvents shown(log);
   const auto name = [&](ordered_json& text) {
-    text = with_first_word_of_verdict(names.put_into(text), document["verdicts"]);
+    text = with_small_name(with_first_word_of_verdict(names.put_into(text), document["verdicts"]), names);
   };
   shown.thin_out(document["events"]);
   name(document["headline"]);
@@ -100,6 +106,11 @@ void show_machines(const MachineNames& names, const RunLog& log, ordered_json& d
     }
   }
   for (ordered_json& verdict : document["verdicts"]) shown.renumber(verdict["record"]);
+  if (!document["history"].is_null())
+    for (ordered_json& operation : document["history"]["operations"]) shown.renumber(operation["record"]);
+  for (ordered_json& operation : document["operations"])  // its request and its answer, or -1
+    for (ordered_json& event : operation)
+      if (event != -1) shown.renumber(event);
   for (ordered_json& band : document["bands"]) {
     shown.renumber(band["record"]);
     shown.renumber(band["healed"]);

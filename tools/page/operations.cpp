@@ -1,15 +1,18 @@
 #include "tools/page/operations.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <numeric>
 
 #include "check/history/linearizable.hpp"
 #include "check/history/transactions.hpp"
+#include "check/history/workloads.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {
+using nlohmann::ordered_json;
 
 std::string sentence_about(const history::Linearizability& result) {
   if (result.verdict == Verdict::Ok) return "This order of the operations explains all answers that are listed here.";
@@ -22,34 +25,74 @@ std::string sentence_about(const history::Linearizability& result) {
   return text;
 }
 
-}  // namespace
-
-std::string linearization_json(const ClientHistory& clients) {
-  using nlohmann::ordered_json;
-  const auto& all = clients.history->operations;
-  if (all.empty() || history::is_transactional(*clients.model)) return "null";
-  const auto result = history::linearizable(*clients.history, *clients.model, {.steps = 50'000'000});
-  const auto end = result.obstacle ? all[result.obstacle->last].returned.order : clients.history->events;
-
+/// The rows of a timeline that ends at an event of the history.
+struct OperationRows {
+  const history::History& history;
+  std::uint64_t end = history.events;
+  std::vector<std::size_t> listed{};  ///< the operation of each row
   ordered_json rows = ordered_json::array();
-  std::vector<bool> is_listed(all.size());
-  const auto add = [&](std::size_t i, const ordered_json& point) {
-    const history::Operation& o = all[i];
+  std::vector<bool> is_listed = std::vector<bool>(history.operations.size());
+
+  void add(std::size_t i, const ordered_json& point, bool is_blocked) {
+    const history::Operation& o = history.operations[i];
     if (is_listed[i] || o.invoked.order > end) return;
     is_listed[i] = true;
+    listed.push_back(i);
     rows.push_back({{"client", o.client},
                     {"text", shortened(to_text(o), 80)},
                     {"at", o.invoked.at.time_since_epoch().count()},
                     {"begin", o.invoked.order},
                     {"end", o.returned.order <= end ? ordered_json(o.returned.order) : nullptr},
                     {"point", point},
-                    {"blocked", result.obstacle && result.obstacle->blocked == i}});
-  };
-  for (const history::Placed& placed : result.order) add(placed.operation, placed.point);
+                    {"blocked", is_blocked}});
+  }
+};
+
+/// Returns the sentence about the order.
+std::string add_in_linear_order(const ClientHistory& clients, OperationRows& rows) {
+  const auto& all = clients.history->operations;
+  const auto result = history::linearizable(*clients.history, *clients.model, {.steps = 50'000'000});
+  if (result.obstacle) rows.end = all[result.obstacle->last].returned.order;
+  const auto is_blocked = [&](std::size_t i) { return result.obstacle && result.obstacle->blocked == i; };
+  for (const history::Placed& placed : result.order)
+    rows.add(placed.operation, placed.point, is_blocked(placed.operation));
   std::vector<std::size_t> others(result.verdict == Verdict::Ok ? 0 : all.size());
   std::iota(others.begin(), others.end(), 0);
-  for (std::size_t i : result.obstacle ? result.obstacle->among : others) add(i, nullptr);
-  return json_document({{"text", sentence_about(result)}, {"operations", rows}}, -1);
+  for (std::size_t i : result.obstacle ? result.obstacle->among : others) rows.add(i, nullptr, is_blocked(i));
+  return sentence_about(result);
+}
+
+std::string add_as_they_began(const ClientHistory& clients, OperationRows& rows) {
+  const MachineHistory& machines = *clients.of_machines;
+  for (std::size_t i = 0; i < clients.history->operations.size(); ++i) rows.add(i, nullptr, machines.impossible == i);
+  return machines.impossible ? machines.explanation : "The operations are in the order in which they began.";
+}
+
+}  // namespace
+
+std::string linearization_json(const ClientHistory& clients) {
+  if (clients.history->operations.empty() || history::is_transactional(*clients.model)) return "null";
+  OperationRows rows{*clients.history};
+  const std::string text = add_in_linear_order(clients, rows);
+  return json_document({{"text", text}, {"operations", rows.rows}}, -1);
+}
+
+std::string operations_of_machines_json(const ClientHistory& clients, const MachineOperations& operations) {
+  if (clients.history->operations.empty()) return "null";
+  const MachineHistory& machines = *clients.of_machines;
+  const bool has_order =
+      !history::is_transactional(*clients.model) && !history::judge_workload(*clients.history, *clients.model);
+  OperationRows rows{*clients.history};
+  const std::string text = has_order ? add_in_linear_order(clients, rows) : add_as_they_began(clients, rows);
+  for (std::size_t row = 0; row < rows.listed.size(); ++row) {
+    const std::size_t i = rows.listed[row];
+    const MachineHistory::Place& place = machines.places.at(i);
+    rows.rows[row].update({{"name", machines.clients.at(clients.history->operations[i].client)},
+                           {"server", operations.server_of(i)},
+                           {"record", place.ended.value_or(place.invoked)},
+                           {"contradicted", std::ranges::count(machines.contradicted, i) > 0}});
+  }
+  return json_document({{"text", text}, {"operations", rows.rows}}, -1);
 }
 
 }  // namespace faultline::tools

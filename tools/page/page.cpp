@@ -160,14 +160,14 @@ ordered_json operations_json(const Measurements& m) {
 }
 
 /// The sentence of the violation. Messages in it are in words and not in JSON.
-std::string in_words(Violation violation) {
-  constexpr std::size_t longest = 100;
+std::string in_words(Violation violation, std::size_t longest) {
   for (Detail& value : violation.values)
     if (auto* text = std::get_if<std::string>(&value)) *text = shortened(value_in_words(*text), longest);
   return violation.sentence();
 }
 
 ordered_json verdicts_json(const RunResult& result) {
+  const std::size_t longest = result.machines.empty() ? 100 : 10'000;  // a line of a log is one value
   ordered_json verdicts = ordered_json::array();
   for (const Finding& f : result.findings)
     verdicts.push_back({{"module", f.module},
@@ -176,7 +176,7 @@ ordered_json verdicts_json(const RunResult& result) {
                         {"verdict", name_of(f.verdict)},
                         {"judged", f.judged},
                         {"record", f.record ? ordered_json(*f.record) : nullptr},
-                        {"text", f.violation ? in_words(*f.violation) : readable(f.text)}});
+                        {"text", f.violation ? in_words(*f.violation, longest) : readable(f.text)}});
   return verdicts;
 }
 
@@ -297,7 +297,12 @@ ScenarioRunOptions options_for_page(RunLog& log, std::uint64_t seed) {
   options.sinks.push_back(&log);
   options.before = [&log](const Simulator& run) { log.watch(run); };
   options.after = [&log](const Judge& judge) {
-    if (const auto clients = judge.history()) log.linearization = linearization_json(*clients);
+    const auto clients = judge.history();
+    if (log.operations) log.operations->see(judge);
+    if (!clients) return;
+    const bool has_machines = log.operations && clients->of_machines;
+    log.linearization =
+        has_machines ? operations_of_machines_json(*clients, *log.operations) : linearization_json(*clients);
   };
   return options;
 }

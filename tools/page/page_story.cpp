@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <cctype>
 #include <map>
-#include <nlohmann/json.hpp>
 
 #include "check/measure/waits.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/page/faults.hpp"
 #include "tools/page/lies.hpp"
+#include "tools/page/machine_lines.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/report/event_words.hpp"
 #include "tools/report/measurements.hpp"
@@ -37,7 +37,6 @@ class Storyteller {
     tell_clients();
     tell_twins();
     tell_faults();
-    tell_losses_of_disks();
     tell_lies();
     tell_outage();
     tell_unlucky_client();
@@ -47,6 +46,7 @@ class Storyteller {
     tell_missed_limits();
     tell_unanswered();
     tell_result();
+    if (!result_.machines.empty()) add_lines_of_machines(log_, m_.end, story_.lines);
     story_lines::remove_repeated_elections(story_.lines, log_);
     const auto lie = first_lie_ ? std::optional(first_lie_->event) : std::nullopt;
     keep_the_best(story_.lines, outage_ ? outage_->from : Time{}, lie);
@@ -129,16 +129,6 @@ class Storyteller {
       StoryLine& line = say(e.at, Tone::Fault, {{text}}, 30ms, 120ms);
       line.event = event;
       if (!hit.empty()) line.process = hit.front();
-    }
-  }
-
-  void tell_losses_of_disks() {
-    for (std::size_t event = 0; !result_.machines.empty() && event < log_.events.size(); ++event) {
-      const RunLog::Event& e = log_.events[event];
-      if (e.kind != Kind::Note || !log_.bodies.texts()[e.body].starts_with("\"[the disk lost ")) continue;
-      std::string remark = nlohmann::json::parse(log_.bodies.texts()[e.body]).get<std::string>().substr(1);
-      if (remark.ends_with(']')) remark.back() = '.';
-      say(e.at, Tone::Fault, {{"On " + process_name(e.process) + ", " + remark}}, 30ms, 120ms).event = event;
     }
   }
 

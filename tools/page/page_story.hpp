@@ -35,11 +35,12 @@ struct StoryLine {
   std::optional<ProcessId> process{};  ///< the process that the sentence is about
   std::optional<StorySpan> span{};     ///< the diagram measures it
   std::vector<std::string> checks{};   ///< the properties that were violated then
+  bool is_needed = false;              ///< it stays if there are too many sentences
 };
 
 struct Story {
   std::string headline;
-  std::vector<StoryLine> lines;  ///< in the order of their times, at most ten
+  std::vector<StoryLine> lines;  ///< in the order of their times, about ten at most
   std::size_t opening = 0;       ///< the line that the page shows first
 };
 

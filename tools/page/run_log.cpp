@@ -5,6 +5,7 @@
 #include "nodes/node_program.hpp"
 #include "sim/engine/equipment.hpp"
 #include "sim/engine/names.hpp"
+#include "sim/fault/machine_event.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -125,6 +126,7 @@ std::uint32_t TextTable::add(const std::string& text) {
 void RunLog::watch(const Simulator& run) {
   runs_.push_back(&run);
   has_machines_ = !run.equipment().scenario().machines.empty();
+  if (has_machines_ && !operations) operations.emplace(run.equipment().scenario());
   known_.resize(run.processes());
   for (std::uint32_t p = 0; p < run.processes(); ++p) known_[p].role.process = ProcessId{p};
 }
@@ -144,7 +146,8 @@ void RunLog::add(const Record& r) {
   const bool continues =
       r.kind == Kind::Deliver || r.kind == Kind::Drop || r.kind == Kind::Duplicate || r.kind == Kind::Fire;
   event.is_routine = continues ? event.cause != no_event && events[event.cause].is_routine : is_routine_of_machine(r);
-  if (!add_packet(r, event)) add_content(r, event);
+  if (operations) operations->add(r);
+  if (!add_packet(r, event) && !add_note_of_machine(r, event)) add_content(r, event);
   index_.add(r);
   if (begins_step(r.kind)) stepped_ = events.size();
   events.push_back(event);
@@ -159,6 +162,20 @@ bool RunLog::add_packet(const Record& r, Event& event) {
   const Type* const known = find_type(r.type);
   event.type = types.add(known ? std::string(known->name) : "");
   event.body = bodies.add(event.is_routine ? "" : json_string(packet_text(*packet)));
+  return true;
+}
+
+/// Returns false unless the record is an event of the history or a MachineEvent. Their types keep them out of the logs.
+bool RunLog::add_note_of_machine(const Record& r, Event& event) {
+  if (operations && operations->is_event(r)) {
+    event.type = types.add("HistoryEvent");
+    event.body = bodies.add(json_string(words_for_history_line(r.body)));
+    event.peer = operations->server_at(events.size());
+    return true;
+  }
+  if (r.kind != Kind::Note || !machine_event_in(r.body)) return false;
+  event.type = types.add("MachineEvent");
+  event.body = bodies.add(json_string(r.body.substr(1, r.body.size() - 2)));
   return true;
 }
 

@@ -9,6 +9,7 @@
 #include "nodes/linux/machine.hpp"
 #include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
+#include "tools/report/machine_operations.hpp"
 
 namespace faultline::tools {
 
@@ -81,6 +82,7 @@ class RunLog final : public Sink {
   std::optional<Time> states_until;    ///< later states were left out, because they are too large
   std::vector<Role> roles;             ///< each change, in the order of their times
   std::vector<SentPacket> packets;
+  std::optional<MachineOperations> operations;  ///< if the run has machines, and was watched
 
  private:
   /// What the log knows of a process.
@@ -93,6 +95,7 @@ class RunLog final : public Sink {
 
   void add_content(const Record&, Event&);
   bool add_packet(const Record&, Event&);
+  bool add_note_of_machine(const Record&, Event&);
   void keep_state();
   void keep_role(Known&, Time, const std::string& phase, std::optional<ProcessId> leader);
 

@@ -94,17 +94,19 @@ void keep_the_best(std::vector<StoryLine>& lines, Time otherwise, std::optional<
   const auto broken = std::ranges::find(lines, Tone::Broken, &StoryLine::tone);
   const Time focus = broken != lines.end() ? broken->at : otherwise;
   std::ranges::stable_sort(lines, {}, [&](const StoryLine& line) { return std::chrono::abs(line.at - focus); });
+  const auto room = most_lines + static_cast<std::size_t>(std::ranges::count(lines, true, &StoryLine::is_needed));
   std::map<Tone, std::size_t> counts;
   std::multimap<std::pair<std::size_t, Tone>, StoryLine> ranked;
   for (StoryLine& line : lines) {
     const std::size_t number = ++counts[line.tone];
     if (line.tone == Tone::Broken && number > most_violations) continue;
-    const bool stays = line.span || (needed && line.event == needed) || (number <= 3 && line.tone <= Tone::Fault);
+    const bool stays =
+        line.span || line.is_needed || (needed && line.event == needed) || (number <= 3 && line.tone <= Tone::Fault);
     ranked.emplace(std::pair(stays ? 0 : number, line.tone), std::move(line));
   }
   lines.clear();
   for (auto& [_, line] : ranked)
-    if (lines.size() < most_lines) lines.push_back(std::move(line));
+    if (lines.size() < room) lines.push_back(std::move(line));
   std::ranges::stable_sort(lines, {}, &StoryLine::at);
 }
 

@@ -22,7 +22,8 @@ std::size_t longest_value(const Scenario&);
 
 /// Keeps ten sentences, in the order of their times. The outage, three violations, three faults and the sentence about
 /// event `needed` stay. Then one sentence of each tone follows, a second one of each, and so on. Of one tone, those
-/// come first that are closest to the first violation, or to the time `otherwise` if there is none.
+/// come first that are closest to the first violation, or to the time `otherwise` if there is none. Sentences that
+/// are StoryLine::is_needed stay beside these ten.
 void keep_the_best(std::vector<StoryLine>& lines, Time otherwise, std::optional<std::size_t> needed);
 /// The sentence that the headline is about. `check` is the property of the headline, or empty.
 std::size_t find_opening(const std::vector<StoryLine>& lines, const std::string& check, std::optional<std::size_t> lie);

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "check/mark_findings.hpp"
+#include "faults/smaller_machines.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/descriptions.hpp"
@@ -78,8 +79,12 @@ bool write_or_complain(const std::string& file, const std::string& text, const C
 
 std::string size_text(const Shrunk& s) {
   const bool has_machines = !s.scenario.machines.empty();
+  const auto has_written = [](const MachineGroup& group) { return group.workload && group.workload->requests; };
+  const std::string written = std::ranges::any_of(s.scenario.machines, has_written)
+                                  ? counted(smaller_machines::count_written_requests(s.scenario), "request") + ", "
+                                  : "";
   std::string text =
-      count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") + ", " +
+      count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") + ", " + written +
       (has_machines ? "until " + time_text(s.scenario.until) : counted(s.scenario.workload.size(), "request")) + ", " +
       grouped(s.events_after) + " of " + counted(s.events_before, "event");
   return text + (s.finished ? "" : " (and could be smaller: shrinking ended before it was done)");

@@ -1,6 +1,7 @@
 #include "tools/report/fuzz_report.hpp"
 
 #include <ostream>
+#include <sstream>
 
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
@@ -22,14 +23,23 @@ std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report
          (campaign.has_real_programs ? " a minute" : " a second");
 }
 
+static void print_story_or_violation(const KeptBug& k, const Console& console) {
+  const auto print = [&](const std::string& text) {
+    for (const std::string& line : wrapped(text, console.width - 2)) console.out << "  " << line << '\n';
+  };
+  if (k.story.empty()) print(readable(k.shrunk.failure.text));
+  std::istringstream story(k.story);
+  for (std::string line; std::getline(story, line);)
+    if (!line.starts_with("warning: ")) print(line);
+}
+
 void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   const FuzzReport& report = campaign.report;
   for (const KeptBug& k : campaign.kept) {
     console.out << '\n'
                 << console.paint(Style::Bad, name_of(k.bug.failure)) << " in " << counted(k.bug.times, "run")
                 << ", first in run " << grouped(k.bug.first) << '\n';
-    for (const std::string& line : wrapped(readable(k.shrunk.failure.text), console.width - 2))
-      console.out << "  " << line << '\n';
+    print_story_or_violation(k, console);
     console.out << "  " << size_text(k.shrunk) << '\n';
     if (const std::string warning = warning_of_second_run(k.shrunk); !warning.empty())
       console.out << "  " << console.paint(Style::Doubt, "warning: ") << warning << '\n';

@@ -12,7 +12,8 @@ namespace faultline::tools {
 struct KeptBug {
   Bug bug;
   Shrunk shrunk;
-  std::string file;  ///< empty: it could not be written
+  std::string file;     ///< empty: it could not be written
+  std::string story{};  ///< of machines, in numbered lines
 };
 
 /// A campaign that has ended.

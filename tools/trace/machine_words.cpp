@@ -7,6 +7,7 @@
 #include "nodes/machines/machine_wake.hpp"
 #include "nodes/machines/ports.hpp"
 #include "sim/core/codec.hpp"
+#include "sim/fault/machine_event.hpp"
 #include "sim/process/type.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/read.hpp"
@@ -79,12 +80,20 @@ std::string packet_text(const nodes::Packet& packet) {
 bool is_kill_record(const Record& r) { return r.kind == Kind::Crash && r.body == "killed by the plan"; }
 
 std::optional<std::string> line_of_machine_log(const Record& r) {
-  if (r.kind == Kind::Note) return std::string(r.body);
+  if (r.kind == Kind::Note && !machine_event_in(r.body)) return std::string(r.body);
   if (r.kind == Kind::Crash) return is_kill_record(r) ? "[the programs are killed]" : "[the machine loses power]";
   if (r.kind == Kind::Restart) return "[the machine restarts]";
   if (r.kind == Kind::Pause) return "[the machine stands still]";
   if (r.kind == Kind::Resume) return "[the machine goes on]";
   return {};
+}
+
+std::optional<MachineRemark> remark_for_story(std::string_view note) {
+  const bool is_stall = note.starts_with("[a thread of ");
+  if (!note.ends_with(']') ||
+      !(is_stall || note.starts_with("[the disk lost ") || note.starts_with("[the commands of upgrade ")))
+    return {};
+  return MachineRemark{std::string(note.substr(1, note.size() - 2)), is_stall};
 }
 
 bool is_routine_of_machine(const Record& r) {

@@ -37,6 +37,12 @@ std::string packet_text(const nodes::Packet&);
 bool is_kill_record(const Record&);
 /// The line that a record adds to the log of its machine, if any. Faultline's own remarks are in square brackets.
 std::optional<std::string> line_of_machine_log(const Record&);
+/// A remark of Faultline that belongs into the story of a run: what a disk has lost, an upgrade, or a stall.
+struct MachineRemark {
+  std::string text;  ///< without its brackets
+  bool is_stall = false;
+};
+std::optional<MachineRemark> remark_for_story(std::string_view note);
 /// Is it the Send of an acknowledgement, or the SetTimer with which a machine goes on? Both are too many to be shown.
 bool is_routine_of_machine(const Record&);
 

@@ -68,9 +68,15 @@ export class Run {
   /** The events that are lines in the logs of machines. */
   readLogs() {
     const of = (...kinds) => [...this.kind.keys()].filter((i) => kinds.includes(this.kindOf(i)));
-    this.lines = of("Note", "Crash", "Restart");
+    this.lines = of("Note", "Crash", "Restart").filter((i) => !this.isEventOfMachine(i));
     this.crashes = of("Crash");
   }
+
+  /**
+   * Is it a note that is no line of a log, such as a request of a client, or a sync?
+   * @param {number} i
+   */
+  isEventOfMachine(i) { return ["HistoryEvent", "MachineEvent"].includes(this.typeOf(i)); }
 
   lineOf(i) {
     const kind = this.kindOf(i);

@@ -22,12 +22,13 @@ function logLine(run, i, now, onclick, hasName) {
 }
 
 /**
- * The last lines that the chosen machine had written at the cursor.
+ * The last lines that the chosen machine had written at the cursor. For a request or an answer, those of its server.
  * @param {import("./view.js").View} view
  * @param {number} chosen an event
  */
 export function logBefore(view, chosen) {
-  const {run, process} = view;
+  const {run} = view;
+  const process = run.typeOf(chosen) === "HistoryEvent" && run.q[chosen] >= 0 ? run.q[chosen] : view.process;
   const lines = run.lines.filter((/** @type {number} */ i) => run.p[i] === process);
   const end = lowerBound(lines, chosen + 1);
   const rows = lines.slice(Math.max(0, end - LINES_BEFORE), end)

@@ -155,7 +155,14 @@ export function drawEvents(diagram, pen) {
   const half = past - first > 500 ? 2.8 : 4;
   for (let i = first; i < past; ++i) {
     const kind = run.kindOf(i);
-    if (kind === "Note" && run.about.machines) {
+    if (kind === "Note" && run.isEventOfMachine(i)) {
+      const isOfClient = run.typeOf(i) === "HistoryEvent";
+      const colour = isOfClient ? theme.ink : theme.soft;
+      pen.fillStyle = colour;
+      pen.fillRect(diagram.x(run.t[i]) - 1, diagram.y(run.p[i]) + 6, 2, 7);
+      const text = isOfClient ? "request or answer" : "sync, rename or accept";
+      diagram.legend.set(text, {text, colour, sign: "tick"});
+    } else if (kind === "Note" && run.about.machines) {
       pen.fillStyle = theme.ok;
       pen.fillRect(diagram.x(run.t[i]) - 1, diagram.y(run.p[i]) - 13, 2, 7);
       diagram.legend.set("log", {text: "line of the log", colour: theme.ok, sign: "tick"});

@@ -12,14 +12,16 @@ function operationRows(view, operations) {
   return operations.map((o) => {
     const onclick = () => {
       $("history").close();
+      if (o.name) return view.select(o.record);
       view.choose(Math.min(o.client, view.run.about.processes - 1), o.at);
       view.reveal(o.at);
     };
     const bar = make("i", {style: `left: ${x(o.begin)}%; right: ${100 - x(o.end)}%`});
     const point = o.point === null ? null : make("b", {style: `left: ${x(o.point, 0.5)}%`});
-    const cells = [moment(o.at), `client ${o.client}`, o.text].map((text) => make("span", {title: text}, text));
+    const who = o.name ? [o.name, o.server].filter(Boolean).join(" → ") : `client ${o.client}`;
+    const cells = [moment(o.at), who, o.text].map((text) => make("span", {title: text}, text));
     const row = make("button", {onclick}, ...cells, make("span", {class: "bar"}, bar, point));
-    return make("li", {class: o.blocked ? "blocked" : null}, row);
+    return make("li", {class: o.blocked ? "blocked" : o.contradicted ? "contradicted" : null}, row);
   });
 }
 
@@ -28,6 +30,7 @@ export function showOperations(view) {
   const {history} = view.run.about;
   if (!history) return;
   const {operations, text} = history;
+  $("historyrows").className = view.run.about.machines ? "machines" : "";
   const show = (wanted) => {
     const first = Math.max(0, Math.min(operations.length - ROWS, wanted));
     const some = operations.slice(first, first + ROWS);

@@ -98,6 +98,7 @@ export function sentence(run, i, short = false) {
     case "Skipped":
       return `${p} was down, so its client could not ask: ${name} ${body()}`;
     case "Note":
+      if (run.isEventOfMachine(i)) return `${p} ${run.bodyOf(i)}`;
       return `${p} ${run.about.machines ? "logs" : "notes"}: ${body()}`;
     case "Unreadable":
       return `${p} could not read a message: ${body()}`;

@@ -1,0 +1,129 @@
+#include "tools/report/machine_operations.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "nodes/machines/history_lines.hpp"
+#include "sim/scenario/machines.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// An empty object if the line is no JSON object.
+nlohmann::json event_in_line(std::string_view line) {
+  const nlohmann::json event = is_json(line) ? nlohmann::json::parse(line, nullptr, false) : nlohmann::json();
+  return event.is_object() ? event : nlohmann::json::object();
+}
+
+/// A string has no quotes. Empty if there is no such member.
+std::string member_in_words(const nlohmann::json& event, const char* name) {
+  const auto member = event.find(name);
+  if (member == event.end()) return {};
+  return member->is_string() ? member->get<std::string>() : member->dump();
+}
+
+/// The end of a long result matters as much as its beginning, because the latest elements are there.
+std::string without_middle(const std::string& text) {
+  constexpr std::size_t side = 60;
+  const std::size_t head = text.find(' ', side);
+  const std::size_t tail = text.size() > 3 * side ? text.find(' ', text.size() - side) : text.npos;
+  if (tail == text.npos || head >= tail) return shortened(text, 3 * side);
+  return shortened(text.substr(0, head), 2 * side) + " ..." + text.substr(tail);
+}
+
+}  // namespace
+
+MachineOperations::MachineOperations(const Scenario& scenario) : names_(scenario) {
+  for (const PlacedMachine& machine : placed_machines(scenario))
+    has_history_.push_back(machine.group->workload || !machine.group->history.model.empty());
+}
+
+bool MachineOperations::is_event(const Record& r) const {
+  return r.kind == Kind::Note && index(r.process) < has_history_.size() && has_history_[index(r.process)] &&
+         is_history_line(r.body);
+}
+
+void MachineOperations::add(const Record& r) {
+  const std::uint64_t position = records_++;
+  if (!is_event(r) || r.body.find("\"node\"") == r.body.npos) return;
+  const auto name = std::ranges::find(names_.all(), member_in_words(event_in_line(r.body), "node"));
+  if (name != names_.all().end())
+    servers_[position] = ProcessId{static_cast<std::uint32_t>(name - names_.all().begin())};
+}
+
+void MachineOperations::see(const Judge& judge) {
+  const auto clients = judge.history();
+  if (!clients || !clients->of_machines) return;
+  history_ = *clients->history;
+  places_ = *clients->of_machines;
+}
+
+ProcessId MachineOperations::server_at(std::uint64_t record) const {
+  const auto server = servers_.find(record);
+  return server == servers_.end() ? nobody : server->second;
+}
+
+std::string MachineOperations::server_of(std::size_t operation) const {
+  const MachineHistory::Place& place = places_.places.at(operation);
+  ProcessId server = place.ended ? server_at(*place.ended) : nobody;
+  if (server == nobody) server = server_at(place.invoked);
+  return server == nobody ? "" : names_.of(server);
+}
+
+MachineOperations::Told MachineOperations::told(std::size_t operation) const {
+  const history::Operation& o = history_.operations.at(operation);
+  const MachineHistory::Place& place = places_.places.at(operation);
+  const std::string& client = places_.clients.at(o.client);
+  const std::string server = server_of(operation);
+  const std::string asked = " (asked at " + time_text(o.invoked.at) + ")";
+  history::Operation request = o;
+  request.outcome = history::Outcome::Unknown;
+  std::string call = to_text(request, "");
+  call.pop_back();  // the question mark
+  call = printable(without_middle(call));
+  if (o.outcome == history::Outcome::Unknown || !place.ended)
+    return {place.invoked, o.invoked.at, place.machine,
+            client + " asks " + (server.empty() ? "" : server + " ") + "for " + call + ", and gets no answer",
+            places_.impossible == operation};
+  const std::string by = server.empty() ? "" : " by " + server;
+  std::string text = call + " of " + client;
+  if (o.outcome == history::Outcome::Failed) text += " fails" + (server.empty() ? "" : " at " + server);
+  else if (o.result.nil() && !o.argument.nil()) text += " is acknowledged" + by;
+  else text += " is answered" + by + " with " + printable(without_middle(to_text(o.result)));
+  return {*place.ended, place.ended_at, place.machine, text + asked, places_.impossible == operation};
+}
+
+std::vector<MachineOperations::Told> MachineOperations::tell() const {
+  constexpr std::size_t few = 8, most_witnesses = 4;
+  std::set<std::size_t> chosen;
+  for (std::size_t i = 0; i < history_.operations.size() && chosen.size() <= few; ++i)
+    if (!history_.operations[i].is_final) chosen.insert(i);
+  if (chosen.size() > few) chosen.clear();
+  for (std::size_t i = 0; i < std::min(most_witnesses, places_.contradicted.size()); ++i)
+    chosen.insert(places_.contradicted[i]);
+  if (places_.impossible) chosen.insert(*places_.impossible);
+  std::vector<Told> all;
+  all.reserve(chosen.size());
+  for (const std::size_t operation : chosen) all.push_back(told(operation));
+  std::ranges::sort(all, {}, &Told::record);
+  return all;
+}
+
+std::string words_for_history_line(std::string_view line) {
+  const nlohmann::json event = event_in_line(line);
+  const std::string type = member_in_words(event, "type");
+  const std::string node = member_in_words(event, "node");
+  if (type.empty()) return "prints " + without_middle(std::string(line));
+  std::string text = type == "invoke" ? "asks" : type == "info" ? "gets no answer" : "gets " + type;
+  if (!node.empty()) text += (type == "invoke" ? " " : " from ") + node;
+  text += ":";
+  for (const char* name : {"f", "key", "value"})
+    if (const std::string part = member_in_words(event, name); !part.empty()) text += " " + shortened(part, 200);
+  if (const std::string error = member_in_words(event, "error"); !error.empty())
+    text += " (" + shortened(error, 200) + ")";
+  return text;
+}
+
+}  // namespace faultline::tools
