@@ -119,7 +119,8 @@ class HttpFormat final : public WireFormat {
 
   WireAnswer answer_of_response(const HttpTemplate& t, const WireOperation& operation,
                                 const HttpResponse& response) const {
-    const auto document = request_text::document_of(response.body);
+    const std::string json = with_visible_zeros(response.body);
+    const auto document = request_text::document_of(json);
     const bool is_error = response.status >= 300 || (t.error && document && reports_error(document->root(), *t.error));
     // A value may contain any text, so texts count only in errors.
     const auto matches = [&](const HttpAnswerPattern& pattern) {

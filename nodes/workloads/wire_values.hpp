@@ -45,6 +45,10 @@ WireAnswer unknown_answer(std::string_view error);
 /// For bytes that are only the beginning of an answer: Incomplete, or Unknown if no more can be taken.
 WireAnswer partial_answer(std::string_view received, bool is_closed);
 
+/// Replaces each \u0000 in JSON text by \u2400, the symbol for it. Our reader of JSON refuses that character, but zeros
+/// are typical of damaged data, and must reach the history.
+std::string with_visible_zeros(std::string json);
+
 bool has_one_of_texts(std::string_view text, const std::vector<std::string>& parts);
 
 }  // namespace faultline::workloads
