@@ -63,6 +63,9 @@ Target mark_target();
 Target machines_target();
 Target command_target();
 Target placeholders_target();
+Target templates_target();
+Target resp_target();
+Target http_target();
 
 /// The name that the targets give to their input, and that a refusal must mention.
 inline constexpr const char* input_name = "input";

@@ -1,0 +1,131 @@
+#include <catch2/catch.hpp>
+
+#include "nodes/workloads/wire_format.hpp"
+#include "tests/nodes/wire_answers.hpp"
+
+namespace faultline::workloads {
+namespace {
+
+std::shared_ptr<const WireFormat> http_for(MachineWorkload::Kind kind, const std::string& json) {
+  return make_wire_format({.kind = kind, .http = json});
+}
+
+std::string http_answer(int status, const std::string& body) {
+  return "HTTP/1.1 " + std::to_string(status) + " X\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" +
+         body;
+}
+
+std::shared_ptr<const WireFormat> register_in_base64() {
+  return http_for(MachineWorkload::Kind::Register, R"({
+    "failed": [429, "no leader"],
+    "write": {"post": "/put", "body": {"key": "{base64 key}", "value": "{base64 value}"}},
+    "read": {"post": "/range", "body": {"key": "{base64 key}"}, "result": "/kvs/0/value", "decode": "base64"},
+    "cas": {"post": "/txn", "body": ["{key}", "{json old}", "{new}"], "result": "/succeeded"}})");
+}
+
+std::shared_ptr<const WireFormat> register_in_texts() {
+  return http_for(MachineWorkload::Kind::Register, R"({
+    "headers": {"host": "h", "X-Token": "all"}, "error": "/error",
+    "write": {"put": "/k/{url key}", "text": "value={url value}", "headers": {"x-token": "{key}"}},
+    "read": {"get": "/k/{key}", "result": "text", "missing": [404, "not found"]},
+    "cas": {"put": "/k/{key}?old={old}", "text": "{new}", "mismatch": 412, "missing": 404}})");
+}
+
+}  // namespace
+
+TEST_CASE("a template makes a request in HTTP", "[wire]") {
+  CHECK(register_in_base64()->request({"write", "k0", "3"}, "db0:80") ==
+        "POST /put HTTP/1.1\r\nHost: db0:80\r\nContent-Type: application/json\r\nContent-Length: 29\r\n\r\n"
+        R"({"key":"azA=","value":"Mw=="})");
+  CHECK(register_in_base64()->request({"cas", "a\"", "[1,2]"}, "").ends_with(R"(["a\"",1,"2"])"));
+  CHECK(register_in_texts()->request({"read", "a b"}, "db0:80") ==
+        "GET /k/a%20b HTTP/1.1\r\nX-Token: all\r\nhost: h\r\n\r\n");
+  CHECK(register_in_texts()->request({"write", "a/\n", "\"x&\""}, "db0:80") ==
+        "PUT /k/a%2F%0A HTTP/1.1\r\nhost: h\r\nx-token: a/%0A\r\nContent-Length: 10\r\n\r\nvalue=x%26");
+}
+
+TEST_CASE("a pointer finds the result, and an answer of another shape is not nil", "[wire]") {
+  const auto format = register_in_base64();
+  const WireOperation read{"read", "k0"}, cas{"cas", "k0", "[1,2]"};
+  check_needs_all_bytes(*format, read, http_answer(200, R"({"kvs": [{"value": "Mw=="}]})"), "ok 3");
+  CHECK(told(*format, read, http_answer(200, R"({"kvs": [{"value": "eDM="}]})")) == R"(ok "x3")");
+  for (const char* body : {R"({"header": {}})", R"({"kvs": []})", R"({"kvs": null})"})
+    CHECK(told(*format, read, http_answer(200, body)) == "ok null");
+  for (const char* body : {"", "<html>", "7", "[]", R"({"kvs": 1})", R"({"kvs": [{"value": "3"}]})", R"({"kvs": [)"})
+    CHECK(told(*format, read, http_answer(200, body)).starts_with("unknown"));
+  CHECK(told(*format, cas, http_answer(200, R"({"succeeded": true})")) == "ok true");
+  CHECK(told(*format, cas, http_answer(200, R"({"header": {}})")) == "ok false");
+  CHECK(told(*format, cas, http_answer(200, R"({"succeeded": "perhaps"})")).starts_with("unknown"));
+  CHECK(told(*format, cas, http_answer(200, "")).starts_with("unknown the answer is not JSON"));
+}
+
+TEST_CASE("an error in HTTP has failed only if the template says so", "[wire]") {
+  const auto format = register_in_base64();
+  const WireOperation write{"write", "k0", "3"};
+  CHECK(told(*format, write, http_answer(204, "")) == "ok 3");
+  CHECK(told(*format, write, http_answer(200, "no leader")) == "ok 3");
+  CHECK(told(*format, write, http_answer(429, "")) == "failed HTTP 429 (other server)");
+  CHECK(told(*format, write, http_answer(503, "no leader\n")) == "failed HTTP 503 no leader (other server)");
+  CHECK(told(*format, write, http_answer(503, "timed out")) == "unknown HTTP 503 timed out (other server)");
+  CHECK(told(*format, write, http_answer(400, "\x1b")) == "unknown HTTP 400 ?");
+  CHECK(told(*format, {"read", "k0"}, http_answer(404, "")) == "unknown HTTP 404");
+  CHECK(told(*format, write, "-ERR x\r\n") == "unknown the answer is not HTTP/1.1: -ERR x (other server)");
+}
+
+TEST_CASE("statuses and texts can say that a value is missing or does not match", "[wire]") {
+  const auto format = register_in_texts();
+  const WireOperation read{"read", "k0"}, cas{"cas", "k0", "[1,2]"}, write{"write", "k0", "3"};
+  CHECK(told(*format, read, http_answer(200, "3\n")) == "ok 3");
+  CHECK(told(*format, read, http_answer(200, "not found")) == R"(ok "not found")");
+  CHECK(told(*format, read, http_answer(404, "")) == "ok null");
+  CHECK(told(*format, read, http_answer(200, R"({"error": "not found"})")) == "ok null");
+  CHECK(told(*format, cas, http_answer(200, "{}")) == "ok true");
+  CHECK(told(*format, cas, http_answer(412, "")) == "ok false");
+  CHECK(told(*format, cas, http_answer(404, "")) == "ok false");
+  CHECK(told(*format, write, http_answer(200, R"({"error": null})")) == "ok 3");
+  CHECK(told(*format, write, http_answer(200, R"({"error": "x"})")).starts_with("unknown"));
+  CHECK(told(*format, write, http_answer(200, "<html>")).starts_with("unknown"));
+}
+
+TEST_CASE("a body ends with its length, its last chunk, or its connection", "[wire]") {
+  const auto format = register_in_base64();
+  const WireOperation cas{"cas", "k0", "[1,2]"};
+  check_needs_all_bytes(*format, cas,
+                        "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
+                        "d\r\n{\"succeeded\":\r\n5\r\ntrue}\r\n0\r\nGrpc-Trailer: x\r\n\r\n",
+                        "ok true");
+  CHECK(told(*format, cas, "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 2\r\n\r\n{}") ==
+        "ok false (close)");
+  CHECK(told(*format, cas, http_answer(200, "{}") + "x") == "ok false (close)");
+  CHECK(told(*format, cas, "HTTP/1.0 200 OK\r\n\r\n{}") == "incomplete");
+  CHECK(told(*format, cas, "HTTP/1.0 200 OK\r\n\r\n{}", true) == "ok false (close)");
+  CHECK(told(*register_in_texts(), {"read", "k0"}, "HTTP/1.0 200 OK\r\n\r\n12", true).starts_with("unknown"));
+  CHECK(told(*format, cas, "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n").starts_with("unknown"));
+}
+
+TEST_CASE("a star in a pointer reads each element of a set", "[wire]") {
+  const auto format = http_for(MachineWorkload::Kind::Set, R"({
+    "add": {"post": "/put", "body": {"key": "{base64 's/{value}'}"}},
+    "read": {"get": "/range", "result": "/kvs/*/value"}})");
+  CHECK(format->request({"add", "", "7"}, "").ends_with(R"({"key":"cy83"})"));
+  CHECK(told(*format, {"read"}, http_answer(200, R"({"kvs": [{"value": 1}, {"value": "2"}, {"value": 2.5}, {}]})")) ==
+        R"(ok [1,2,"2.5",null])");
+  CHECK(told(*format, {"read"}, http_answer(200, R"({"kvs": [{"value": "\u0000"}]})")) == "ok [\"\u2400\"]");
+  CHECK(told(*format, {"read"}, http_answer(200, "{}")) == "ok []");
+  CHECK(told(*format, {"read"}, http_answer(200, R"({"kvs": {}})")).starts_with("unknown"));
+}
+
+TEST_CASE("a transaction in HTTP has a result for each step, or for each read", "[wire]") {
+  const auto format = http_for(MachineWorkload::Kind::ListAppend, R"({"txn": {"post": "/txn",
+    "body": {"ops": "{json steps}"}, "append": {"{key}": "{json value}"}, "result": "/out/*/list"}})");
+  const WireOperation txn{"txn", "", R"([["append", "a", 1], ["r", "a", null], ["r", 2, null]])"};
+  CHECK(format->request(txn, "").ends_with(R"({"ops":[{"a":1},["r","a",null],["r",2,null]]})"));
+  const std::string result = R"(ok [["append","a",1],["r","a",[5,1]],["r",2,[]]])";
+  CHECK(told(*format, txn, http_answer(200, R"({"out": [{}, {"list": [5, 1]}, {}]})")) == result);
+  CHECK(told(*format, txn, http_answer(200, R"({"out": [{"list": [5, 1]}, {"list": []}]})")) == result);
+  CHECK(told(*format, txn, http_answer(200, R"({"out": [{"list": [5, 1]}]})")).starts_with("unknown"));
+  CHECK(told(*format, txn, http_answer(200, "{}")).starts_with("unknown"));
+  CHECK(told(*format, {"txn", "", R"([["append", "a", 1]])"}, http_answer(200, "")) == R"(ok [["append","a",1]])");
+}
+
+}  // namespace faultline::workloads
