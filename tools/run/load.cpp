@@ -23,6 +23,7 @@
 #include "sim/scenario/set.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/extend.hpp"
+#include "tools/run/history_names.hpp"
 #include "tools/run/machine_folders.hpp"
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
@@ -52,6 +53,7 @@ class NameCheck {
     const Deployment deployment = deploy(loaded_.scenario, wrong);
     for (const ChoiceProblem& w : wrong) problem(written_place("/protocol/" + w.where, w.message), w.message);
     roles();
+    history_rules();
     message_types();
     const auto plan = std::span(loaded_.scenario.faults).first(lines_);
     for (const TriggerProblem& unknown : find_unknown_trigger_names(plan, deployment))
@@ -90,6 +92,14 @@ class NameCheck {
     if (!named || named->role == "leader" || is_follower(target) || event_role_of(target)) return;
     problem("/faults/" + std::to_string(fault) + "/" + std::string(member),
             "found the role \"" + named->role + "\"; the roles of processes are \"leader\" and \"follower\"");
+  }
+
+  void history_rules() {
+    const auto is_in_machines = [](const Problem& p) { return p.pointer.starts_with("/machines"); };
+    if (loaded_.scenario.machines.empty() || std::ranges::any_of(problems_, is_in_machines)) return;
+    const auto document = std::get<json_text::Document>(json_text::parse(loaded_.text));
+    for (const HistoryRulesProblem& wrong : find_wrong_history_rules(loaded_.scenario))
+      problem(json_text::resolve(document, wrong.pointer).value.pointer(), wrong.message);
   }
 
   void message_types() {
