@@ -339,8 +339,10 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
 }
 
 std::optional<ClientHistory> Judge::history() const {
-  const auto root = places_.find("");
-  return root != places_.end() && root->second.checker ? root->second.checker->history() : std::nullopt;
+  for (const auto& [_, place] : places_)  // the clients of machines have a port of their own
+    if (place.level == Level::Outermost && place.checker)
+      if (const auto clients = place.checker->history()) return clients;
+  return std::nullopt;
 }
 
 Verdict verdict(std::span<const Finding> findings) {

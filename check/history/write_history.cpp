@@ -89,6 +89,7 @@ std::string written(const Line& line, Format format) {
   member(out, format, "f", word(o.function));
   if (!o.key.nil()) member(out, format, "key", text_of(o.key));
   member(out, format, "value", text_of(line.value));
+  if (o.is_final && line.type == Type::Invoke) member(out, format, "final?", "true");
   if (line.when.at != Moment::untimed)
     member(out, format, "time", std::to_string(line.when.at.time_since_epoch().count()));
   return out + "}";

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "check/history/run_rules.hpp"
+#include "check/history/workloads.hpp"
 #include "check/measure/detection.hpp"
 #include "check/measure/waits.hpp"
 #include "check/statistics.hpp"
@@ -170,6 +172,8 @@ std::set<std::string> operation_names(const Scenario& scenario, const Deployment
     const Type* spelled = item.empty() ? nullptr : find_type(item.type());
     add(spelled && spelled->id != type_of<Item>.id ? *spelled : *plan.request->type);
   }
+  if (const auto model = history::file_model(history::rules_of_run(scenario).model))
+    for (const history::Function& function : model->functions) names.emplace(function.name);
   return names;
 }
 

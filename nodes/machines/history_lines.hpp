@@ -19,9 +19,9 @@ struct HistoryReport {
     std::string machine;
     std::string model, level, initial;  ///< as in HistoryRules; `model` is never empty
     Duration recovers_within;           ///< 0: the scenario has no limit
-    bool needs_final_reads;
-    Time calm_from;  ///< the upgrades and stalls of the scenario are over then
-    Time finale;
+    bool is_workload;
+    Time stalls_end;  ///< of all groups; 0 if none has stalls
+    Time until;
   };
   struct Line {
     std::int32_t command;
@@ -41,8 +41,10 @@ void declare_history(Context&);
 /// has cut is no event, and the caller must not ask for it.
 bool is_history_line(std::string_view line);
 
-/// Notes the line as it is in the trace, and gives it to the checker. `command` is the number of Machine::start(),
-/// because each command has its own "process" numbers.
+/// Notes the line in the trace, and gives it to the checker. `command` is the number of Machine::start(), because each
+/// command has its own "process" numbers. Unless it is 0, the note has it as a last member "command#".
 void report_history_line(Context&, std::string_view line, std::int32_t command = 0);
+/// The `command` of the line that became this note.
+std::int32_t command_of_history_note(std::string_view note);
 
 }  // namespace faultline

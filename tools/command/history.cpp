@@ -8,6 +8,7 @@
 #include "check/history/events.hpp"
 #include "check/history/explain.hpp"
 #include "check/history/formats.hpp"
+#include "check/history/history_verdict.hpp"
 #include "check/history/models.hpp"
 #include "check/history/transactions.hpp"
 #include "check/history/workloads.hpp"
@@ -148,15 +149,7 @@ template <class Judge> auto despite_doubts(const Reading& reading, const FileBud
 }
 
 Linearizability judge(const History& history, const Model& model, FileBudget& budget) {
-  Linearizability l = budget.spend([&](const SearchLimits& limits) { return linearizable(history, model, limits); });
-  // A refused cas is an answer that can be wrong. But an object that only refuses has shown nothing.
-  const auto succeeded = [&](const Operation& o) {
-    return o.outcome == history::Outcome::Returned &&
-           !(model.find(o.function)->returns == Returns::Success && o.result == Value(false));
-  };
-  if (l.verdict == Verdict::Ok && std::ranges::none_of(history.operations, succeeded))
-    l.verdict = Verdict::Inconclusive, l.judged = 0, l.why = "no operation succeeded";
-  return l;
+  return budget.spend([&](const SearchLimits& limits) { return linearizable_with_success(history, model, limits); });
 }
 
 void print(const std::string& file, const std::string& what, Verdict verdict, const Console& console) {

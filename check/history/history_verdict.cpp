@@ -1,0 +1,161 @@
+#include "check/history/history_verdict.hpp"
+
+#include <algorithm>
+
+#include "check/history/verdict_text.hpp"
+#include "sim/scenario/json_text.hpp"
+
+namespace faultline::history {
+namespace {
+
+std::string first_line_of(const std::string& text) {
+  std::string line = text.substr(0, text.find('\n'));
+  if (line.ends_with('.')) line.pop_back();
+  return line;
+}
+
+/// Each run of blanks and newlines becomes one blank.
+std::string as_one_line(const std::string& text) {
+  std::string line;
+  for (const char c : text)
+    if (c != ' ' && c != '\n') line += c;
+    else if (!line.empty() && line.back() != ' ') line += ' ';
+  while (line.ends_with(' ') || line.ends_with('.')) line.pop_back();
+  return line;
+}
+
+bool writes_value(const Operation& o, const Value& value, const Model& model) {
+  const auto* pair = model.find(o.function)->takes == Takes::Pair ? o.argument.as<Value::List>() : nullptr;
+  return is_write(o, model) && (pair ? pair->back() : o.argument) == value;
+}
+
+/// The judges of collections say "X is lost: ...".
+std::string kind_in_finding(const std::string& finding) {
+  constexpr std::pair<std::string_view, std::string_view> kinds[] = {
+      {" is lost: ", "lost"},      {" is invented: ", "invented"},     {" is duplicated: ", "duplicated"},
+      {" is back: ", "came-back"}, {" is passed over: ", "reordered"}, {" is no list of elements", "no-set"}};
+  for (const auto& [words, kind] : kinds)
+    if (finding.find(words) != finding.npos) return std::string(kind);
+  return "";
+}
+
+/// Says how the value that a register has returned came about. A lost write and a stale read are one kind, because only
+/// later reads tell them apart, and a shorter history may lack those.
+void blame_read_of_register(const History& history, const Model& model, HistoryVerdict& result) {
+  const Operation& read = history.operations[result.impossible];
+  if (read.result.nil() || read.result == Value("") || read.result == history.initial) return;
+  std::optional<std::size_t> failed;
+  for (std::size_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& o = history.operations[i];
+    if (o.key != read.key || read.precedes(o)) continue;
+    if (o.function == "append" || o.function == "txn") return;
+    if (!writes_value(o, read.result, model)) continue;
+    if (o.outcome != Outcome::Failed && !was_refused(o, model)) return;
+    failed = i;
+  }
+  result.kind = failed ? "failed-write-was-read" : "invented";
+  if (!failed) return;
+  result.contradicted = {*failed};
+  result.certain_at = std::max(result.certain_at, history.operations[*failed].returned.order);
+}
+
+/// The last write of the object that was acknowledged before the operation began.
+std::vector<std::size_t> last_write_before(const History& history, const Model& model, const Obstacle& obstacle) {
+  std::vector<std::size_t> last;
+  for (const std::size_t i : obstacle.among) {
+    const Operation& o = history.operations[i];
+    if (o.outcome != Outcome::Returned || !is_write(o, model) || was_refused(o, model)) continue;
+    if (!o.precedes(history.operations[obstacle.blocked])) continue;
+    if (last.empty() || history.operations[last[0]].returned.order < o.returned.order) last = {i};
+  }
+  return last;
+}
+
+HistoryVerdict verdict_on_object(const History& history, const Model& model, const SearchLimits& limits) {
+  const Linearizability l = linearizable_with_success(history, model, limits);
+  HistoryVerdict result{l.verdict, l.judged, verdict_text(history, model, l)};
+  if (l.verdict != Verdict::Violated) return result;
+  const Obstacle& obstacle = *l.obstacle;
+  result.impossible = obstacle.blocked;
+  result.certain_at = history.operations[obstacle.last].returned.order;
+  result.sentence = first_line_of(obstacle.finding.empty() ? result.explanation : obstacle.finding);
+  result.kind = kind_in_finding(obstacle.finding);
+  if (!result.kind.empty()) return result;
+  result.kind = "not-linearizable";
+  if (obstacle.states == 1 && obstacle.possible.size() == 1)
+    result.sentence += "; the object then held " + json_text::shorten(obstacle.possible[0].state, 60);
+  const bool is_register = model.find("write") || model.find("put");
+  if (!is_register) return result;
+  result.contradicted = last_write_before(history, model, obstacle);
+  if (model.find(history.operations[obstacle.blocked].function)->pure) blame_read_of_register(history, model, result);
+  return result;
+}
+
+HistoryVerdict verdict_on_workload(const History& history, const WorkloadVerdict& w) {
+  HistoryVerdict result{w.verdict, w.judged, verdict_text(w), false};
+  if (w.verdict != Verdict::Violated) return result;
+  const Breach& first = w.breaches.front();
+  const Operation& read = history.operations[first.read];
+  result.kind = first.kind;
+  result.sentence = first_line_of(first.story);
+  result.impossible = first.read;
+  result.certain_at = read.returned.order;
+  for (std::size_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& o = history.operations[i];
+    if (o.key != read.key || std::ranges::count(first.elements, o.argument) == 0 || o.argument.nil()) continue;
+    result.contradicted.push_back(i);
+    if (o.outcome == Outcome::Failed) result.certain_at = std::max(result.certain_at, o.returned.order);
+  }
+  return result;
+}
+
+HistoryVerdict verdict_on_transactions(const History& history, const Isolated& i, Isolation level) {
+  HistoryVerdict result{i.verdict, i.judged, verdict_text(i, level)};
+  if (i.verdict != Verdict::Violated) return result;
+  const Anomaly& worst = i.anomalies.at(0);
+  result.kind = worst.name;
+  result.sentence = "not " + std::string(isolation_names[static_cast<std::size_t>(level)]) + ", because of " +
+                    worst.name + ": " + json_text::shorten(as_one_line(worst.story), 400);
+  for (const std::size_t t : worst.transactions) {
+    const Operation& o = history.operations[t];
+    const std::uint64_t last = o.outcome == Outcome::Unknown ? o.invoked.order : o.returned.order;
+    if (last <= result.certain_at) continue;
+    result.certain_at = last;
+    result.impossible = t;
+  }
+  for (const std::size_t t : worst.transactions)
+    if (t != result.impossible) result.contradicted.push_back(t);
+  return result;
+}
+
+}  // namespace
+
+HistoryVerdict judge_history(const History& history, const Model& model, Isolation level, const SearchLimits& limits) {
+  if (const auto workload = judge_workload(history, model)) return verdict_on_workload(history, *workload);
+  if (is_transactional(model)) return verdict_on_transactions(history, isolated(history, model, level, limits), level);
+  return verdict_on_object(history, model, limits);
+}
+
+Linearizability linearizable_with_success(const History& history, const Model& model, const SearchLimits& limits) {
+  Linearizability l = linearizable(history, model, limits);
+  const auto succeeded = [&](const Operation& o) { return o.outcome == Outcome::Returned && !was_refused(o, model); };
+  if (l.verdict != Verdict::Ok || std::ranges::any_of(history.operations, succeeded)) return l;
+  l.verdict = Verdict::Inconclusive;
+  l.judged = 0;
+  l.why = "no operation succeeded";
+  return l;
+}
+
+bool was_refused(const Operation& o, const Model& model) {
+  return o.outcome == Outcome::Returned && model.find(o.function)->returns == Returns::Success &&
+         o.result == Value(false);
+}
+
+bool is_write(const Operation& o, const Model& model) {
+  const Function& f = *model.find(o.function);
+  if (!takes_steps(f.takes)) return !f.pure && (f.takes != Takes::Nothing || f.returns != Returns::Value);
+  return std::ranges::any_of(*o.argument.as<Value::List>(),
+                             [](const Value& step) { return step.as<Value::List>()->front() != Value("r"); });
+}
+
+}  // namespace faultline::history

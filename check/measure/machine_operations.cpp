@@ -1,0 +1,48 @@
+#include "check/measure/machine_operations.hpp"
+
+#include <algorithm>
+
+#include "check/history/history_verdict.hpp"
+#include "check/machine_history.hpp"
+
+namespace faultline {
+namespace {
+
+OperationResult result_in_history(const history::Operation& o, const history::Model& model, Time ended) {
+  if (o.outcome == history::Outcome::Failed) return OperationResult::Refused;
+  if (o.outcome == history::Outcome::Unknown)
+    return ended == Time::max() ? OperationResult::Open : OperationResult::Unknown;
+  return was_refused(o, model) ? OperationResult::Failed : OperationResult::Succeeded;
+}
+
+}  // namespace
+
+MachineOperations operations_of_machines(const ClientHistory& clients) {
+  MachineOperations all;
+  if (!clients.of_machines) return all;
+  Duration slowest_answer{};
+  for (std::size_t i = 0; i < clients.history->operations.size(); ++i) {
+    const history::Operation& o = clients.history->operations[i];
+    const MachineHistory::Place& place = clients.of_machines->places[i];
+    if (std::ranges::count(all.kinds, o.function) == 0) all.kinds.push_back(o.function);
+    const std::string text = o.outcome == history::Outcome::Unknown ? to_text(o) : "";
+    all.operations.push_back(
+        {.client = place.machine,
+         .kind = static_cast<std::uint32_t>(std::ranges::find(all.kinds, o.function) - all.kinds.begin()),
+         .result = result_in_history(o, *clients.model, place.ended_at),
+         .due = o.invoked.at,
+         .is_awaited = true,
+         .ended = place.ended_at,
+         .request = place.invoked,
+         .answer = place.ended.value_or(0),
+         .text = text.substr(0, text.rfind(" -> ")),
+         .is_abandoned = !place.ended && place.ended_at != Time::max()});
+    if (all.operations.back().is_answered()) slowest_answer = std::max(slowest_answer, all.operations.back().latency());
+  }
+  // A refusal has no latency (waits.hpp). But one that is slower than each answer is a time-out, and lacks its answer.
+  for (ClientOperation& o : all.operations)
+    if (o.result == OperationResult::Refused && o.latency() <= slowest_answer) o.ended = o.due;
+  return all;
+}
+
+}  // namespace faultline

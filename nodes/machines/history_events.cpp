@@ -1,0 +1,200 @@
+// The lines get the numbers of their clients and their simulated times, and the reader of `history check` does the
+// rest.
+#include "nodes/machines/history_events.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <sstream>
+
+#include "check/history/read_history.hpp"
+#include "check/history/run_rules.hpp"
+#include "check/history/timed_operations.hpp"
+#include "sim/core/json.hpp"
+#include "sim/scenario/json_text.hpp"
+
+namespace faultline {
+namespace {
+
+/// Replaces each `word` that a number follows, and that number, if `make` has a text for it.
+template <class Make> std::string with_numbers_replaced(std::string text, std::string_view word, const Make& make) {
+  for (std::size_t at = text.find(word); at != text.npos; at = text.find(word, at)) {
+    std::size_t number = 0;
+    const auto [end, error] = std::from_chars(text.data() + at + word.size(), text.data() + text.size(), number);
+    const std::string replacement = error == std::errc{} ? make(number) : "";
+    if (!replacement.empty()) text.replace(at, static_cast<std::size_t>(end - text.data()) - at, replacement);
+    at += replacement.empty() ? word.size() : replacement.size();
+  }
+  return text;
+}
+
+/// A source, and the value of "process" as JSON text.
+using ClientOfHistory = std::pair<HistoryEvents::Source, std::string>;
+
+struct ParsedEvent {
+  const HistoryEvents::Line* line = nullptr;
+  ClientOfHistory client{};
+  std::string type{};
+  std::string members{};  ///< those that count, each behind a comma
+};
+
+/// Returns why the line is no event, or the empty text.
+std::string parse_history_line(ParsedEvent& event) {
+  const auto parsed = json_text::parse(event.line->text);
+  if (const auto* troubles = std::get_if<1>(&parsed)) return "it is no JSON: " + troubles->front().message;
+  const json_text::Value root = std::get<0>(parsed).root();
+  if (!root.is(json_text::JsonType::Object)) return "it is no object of JSON";
+  for (const json_text::Value member : root.children()) {
+    const std::string name = member.name();
+    const auto is = [&](std::string_view known) { return history::is_spelling_of(known, name); };
+    if (is("process") && !member.is(json_text::JsonType::Null))
+      event.client.second = member.is(json_text::JsonType::String) ? member.string() : member.text();
+    if (is("type") && member.is(json_text::JsonType::String)) event.type = member.string();
+    for (const std::string_view known : {"type", "f", "key", "value", "final?"})
+      if (is(known)) event.members += ", \"" + std::string(known) + "\": " + std::string(member.text());
+  }
+  const bool is_known = event.type == "invoke" || event.type == "ok" || event.type == "fail" || event.type == "info";
+  return is_known ? "" : R"(its "type" must be "invoke", "ok", "fail" or "info")";
+}
+
+class HistoryAssembler {
+ public:
+  HistoryAssembler(const std::map<ProcessId, HistoryEvents::Writer>& machines,
+                   const std::map<HistoryEvents::Source, Time>& ends)
+      : machines_(machines),
+        ends_(ends) {}
+
+  /// Takes the lines in the order of their times.
+  std::optional<UnreadableEvent> add(const HistoryEvents::Line& line) {
+    ParsedEvent event{&line, {line.source, ""}};
+    if (const std::string why = parse_history_line(event); !why.empty()) return unreadable(line, why);
+    if (event.client.second == "nemesis") return {};
+    auto& places = result_.of_machines.places;
+    std::optional<std::size_t>& open = clients_[event.client].open;
+    if (event.type == "invoke" && open)
+      return unreadable(line, R"(its "process" has an open operation; end that with "ok", "fail" or "info" first, )"
+                              R"(or give each thread a "process" of its own)");
+    if (event.type != "invoke" && !open)
+      return unreadable(line, R"(its "process" has no open operation; print an "invoke" before each request)");
+    if (open) {
+      places[*open].ended = line.record;
+      places[*open].ended_at = line.at;
+      open.reset();
+    } else {
+      open = places.size();
+      places.push_back({line.source.machine, line.record, {}, std::max(line.at, ends_.at(line.source))});
+    }
+    events_.push_back(std::move(event));
+    return {};
+  }
+
+  std::variant<HistoryOfRun, UnreadableEvent> finish(const history::Model& model, const std::string& initial) {
+    name_clients();
+    std::stringstream text;
+    for (const ParsedEvent& event : events_)
+      text << "{\"process\": " << clients_.at(event.client).number << event.members << "}\n";
+    const history::ReadingOptions options{.format = history::Format::Jsonl,
+                                          .order = history::EventOrder::Lines,
+                                          .initial = history::edn_of_json_text(initial)};
+    auto read = history::read_history(text, "", model, options);
+    if (const auto* problems = std::get_if<1>(&read)) return unreadable(problems->front());
+    result_.history = std::move(std::get<0>(read).history);
+    result_.records.resize(result_.history.events);
+    for (history::Operation& o : result_.history.operations) {
+      put_into_run(o.invoked);
+      if (o.outcome != history::Outcome::Unknown) put_into_run(o.returned);
+    }
+    return std::move(result_);
+  }
+
+ private:
+  struct Client {
+    std::size_t number = 0;
+    std::optional<std::size_t> open{};
+  };
+
+  UnreadableEvent unreadable(const HistoryEvents::Line& line, const std::string& why) const {
+    return {machines_.at(line.source.machine).name, line.text, why, line.at, line.record};
+  }
+  UnreadableEvent unreadable(const Problem& problem) const {
+    const auto line_at = [&](std::size_t number) -> std::string {
+      if (number == 0 || number > events_.size()) return "";
+      return "the line at " + json::to_text(events_[number - 1].line->at.time_since_epoch());
+    };
+    const auto name = [&](std::size_t number) {
+      return number < clients_.size() ? result_.of_machines.clients[number] : "";
+    };
+    const std::string why = with_numbers_replaced(problem.message, "line ", line_at);
+    return unreadable(*events_.at(std::max<std::size_t>(problem.line, 1) - 1).line,
+                      with_numbers_replaced(why, "process ", name));
+  }
+
+  /// The name has the "process" only if the machine has several.
+  void name_clients() {
+    std::map<ProcessId, std::set<std::string>> processes;
+    for (const auto& [client, _] : clients_) processes[client.first.machine].insert(client.second);
+    std::vector<std::string>& names = result_.of_machines.clients;
+    for (auto& [id, client] : clients_) {
+      client.number = names.size();
+      names.push_back(machines_.at(id.first.machine).name);
+      if (processes[id.first.machine].size() > 1 && !id.second.empty()) names.back() += " process " + id.second;
+    }
+  }
+
+  void put_into_run(history::Moment& moment) {
+    const HistoryEvents::Line& line = *events_.at(moment.line - 1).line;
+    result_.records.at(moment.order - 1) = line.record;
+    moment.at = line.at;
+    moment.line = 0;
+  }
+
+  const std::map<ProcessId, HistoryEvents::Writer>& machines_;
+  const std::map<HistoryEvents::Source, Time>& ends_;
+  std::map<ClientOfHistory, Client> clients_;
+  std::vector<ParsedEvent> events_;
+  HistoryOfRun result_;
+};
+
+}  // namespace
+
+std::string HistoryOfRun::with_names(const std::string& text) const {
+  const auto& names = of_machines.clients;
+  std::string named =
+      with_numbers_replaced(text, "client ", [&](std::size_t n) { return n < names.size() ? names[n] : ""; });
+  for (std::size_t at = named.find(" to at "); at != named.npos; at = named.find(" to at ", at)) named.erase(at + 3, 3);
+  return named;
+}
+
+void HistoryEvents::boot(ProcessId machine, const std::string& name) {
+  machines_[machine].name = name;
+  ++machines_[machine].boots;
+}
+
+void HistoryEvents::add(ProcessId machine, std::int32_t command, std::string text, Time at, std::uint64_t record) {
+  const Source source{machine, machines_.at(machine).boots, command};
+  ends_[source] = Time::max();  // the children of a command may go on after its end
+  lines_.push_back({source, std::move(text), at, record});
+}
+
+void HistoryEvents::end(ProcessId machine, std::optional<std::int32_t> command, Time at) {
+  const auto known = machines_.find(machine);
+  if (known == machines_.end()) return;
+  const Source first{machine, known->second.boots, command.value_or(0)};
+  for (auto it = ends_.lower_bound(first); it != ends_.end() && it->first.machine == machine; ++it) {
+    if (command && it->first.command != command) break;
+    it->second = std::min(it->second, at);
+  }
+}
+
+std::variant<HistoryOfRun, UnreadableEvent> HistoryEvents::read(const history::Model& model,
+                                                                const std::string& initial) const {
+  std::vector<const Line*> sorted;  // a slow step shows its events after those of later steps
+  sorted.reserve(lines_.size());
+  for (const Line& line : lines_) sorted.push_back(&line);
+  std::ranges::stable_sort(sorted, {}, &Line::at);
+  HistoryAssembler assembler(machines_, ends_);
+  for (const Line* line : sorted)
+    if (auto wrong = assembler.add(*line)) return *std::move(wrong);
+  return assembler.finish(model, initial);
+}
+
+}  // namespace faultline

@@ -1,0 +1,88 @@
+#include "nodes/machines/history_lines.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "check/history/run_rules.hpp"
+#include "nodes/machines/machine_setup.hpp"
+#include "sim/engine/equipment.hpp"
+#include "sim/process/context.hpp"
+#include "sim/scenario/machines.hpp"
+
+namespace faultline {
+namespace {
+
+constexpr std::string_view member_for_command = R"(, "command#": )";
+
+std::string_view without_outer_blanks(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(" \t\r"), text.size()));
+  return text.substr(0, text.find_last_not_of(" \t\r") + 1);
+}
+
+/// The runs of small letters in the text.
+std::vector<std::string> words_in_history_line(std::string_view text) {
+  std::vector<std::string> words(1);
+  for (const char c : text)
+    if (c >= 'a' && c <= 'z') words.back() += c;
+    else if (!words.back().empty()) words.emplace_back();
+  return words;
+}
+
+/// Is the name there in quotes, or as a keyword of EDN, and does a value follow?
+bool has_member_in_any_syntax(const std::string& line, const std::string& name) {
+  return std::ranges::any_of(std::array{'"' + name + "\":", '"' + name + "\" :", '\'' + name + "':", ':' + name + ' '},
+                             [&](const std::string& spelling) { return line.find(spelling) != line.npos; });
+}
+
+}  // namespace
+
+void declare_history(Context& ctx) {
+  const Scenario& scenario = ctx.step().equipment->scenario();
+  const MachineGroup& own = group_of_process(scenario, ctx.self());
+  if (history::model_of_group(own).empty()) return;
+  const HistoryRules rules = history::rules_of_run(scenario);
+  Time stalls_end{};
+  for (const MachineGroup& group : scenario.machines)
+    if (group.stalls.one_in > 0) stalls_end = std::max(stalls_end, group.stalls.to);
+  ctx.report(HistoryReport::Declared{placed_machines(scenario).at(index(ctx.self())).name, rules.model, rules.level,
+                                     rules.initial, rules.recovers_within.value_or(Duration{}),
+                                     own.workload.has_value(), stalls_end, scenario.until});
+}
+
+/// It does not parse the line, so that an event with a wrong syntax, or behind the prefix of a logger, is an error. A
+/// shell with -x shows its commands behind a plus.
+bool is_history_line(std::string_view line) {
+  line = without_outer_blanks(line);
+  if (!line.starts_with('{') && (!line.ends_with('}') || line.starts_with('+') || line.find('{') == line.npos))
+    return false;
+  std::string lower(line);
+  std::ranges::transform(lower, lower.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
+  const auto has = [&](const char* name) { return has_member_in_any_syntax(lower, name); };
+  if (has("f") && (has("type") || has("process"))) return true;
+  const std::vector<std::string> words = words_in_history_line(lower);
+  for (std::size_t i = 0; i + 1 < words.size(); ++i) {
+    if (words[i] != "type") continue;
+    const std::string& type = words[i + 1];
+    if (type == "invoke" || type == "ok" || type == "fail" || (type == "info" && (has("process") || has("value"))))
+      return true;
+  }
+  return false;
+}
+
+void report_history_line(Context& ctx, std::string_view line, std::int32_t command) {
+  line = without_outer_blanks(line);
+  std::string note(line);
+  if (command != 0 && note.ends_with('}'))
+    note.insert(note.size() - 1, std::string(member_for_command) + std::to_string(command));
+  ctx.note(note);
+  ctx.report(HistoryReport::Line{command, std::string(line)});
+}
+
+std::int32_t command_of_history_note(std::string_view note) {
+  std::int32_t command = 0;
+  if (const std::size_t at = note.rfind(member_for_command); at != note.npos)
+    std::from_chars(note.data() + at + member_for_command.size(), note.data() + note.size(), command);
+  return command;
+}
+
+}  // namespace faultline

@@ -1,0 +1,17 @@
+// recovery.hpp: judges RECOVERS, which says that the system serves its clients again after the last fault.
+#pragma once
+#include "check/check.hpp"
+
+namespace faultline {
+
+struct RecoveryRules {
+  Time calm{};            ///< the last beginning or end of a fault; 0 if there was none
+  std::string lasting{};  ///< why the faults are not over, such as "a server is down"; empty if they are
+  Duration limit{};       ///< 0: there is none, and the property cannot be violated
+  Time end{};             ///< of the run
+};
+
+/// The clients must be machines.
+void judge_recovery(const ClientHistory&, const RecoveryRules&, Tally&);
+
+}  // namespace faultline
