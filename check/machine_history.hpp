@@ -17,7 +17,7 @@ struct MachineHistory {
     Time ended_at = Time::max();           ///< also if its client has ended; Time::max() if it is open
   };
   std::vector<Place> places{};         ///< one for each of History::operations
-  std::vector<std::string> clients{};  ///< by Operation::client, such as "client0" or "own1 process 3"
+  std::vector<std::string> clients{};  ///< by Operation::client, such as "client0" or "own1/3"
 
   // These are set when the run is judged, if HISTORY does not hold. The numbers are of History::operations.
   std::optional<std::size_t> impossible{};  ///< the operation that cannot be

@@ -17,8 +17,8 @@ OperationResult result_in_history(const history::Operation& o, const history::Mo
 
 }  // namespace
 
-MachineOperations operations_of_machines(const ClientHistory& clients) {
-  MachineOperations all;
+OperationsOfMachines operations_of_machines(const ClientHistory& clients) {
+  OperationsOfMachines all;
   if (!clients.of_machines) return all;
   Duration slowest_answer{};
   for (std::size_t i = 0; i < clients.history->operations.size(); ++i) {

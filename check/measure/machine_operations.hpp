@@ -5,13 +5,13 @@
 
 namespace faultline {
 
-struct MachineOperations {
+struct OperationsOfMachines {
   std::vector<std::string> kinds{};  ///< the functions, such as "read"
   std::vector<ClientOperation> operations{};
 };
 
 /// Empty unless the clients are machines. A "fail" counts as Refused, because it mostly says that no server could be
 /// reached, and so must not end an outage. Only an answer such as that of a cas that did not match counts as Failed.
-MachineOperations operations_of_machines(const ClientHistory&);
+OperationsOfMachines operations_of_machines(const ClientHistory&);
 
 }  // namespace faultline

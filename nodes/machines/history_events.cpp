@@ -136,7 +136,7 @@ class HistoryAssembler {
     for (auto& [id, client] : clients_) {
       client.number = names.size();
       names.push_back(machines_.at(id.first.machine).name);
-      if (processes[id.first.machine].size() > 1 && !id.second.empty()) names.back() += " process " + id.second;
+      if (processes[id.first.machine].size() > 1 && !id.second.empty()) names.back() += "/" + id.second;
     }
   }
 

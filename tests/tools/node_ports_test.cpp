@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "nodes/catalog.hpp"
+#include "nodes/machines/history_lines.hpp"
 #include "nodes/machines/ports.hpp"
 #include "nodes/node.hpp"
 #include "nodes/ports.hpp"
@@ -63,6 +64,14 @@ void answer_wrongly(Script<Port>& h, std::string_view check) {
   constexpr int exit_code_1 = 256;
   h.at(0, p0, MachineReport::Booted{"db", 1}).at(0, p0, MachineReport::Started{0, false});
   if (check == "LOGS") h.at(5, p0, MachineReport::WroteForbiddenText{"panic", "panic: no log"});
+  if constexpr (std::is_same_v<Port, LinuxClients>) {
+    using namespace std::chrono_literals;
+    h.at(0, p0, HistoryReport::Declared{"db", "register", "", "", 1ms, false, Time{1ms}, Time{1s}});
+    const auto event = [](const std::string& type) {
+      return HistoryReport::Line{0, R"({"f": "read", "value": 7, "type": ")" + type + "\"}"};
+    };
+    h.at(6, p0, event("invoke")).at(9, p0, event("ok"));
+  }
   h.at(10, p0, MachineReport::Ended{0, "server", exit_code_1, "", false, false});
 }
 

@@ -9,6 +9,7 @@
 #include "tools/run/output_guard.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/trace/export.hpp"
+#include "tools/trace/export_history.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/stored_run.hpp"
 
@@ -22,12 +23,13 @@ std::optional<std::string> write(const Trace& trace, const std::string& format, 
   else if (format == "shiviz") export_shiviz(trace, live, out);
   else if (format == "perfetto") export_perfetto(trace, live, out);
   else if (format == "mermaid") export_mermaid(trace, live, out);
+  else if (format == "history") return export_history(trace, out);
   else if (format == "tla") return export_tla(trace, live, out);
   else return export_scenario(trace, out);
   return std::nullopt;
 }
 
-const std::vector<std::string> formats = {"jsonl", "shiviz", "perfetto", "mermaid", "tla", "scenario"};
+const std::vector<std::string> formats = {"jsonl", "shiviz", "perfetto", "mermaid", "tla", "scenario", "history"};
 
 class Export final : public Command {
   CommandHelp help() const override {
@@ -54,7 +56,8 @@ class Export final : public Command {
         "--format", Argument::word("FORMAT", [] { return formats; }), format_,
         "jsonl (default): one object for each event; shiviz: bestchai.bitbucket.io/shiviz; perfetto: "
         "ui.perfetto.dev; mermaid: a sequence diagram; tla: a module for tools/tlc; scenario: the scenario of the "
-        "run, with the processes that each fault affected");
+        "run, with the processes that each fault affected; history: what the clients of machines saw, for "
+        "`faultline history check`");
     options.option("--out", Argument::output("FILE", Writes::Scenario), out_,
                    "Write to this file instead of the standard output");
     options.flag("--records-only", records_only_, "Do not replay recordings; write only their messages and faults");

@@ -77,7 +77,7 @@ void print_operation_table(const std::vector<OperationRow>& rows, const Console&
 }
 
 /// Names the first requests whose clients do not know whether they took effect.
-void print_unanswered(const Measurements& m, const Console& console) {
+void print_unanswered(const Measurements& m, const MachineNames& machines, const Console& console) {
   constexpr std::size_t most = 3;
   const Duration usual = summarize_all(m).latency.p99;
   std::size_t count = 0;
@@ -87,8 +87,9 @@ void print_unanswered(const Measurements& m, const Console& console) {
     if (!is_unknown && !is_late) continue;
     if (++count > most) continue;
     const std::string request = o.text.empty() ? m.kinds[o.kind] : value_in_words(o.text);
-    print_wrapped(std::string(is_unknown ? "unknown: " : "still open: ") + request + " of process " +
-                      std::to_string(index(o.client)) + ", asked at " + rounded(o.due + o.waited),
+    const std::string client = machines.put_into("process " + std::to_string(index(o.client)));
+    print_wrapped(std::string(is_unknown ? "unknown: " : "still open: ") + request + " of " + client + ", asked at " +
+                      rounded(o.due + o.waited),
                   Style::Plain, console);
   }
   if (count > most) console.out << "  and " << grouped(count - most) << " more without an answer\n";
@@ -115,13 +116,15 @@ nlohmann::ordered_json operation_json(const OperationRow& row) {
 
 }  // namespace
 
-void print_operations(const Measurements& m, const Console& console) {
+void print_operations(const Measurements& m, const Console& console) { print_operations(m, {}, console); }
+
+void print_operations(const Measurements& m, const MachineNames& machines, const Console& console) {
   std::vector<OperationRow> rows = operation_rows(m);
   const std::vector<OperationRow> regional = rows_by_region(m);
   if (!regional.empty() && regional.front().region != regional.back().region)
     rows.insert(rows.end(), regional.begin(), regional.end());
   print_operation_table(rows, console);
-  print_unanswered(m, console);
+  print_unanswered(m, machines, console);
   const auto has_waited = [](const ClientOperation& o) { return o.waited > Duration{}; };
   if (summarize_all(m).latency.max > Duration{} && std::ranges::any_of(m.operations, has_waited))
     console.out << "  A latency includes the time for which a request waited for an earlier one of its client.\n";

@@ -52,9 +52,11 @@ std::string cause_text(const RunResult& result, const Outage& outage) {
 }
 
 std::string outage_text(const RunResult& result, const Outage& outage) {
-  const std::string who = outage.client ? "client of " + process_name(*outage.client) : "all clients";
+  const MachineNames& machines = result.machine_names;
+  std::string who = "all clients";
+  if (outage.client) who = machines.empty() ? "client of " + process_name(*outage.client) : machines.of(*outage.client);
   return who + ": no answer for " + rounded(outage.length()) + " from " + rounded(outage.from) +
-         (outage.to < result.measured->end ? "" : ", to the end") + cause_text(result, outage);
+         (outage.to < result.measured->end ? "" : ", to the end") + machines.put_into(cause_text(result, outage));
 }
 
 /// The answers over time as bars, with a mark below each fault. Left out if no outage is wide enough to be seen, or if
@@ -154,7 +156,7 @@ void print_measurements(const RunResult& result, const Console& console) {
   if (!m.operations.empty() || !m.unmeasured.empty()) console.heading("Clients");
   if (!m.unmeasured.empty()) print_wrapped("no latencies, because " + m.unmeasured, Style::Doubt, console);
   if (!m.operations.empty()) {
-    print_operations(m, console);
+    print_operations(m, result.machine_names, console);
     if (const double rate = answers_per_second(m); rate >= 1)
       console.out << "  " << grouped(static_cast<std::uint64_t>(rate + 0.5)) << " answers a second\n";
     print_costly_defaults();

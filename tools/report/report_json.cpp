@@ -86,6 +86,7 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
         {{"type", t.type}, {"module", t.module}, {"message", t.message}, {"sent", t.sent}, {"bytes", t.bytes}});
   report.update(ordered_json::parse(measurements_json(result)));
   add_machines_json(result, report);
+  if (!result.history_explanation.empty()) report["history_explanation"] = result.history_explanation;
   add_host_json(loaded.scenario, report);
   report["unreadable"] = result.unreadable;
   report["counts"] = {{"events", c.events},           {"records", c.records},     {"requests", c.requests},

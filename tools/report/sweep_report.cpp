@@ -8,6 +8,7 @@
 #include <ostream>
 #include <sstream>
 
+#include "check/history/run_rules.hpp"
 #include "sim/core/units.hpp"
 #include "sim/core/words.hpp"
 #include "sim/process/type_names.hpp"
@@ -86,19 +87,20 @@ void print_downtime_threshold(const Sweep& sweep, const Console& console) {
 void print_what_machines_lack(const Scenario& scenario, const std::vector<std::size_t>& shown, const Console& console) {
   constexpr std::array of_packets_and_faults{"messages", "between_regions", "work_between_regions", "lost",
                                              "traffic",  "skipped_faults",  "idle_faults"};
+  constexpr std::array of_history{"latency_p50", "latency_p99", "latency_max", "outage",  "downtime",
+                                  "succeeded",   "failed",      "refused",     "unknown", "open"};
+  const bool has_history = !history::rules_of_run(scenario).model.empty();
   const std::vector<RunValue> known = values_of({});
   const bool has_leader = std::ranges::any_of(scenario.machines, [](const auto& g) { return !g.leader.empty(); });
   for (const std::size_t i : shown) {
     if (i >= known.size() || std::ranges::count(of_packets_and_faults, known[i].name) > 0) continue;
     const std::string& name = known[i].name;
-    if (name != "leaderships" && name != "without_leader")
-      print_wrapped(name +
-                        " is not measured for machines, because Faultline does not understand their packets. "
-                        "A client can judge it, and exit with 1.",
-                    Style::Doubt, console);
-    else if (!has_leader)
-      print_wrapped(name + R"( is not measured, because no group of machines has the key "leader".)", Style::Doubt,
-                    console);
+    std::string why = " for machines";
+    if (std::ranges::count(of_history, name) > 0)
+      why = has_history ? "" : R"(, because no group of machines has the key "workload" or "history")";
+    else if (name == "leaderships" || name == "without_leader")
+      why = has_leader ? "" : R"(, because no group of machines has the key "leader")";
+    if (!why.empty()) print_wrapped(name + " is not measured" + why + ".", Style::Doubt, console);
   }
 }
 

@@ -4,6 +4,8 @@
 
 #include "check/history/explain.hpp"
 #include "check/history/formats.hpp"
+#include "check/history/transactions.hpp"
+#include "check/history/workloads.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -17,10 +19,14 @@ std::optional<std::string> write_history_file(const std::optional<ClientHistory>
   if (!clients)
     return "there is no history to write to " + path +
            ": the outermost protocol is no register or service whose checker keeps one, or nobody asked it for "
-           "anything. For a port of your own, "
+           "anything. Machines need a \"workload\", or a \"history\" whose events can be read. For a port of your own, "
            "add `std::optional<ClientHistory> history() const override` to its checker (check/check.hpp). Or let your "
            "algorithm provide a port of Faultline that has a history, such as ReplicatedStateMachine";
-  const auto& [history, model] = *clients;
+  const auto* const history = clients->history;
+  const auto* const model = clients->model;
+  if (is_picture(path) && clients->of_machines && (is_transactional(*model) || judge_workload(*history, *model)))
+    return path + " cannot be written: a picture shows an order of operations, and a " + std::string(model->name) +
+           " has none";
   std::string text;
   try {
     text = is_picture(path) ? to_svg(*history, *model, linearizable(*history, *model, {}))

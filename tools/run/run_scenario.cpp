@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "check/machine_history.hpp"
+#include "check/measure/machine_operations.hpp"
 #include "check/measure/recorder.hpp"
 #include "nodes/machines/cannot_start.hpp"
 #include "tools/cli.hpp"
@@ -22,7 +24,8 @@ class RunWatcher final : public Sink, public Observer {
   RunWatcher(const ScenarioRunOptions& options, const Scenario& scenario, const Deployment& deployment,
              RunResult& result)
       : sinks_(options.sinks),
-        result_(result) {
+        result_(result),
+        until_(scenario.until) {
     if (!wants_measurements(options, scenario)) return;
     recorder_.emplace(scenario, deployment);
     message_names_.emplace();
@@ -47,18 +50,37 @@ class RunWatcher final : public Sink, public Observer {
     if (machines_) machines_->observe(o);
   }
 
+  /// The operations of machines have no records, and are known only to their checker.
+  void see(const Judge& judge) {
+    const auto clients = judge.history();
+    if (!clients || !clients->of_machines) return;
+    result_.history_explanation = clients->of_machines->explanation;
+    if (recorder_) of_machines_ = operations_of_machines(*clients);
+  }
+
   /// Stores the measurements in the result, if the run was measured. Call this after the run.
   void finish(const JudgedRun& run) {
     if (!recorder_) return;
     if (machines_) result_.machines = machines_->summaries();
     result_.traffic = traffic();
     result_.measured = recorder_->finish();
+    if (!of_machines_.operations.empty()) add_operations_of_machines(run, *result_.measured);
     result_.measured->never_made = run.counts.overdue;
     for (std::size_t line = 0; line < run.faults.size(); ++line)
       if (run.faults[line].began && run.faults[line].effects == 0) result_.measured->idle_faults.push_back(line);
   }
 
  private:
+  /// A run in which nothing is left to happen ends early, but an open operation would stay open.
+  void add_operations_of_machines(const JudgedRun& run, Measurements& m) {
+    m.kinds = std::move(of_machines_.kinds);
+    m.operations = std::move(of_machines_.operations);
+    const bool is_waiting = std::ranges::count(m.operations, OperationResult::Open, &ClientOperation::result) > 0;
+    if (is_waiting && run.ended == EndReason::Quiescent) m.end = until_;
+    for (const ClientOperation& o : m.operations)  // a slow step may end after the run
+      m.end = std::max(m.end, o.result == OperationResult::Open ? o.due : o.ended);
+  }
+
   std::vector<Traffic> traffic() const {
     const auto name = [this](std::uint32_t type) {
       const std::string known = names_.type_name(type);
@@ -114,6 +136,8 @@ class RunWatcher final : public Sink, public Observer {
 
   const std::vector<Sink*>& sinks_;
   RunResult& result_;
+  const Time until_;
+  OperationsOfMachines of_machines_;
   std::optional<RunRecorder> recorder_;
   std::optional<MessageNames> message_names_;
   std::optional<MachineSummarizer> machines_;
@@ -155,7 +179,10 @@ JudgedRunOptions judging_options(const ScenarioRunOptions& options, const Scenar
   JudgedRunOptions judging;
   if (wants_measurements(options, scenario) || !options.sinks.empty()) judging.sink = &watcher;
   judging.stop = options.stop;
-  judging.after = options.after;
+  judging.after = [&](const Judge& judge) {
+    watcher.see(judge);
+    if (options.after) options.after(judge);
+  };
   judging.before = [&](const Simulator& run) {
     watcher.watch(run);
     if (options.before) options.before(run);

@@ -48,6 +48,7 @@ struct RunResult : JudgedRun {
   std::vector<std::string> costly_defaults;  ///< a sentence for each default that dominates a latency
   MachineNames machine_names{};
   std::vector<MachineSummary> machines{};  ///< only if the run was measured
+  std::string history_explanation{};       ///< of machines whose history is wrong, as `history check` gives it
 };
 
 /// Requests that had no answer when the run ended, though their processes were up.
