@@ -5,6 +5,7 @@
 
 #include "check/assumptions.hpp"
 #include "check/forgetful.hpp"
+#include "check/unasked_properties.hpp"
 #include "sim/process/handler_call.hpp"
 #include "sim/process/runs_program.hpp"
 #include "sim/recording/scheduled.hpp"
@@ -304,6 +305,7 @@ JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const Judg
   });
   if (options.go_on != GoOn::Never && result.ended == EndReason::Until)
     Extension(scenario, deployment, options, result).decide();
+  remove_unasked_properties(result.findings, scenario);
   return result;
 }
 

@@ -161,11 +161,11 @@ std::vector<std::vector<ProcessId>> voters(const RunFacts& f, std::span<Engine* 
 }
 
 /// Crashes and pauses are left out, because other faults may end them. `correct` tells of them.
-bool has_lasting_fault(const Engine& engine) {
-  const std::vector<FaultReport> reports = engine.faults.reports();
+bool has_lasting_fault(const Engine* engine) {
+  const std::vector<FaultReport> reports = engine->faults.reports();
   for (std::size_t line = 0; line < reports.size(); ++line) {
     if (!reports[line].began || reports[line].ended_at) continue;
-    const Fault& fault = engine.faults.resolved_line(line);
+    const Fault& fault = engine->faults.resolved_line(line);
     if (about(fault).lasts && !std::holds_alternative<CrashFault>(fault.what) &&
         !std::holds_alternative<PauseFault>(fault.what))
       return true;
@@ -200,8 +200,8 @@ RunFacts FactCollector::summarize(std::span<Engine* const> parts) {
     f.fair = f.fair && part->network.is_fair(f.correct);
     if (!f.lossless_since_disturbance) part->network.note_worst_links(f);
   }
-  if (!parts[0]->scenario.machines.empty())
-    for (const Engine* part : parts) f.has_lasting_fault = f.has_lasting_fault || has_lasting_fault(*part);
+  f.has_lasting_fault = !parts[0]->scenario.machines.empty() &&
+                        (std::ranges::count(f.correct, false) > 0 || std::ranges::any_of(parts, has_lasting_fault));
   f.extension = parts[0]->options.extension;
   f.voters = voters(f, parts);
   for (const Engine* part : parts) part->processes.equipment().add_facts(f);

@@ -6,7 +6,6 @@
 #include <ostream>
 #include <sstream>
 
-#include "check/history/run_rules.hpp"
 #include "sim/core/units.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/report/event_words.hpp"
@@ -99,16 +98,6 @@ void print_inner(const std::vector<const Finding*>& findings, const Console& con
   if (bad.size() > most) console.out << "  and " << grouped(bad.size() - most) << " more (--json names all)\n";
 }
 
-/// Is it a property of machines that needs a key which the scenario lacks?
-bool is_not_asked_for(const Finding& f, const Scenario& scenario) {
-  if (scenario.machines.empty() || f.reason != Reason::NotExercised) return false;
-  if (f.check == "HISTORY" || f.check == "RECOVERS") return history::rules_of_run(scenario).model.empty();
-  const auto forbids = [&](const MachineGroup& group) {
-    return !group.forbidden.empty() && group.is_client == (f.port == "LinuxClients");
-  };
-  return f.check == "LOGS" && std::ranges::none_of(scenario.machines, forbids);
-}
-
 void print_history_explanation(const RunResult& result, const Console& console) {
   if (result.history_explanation.empty()) return;
   console.heading("History");
@@ -118,8 +107,7 @@ void print_history_explanation(const RunResult& result, const Console& console) 
 
 void print_findings(const Loaded& loaded, const RunResult& result, const Console& console) {
   std::vector<const Finding*> outermost, inner;
-  for (const Finding& f : result.findings)
-    if (!is_not_asked_for(f, loaded.scenario)) (f.module.empty() ? outermost : inner).push_back(&f);
+  for (const Finding& f : result.findings) (f.module.empty() ? outermost : inner).push_back(&f);
   const std::string port(loaded.deployment.main()->root().algorithm->port->name);
   console.heading(result.machines.empty() ? "Properties of " + port : "Properties");
   print_properties(outermost, console);

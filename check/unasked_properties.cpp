@@ -1,0 +1,26 @@
+#include "check/unasked_properties.hpp"
+
+#include <algorithm>
+
+#include "check/history/run_rules.hpp"
+
+namespace faultline {
+namespace {
+
+bool does_group_ask_for(const MachineGroup& group, const Finding& f) {
+  if (f.check == "HISTORY" || f.check == "RECOVERS") return !history::model_of_group(group).empty();
+  if (f.check == "CLIENTS") return group.is_client && !group.workload;
+  return f.check != "LOGS" || (!group.forbidden.empty() && group.is_client == (f.port == "LinuxClients"));
+}
+
+}  // namespace
+
+void remove_unasked_properties(std::vector<Finding>& findings, const Scenario& scenario) {
+  if (scenario.machines.empty()) return;
+  std::erase_if(findings, [&](const Finding& f) {
+    return f.reason == Reason::NotExercised && !scenario.expect.properties.contains(f.check) &&
+           std::ranges::none_of(scenario.machines, [&](const auto& group) { return does_group_ask_for(group, f); });
+  });
+}
+
+}  // namespace faultline

@@ -1,0 +1,11 @@
+// unasked_properties.hpp: some properties of machines need a key in the scenario, such as LOGS "forbid".
+#pragma once
+#include "check/check.hpp"
+
+namespace faultline {
+
+/// Removes the findings on such properties if the key is missing and `expect` does not name them, because "not
+/// exercised" would say that the run lacks something. Also that on CLIENTS, if no client has a command.
+void remove_unasked_properties(std::vector<Finding>&, const Scenario&);
+
+}  // namespace faultline
