@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "check/checks_of_clients.hpp"
 #include "tools/page/story_lines.hpp"
 
 namespace faultline::tools {
@@ -44,10 +45,11 @@ void add_operations(const RunLog& log, Time end, std::vector<StoryLine>& lines) 
   for (const MachineOperations::Told& told : all) {
     const std::string text = story_lines::with_blank_before_units(told.text);
     const auto violation = std::ranges::find_if(lines, [&](const StoryLine& line) {
-      return told.is_impossible && line.tone == Tone::Broken && line.event == told.record;
+      return told.is_impossible && std::ranges::count(line.checks, check_of_client_history) > 0;
     });
     if (violation != lines.end()) {  // the headline has the sentence of the checker
       violation->parts = {{text + ". That cannot be."}};
+      violation->event = told.record;
       continue;
     }
     lines.push_back(line_about_event(log, told.record, Tone::Clients, text + ".", end));

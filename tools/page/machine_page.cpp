@@ -3,6 +3,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "check/checks_of_clients.hpp"
 #include "tools/page/connections.hpp"
 #include "tools/trace/text.hpp"
 
@@ -105,7 +106,12 @@ void show_machines(const MachineNames& names, const RunLog& log, ordered_json& d
       name(part["text"]);
     }
   }
-  for (ordered_json& verdict : document["verdicts"]) shown.renumber(verdict["record"]);
+  const auto impossible = log.operations ? log.operations->impossible() : std::nullopt;
+  for (ordered_json& verdict : document["verdicts"]) {
+    if (impossible && verdict["check"].get<std::string>() == check_of_client_history)
+      verdict["record"] = log.operations->record_of(*impossible);
+    shown.renumber(verdict["record"]);
+  }
   if (!document["history"].is_null())
     for (ordered_json& operation : document["history"]["operations"]) shown.renumber(operation["record"]);
   for (ordered_json& operation : document["operations"])  // its request and its answer, or -1

@@ -86,10 +86,9 @@ std::string operations_of_machines_json(const ClientHistory& clients, const Mach
   const std::string text = has_order ? add_in_linear_order(clients, rows) : add_as_they_began(clients, rows);
   for (std::size_t row = 0; row < rows.listed.size(); ++row) {
     const std::size_t i = rows.listed[row];
-    const MachineHistory::Place& place = machines.places.at(i);
     rows.rows[row].update({{"name", machines.clients.at(clients.history->operations[i].client)},
                            {"server", operations.server_of(i)},
-                           {"record", place.ended.value_or(place.invoked)},
+                           {"record", operations.record_of(i)},
                            {"contradicted", std::ranges::count(machines.contradicted, i) > 0}});
   }
   return json_document({{"text", text}, {"operations", rows.rows}}, -1);

@@ -47,8 +47,14 @@ bool MachineOperations::is_event(const Record& r) const {
 
 void MachineOperations::add(const Record& r) {
   const std::uint64_t position = records_++;
-  if (!is_event(r) || r.body.find("\"node\"") == r.body.npos) return;
-  const auto name = std::ranges::find(names_.all(), member_in_words(event_in_line(r.body), "node"));
+  if (!is_event(r)) return;
+  const nlohmann::json event = event_in_line(r.body);
+  const std::pair client(r.process,
+                         member_in_words(event, "process") + " " + std::to_string(command_of_history_note(r.body)));
+  if (member_in_words(event, "type") == "invoke")
+    open_[client] = &notes_.emplace(std::pair(r.process, r.at), Notes{position})->second;
+  else if (const auto open = open_.extract(client)) open.mapped()->ended = position;
+  const auto name = std::ranges::find(names_.all(), member_in_words(event, "node"));
   if (name != names_.all().end())
     servers_[position] = ProcessId{static_cast<std::uint32_t>(name - names_.all().begin())};
 }
@@ -58,6 +64,20 @@ void MachineOperations::see(const Judge& judge) {
   if (!clients || !clients->of_machines) return;
   history_ = *clients->history;
   places_ = *clients->of_machines;
+  auto unused = notes_;
+  for (std::size_t i = 0; i < places_.places.size(); ++i) {
+    MachineHistory::Place& place = places_.places[i];
+    const auto [notes, end] = unused.equal_range({place.machine, history_.operations.at(i).invoked.at});
+    if (notes == end) continue;
+    place.invoked = notes->second.invoked;
+    if (place.ended && notes->second.ended) place.ended = notes->second.ended;
+    unused.erase(notes);
+  }
+}
+
+std::uint64_t MachineOperations::record_of(std::size_t operation) const {
+  const MachineHistory::Place& place = places_.places.at(operation);
+  return place.ended.value_or(place.invoked);
 }
 
 ProcessId MachineOperations::server_at(std::uint64_t record) const {

@@ -30,16 +30,27 @@ class MachineOperations final : public Sink {
   ProcessId server_at(std::uint64_t record) const;
   /// The server that has answered the operation with this number, or that was asked; empty if no line names it.
   std::string server_of(std::size_t operation) const;
+  /// The position in the trace of the event that ends the operation, or else of the one that begins it.
+  std::uint64_t record_of(std::size_t operation) const;
+  std::optional<std::size_t> impossible() const { return places_.impossible; }
   /// The operation that cannot be, and those that show it. If there are few, also all others but the final reads.
   std::vector<Told> tell() const;
 
  private:
+  /// The two notes of an operation. MachineHistory has only the positions of their steps.
+  struct Notes {
+    std::uint64_t invoked = 0;
+    std::optional<std::uint64_t> ended{};
+  };
+
   Told told(std::size_t operation) const;
 
   const MachineNames names_;
   std::vector<bool> has_history_;  // by process
   std::uint64_t records_ = 0;
-  std::map<std::uint64_t, ProcessId> servers_;  // by position in the trace
+  std::map<std::uint64_t, ProcessId> servers_;                // by position in the trace
+  std::multimap<std::pair<ProcessId, Time>, Notes> notes_;    // by the machine and the time of the invocation
+  std::map<std::pair<ProcessId, std::string>, Notes*> open_;  // by machine, and "process" and command of the line
   history::History history_;
   MachineHistory places_;
 };

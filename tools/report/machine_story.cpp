@@ -95,7 +95,7 @@ std::vector<std::string> MachineStoryteller::lines(std::uint64_t last_record, co
   std::vector<Told> all;
   for (const MachineOperations::Told& operation : operations_.tell()) {
     if (operation.is_impossible) last_record = std::max(last_record, operation.record);
-    const std::string text = operation.text + (operation.is_impossible ? ", which cannot be" : "");
+    const std::string text = operation.text + (operation.is_impossible ? "; that cannot be" : "");
     all.push_back({operation.record, {.at = operation.at, .kind = Kind::Note}, text});
   }
   std::erase_if(all, [&](const Told& told) { return told.position > last_record; });
@@ -123,6 +123,7 @@ std::string MachineStoryteller::sentence_of(const Told& told, const std::vector<
   if (r.kind == Kind::Note) return told.text;
   if (r.kind == Kind::Restart) return names_.of(r.process) + " is up again";
   const Fault& fault = plan.at(r.number);
+  if (std::holds_alternative<RestartFault>(fault.what)) return {};  // the machine tells that
   if (r.kind == Kind::Heal)
     return std::holds_alternative<CrashFault>(fault.what) ? "" : "this ends: " + names_.put_into(sentence(fault));
   const auto& when = scenario_.faults[r.number].when;
@@ -131,8 +132,8 @@ std::string MachineStoryteller::sentence_of(const Told& told, const std::vector<
   event.peer = when->peer;
   event.delay = when->delay;
   event.text = when->text;
-  const Target written = first_target_of(scenario_.faults[r.number]);
-  if (event_role_of(written) != EventRole::Process) event.process = when->process;
+  const bool is_at_target = event_role_of(first_target_of(scenario_.faults[r.number])) == EventRole::Process;
+  if (!is_at_target) event.process = r.cause.process == nobody ? when->process : Target{std::vector{r.cause.process}};
   return names_.put_into(sentence(fault) + " " + in_words(event));
 }
 
