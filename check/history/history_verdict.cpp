@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/history/isolation_levels.hpp"
 #include "check/history/verdict_text.hpp"
 #include "sim/scenario/json_text.hpp"
 
@@ -114,6 +115,9 @@ HistoryVerdict verdict_on_transactions(const History& history, const Isolated& i
   if (i.verdict != Verdict::Violated) return result;
   const Anomaly& worst = i.anomalies.at(0);
   result.kind = worst.name;
+  // The order of a process is a part of real time, and it is chance whether a cycle needs more than one process.
+  if (rules_of(level).order == Order::RealTime && result.kind.ends_with("-process"))
+    result.kind = result.kind.substr(0, result.kind.rfind('-')) + "-realtime";
   result.sentence = "not " + std::string(isolation_names[static_cast<std::size_t>(level)]) + ", because of " +
                     worst.name + ": " + json_text::shorten(as_one_line(worst.story), 400);
   for (const std::size_t t : worst.transactions) {

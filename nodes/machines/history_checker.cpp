@@ -119,7 +119,7 @@ class MachineHistoryJudge {
     if (operations_.empty() && !workloads_.empty()) return "no client made a request";
     if (operations_.empty()) return "no client printed an event; a program must flush its output after each line";
     if (std::ranges::none_of(operations_, [&](const history::Operation& o) { return is_successful_write(o); }))
-      return "no write succeeded";
+      return "no write succeeded" + all_.usual_error([&](const history::Operation& o) { return is_write(o, model_); });
     std::set<history::Value> unread;
     bool has_final = false, has_final_answer = false;
     for (std::size_t i = 0; i < operations_.size(); ++i)
@@ -132,10 +132,11 @@ class MachineHistoryJudge {
       if (model_.name == history::Queue::name && !o.result.nil()) continue;
       for (const history::Value& key : model_.touches(o)) unread.erase(key);
     }
-    if (!has_final_answer && (has_final || !workloads_.empty())) return "no final read succeeded";
+    const std::string error = all_.usual_error(&history::Operation::is_final);
+    if (!has_final_answer && (has_final || !workloads_.empty())) return "no final read succeeded" + error;
     if (unread.empty()) return "";
-    if (model_.name == history::Queue::name) return "the final reads did not reach the end of the queue";
-    return "no final read of the key " + history::brief_text(*unread.begin()) + " succeeded";
+    if (model_.name == history::Queue::name) return "the final reads did not reach the end of the queue" + error;
+    return "no final read of the key " + history::brief_text(*unread.begin()) + " succeeded" + error;
   }
 
   HistoryOfRun& all_;
@@ -159,12 +160,14 @@ struct MachineHistoryChecker::State {
     const bool has_lasting_stalls = rules->stalls_end >= end;
     const bool is_server_down = std::ranges::any_of(down, [&](ProcessId p) { return !clients.contains(p); });
     const bool has_lasting_fault = run.has_lasting_fault || !run.fair || has_lasting_stalls;
-    return {.calm = std::max(run.last_disturbance, has_lasting_stalls ? Time{} : rules->stalls_end),
+    const Time calm = std::max(run.last_disturbance, has_lasting_stalls ? Time{} : rules->stalls_end);
+    return {.calm = calm,
             .lasting = is_server_down      ? "a server is down"
                        : has_lasting_fault ? "a fault still lasts"
                                            : "",
             .limit = rules->recovers_within,
-            .end = end};
+            .end = end,
+            .usual_error = all->usual_error([&](const history::Operation& o) { return o.invoked.at >= calm; })};
   }
 };
 
@@ -208,10 +211,10 @@ void MachineHistoryChecker::finish(const RunFacts& run, Tally& tally) {
     const JudgedPosition position(wrong->record);
     tally.broken("CLIENTS", wrong->record, [&] {
       return Violation{"wrote-wrong-event",
-                       "{} wrote an event at {} that cannot be read, because {}: {}",
+                       "{} wrote an event at {} that cannot be read ({}): {}",
                        {wrong->machine, wrong->at, wrong->why, json_text::shorten(wrong->text, 200)}};
     });
-    return leave_open(Reason::Undecided, "an event of " + wrong->machine + " cannot be read, because " + wrong->why);
+    return leave_open(Reason::Undecided, "an event of " + wrong->machine + " cannot be read");
   }
   s.all = std::get<HistoryOfRun>(std::move(read));
   MachineHistoryJudge judge(*s.all, *s.model, *level, s.workloads);

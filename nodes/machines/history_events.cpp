@@ -33,7 +33,7 @@ using ClientOfHistory = std::pair<HistoryEvents::Source, std::string>;
 struct ParsedEvent {
   const HistoryEvents::Line* line = nullptr;
   ClientOfHistory client{};
-  std::string type{};
+  std::string type{}, error{};
   std::string members{};  ///< those that count, each behind a comma
 };
 
@@ -49,6 +49,7 @@ std::string parse_history_line(ParsedEvent& event) {
     if (is("process") && !member.is(json_text::JsonType::Null))
       event.client.second = member.is(json_text::JsonType::String) ? member.string() : member.text();
     if (is("type") && member.is(json_text::JsonType::String)) event.type = member.string();
+    if (is("error") && member.is(json_text::JsonType::String)) event.error = member.string();
     for (const std::string_view known : {"type", "f", "key", "value", "final?"})
       if (is(known)) event.members += ", \"" + std::string(known) + "\": " + std::string(member.text());
   }
@@ -78,6 +79,7 @@ class HistoryAssembler {
     if (open) {
       places[*open].ended = line.record;
       places[*open].ended_at = line.at;
+      if (event.type != "ok" && !event.error.empty()) result_.errors[*open] = event.error;
       open.reset();
     } else {
       open = places.size();
@@ -162,6 +164,15 @@ std::string HistoryOfRun::with_names(const std::string& text) const {
       with_numbers_replaced(text, "client ", [&](std::size_t n) { return n < names.size() ? names[n] : ""; });
   for (std::size_t at = named.find(" to at "); at != named.npos; at = named.find(" to at ", at)) named.erase(at + 3, 3);
   return named;
+}
+
+std::string HistoryOfRun::usual_error(const std::function<bool(const history::Operation&)>& is_chosen) const {
+  std::map<std::string, std::size_t> counts;
+  for (const auto& [operation, error] : errors)
+    if (is_chosen(history.operations[operation])) ++counts[error];
+  const auto usual = std::ranges::max_element(counts, {}, [](const auto& counted) { return counted.second; });
+  return usual == counts.end() ? ""
+                               : "; the usual error was " + json_text::quote(json_text::shorten(usual->first, 200));
 }
 
 void HistoryEvents::boot(ProcessId machine, const std::string& name) {

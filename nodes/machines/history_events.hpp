@@ -1,5 +1,6 @@
 // history_events.hpp: makes one history of the lines of all clients of a run.
 #pragma once
+#include <functional>
 #include <map>
 #include <variant>
 
@@ -18,10 +19,13 @@ struct UnreadableEvent {
 struct HistoryOfRun {
   history::History history{};
   MachineHistory of_machines{};
-  std::vector<std::uint64_t> records{};  ///< the position in the trace of each event, by Moment::order - 1
+  std::vector<std::uint64_t> records{};         ///< the position in the trace of each event, by Moment::order - 1
+  std::map<std::size_t, std::string> errors{};  ///< the member "error" of a "fail" or an "info", by operation
 
   /// The text with "client0" in place of "client 0".
   std::string with_names(const std::string& text) const;
+  /// Such as `; the usual error was "timed out"`, of the chosen operations. Empty if they have no errors.
+  std::string usual_error(const std::function<bool(const history::Operation&)>& is_chosen) const;
 };
 
 class HistoryEvents {

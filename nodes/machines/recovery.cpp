@@ -31,7 +31,8 @@ class RecoveryJudge {
     const bool had_fault = rules_.calm > Time{};
     const bool has_limit = had_fault && rules_.lasting.empty() && rules_.limit > Duration{};
     if (const auto late = has_limit ? find_late_attempt() : std::nullopt) return blame(*late);
-    if (had_fault && served_ == Time::max()) return leave_open(Reason::NoProgress, why_never_served());
+    if (had_fault && served_ == Time::max())
+      return leave_open(Reason::NoProgress, why_never_served() + rules_.usual_error);
     if (const std::string silence = silence_at_end(); !silence.empty()) return leave_open(Reason::NoProgress, silence);
     if (!rules_.lasting.empty()) return leave_open(Reason::NotExercised, rules_.lasting + " at the end of the run");
     if (!had_fault) return leave_open(Reason::NotExercised, "the run had no fault");
@@ -80,7 +81,7 @@ class RecoveryJudge {
     tally_.broken(check, places_[late].ended.value_or(places_[late].invoked), [&] {
       return Violation{"not-recovered",
                        "no {} succeeded within {} after the last fault at {}, although clients went on trying; {}",
-                       {noun(), json::to_text(rules_.limit), rules_.calm, first}};
+                       {noun(), json::to_text(rules_.limit), rules_.calm, first + rules_.usual_error}};
     });
   }
 

@@ -5,10 +5,11 @@
 namespace faultline {
 
 struct RecoveryRules {
-  Time calm{};            ///< the last beginning or end of a fault; 0 if there was none
-  std::string lasting{};  ///< why the faults are not over, such as "a server is down"; empty if they are
-  Duration limit{};       ///< 0: there is none, and the property cannot be violated
-  Time end{};             ///< of the run
+  Time calm{};                ///< the last beginning or end of a fault; 0 if there was none
+  std::string lasting{};      ///< why the faults are not over, such as "a server is down"; empty if they are
+  Duration limit{};           ///< 0: there is none, and the property cannot be violated
+  Time end{};                 ///< of the run
+  std::string usual_error{};  ///< since `calm`, as the end of a sentence
 };
 
 /// The clients must be machines.
