@@ -116,7 +116,8 @@ void MachineStep::set_agenda_timer() {
   if (!group_.final_commands.empty()) consider(finale_of(scenario()));
   if (state_.stop && state_.stop->kills_at) consider(*state_.stop->kills_at);
   if (next == Time::max()) return;
-  next = std::min(next, now + std::chrono::seconds(1));
+  // A fast clock ends each wait too early, so without a shortest wait the time might never come.
+  next = std::clamp<Time>(next, now + std::chrono::microseconds(100), now + std::chrono::seconds(1));
   if (state_.looks_at && *state_.looks_at <= next) return;
   state_.looks_at = next;
   ctx_.set_timer(next - now, MachineTimer::Agenda{next});

@@ -79,7 +79,8 @@ void print_table_of_machines(const std::vector<MachineSummary>& machines, const 
                    {std::exchange(address, ""), Style::Dim},
                    {printable(command.program) + role_in_brackets(command)},
                    state_of_command(command, machine)});
-    if (!name.empty()) table.row({{name}, {address, Style::Dim}, {""}, {"has no command"}});
+    const char* const without_command = machine.is_client ? "makes the requests of its workload" : "has no command";
+    if (!name.empty()) table.row({{name}, {address, Style::Dim}, {""}, {without_command}});
   }
   table.print(console);
   if (shown < machines.size())

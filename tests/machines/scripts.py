@@ -1,0 +1,51 @@
+"""Runs scenarios whose machines have scripts of the shell. The first argument of the test is the program faultline."""
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+from typing import Any
+
+Json = dict[str, Any]
+
+
+def sh(script: str) -> list[str]:
+    return ["sh", "-c", script]
+
+
+def group(script: str, **keys: Any) -> Json:
+    return {"command": sh(script), **keys}
+
+
+class Run:
+    """It lasts 10 s, so the final commands start at 8 s."""
+
+    def __init__(self, faults: list[Json] | None = None, until: str = "10s", **machines: Json) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            file, logs = pathlib.Path(folder) / "s.json", pathlib.Path(folder) / "logs"
+            file.write_text(json.dumps({"machines": machines, "faults": faults or [], "until": until}))
+            done = subprocess.run([sys.argv[1], "run", file, "--json", "--logs", logs], capture_output=True, text=True)
+            assert done.returncode in (0, 1, 3), done.stdout + done.stderr
+            self.logs = {log.stem: log.read_text() for log in logs.iterdir()}
+        self.report: Json = json.loads(done.stdout)
+        self.verdict: str = self.report["verdict"]
+
+    def __repr__(self) -> str:
+        return f"{self.verdict}: {self.report['properties']}\n{self.logs}"
+
+    def findings(self, check: str, verdict: str) -> str:
+        """The findings with this verdict as one text, which is empty if there are none."""
+        return "".join(repr(p) for p in self.report["properties"] if (p["check"], p["verdict"]) == (check, verdict))
+
+    def times(self, machine: str, text: str) -> list[float]:
+        """When the machine logged the text, in seconds that are rounded to tenths."""
+        lines = [line for line in self.logs[machine].splitlines() if text in line]
+        return [round(float(line[1:line.index("s]")]), 1) for line in lines]
+
+
+def run_tests(names: Json) -> None:
+    """Runs those whose names have all words of the other arguments."""
+    for name, test in list(names.items()):
+        if name.startswith("test_") and all(word in name for word in sys.argv[2:]):
+            print(name, flush=True)
+            test()
