@@ -73,7 +73,7 @@ RandomRequest draw_request(const WorkloadPlan& plan, std::uint64_t i, const Seen
   Draws pace(plan.key.of(i, 0)), content(plan.key.of(i, 1));
   const Duration think = std::min(plan.workload.think, plan.end.time_since_epoch());
   request.think = Duration(pace.below(2 * static_cast<std::uint64_t>(think.count()) + 1));
-  if (pace.below(one_move_in) == 0 && plan.servers.size() > 1)
+  if (pace.below(one_move_in) == 0 && i > 0 && plan.servers.size() > 1)
     request.skipped = 1 + static_cast<std::uint32_t>(pace.below(plan.servers.size() - 1));
   request.operation = draw_operation(plan, i, seen, content);
   return request;

@@ -39,6 +39,12 @@ std::optional<WireAnswer> ServerExchange::see(nodes::Machine& machine, const Wor
   return std::nullopt;
 }
 
+WireAnswer ServerExchange::time_out(nodes::Machine& machine) {
+  if (stage == Stage::Sent) return give_up(machine, "no answer in time");
+  if (stage == Stage::AskingSentinel) return give_up(machine, "no answer of the Sentinel in time");
+  return give_up(machine, stage == Stage::Greeting ? "no answer to the greeting in time" : "no connection in time");
+}
+
 WireAnswer ServerExchange::give_up(nodes::Machine& machine, std::string why) {
   const bool may_have_effect = stage == Stage::Sent && !only_reads(operation);
   close(machine);

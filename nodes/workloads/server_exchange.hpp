@@ -16,18 +16,17 @@ struct ServerExchange {
   WireOperation operation{};
   std::string received{};
 
-  bool is_busy() const { return stage != Stage::Closed && stage != Stage::Idle; }
-
-  /// It must not be busy. The connection of the last operation is used again if it leads to the same server.
+  /// The last operation must have ended. Its connection is used again if it leads to the same server.
   void begin(nodes::Machine&, const WorkloadPlan&, std::uint32_t to_server, WireOperation);
   /// Returns the answer if the operation has ended.
   std::optional<WireAnswer> see(nodes::Machine&, const WorkloadPlan&, const nodes::MachineOutput::Transfer&);
   /// Ends the operation and the connection.
-  WireAnswer give_up(nodes::Machine&, std::string why);
+  WireAnswer time_out(nodes::Machine&);
   /// The next operation gets a new connection.
   void close(nodes::Machine&);
 
  private:
+  WireAnswer give_up(nodes::Machine&, std::string why);
   void connect(nodes::Machine&, const WorkloadServer&, Stage);
   void send(nodes::Machine&, const std::string& bytes, Stage);
   void send_operation(nodes::Machine&, const WorkloadPlan&);

@@ -64,7 +64,7 @@ class WorkloadStep {
     if (state_.next == Next::Start) start();
     else if (state_.next == Next::Request) make_request();
     else if (state_.next == Next::FinalRead) make_final_read();
-    else complete(state_.exchange.give_up(computer_.at(ctx_), "timed out"));
+    else complete(state_.exchange.time_out(computer_.at(ctx_)));
     go_on(computer_.go_on(ctx_));
   }
   void receive(const nodes::Packet& packet) {
