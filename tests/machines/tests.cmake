@@ -15,3 +15,4 @@ foreach(language go python node java rust)
   faultline_machine_test(${language}_seeds machines
     ${CMAKE_CURRENT_LIST_DIR}/in_language $<TARGET_FILE:faultline> ${language} 20)
 endforeach()
+faultline_machine_test(wire_formats machines ${CMAKE_CURRENT_LIST_DIR}/wire_formats $<TARGET_FILE:faultline>)
