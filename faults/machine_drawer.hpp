@@ -67,6 +67,8 @@ class MachineFaultDrawer {
   void add_one(const std::string& kind);
   /// Adds a crash or a kill that lasts at most so long, if the model allows one more.
   void add_stop(Moment, Duration lasts, Target, const std::string& kind);
+  /// One of `stops_`.
+  std::string stop_for(const std::optional<FaultTrigger>&);
   Duration length_from(Time);
   Duration short_downtime();
   List few_servers();

@@ -18,8 +18,8 @@ bool MachineFaultDrawer::add_episode() {
 /// The same event is hit again and again, each time in a part of the run of its own.
 bool MachineFaultDrawer::add_stops_at_one_event() {
   if (stops_.empty()) return false;
-  const std::string kind = pick(stops_);
   const std::optional<FaultTrigger> event = usual_event(ready_).when;
+  const std::string kind = stop_for(event);
   const Target target = !event || one_in(3) ? Target{servers_} : event_target(EventRole::Process);
   const auto count = static_cast<std::int64_t>(1 + draws_.below(8));
   const Duration part = (calm_from_ - ready_) / count;
@@ -36,8 +36,8 @@ bool MachineFaultDrawer::add_stops_at_one_event() {
 /// If they come back at different times, the first ones decide without the others.
 bool MachineFaultDrawer::add_stop_of_all() {
   if (stops_.empty()) return false;
-  const bool keeps_power = pick(stops_) == about_kill.name;
   Moment moment = one_in(3) ? Moment{any_time()} : usual_event(any_time());
+  const bool keeps_power = stop_for(moment.when) == about_kill.name;
   const Duration lasts = length_from(moment.at);
   if (moment.when) moment.when->latest = in_whole_milliseconds(moment.at + (calm_from_ - moment.at) / 4);
   const List late = servers_.size() > 1 && one_in(2) ? few_servers() : List{};
@@ -89,7 +89,7 @@ bool MachineFaultDrawer::add_change_of_majority() {
   const Time begin =
       std::max(in_whole_milliseconds(ready_ + between({}, calm_from_ - ready_ - first - second)), ready_);
   add_absence(begin, first, minority, pick(absences));
-  const std::string stop = one_in(4) ? stops_.back() : stops_.front();  // mostly a loss of power
+  const std::string stop = stop_for({});
   add_absence(begin + first, short_downtime(), common, stop);
   add_absence(begin + first, second, without(without(members, minority), common), pick(absences));
   return true;

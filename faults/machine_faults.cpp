@@ -14,7 +14,8 @@ void MachineFaultDrawer::add_few_faults() {
   for (const std::string& often : allowed_of({CrashFault::about.name, PartitionFault::about.name}))
     kinds.push_back(often);
   if (!one_in(4)) kinds = some_of(kinds, 1 + draws_.below(2));
-  for (auto count = 1 + draws_.below(2) + draws_.below(3); count > 0; --count) add_one(pick(kinds));
+  const std::uint64_t fewest = 1 + draws_.below(2);
+  for (auto count = fewest + draws_.below(3); count > 0; --count) add_one(pick(kinds));
 }
 
 void MachineFaultDrawer::add_one(const std::string& kind) {
@@ -40,6 +41,12 @@ void MachineFaultDrawer::add_stop(Moment moment, Duration lasts, Target target, 
   --may_stay_down_;
   if (std::holds_alternative<List>(target)) target = some_of(servers_, 1);
   add(std::move(moment), std::nullopt, CrashFault{std::move(target), keeps_power});
+}
+
+/// A loss of power shows most of what a kill shows, and at an event of the disk it shows far more.
+std::string MachineFaultDrawer::stop_for(const std::optional<FaultTrigger>& when) {
+  const bool is_of_disk = when && is_event_of_machine(when->event) && when->event != TriggerEvent::Accepts;
+  return one_in(is_of_disk ? 6 : 3) ? stops_.back() : stops_.front();
 }
 
 /// Half of the faults are long, so that they outlast the timeouts of the system.

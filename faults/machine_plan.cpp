@@ -110,7 +110,7 @@ void MachineFaultDrawer::add(Moment moment, std::optional<Duration> lasts, Compi
 
 void MachineFaultDrawer::add_stalls() {
   const ThreadStalls stalls{
-      .one_in = 8U << draws_.below(9),
+      .one_in = 8U << draws_.below(8),
       .longest = std::min(pick<Duration>({5ms, 50ms, 250ms, 250ms, 500ms}), with_two_digits(longest_ / 4)),
       .from = ready_,
       .to = in_whole_milliseconds(calm_from_)};
