@@ -155,21 +155,23 @@ ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
     if (word == std::end(words_of_restart)) wrong(x, R"(, where "no", "on-failure" or "always" is expected)");
     else out.restart = static_cast<MachineGroup::Restart>(word - std::begin(words_of_restart));
   };
-  return {{key_of_program, [this, &out](Value x) { out.commands.push_back(machine_command(x)); }},
-          {"commands", [this, &out](Value x) { machine_commands(x, out.commands); }},
-          {"setup", [this, &out](Value x) { machine_setup(x, out.setup); }},
-          {"environment", [this, &out](Value x) { machine_environment(x, out.environment); }},
-          {"files", [this, &out](Value x) { machine_files(x, out.files); }},
-          {"restart", restart},
-          {"leader", line_of_log(out.leader)},
-          {"follower", line_of_log(out.follower)},
-          {"cpus", whole(out.cpus, 1, most_cpus_of_machine)},
-          {"ready", line_of_log(out.ready)},
-          {"forbid", forbidden_texts(out.forbidden)},
-          {"finally", [this, &out](Value x) { machine_setup(x, out.final_commands); }},
-          {"upgrade", [this, &out](Value x) { one_or_list(x, [&](Value one) { machine_upgrade(one, out); }); }},
-          {"tolerates", tolerated_faults(out.tolerated)},
-          {"stalls", [this, &out](Value x) { machine_stalls(x, out.stalls); }}};
+  Members keys{{key_of_program, [this, &out](Value x) { out.commands.push_back(machine_command(x)); }},
+               {"commands", [this, &out](Value x) { machine_commands(x, out.commands); }},
+               {"setup", [this, &out](Value x) { machine_setup(x, out.setup); }},
+               {"environment", [this, &out](Value x) { machine_environment(x, out.environment); }},
+               {"files", [this, &out](Value x) { machine_files(x, out.files); }},
+               {"restart", restart},
+               {"cpus", whole(out.cpus, 1, most_cpus_of_machine)},
+               {"finally", [this, &out](Value x) { machine_setup(x, out.final_commands); }},
+               {"upgrade", [this, &out](Value x) { one_or_list(x, [&](Value one) { machine_upgrade(one, out); }); }},
+               {"tolerates", tolerated_faults(out.tolerated)},
+               {"stalls", [this, &out](Value x) { machine_stalls(x, out.stalls); }}};
+  const Members of_log{{"ready", line_of_log(out.ready)},
+                       {"forbid", forbidden_texts(out.forbidden)},
+                       {"leader", line_of_log(out.leader)},
+                       {"follower", line_of_log(out.follower)}};
+  keys.insert(keys.end(), of_log.begin(), of_log.end());
+  return keys;
 }
 
 void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup& out, Members members) {

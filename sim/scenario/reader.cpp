@@ -68,7 +68,7 @@ std::vector<Problem> ScenarioReader::problems() const {
 /// Turns a key that is usual in tools for containers into ours, if the object has that one. Other keys stay.
 static std::string in_our_words(const std::string& key, const std::vector<std::string>& keys) {
   constexpr std::pair<std::string_view, std::string_view> words[] = {
-      {"services", "machines"}, {"env", "environment"}, {"cmd", "command"}};
+      {"services", "machines"}, {"env", "environment"}, {"cmd", "command"}, {"depends_on", "after"}};
   for (const auto& [theirs, ours] : words)
     if (key == theirs && std::ranges::count(keys, ours) > 0) return std::string(ours);
   return key;

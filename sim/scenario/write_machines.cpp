@@ -132,16 +132,16 @@ std::string machine_group(const MachineGroup& group) {
   else put_machine_commands(o, group.commands);
   put_history_rules(o, group.history);
   if (group.stalls.one_in != 0) o.put("stalls", machine_stalls(group.stalls));
-  return o.put("environment", group.environment, {}, texts_by_name)
+  o.put("environment", group.environment, {}, texts_by_name)
       .put("files", group.files, {}, machine_files)
       .put("start", group.start, Duration{}, duration)
       .put("after", group.after, {}, one_text_or_list)
-      .put("ready", group.ready, std::string{}, quote)
       .put("restart", group.restart, usual.restart, restart)
       .put("upgrade", group.upgrades, {}, machine_upgrades)
       .put("finally", group.final_commands, {}, machine_setup)
+      .put("tolerates", group.tolerated, {}, one_text_or_list);
+  return o.put("ready", group.ready, std::string{}, quote)
       .put("forbid", group.forbidden, {}, one_text_or_list)
-      .put("tolerates", group.tolerated, {}, one_text_or_list)
       .put("leader", group.leader, std::string{}, quote)
       .put("follower", group.follower, std::string{}, quote)
       .put("cpus", group.cpus, usual.cpus, whole<std::uint32_t>)

@@ -9,7 +9,7 @@ inline constexpr const char* scenario_with_all_keys_of_machines = R"({
            "finally": "audit all", "stalls": {"one_in": 500, "for": "100ms", "from": "2s", "to": "9s"},
            "upgrade": [{"at": "2s", "command": "b 1"}, {"at": "7s", "every": "1s", "commands": ["c", "d 2"]}]},
     "load": {"workload": "register", "to": ["db:1", "db0:2"], "after": ["db", "own"], "mix": {"read": 2, "write": 1},
-             "http": {"read": {"get": "/{key}", "result": ""}, "write": {"put": "/{value}"}}, "keys": 5,
+             "http": {"read": {"get": "/{key}", "result": ""}, "write": {"put": "/{key}/{value}"}}, "keys": 5,
              "think": "7ms", "timeout": "2s", "requests": 100, "history": {"initial": 0}, "recovers_within": "5s"},
     "own": {"command": "e", "history": {"model": "list-append", "level": "serializable"}},
     "few": {"count": 2, "workload": "key-value", "to": "db:1", "resp": true, "start": "1s", "requests": [

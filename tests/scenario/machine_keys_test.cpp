@@ -55,7 +55,8 @@ TEST_CASE("each key of servers and clients is read into its field") {
   CHECK(load.history == HistoryRules{.initial = "0", .recovers_within = 5s});
   CHECK(load.workload == MachineWorkload{.kind = MachineWorkload::Kind::Register,
                                          .to = {"db:1", "db0:2"},
-                                         .http = R"({"read":{"get":"/{key}","result":""},"write":{"put":"/{value}"}})",
+                                         .http = R"({"read":{"get":"/{key}","result":""},)"
+                                                 R"("write":{"put":"/{key}/{value}"}})",
                                          .mix = {{"read", 2}, {"write", 1}},
                                          .keys = 5,
                                          .think = 7ms,
@@ -107,6 +108,7 @@ TEST_CASE("each mistake in the rules of a group has its place and its cause") {
       {servers_and_client(R"(, "after": "c")", R"("command": "b", "after": "db")"), "for c and c waits for db"},
       {servers_and_client(R"(, "after": "c", "ready": "up")", R"("command": "b", "client": true)"), "give c an"},
       {servers_and_client(R"(, "after": "c")", R"("workload": "set", "to": "db1:1", "resp": true)"), "c waits for db"},
+      {server(R"("depends_on": [])"), R"(did you mean "after"?)"},
       {server(R"("ready": "")"), "/ready: found \"\", where a part of a line"},
       {server(R"("forbid": ["a", ""])"), "/forbid/1: found \"\", where a part of a line"},
       {server(R"("forbid": "a\nb")"), "a part of a line"},
@@ -134,7 +136,7 @@ TEST_CASE("each mistake in a workload or a history has its place and its cause")
   const auto request = [](const std::string& members) {
     return client_of_redis(R"(, "requests": [{"at": 0, )" + members + "}]");
   };
-  const std::string http = R"("workload": "register", "to": "db:1", "http": {"write": {"put": "/{value}"}, )";
+  const std::string http = R"("workload": "register", "to": "db:1", "http": {"write": {"put": "/{key}/{value}"}, )";
   check_one_complaint({
       {client_of_redis("", "regster"), R"(did you mean "register"?)"},
       {to(R"("db")"), R"(/c/to: found "db", where a group or a machine with a port)"},
@@ -152,8 +154,8 @@ TEST_CASE("each mistake in a workload or a history has its place and its cause")
       {client(R"("command": "b", "recovers_within": "1s")"), R"(without "workload" or "history")"},
       {client(R"("command": "b", "history": {"initial": 0})"), R"(needs the key "model")"},
       {client(R"("command": "b", "history": true)"), "the name of a model"},
-      {client(http + R"("read": {"get": "/", "result": 5}})"), "/machines/c/http/read/result: "},
-      {client(http + R"("read": {"get": "/", "result": ""}}, "mix": ["cas"])"), R"("http" has no template)"},
+      {client(http + R"("read": {"get": "/{key}", "result": 5}})"), "/machines/c/http/read/result: "},
+      {client(http + R"("read": {"get": "/{key}", "result": ""}}, "mix": ["cas"])"), R"("http" has no template)"},
       {client_of_redis(R"(, "mix": {"reed": 1})"), R"(/mix/reed: found "reed", which is no function of the workload)"},
       {client_of_redis(R"(, "mix": {})"), "where functions are expected"},
       {client_of_redis(R"(, "requests": "5")"), "a number or a list"},

@@ -89,11 +89,12 @@ TEST_CASE("the variables and programs of upgrades and final commands are inputs 
 
 TEST_CASE("extends keeps the model of a short history, and a null in the body of a request") {
   const std::string base = server_and_others("", R"(, "c": {"workload": "register", "to": "db:1", "history": "register",
-      "http": {"read": {"get": "/", "result": "/a"}, "write": {"put": "/", "body": {"a": "{value}", "b": null}}}})");
-  const std::string top = R"({"machines": {"c": {"history": {"initial": 0}, "http": {"write": {"put": "/x"}}}}})";
+      "http": {"read": {"get": "/{key}", "result": "/a"},
+               "write": {"put": "/{key}", "body": {"a": "{value}", "b": null}}}})");
+  const std::string top = R"({"machines": {"c": {"history": {"initial": 0}, "http": {"write": {"put": "/x/{key}"}}}}})";
   const auto scenario = std::get<Scenario>(read_scenario(tools::merged({{"top", top}, {"base", base}}), "top"));
   CHECK(scenario.machines.at(1).history == HistoryRules{.model = "register", .initial = "0"});
-  CHECK_THAT(scenario.machines.at(1).workload->http, Contains(R"({"put":"/x","body":{"a":"{value}","b":null}})"));
+  CHECK_THAT(scenario.machines.at(1).workload->http, Contains(R"({"put":"/x/{key}","body":{"a":"{value}","b":null}})"));
 }
 
 }  // namespace faultline::command
