@@ -4,6 +4,8 @@
 
 #include "check/checks_of_clients.hpp"
 #include "check/expected.hpp"
+#include "check/history/run_rules.hpp"
+#include "check/history/workloads.hpp"
 #include "faults/simpler_triggers.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
@@ -18,6 +20,18 @@ bool can_be_read_again(const Scenario& s) { return std::holds_alternative<Scenar
 Duration calm_before_finale(const Scenario& s, const RealCourse& course) {
   const Time finale = finale_of(s);
   return finale - std::min(finale, course.calm_before(s.until));
+}
+
+Duration rest_of_run(const Scenario& s, const RealCourse& course) {
+  return s.until - (course.requests.empty() ? Time{} : course.requests.back().written.at);
+}
+
+/// A final command may come too early. So may a final read, if the model allows stale reads before it.
+bool may_fail_by_being_slow(const Scenario& s, const Failure& failure) {
+  if (failure.check != check_of_client_history)
+    return std::ranges::any_of(s.machines, [](const MachineGroup& group) { return !group.final_commands.empty(); });
+  const auto model = history::file_model(history::rules_of_run(s).model);
+  return model && history::judge_workload({}, *model).has_value();
 }
 
 }  // namespace
@@ -55,10 +69,9 @@ bool RealAttempts::has_other_cause(const Scenario& scenario, const RealTrial& tr
     if (std::ranges::count(trial_.failures, failure.check, &Failure::check) == 0) return true;
   const bool was_calm = trial_.course.calm_before(failed_at_) <= failed_at_;
   if (was_calm && trial.course.calm_before(failed_at) > failed_at) return true;
-  if (best_.failure.check == check_of_client_history || failed_at < finale_of(scenario)) return false;
-  const auto has_final_commands = [](const MachineGroup& group) { return !group.final_commands.empty(); };
-  return std::ranges::any_of(scenario.machines, has_final_commands) &&
-         calm_before_finale(scenario, trial.course) < calm_before_finale(best_.scenario, trial_.course);
+  if (!needs_time_ || failed_at < finale_of(scenario)) return false;
+  return calm_before_finale(scenario, trial.course) < needed_calm_ ||
+         rest_of_run(scenario, trial.course) < needed_rest_;
 }
 
 void RealAttempts::take(const Scenario& scenario, const RealTrial& trial, std::size_t failure) {
@@ -78,8 +91,14 @@ bool RealAttempts::repeat() {
   if (!failure) best_.second_run = SecondRun::WithoutFailure;
   else if (trial->digest != trial_.digest) best_.second_run = SecondRun::WithOtherDigest;
   else if (best_.second_run == SecondRun::NotTried) best_.second_run = SecondRun::Exactly;
-  if (failure) take(Scenario(best_.scenario), *trial, *failure);
-  return failure.has_value();
+  if (!failure) return false;
+  take(Scenario(best_.scenario), *trial, *failure);
+  if (best_.trials == 1 && may_fail_by_being_slow(best_.scenario, best_.failure)) {
+    needs_time_ = true;
+    needed_calm_ = calm_before_finale(best_.scenario, trial_.course);
+    needed_rest_ = rest_of_run(best_.scenario, trial_.course);
+  }
+  return true;
 }
 
 bool RealAttempts::attempt(const Change& change, std::uint64_t other_seeds) {

@@ -19,6 +19,9 @@ class RealAttempts {
   /// Later attempts are made whatever the limits say.
   void ignore_limits() { is_ending_ = true; }
 
+  /// The least time between the last fault and the finale. It is 0 unless a system that is only slow would fail too.
+  Duration needed_calm() const { return needed_calm_; }
+
   const Shrunk& best() const { return best_; }
   // These are of the run of the best scenario.
   const RealTrial& trial() const { return trial_; }
@@ -40,6 +43,8 @@ class RealAttempts {
   Shrunk best_;
   RealTrial trial_;
   Time failed_at_{};
+  bool needs_time_ = false;                 // a failure in the finale may only say that the system is slow
+  Duration needed_calm_{}, needed_rest_{};  // as in the first run; the rest is the time after the last request
   std::vector<Scenario> refused_;
 };
 

@@ -55,12 +55,12 @@ void RealCourseWatch::add_fault(const Record& r) {
 }
 
 void RealCourseWatch::add_line(const Record& r, const PlacedMachine& machine) {
-  if (!machine.group->workload || !r.body.starts_with('{')) return;
+  if ((!machine.group->workload && machine.group->history.model.empty()) || !r.body.starts_with('{')) return;
   const auto event = nlohmann::json::parse(r.body, nullptr, false);
   if (!event.is_object()) return;
   const std::string type = text_in_event(event, "type");
   if (type == "ok" && !course.first_answer) course.first_answer = r.at;
-  if (type != "invoke" || event.contains("final?")) return;
+  if (!machine.group->workload || type != "invoke" || event.contains("final?")) return;
   const auto value = event.find("value");
   course.requests.push_back({machine.group->name,
                              {.at = r.at,

@@ -22,7 +22,7 @@ struct RealCourse {
   std::vector<std::optional<Time>> beginnings{};  ///< by line of the plan
   std::vector<Disturbance> disturbances{};
   std::vector<Request> requests{};     ///< of workloads, in their order, without the final reads
-  std::optional<Time> first_answer{};  ///< that a workload got
+  std::optional<Time> first_answer{};  ///< in the history
 
   /// When the last disturbance that began before `at` ends. It is later than `at` if one is in force then.
   Time calm_before(Time at) const;

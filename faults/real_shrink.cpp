@@ -42,8 +42,9 @@ class RealShrinker {
   auto is_over() const {
     return [this] { return attempts_.is_over(); };
   }
-  bool has_workloads() const {
-    return std::ranges::any_of(best().machines, [](const MachineGroup& group) { return group.workload.has_value(); });
+  bool has_finale() const {
+    const auto acts_then = [](const MachineGroup& group) { return group.workload || !group.final_commands.empty(); };
+    return std::ranges::any_of(best().machines, acts_then);
   }
 
   /// Returns whether all attempts were made.
@@ -57,8 +58,7 @@ class RealShrinker {
     }
     const bool finished = !attempts_.is_over();
     attempts_.ignore_limits();
-    if (!end_at(round_time_after(failed_at())) && has_workloads())
-      end_at(smaller_machines::end_for_finale(failed_at()));
+    if (!end_at(round_time_after(failed_at())) && has_finale()) end_at(smaller_machines::end_for_finale(failed_at()));
     if (best() != given) attempts_.repeat();
     return finished;
   }
@@ -102,12 +102,12 @@ class RealShrinker {
     end_at(until);
     attempts_.attempt(remove_faults);
   }
-  /// The final reads of workloads then come earlier, and so does a failure that they show.
+  /// The final reads then come earlier, and so does a failure that they show.
   void end_soon_after_faults() {
     const Time calm = course().calm_before(failed_at());
-    if (!has_workloads() || calm > failed_at()) return;
+    if (!has_finale() || calm > failed_at()) return;
     for (const Duration rest : {0ms, 500ms, 2000ms, 8000ms}) {
-      const Time until = smaller_machines::end_for_finale(calm + rest);
+      const Time until = smaller_machines::end_for_finale(calm + attempts_.needed_calm() + rest);
       if (until.time_since_epoch() > best().until.time_since_epoch() / 10 * 9 || end_at(until)) return;
     }
   }

@@ -31,7 +31,7 @@ void end_at(Scenario& s, Time until) {
     std::erase_if(group.upgrades, [&](const MachineUpgrade& upgrade) { return upgrade.at > until; });
     if (group.stalls.from >= until) group.stalls = {};
   }
-  each_written_list(s, [&](auto& all) { std::erase_if(all, [&](const Request& r) { return r.at > until; }); });
+  each_written_list(s, [&](auto& all) { std::erase_if(all, [&](const Request& r) { return r.at >= finale_of(s); }); });
 }
 
 Time end_for_finale(Time finale) {

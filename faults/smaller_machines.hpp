@@ -6,7 +6,7 @@
 
 namespace faultline::smaller_machines {
 
-/// Also removes the faults, requests, stalls and upgrades that would come later.
+/// Also removes the faults, stalls and upgrades that would come later, and the requests of the finale.
 void end_at(Scenario&, Time until);
 /// The end of a run whose finale begins at about this time, and not earlier.
 Time end_for_finale(Time finale);
