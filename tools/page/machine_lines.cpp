@@ -23,19 +23,22 @@ StoryLine line_about_event(const RunLog& log, std::size_t event, Tone tone, cons
 
 /// What a disk has lost goes into the sentence about the loss of power, so that both stay or go together.
 void add_remarks(const RunLog& log, Time end, std::vector<StoryLine>& lines) {
-  constexpr std::size_t most_parts = 12;
+  constexpr std::size_t most_parts = 18;
   for (std::size_t event = 0; event < log.events.size(); ++event) {
     const RunLog::Event& e = log.events[event];
     const std::string& body = log.bodies.texts()[e.body];
     if (e.kind != Kind::Note || !body.starts_with("\"[")) continue;
     const auto remark = remark_for_story(nlohmann::json::parse(body).get<std::string>());
     if (!remark) continue;
-    const std::string text = "On process " + std::to_string(index(e.process)) + ", " + remark->text + ".";
+    const std::string place = "On process " + std::to_string(index(e.process));
+    const std::string rest = ", " + remark->text + ".";
     const auto fault = std::ranges::find_if(lines, [&](const StoryLine& line) {
       return !remark->is_stall && line.tone == Tone::Fault && line.at == e.at && line.parts.size() < most_parts;
     });
-    if (fault != lines.end()) fault->parts.insert(fault->parts.end(), {StoryPart{" "}, StoryPart{text, event}});
-    else lines.push_back(line_about_event(log, event, remark->is_stall ? Tone::Clients : Tone::Fault, text, end));
+    if (fault != lines.end())
+      fault->parts.insert(fault->parts.end(), {StoryPart{" "}, StoryPart{place, event}, {rest}});
+    else
+      lines.push_back(line_about_event(log, event, remark->is_stall ? Tone::Clients : Tone::Fault, place + rest, end));
   }
 }
 

@@ -90,9 +90,10 @@ class Storyteller {
     std::map<ProcessId, std::uint64_t> clients;
     for (const ClientOperation& o : m_.operations) ++clients[o.client];
     const Percentile median = waits_for_answers(m_).p50;
-    std::string text = clients.size() == 1                      ? "A client at " + process_name(first.client)
-                       : loaded_.scenario.processes.clients > 0 ? counted(clients.size(), "client")
-                                                                : "Clients at " + counted(clients.size(), "process");
+    const bool are_remote = loaded_.scenario.processes.clients > 0 || !result_.machines.empty();
+    std::string text =
+        are_remote ? counted(clients.size(), "client") : "Clients at " + counted(clients.size(), "process");
+    if (clients.size() == 1) text = (result_.machines.empty() ? "A client at " : "") + process_name(first.client);
     text += " began to make ";
     text += m_.operations.size() == 1 ? "one request." : "requests, " + grouped(m_.operations.size()) + " in all.";
     if (median.time > Duration{} && !median.is_lower_bound)

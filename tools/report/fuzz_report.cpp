@@ -25,7 +25,9 @@ std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report
 
 static void print_story_or_violation(const KeptBug& k, const Console& console) {
   const auto print = [&](const std::string& text) {
-    for (const std::string& line : wrapped(text, console.width - 2)) console.out << "  " << line << '\n';
+    const std::string_view hanging = k.story.empty() ? "" : "   ";
+    const std::vector<std::string> lines = wrapped(text, console.width - 2 - hanging.size());
+    for (std::size_t i = 0; i < lines.size(); ++i) console.out << "  " << (i > 0 ? hanging : "") << lines[i] << '\n';
   };
   if (k.story.empty()) print(readable(k.shrunk.failure.text));
   std::istringstream story(k.story);

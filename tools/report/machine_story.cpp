@@ -19,12 +19,6 @@ namespace {
 
 constexpr std::uint64_t end_of_trace = ~std::uint64_t{0};
 
-Target first_target_of(const Fault& fault) {
-  std::vector<Target> all;
-  for_each_target(fault, [&](const Target& target, std::string_view) { all.push_back(target); });
-  return all.empty() ? Target{} : all.front();
-}
-
 std::vector<std::string> numbered_lines(std::vector<std::string> lines) {
   for (std::size_t i = 0; i < lines.size(); ++i) lines[i] = std::to_string(i + 1) + ". " + lines[i];
   return lines;
@@ -128,12 +122,12 @@ std::string MachineStoryteller::sentence_of(const Told& told, const std::vector<
     return std::holds_alternative<CrashFault>(fault.what) ? "" : "this ends: " + names_.put_into(sentence(fault));
   const auto& when = scenario_.faults[r.number].when;
   if (!when) return names_.put_into(sentence(fault));
-  FaultTrigger event{.event = when->event, .what = when->what, .process = event_target(EventRole::Process)};
+  FaultTrigger event{.event = when->event, .what = when->what, .process = when->process};
+  if (r.cause.process != nobody) event.process = std::vector{r.cause.process};
   event.peer = when->peer;
   event.delay = when->delay;
   event.text = when->text;
-  const bool is_at_target = event_role_of(first_target_of(scenario_.faults[r.number])) == EventRole::Process;
-  if (!is_at_target) event.process = r.cause.process == nobody ? when->process : Target{std::vector{r.cause.process}};
+  if (event.what.ends_with("::Data")) event.what = "data";
   return names_.put_into(sentence(fault) + " " + in_words(event));
 }
 

@@ -159,7 +159,7 @@ export function drawEvents(diagram, pen) {
       const isOfClient = run.typeOf(i) === "HistoryEvent";
       const colour = isOfClient ? theme.ink : theme.soft;
       pen.fillStyle = colour;
-      pen.fillRect(diagram.x(run.t[i]) - 1, diagram.y(run.p[i]) + 6, 2, 7);
+      pen.fillRect(diagram.x(run.t[i]) - 1, diagram.y(run.p[i]) - 22, 2, 7);
       const text = isOfClient ? "request or answer" : "sync, rename or accept";
       diagram.legend.set(text, {text, colour, sign: "tick"});
     } else if (kind === "Note" && run.about.machines) {
