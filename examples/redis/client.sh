@@ -1,22 +1,21 @@
 #!/bin/sh
-# Adds the numbers 1 to 10 to a set of Redis, one each second. In the end the master must have all that it acknowledged.
+# client.sh add|read SERVER: adds numbers to a set of Redis without end, or reads the set. It prints the history.
+server=$2
 
-# Runs a command at the master. The sentinels say which server that is.
-master=
-ask() {
-  if [ -n "$master" ] && timeout 1 redis-cli -e -h "$master" "$@" 2>/dev/null; then return; fi
-  master=$(timeout 1 redis-cli -h sentinel0 -p 26379 sentinel get-master-addr-by-name store | head -n 1)
-  [ -n "$master" ] && timeout 1 redis-cli -e -h "$master" "$@" 2>/dev/null
-}
+ask() { timeout 1 redis-cli -e -h "$server" "$@" 2>/dev/null; }
+record() { echo "{\"type\": \"$1\", \"f\": \"$2\", \"value\": $3}"; }
 
-for number in 1 2 3 4 5 6 7 8 9 10; do
-  until ask sadd numbers $number >/dev/null; do sleep 1; done
-  echo "$master has acknowledged $number"
-  sleep 1
+if [ "$1" = read ]; then
+  record invoke read 'null, "final?": true'
+  until ask smembers numbers >found; do sleep 0.1; done
+  record ok read "[$(paste -s -d , found)]"
+  exit
+fi
+
+number=0
+while sleep 0.5; do
+  number=$((number + 1))
+  record invoke add $number
+  # "info": the add may or may not have happened.
+  if ask sadd numbers $number >/dev/null; then record ok add $number; else record info add $number; fi
 done
-
-sleep 15
-master=
-until ask smembers numbers >found; do sleep 1; done
-echo "$master has $(sort -n found | xargs)"
-[ "$(wc -l <found)" = 10 ]

@@ -1,15 +1,22 @@
 # shellcheck shell=bash
-# A part of tools/setup, tools/faultline and the tests: Debian's etcd and Redis for the examples with machines. They are
-# unpacked into the cache and not installed, because installing them would start their services.
+# A part of tools/setup, tools/faultline and the tests: Debian's etcd, Redis and NATS for the examples with machines.
+# They are unpacked into the cache and not installed, because installing them would start their services.
 
 servers_folder=${XDG_CACHE_HOME:-$HOME/.cache}/faultline/servers
 
 unpack_servers() {
   install_packages python3 libatomic1 libjemalloc2 liblzf1 libssl3 libsystemd0 || return 1
-  if [[ -d $servers_folder ]]; then return; fi
-  say "unpacking etcd and Redis of Debian 12, 14 MB"
-  unpack_from_release bookworm "$servers_folder" etcd-server etcd-client redis-server redis-sentinel redis-tools
+  if [[ ! -d $servers_folder ]]; then
+    say "unpacking etcd and Redis of Debian 12, 14 MB"
+    unpack_from_release bookworm "$servers_folder" etcd-server etcd-client redis-server redis-sentinel redis-tools ||
+      return 1
+  fi
+  if has_all_servers; then return; fi
+  say "unpacking NATS of Debian 12, 4 MB"
+  unpack_from_release bookworm "$servers_folder/nats" nats-server
 }
 
+has_all_servers() { [[ -d $servers_folder/nats ]]; }
+
 # Machines find a program in the usual folders, and then in this PATH.
-use_servers() { export PATH=$PATH:$servers_folder/usr/bin; }
+use_servers() { export PATH=$PATH:$servers_folder/usr/bin:$servers_folder/nats/usr/sbin; }
