@@ -96,12 +96,12 @@ def read_replica(connection: Connection, unread: set[str]) -> list[int]:
     if "error" in connection.ask(STREAM, end):
         raise ConnectionError
     consumer = {"deliver_subject": f"records.{end}", "ack_policy": "none", "num_replicas": 1}
-    replica = None
+    replica = subject = ""
     while replica not in unread:
         answer = connection.ask(f"$JS.API.CONSUMER.CREATE.{STREAM}", {"stream_name": STREAM, "config": consumer})
         if "error" in answer:
             raise ConnectionError
-        replica, subject = answer.get("cluster", {}).get("leader"), consumer["deliver_subject"]
+        replica, subject = answer.get("cluster", {}).get("leader"), str(consumer["deliver_subject"])
         consumer["deliver_subject"] = f"records.{random.getrandbits(64)}"
         time.sleep(0.1)
     connection.socket.sendall(f"SUB {subject} 2\r\n".encode())
