@@ -54,7 +54,9 @@ void MachineFaultDrawer::draw() {
   const bool has_damage = !options_.has_bad_disk && (kinds_.size() == 1 || one_in(2)) && add_tolerated_damage();
   if (!has_damage || one_in(2)) {
     // What a stall has left half done often shows only after a restart.
-    const std::uint64_t style = stalls && one_in(2) ? 0 : draws_.below(10);
+    // A single server has no peer to disagree with, so its restarts matter most too.
+    const bool prefers_stops = (stalls || servers_.size() == 1) && one_in(2);
+    const std::uint64_t style = prefers_stops ? 0 : draws_.below(10);
     const bool is_done = style < 3 ? add_stops_at_one_event() : style < 7 && add_episode();
     if (!is_done || one_in(5)) add_few_faults();
   }
