@@ -91,22 +91,12 @@ Tally::Entry& Tally::entry(std::string_view check) {
   return at == entries_.end() ? entries_.emplace_back(check, Entry{}).second : at->second;
 }
 
-namespace {
-
-/// Keys of the scenario, such as "forbid", ask for these. Without such a key, no checker says anything about them.
-bool is_judged_only_on_request(std::string_view port, std::string_view check) {
-  return port == "LinuxClients" || (port == "LinuxServers" && check == "LOGS");
-}
-
-}  // namespace
-
 std::vector<Finding> Tally::findings(std::string_view name, std::span<const Property> properties, Needs needs,
                                      const RunFacts& run) const {
   std::vector<Finding> all;
   std::size_t used = 0;
   for (const Property& property : properties) {
     const Entry* known = find(property.check);
-    if (!known && is_judged_only_on_request(name, property.check)) continue;
     used += known != nullptr;
     const Entry e = known ? *known : Entry{};
     Finding f{.port = std::string(name),

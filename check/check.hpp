@@ -126,7 +126,6 @@ struct MachineHistory;
 struct ClientHistory {
   const history::History* history;
   const history::Model* model;
-  const MachineHistory* of_machines{};  ///< null unless the clients are machines (machine_history.hpp)
 };
 
 /// Judges one module at all processes of a run. It may also judge all instances of a field together; see Scope.
@@ -147,6 +146,8 @@ class Checker {
   virtual Tally finish(const RunFacts&) = 0;
   /// The history of the clients, if the checker keeps one. It lives as long as the checker.
   virtual std::optional<ClientHistory> history() const { return {}; }
+  /// More about that history, if its clients are machines (machine_history.hpp). Otherwise null.
+  virtual const MachineHistory* machine_history() const { return nullptr; }
 
  protected:
   bool has_liars() const { return !liars_.empty(); }

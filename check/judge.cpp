@@ -345,6 +345,12 @@ std::optional<ClientHistory> Judge::history() const {
   return std::nullopt;
 }
 
+const MachineHistory* Judge::machine_history() const {
+  for (const auto& [_, place] : places_)
+    if (const MachineHistory* known = place.checker ? place.checker->machine_history() : nullptr) return known;
+  return nullptr;
+}
+
 Verdict verdict(std::span<const Finding> findings) {
   bool held = false, open = false;
   for (const Finding& f : findings) {

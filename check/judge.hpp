@@ -59,6 +59,7 @@ class Judge final : public Observer {
   std::vector<Finding> finish(const RunFacts&);
   /// The history of the clients of the outermost module, if its checker keeps one. It lives as long as the judge.
   std::optional<ClientHistory> history() const;
+  const MachineHistory* machine_history() const;      ///< null unless there is a history, and its clients are machines
   const MarkCounts& marks() const { return marks_; }  ///< of the processes that do not lie
 
  private:

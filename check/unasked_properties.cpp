@@ -21,6 +21,12 @@ void remove_unasked_properties(std::vector<Finding>& findings, const Scenario& s
     return f.reason == Reason::NotExercised && !scenario.expect.properties.contains(f.check) &&
            std::ranges::none_of(scenario.machines, [&](const auto& group) { return does_group_ask_for(group, f); });
   });
+  for (Finding& f : findings) {
+    if (f.check != "HISTORY" || f.reason != Reason::NotExercised) continue;
+    if (history::rules_of_run(scenario).model.empty()) continue;
+    f.reason = Reason::NoProgress;
+    f.text = "no client with a history has started";
+  }
 }
 
 }  // namespace faultline

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/history/collections.hpp"
 #include "check/history/isolation_levels.hpp"
 #include "check/history/verdict_text.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -79,7 +80,10 @@ HistoryVerdict verdict_on_object(const History& history, const Model& model, con
   const Obstacle& obstacle = *l.obstacle;
   result.impossible = obstacle.blocked;
   result.certain_at = history.operations[obstacle.last].returned.order;
-  result.sentence = first_line_of(obstacle.finding.empty() ? result.explanation : obstacle.finding);
+  // The finding may be about a later operation than the first one that fits nowhere.
+  const std::string finding = first_line_of(obstacle.finding);
+  const bool is_about_it = finding.find(call_text(history.operations[obstacle.blocked])) != finding.npos;
+  result.sentence = is_about_it ? finding : first_line_of(result.explanation) + (finding.empty() ? "" : "; " + finding);
   result.kind = kind_in_finding(obstacle.finding);
   if (!result.kind.empty()) return result;
   result.kind = "not-linearizable";

@@ -17,13 +17,12 @@ OperationResult result_in_history(const history::Operation& o, const history::Mo
 
 }  // namespace
 
-OperationsOfMachines operations_of_machines(const ClientHistory& clients) {
+OperationsOfMachines operations_of_machines(const ClientHistory& clients, const MachineHistory& machines) {
   OperationsOfMachines all;
-  if (!clients.of_machines) return all;
   Duration slowest_answer{};
   for (std::size_t i = 0; i < clients.history->operations.size(); ++i) {
     const history::Operation& o = clients.history->operations[i];
-    const MachineHistory::Place& place = clients.of_machines->places[i];
+    const MachineHistory::Place& place = machines.places[i];
     if (std::ranges::count(all.kinds, o.function) == 0) all.kinds.push_back(o.function);
     const std::string text = o.outcome == history::Outcome::Unknown ? to_text(o) : "";
     all.operations.push_back(

@@ -10,8 +10,8 @@ struct OperationsOfMachines {
   std::vector<ClientOperation> operations{};
 };
 
-/// Empty unless the clients are machines. A "fail" counts as Refused, because it mostly says that no server could be
-/// reached, and so must not end an outage. Only an answer such as that of a cas that did not match counts as Failed.
-OperationsOfMachines operations_of_machines(const ClientHistory&);
+/// A "fail" counts as Refused, because it mostly says that no server could be reached, and so must not end an outage.
+/// Only an answer such as that of a cas that did not match counts as Failed.
+OperationsOfMachines operations_of_machines(const ClientHistory&, const MachineHistory&);
 
 }  // namespace faultline

@@ -220,13 +220,17 @@ void MachineHistoryChecker::finish(const RunFacts& run, Tally& tally) {
   MachineHistoryJudge judge(*s.all, *s.model, *level, s.workloads);
   if (const std::string why = judge.why_buffered(); !why.empty()) return leave_open(Reason::Undecided, why);
   judge.judge(run, tally);
-  judge_recovery(*history(), s.recovery_rules(run), tally);
+  judge_recovery(*history(), s.all->of_machines, s.recovery_rules(run), tally);
 }
 
 std::optional<ClientHistory> MachineHistoryChecker::history() const {
   const State& s = *state_;
   if (!s.all) return {};
-  return ClientHistory{&s.all->history, &*s.model, &s.all->of_machines};
+  return ClientHistory{&s.all->history, &*s.model};
+}
+
+const MachineHistory* MachineHistoryChecker::machine_history() const {
+  return state_->all ? &state_->all->of_machines : nullptr;
 }
 
 }  // namespace faultline

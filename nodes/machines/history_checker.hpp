@@ -19,6 +19,7 @@ class MachineHistoryChecker {
   void finish(const RunFacts&, Tally&);
   /// Nothing if no client has declared one.
   std::optional<ClientHistory> history() const;
+  const MachineHistory* machine_history() const;
 
  private:
   struct State;

@@ -79,6 +79,7 @@ template <class Port> class MachineChecker final : public Checker {
   }
 
   std::optional<ClientHistory> history() const override { return history_.history(); }
+  const MachineHistory* machine_history() const override { return history_.machine_history(); }
 
   Tally finish(const RunFacts& run) override {
     for (const auto& [_, machine] : machines_) judge_end_of_run(machine, run);

@@ -12,9 +12,9 @@ namespace {
 
 class RecoveryJudge {
  public:
-  RecoveryJudge(const ClientHistory& clients, const RecoveryRules& rules, Tally& tally)
+  RecoveryJudge(const ClientHistory& clients, const MachineHistory& machines, const RecoveryRules& rules, Tally& tally)
       : operations_(clients.history->operations),
-        places_(clients.of_machines->places),
+        places_(machines.places),
         model_(*clients.model),
         rules_(rules),
         tally_(tally) {
@@ -123,8 +123,9 @@ class RecoveryJudge {
 
 }  // namespace
 
-void judge_recovery(const ClientHistory& clients, const RecoveryRules& rules, Tally& tally) {
-  RecoveryJudge(clients, rules, tally).judge();
+void judge_recovery(const ClientHistory& clients, const MachineHistory& machines, const RecoveryRules& rules,
+                    Tally& tally) {
+  RecoveryJudge(clients, machines, rules, tally).judge();
 }
 
 }  // namespace faultline

@@ -12,7 +12,6 @@ struct RecoveryRules {
   std::string usual_error{};  ///< since `calm`, as the end of a sentence
 };
 
-/// The clients must be machines.
-void judge_recovery(const ClientHistory&, const RecoveryRules&, Tally&);
+void judge_recovery(const ClientHistory&, const MachineHistory&, const RecoveryRules&, Tally&);
 
 }  // namespace faultline

@@ -58,8 +58,10 @@ Judged judge(const Scenario& s) {
   options.check_determinism = true;
   options.after = [&](const Judge& judge) {
     std::set<std::uint64_t> clients;
-    if (const auto history = judge.history())
-      for (const history::Operation& o : history->history->operations) clients.insert(o.client);
+    if (const auto kept = judge.history()) {
+      const auto& [all, model] = *kept;  // programs for earlier releases do this, so it must keep two members
+      for (const history::Operation& o : all->operations) clients.insert(o.client);
+    }
     judged.clients = clients.size();
   };
   judged.run = judged_run(s, deploy(s), options);

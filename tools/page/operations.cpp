@@ -62,8 +62,7 @@ std::string add_in_linear_order(const ClientHistory& clients, OperationRows& row
   return sentence_about(result);
 }
 
-std::string add_as_they_began(const ClientHistory& clients, OperationRows& rows) {
-  const MachineHistory& machines = *clients.of_machines;
+std::string add_as_they_began(const ClientHistory& clients, const MachineHistory& machines, OperationRows& rows) {
   for (std::size_t i = 0; i < clients.history->operations.size(); ++i) rows.add(i, nullptr, machines.impossible == i);
   return machines.impossible ? machines.explanation : "The operations are in the order in which they began.";
 }
@@ -77,13 +76,13 @@ std::string linearization_json(const ClientHistory& clients) {
   return json_document({{"text", text}, {"operations", rows.rows}}, -1);
 }
 
-std::string operations_of_machines_json(const ClientHistory& clients, const MachineOperations& operations) {
+std::string operations_of_machines_json(const ClientHistory& clients, const MachineHistory& machines,
+                                        const MachineOperations& operations) {
   if (clients.history->operations.empty()) return "null";
-  const MachineHistory& machines = *clients.of_machines;
   const bool has_order =
       !history::is_transactional(*clients.model) && !history::judge_workload(*clients.history, *clients.model);
   OperationRows rows{*clients.history};
-  const std::string text = has_order ? add_in_linear_order(clients, rows) : add_as_they_began(clients, rows);
+  const std::string text = has_order ? add_in_linear_order(clients, rows) : add_as_they_began(clients, machines, rows);
   for (std::size_t row = 0; row < rows.listed.size(); ++row) {
     const std::size_t i = rows.listed[row];
     rows.rows[row].update({{"name", machines.clients.at(clients.history->operations[i].client)},

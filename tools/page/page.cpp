@@ -300,9 +300,9 @@ ScenarioRunOptions options_for_page(RunLog& log, std::uint64_t seed) {
     const auto clients = judge.history();
     if (log.operations) log.operations->see(judge);
     if (!clients) return;
-    const bool has_machines = log.operations && clients->of_machines;
+    const MachineHistory* const machines = log.operations ? judge.machine_history() : nullptr;
     log.linearization =
-        has_machines ? operations_of_machines_json(*clients, *log.operations) : linearization_json(*clients);
+        machines ? operations_of_machines_json(*clients, *machines, *log.operations) : linearization_json(*clients);
   };
   return options;
 }

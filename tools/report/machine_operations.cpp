@@ -61,9 +61,9 @@ void MachineOperations::add(const Record& r) {
 
 void MachineOperations::see(const Judge& judge) {
   const auto clients = judge.history();
-  if (!clients || !clients->of_machines) return;
+  if (!clients || !judge.machine_history()) return;
   history_ = *clients->history;
-  places_ = *clients->of_machines;
+  places_ = *judge.machine_history();
   auto unused = notes_;
   for (std::size_t i = 0; i < places_.places.size(); ++i) {
     MachineHistory::Place& place = places_.places[i];

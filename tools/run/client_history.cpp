@@ -4,7 +4,6 @@
 
 #include "check/history/explain.hpp"
 #include "check/history/formats.hpp"
-#include "check/history/transactions.hpp"
 #include "check/history/workloads.hpp"
 #include "tools/run/load.hpp"
 
@@ -22,9 +21,8 @@ std::optional<std::string> write_history_file(const std::optional<ClientHistory>
            "anything. Machines need a \"workload\", or a \"history\" whose events can be read. For a port of your own, "
            "add `std::optional<ClientHistory> history() const override` to its checker (check/check.hpp). Or let your "
            "algorithm provide a port of Faultline that has a history, such as ReplicatedStateMachine";
-  const auto* const history = clients->history;
-  const auto* const model = clients->model;
-  if (is_picture(path) && clients->of_machines && (is_transactional(*model) || judge_workload(*history, *model)))
+  const auto& [history, model] = *clients;
+  if (is_picture(path) && judge_workload(*history, *model))
     return path + " cannot be written: a picture shows an order of operations, and a " + std::string(model->name) +
            " has none";
   std::string text;

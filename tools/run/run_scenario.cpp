@@ -52,10 +52,10 @@ class RunWatcher final : public Sink, public Observer {
 
   /// The operations of machines have no records, and are known only to their checker.
   void see(const Judge& judge) {
-    const auto clients = judge.history();
-    if (!clients || !clients->of_machines) return;
-    result_.history_explanation = clients->of_machines->explanation;
-    if (recorder_) of_machines_ = operations_of_machines(*clients);
+    const MachineHistory* const machines = judge.machine_history();
+    if (!machines) return;
+    result_.history_explanation = machines->explanation;
+    if (recorder_) of_machines_ = operations_of_machines(*judge.history(), *machines);
   }
 
   /// Stores the measurements in the result, if the run was measured. Call this after the run.
