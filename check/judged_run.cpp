@@ -5,6 +5,7 @@
 
 #include "check/assumptions.hpp"
 #include "check/forgetful.hpp"
+#include "check/stopped_run.hpp"
 #include "check/unasked_properties.hpp"
 #include "sim/process/handler_call.hpp"
 #include "sim/process/runs_program.hpp"
@@ -273,7 +274,7 @@ class JudgeAndSink final : public Observer {
 };
 
 JudgedRun run_to_its_end(const Scenario& scenario, const Deployment& deployment, Judge& judge,
-                         const JudgedRunOptions& options) {
+                         const JudgedRunOptions& options, Duration left_out = {}) {
   judge.limit_search(options.most_search);
   JudgeAndSink both(judge, options.sink);
   const RunOptions how{.sink = options.sink,
@@ -281,6 +282,7 @@ JudgedRun run_to_its_end(const Scenario& scenario, const Deployment& deployment,
                        .layers = judge.wants_layers(),
                        .check_determinism = options.check_determinism,
                        .most_events = options.most_events,
+                       .extension = -left_out,
                        .clocks_run = options.clocks_run,
                        .sent_types = options.sent_types};
   JudgedRun result = with_run(scenario, deployment, how, [&](auto& run) {
@@ -305,6 +307,15 @@ JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const Judg
   });
   if (options.go_on != GoOn::Never && result.ended == EndReason::Until)
     Extension(scenario, deployment, options, result).decide();
+  remove_unasked_properties(result.findings, scenario);
+  return result;
+}
+
+JudgedRun judged_run_up_to(Time stop, const Scenario& scenario, const Deployment& deployment,
+                           const JudgedRunOptions& options) {
+  JudgedRun result = with_judge(scenario, deployment, options, [&](Judge& judge, const JudgedRunOptions& own) {
+    return run_to_its_end(scenario, deployment, judge, own, scenario.until - stop);
+  });
   remove_unasked_properties(result.findings, scenario);
   return result;
 }

@@ -202,7 +202,7 @@ RunFacts FactCollector::summarize(std::span<Engine* const> parts) {
   }
   f.has_lasting_fault = !parts[0]->scenario.machines.empty() &&
                         (std::ranges::count(f.correct, false) > 0 || std::ranges::any_of(parts, has_lasting_fault));
-  f.extension = parts[0]->options.extension;
+  f.extension = std::max(parts[0]->options.extension, Duration{});  // a run that stops early has a negative one
   f.voters = voters(f, parts);
   for (const Engine* part : parts) part->processes.equipment().add_facts(f);
   if (parts.size() > 1)  // each part counts its own records, so no violation is known to be earlier

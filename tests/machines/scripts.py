@@ -20,11 +20,13 @@ def group(script: str, **keys: Any) -> Json:
 class Run:
     """It lasts 10 s, so the final commands start at 8 s."""
 
-    def __init__(self, faults: list[Json] | None = None, until: str = "10s", **machines: Json) -> None:
+    def __init__(self, faults: list[Json] | None = None, until: str = "10s", options: tuple[str, ...] = (),
+                 **machines: Json) -> None:
         with tempfile.TemporaryDirectory() as folder:
             file, logs = pathlib.Path(folder) / "s.json", pathlib.Path(folder) / "logs"
             file.write_text(json.dumps({"machines": machines, "faults": faults or [], "until": until}))
-            done = subprocess.run([sys.argv[1], "run", file, "--json", "--logs", logs], capture_output=True, text=True)
+            done = subprocess.run([sys.argv[1], "run", file, "--json", "--logs", logs, *options],
+                                  capture_output=True, text=True)
             assert done.returncode in (0, 1, 3), done.stdout + done.stderr
             self.logs = {log.stem: log.read_text() for log in logs.iterdir()}
         self.report: Json = json.loads(done.stdout)

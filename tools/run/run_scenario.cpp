@@ -6,6 +6,7 @@
 #include "check/machine_history.hpp"
 #include "check/measure/machine_operations.hpp"
 #include "check/measure/recorder.hpp"
+#include "check/stopped_run.hpp"
 #include "nodes/machines/cannot_start.hpp"
 #include "tools/cli.hpp"
 #include "tools/run/costly_defaults.hpp"
@@ -25,7 +26,7 @@ class RunWatcher final : public Sink, public Observer {
              RunResult& result)
       : sinks_(options.sinks),
         result_(result),
-        until_(scenario.until) {
+        until_(options.stop_at.value_or(scenario.until)) {
     if (!wants_measurements(options, scenario)) return;
     recorder_.emplace(scenario, deployment);
     message_names_.emplace();
@@ -198,13 +199,12 @@ RunResult run_scenario(const Loaded& loaded, const ScenarioRunOptions& options) 
   result.seed = options.seed;
   Scenario scenario = loaded.scenario;
   scenario.seed = options.seed;
-  scenario.until = options.stop_at.value_or(scenario.until);  // no earlier event depends on it
   result.machine_names = MachineNames(scenario);
 
   RunWatcher watcher(options, scenario, loaded.deployment, result);
-  JudgedRunOptions judging = judging_options(options, scenario, watcher);
-  if (options.stop_at) judging.go_on = GoOn::Never;
-  JudgedRun run = judged_run(scenario, loaded.deployment, judging);
+  const JudgedRunOptions judging = judging_options(options, scenario, watcher);
+  JudgedRun run = options.stop_at ? judged_run_up_to(*options.stop_at, scenario, loaded.deployment, judging)
+                                  : judged_run(scenario, loaded.deployment, judging);
   run.failure = result.machine_names.put_into(run.failure);
   if (is_failed_start(run.failure_code)) throw MachineCannotStart(file_name(loaded.file) + ": " + run.failure);
   if (options.stop_at && run.ended != EndReason::Failed) {
