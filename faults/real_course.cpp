@@ -1,7 +1,8 @@
 #include "faults/real_course.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
+
+#include "check/history/workload_notes.hpp"
 
 namespace faultline {
 namespace {
@@ -11,11 +12,6 @@ bool lasts_until_heal(const Fault& fault) {
   if (std::holds_alternative<CrashFault>(fault.what) || std::holds_alternative<PauseFault>(fault.what)) return false;
   if (const auto* disk = std::get_if<DiskFault>(&fault.what)) return disk->slow > 1 || disk->full || disk->errors > 0;
   return about(fault).lasts && !std::holds_alternative<ClockFault>(fault.what);
-}
-
-std::string text_in_event(const nlohmann::json& event, const char* member) {
-  const auto found = event.find(member);
-  return found != event.end() && found->is_string() ? found->get<std::string>() : "";
 }
 
 }  // namespace
@@ -55,20 +51,13 @@ void RealCourseWatch::add_fault(const Record& r) {
 }
 
 void RealCourseWatch::add_line(const Record& r, const PlacedMachine& machine) {
-  if ((!machine.group->workload && machine.group->history.model.empty()) || !r.body.starts_with('{')) return;
-  const auto event = nlohmann::json::parse(r.body, nullptr, false);
-  if (!event.is_object()) return;
-  const std::string type = text_in_event(event, "type");
-  if (type == "ok" && !course.first_answer) course.first_answer = r.at;
-  if (!machine.group->workload || type != "invoke" || event.contains("final?")) return;
-  const auto value = event.find("value");
-  course.requests.push_back({machine.group->name,
-                             {.at = r.at,
-                              .client = machine.index,
-                              .function = text_in_event(event, "f"),
-                              .key = text_in_event(event, "key"),
-                              .value = value == event.end() || value->is_null() ? "" : value->dump(),
-                              .node = text_in_event(event, "node")}});
+  if (!machine.group->workload && machine.group->history.model.empty()) return;
+  history::WorkloadNote note = history::read_workload_note(r.body);
+  if (note.is_success && !course.first_answer) course.first_answer = r.at;
+  if (!note.request || !machine.group->workload) return;
+  note.request->at = r.at;
+  note.request->client = machine.index;
+  course.requests.push_back({machine.group->name, std::move(*note.request)});
 }
 
 }  // namespace faultline

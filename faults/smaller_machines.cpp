@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "check/history/workload_notes.hpp"
 #include "faults/scenario_parts.hpp"
 #include "faults/shrink.hpp"
 
@@ -144,7 +145,8 @@ void remove_unused_keys(Scenario& s) {
   if (used.contains("")) return;  // there is one object, or the keys are inside of the values
   each_written_list(s, [&](std::vector<Request>& all) {
     for (Request& request : all)
-      request.key = "k" + std::to_string(std::distance(used.begin(), used.find(request.key)));
+      request.key = history::name_of_workload_key(
+          static_cast<std::uint64_t>(std::distance(used.begin(), used.find(request.key))));
   });
   for (MachineGroup& group : s.machines)
     if (group.workload) group.workload->keys = std::max(static_cast<std::uint32_t>(used.size()), std::uint32_t{1});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/history/workload_notes.hpp"
 #include "nodes/workloads/workload_events.hpp"
 #include "sim/core/json.hpp"
 #include "sim/scenario/machine_text.hpp"
@@ -97,7 +98,7 @@ std::optional<WorkloadServer> WorkloadPlan::find_server(std::string_view host, s
   return std::nullopt;
 }
 
-std::string name_of_key(std::uint64_t index) { return "k" + std::to_string(index); }
+std::string name_of_key(std::uint64_t index) { return history::name_of_workload_key(index); }
 
 bool only_reads(const WireOperation& operation) {
   if (operation.function != "txn")

@@ -214,15 +214,7 @@ class FuzzRun {
       plan = target_.scenario->faults;
     }
     campaign_.tried = summarize_tried(campaign_.report.tried, plan);
-    if (!target_.has_machines()) return;
-    campaign_.tried.messages.clear();  // the kinds of packet say nothing about the programs
-    const std::vector<std::string> possible = kinds_of_machine_faults(*target_.scenario, {});
-    std::erase_if(campaign_.tried.faults, [&](const TriedSummary::FaultRow& row) {
-      return row.planned == 0 && row.kind != DiskFault::about.name && std::ranges::count(possible, row.kind) == 0;
-    });
-    for (const std::string& kind : possible)
-      if (std::ranges::count(campaign_.tried.faults, kind, &TriedSummary::FaultRow::kind) == 0)
-        campaign_.tried.faults.push_back({kind});
+    if (target_.has_machines()) fit_summary_to_machines(*target_.scenario, campaign_.tried);
   }
   /// Returns whether --property names a kind of mark that the protocol does not have.
   bool complain_of_absent_marks() const {

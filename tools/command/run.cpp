@@ -11,6 +11,7 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
+#include "tools/command_line/printed.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/divergence_report.hpp"
 #include "tools/report/failure.hpp"
@@ -39,15 +40,6 @@
 
 namespace faultline::tools {
 namespace {
-
-/// Returns what `print` prints, without colours and without the last line break.
-std::string printed(const std::function<void(const Console&)>& print) {
-  std::ostringstream text;
-  print(Console{text, text});
-  std::string all = text.str();
-  if (all.ends_with('\n')) all.pop_back();
-  return all;
-}
 
 std::string command_with_seed(const RunArguments& arguments, std::uint64_t seed, const Console& console) {
   std::string text = console.command_for(arguments.file) + " --seed " + std::to_string(seed);

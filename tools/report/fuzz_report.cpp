@@ -1,8 +1,10 @@
 #include "tools/report/fuzz_report.hpp"
 
+#include <algorithm>
 #include <ostream>
 #include <sstream>
 
+#include "faults/machine_plan.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "tools/report/failure.hpp"
@@ -21,6 +23,16 @@ std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report
   const auto runs = static_cast<std::uint64_t>(campaign.has_real_programs ? 60 * rate : rate);
   return (noun.empty() ? grouped(runs) : counted(runs, noun)) +
          (campaign.has_real_programs ? " a minute" : " a second");
+}
+
+void fit_summary_to_machines(const Scenario& scenario, TriedSummary& tried) {
+  tried.messages.clear();  // the kinds of packet say nothing about the programs
+  const std::vector<std::string> possible = kinds_of_machine_faults(scenario, {});
+  std::erase_if(tried.faults, [&](const TriedSummary::FaultRow& row) {
+    return row.planned == 0 && row.kind != DiskFault::about.name && std::ranges::count(possible, row.kind) == 0;
+  });
+  for (const std::string& kind : possible)
+    if (std::ranges::count(tried.faults, kind, &TriedSummary::FaultRow::kind) == 0) tried.faults.push_back({kind});
 }
 
 static void print_story_or_violation(const KeptBug& k, const Console& console) {

@@ -35,4 +35,7 @@ void print_campaign(const FinishedCampaign&, const Console&);
 std::string campaign_json(const FinishedCampaign&);
 std::vector<TestCase> campaign_tests(const FinishedCampaign&, ExitCode, const Console&);
 
+/// Leaves out the kinds of packet, and lists exactly the kinds of fault that machines can get.
+void fit_summary_to_machines(const Scenario&, TriedSummary&);
+
 }  // namespace faultline::tools
