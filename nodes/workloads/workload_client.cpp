@@ -26,6 +26,7 @@ struct WorkloadProgress {
 
   Next next = Next::Start;
   Time due{};
+  Time succeeded_at{};
   std::string awaited = "the time of its \"start\"";  ///< the last MachineReport::Waits
   std::set<Time> alarms;                              ///< that have not fired
   std::uint32_t server = 0;                           ///< that gets the next request
@@ -138,7 +139,18 @@ class WorkloadStep {
     state_.exchange.close(computer_.at(ctx_));
     state_.final_reads_done.assign(count_servers(), 0);
     state_.failures = 0;
-    wait(Next::FinalRead, std::max(earliest, plan_.final_reads_from));
+    wait(Next::FinalRead, std::max(earliest, time_of_final_reads()));
+  }
+
+  /// Replicas get their time to catch up also after a late answer, and after a late written request of any client.
+  Time time_of_final_reads() const {
+    Time last = std::max(plan_.finale, state_.succeeded_at);
+    for (const MachineGroup& group : run().scenario().machines) {
+      if (!group.workload || !group.workload->requests) continue;
+      for (const MachineWorkload::Request& request : *group.workload->requests)
+        if (request.at < plan_.end) last = std::max(last, request.at);
+    }
+    return last + (plan_.final_reads_from - plan_.finale);
   }
 
   void make_request() {
@@ -188,6 +200,7 @@ class WorkloadStep {
       remember_value(state_.seen, operation, answer.result);
       operation.value = answer.result;
       report("ok", operation, node, {});
+      state_.succeeded_at = now_;
       state_.failures = 0;
     } else {
       report(answer.kind == WireAnswer::Kind::Failed ? "fail" : "info", operation, node, answer.error);
