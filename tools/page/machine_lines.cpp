@@ -30,15 +30,17 @@ void add_remarks(const RunLog& log, Time end, std::vector<StoryLine>& lines) {
     if (e.kind != Kind::Note || !body.starts_with("\"[")) continue;
     const auto remark = remark_for_story(nlohmann::json::parse(body).get<std::string>());
     if (!remark) continue;
-    const std::string place = "On process " + std::to_string(index(e.process));
-    const std::string rest = ", " + remark->text + ".";
+    const std::string text = "On process " + std::to_string(index(e.process)) + ", " + remark->text + ".";
+    constexpr std::string_view before_files = "the disk lost ";  // a link with all paths would be hard to read
+    const std::size_t link =
+        remark->text.starts_with(before_files) ? text.find(before_files) + before_files.size() : text.size();
     const auto fault = std::ranges::find_if(lines, [&](const StoryLine& line) {
       return !remark->is_stall && line.tone == Tone::Fault && line.at == e.at && line.parts.size() < most_parts;
     });
     if (fault != lines.end())
-      fault->parts.insert(fault->parts.end(), {StoryPart{" "}, StoryPart{place, event}, {rest}});
-    else
-      lines.push_back(line_about_event(log, event, remark->is_stall ? Tone::Clients : Tone::Fault, place + rest, end));
+      fault->parts.insert(fault->parts.end(),
+                          {StoryPart{" "}, StoryPart{text.substr(0, link), event}, {text.substr(link)}});
+    else lines.push_back(line_about_event(log, event, remark->is_stall ? Tone::Clients : Tone::Fault, text, end));
   }
 }
 
