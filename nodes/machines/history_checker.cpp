@@ -3,6 +3,7 @@
 #include "nodes/machines/history_checker.hpp"
 
 #include <algorithm>
+#include <map>
 #include <mutex>
 
 #include "check/excuses.hpp"
@@ -37,16 +38,22 @@ history::History history_known_at(const history::History& all, std::uint64_t ord
   return part;
 }
 
+/// The machines of a group differ only in the number at the end of their names.
+std::string machine_name_without_number(const std::string& name) {
+  return name.substr(0, name.find_last_not_of("0123456789") + 1);
+}
+
 /// Judges HISTORY.
 class MachineHistoryJudge {
  public:
   MachineHistoryJudge(HistoryOfRun& all, const history::Model& model, history::Isolation level,
-                      const std::set<ProcessId>& workloads)
+                      const std::set<ProcessId>& workloads, const std::map<ProcessId, std::string>& programs)
       : all_(all),
         operations_(all.history.operations),
         model_(model),
         level_(level),
-        workloads_(workloads) {}
+        workloads_(workloads),
+        programs_(programs) {}
 
   /// Empty if the times of the events can be trusted.
   std::string why_buffered() const {
@@ -120,23 +127,80 @@ class MachineHistoryJudge {
     if (operations_.empty()) return "no client printed an event; a program must flush its output after each line";
     if (std::ranges::none_of(operations_, [&](const history::Operation& o) { return is_successful_write(o); }))
       return "no write succeeded" + all_.usual_error([&](const history::Operation& o) { return is_write(o, model_); });
-    std::set<history::Value> unread;
+    for (const std::string& lack : {lack_of_final_reads(), lack_of_elements(), lack_of_reads(), lack_of_events()})
+      if (!lack.empty()) return lack;
+    return "";
+  }
+
+  /// For each key that workloads have written, the write that was acknowledged last.
+  std::map<history::Value, const history::Operation*> last_writes() const {
+    std::map<history::Value, const history::Operation*> writes;
+    for (std::size_t i = 0; i < operations_.size(); ++i) {
+      const history::Operation& o = operations_[i];
+      if (!is_of_workload(i) || o.is_final || !is_successful_write(o)) continue;
+      for (const history::Value& key : model_.touches(o)) {
+        const history::Operation*& last = writes[key];
+        if (last == nullptr || last->returned.order < o.returned.order) last = &o;
+      }
+    }
+    return writes;
+  }
+
+  std::string lack_of_final_reads() const {
+    auto unread = last_writes();
     bool has_final = false, has_final_answer = false;
-    for (std::size_t i = 0; i < operations_.size(); ++i)
-      if (is_of_workload(i) && is_successful_write(operations_[i]))
-        for (history::Value& key : model_.touches(operations_[i])) unread.insert(std::move(key));
     for (const history::Operation& o : operations_) {
       has_final = has_final || o.is_final;
       if (!o.is_final || o.outcome != history::Outcome::Returned) continue;
       has_final_answer = true;
       if (model_.name == history::Queue::name && !o.result.nil()) continue;
-      for (const history::Value& key : model_.touches(o)) unread.erase(key);
+      for (const history::Value& key : model_.touches(o))
+        if (const auto write = unread.find(key); write != unread.end() && write->second->precedes(o))
+          unread.erase(write);
     }
     const std::string error = all_.usual_error(&history::Operation::is_final);
     if (!has_final_answer && (has_final || !workloads_.empty())) return "no final read succeeded" + error;
     if (unread.empty()) return "";
     if (model_.name == history::Queue::name) return "the final reads did not reach the end of the queue" + error;
-    return "no final read of the key " + history::brief_text(*unread.begin()) + " succeeded" + error;
+    const history::Value& key = unread.begin()->first;
+    const std::string of_key = key.nil() ? "" : " of the key " + history::brief_text(key);
+    return "no final read" + of_key + " succeeded that began after the last acknowledged write" + error;
+  }
+
+  /// Unknown dequeues can excuse the loss of all elements.
+  std::string lack_of_elements() const {
+    if (model_.name != history::Queue::name) return "";
+    bool has_enqueued = false;
+    for (const history::Operation& o : operations_) {
+      if (o.outcome != history::Outcome::Returned) continue;
+      if (o.function == "enqueue") has_enqueued = true;
+      else if (!o.result.nil()) return "";
+    }
+    return has_enqueued ? "no element ever came out of the queue, although enqueues were acknowledged" : "";
+  }
+
+  std::string lack_of_reads() const {
+    std::uint64_t first_written = UINT64_MAX;
+    for (const history::Operation& o : operations_)
+      if (is_successful_write(o)) first_written = std::min<std::uint64_t>(first_written, o.returned.order);
+    const auto is_later_read = [&](const history::Operation& o) {
+      return o.invoked.order > first_written && !is_write(o, model_);
+    };
+    const auto is_answered = [&](const history::Operation& o) {
+      return o.invoked.order > first_written && o.outcome == history::Outcome::Returned && model_.observes(o);
+    };
+    if (std::ranges::none_of(operations_, is_later_read) || std::ranges::any_of(operations_, is_answered)) return "";
+    return "no read succeeded that began after an acknowledged write" + all_.usual_error(is_later_read);
+  }
+
+  std::string lack_of_events() const {
+    std::set<std::string> heard;
+    for (const MachineHistory::Place& place : all_.of_machines.places)
+      if (programs_.contains(place.machine)) heard.insert(machine_name_without_number(programs_.at(place.machine)));
+    for (const auto& [process, name] : programs_)
+      if (!heard.contains(machine_name_without_number(name)))
+        return "the group of " + name + R"( has "history", but printed no event)";
+    return "";
   }
 
   HistoryOfRun& all_;
@@ -144,6 +208,7 @@ class MachineHistoryJudge {
   const history::Model& model_;
   const history::Isolation level_;
   const std::set<ProcessId>& workloads_;
+  const std::map<ProcessId, std::string>& programs_;
 };
 
 }  // namespace
@@ -151,6 +216,7 @@ class MachineHistoryJudge {
 struct MachineHistoryChecker::State {
   std::optional<HistoryReport::Declared> rules;  // they are the same for all clients
   std::set<ProcessId> clients, workloads, down;
+  std::map<ProcessId, std::string> programs;  // the names of the machines that print their histories
   HistoryEvents events;
   std::optional<history::Model> model;
   std::optional<HistoryOfRun> all;
@@ -185,6 +251,7 @@ void MachineHistoryChecker::see(const Observation& o, Tally&) {
     s.rules = *declared;
     s.events.boot(o.process, declared->machine);
     if (declared->is_workload) s.workloads.insert(o.process);
+    else s.programs.emplace(o.process, declared->machine);
   }
 }
 
@@ -217,7 +284,7 @@ void MachineHistoryChecker::finish(const RunFacts& run, Tally& tally) {
     return leave_open(Reason::Undecided, "an event of " + wrong->machine + " cannot be read");
   }
   s.all = std::get<HistoryOfRun>(std::move(read));
-  MachineHistoryJudge judge(*s.all, *s.model, *level, s.workloads);
+  MachineHistoryJudge judge(*s.all, *s.model, *level, s.workloads, s.programs);
   if (const std::string why = judge.why_buffered(); !why.empty()) return leave_open(Reason::Undecided, why);
   judge.judge(run, tally);
   judge_recovery(*history(), s.all->of_machines, s.recovery_rules(run), tally);

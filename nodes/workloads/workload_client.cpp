@@ -142,15 +142,26 @@ class WorkloadStep {
     wait(Next::FinalRead, std::max(earliest, time_of_final_reads()));
   }
 
+  Duration time_to_catch_up() const { return plan_.final_reads_from - plan_.finale; }
+
   /// Replicas get their time to catch up also after a late answer, and after a late written request of any client.
-  Time time_of_final_reads() const {
-    Time last = std::max(plan_.finale, state_.succeeded_at);
+  Time time_of_final_reads() const { return std::max(end_of_requests(), state_.succeeded_at) + time_to_catch_up(); }
+
+  /// Other clients do not know of a late answer. So a request ends when half of their wait for the final reads is over.
+  Duration timeout_of_request() const {
+    const Duration left = end_of_requests() + time_to_catch_up() / 2 - now_;
+    return left > Duration{} ? std::min(plan_.workload.timeout, left) : plan_.workload.timeout;
+  }
+
+  /// The beginning of the finale, or the time of the last written request of all clients if that is later.
+  Time end_of_requests() const {
+    Time last = plan_.finale;
     for (const MachineGroup& group : run().scenario().machines) {
       if (!group.workload || !group.workload->requests) continue;
       for (const MachineWorkload::Request& request : *group.workload->requests)
         if (request.at < plan_.end) last = std::max(last, request.at);
     }
-    return last + (plan_.final_reads_from - plan_.finale);
+    return last;
   }
 
   void make_request() {
@@ -158,13 +169,13 @@ class WorkloadStep {
       if (now_ >= plan_.finale) return plan_request(now_);  // a pause has delayed it
       RandomRequest request = draw_request(plan_, computer_.requests_made++, state_.seen);
       move_on(request.skipped);
-      return invoke(std::move(request.operation), plan_.workload.timeout);
+      return invoke(std::move(request.operation), timeout_of_request());
     }
     const MachineWorkload::Request& request = plan_.written[computer_.requests_made++];
     if (!request.node.empty())
       for (std::uint32_t i = 0; i < count_servers() && plan_.servers[state_.server].name != request.node; ++i)
         move_on(1);
-    invoke({request.function, request.key, request.value}, plan_.workload.timeout);
+    invoke({request.function, request.key, request.value}, timeout_of_request());
   }
 
   bool is_read_out(std::uint32_t done) const { return done == plan_.final_reads.size(); }
