@@ -47,6 +47,16 @@ class RealShrinker {
     return std::ranges::any_of(best().machines, acts_then);
   }
 
+  /// A command that checks what clients did may also fail just because they did less. A history cannot.
+  bool needs_all_requests() const {
+    const auto& check = attempts_.best().failure.check;
+    if (check == check_of_client_history || best().machines.empty()) return false;
+    const auto has_finally = [](const MachineGroup& group) { return !group.final_commands.empty(); };
+    return check == "CLIENTS" || std::ranges::any_of(best().machines, has_finally);
+  }
+  /// An earlier end also brings an earlier finale, and so less time for requests.
+  bool may_end_at(Time until) const { return until < best().until && !(has_finale() && needs_all_requests()); }
+
   /// Returns whether all attempts were made.
   bool shrink() {
     const Scenario given = best();
@@ -64,7 +74,7 @@ class RealShrinker {
   }
 
   void make_round(std::uint64_t other_seeds) {
-    const bool may_lack_requests = attempts_.best().failure.check != check_of_recovery;
+    const bool may_lack_requests = attempts_.best().failure.check != check_of_recovery && !needs_all_requests();
     remove_what_came_too_late();
     remove_some(&Scenario::faults);
     remove_stalls_and_upgrades(other_seeds);
@@ -84,7 +94,7 @@ class RealShrinker {
   }
 
   bool end_at(Time until) {
-    return until < best().until && attempts_.attempt([&](Scenario& s) { smaller_machines::end_at(s, until); });
+    return may_end_at(until) && attempts_.attempt([&](Scenario& s) { smaller_machines::end_at(s, until); });
   }
   void remove_what_came_too_late() {
     const Time until = round_time_after(failed_at() + failed_at().time_since_epoch() / 2);  // for other seeds
@@ -96,7 +106,7 @@ class RealShrinker {
     };
     const bool has_both = attempts_.attempt([&](Scenario& s) {
       remove_faults(s);
-      if (until < s.until) smaller_machines::end_at(s, until);
+      if (may_end_at(until)) smaller_machines::end_at(s, until);
     });
     if (has_both) return;
     end_at(until);
