@@ -49,10 +49,10 @@ class RealShrinker {
 
   /// A command that checks what clients did may also fail just because they did less. A history cannot.
   bool needs_all_requests() const {
-    const auto& check = attempts_.best().failure.check;
-    if (check == check_of_client_history || best().machines.empty()) return false;
-    const auto has_finally = [](const MachineGroup& group) { return !group.final_commands.empty(); };
-    return check == "CLIENTS" || std::ranges::any_of(best().machines, has_finally);
+    const auto may_check = [](const MachineGroup& group) {
+      return !group.final_commands.empty() || (group.is_client && !group.workload);
+    };
+    return attempts_.best().failure.check != check_of_client_history && std::ranges::any_of(best().machines, may_check);
   }
   /// An earlier end also brings an earlier finale, and so less time for requests.
   bool may_end_at(Time until) const { return until < best().until && !(has_finale() && needs_all_requests()); }
