@@ -78,8 +78,8 @@ class MachineHistoryJudge {
       const auto certain_at = find_certainty(verdict, run.excuses, limits);
       return blame(verdict, certain_at, tally);
     }
-    const std::string why = all_.with_names(verdict.explanation.substr(0, verdict.explanation.find('\n')));
-    if (const std::string lack = what_is_lacking(); !lack.empty())
+    std::string why = all_.with_names(verdict.explanation.substr(0, verdict.explanation.find('\n')));
+    if (std::string lack = what_is_lacking(); !lack.empty())
       tally.open(check, Reason::NoProgress, [&] { return lack; });
     else if (verdict.verdict == Verdict::Inconclusive && verdict.judged == 0)
       tally.open(check, Reason::NoProgress, [&] { return "the history proves nothing (" + why + ")"; });
