@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "check/strong_components.hpp"
 #include "sim/core/hash.hpp"
 
 namespace faultline {
@@ -67,57 +68,25 @@ bool FairCycles::build() { return Builder(*this).run(); }
 
 // ---- cycles -------------------------------------------------------------------------------------
 
-/// The strongly connected components of a part of the graph (Tarjan 1972), without recursion. Single states without an
-/// edge to themselves are left out.
+/// The strongly connected components of a part of the graph. Single states without an edge to themselves are left out.
 std::vector<std::vector<FairCycles::Node>> FairCycles::components(const std::vector<Node>& among) {
-  struct Frame {
-    Node node;
-    std::size_t edge;
+  const auto size = static_cast<std::uint32_t>(among.size());
+  std::unordered_map<Node, std::uint32_t> positions;  // in `among`
+  for (std::uint32_t at = 0; at < size; ++at) positions.emplace(among[at], at);
+  const auto count_edges = [&](std::uint32_t at) { return edges(among[at]).size(); };
+  const auto follow = [&](std::uint32_t at, std::size_t edge) {
+    const Edge& e = edges(among[at])[edge];
+    const auto to = positions.find(e.to);
+    return e.is_left_out || to == positions.end() ? std::nullopt : std::optional(to->second);
   };
-  const std::uint32_t part = ++components_;
-  for (Node n : among) component_[n] = part;
-  std::unordered_map<Node, std::uint32_t> order;  // in which the states were found
-  std::unordered_map<Node, std::uint32_t> lowest;
-  std::set<Node> on_stack;
-  std::vector<Node> stack;
   std::vector<std::vector<Node>> found;
-  for (Node root : among) {
-    if (order.contains(root)) continue;
-    std::vector<Frame> frames{{root, 0}};
-    while (!frames.empty()) {
-      auto& [node, edge] = frames.back();
-      if (edge == 0) {
-        lowest[node] = order[node] = static_cast<std::uint32_t>(order.size());
-        stack.push_back(node);
-        on_stack.insert(node);
-      }
-      const std::span<Edge> all = edges(node);
-      bool goes_down = false;
-      while (!goes_down && edge < all.size()) {  // after push_back, `edge` refers to freed memory
-        const Edge& e = all[edge++];
-        if (e.is_left_out || component_[e.to] != part) continue;
-        if (!order.contains(e.to)) {
-          frames.push_back({e.to, 0});
-          goes_down = true;
-        } else if (on_stack.contains(e.to)) {
-          lowest[node] = std::min(lowest[node], order[e.to]);
-        }
-      }
-      if (goes_down) continue;
-      const Node done = node;
-      frames.pop_back();
-      if (!frames.empty()) lowest[frames.back().node] = std::min(lowest[frames.back().node], lowest[done]);
-      if (lowest[done] != order[done]) continue;
-      std::vector<Node> component;
-      do {
-        component.push_back(stack.back());
-        on_stack.erase(stack.back());
-        stack.pop_back();
-      } while (component.back() != done);
-      const auto leads_back = [&](const Edge& e) { return !e.is_left_out && e.to == done; };
-      if (component.size() > 1 || std::ranges::any_of(edges(done), leads_back)) found.push_back(std::move(component));
-    }
-  }
+  each_strong_component(size, count_edges, follow, [&](std::span<const std::uint32_t> members) {
+    const Node first = among[members.front()];
+    const auto leads_back = [&](const Edge& e) { return !e.is_left_out && e.to == first; };
+    if (members.size() == 1 && std::ranges::none_of(edges(first), leads_back)) return;
+    std::vector<Node>& component = found.emplace_back();
+    for (const std::uint32_t at : members) component.push_back(among[at]);
+  });
   return found;
 }
 

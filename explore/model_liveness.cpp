@@ -10,6 +10,7 @@
 #include <tuple>
 #include <unordered_map>
 
+#include "check/strong_components.hpp"
 #include "explore/encoded_model.hpp"
 
 namespace faultline {
@@ -159,42 +160,17 @@ class WaitingRuns {
     return way;
   }
 
-  /// Tarjan's algorithm, without recursion.
   void find_components() {
-    std::vector<Node> order(graph_.size(), none), lowest(graph_.size()), open;
-    std::vector<std::pair<Node, std::size_t>> frames;  // a state, and its next edge
-    Node count = 0;
-    const auto enter = [&](Node n) {
-      order[n] = lowest[n] = count++;
-      open.push_back(n);
-      frames.emplace_back(n, 0);
-    };
-    for (Node root = 0; root < graph_.size(); ++root) {
-      if (waits_[root] && order[root] == none) enter(root);
-      while (!frames.empty()) {
-        const auto [node, edge] = frames.back();
-        if (edge < graph_.edges(node).size()) {
-          ++frames.back().second;
-          const Node to = graph_.edges(node)[edge].to;
-          if (!waits_[to] || component_[to] != none) continue;
-          if (order[to] == none) enter(to);
-          else lowest[node] = std::min(lowest[node], order[to]);
-          continue;
-        }
-        frames.pop_back();
-        if (!frames.empty()) lowest[frames.back().first] = std::min(lowest[frames.back().first], lowest[node]);
-        if (lowest[node] == order[node]) close_component(node, open);
-      }
-    }
+    const auto count_edges = [&](Node n) { return waits_[n] ? graph_.edges(n).size() : 0; };
+    const auto follow = [&](Node n, std::size_t edge) { return graph_.edges(n)[edge].to; };
+    each_strong_component(graph_.size(), count_edges, follow, [&](std::span<const Node> members) {
+      if (waits_[members.front()]) add_component(members);
+    });
   }
 
-  void close_component(Node root, std::vector<Node>& open) {
-    std::vector<Node> members;
-    while (component_[root] == none) {
-      members.push_back(open.back());
-      component_[open.back()] = root;
-      open.pop_back();
-    }
+  void add_component(std::span<const Node> members) {
+    const Node root = members.front();
+    for (const Node n : members) component_[n] = root;
     std::vector<std::uint32_t> starving = fair_actions(root);
     for (const Node n : members) {
       std::erase_if(starving, [&](std::uint32_t action) { return !graph_.allows(n, action); });

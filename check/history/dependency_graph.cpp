@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <deque>
 
+#include "check/strong_components.hpp"
+
 namespace faultline::history {
 
 void DependencyGraph::finish() {
@@ -53,67 +55,25 @@ class Part {
   bool apart_;
 };
 
-/// The places that can reach each other, in groups of two and more (Tarjan 1972, without recursion).
+/// The places that can reach each other, in groups of two and more.
 class Components {
  public:
-  explicit Components(const Part& part)
-      : part_(part),
-        number_(part.size()),
-        lowest_(part.size()),
-        group_of_(part.size(), none) {
-    for (Place p = 0; p < part.size(); ++p)
-      if (number_[p] == 0) visit(p);
+  explicit Components(const Part& part) : group_of_(part.size(), alone) {
+    const auto count_edges = [&](Place p) { return static_cast<std::size_t>(part.end(p) - part.begin(p)); };
+    const auto follow = [&](Place p, std::size_t edge) { return part.follow(p, part.begin(p)[edge]); };
+    each_strong_component(part.size(), count_edges, follow, [&](std::span<const Place> members) {
+      if (members.size() == 1) return;
+      for (const Place p : members) group_of_[p] = static_cast<std::uint32_t>(groups.size());
+      groups.emplace_back(members.begin(), members.end());
+    });
   }
   std::vector<std::vector<Place>> groups;
   std::uint32_t group_of(Place p) const { return group_of_[p]; }
   bool is_grouped(Place p) const { return group_of_[p] != alone; }
 
  private:
-  static constexpr std::uint32_t none = ~std::uint32_t{0}, alone = none - 1;
-  struct Frame {
-    Place place;
-    const Edge* next;
-  };
-
-  void enter(Place p) {
-    number_[p] = lowest_[p] = ++count_;
-    stack_.push_back(p);
-    frames_.push_back({p, part_.begin(p)});
-  }
-  void visit(Place first) {
-    enter(first);
-    while (!frames_.empty()) {
-      const Place p = frames_.back().place;
-      if (frames_.back().next == part_.end(p)) {
-        leave(p);
-        continue;
-      }
-      const auto to = part_.follow(p, *frames_.back().next++);
-      if (!to) continue;
-      if (number_[*to] == 0) enter(*to);
-      else if (group_of_[*to] == none) lowest_[p] = std::min(lowest_[p], number_[*to]);
-    }
-  }
-  void leave(Place p) {
-    frames_.pop_back();
-    if (!frames_.empty()) {
-      std::uint32_t& above = lowest_[frames_.back().place];
-      above = std::min(above, lowest_[p]);
-    }
-    if (lowest_[p] != number_[p]) return;
-    const auto begin = std::ranges::find(stack_.rbegin(), stack_.rend(), p).base() - 1;
-    const bool is_group = stack_.end() - begin > 1;
-    for (auto at = begin; at != stack_.end(); ++at)
-      group_of_[*at] = is_group ? static_cast<std::uint32_t>(groups.size()) : alone;
-    if (is_group) groups.emplace_back(begin, stack_.end());
-    stack_.erase(begin, stack_.end());
-  }
-
-  const Part& part_;
-  std::vector<std::uint32_t> number_, lowest_, group_of_;
-  std::uint32_t count_ = 0;
-  std::vector<Place> stack_;
-  std::vector<Frame> frames_;
+  static constexpr std::uint32_t alone = ~std::uint32_t{0};
+  std::vector<std::uint32_t> group_of_;
 };
 
 /// Looks for the shortest way from a transaction back to itself, inside its group.
