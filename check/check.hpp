@@ -21,6 +21,8 @@
 
 namespace faultline {
 
+class Process;
+
 /// Why a property is inconclusive. `docs/reference/verdicts.md` explains each reason with an example.
 enum class Reason : std::uint8_t {
   None,              ///< it is not inconclusive
@@ -142,6 +144,9 @@ class Checker {
   virtual bool asks_for_below() const { return false; }
   virtual void crash(ProcessId, Time) {}
   virtual void restart(ProcessId, Time) {}
+  /// Shows a process that has restarted, as it is at the end of a run. Only the checker of the outermost port gets this
+  /// call, and `explore` never makes it.
+  virtual void see_restarted(ProcessId, const Process&, const RunFacts&) {}
   /// The run is over. Judges the properties that depend on its end, and returns all results. Called once.
   virtual Tally finish(const RunFacts&) = 0;
   /// The history of the clients, if the checker keeps one. It lives as long as the checker.

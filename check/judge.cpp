@@ -228,6 +228,13 @@ void Judge::restart(ProcessId p, Time at) {
   status_changes_.push_back({p, at, true});
   for (auto& [_, place] : places_) report(place, status_changes_.back());
 }
+void Judge::show_restarted(const std::function<const Process&(ProcessId)>& process, const RunFacts& run) {
+  std::set<ProcessId> restarted;
+  for (const StatusChange& change : status_changes_)
+    if (change.up && is_correct(run, change.process)) restarted.insert(change.process);
+  for (const ProcessId p : restarted)
+    if (const auto& checker = places_.at(key_of(process(p).root())).checker) checker->see_restarted(p, process(p), run);
+}
 
 namespace {
 /// The findings on properties without a checker.

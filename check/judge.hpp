@@ -41,6 +41,8 @@ class Judge final : public Observer {
   void observe_mark(const MarkObservation&) override;
   void crash(ProcessId, Time) override;
   void restart(ProcessId, Time) override;
+  /// Calls Checker::see_restarted() for each correct process that has restarted. Call this before finish().
+  void show_restarted(const std::function<const Process&(ProcessId)>& process, const RunFacts&);
 
   /// Limits the search for an order of the clients' operations. A step takes about 10 ns.
   void limit_search(std::uint64_t steps) { most_search_ = steps; }

@@ -30,6 +30,9 @@ template <class Run> JudgedRun judge_ended(const Run& run, Judge& judge, bool pl
     result.faults = run.faults();
     result.plan = run.resolved();
   }
+  const std::vector<const Simulator*> parts = parts_of(run);  // one for all processes, or one for each
+  judge.show_restarted(
+      [&](ProcessId p) -> const Process& { return parts[parts.size() > 1 ? index(p) : 0]->process(p); }, result.facts);
   result.findings = judge.finish(result.facts);
   const bool is_complete = result.ended == EndReason::Until || result.ended == EndReason::Quiescent;
   if (!is_complete) excuse_unfinished(result.findings);

@@ -13,6 +13,7 @@
 #include "check/crdt_values.hpp"
 #include "check/goals.hpp"
 #include "check/key_index.hpp"
+#include "check/restarted_replicas.hpp"
 #include "protocols/crdt/ports.hpp"
 
 namespace faultline {
@@ -22,7 +23,7 @@ class ObjectChecker final : public ForgetfulChecker {
  public:
   explicit ObjectChecker(std::uint32_t processes)
       : seen_(processes),
-        kept_(processes, Kept::All),
+        restarted_(processes),
         updates_(processes),
         requests_(processes),
         values_(tally_, forgetting, processes) {}
@@ -31,6 +32,7 @@ class ObjectChecker final : public ForgetfulChecker {
     if (auto* e = o.as<ConvergentObject::Update>()) {
       requests_[index(o.process)].push_back({o.at, o.record});
       values_.request(o, e->command);
+      restarted_.request(o);
     } else if (auto* e = o.as<ConvergentObject::Changed>()) {
       changed(o, *e);
       if (forgetting.is_due(count_kept())) forget();
@@ -39,7 +41,10 @@ class ObjectChecker final : public ForgetfulChecker {
   void crash(ProcessId p, Time at) override {
     ForgetfulChecker::crash(p, at);
     values_.crash(p);
-    if (kept_[index(p)] == Kept::All && count_updates(seen_[index(p)]) > 0) kept_[index(p)] = Kept::NotShown;
+    if (count_updates(seen_[index(p)]) > 0) restarted_.crash(p);
+  }
+  void see_restarted(ProcessId p, const Process& process, const RunFacts& run) override {
+    if (run.disks_honest) restarted_.see_disk(p, process);
   }
 
   Tally finish(const RunFacts& run) override {
@@ -51,15 +56,13 @@ class ObjectChecker final : public ForgetfulChecker {
     for (std::uint32_t p = 0; p < updates_.size(); ++p) {
       judge_updates(goals, run, ProcessId{p});
       judge_requests(goals, run, ProcessId{p});
-      judge_restart(run, ProcessId{p});
     }
+    restarted_.judge(run, tally_);
     goals.close("no correct process has updated anything or seen an update");
     return std::move(tally_);
   }
 
  private:
-  /// Which of the updates that a process has ever seen it still has after a crash.
-  enum class Kept : std::uint8_t { All, NotShown, Fewer };
   struct First {
     MessageKey value;
     ProcessId process;
@@ -137,8 +140,7 @@ class ObjectChecker final : public ForgetfulChecker {
     raise_to(seen, e.seen);
     values_.changed(o, e);
     const std::uint64_t count = count_updates(e.seen);
-    if (Kept& kept = kept_[index(o.process)]; kept != Kept::All)
-      kept = count < count_updates(seen) ? Kept::Fewer : Kept::All;
+    restarted_.changed(o.process, count >= count_updates(seen));
     if (count < forgotten_below_ && forgetting.note_surprise())
       tally_.open("CONVERGE", Reason::Undecided, [] { return "the checker has forgotten a value that it needs"; });
     const MessageKey value(nobody, nobody, e.value);
@@ -183,21 +185,9 @@ class ObjectChecker final : public ForgetfulChecker {
       goals.add(requests[n].at, false, requests[n].record,
                 [&] { return Violation{"own-never-seen", "{} never saw its own update of {}", {p, requests[n].at}}; });
   }
-  /// What a process saw before a crash counts only if it still has it. A restart indicates nothing, so the checker
-  /// trusts honest disks until the next Changed.
-  void judge_restart(const RunFacts& run, ProcessId p) {
-    const Kept kept = kept_[index(p)];
-    if (!is_correct(run, p) || kept == Kept::All || (kept == Kept::NotShown && run.disks_honest)) return;
-    // A service that is silent everywhere has made no progress, which progress.hpp reports.
-    if (std::ranges::count(kept_, Kept::NotShown) == std::ssize(kept_)) return;
-    tally_.open("SPREAD", Reason::BrokenAssumption, [&] {
-      if (kept == Kept::Fewer) return name(p) + " has lost updates in a crash, and has not seen them again";
-      return "a disk failed or was damaged, and " + name(p) + " has not shown since its restart which updates it has";
-    });
-  }
 
   std::vector<VersionVector> seen_;  // by process: the updates that it has seen
-  std::vector<Kept> kept_;           // by process
+  crdt::RestartedReplicas restarted_;
   // In these lists, the first element counts as forgotten.
   std::vector<LogSuffix<Moment>> updates_;   // [origin][number]: when a process saw it for the first time, last
   std::vector<LogSuffix<Moment>> requests_;  // [process][number]

@@ -1,0 +1,67 @@
+// SPREAD of replicas that indicate nothing after their restart.
+#include <catch2/catch.hpp>
+
+#include "check/judged_run.hpp"
+#include "protocols/catalog.hpp"
+#include "protocols/crdt/ports.hpp"
+#include "sim/process/algorithm.hpp"
+#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/read.hpp"
+
+namespace faultline {
+namespace {
+
+/// Sends each update once. Its value is always the same.
+struct PartlyStoredReplica {
+  using Port = ConvergentObject;
+  static constexpr About about{.title = "Partly stored", .model = Model::FailRecovery, .tolerates = "N"};
+  struct Seen {
+    VersionVector updates;
+  };
+  using Messages = types<Seen>;
+
+  VersionVector seen;
+  Stable<VersionVector> stored;
+  Param<std::string> loses{"nothing", "The updates that it does not store: own or foreign."};
+
+  void on(Context&, const Recover&) { seen = stored.get(); }
+  void on(Context& ctx, const ConvergentObject::Update&) {
+    ++seen[ctx.self()];
+    if (*loses != "own") stored = seen;
+    ctx.send(ProcessId{1 - index(ctx.self())}, Seen{seen});
+    ctx.trigger(ConvergentObject::Changed{seen, Seen{}});
+  }
+  void on(Context& ctx, ProcessId, const Seen& m) {
+    raise_to(seen, m.updates);
+    if (*loses != "foreign") stored = seen;
+    ctx.trigger(ConvergentObject::Changed{seen, Seen{}});
+  }
+};
+
+/// Process 0 makes one update. Then both processes crash, and restart.
+Finding spread_after_restarts(const std::string& loses) {
+  know_protocols();
+  know_checkers();
+  know<PartlyStoredReplica>();
+  const std::string text =
+      R"({"processes": 2, "until": "3s", "workload": [{"by": 0, "at": "100ms"}],
+    "protocol": {"algorithm": "PartlyStoredReplica", "parameters": {"PartlyStoredReplica.loses": ")" +
+      loses + R"("}}, "faults": [{"at": "1s", "fault": "crash", "target": "all", "for": "200ms"}]})";
+  const auto scenario = std::get<Scenario>(read_scenario(text, "a test"));
+  const JudgedRun run = judged_run(scenario, deploy(scenario));
+  const auto spread = std::ranges::find(run.findings, "SPREAD", &Finding::check);
+  REQUIRE(spread != run.findings.end());
+  return *spread;
+}
+
+TEST_CASE("a silent replica does not pass after its restart if it has stored nothing") {
+  CHECK(spread_after_restarts("nothing").verdict == Verdict::Ok);
+  for (const auto& [loses, process] : {std::pair("own", "process 0"), std::pair("foreign", "process 1")}) {
+    const Finding spread = spread_after_restarts(loses);
+    CHECK(spread.verdict == Verdict::Inconclusive);
+    CHECK_THAT(spread.text, Catch::Contains(std::string(process) + " has lost updates in a crash"));
+  }
+}
+
+}  // namespace
+}  // namespace faultline
