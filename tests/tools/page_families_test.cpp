@@ -183,6 +183,16 @@ TEST_CASE("the story of a broadcast counts all processes that had the message at
   CHECK_THAT(steps.story, Catch::Contains("\nafter 10 ms\t10 of 10 had it\n"));
 }
 
+TEST_CASE("the story opens at the election that ended an outage, which fills the diagram", "[page_families]") {
+  const FamilyPage page = family_page("scenarios/raft_partition.json");
+  CHECK_THAT(page.opening, Catch::StartsWith("Process 2 was elected leader for term 2"));
+  constexpr double time_out = 3.282e9, elected = 3.314e9;
+  const auto [from, to] = page.lines.at(page.opening).at("window").get<std::pair<double, double>>();
+  CHECK(from < time_out);
+  CHECK(to > elected);
+  CHECK(to - from < 2 * (elected - time_out));
+}
+
 TEST_CASE("the story opens at the fall of its headline, and tells an outage at its beginning", "[page_families]") {
   const FamilyPage page = family_page("scenarios/outside/raft-forgets.json");
   CHECK_THAT(page.opening, Catch::StartsWith(page.headline + "\n1.443 s\t"));

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "tools/command_line/console.hpp"
+#include "tools/page/elections.hpp"
 #include "tools/page/families/family.hpp"
 #include "tools/page/faults.hpp"
 #include "tools/page/lies.hpp"
@@ -62,6 +63,8 @@ class Storyteller {
     keep_the_best(story_.lines, focus, lie);
     const std::string check = headline_finding_ ? headline_finding_->check : "";
     story_.opening = story_lines::find_opening(story_.lines, check, opening_ ? opening_ : lie);
+    if (opening_ && opening_ == answer_after_outage_)
+      story_.opening = story_lines::find_end_of_outage(story_.lines, story_.opening, log_);
     add_notes_to_violations(loaded_, result_, log_, story_);
     story_lines::move_rows_to_parts(story_.lines);
     return std::move(story_);
@@ -92,9 +95,7 @@ class Storyteller {
   void tell_first_leader() {
     if (m_.leaderships.empty()) return;
     const Leadership& l = m_.leaderships.front();
-    StoryLine& line = say(l.from, Tone::Leader, {{began_to_lead(l) + "."}}, 40ms, 30ms);
-    line.event = log_.event_at(l.leader, l.from);
-    line.process = l.leader;
+    story_lines::show_election(say(l.from, Tone::Leader, {{began_to_lead(l) + "."}}, 40ms, 30ms), l, log_, m_.end);
   }
 
   void tell_faults() {
@@ -217,9 +218,7 @@ class Storyteller {
       else if (old.to > l.from && old.leader != l.leader)
         text += " " + capitalized(process_name(old.leader)) + " still took itself for the leader, for " +
                 length(old.to - l.from) + ".";
-      StoryLine& line = say(l.from, Tone::Leader, {{text}}, 60ms, 40ms);
-      line.event = log_.event_at(l.leader, l.from);
-      line.process = l.leader;
+      story_lines::show_election(say(l.from, Tone::Leader, {{text}}, 60ms, 40ms), l, log_, m_.end);
     }
   }
 
