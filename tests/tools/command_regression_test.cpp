@@ -81,3 +81,18 @@ TEST_CASE("a regression that does not exercise its property is not called fixed"
   CHECK(call(run + " --set expect.properties.UNREACHABLE=violated").code == 0);
   CHECK(call(run + " --set expect.properties.PROGRESS=violated").code == 0);
 }
+
+TEST_CASE("a violation that has only moved behind the end of a regression is not called fixed") {
+  const Folder folder;
+  const std::string file = folder.write("saved.json", R"({"processes": 2, "protocol": "DirectLink", "until": "300ms",
+    "workload": [{"request": "Send", "by": 0, "to": 1, "at": "100ms"},
+                 {"request": "Send", "by": 1, "to": 0, "at": "200ms"}],
+    "network": {"links": [{"from": 1, "to": 0, "duplication": "100%", "latency": "10ms"}]},
+    "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
+  const std::string run = "run " + file + " --regression --quiet --set network.links.0.latency=2s";
+  const Ran late = call(run);
+  CHECK(late.code == 1);
+  CHECK(late.out == "not fixed: NODUP is violated in a longer run; see it with --set until=60s\n");
+  CHECK(call(run + " --set until=60s").out == "not fixed: NODUP is violated\n");
+  CHECK(call(run + " --set network.links.0.duplication=0").out == "fixed: nothing is violated\n");
+}

@@ -259,6 +259,27 @@ TEST_CASE("a sweep takes a baseline that changes nothing, and says what to do ab
   CHECK(json_of_call(sweep + "--vary 'protocol.parameters.Raft.members=[0,1],[0,1,2]'").at("done") == 2);
 }
 
+TEST_CASE("with fewer servers, the clients keep their regions") {
+  const Folder folder;
+  const std::string run = "run " + folder.write("s.json", troubled_store) + " --set processes=2 --set faults=[] ";
+  const json by_hand = json_of_call(run + R"(--set 'network.regions={"east": [0, 1, 2], "west": [3, 4]}')");
+  CHECK(call(run + R"(--set 'faults=[{"at": "1s", "fault": "crash", "target": [1, 2]}]')").code == 2);
+  const Ran ran = call(run + "--json");
+  CHECK(json::parse(ran.out).at("digest") == by_hand.at("digest"));
+  CHECK(json::parse(ran.out).at("regions") == by_hand.at("regions"));
+  CHECK_THAT(ran.err, Contains("leaves out process 2 of the file") && Contains("as processes 2 to 4"));
+}
+
+TEST_CASE("a sweep over the number of servers drops an empty region, and warns of processes without one") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", R"({"processes": 3, "protocol": "LogStateMachine", "until": "2s",
+    "network": {"regions": {"a": [0, 1], "b": 2}, "between": [{"regions": ["a", "b"], "latency": "20ms"}]},
+    "workload": [{"at": "1s", "by": 0}]})");
+  const Ran ran = call("sweep " + file + " --seeds 1..1 --vary processes=2,3,5 --json");
+  CHECK(json::parse(ran.out).at("done") == 3);
+  CHECK_THAT(ran.err, Contains("warning: processes=5 leaves 2 of 5") && !Contains("processes=3"));
+}
+
 TEST_CASE("the longest queue has the events that came during a pause") {
   const Folder folder;
   const std::string file = folder.write("s.json", R"({"processes": 2, "until": "1s",

@@ -9,6 +9,7 @@
 #include "tools/run/literal_texts.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/machine_inputs.hpp"
+#include "tools/run/resize.hpp"
 #include "tools/run/scenario_files.hpp"
 
 namespace faultline::tools {
@@ -53,6 +54,7 @@ int Check::run(Console& console) {
     const auto* why = std::get_if<NotLoaded>(&read);
     const auto* problems = why ? &why->problems : nullptr;
     if (!why) warn_of_literal_texts(std::get<Loaded>(read), console);
+    if (!why) tell_resizing(std::get<Loaded>(read), console);
     if (why && why->code > worst) worst = why->code;
     if (json_) {
       ordered_json found = ordered_json::array();

@@ -19,6 +19,7 @@
 #include "tools/run/load_recordings.hpp"
 #include "tools/run/machine_options.hpp"
 #include "tools/run/output_guard.hpp"
+#include "tools/run/resize.hpp"
 #include "tools/run/run_progress.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/standby.hpp"
@@ -217,6 +218,7 @@ int Report::add_scenario(const std::string& file, Console& console) {
     }
   };
   warn_of_literal_texts(loaded, console);
+  tell_resizing(loaded, console);
   warn_of_changed_host(loaded.scenario, console);
   std::string trouble;
   return guarded(console, may_be_saved_crash(loaded.scenario), work, trouble);

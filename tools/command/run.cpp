@@ -29,6 +29,7 @@
 #include "tools/run/other_inputs.hpp"
 #include "tools/run/output_guard.hpp"
 #include "tools/run/regression.hpp"
+#include "tools/run/resize.hpp"
 #include "tools/run/run_progress.hpp"
 #include "tools/run/run_tables.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -83,7 +84,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
 
   RunResult result = run_guarded(loaded, options);
   const bool is_regression = arguments.regression && is_saved_failure(loaded.scenario);
-  const std::string regression = is_regression ? judge_saved_failure(loaded.scenario, result) : "";
+  const std::string regression = is_regression ? judge_saved_failure(loaded, result, options.stop) : "";
   const bool was_stopped = arguments.machines.stop_at && result.ended == EndReason::Interrupted;
   if (was_stopped && !arguments.json) result.surprises.clear();  // "expect" is about a whole run
   const auto print_last_line = [&](const Console& to) {
@@ -201,6 +202,7 @@ int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& c
 int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
   arguments.machines.check(loaded);
   warn_of_literal_texts(loaded, console);
+  tell_resizing(loaded, console);
   warn_of_changed_host(loaded.scenario, console);
   try {
     return run_as_asked(arguments, loaded, console, test);

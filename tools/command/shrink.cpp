@@ -22,6 +22,7 @@
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/programs.hpp"
+#include "tools/run/resize.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
@@ -101,6 +102,7 @@ int Shrink::run(Console& console) {
   }
   const Loaded& loaded = std::get<Loaded>(read);
   warn_of_literal_texts(loaded, console);
+  tell_resizing(loaded, console);
   if (has_schedule(loaded.scenario, console)) return bad_input;
   const std::uint64_t programs = hash_of_programs(loaded.scenario);
   TrialOptions wanted;

@@ -6,6 +6,7 @@
 #include <limits>
 #include <optional>
 #include <ostream>
+#include <set>
 #include <thread>
 
 #include "sim/core/lack_of_memory.hpp"
@@ -21,6 +22,7 @@
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/output_guard.hpp"
 #include "tools/run/programs.hpp"
+#include "tools/run/resize.hpp"
 #include "tools/run/sweep_output.hpp"
 #include "tools/run/sweep_results.hpp"
 #include "tools/run/values.hpp"
@@ -239,6 +241,8 @@ int SweepCommand::run(Console& console) {
   }
   Sweep& sweep = std::get<Sweep>(made);
   warn_of_literal_texts(sweep.combinations.front().loaded, console);
+  for (std::set<std::string> told; const Combination& one : sweep.combinations)
+    if (told.insert(one.loaded.resizing).second) tell_resizing(one.loaded, console);
   sweep.first_seed = first, sweep.last_seed = last;
   sweep.messages = std::move(messages);
   check_shown_operations(sweep);

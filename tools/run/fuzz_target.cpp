@@ -19,6 +19,7 @@
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/model_file.hpp"
+#include "tools/run/resize.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -114,6 +115,7 @@ static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Con
     return std::nullopt;
   }
   warn_of_literal_texts(std::get<Loaded>(read), console);
+  tell_resizing(std::get<Loaded>(read), console);
   target.scenario = std::get<Loaded>(read).scenario;
   warn_of_changed_host(*target.scenario, console);
   if (!target.scenario->expect.limits.empty())

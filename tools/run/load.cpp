@@ -31,6 +31,7 @@
 #include "tools/run/programs.hpp"
 #include "tools/run/rate_limits.hpp"
 #include "tools/run/read_text.hpp"
+#include "tools/run/resize.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/scenario_inputs.hpp"
 #include "tools/run/trigger_names.hpp"
@@ -264,21 +265,6 @@ static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, con
   return problems;
 }
 
-/// If a setting has changed the number of processes, and the file names ids that are gone, this says what works.
-static void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Problem>& problems) {
-  const bool is_count_set = std::ranges::any_of(
-      sets, [](const std::string& set) { return is_set_by(set, "/processes/count") || is_set_by(set, "/clients"); });
-  const auto names_missing_id = [](const Problem& p) {
-    return p.message.find(", ids are 0 to ") != std::string::npos || p.message.ends_with("the only id is 0");
-  };
-  const auto last = std::ranges::find_if(problems.rbegin(), problems.rend(), names_missing_id);
-  if (!is_count_set || last == problems.rend()) return;
-  last->message +=
-      ". The ids in the file do not change with the number of processes. Change them too (in a sweep, + joins "
-      "settings). Or keep all processes, and choose those that vote, as in "
-      "--vary 'protocol.parameters.Raft.members=[0,1,2],[0,1,2,3,4]'";
-}
-
 /// Blames a setting for a key that it has added on the way to its value, such as "netwrk" of netwrk.loss=5%. `text` is
 /// the scenario before all settings.
 static void blame_added_keys(std::string text, const std::vector<std::string>& sets, std::vector<Problem>& problems) {
@@ -309,6 +295,8 @@ static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text,
     if (auto problem = apply_set(text, set)) problems.push_back(*std::move(problem));
   if (!problems.empty()) return problems;
   auto loaded = load_set(std::move(text), file, needs);
+  if (auto* right = std::get_if<Loaded>(&loaded)) right->resizing = warning_of_missing_regions(right->scenario, sets);
+  else if (auto smaller = load_with_fewer_servers(merged(files), file, sets)) return *std::move(smaller);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&loaded))
     for (Problem& problem : *wrong) {
       if (files.size() > 1) problem = at_source(files, problem);

@@ -17,6 +17,7 @@ struct Loaded {
   std::string file, text;  ///< the text after every --set
   Scenario scenario;
   Deployment deployment;
+  std::string resizing{};  ///< what the user must know because a setting has changed the number of processes
 };
 
 /// Returns the scenario, or all problems of the file: wrong values, and unknown names of algorithms, ports, parameters,

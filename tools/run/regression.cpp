@@ -7,6 +7,8 @@
 #include "check/progress.hpp"
 #include "sim/core/words.hpp"
 #include "tools/cli.hpp"
+#include "tools/run/crash_guard.hpp"
+#include "tools/run/machine_programs.hpp"
 
 namespace faultline::tools {
 
@@ -29,6 +31,10 @@ static bool leaves_open(const Expect& saved, const Finding& f) {
   return is_named_as_violated(saved, f);
 }
 
+static std::string name_with_module(const Finding& f) {
+  return f.module.empty() ? f.check : f.check + " of " + place_without_keys(f.module);
+}
+
 std::string judge_as_regression(const Expect& saved, RunResult& result) {
   const bool has_left_schedule = result.failure_code.kind == FailureKind::WrongSchedule;
   if (has_left_schedule) std::erase_if(result.findings, [](const Finding& f) { return f.check == "FAILURE"; });
@@ -38,7 +44,7 @@ std::string judge_as_regression(const Expect& saved, RunResult& result) {
     if (std::ranges::count(result.surprises, surprise) == 0) result.surprises.push_back(surprise);
   };
   for (const Finding& f : result.findings) {
-    const std::string name = f.module.empty() ? f.check : f.check + " of " + place_without_keys(f.module);
+    const std::string name = name_with_module(f);
     if (f.verdict == Verdict::Violated) add(name + " is violated");
     else if (!has_left_schedule && leaves_open(saved, f))
       add(name + " is inconclusive (" + std::string(name_of(f.reason)) + ")");
@@ -109,7 +115,7 @@ static bool has_worse_than_open_property(const RunResult& result) {
          result.ended == EndReason::Interrupted || std::ranges::any_of(result.findings, lacks_progress);
 }
 
-std::string judge_saved_failure(const Scenario& s, RunResult& result) {
+static std::string judge_up_to_until(const Scenario& s, RunResult& result) {
   std::string line = judge_as_regression(s.expect, result);
   if (!result.expected && has_worse_than_open_property(result)) return line;
   const auto inconclusive = [&](const std::string& why, const std::string& advice) {
@@ -127,6 +133,45 @@ std::string judge_saved_failure(const Scenario& s, RunResult& result) {
         reason == Reason::NotExercised ? " was not exercised" : " is open (" + std::string(name_of(reason)) + ")";
     return inconclusive(name + what + ", so the bug may still be there", advice_for_open_regression(s, reason));
   }
+  return line;
+}
+
+/// Ten times the length of the run, and at least a minute. A costly run gets less, but at least twice its length.
+static Duration later_until(const Scenario& s, const RunResult& result) {
+  constexpr std::uint64_t most_events = 1'000'000;
+  constexpr Duration year = std::chrono::hours(24 * 365);  // so that no product overflows
+  const Duration length = s.until.time_since_epoch();
+  if (length > year) return length;
+  if (has_real_programs(s)) return 2 * length;
+  const Duration wanted = std::max<Duration>(10 * length, std::chrono::minutes(1));
+  const auto affordable = static_cast<std::int64_t>(most_events / (result.counts.events + 1));
+  return wanted / length <= affordable ? wanted : std::max<std::int64_t>(affordable, 2) * length;
+}
+
+std::string judge_saved_failure(const Loaded& loaded, RunResult& result, const std::atomic<bool>* stop) {
+  std::string line = judge_up_to_until(loaded.scenario, result);
+  const bool is_complete = result.ended == EndReason::Until || result.ended == EndReason::Quiescent;
+  if (exit_code(result) == not_expected || !is_complete) return line;
+
+  const auto fail = [&](Verdict verdict, const std::string& why) {
+    result.verdict = verdict;
+    result.surprises = {why};
+    result.expected = false;
+    return (verdict == Verdict::Violated ? "not fixed: " : "inconclusive: ") + why;
+  };
+  const std::string set = "until=" + json::to_text(later_until(loaded.scenario, result));
+  const auto read = load_text(loaded.text, loaded.file, {set});
+  if (const auto* problems = std::get_if<std::vector<Problem>>(&read))
+    return fail(Verdict::Inconclusive, "the run cannot go on with --set " + set + ": " + problems->front().message);
+  ScenarioRunOptions options;
+  options.seed = result.seed;
+  options.stop = stop;
+  const RunResult longer = run_guarded(std::get<Loaded>(read), options);
+  const bool has_left_schedule = longer.failure_code.kind == FailureKind::WrongSchedule;
+  for (const Finding& f : longer.findings)
+    if (f.verdict == Verdict::Violated && !(has_left_schedule && f.check == "FAILURE"))
+      return fail(Verdict::Violated, name_with_module(f) + " is violated in a longer run; see it with --set " + set);
+  if (longer.ended == EndReason::Interrupted) return fail(Verdict::Inconclusive, "the run was interrupted");
   return line;
 }
 

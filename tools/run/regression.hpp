@@ -21,6 +21,7 @@ bool is_saved_failure(const Scenario&);
 
 /// Like judge_as_regression(), but a run is inconclusive if it cannot show that the bug is gone: the file has never
 /// shown its violation, the run has ended before its schedule, or the property that it violated is not ok now.
-std::string judge_saved_failure(const Scenario&, RunResult&);
+/// A change of the protocol may only delay the violation, so a run without one is repeated with a later "until".
+std::string judge_saved_failure(const Loaded&, RunResult&, const std::atomic<bool>* stop);
 
 }  // namespace faultline::tools

@@ -1,0 +1,118 @@
+#include "tools/run/resize.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "faults/shrink.hpp"
+#include "sim/core/words.hpp"
+#include "sim/scenario/set.hpp"
+#include "sim/scenario/write.hpp"
+#include "tools/command_line/problems.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+bool sets_a_count(const std::string& set) { return is_set_by(set, "/processes/count") || is_set_by(set, "/clients"); }
+
+/// The number in "processes=3" or "processes.count=3". Returns 0 for all other settings.
+std::uint32_t servers_set_by(const std::string& set) {
+  if (!is_set_by(set, "/processes/count")) return 0;
+  std::uint32_t count = 0;
+  const char* const end = set.data() + set.size();
+  return std::from_chars(set.data() + set.find('=') + 1, end, count).ptr == end ? count : 0;
+}
+
+/// "process 3", or "processes 3 to 5".
+std::string processes_from(std::uint32_t first, std::uint32_t count) {
+  if (count == 1) return "process " + std::to_string(first);
+  return "processes " + std::to_string(first) + (count == 2 ? " and " : " to ") + std::to_string(first + count - 1);
+}
+
+/// Then no smaller number of servers loads with the ids as they stand, so an id has one meaning in a whole sweep.
+bool has_last_id_in_region(const Scenario& s) {
+  return std::ranges::any_of(s.network.regions, [&](const auto& region) {
+    return std::ranges::count(region.second, ProcessId{s.processes.count - 1}) > 0;
+  });
+}
+
+/// Are the faults, the requests and the protocol the same, apart from the ids of the clients that make requests?
+bool asks_the_same(const Scenario& whole, const Scenario& smaller) {
+  const auto is_same = [](const Work& before, Work after) {
+    if (after.by.size() == before.by.size()) after.by = before.by;
+    return after == before;
+  };
+  return smaller.faults == whole.faults && smaller.protocol == whole.protocol &&
+         smaller.processes.twins == whole.processes.twins &&
+         std::ranges::equal(whole.workload, smaller.workload, is_same);
+}
+
+}  // namespace
+
+std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std::string& file,
+                                              const std::vector<std::string>& sets) {
+  std::uint32_t servers = 0;
+  std::vector<std::string> others;
+  for (const std::string& set : sets) {
+    if (const std::uint32_t count = servers_set_by(set)) servers = count;
+    else others.push_back(set);
+  }
+  if (servers == 0) return std::nullopt;
+  const auto read = load_text(text, file, others);
+  if (!std::holds_alternative<Loaded>(read)) return std::nullopt;
+  const Scenario& whole = std::get<Loaded>(read).scenario;
+  const std::uint32_t before = whole.processes.members();
+  if (servers >= before || !has_last_id_in_region(whole) || !whole.machines.empty() || whole.schedule != Schedule{})
+    return std::nullopt;
+
+  Scenario smaller = whole;
+  try {
+    for (std::uint32_t count = before; count > servers; --count)
+      smaller = without_process(smaller, ProcessId{count - 1});
+  } catch (const std::invalid_argument&) {
+    return std::nullopt;  // the protocol does not work with so few
+  }
+  if (!asks_the_same(whole, smaller)) return std::nullopt;
+  std::erase_if(smaller.network.between, [&](const RegionLink& link) {
+    return !smaller.network.regions.contains(link.from) || !smaller.network.regions.contains(link.to);
+  });
+  auto result = load_text(to_json(smaller), file);
+  auto* const loaded = std::get_if<Loaded>(&result);
+  if (!loaded) return std::nullopt;
+  loaded->resizing = "processes=" + std::to_string(servers) + " leaves out " +
+                     processes_from(servers, before - servers) + " of the file";
+  if (const std::uint32_t clients = smaller.processes.clients)
+    loaded->resizing +=
+        "; its clients stay where they are, as " + processes_from(smaller.processes.count - clients, clients);
+  return std::move(*loaded);
+}
+
+std::string warning_of_missing_regions(const Scenario& s, const std::vector<std::string>& sets) {
+  const auto set = std::ranges::find_if(sets.rbegin(), sets.rend(), sets_a_count);
+  if (set == sets.rend() || s.network.regions.empty()) return {};
+  std::size_t outside = s.processes.count;
+  for (const auto& [_, members] : s.network.regions) outside -= members.size();
+  if (outside == 0) return {};
+  return "warning: " + *set + " leaves " + std::to_string(outside) + " of " + std::to_string(s.processes.count) +
+         " processes and clients in no region, and \"between\" does not delay their messages. Write the file for the "
+         "largest cluster";
+}
+
+void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Problem>& problems) {
+  const auto names_missing_id = [](const Problem& p) {
+    return p.message.find(", ids are 0 to ") != std::string::npos || p.message.ends_with("the only id is 0");
+  };
+  const auto last = std::ranges::find_if(problems.rbegin(), problems.rend(), names_missing_id);
+  if (std::ranges::none_of(sets, sets_a_count) || last == problems.rend()) return;
+  last->message +=
+      ". Regions follow a smaller number of servers only if each process has one, and if no fault, request or "
+      "parameter would change. Change the ids too (in a sweep, + joins settings). Or keep all processes, and choose "
+      "those "
+      "that vote, as in --vary 'protocol.parameters.Raft.members=[0,1,2],[0,1,2,3,4]'";
+}
+
+void tell_resizing(const Loaded& loaded, const Console& console) {
+  if (!loaded.resizing.empty()) complain(printable(loaded.file + ": " + loaded.resizing), console);
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,27 @@
+// resize.hpp: a setting changes the number of servers, as in `--vary processes=3,5`, but the file names their ids.
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/command_line/console.hpp"
+#include "tools/run/load.hpp"
+
+namespace faultline::tools {
+
+/// Loads the scenario with the servers of its file, and then removes the last ones. The clients get the ids behind the
+/// remaining servers. Returns nothing if the settings do not ask for fewer servers, if the last process has no region,
+/// or if a fault, a request or a parameter would change.
+std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std::string& file,
+                                              const std::vector<std::string>& sets);
+
+/// A warning if the settings have changed the number of processes, and some are in no region now. Otherwise "".
+std::string warning_of_missing_regions(const Scenario&, const std::vector<std::string>& sets);
+
+/// If a setting has changed the number of processes, and the file names ids that are gone, this says what works.
+void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Problem>&);
+
+/// Prints Loaded::resizing, unless it is empty.
+void tell_resizing(const Loaded&, const Console&);
+
+}  // namespace faultline::tools
