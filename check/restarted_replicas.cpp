@@ -2,52 +2,78 @@
 
 #include <algorithm>
 
-#include "check/assumptions.hpp"
-#include "check/goals.hpp"
-
 namespace faultline::crdt {
 namespace {
 
-bool has_stable_fields(const Layer& layer) {
-  return layer.algorithm->has_stable ||
-         std::ranges::any_of(layer.parts, [](const Layer* part) { return part && has_stable_fields(*part); });
+/// The updates that the process indicates in the step of this request. Nothing if it does not answer at once.
+std::optional<VersionVector> seen_after(const ConvergentObject::Update& update, ProcessId self, Process process,
+                                        const RunFacts& run) {
+  std::vector<ProcessId> all(run.processes);
+  for (std::uint32_t p = 0; p < run.processes; ++p) all[p] = ProcessId{p};
+  Step step;
+  step.self = self;
+  step.processes = all;
+  step.now = run.end;
+  try {
+    process.request(step, update);
+  } catch (const std::bad_alloc&) {
+    throw;
+  } catch (const std::exception&) {
+    return std::nullopt;  // no client has made this request, so it is no failure of the run
+  }
+  std::optional<VersionVector> seen;
+  for (const Effect& effect : step.effects)
+    if (effect.kind == Effect::Kind::Indication && effect.type == &type_of<ConvergentObject::Changed>)
+      seen = static_cast<const ConvergentObject::Changed*>(effect.value)->seen;
+  return seen;
 }
 
 }  // namespace
 
-void RestartedReplicas::request(const Observation& o) {
-  if (o.module) has_storage_ = has_stable_fields(o.module->layer());
-  if (Kept& kept = kept_[index(o.process)]; kept == Kept::NotShown) kept = Kept::Silent;
+void RestartedReplicas::request(const Observation& o, const ConvergentObject::Update& update) {
+  if (!first_update_) first_update_ = update;
+  if (Restarted& replica = replicas_[index(o.process)]; replica.kept == Kept::NotShown) replica = {Kept::Silent, o.at};
 }
 
-void RestartedReplicas::crash(ProcessId p) {
-  if (Kept& kept = kept_[index(p)]; kept != Kept::Fewer) kept = Kept::NotShown;
+void RestartedReplicas::crash(ProcessId p, Time at) {
+  if (Restarted& replica = replicas_[index(p)]; replica.kept != Kept::Fewer) replica = {Kept::NotShown, at};
 }
 
 void RestartedReplicas::changed(ProcessId p, bool has_all) {
-  if (Kept& kept = kept_[index(p)]; kept != Kept::All) kept = has_all ? Kept::All : Kept::Fewer;
+  if (Kept& kept = replicas_[index(p)].kept; kept != Kept::All) kept = has_all ? Kept::All : Kept::Fewer;
 }
 
-void RestartedReplicas::see_disk(ProcessId p, const Process& process) {
-  if (kept_[index(p)] != Kept::NotShown) return;
-  Process wiped = process;
-  wiped.restart({});
-  if (wiped.disk_snapshot() == process.disk_snapshot()) kept_[index(p)] = Kept::Fewer;
+void RestartedReplicas::ask_copy(ProcessId p, const Process& process, const VersionVector& seen, const RunFacts& run) {
+  if (replicas_[index(p)].kept != Kept::NotShown || !first_update_) return;
+  const std::optional<VersionVector> now = seen_after(*first_update_, p, process, run);
+  if (!now) return;
+  const auto has = [&](const auto& updates) {  // the last update of `p` is the one that the copy has just got
+    return number_of(*now, updates.first) >= updates.second + (updates.first == p ? 1 : 0);
+  };
+  changed(p, std::ranges::all_of(seen, has));
 }
 
-void RestartedReplicas::judge(const RunFacts& run, Tally& tally) const {
+void RestartedReplicas::judge(const RunFacts& run, Goals& goals, Tally& tally) const {
   // If all replicas may have lost their disks, the service has made no progress, which progress.hpp reports.
-  if (!run.disks_honest && std::ranges::count(kept_, Kept::NotShown) == std::ssize(kept_)) return;
-  for (std::uint32_t number = 0; number < kept_.size(); ++number) {
+  if (!run.disks_honest && std::ranges::count(replicas_, Kept::NotShown, &Restarted::kept) == std::ssize(replicas_))
+    return;
+  for (std::uint32_t number = 0; number < replicas_.size(); ++number) {
     const ProcessId p{number};
-    if (!is_correct(run, p) || kept_[number] == Kept::All) continue;
+    const Restarted& replica = replicas_[number];
+    if (!is_correct(run, p) || replica.kept == Kept::All) continue;
     const auto open = [&](Reason reason, const std::string& why) { tally.open("SPREAD", reason, [&] { return why; }); };
     const std::string not_shown = name(p) + " has not shown since its restart which updates it has";
-    if (kept_[number] == Kept::Fewer)
+    if (replica.kept == Kept::Fewer && run.disks_honest)
+      goals.add(replica.since, false, std::nullopt, [&] {
+        return Violation{"lost-in-crash", "{} has lost updates in a crash, and never saw them again", {p}};
+      });
+    else if (replica.kept == Kept::Fewer)
       open(Reason::BrokenAssumption, name(p) + " has lost updates in a crash, and has not seen them again");
-    else if (kept_[number] == Kept::Silent) open(Reason::NoProgress, not_shown + ", and does not answer an update");
+    else if (replica.kept == Kept::Silent)
+      open(is_missing(run, replica.since) ? Reason::NoProgress : Reason::TooShort,
+           not_shown + ", and does not answer an update");
     else if (!run.disks_honest) open(Reason::BrokenAssumption, "a disk failed or was damaged, and " + not_shown);
-    else if (!has_storage_) open(Reason::BrokenAssumption, "the object has no Stable field, and " + not_shown);
+    else open(Reason::Undecided, not_shown + "; let it indicate Changed in Recover");
   }
 }
 

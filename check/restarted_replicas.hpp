@@ -1,26 +1,26 @@
 // restarted_replicas.hpp: does a replica of a ConvergentObject still have the updates that it saw before a crash?
 //
-// A restart indicates nothing, so only the next Changed tells. Until then, an honest disk is believed unless it is
-// empty.
+// A restart need not indicate anything, so only the next Changed tells. If none comes, a copy of the process gets one
+// more update at the end of the run.
 #pragma once
-#include "check/check.hpp"
-#include "sim/process/process.hpp"
+#include "check/goals.hpp"
+#include "protocols/crdt/ports.hpp"
 
 namespace faultline::crdt {
 
 class RestartedReplicas {
  public:
-  explicit RestartedReplicas(std::uint32_t processes) : kept_(processes, Kept::All) {}
+  explicit RestartedReplicas(std::uint32_t processes) : replicas_(processes) {}
 
-  void request(const Observation&);
+  void request(const Observation&, const ConvergentObject::Update&);
   /// A process has crashed after it had seen an update.
-  void crash(ProcessId p);
+  void crash(ProcessId, Time);
   /// `has_all` says whether the replica has each update that it has ever seen.
-  void changed(ProcessId p, bool has_all);
-  /// A replica that has stored nothing has lost its updates.
-  void see_disk(ProcessId p, const Process&);
-  /// Leaves SPREAD open if a correct process has lost updates, or may have.
-  void judge(const RunFacts&, Tally&) const;
+  void changed(ProcessId, bool has_all);
+  /// Asks a copy of the process which updates it has. `seen` are those that the process has ever indicated.
+  void ask_copy(ProcessId, const Process&, const VersionVector& seen, const RunFacts&);
+  /// Adds a goal of SPREAD for each correct process that has lost updates. Leaves SPREAD open if one may have.
+  void judge(const RunFacts&, Goals&, Tally&) const;
 
  private:
   enum class Kept : std::uint8_t {
@@ -29,9 +29,13 @@ class RestartedReplicas {
     Silent,  ///< it has not answered an update since its crash
     Fewer,
   };
+  struct Restarted {
+    Kept kept = Kept::All;
+    Time since{};  ///< of the crash, or of the update if it is Silent
+  };
 
-  std::vector<Kept> kept_;  // by process
-  bool has_storage_ = true;
+  std::vector<Restarted> replicas_;  // by process
+  std::optional<ConvergentObject::Update> first_update_;
 };
 
 }  // namespace faultline::crdt

@@ -185,6 +185,7 @@ Exploration explore_once(const Scenario& scenario, ExploreOptions options) {
   result.judged = states.histories().judged();
   result.liveness = states.histories().liveness_properties();
   result.excused = states.histories().excused();
+  if (result.is_complete() && !result.violation) result.undecided = states.histories().find_undecided();
   result.has_skipped_numbers = states.steps().has_skipped_numbers();
   result.has_reached_limit = states.has_reached_limit();
   result.has_new_numbers = options.has_new_numbers || states.steps().sampled().has_ids;

@@ -126,6 +126,8 @@ struct Exploration : SearchResult {
   bool rests_on_trust = false;        ///< see rests_on_trust()
   std::string old_search{};           ///< where the saved search is now, if this one has begun anew and has moved it
   bool has_shorter_schedule = false;  ///< `scenario` has only the first events; see shorter_schedule.hpp
+  /// Of a complete search without a violation: properties that a checker could not decide, each with the reason.
+  std::map<std::string, std::string> undecided{};
 
   /// "ok", "violated", "inconclusive", "not promised" or "not exercised", for a property in `judged`.
   std::string_view verdict_on(const std::string& check) const;

@@ -173,10 +173,9 @@ static std::optional<Finding> finding_of_event(const SeenEvent& e) {
   return finding_of_broken_mark(kind, e.bytes, describe_broken_mark(kind, e.bytes) + " in " + text_of(e.process));
 }
 
-/// Returns the first property that new checkers find broken, or null.
-std::unique_ptr<Finding> Histories::judge(const History& history, std::optional<End> end) {
-  for (std::uint32_t number : history.events)
-    if (auto found = finding_of_event(event(number))) return std::make_unique<Finding>(std::move(*found));
+/// The findings of new checkers, up to the first violation. Those on liveness are left out if the run goes on.
+std::vector<Finding> Histories::findings_of(const History& history, std::optional<End> end) const {
+  std::vector<Finding> all;
   const RunFacts facts = facts_of(history, end);
   const Needs of_all = Needs::Honest | (may_recover(stack_->root()) ? Needs::None : Needs::Stop);
   for (std::uint32_t module = 0; module < modules_.size(); ++module) {
@@ -190,15 +189,35 @@ std::unique_ptr<Finding> Histories::judge(const History& history, std::optional<
       show(history, module, *checker);
       for (Finding& f : checker->finish(facts).findings(name, properties, needs_of(layer) | of_all, facts)) {
         if (f.kind == PropertyKind::Liveness && !end) continue;
-        judged_[f.check] += f.judged;
-        if (f.verdict == Verdict::Inconclusive && f.missed) excused_.emplace(f.check, f.text);
-        if (f.verdict != Verdict::Violated) continue;
-        f.module = modules_[module].name;
-        return std::make_unique<Finding>(std::move(f));
+        all.push_back(std::move(f));
+        if (all.back().verdict != Verdict::Violated) continue;
+        all.back().module = modules_[module].name;
+        return all;
       }
     }
   }
+  return all;
+}
+
+/// Returns the first property that new checkers find broken, or null.
+std::unique_ptr<Finding> Histories::judge(const History& history, std::optional<End> end) {
+  for (std::uint32_t number : history.events)
+    if (auto found = finding_of_event(event(number))) return std::make_unique<Finding>(std::move(*found));
+  for (Finding& f : findings_of(history, end)) {
+    judged_[f.check] += f.judged;
+    if (f.verdict == Verdict::Inconclusive && f.missed) excused_.emplace(f.check, f.text);
+    if (f.verdict == Verdict::Violated) return std::make_unique<Finding>(std::move(f));
+  }
   return nullptr;
+}
+
+std::map<std::string, std::string> Histories::find_undecided() const {
+  std::map<std::string, std::string> undecided;
+  for (const History& history : histories_)
+    for (const auto& [end, _] : history.broken_at_end)
+      for (const Finding& f : findings_of(history, end))
+        if (f.reason == Reason::Undecided) undecided.emplace(f.check, f.text);
+  return undecided;
 }
 
 namespace {

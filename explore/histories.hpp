@@ -85,6 +85,8 @@ class Histories {
 
   /// Do clients make requests, and does the service make no progress (check/progress.hpp) in any history?
   bool is_never_served() const;
+  /// The properties that a checker could not decide at the end of some run, each with the first reason.
+  std::map<std::string, std::string> find_undecided() const;
 
   /// How often each property was judged. Properties that no history could have broken have 0.
   const std::map<std::string, std::uint64_t>& judged() const { return judged_; }
@@ -122,6 +124,7 @@ class Histories {
   std::uint32_t number_of(std::vector<std::uint32_t> events);
   RunFacts facts_of(const History&, std::optional<End>) const;
   void show(const History&, std::uint32_t module, Checker&) const;
+  std::vector<Finding> findings_of(const History&, std::optional<End>) const;
   std::unique_ptr<Finding> judge(const History&, std::optional<End>);
   void throw_if_frozen() const {
     if (is_frozen) throw StateSpace::NeedsOwner{};

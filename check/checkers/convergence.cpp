@@ -32,7 +32,7 @@ class ObjectChecker final : public ForgetfulChecker {
     if (auto* e = o.as<ConvergentObject::Update>()) {
       requests_[index(o.process)].push_back({o.at, o.record});
       values_.request(o, e->command);
-      restarted_.request(o);
+      restarted_.request(o, *e);
     } else if (auto* e = o.as<ConvergentObject::Changed>()) {
       changed(o, *e);
       if (forgetting.is_due(count_kept())) forget();
@@ -41,10 +41,10 @@ class ObjectChecker final : public ForgetfulChecker {
   void crash(ProcessId p, Time at) override {
     ForgetfulChecker::crash(p, at);
     values_.crash(p);
-    if (count_updates(seen_[index(p)]) > 0) restarted_.crash(p);
+    if (count_updates(seen_[index(p)]) > 0) restarted_.crash(p, at);
   }
   void see_restarted(ProcessId p, const Process& process, const RunFacts& run) override {
-    if (run.disks_honest) restarted_.see_disk(p, process);
+    if (run.disks_honest) restarted_.ask_copy(p, process, seen_[index(p)], run);
   }
 
   Tally finish(const RunFacts& run) override {
@@ -57,7 +57,7 @@ class ObjectChecker final : public ForgetfulChecker {
       judge_updates(goals, run, ProcessId{p});
       judge_requests(goals, run, ProcessId{p});
     }
-    restarted_.judge(run, tally_);
+    restarted_.judge(run, goals, tally_);
     goals.close("no correct process has updated anything or seen an update");
     return std::move(tally_);
   }

@@ -18,16 +18,23 @@ struct PartlyStoredReplica {
   struct Seen {
     VersionVector updates;
   };
+  struct Answer {};
   using Messages = types<Seen>;
+  using Timers = types<Answer>;
 
   VersionVector seen;
   Stable<VersionVector> stored;
-  Param<std::string> loses{"nothing", "The updates that it does not store: own or foreign."};
+  Param<std::string> loses{"nothing", "The updates that it does not store: own, foreign or later."};
+  Param<bool> waits{false, "It answers an update in a later step."};
 
   void on(Context&, const Recover&) { seen = stored.get(); }
   void on(Context& ctx, const ConvergentObject::Update&) {
+    if (*waits) ctx.set_timer(std::chrono::milliseconds(1), Answer{});
+    else on(ctx, Answer{});
+  }
+  void on(Context& ctx, const Answer&) {
     ++seen[ctx.self()];
-    if (*loses != "own") stored = seen;
+    if (*loses != "own" && (*loses != "later" || stored.get().empty())) stored = seen;
     ctx.send(ProcessId{1 - index(ctx.self())}, Seen{seen});
     ctx.trigger(ConvergentObject::Changed{seen, Seen{}});
   }
@@ -38,15 +45,16 @@ struct PartlyStoredReplica {
   }
 };
 
-/// Process 0 makes one update. Then both processes crash, and restart.
-Finding spread_after_restarts(const std::string& loses) {
+/// Process 0 makes two updates. Then both processes crash, and restart.
+Finding spread_after_restarts(const std::string& loses, const std::string& waits = "false") {
   know_protocols();
   know_checkers();
   know<PartlyStoredReplica>();
   const std::string text =
-      R"({"processes": 2, "until": "3s", "workload": [{"by": 0, "at": "100ms"}],
+      R"({"processes": 2, "until": "3s", "workload": [{"by": 0, "at": "100ms"}, {"by": 0, "at": "200ms"}],
     "protocol": {"algorithm": "PartlyStoredReplica", "parameters": {"PartlyStoredReplica.loses": ")" +
-      loses + R"("}}, "faults": [{"at": "1s", "fault": "crash", "target": "all", "for": "200ms"}]})";
+      loses + R"(", "PartlyStoredReplica.waits": )" + waits +
+      R"(}}, "faults": [{"at": "1s", "fault": "crash", "target": "all", "for": "200ms"}]})";
   const auto scenario = std::get<Scenario>(read_scenario(text, "a test"));
   const JudgedRun run = judged_run(scenario, deploy(scenario));
   const auto spread = std::ranges::find(run.findings, "SPREAD", &Finding::check);
@@ -54,13 +62,20 @@ Finding spread_after_restarts(const std::string& loses) {
   return *spread;
 }
 
-TEST_CASE("a silent replica does not pass after its restart if it has stored nothing") {
+TEST_CASE("a silent replica violates SPREAD after its restart if it has not stored all of its updates") {
   CHECK(spread_after_restarts("nothing").verdict == Verdict::Ok);
-  for (const auto& [loses, process] : {std::pair("own", "process 0"), std::pair("foreign", "process 1")}) {
+  for (const auto& [loses, process] :
+       {std::pair("own", "process 0"), std::pair("foreign", "process 1"), std::pair("later", "process 0")}) {
     const Finding spread = spread_after_restarts(loses);
-    CHECK(spread.verdict == Verdict::Inconclusive);
+    CHECK(spread.verdict == Verdict::Violated);
     CHECK_THAT(spread.text, Catch::Contains(std::string(process) + " has lost updates in a crash"));
   }
+}
+
+TEST_CASE("a restarted replica that cannot be asked for its updates is not believed") {
+  const Finding spread = spread_after_restarts("later", "true");
+  CHECK(spread.reason == Reason::Undecided);
+  CHECK_THAT(spread.text, Catch::Contains("indicate Changed in Recover"));
 }
 
 }  // namespace

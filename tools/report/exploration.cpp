@@ -193,6 +193,7 @@ std::vector<std::string> limits_of(const ExploreOptions& options, const Explorat
     all.push_back("Liveness was not judged in runs that go beyond --timers or --draws.");
   for (const auto& [check, why] : e.excused)
     all.push_back(check + " does not hold in some runs in which it is not promised: " + readable(why));
+  for (const auto& [check, why] : e.undecided) all.push_back(check + " is undecided in some runs: " + readable(why));
   if (!options.file.empty() && std::filesystem::exists(options.file))
     all.push_back("The search is saved in " + options.file + ". The same command goes on from there.");
   return all;
@@ -216,6 +217,7 @@ std::string conclusion(const ExploreOptions& options, const Exploration& e, bool
   if (!e.no_progress.empty()) return "no progress: " + readable(e.no_progress);
   if (!e.gaps.empty()) return "no violation was found, but runs of the file can do what the search has not covered";
   if (!e.is_complete()) return "the search was not finished, and found no violation";
+  if (!is_ok(e) && !e.undecided.empty()) return "no violation was found, but a checker could not decide some runs";
   if (!is_ok(e)) return "no property could be judged in all of these schedules";
   const std::vector<std::string> conditions = conditions_of(options, e);
   return (is_open ? "no schedule violates safety; liveness is inconclusive"
