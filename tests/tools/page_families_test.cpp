@@ -47,8 +47,39 @@ TEST_CASE("the story of replicas has their values when they are apart, and at th
   CHECK(healed.headline == "The replicas diverged to 5 and 7, and converged on 12.");
   CHECK_THAT(healed.opening, Catch::EndsWith("after 2 updates:\nprocess 0\t5\nprocess 1\t7"));
   const FamilyPage apart = counter("", "inconclusive");
-  CHECK(apart.headline == "The replicas diverged to 5 and 7, and still differed at the end.");
+  CHECK(apart.headline == "The replicas diverged to 5 and 7, and still had 2 values at the end.");
   CHECK_THAT(apart.story, !Catch::Contains("same value"));
+}
+
+TEST_CASE("the story tells how long a fault lasted, and not how long it was planned", "[page_families]") {
+  const auto story = [](const std::string& faults) {
+    return family_page(R"({"processes": 3, "protocol": "LogStateMachine", "until": "4s", "faults": [)" + faults +
+                       R"(], "workload": [{"start": "500ms", "every": "100ms", "count": 30, "by": 0}]})")
+        .story;
+  };
+  const std::string pause = R"({"at": "1s", "fault": "pause", "target": 2, "for": "2s"}, )";
+  const std::string down = R"({"at": "900ms", "fault": "crash", "target": 2, "for": "500ms"})";
+  CHECK_THAT(story(pause + R"({"at": "1300ms", "fault": "resume", "target": 2})"),
+             Catch::Contains("Process 2 stands still, for 300 ms."));
+  CHECK_THAT(story(pause + R"({"at": "1300ms", "fault": "crash", "target": 2})"),
+             Catch::Contains("Process 2 stands still, for 300 ms, until a crash."));
+  CHECK_THAT(story(pause + down),
+             Catch::Contains("A pause had no effect, because process 2 was down.") && !Catch::Contains("stands still"));
+  CHECK_THAT(story(R"({"at": "1s", "fault": "pause", "target": [1, 2], "for": "50ms"}, )" + down),
+             Catch::Contains("for 50 ms, but process 2 was down."));
+  CHECK_THAT(story(R"({"at": "1s", "fault": "restart", "target": 2}, )" + down),
+             Catch::Contains("Process 2 crashes, for 100 ms."));
+}
+
+TEST_CASE("an outage that lasts to the end is told and drawn to the end", "[page_families]") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", R"({"processes": 3, "protocol": "LogStateMachine", "until": "9s",
+    "workload": [{"start": "500ms", "think": "10ms", "by": 0}], "expect": "inconclusive",
+    "faults": [{"at": "1s", "fault": "crash", "target": [1, 2]}]})");
+  REQUIRE(call("report " + file + " -o " + (folder / "page.html")).code == 0);
+  const nlohmann::json data = data_of(read(folder / "page.html"));
+  CHECK_THAT(data["headline"].get<std::string>(), Catch::Contains("No client got an answer in the last 8"));
+  CHECK(data["lastWork"] == data["end"]);
 }
 
 TEST_CASE("the story of a store shows a stale get beside the put that it missed", "[page_families]") {
@@ -171,7 +202,7 @@ TEST_CASE("an outage that ends without an answer says so, and a refused request 
   const FamilyPage refused = family_page(run + R"("until": "2s",
     "workload": [{"request": "Read", "start": "100ms", "think": "50ms"}],
     "faults": [{"at": "500ms", "fault": "crash", "target": 2}]})");
-  CHECK_THAT(refused.story, Catch::Contains("at process 2. 1 was refused. 2 more had only just been made."));
+  CHECK_THAT(refused.story, Catch::Contains("at process 2. 1 of these was refused. 2 more had only just been made."));
 }
 
 TEST_CASE("the story of a broadcast counts all processes that had the message at a time", "[page_families]") {

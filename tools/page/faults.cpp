@@ -52,6 +52,7 @@ ShownFault show_fault(const Fault& fault, std::uint32_t processes) {
   ShownFault shown{.label = std::string(about(fault).name),
                    .text = sentence_with_events(fault),
                    .is_crash = std::holds_alternative<CrashFault>(fault.what),
+                   .is_pause = std::holds_alternative<PauseFault>(fault.what),
                    .is_momentary = is_momentary(fault)};
   for (const ProcessId p : hit_by(fault, processes)) {
     shown.hit.push_back(index(p));

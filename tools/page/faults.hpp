@@ -16,7 +16,7 @@ bool is_momentary(const Fault&);
 struct ShownFault {
   std::vector<std::uint32_t> hit{};  ///< the processes of hit_by()
   std::string label{}, text{};       ///< such as "crash 2" and "process 2 crashes"
-  bool is_crash = false, is_momentary = false;
+  bool is_crash = false, is_pause = false, is_momentary = false;
 };
 /// The targets of the fault must be resolved.
 ShownFault show_fault(const Fault&, std::uint32_t processes);

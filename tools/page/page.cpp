@@ -1,4 +1,5 @@
 #include "tools/page/page.hpp"
+#include "tools/page/fault_spans.hpp"
 
 #include <algorithm>
 #include <map>
@@ -91,6 +92,8 @@ ordered_json common_document(const Processes& processes, const Deployment& deplo
   Time last_work{};
   for (const RunLog::Event& e : log.events)
     if (e.kind == Kind::Request || e.kind == Kind::Indication) last_work = e.at;
+  for (const Outage& outage : longest_outages(m, 10))
+    if (!outage.ended) last_work = std::max(last_work, outage.to);  // the clients still waited
   std::vector<std::string> kind_names;
   for (std::uint8_t kind = 0; kind < kinds; ++kind) kind_names.push_back(kind_name(static_cast<Kind>(kind)));
   return {{"processes", processes.count},
@@ -120,10 +123,7 @@ ordered_json scenario_json(const std::string& text) {
 
 ordered_json document(const Loaded& loaded, const RunResult& result, const RunLog& log) {
   const Processes& processes = loaded.scenario.processes;
-  std::map<std::uint64_t, ShownFault> faults;
-  for (const RunLog::Event& e : log.events)
-    if (e.kind == Kind::Fault && e.number < result.plan.size())
-      faults.emplace(e.number, show_fault(result.plan[e.number], processes.count));
+  const std::map<std::uint64_t, ShownFault> faults = show_faults(result.plan, processes.count, log);
   ordered_json data =
       common_document(processes, loaded.deployment, *result.measured, log, faults, tell_story(loaded, result, log));
   data.update({{"name", title_text(loaded)},

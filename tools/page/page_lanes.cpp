@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "tools/page/fault_spans.hpp"
+
 namespace faultline::tools {
 namespace {
 using nlohmann::ordered_json;
@@ -76,48 +78,19 @@ ordered_json page_lanes(const Deployment& deployment, const Measurements& m, con
 }
 
 ordered_json page_bands(const std::map<std::uint64_t, ShownFault>& shown, const RunLog& log, Time end) {
-  std::map<std::uint64_t, ordered_json> by_line;
-  // A pause or a crash also ends when another fault has resumed or restarted all of its processes. A crash ends a
-  // pause, and a process that is down cannot be paused.
-  std::vector<std::uint32_t> down;
-  std::map<std::uint64_t, std::vector<std::uint32_t>> paused, crashed;  // by line
-  const auto go_on = [&](std::map<std::uint64_t, std::vector<std::uint32_t>>& stopped, const RunLog::Event& e) {
-    for (auto& [line, processes] : stopped)
-      if (std::erase(processes, index(e.process)) > 0 && processes.empty() && by_line[line]["healed"].is_null())
-        by_line[line]["to"] = page_time(e.at);
-  };
-  for (std::size_t i = 0; i < log.events.size(); ++i) {
-    const RunLog::Event& e = log.events[i];
-    if (e.kind == Kind::Fault && shown.contains(e.number)) {
-      const ShownFault& fault = shown.at(e.number);
-      by_line[e.number] = {{"from", page_time(e.at)},
-                           {"to", page_time(fault.is_momentary ? e.at : end)},
-                           {"record", i},
-                           {"healed", nullptr},
-                           {"hit", fault.hit},
-                           {"crash", fault.is_crash},
-                           {"label", fault.label},
-                           {"text", fault.text}};
-      if (fault.is_crash) crashed[e.number] = fault.hit;
-      if (fault.label.starts_with("pause")) {
-        std::vector<std::uint32_t>& still = paused[e.number] = fault.hit;
-        for (const std::uint32_t p : down) std::erase(still, p);
-        if (still.empty()) by_line[e.number]["to"] = page_time(e.at);
-      }
-    }
-    if (e.kind == Kind::Crash) down.push_back(index(e.process));
-    if (e.kind == Kind::Restart) std::erase(down, index(e.process));
-    if (e.kind == Kind::Resume || e.kind == Kind::Crash) go_on(paused, e);
-    if (e.kind == Kind::Restart) go_on(crashed, e);
-    if (e.kind == Kind::Heal && by_line.contains(e.number)) {
-      ordered_json& to = by_line[e.number]["to"];
-      if (const ordered_json now = page_time(e.at); now < to) to = now;
-      by_line[e.number]["healed"] = i;
-    }
+  ordered_json bands = ordered_json::array();
+  for (const auto& [line, span] : find_fault_spans(shown, log)) {
+    const ShownFault& fault = shown.at(line);
+    bands.push_back({{"from", page_time(span.from)},
+                     {"to", page_time(std::min(span.to, end))},
+                     {"record", span.event},
+                     {"healed", span.healed ? ordered_json(*span.healed) : nullptr},
+                     {"hit", fault.hit},
+                     {"crash", fault.is_crash},
+                     {"label", fault.label},
+                     {"text", fault.text}});
   }
-  ordered_json faults = ordered_json::array();
-  for (auto& [_, fault] : by_line) faults.push_back(std::move(fault));
-  return faults;
+  return bands;
 }
 
 ordered_json page_operations(const Measurements& m, const RunLog& log) {

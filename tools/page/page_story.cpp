@@ -7,7 +7,7 @@
 #include "tools/command_line/console.hpp"
 #include "tools/page/elections.hpp"
 #include "tools/page/families/family.hpp"
-#include "tools/page/faults.hpp"
+#include "tools/page/fault_lines.hpp"
 #include "tools/page/lies.hpp"
 #include "tools/page/machine_lines.hpp"
 #include "tools/page/story_lines.hpp"
@@ -21,6 +21,7 @@
 namespace faultline::tools {
 namespace {
 using namespace std::chrono_literals;
+using story_lines::is_to_the_end, story_lines::no_answer_in_words;
 using story_lines::keep_the_best, story_lines::length, story_lines::moment, story_lines::parts_of;
 using story_lines::time_of_violation, story_lines::with_blank_before_units, story_lines::with_plain_moments;
 
@@ -100,21 +101,16 @@ class Storyteller {
 
   void tell_faults() {
     std::optional<Time> leader_told;
+    const auto spans = find_fault_spans(show_faults(result_.plan, loaded_.scenario.processes.count, log_), log_);
     for (std::size_t event = 0; event < log_.events.size(); ++event) {
       const RunLog::Event& e = log_.events[event];
       if (e.kind != Kind::Fault || e.number >= result_.plan.size()) continue;
       const Fault& fault = result_.plan[e.number];
       const std::vector<ProcessId> hit = hit_by(fault, loaded_.scenario.processes.count);
-      std::string text = capitalized(with_blank_before_units(sentence_in_run(fault, result_.faults[e.number])));
-      const Time planned = fault.lasts ? e.at + *fault.lasts : Time::max();
-      const Time end = m_.healed.contains(e.number) ? m_.healed.at(e.number) : planned;
-      if ((fault.lasts || fault.until) && !is_momentary(fault))
-        text += end > m_.end ? ", to the end" : ", for " + length(end - e.at);
-      const std::string ending = ending_in_run(fault, result_.faults[e.number]);
-      if (!ending.empty()) text += ", " + with_blank_before_units(ending);
-      text += result_.faults[e.number].effects == 0 ? ". That had no effect." : ".";
+      std::string text = tell_fault(run_, e.number, spans.at(e.number));
+      const bool names_others = !ending_in_run(fault, result_.faults[e.number]).empty() || text.ends_with(" down.");
       const auto leader = leader_at(e.at);
-      const std::string it = leader && !ending.empty() ? capitalized(process_name(*leader)) : "It";
+      const std::string it = leader && names_others ? capitalized(process_name(*leader)) : "It";
       if (leader && contains(hit, *leader) && hit.size() < loaded_.scenario.processes.count &&
           std::exchange(leader_told, e.at) != e.at)
         text += hit.size() == 1 ? " " + it + " was the leader." : " The leader was among them.";
@@ -139,6 +135,7 @@ class Storyteller {
     const ClientOperation* next = nullptr;
     for (const ClientOperation& each : m_.operations)
       if (each.is_answered() && each.ended > o.to && (!next || each.ended < next->ended)) next = &each;
+    if (!next && !is_to_the_end(o, m_)) parts.push_back({" Then the clients waited no longer, and no answer came."});
     if (!next) return;
     parts.push_back({" That counts only while clients waited, from " + moment(o.from) + " to " + moment(o.to) + ". "});
     parts.push_back({"The next answer", next->answer});
@@ -151,7 +148,7 @@ class Storyteller {
       const auto reasons = explain_outage(result_);
       if (reasons.empty() && (!o.fault || o.length() <= usual_gap())) return;
       outage_ = o;
-      std::vector<StoryPart> parts{{"For " + length(o.length()) + " no client got an answer."}};
+      std::vector<StoryPart> parts{{no_answer_in_words(o, m_)}};
       for (const std::string& reason : reasons) parts.push_back({" " + capitalized(reason) + "."});
       std::optional<std::size_t> answer;
       for (const ClientOperation& operation : m_.operations)
@@ -178,6 +175,7 @@ class Storyteller {
     if (o.length() <= std::max(usual_gap(), outage_ ? 2 * outage_->length() : Duration{})) return;
     const std::string client = result_.machines.empty() ? "The client of process " : "Process ";
     const std::string text = client + std::to_string(index(*o.client)) + " got no answer for " + length(o.length()) +
+                             (is_to_the_end(o, m_) ? ", to the end" : "") +
                              (run_.is_down(*o.client, o.from + o.length() / 2) ? ". Its process was down." : ".");
     say(o.from, Tone::Clients, {{text}}, 20ms, o.length() + 20ms).process = o.client;
   }
@@ -370,10 +368,11 @@ class Storyteller {
     const auto is_alike = [&](const auto& fault) {
       return fault.second < result_.plan.size() && headline_of(result_.plan[fault.second], fault.first) == why;
     };
-    if (const auto times = static_cast<std::size_t>(std::ranges::count_if(m_.faults, is_alike)); times > 1)
+    if (const auto times = static_cast<std::size_t>(std::ranges::count_if(m_.faults, is_alike));
+        times > 1 && !is_to_the_end(*outage_, m_))
       return why.substr(0, why.size() - 2) + (why.starts_with("The leader") ? " " : ", ") + counted(times, "time") +
              ". For up to " + length(outage_->length()) + " no client got an answer.";
-    return why + "For " + length(outage_->length()) + " no client got an answer.";
+    return why + no_answer_in_words(*outage_, m_);
   }
 
   const Loaded& loaded_;

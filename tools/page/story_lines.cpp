@@ -84,6 +84,13 @@ void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog& log)
   });
 }
 
+bool is_to_the_end(const Outage& o, const Measurements& m) { return !o.ended && o.to >= m.end; }
+
+std::string no_answer_in_words(const Outage& o, const Measurements& m) {
+  if (is_to_the_end(o, m)) return "No client got an answer in the last " + length(o.length()) + " of the run.";
+  return "For " + length(o.length()) + " no client got an answer.";
+}
+
 std::size_t longest_value(const Scenario& scenario) { return has_real_programs(scenario) ? 260 : 60; }
 
 std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log, std::size_t longest) {

@@ -24,6 +24,10 @@ void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog&);
 std::vector<StoryPart> parts_of(const Violation&, const RunLog&, std::size_t longest);
 /// The text of an inconclusive finding as a sentence, with its values in words.
 std::string why_inconclusive(const Finding&);
+/// Did the clients still wait when the run ended?
+bool is_to_the_end(const Outage&, const Measurements&);
+/// "For 2 s no client got an answer."
+std::string no_answer_in_words(const Outage&, const Measurements&);
 /// The `longest` for a scenario. The last words of a real program are one value, and they tell the cause.
 std::size_t longest_value(const Scenario&);
 

@@ -6,6 +6,7 @@
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/page/fault_spans.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/live_names.hpp"
@@ -132,10 +133,8 @@ class RecordTeller {
       say(event, Tone::Fault, name_of_process(r) + " crashed, because " + reason());
     if (r.kind != Kind::Fault) return;
     const ShownFault& fault = run_.faults.at(r.number);
-    const auto healed = trace_.index.find({nobody, 2 * r.number + 1});
-    const bool has_length = healed && !fault.is_momentary;
-    say(event, Tone::Fault,
-        fault.text + (has_length ? ", for " + story_lines::length(trace_.records[*healed].at - r.at) : "") + ".");
+    const FaultSpan& span = spans_.at(r.number);
+    say(event, Tone::Fault, fault.text + (span.healed ? length_in_words(span, run_.log) : "") + ".");
     if (!fault.hit.empty() && fault.hit.front() < run_.processes.count)
       story_.lines.back().process = ProcessId{fault.hit.front()};
   }
@@ -148,6 +147,7 @@ class RecordTeller {
 
   const Trace& trace_;
   const UnjudgedRun& run_;
+  const std::map<std::uint64_t, FaultSpan> spans_ = find_fault_spans(run_.faults, run_.log);
   Story story_;
 };
 

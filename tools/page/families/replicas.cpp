@@ -213,9 +213,10 @@ class ReplicaStory {
       if (!last.contains(p) || counts_.at(p) < updates_.size()) behind.push_back(p);
     }
     if (groups.size() != 1 || last.size() < up.size() || up.size() == 1) {
+      const std::size_t values = groups.size() + (unchanged.empty() ? 0 : 1);
       std::string headline;
       if (up.empty()) headline = also + "were all down at the end.";
-      else if (groups.size() + !unchanged.empty() > 1) headline = also + "still differed at the end.";
+      else if (values > 1) headline = also + "still had " + counted(values, "value") + " at the end.";
       else if (!unknown.empty())
         headline = before + capitalized(run_.names(unknown)) +
                    " may have lost updates in a crash, and showed no value after it.";

@@ -76,8 +76,8 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
   else if (2 * most->second.size() > count)
     text += ", " + grouped(most->second.size()) + " of them at " + run.name(most->first);
   text += ".";
-  if (given_up > 0) text += " The clients had given up " + grouped(given_up) + ".";
-  if (refused > 0) text += " " + grouped(refused) + (refused == 1 ? " was" : " were") + " refused.";
+  if (given_up > 0) text += " The clients had given up " + grouped(given_up) + " of these.";
+  if (refused > 0) text += " " + grouped(refused) + (refused == 1 ? " of these was" : " of these were") + " refused.";
   const ClientOperation& shown = *most->second.front();
   if (shown.result != OperationResult::Refused) text += why_no_answer_is_allowed(run, shown);
   if (recent > 0) text += " " + grouped(recent) + " more had only just been made.";

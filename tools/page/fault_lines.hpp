@@ -1,0 +1,11 @@
+// fault_lines.hpp: the sentence of a story about one fault.
+#pragma once
+#include "tools/page/families/family.hpp"
+#include "tools/page/fault_spans.hpp"
+
+namespace faultline::tools {
+
+/// What the fault in this line of the plan did, and for how long: "Process 2 stands still, for 1 s."
+std::string tell_fault(const families::ToldRun&, std::size_t line, const FaultSpan&);
+
+}  // namespace faultline::tools
