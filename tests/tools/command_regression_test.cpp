@@ -96,3 +96,15 @@ TEST_CASE("a violation that has only moved behind the end of a regression is not
   CHECK(call(run + " --set until=60s").out == "not fixed: NODUP is violated\n");
   CHECK(call(run + " --set network.links.0.duplication=0").out == "fixed: nothing is violated\n");
 }
+
+TEST_CASE("a regression whose property is open only in the longer run is not called fixed") {
+  const Folder folder;
+  const std::string file = folder.write("saved.json", R"({"processes": 1, "protocol": "LogStateMachine", "until": "1s",
+    "workload": [{"start": "500ms", "think": "100ms"}],
+    "faults": [{"when": {"event": "request", "nth": 20}, "fault": "crash", "target": "all"}],
+    "expect": {"verdict": "violated", "properties": {"RESP": "violated"}}})");
+  const Ran open = call("run " + file + " --regression --quiet");
+  CHECK(open.code == 3);
+  CHECK(open.out == "inconclusive: RESP is open in a longer run (no progress); see it with --set until=60s\n");
+  CHECK(call("run " + file + " --regression --quiet --set faults=[]").out == "fixed: nothing is violated\n");
+}

@@ -172,6 +172,11 @@ std::string judge_saved_failure(const Loaded& loaded, RunResult& result, const s
     if (f.verdict == Verdict::Violated && !(has_left_schedule && f.check == "FAILURE"))
       return fail(Verdict::Violated, name_with_module(f) + " is violated in a longer run; see it with --set " + set);
   if (longer.ended == EndReason::Interrupted) return fail(Verdict::Inconclusive, "the run was interrupted");
+  for (const Finding& f : longer.findings)
+    if (result.expected && !has_left_schedule && is_named_as_violated(loaded.scenario.expect, f) &&
+        leaves_open(loaded.scenario.expect, f))
+      return fail(Verdict::Inconclusive, name_with_module(f) + " is open in a longer run (" +
+                                             std::string(name_of(f.reason)) + "); see it with --set " + set);
   return line;
 }
 
