@@ -280,6 +280,24 @@ TEST_CASE("a sweep over the number of servers drops an empty region, and warns o
   CHECK_THAT(ran.err, Contains("warning: processes=5 leaves 2 of 5") && !Contains("processes=3"));
 }
 
+TEST_CASE("a short form warns of the keys that it drops, and drops them for each number of servers") {
+  const Folder folder;
+  const std::string run = "run " + folder.write("s.json", R"({"processes": {"count": 3, "step": "5ms"}, "until": "2s",
+    "protocol": {"algorithm": "LogStateMachine", "uses": {"ReplicatedLog": "Raft"}},
+    "network": {"regions": {"a": [0, 1], "b": 2}}, "workload": [{"at": "1s", "by": 0}]})");
+  const std::string by_hand = R"( --set 'network.regions={"a": [0, 1]}')";
+  for (const char* count : {"2", "3"})
+    CHECK_THAT(call(run + " --set processes=" + count).err,
+               Contains(R"(without "step". To keep it, set processes.count)"));
+  CHECK(json_of_call(run + " --set processes=2").at("digest") ==
+        json_of_call(run + " --set processes=2" + by_hand).at("digest"));
+  CHECK(json_of_call(run + " --set processes.count=2").at("digest") ==
+        json_of_call(run + " --set processes.count=2" + by_hand).at("digest"));
+  CHECK_THAT(call(run + " --set processes.count=2").err, !Contains("warning"));
+  CHECK_THAT(call(run + " --set protocol=LogStateMachine").err, Contains(R"(without "uses")"));
+  CHECK(call(run + R"( --set 'processes={"count": 3}')").err.empty());
+}
+
 TEST_CASE("the longest queue has the events that came during a pause") {
   const Folder folder;
   const std::string file = folder.write("s.json", R"({"processes": 2, "until": "1s",

@@ -6,11 +6,10 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/run/checker_guard.hpp"
-#include "tools/run/literal_texts.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/machine_inputs.hpp"
-#include "tools/run/resize.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/run/scenario_warnings.hpp"
 
 namespace faultline::tools {
 
@@ -53,8 +52,7 @@ int Check::run(Console& console) {
     const auto read = try_to_load(file, [&] { return load_without_running(file, sets_); });
     const auto* why = std::get_if<NotLoaded>(&read);
     const auto* problems = why ? &why->problems : nullptr;
-    if (!why) warn_of_literal_texts(std::get<Loaded>(read), console);
-    if (!why) tell_resizing(std::get<Loaded>(read), console);
+    if (!why) warn_of_scenario(std::get<Loaded>(read), console);
     if (why && why->code > worst) worst = why->code;
     if (json_) {
       ordered_json found = ordered_json::array();

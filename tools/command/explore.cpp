@@ -28,6 +28,7 @@
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
+#include "tools/run/scenario_warnings.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -171,6 +172,7 @@ int Explore::run(Console& console) {
     print_problems({refusal_of_machines(scenario, "whose states explore cannot copy; use `faultline fuzz`")}, console);
     return bad_input;
   }
+  warn_of_scenario(scenario, console);
   try {
     return name_crash(console, [&](Console& to) {
       if (!prevent_.empty()) return prevent(scenario, to);

@@ -15,13 +15,12 @@
 #include "tools/report/report.hpp"
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/crash_guard.hpp"
-#include "tools/run/literal_texts.hpp"
 #include "tools/run/load_recordings.hpp"
 #include "tools/run/machine_options.hpp"
 #include "tools/run/output_guard.hpp"
-#include "tools/run/resize.hpp"
 #include "tools/run/run_progress.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/run/scenario_warnings.hpp"
 #include "tools/run/standby.hpp"
 #include "tools/trace/text.hpp"
 
@@ -217,8 +216,7 @@ int Report::add_scenario(const std::string& file, Console& console) {
       return int{bad_input};
     }
   };
-  warn_of_literal_texts(loaded, console);
-  tell_resizing(loaded, console);
+  warn_of_scenario(loaded, console);
   warn_of_changed_host(loaded.scenario, console);
   std::string trouble;
   return guarded(console, may_be_saved_crash(loaded.scenario), work, trouble);

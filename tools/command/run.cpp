@@ -23,16 +23,15 @@
 #include "tools/run/checker_guard.hpp"
 #include "tools/run/client_history.hpp"
 #include "tools/run/crash_guard.hpp"
-#include "tools/run/literal_texts.hpp"
 #include "tools/run/log.hpp"
 #include "tools/run/machine_outputs.hpp"
 #include "tools/run/other_inputs.hpp"
 #include "tools/run/output_guard.hpp"
 #include "tools/run/regression.hpp"
-#include "tools/run/resize.hpp"
 #include "tools/run/run_progress.hpp"
 #include "tools/run/run_tables.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/run/scenario_warnings.hpp"
 #include "tools/run/seed_runs.hpp"
 #include "tools/run/seeds_on_ranks.hpp"
 #include "tools/run/standby.hpp"
@@ -201,8 +200,7 @@ int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& c
 
 int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
   arguments.machines.check(loaded);
-  warn_of_literal_texts(loaded, console);
-  tell_resizing(loaded, console);
+  warn_of_scenario(loaded, console);
   warn_of_changed_host(loaded.scenario, console);
   try {
     return run_as_asked(arguments, loaded, console, test);

@@ -17,13 +17,12 @@
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/report.hpp"
-#include "tools/run/literal_texts.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/programs.hpp"
-#include "tools/run/resize.hpp"
 #include "tools/run/save_scenario.hpp"
+#include "tools/run/scenario_warnings.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -101,8 +100,7 @@ int Shrink::run(Console& console) {
     return bad_input;
   }
   const Loaded& loaded = std::get<Loaded>(read);
-  warn_of_literal_texts(loaded, console);
-  tell_resizing(loaded, console);
+  warn_of_scenario(loaded, console);
   if (has_schedule(loaded.scenario, console)) return bad_input;
   const std::uint64_t programs = hash_of_programs(loaded.scenario);
   TrialOptions wanted;

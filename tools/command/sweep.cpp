@@ -22,7 +22,7 @@
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/output_guard.hpp"
 #include "tools/run/programs.hpp"
-#include "tools/run/resize.hpp"
+#include "tools/run/scenario_warnings.hpp"
 #include "tools/run/sweep_output.hpp"
 #include "tools/run/sweep_results.hpp"
 #include "tools/run/values.hpp"
@@ -242,7 +242,8 @@ int SweepCommand::run(Console& console) {
   Sweep& sweep = std::get<Sweep>(made);
   warn_of_literal_texts(sweep.combinations.front().loaded, console);
   for (std::set<std::string> told; const Combination& one : sweep.combinations)
-    if (told.insert(one.loaded.resizing).second) tell_resizing(one.loaded, console);
+    for (const std::string& note : one.loaded.notes)
+      if (told.insert(note).second) tell_note(one.loaded, note, console);
   sweep.first_seed = first, sweep.last_seed = last;
   sweep.messages = std::move(messages);
   check_shown_operations(sweep);

@@ -15,6 +15,7 @@
 #include "tools/run/load.hpp"
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/output_guard.hpp"
+#include "tools/run/scenario_warnings.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -88,6 +89,7 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
   const auto* loaded = std::get_if<Loaded>(&read);
   const auto* problems = std::get_if<std::vector<Problem>>(&read);
   if (problems && is_first) print_problems(*problems, console);
+  if (loaded && is_first) warn_of_scenario(*loaded, console);
   Scenario scenario = loaded ? loaded->scenario : Scenario{};
   if (arguments.seed) scenario.seed = *arguments.seed;
 

@@ -14,12 +14,11 @@
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/machines_report.hpp"
-#include "tools/run/literal_texts.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/model_file.hpp"
-#include "tools/run/resize.hpp"
+#include "tools/run/scenario_warnings.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -114,8 +113,7 @@ static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Con
         complain((problem.file.starts_with("--set") ? problem.file + ": " : "") + problem.message, console);
     return std::nullopt;
   }
-  warn_of_literal_texts(std::get<Loaded>(read), console);
-  tell_resizing(std::get<Loaded>(read), console);
+  warn_of_scenario(std::get<Loaded>(read), console);
   target.scenario = std::get<Loaded>(read).scenario;
   warn_of_changed_host(*target.scenario, console);
   if (!target.scenario->expect.limits.empty())

@@ -34,6 +34,7 @@
 #include "tools/run/resize.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/run/scenario_inputs.hpp"
+#include "tools/run/scenario_warnings.hpp"
 #include "tools/run/trigger_names.hpp"
 
 namespace faultline::tools {
@@ -295,8 +296,10 @@ static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text,
     if (auto problem = apply_set(text, set)) problems.push_back(*std::move(problem));
   if (!problems.empty()) return problems;
   auto loaded = load_set(std::move(text), file, needs);
-  if (auto* right = std::get_if<Loaded>(&loaded)) right->resizing = warning_of_missing_regions(right->scenario, sets);
-  else if (auto smaller = load_with_fewer_servers(merged(files), file, sets)) return *std::move(smaller);
+  if (auto* right = std::get_if<Loaded>(&loaded)) {
+    right->notes = warnings_of_dropped_keys(merged(files), sets);
+    if (auto warning = warning_of_missing_regions(right->scenario, sets)) right->notes.push_back(*std::move(warning));
+  } else if (auto smaller = load_with_fewer_servers(merged(files), file, sets)) return *std::move(smaller);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&loaded))
     for (Problem& problem : *wrong) {
       if (files.size() > 1) problem = at_source(files, problem);

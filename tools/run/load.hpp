@@ -17,7 +17,7 @@ struct Loaded {
   std::string file, text;  ///< the text after every --set
   Scenario scenario;
   Deployment deployment;
-  std::string resizing{};  ///< what the user must know because a setting has changed the number of processes
+  std::vector<std::string> notes{};  ///< what the user must know about the effects of the settings
 };
 
 /// Returns the scenario, or all problems of the file: wrong values, and unknown names of algorithms, ports, parameters,

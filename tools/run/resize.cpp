@@ -5,10 +5,9 @@
 
 #include "faults/shrink.hpp"
 #include "sim/core/words.hpp"
+#include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/write.hpp"
-#include "tools/command_line/problems.hpp"
-#include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -51,19 +50,19 @@ bool asks_the_same(const Scenario& whole, const Scenario& smaller) {
 
 std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std::string& file,
                                               const std::vector<std::string>& sets) {
+  const std::uint32_t before = read_partly(text, file).scenario.processes.members();
   std::uint32_t servers = 0;
-  std::vector<std::string> others;
-  for (const std::string& set : sets) {
-    if (const std::uint32_t count = servers_set_by(set)) servers = count;
-    else others.push_back(set);
+  std::vector<std::string> with_all = sets;  // "processes=3" becomes "processes=5", which drops the same keys
+  for (std::string& set : with_all) {
+    if (servers_set_by(set) == 0) continue;
+    servers = servers_set_by(set);
+    set = set.substr(0, set.find('=') + 1) + std::to_string(before);
   }
-  if (servers == 0) return std::nullopt;
-  const auto read = load_text(text, file, others);
+  if (servers == 0 || servers >= before) return std::nullopt;
+  const auto read = load_text(text, file, with_all);
   if (!std::holds_alternative<Loaded>(read)) return std::nullopt;
   const Scenario& whole = std::get<Loaded>(read).scenario;
-  const std::uint32_t before = whole.processes.members();
-  if (servers >= before || !has_last_id_in_region(whole) || !whole.machines.empty() || whole.schedule != Schedule{})
-    return std::nullopt;
+  if (!has_last_id_in_region(whole) || !whole.machines.empty() || whole.schedule != Schedule{}) return std::nullopt;
 
   Scenario smaller = whole;
   try {
@@ -79,15 +78,16 @@ std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std
   auto result = load_text(to_json(smaller), file);
   auto* const loaded = std::get_if<Loaded>(&result);
   if (!loaded) return std::nullopt;
-  loaded->resizing = "processes=" + std::to_string(servers) + " leaves out " +
+  loaded->notes = std::get<Loaded>(read).notes;
+  std::string note = "processes=" + std::to_string(servers) + " leaves out " +
                      processes_from(servers, before - servers) + " of the file";
   if (const std::uint32_t clients = smaller.processes.clients)
-    loaded->resizing +=
-        "; its clients stay where they are, as " + processes_from(smaller.processes.count - clients, clients);
+    note += "; its clients stay where they are, as " + processes_from(smaller.processes.count - clients, clients);
+  loaded->notes.push_back(note);
   return std::move(*loaded);
 }
 
-std::string warning_of_missing_regions(const Scenario& s, const std::vector<std::string>& sets) {
+std::optional<std::string> warning_of_missing_regions(const Scenario& s, const std::vector<std::string>& sets) {
   const auto set = std::ranges::find_if(sets.rbegin(), sets.rend(), sets_a_count);
   if (set == sets.rend() || s.network.regions.empty()) return {};
   std::size_t outside = s.processes.count;
@@ -107,12 +107,7 @@ void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Pro
   last->message +=
       ". Regions follow a smaller number of servers only if each process has one, and if no fault, request or "
       "parameter would change. Change the ids too (in a sweep, + joins settings). Or keep all processes, and choose "
-      "those "
-      "that vote, as in --vary 'protocol.parameters.Raft.members=[0,1,2],[0,1,2,3,4]'";
-}
-
-void tell_resizing(const Loaded& loaded, const Console& console) {
-  if (!loaded.resizing.empty()) complain(printable(loaded.file + ": " + loaded.resizing), console);
+      "those that vote, as in --vary 'protocol.parameters.Raft.members=[0,1,2],[0,1,2,3,4]'";
 }
 
 }  // namespace faultline::tools

@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "tools/command_line/console.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -15,13 +14,10 @@ namespace faultline::tools {
 std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std::string& file,
                                               const std::vector<std::string>& sets);
 
-/// A warning if the settings have changed the number of processes, and some are in no region now. Otherwise "".
-std::string warning_of_missing_regions(const Scenario&, const std::vector<std::string>& sets);
+/// A warning if the settings have changed the number of processes, and some are in no region now.
+std::optional<std::string> warning_of_missing_regions(const Scenario&, const std::vector<std::string>& sets);
 
 /// If a setting has changed the number of processes, and the file names ids that are gone, this says what works.
 void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Problem>&);
-
-/// Prints Loaded::resizing, unless it is empty.
-void tell_resizing(const Loaded&, const Console&);
 
 }  // namespace faultline::tools
