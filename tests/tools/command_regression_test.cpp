@@ -92,8 +92,8 @@ TEST_CASE("a violation that has only moved behind the end of a regression is not
   const std::string run = "run " + file + " --regression --quiet --set network.links.0.latency=2s";
   const Ran late = call(run);
   CHECK(late.code == 1);
-  CHECK(late.out == "not fixed: NODUP is violated in a longer run; see it with --set until=60s\n");
-  CHECK(call(run + " --set until=60s").out == "not fixed: NODUP is violated\n");
+  CHECK(late.out == "not fixed: NODUP is violated in a longer run; see it with --set until=2.4s\n");
+  CHECK(call(run + " --set until=2.4s").out == "not fixed: NODUP is violated\n");
   CHECK(call(run + " --set network.links.0.duplication=0").out == "fixed: nothing is violated\n");
 }
 
@@ -107,4 +107,26 @@ TEST_CASE("a regression whose property is open only in the longer run is not cal
   CHECK(open.code == 3);
   CHECK(open.out == "inconclusive: RESP is open in a longer run (no progress); see it with --set until=60s\n");
   CHECK(call("run " + file + " --regression --quiet --set faults=[]").out == "fixed: nothing is violated\n");
+}
+
+TEST_CASE("the longer run of a regression stops before it has too many faults") {
+  const Folder folder;
+  const std::string file = folder.write("saved.json", R"({"processes": 2, "protocol": "DirectLink", "until": "300ms",
+    "workload": [{"request": "Send", "by": 0, "to": 1, "at": "100ms"}],
+    "faults": [{"at": "1ms", "fault": "pause", "target": 1, "for": "1ms", "every": "5ms"}],
+    "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
+  CHECK(call("run " + file + " --regression --quiet").out == "fixed: nothing is violated\n");
+}
+
+TEST_CASE("a schedule that breaks only an inner module leaves a regression open") {
+  const Folder folder;
+  const std::string file = folder.write("saved.json", R"({"processes": 2, "until": "1s",
+    "protocol": {"algorithm": "EagerReliableBroadcast", "uses": {"PerfectLink": "DirectLink"}},
+    "workload": [{"by": 0, "at": "100ms"}], "network": {"duplication": "100%"},
+    "expect": {"verdict": "violated", "properties": {"AGREE": "violated"}}})");
+  const std::string run = "run " + file + " --regression --quiet";
+  CHECK(call(run).code == 1);
+  const Ran scheduled = call(run + R"( --set 'schedule.events=[{"request": 0}]')");
+  CHECK(scheduled.code == 3);
+  CHECK_THAT(scheduled.out, Contains("perhaps because the schedule no longer fits"));
 }

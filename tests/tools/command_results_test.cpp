@@ -280,6 +280,15 @@ TEST_CASE("a sweep over the number of servers drops an empty region, and warns o
   CHECK_THAT(ran.err, Contains("warning: processes=5 leaves 2 of 5") && !Contains("processes=3"));
 }
 
+TEST_CASE("a setting warns if an id of the file then means a client") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", R"({"processes": 5, "clients": 2, "protocol": "LogStateMachine",
+    "until": "3s", "workload": [{"at": "1s"}], "faults": [{"at": "2s", "fault": "crash", "target": 4}]})");
+  const std::string run = "run " + file + " --quiet --set processes=";
+  CHECK_THAT(call(run + "3").err, Contains("move to processes 3 and 4. So the id at /faults/0/target means another"));
+  for (const char* same : {"5", "7", "3 --set faults.0.target=4"}) CHECK(call(run + same).err.empty());
+}
+
 TEST_CASE("a short form warns of the keys that it drops, and drops them for each number of servers") {
   const Folder folder;
   const std::string run = "run " + folder.write("s.json", R"({"processes": {"count": 3, "step": "5ms"}, "until": "2s",

@@ -298,7 +298,9 @@ static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text,
   auto loaded = load_set(std::move(text), file, needs);
   if (auto* right = std::get_if<Loaded>(&loaded)) {
     right->notes = warnings_of_dropped_keys(merged(files), sets);
-    if (auto warning = warning_of_missing_regions(right->scenario, sets)) right->notes.push_back(*std::move(warning));
+    for (const auto& warning : {warning_of_missing_regions(right->scenario, sets),
+                                warning_of_shifted_ids(merged(files), right->scenario, sets)})
+      if (warning) right->notes.push_back(*warning);
   } else if (auto smaller = load_with_fewer_servers(merged(files), file, sets)) return *std::move(smaller);
   if (auto* wrong = std::get_if<std::vector<Problem>>(&loaded))
     for (Problem& problem : *wrong) {

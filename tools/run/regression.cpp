@@ -136,48 +136,85 @@ static std::string judge_up_to_until(const Scenario& s, RunResult& result) {
   return line;
 }
 
-/// Ten times the length of the run, and at least a minute. A costly run gets less, but at least twice its length.
-static Duration later_until(const Scenario& s, const RunResult& result) {
-  constexpr std::uint64_t most_events = 1'000'000;
+/// A schedule names messages by their numbers. If a change has shifted these, the schedule may delay a heartbeat for
+/// too long. So a new violation in an inner module may be that of the schedule, and not of the protocol.
+static bool may_be_of_schedule(const Scenario& s, const Finding& f) {
+  return !s.schedule.events.empty() && !s.expect.properties.empty() && !f.module.empty() &&
+         !is_named_as_violated(s.expect, f);
+}
+
+static std::string fail(RunResult& result, Verdict verdict, const std::string& why) {
+  result.verdict = verdict;
+  result.surprises = {why};
+  result.expected = false;
+  return (verdict == Verdict::Violated ? "not fixed: " : "inconclusive: ") + why;
+}
+
+/// The violation that counts most. Null if there is none.
+static const Finding* find_violation(const Scenario& s, const RunResult& run) {
+  const bool has_left_schedule = run.failure_code.kind == FailureKind::WrongSchedule;
+  const Finding* found = nullptr;
+  for (const Finding& f : run.findings) {
+    if (f.verdict != Verdict::Violated || (has_left_schedule && f.check == "FAILURE")) continue;
+    if (!may_be_of_schedule(s, f)) return &f;
+    if (found == nullptr) found = &f;
+  }
+  return found;
+}
+
+static std::string fail_by_schedule(RunResult& result, const Finding& f) {
+  return fail(
+      result, Verdict::Inconclusive,
+      name_with_module(f) + " is violated, perhaps because the schedule no longer fits; explore the scenario again");
+}
+
+/// Doubles "until" up to ten times the length of the run, and at least a minute. It stops earlier if the next run would
+/// be too costly, or cannot be loaded. Returns the last line of the report, or nothing if `result` stands.
+static std::optional<std::string> judge_longer_runs(const Loaded& loaded, RunResult& result,
+                                                    const std::atomic<bool>* stop) {
+  constexpr std::uint64_t enough_events = 500'000;
   constexpr Duration year = std::chrono::hours(24 * 365);  // so that no product overflows
+  const Scenario& s = loaded.scenario;
   const Duration length = s.until.time_since_epoch();
-  if (length > year) return length;
-  if (has_real_programs(s)) return 2 * length;
-  const Duration wanted = std::max<Duration>(10 * length, std::chrono::minutes(1));
-  const auto affordable = static_cast<std::int64_t>(most_events / (result.counts.events + 1));
-  return wanted / length <= affordable ? wanted : std::max<std::int64_t>(affordable, 2) * length;
+  if (length > year) return std::nullopt;
+  const Duration wanted = has_real_programs(s) ? 2 * length : std::max<Duration>(10 * length, std::chrono::minutes(1));
+  ScenarioRunOptions options;
+  options.seed = result.seed;
+  options.stop = stop;
+  RunResult longer;
+  std::string see_it;
+  for (Duration until = length; until < wanted && longer.counts.events < enough_events;) {
+    until = std::min(std::max<Duration>(2 * until, std::chrono::milliseconds(1)), wanted);
+    const std::string set = "until=" + json::to_text(until);
+    const auto read = load_text(loaded.text, loaded.file, {set});
+    if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
+      if (!see_it.empty()) break;
+      return fail(result, Verdict::Inconclusive,
+                  "the run cannot go on with --set " + set + ": " + problems->front().message);
+    }
+    longer = run_guarded(std::get<Loaded>(read), options);
+    see_it = "; see it with --set " + set;
+    if (const Finding* f = find_violation(s, longer))
+      return may_be_of_schedule(s, *f)
+                 ? fail_by_schedule(result, *f)
+                 : fail(result, Verdict::Violated, name_with_module(*f) + " is violated in a longer run" + see_it);
+    if (longer.ended == EndReason::Interrupted) return fail(result, Verdict::Inconclusive, "the run was interrupted");
+  }
+  if (!result.expected || longer.failure_code.kind == FailureKind::WrongSchedule) return std::nullopt;
+  for (const Finding& f : longer.findings)
+    if (is_named_as_violated(s.expect, f) && leaves_open(s.expect, f))
+      return fail(result, Verdict::Inconclusive,
+                  name_with_module(f) + " is open in a longer run (" + std::string(name_of(f.reason)) + ")" + see_it);
+  return std::nullopt;
 }
 
 std::string judge_saved_failure(const Loaded& loaded, RunResult& result, const std::atomic<bool>* stop) {
   std::string line = judge_up_to_until(loaded.scenario, result);
+  if (const Finding* f = find_violation(loaded.scenario, result); f && may_be_of_schedule(loaded.scenario, *f))
+    return fail_by_schedule(result, *f);
   const bool is_complete = result.ended == EndReason::Until || result.ended == EndReason::Quiescent;
   if (exit_code(result) == not_expected || !is_complete) return line;
-
-  const auto fail = [&](Verdict verdict, const std::string& why) {
-    result.verdict = verdict;
-    result.surprises = {why};
-    result.expected = false;
-    return (verdict == Verdict::Violated ? "not fixed: " : "inconclusive: ") + why;
-  };
-  const std::string set = "until=" + json::to_text(later_until(loaded.scenario, result));
-  const auto read = load_text(loaded.text, loaded.file, {set});
-  if (const auto* problems = std::get_if<std::vector<Problem>>(&read))
-    return fail(Verdict::Inconclusive, "the run cannot go on with --set " + set + ": " + problems->front().message);
-  ScenarioRunOptions options;
-  options.seed = result.seed;
-  options.stop = stop;
-  const RunResult longer = run_guarded(std::get<Loaded>(read), options);
-  const bool has_left_schedule = longer.failure_code.kind == FailureKind::WrongSchedule;
-  for (const Finding& f : longer.findings)
-    if (f.verdict == Verdict::Violated && !(has_left_schedule && f.check == "FAILURE"))
-      return fail(Verdict::Violated, name_with_module(f) + " is violated in a longer run; see it with --set " + set);
-  if (longer.ended == EndReason::Interrupted) return fail(Verdict::Inconclusive, "the run was interrupted");
-  for (const Finding& f : longer.findings)
-    if (result.expected && !has_left_schedule && is_named_as_violated(loaded.scenario.expect, f) &&
-        leaves_open(loaded.scenario.expect, f))
-      return fail(Verdict::Inconclusive, name_with_module(f) + " is open in a longer run (" +
-                                             std::string(name_of(f.reason)) + "); see it with --set " + set);
-  return line;
+  return judge_longer_runs(loaded, result, stop).value_or(line);
 }
 
 }  // namespace faultline::tools

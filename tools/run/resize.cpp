@@ -22,13 +22,17 @@ std::uint32_t servers_set_by(const std::string& set) {
   return std::from_chars(set.data() + set.find('=') + 1, end, count).ptr == end ? count : 0;
 }
 
+bool names_missing_id(const Problem& p) {
+  return p.message.find(", ids are 0 to ") != std::string::npos || p.message.ends_with("the only id is 0");
+}
+
 /// "process 3", or "processes 3 to 5".
 std::string processes_from(std::uint32_t first, std::uint32_t count) {
   if (count == 1) return "process " + std::to_string(first);
   return "processes " + std::to_string(first) + (count == 2 ? " and " : " to ") + std::to_string(first + count - 1);
 }
 
-/// Then no smaller number of servers loads with the ids as they stand, so an id has one meaning in a whole sweep.
+/// Then the file does not load with fewer processes, so the settings have no other meaning.
 bool has_last_id_in_region(const Scenario& s) {
   return std::ranges::any_of(s.network.regions, [&](const auto& region) {
     return std::ranges::count(region.second, ProcessId{s.processes.count - 1}) > 0;
@@ -98,10 +102,27 @@ std::optional<std::string> warning_of_missing_regions(const Scenario& s, const s
          "largest cluster";
 }
 
+std::optional<std::string> warning_of_shifted_ids(const std::string& text, const Scenario& s,
+                                                  const std::vector<std::string>& sets) {
+  const std::uint32_t servers = s.processes.members(), clients = s.processes.clients;
+  if (clients == 0 || std::ranges::none_of(sets, servers_set_by)) return std::nullopt;
+  const std::uint32_t before = read_partly(text, "").scenario.processes.members();
+  if (before == servers) return std::nullopt;
+  std::string common = text;  // has only the servers that both have, so the reader finds each other id
+  if (apply_set(common, "clients=0") ||
+      apply_set(common, "processes.count=" + std::to_string(std::min(before, servers))))
+    return std::nullopt;
+  for (const Problem& p : read_partly(common, "").problems) {
+    const auto replaces_it = [&](const std::string& set) { return is_set_by(set, p.pointer); };
+    if (names_missing_id(p) && std::ranges::none_of(sets, replaces_it))
+      return "warning: with " + std::to_string(servers) + " servers in place of " + std::to_string(before) +
+             ", the ids of clients move to " + processes_from(s.processes.count - clients, clients) +
+             ". So the id at " + p.pointer + " means another server or client than in the file. Change the ids too";
+  }
+  return std::nullopt;
+}
+
 void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Problem>& problems) {
-  const auto names_missing_id = [](const Problem& p) {
-    return p.message.find(", ids are 0 to ") != std::string::npos || p.message.ends_with("the only id is 0");
-  };
   const auto last = std::ranges::find_if(problems.rbegin(), problems.rend(), names_missing_id);
   if (std::ranges::none_of(sets, sets_a_count) || last == problems.rend()) return;
   last->message +=

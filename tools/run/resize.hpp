@@ -17,6 +17,11 @@ std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std
 /// A warning if the settings have changed the number of processes, and some are in no region now.
 std::optional<std::string> warning_of_missing_regions(const Scenario&, const std::vector<std::string>& sets);
 
+/// A warning if the settings have changed the number of servers, so that an id in the text means another server or
+/// client than before. `text` is the scenario before the settings.
+std::optional<std::string> warning_of_shifted_ids(const std::string& text, const Scenario&,
+                                                  const std::vector<std::string>& sets);
+
 /// If a setting has changed the number of processes, and the file names ids that are gone, this says what works.
 void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Problem>&);
 
