@@ -71,6 +71,14 @@ TEST_CASE("the story tells how long a fault lasted, and not how long it was plan
              Catch::Contains("Process 2 crashes, for 100 ms."));
 }
 
+TEST_CASE("the page does not open at an election long before the end of the outage", "[page_families]") {
+  const FamilyPage page = family_page(R"({"processes": 3, "clients": 2, "protocol": "LogStateMachine", "until": "10s",
+    "workload": [{"start": "1s", "think": "100ms"}], "faults": [
+      {"at": "2s", "fault": "partition", "groups": [[3, 4]], "for": "6s"},
+      {"at": "2500ms", "fault": "crash", "target": "leader", "for": "1s"}]})");
+  CHECK_THAT(page.opening, Catch::Contains("no client got an answer"));
+}
+
 TEST_CASE("an outage that lasts to the end is told and drawn to the end", "[page_families]") {
   const Folder folder;
   const std::string file = folder.write("s.json", R"({"processes": 3, "protocol": "LogStateMachine", "until": "9s",

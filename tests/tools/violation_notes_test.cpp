@@ -115,6 +115,24 @@ TEST_CASE("a write that went to a dead process is named beside the answers that 
                   "arrived before the violation, and it was not sent to process 3 instead"});
 }
 
+TEST_CASE("a lost append is named if only one of two reads has its text as a part", "[violation_notes]") {
+  const auto losses = [](const std::string& second_read) {
+    WrittenTrace trace;
+    trace.port.usage = Usage::Sequential;
+    trace.add(Kind::Request, 1, {"Add", R"({"text":"c"})"});
+    trace.send(1, 2, {"Pass", R"({"text":"c"})"}, DropReason::Down);
+    for (const auto& [server, text] : {std::pair{3U, std::string("a")}, {1U, second_read}}) {
+      const std::string json = R"({"text":")" + text + "\"}";
+      trace.add(Kind::Request, 0, {"Read", "{}"});
+      trace.add(Kind::Indication, 0, {"Content", json}, trace.send(server, 0, {"Result", json}));
+    }
+    return texts_of_notes(trace.notes({}).losses);
+  };
+  REQUIRE(losses("ca").size() == 1);
+  CHECK_THAT(losses("ca").front(), Catch::StartsWith(R"(process 1 sent Pass (text "c") to process 2, which was down)"));
+  CHECK(losses("ba").empty());
+}
+
 TEST_CASE("a lost message gets no note if its value arrived, or is not in question", "[violation_notes]") {
   CHECK(notes_of_chain("[0,1]", true).losses.empty());
   CHECK(notes_of_chain("[0,7]", false).losses.empty());

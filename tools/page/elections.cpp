@@ -25,8 +25,10 @@ std::size_t find_end_of_outage(const std::vector<StoryLine>& lines, std::size_t 
   const auto& span = lines[outage].span;
   if (!span || lines[outage].tone != Tone::Clients) return outage;
   std::size_t found = outage;
+  const Time middle = span->from + (span->to - span->from) / 2;  // an earlier election has not ended it
   for (std::size_t i = outage; i < lines.size() && lines[i].at <= span->to; ++i)
-    if (lines[i].tone == Tone::Leader && length_of_campaign(lines[i], log) > Duration{}) found = i;
+    if (lines[i].tone == Tone::Leader && lines[i].at >= middle && length_of_campaign(lines[i], log) > Duration{})
+      found = i;
   return found;
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "check/assumptions.hpp"
 #include "check/measure/waits.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/page/families/family.hpp"
@@ -44,6 +45,10 @@ std::string why_no_answer_is_allowed(const ToldRun& run, const ClientOperation& 
   if (!example.is_awaited)
     return " No property forbids that: " + std::string(port.name) +
            " may lose a request, and these clients do not ask again.";
+  const RunFacts& facts = run.result.facts;
+  if (example.result == OperationResult::Open && is_correct(facts, example.client) &&
+      !is_old(facts, example.due + example.waited))
+    return " The run ended too soon after that to violate " + std::string(promise->check) + ".";
   return " That is allowed, because " + std::string(promise->check) +
          " promises only this: " + std::string(promise->text);
 }
@@ -64,8 +69,8 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
     refused += is_refused;
     open[o.client].push_back(&o);
     ++count;
-    first = std::min(first, o.due);
-    last = std::max(last, o.due);
+    first = std::min(first, o.due + o.waited);
+    last = std::max(last, o.due + o.waited);
   }
   if (count == 0) return;
   const auto most = std::ranges::max_element(open, {}, [](const auto& client) { return client.second.size(); });

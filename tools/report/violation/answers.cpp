@@ -98,6 +98,26 @@ void add_values_of_one_side(Inquiry& q, const Content& one, const Content& other
     if (!carries(other.json, {value})) q.values.insert(value);
 }
 
+/// `text` is a JSON string.
+bool has_text_as_part(const Values& values, const std::string& text) {
+  const std::string part = text.substr(1, text.size() - 2);
+  return std::ranges::any_of(values, [&](const std::string& value) {
+    return value.starts_with('"') && value != text && value.find(part) != std::string::npos;
+  });
+}
+
+void add_parts_of_one_side(Inquiry& q, const AnsweredRequest& earlier, const AnsweredRequest& later) {
+  const Values before = distinctive_values(earlier.answered.json), after = distinctive_values(later.answered.json);
+  q.compared = {earlier.answer, later.answer};
+  for (std::size_t i = 0; i < later.answer; ++i) {
+    if (q.at(i).kind != Kind::Request) continue;
+    for (const std::string& text : distinctive_values(q.run.past.content(i).json)) {
+      if (!text.starts_with('"') || before.contains(text) || after.contains(text)) continue;
+      if (has_text_as_part(before, text) != has_text_as_part(after, text)) q.parts.insert(text);
+    }
+  }
+}
+
 Note note_about_answer(const Inquiry& q, const AnsweredRequest& one) {
   return {one.answer, q.name(q.at(one.answer).process) + " was answered " + message_in_words(one.answered) + " to " +
                           message_in_words(one.asked)};
@@ -159,6 +179,7 @@ void compare_with_earlier_requests(Inquiry& q, std::size_t answer, Notes& notes)
   if (same != nullptr) {
     notes.values.push_back(note_about_answer(q, *same));
     add_values_of_one_side(q, same->answered, wrong->answered);
+    add_parts_of_one_side(q, *same, *wrong);
   }
   if (update != nullptr) {
     notes.values.push_back(note_about_answer(q, *update));

@@ -15,6 +15,8 @@ struct Inquiry {
   /// The events that contradict each other: the violating one, and those that the sentence or the notes name.
   std::vector<std::size_t> witnesses{};
   Values values{};  ///< those that the violation is about
+  Values parts{};   ///< texts of requests that are a part of only one of two answers, as after an append
+  std::vector<std::size_t> compared{};  ///< the events of these two answers
 
   const PastEvent& at(std::size_t i) const { return run.past.events[i]; }
   std::string name(ProcessId) const;

@@ -42,11 +42,13 @@ class LostMessages {
     if (std::ranges::none_of(messages_, [](const FollowedMessage& m) { return m.drop.has_value(); }) &&
         last_crashes_.empty())
       return {};
-    const Carriers carriers = find_carriers();
+    const Carriers carriers = find_carriers(q_.values);
     if (const auto note = find_lost_value(carriers)) return {*note};
-    if (const auto note = find_dead_end(carriers)) return {*note};
+    if (const auto note = find_dead_end(carriers, q_.witnesses)) return {*note};
     if (const auto note = q_.is_about_end ? find_loss_after_request() : find_silence()) return {*note};
-    return find_late_inputs();
+    if (auto notes = find_late_inputs(); !notes.empty()) return notes;
+    if (const auto note = find_dead_end(find_carriers(q_.parts), q_.compared)) return {*note};
+    return {};
   }
 
  private:
@@ -85,13 +87,13 @@ class LostMessages {
     return actors;
   }
 
-  Carriers find_carriers() const {
+  Carriers find_carriers(const Values& values) const {
     constexpr std::size_t most_values = 64;
-    if (q_.values.empty() || q_.values.size() > most_values) return {};
+    if (values.empty() || values.size() > most_values) return {};
     Carriers carriers;
     for (const FollowedMessage& m : messages_) {
       const std::string json = content(m).json;
-      for (const std::string& value : q_.values)
+      for (const std::string& value : values)
         if (json.find(value) != std::string::npos) carriers[value].push_back(&m);
     }
     return carriers;
@@ -141,9 +143,9 @@ class LostMessages {
   /// A value got no further than a process, because all its messages of one type with that value were lost. Neither
   /// their receiver nor the process that gave a witness its input had such a message. Messages of other types do not
   /// count, because a process may send a value as a client, and still lack it as a replica.
-  std::optional<Note> find_dead_end(const Carriers& carriers) const {
+  std::optional<Note> find_dead_end(const Carriers& carriers, const std::vector<std::size_t>& witnesses) const {
     std::optional<Note> of_crash;
-    for (const std::size_t witness : q_.witnesses) {
+    for (const std::size_t witness : witnesses) {
       const PastEvent& input = q_.at(q_.run.past.input_of(witness));
       const bool is_told = input.kind == Kind::Deliver && input.cause;
       const ProcessId source = is_told ? input.peer : q_.at(witness).process;
@@ -273,6 +275,10 @@ class LostMessages {
     if (m.is_stranded) return sent + (*m.drop == m.send ? ", which was down" : ", which crashed before it came");
     if (reason_of(m) == DropReason::Down) return sent + ", which was down when it came";
     if (reason_of(m) == DropReason::Cut) return sent + ", but the link was cut";
+    // A schedule does not say whether the network or the crash of the sender has lost a message.
+    const auto crash = last_crashes_.find(m.from);
+    if (!q_.run.scenario.schedule.events.empty() && crash != last_crashes_.end() && crash->second > m.send)
+      return sent + ", but it was lost, and " + from + " crashed";
     return sent + (reason_of(m) == DropReason::QueueFull ? ", but a queue was full" : ", but the network lost it");
   }
 
