@@ -146,13 +146,20 @@ template <std::size_t size> struct FieldName {
 template <class Struct, FieldName name, class Type> inline constexpr bool can_be_field = false;
 template <class Struct> inline constexpr bool is_plain_struct = shape::has_plain_fields<Struct>();
 template <class T>
-concept PlainStruct = reflect::Aggregate<T> && is_plain_struct<T>;
+concept ReadableStruct = reflect::Aggregate<T> && is_plain_struct<T>;
+template <class T>
+concept PlainStruct = ReadableStruct<T> && reflect::detail::HasNoBitField<T>;
 
 /// Have all fields of the struct a canonical form? Code that visits fields asks this first, and otherwise only calls
 /// refuse_fields(). So the compiler reports one error.
 template <class T> consteval bool has_fit_fields() {
   if constexpr (!is_plain_struct<T>) return false;
   else return shape::first_unfit<T> == reflect::field_count<T>;
+}
+/// The same for code that changes fields or needs their names. A bit-field can only be read.
+template <class T> consteval bool has_whole_fit_fields() {
+  if constexpr (has_fit_fields<T>()) return reflect::detail::HasNoBitField<T>;
+  else return false;
 }
 
 template <class Struct, FieldName name, class Type> void refuse_field() {
@@ -173,7 +180,9 @@ template <class T, std::size_t fields> void refuse_first_unfit() {
   else refuse_field<T, FieldName<name.size()>(name), Type>();
 }
 template <class T> void refuse_fields() {
-  if constexpr (is_plain_struct<T>) {
+  if constexpr (has_fit_fields<T>()) {
+    static_assert(has_whole_fit_fields<T>(), "a field of this struct is a bit-field: remove its width");
+  } else if constexpr (is_plain_struct<T>) {
     refuse_first_unfit<T, reflect::field_count<T>>();
   } else if constexpr (!shape::HasBase<T> && shape::count_whole_fields<T>() > 0) {
     refuse_first_unfit<T, shape::count_whole_fields<T>()>();
