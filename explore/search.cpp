@@ -6,6 +6,7 @@
 #include <system_error>
 #include <thread>
 
+#include "explore/origins.hpp"
 #include "explore/saved_search.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/output_file.hpp"
@@ -105,10 +106,6 @@ class Expander {
 /// How far a search has come. It is all that a file has, besides what the StateSpace has learned.
 struct Visited {
   static constexpr std::uint32_t none = 0xffff'ffff;
-  /// How a state was found first: from state `parent`, as the result of event number `event`.
-  struct Origin {
-    std::uint32_t parent, event;
-  };
 
   explicit Visited(std::uint64_t most_memory) : waiting(most_memory / 8) {}
 
@@ -116,7 +113,7 @@ struct Visited {
     for (std::uint64_t n : {result.states, result.transitions, result.depth, result.ends, left_in_level}) file.write(n);
     file.write(expanded);
     seen.save(file);
-    for (const Origin& origin : origins) file.write(origin);
+    origins.for_each_block([&](const void* bytes, std::size_t size) { file.write(bytes, size); });
     waiting.save(file);
   }
 
@@ -127,9 +124,10 @@ struct Visited {
     seen.load(file);
     file.check(seen.size() == result.states, "it has another number of states than it says");
     for (std::uint64_t i = 0; i < result.states; ++i) {
-      Origin& origin = origins.emplace_back();
+      Origin origin{};
       file.read(origin);
       file.check(origin.parent == none || origin.parent < i, "a state comes from a later one");
+      origins.push(origin);
     }
     waiting.load(file, [&](std::string_view state) {
       file.check(!seen.insert(hash_of(state)), "a state that waits does not have its fingerprint");
@@ -141,7 +139,7 @@ struct Visited {
 
   SearchResult result;
   Fingerprints seen;
-  std::deque<Origin> origins;  ///< by the number of the state, in the order in which states were found
+  Origins origins;
   Frontier waiting;
   std::uint64_t left_in_level = 0;  ///< states that wait and are as far from a first state as the present ones
   std::uint32_t expanded = 0;       ///< states whose next ones have been visited
@@ -225,7 +223,7 @@ class Search : Visited {
       ++result.transitions;
       if (!seen.insert(fingerprints[i])) continue;
       ++result.states;
-      origins.push_back({parent, static_cast<std::uint32_t>(i)});
+      origins.push({parent, static_cast<std::uint32_t>(i)});
       waiting.push(found.next[i]);
     }
   }
@@ -239,14 +237,12 @@ class Search : Visited {
     else std::filesystem::remove(options_.file);
     return std::move(result);
   }
-  std::uint64_t memory() const {
-    return seen.memory() + origins.size() * sizeof(Origin) + waiting.memory() + space_.memory();
-  }
+  std::uint64_t memory() const { return seen.memory() + origins.memory() + waiting.memory() + space_.memory(); }
 
   /// Finds the states on the way to a state again, by the events that led there.
   std::vector<std::string> path_to(std::uint32_t state) {
     std::vector<std::uint32_t> events;
-    for (; state != none; state = origins[state].parent) events.push_back(origins[state].event);
+    for (; state != none; state = origins.at(state).parent) events.push_back(origins.at(state).event);
     std::vector<std::string> path;
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
       NextStates found;

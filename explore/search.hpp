@@ -1,7 +1,7 @@
 // search.hpp: visits every state that a system can reach, first those that are nearest to its first states.
 //
 // A state is a string of bytes, and equal states have equal bytes. The search keeps only a fingerprint of each state
-// that it has visited, so it needs about 25 bytes for each. Two states could have the same fingerprint, and then one of
+// that it has visited, so it needs about 16 bytes for each. Two states could have the same fingerprint, and then one of
 // them is never visited; `SearchResult::chance_of_a_miss` says how likely that is.
 //
 // Several threads find the next states, and one thread adds them to those that are known. So the result does not depend

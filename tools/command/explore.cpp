@@ -93,7 +93,7 @@ class Explore final : public Command {
     options.option("--depth", Argument::number(1, 1'000'000), depth_,
                    "How many events a run may have: deliveries, time-outs, requests and faults. Default: any number");
     options.option("--memory", Argument::number(1, 1'000'000), megabytes_,
-                   "Stop at about so many megabytes. Default: 1000, which is enough for some ten million states");
+                   "Stop at about so many megabytes. Default: 1000, which is enough for up to 60 million states");
     options.option("--threads", Argument::number(1, 256), threads_,
                    "Threads that search; the result does not depend on it. Default: one for each processor");
     options.option(

@@ -127,8 +127,8 @@ std::string coverage(const Exploration& e) {
     case SearchEnd::Depth:
       return "not all that can be reached: some runs are longer than --depth";
     case SearchEnd::Memory:
-      return "not all that can be reached: the memory was full. Use fewer processes, requests or crashes, or see "
-             "--timers and --memory";
+      return "not all that can be reached: the memory was full. Allow more with --memory, use fewer processes, "
+             "requests or crashes, or see --timers";
     default:
       return "not all that can be reached: the search was interrupted. An algorithm that sends again after each "
              "time-out needs --timers";
