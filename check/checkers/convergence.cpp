@@ -41,7 +41,7 @@ class ObjectChecker final : public ForgetfulChecker {
   void crash(ProcessId p, Time at) override {
     ForgetfulChecker::crash(p, at);
     values_.crash(p);
-    if (count_updates(seen_[index(p)]) > 0) restarted_.crash(p, at);
+    if (count_updates(seen_[index(p)]) > 0) restarted_.crash(p, at, number_of(seen_[index(p)], p));
   }
   void see_restarted(ProcessId p, const Process& process, const RunFacts& run) override {
     if (run.disks_honest) restarted_.ask_copy(p, process, seen_[index(p)], run);
@@ -57,7 +57,7 @@ class ObjectChecker final : public ForgetfulChecker {
       judge_updates(goals, run, ProcessId{p});
       judge_requests(goals, run, ProcessId{p});
     }
-    restarted_.judge(run, goals, tally_);
+    restarted_.judge(run, seen_, goals, tally_);
     goals.close("no correct process has updated anything or seen an update");
     return std::move(tally_);
   }
@@ -141,6 +141,7 @@ class ObjectChecker final : public ForgetfulChecker {
     values_.changed(o, e);
     const std::uint64_t count = count_updates(e.seen);
     restarted_.changed(o.process, count >= count_updates(seen));
+    restarted_.count_own(o.process, number_of(seen, o.process));
     if (count < forgotten_below_ && forgetting.note_surprise())
       tally_.open("CONVERGE", Reason::Undecided, [] { return "the checker has forgotten a value that it needs"; });
     const MessageKey value(nobody, nobody, e.value);

@@ -39,6 +39,7 @@ FactCollector::FactCollector(std::uint32_t processes) {
 void FactCollector::note_disturbance(Time now) {
   known.last_disturbance = now;
   known.worst_delay_since_disturbance = {};
+  last_old_arrival_ = last_arrival_;
   losses_since_disturbance_.clear();
   sent_before_disturbance_ = counts.sent;
   lost_before_disturbance_ = counts.lost;
@@ -109,6 +110,7 @@ void FactCollector::add(const FactCollector& other) {
     known.shortest_timer = o.shortest_timer;
   known.unreadable += o.unreadable;
   known.corrupted += o.corrupted;
+  last_old_arrival_ = std::max(last_old_arrival_, other.last_old_arrival_);
   counts.add(other.counts);
   sent_before_disturbance_ += other.sent_before_disturbance_;
   lost_before_disturbance_ += other.lost_before_disturbance_;
@@ -184,6 +186,9 @@ RunFacts FactCollector::summarize(std::span<Engine* const> parts) {
     if (bound && (!f.bound || *bound < *f.bound)) f.bound = bound;
     f.quiescent = f.quiescent && part->ended == EndReason::Quiescent;
   }
+  if (!f.quiescent && all.last_old_arrival_ > f.end)  // a message that is still on its way is not missing
+    f.worst_delay_since_disturbance =
+        std::max(f.worst_delay_since_disturbance, all.last_old_arrival_ - f.last_disturbance);
   add_facts_of_processes(f, parts);
   const auto is_between_correct = [&](const Pair& pair) {
     return f.correct[index(pair.first)] && f.correct[index(pair.second)];

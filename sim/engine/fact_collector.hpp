@@ -23,6 +23,7 @@ class FactCollector {
   void note_crash(ProcessId, Time now, std::optional<Duration> bound);
   /// Notes the delay of a message that has arrived, or that will arrive if nothing stops it.
   void note_delay(Duration delay, Time sent) {
+    last_arrival_ = std::max(last_arrival_, sent + delay);
     if (delay <= known.worst_delay_since_disturbance) return;  // worst_delay is at least as long, so nothing changes
     known.worst_delay = std::max(known.worst_delay, delay);
     if (sent >= known.last_disturbance) known.worst_delay_since_disturbance = delay;
@@ -44,7 +45,8 @@ class FactCollector {
 
   std::set<Pair> losses_, losses_since_disturbance_;
   std::uint64_t sent_before_disturbance_ = 0, lost_before_disturbance_ = 0;
-  std::map<ProcessId, Time> first_loss_;  // by sender: when it sent the first message that was lost
+  Time last_arrival_{}, last_old_arrival_{};  // of all messages, and of those sent before the last disturbance
+  std::map<ProcessId, Time> first_loss_;      // by sender: when it sent the first message that was lost
 };
 
 }  // namespace faultline

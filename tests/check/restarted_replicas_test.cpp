@@ -45,8 +45,8 @@ struct PartlyStoredReplica {
   }
 };
 
-/// Process 0 makes two updates. Then both processes crash, and restart.
-Finding spread_after_restarts(const std::string& loses, const std::string& waits = "false") {
+/// Process 0 makes two updates. Then both processes crash, and restart. Then process 0 makes `later` updates.
+Finding spread_after_restarts(const std::string& loses, const std::string& waits = "false", int later = 0) {
   know_protocols();
   know_checkers();
   know<PartlyStoredReplica>();
@@ -55,7 +55,12 @@ Finding spread_after_restarts(const std::string& loses, const std::string& waits
     "protocol": {"algorithm": "PartlyStoredReplica", "parameters": {"PartlyStoredReplica.loses": ")" +
       loses + R"(", "PartlyStoredReplica.waits": )" + waits +
       R"(}}, "faults": [{"at": "1s", "fault": "crash", "target": "all", "for": "200ms"}]})";
-  const auto scenario = std::get<Scenario>(read_scenario(text, "a test"));
+  auto scenario = std::get<Scenario>(read_scenario(text, "a test"));
+  for (int i = 0; i < later; ++i) {
+    Work work = scenario.workload.front();
+    work.first() += std::chrono::milliseconds(1500 + 100 * i);
+    scenario.workload.push_back(work);
+  }
   const JudgedRun run = judged_run(scenario, deploy(scenario));
   const auto spread = std::ranges::find(run.findings, "SPREAD", &Finding::check);
   REQUIRE(spread != run.findings.end());
@@ -70,6 +75,17 @@ TEST_CASE("a silent replica violates SPREAD after its restart if it has not stor
     CHECK(spread.verdict == Verdict::Violated);
     CHECK_THAT(spread.text, Catch::Contains(std::string(process) + " has lost updates in a crash"));
   }
+}
+
+TEST_CASE("a restarted replica that gives the numbers of lost updates to new ones violates SPREAD") {
+  const std::string waits = GENERATE("false", "true");
+  CHECK(spread_after_restarts("nothing", waits, 3).verdict == Verdict::Ok);
+  const Finding spread = spread_after_restarts("own", waits, 3);
+  CHECK(spread.verdict == Verdict::Violated);
+  CHECK_THAT(spread.text, Catch::Contains("process 0 has made 5 updates, but counts only 3 since its restart"));
+  constexpr int up_to_the_end = 14;
+  CHECK(spread_after_restarts("nothing", waits, up_to_the_end).verdict == Verdict::Ok);
+  CHECK(spread_after_restarts("own", waits, up_to_the_end).verdict == Verdict::Violated);
 }
 
 TEST_CASE("a restarted replica that cannot be asked for its updates is not believed") {
