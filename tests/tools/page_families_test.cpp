@@ -213,6 +213,16 @@ TEST_CASE("an outage that ends without an answer says so, and a refused request 
   CHECK_THAT(refused.story, Catch::Contains("at process 2. 1 of these was refused. 2 more had only just been made."));
 }
 
+TEST_CASE("a request that waited for an earlier answer is told with both of its times", "[page_families]") {
+  const FamilyPage page = family_page(R"({"processes": 4, "protocol": "ReadImposeWriteMajority", "until": "3s",
+    "network": {"latency": "100ms"}, "faults": [{"at": "1s", "fault": "crash", "target": [2, 3]}],
+    "workload": [{"request": "Read", "by": 0, "start": "100ms", "every": "100ms", "count": 3},
+                 {"request": "Read", "by": 1, "start": "110ms", "every": "100ms", "count": 3}],
+    "expect": "inconclusive"})");
+  CHECK_THAT(page.story, Catch::Contains("2 of 6 requests, due from 0.300 s to 0.310 s, had no answer at the end") &&
+                             Catch::Contains("so the first one was made only at 0.900 s."));
+}
+
 TEST_CASE("the story of a broadcast counts all processes that had the message at a time", "[page_families]") {
   const FamilyPage page = family_page(R"({"processes": 20, "protocol": "RumourMongering", "until": "200ms",
     "network": {"latency": "1ms"}, "workload": [{"request": "Broadcast", "by": 0, "at": "0s"}]})");

@@ -56,8 +56,8 @@ std::string why_no_answer_is_allowed(const ToldRun& run, const ClientOperation& 
 void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
   const Measurements& m = run.measured;
   std::map<ProcessId, std::vector<const ClientOperation*>> open;
-  std::uint64_t count = 0, given_up = 0, refused = 0, recent = 0;
-  Time first = Time::max(), last{};
+  std::uint64_t count = 0, given_up = 0, refused = 0, recent = 0, delayed = 0;
+  Time first = Time::max(), last{}, first_made = Time::max();
   const Duration usual = summarize_all(m).latency.p99;
   for (const ClientOperation& o : m.operations) {
     const bool is_given_up = o.result == OperationResult::Unknown && !o.is_abandoned;
@@ -69,13 +69,17 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
     refused += is_refused;
     open[o.client].push_back(&o);
     ++count;
-    first = std::min(first, o.due + o.waited);
-    last = std::max(last, o.due + o.waited);
+    delayed += o.waited > Duration{};
+    first = std::min(first, o.due);
+    last = std::max(last, o.due);
+    first_made = std::min(first_made, o.due + o.waited);
   }
   if (count == 0) return;
   const auto most = std::ranges::max_element(open, {}, [](const auto& client) { return client.second.size(); });
   std::string text = capitalized(story_lines::share(count, m.operations.size(), "request"));
-  if (first < last) text += ", made from " + story_lines::moment(first) + " to " + story_lines::moment(last) + ",";
+  if (first < last)
+    text += (delayed > 0 ? ", due from " : ", made from ") + story_lines::moment(first) + " to " +
+            story_lines::moment(last) + ",";
   text += " had no answer at the end";
   if (open.size() == 1) text += (count > 1 ? ", all at " : ", at ") + run.name(most->first);
   else if (2 * most->second.size() > count)
@@ -83,6 +87,9 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
   text += ".";
   if (given_up > 0) text += " The clients had given up " + grouped(given_up) + " of these.";
   if (refused > 0) text += " " + grouped(refused) + (refused == 1 ? " of these was" : " of these were") + " refused.";
+  if (first_made > first)
+    text += std::string(" A client waits for one answer at a time, so ") + (count == 1 ? "it" : "the first one") +
+            " was made only at " + story_lines::moment(first_made) + ".";
   const ClientOperation& shown = *most->second.front();
   if (shown.result != OperationResult::Refused) text += why_no_answer_is_allowed(run, shown);
   if (recent > 0) text += " " + grouped(recent) + " more had only just been made.";
