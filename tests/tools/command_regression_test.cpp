@@ -115,7 +115,20 @@ TEST_CASE("the longer run of a regression stops before it has too many faults") 
     "workload": [{"request": "Send", "by": 0, "to": 1, "at": "100ms"}],
     "faults": [{"at": "1ms", "fault": "pause", "target": 1, "for": "1ms", "every": "5ms"}],
     "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
-  CHECK(call("run " + file + " --regression --quiet").out == "fixed: nothing is violated\n");
+  const Ran ran = call("run " + file + " --regression --quiet");
+  CHECK(ran.code == 0);
+  CHECK_THAT(ran.out, Contains("fixed: nothing is violated up to 38.4s; a longer run cannot be loaded: "));
+}
+
+TEST_CASE("the longer run of a regression stops at its limit of events, and says where", "[no_sanitize]") {
+  const Folder folder;
+  const std::string file = folder.write("saved.json", R"({"processes": 2, "protocol": "DirectLink", "until": "20s",
+    "workload": [{"request": "Send", "by": 0, "to": 1, "at": "1s"},
+                 {"request": "Send", "by": 0, "to": 1, "start": "19999ms", "every": "1us"}],
+    "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
+  const Ran ran = call("run " + file + " --regression --quiet");
+  CHECK(ran.code == 0);
+  CHECK_THAT(ran.out, Contains("fixed: nothing is violated up to 20.499") && Contains("has too many events"));
 }
 
 TEST_CASE("a schedule that breaks only an inner module leaves a regression open") {

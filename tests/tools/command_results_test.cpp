@@ -280,12 +280,23 @@ TEST_CASE("a sweep over the number of servers drops an empty region, and warns o
   CHECK_THAT(ran.err, Contains("warning: processes=5 leaves 2 of 5") && !Contains("processes=3"));
 }
 
+TEST_CASE("a setting warns of each id that meant a twin") {
+  const Folder folder;
+  const std::string run = "check " + folder.write("s.json", R"({"processes": 4, "twins": [0], "until": "3s",
+    "protocol": "StateReplication", "workload": [{"at": "1s", "by": 4}],
+    "faults": [{"at": "2s", "fault": "crash", "target": 4}]})");
+  for (const char* other : {"processes=5", "twins=[1]"})
+    CHECK_THAT(call(run + " --set " + other).err, Contains("/workload/0/by") && Contains("/faults/0/target"));
+  CHECK(call(run + " --set twins=[0,1]").err.empty());
+}
+
 TEST_CASE("a setting warns if an id of the file then means a client") {
   const Folder folder;
   const std::string file = folder.write("s.json", R"({"processes": 5, "clients": 2, "protocol": "LogStateMachine",
     "until": "3s", "workload": [{"at": "1s"}], "faults": [{"at": "2s", "fault": "crash", "target": 4}]})");
   const std::string run = "run " + file + " --quiet --set processes=";
-  CHECK_THAT(call(run + "3").err, Contains("move to processes 3 and 4. So the id at /faults/0/target means another"));
+  for (const char* three : {"3", R"('{"count": 3}')"})
+    CHECK_THAT(call(run + three).err, Contains("clients (processes 3 and 4). So the id at /faults/0/target means"));
   for (const char* same : {"5", "7", "3 --set faults.0.target=4"}) CHECK(call(run + same).err.empty());
 }
 
@@ -305,6 +316,7 @@ TEST_CASE("a short form warns of the keys that it drops, and drops them for each
   CHECK_THAT(call(run + " --set processes.count=2").err, !Contains("warning"));
   CHECK_THAT(call(run + " --set protocol=LogStateMachine").err, Contains(R"(without "uses")"));
   CHECK(call(run + R"( --set 'processes={"count": 3}')").err.empty());
+  CHECK(call(run + " --set processes=3 --set processes.step=1ms").err.empty());
 }
 
 TEST_CASE("the longest queue has the events that came during a pause") {

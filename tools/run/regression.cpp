@@ -115,14 +115,18 @@ static bool has_worse_than_open_property(const RunResult& result) {
          result.ended == EndReason::Interrupted || std::ranges::any_of(result.findings, lacks_progress);
 }
 
+static std::string fail(RunResult& result, Verdict verdict, const std::string& why) {
+  result.verdict = verdict;
+  result.surprises = {why};
+  result.expected = false;
+  return (verdict == Verdict::Violated ? "not fixed: " : "inconclusive: ") + why;
+}
+
 static std::string judge_up_to_until(const Scenario& s, RunResult& result) {
   std::string line = judge_as_regression(s.expect, result);
   if (!result.expected && has_worse_than_open_property(result)) return line;
   const auto inconclusive = [&](const std::string& why, const std::string& advice) {
-    result.verdict = Verdict::Inconclusive;
-    result.surprises = {why};
-    result.expected = false;
-    return "inconclusive: " + why + "; " + advice;
+    return fail(result, Verdict::Inconclusive, why) + "; " + advice;
   };
   if (const std::string why = why_not_shown_gone(s, result); !why.empty())
     return inconclusive(why, "explore the scenario again");
@@ -143,13 +147,6 @@ static bool may_be_of_schedule(const Scenario& s, const Finding& f) {
          !is_named_as_violated(s.expect, f);
 }
 
-static std::string fail(RunResult& result, Verdict verdict, const std::string& why) {
-  result.verdict = verdict;
-  result.surprises = {why};
-  result.expected = false;
-  return (verdict == Verdict::Violated ? "not fixed: " : "inconclusive: ") + why;
-}
-
 /// The violation that counts most. Null if there is none.
 static const Finding* find_violation(const Scenario& s, const RunResult& run) {
   const bool has_left_schedule = run.failure_code.kind == FailureKind::WrongSchedule;
@@ -168,11 +165,11 @@ static std::string fail_by_schedule(RunResult& result, const Finding& f) {
       name_with_module(f) + " is violated, perhaps because the schedule no longer fits; explore the scenario again");
 }
 
-/// Doubles "until" up to ten times the length of the run, and at least a minute. It stops earlier if the next run would
-/// be too costly, or cannot be loaded. Returns the last line of the report, or nothing if `result` stands.
+/// Doubles "until" up to ten times the length of the run, and at least a minute. It stops earlier if a run has too many
+/// events, or cannot be loaded. Returns the last line of the report, or nothing if `result` stands.
 static std::optional<std::string> judge_longer_runs(const Loaded& loaded, RunResult& result,
                                                     const std::atomic<bool>* stop) {
-  constexpr std::uint64_t enough_events = 500'000;
+  constexpr std::uint64_t enough_events = 1'000'000;
   constexpr Duration year = std::chrono::hours(24 * 365);  // so that no product overflows
   const Scenario& s = loaded.scenario;
   const Duration length = s.until.time_since_epoch();
@@ -181,31 +178,42 @@ static std::optional<std::string> judge_longer_runs(const Loaded& loaded, RunRes
   ScenarioRunOptions options;
   options.seed = result.seed;
   options.stop = stop;
-  RunResult longer;
-  std::string see_it;
-  for (Duration until = length; until < wanted && longer.counts.events < enough_events;) {
+  options.most_events = std::max(enough_events, 3 * result.counts.events);
+  RunResult longer;  // the last one that came to its end
+  std::string see_it, cut_short;
+  for (Duration until = length; until < wanted && cut_short.empty();) {
+    const Duration before = until;
     until = std::min(std::max<Duration>(2 * until, std::chrono::milliseconds(1)), wanted);
     const std::string set = "until=" + json::to_text(until);
     const auto read = load_text(loaded.text, loaded.file, {set});
     if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
-      if (!see_it.empty()) break;
-      return fail(result, Verdict::Inconclusive,
-                  "the run cannot go on with --set " + set + ": " + problems->front().message);
+      const std::string& why = problems->front().message;
+      if (see_it.empty())
+        return fail(result, Verdict::Inconclusive, "the run cannot go on with --set " + set + ": " + why);
+      cut_short = json::to_text(before) + "; a longer run cannot be loaded: " + why;
+      break;
     }
-    longer = run_guarded(std::get<Loaded>(read), options);
-    see_it = "; see it with --set " + set;
-    if (const Finding* f = find_violation(s, longer))
+    RunResult run = run_guarded(std::get<Loaded>(read), options);
+    const std::string see_this = "; see it with --set " + set;
+    if (const Finding* f = find_violation(s, run))
       return may_be_of_schedule(s, *f)
                  ? fail_by_schedule(result, *f)
-                 : fail(result, Verdict::Violated, name_with_module(*f) + " is violated in a longer run" + see_it);
-    if (longer.ended == EndReason::Interrupted) return fail(result, Verdict::Inconclusive, "the run was interrupted");
+                 : fail(result, Verdict::Violated, name_with_module(*f) + " is violated in a longer run" + see_this);
+    if (run.ended == EndReason::Interrupted) return fail(result, Verdict::Inconclusive, "the run was interrupted");
+    if (run.ended == EndReason::Limit) {
+      cut_short = json::to_text(run.facts.end.time_since_epoch()) + "; a longer run has too many events";
+    } else {
+      longer = std::move(run);
+      see_it = see_this;
+    }
   }
   if (!result.expected || longer.failure_code.kind == FailureKind::WrongSchedule) return std::nullopt;
   for (const Finding& f : longer.findings)
     if (is_named_as_violated(s.expect, f) && leaves_open(s.expect, f))
       return fail(result, Verdict::Inconclusive,
                   name_with_module(f) + " is open in a longer run (" + std::string(name_of(f.reason)) + ")" + see_it);
-  return std::nullopt;
+  if (cut_short.empty()) return std::nullopt;
+  return "fixed: nothing is violated up to " + cut_short;
 }
 
 std::string judge_saved_failure(const Loaded& loaded, RunResult& result, const std::atomic<bool>* stop) {

@@ -12,6 +12,8 @@
 namespace faultline::tools {
 namespace {
 
+using namespace std::string_literals;
+
 bool sets_a_count(const std::string& set) { return is_set_by(set, "/processes/count") || is_set_by(set, "/clients"); }
 
 /// The number in "processes=3" or "processes.count=3". Returns 0 for all other settings.
@@ -30,6 +32,15 @@ bool names_missing_id(const Problem& p) {
 std::string processes_from(std::uint32_t first, std::uint32_t count) {
   if (count == 1) return "process " + std::to_string(first);
   return "processes " + std::to_string(first) + (count == 2 ? " and " : " to ") + std::to_string(first + count - 1);
+}
+
+/// "servers (processes 0 to 2) and clients (processes 3 and 4)"
+std::string roles_of_ids(const Processes& processes) {
+  const std::uint32_t servers = processes.members(), twins = processes.count - servers - processes.clients;
+  std::vector<std::string> roles{"servers (" + processes_from(0, servers) + ")"};
+  if (twins > 0) roles.push_back("twins (" + processes_from(servers, twins) + ")");
+  if (processes.clients > 0) roles.push_back("clients (" + processes_from(servers + twins, processes.clients) + ")");
+  return enumerate(roles);
 }
 
 /// Then the file does not load with fewer processes, so the settings have no other meaning.
@@ -104,22 +115,28 @@ std::optional<std::string> warning_of_missing_regions(const Scenario& s, const s
 
 std::optional<std::string> warning_of_shifted_ids(const std::string& text, const Scenario& s,
                                                   const std::vector<std::string>& sets) {
-  const std::uint32_t servers = s.processes.members(), clients = s.processes.clients;
-  if (clients == 0 || std::ranges::none_of(sets, servers_set_by)) return std::nullopt;
-  const std::uint32_t before = read_partly(text, "").scenario.processes.members();
-  if (before == servers) return std::nullopt;
-  std::string common = text;  // has only the servers that both have, so the reader finds each other id
-  if (apply_set(common, "clients=0") ||
-      apply_set(common, "processes.count=" + std::to_string(std::min(before, servers))))
-    return std::nullopt;
+  if (sets.empty()) return std::nullopt;
+  const auto before = read_partly(text, "").scenario.processes;
+  const auto& after = s.processes;
+  std::uint32_t same_ids = std::min(before.members(), after.members());
+  if (before.members() == after.members()) {
+    if (before.twins == after.twins) return std::nullopt;
+    same_ids += static_cast<std::uint32_t>(std::ranges::mismatch(before.twins, after.twins).in1 - before.twins.begin());
+  }
+  std::string common = text;  // has only the ids that mean the same in both, so the reader finds each other id
+  for (const std::string& set : {"clients=0"s, "twins=[]"s, "processes.count=" + std::to_string(same_ids)})
+    if (apply_set(common, set)) return std::nullopt;
+  std::vector<std::string> places;
   for (const Problem& p : read_partly(common, "").problems) {
     const auto replaces_it = [&](const std::string& set) { return is_set_by(set, p.pointer); };
-    if (names_missing_id(p) && std::ranges::none_of(sets, replaces_it))
-      return "warning: with " + std::to_string(servers) + " servers in place of " + std::to_string(before) +
-             ", the ids of clients move to " + processes_from(s.processes.count - clients, clients) +
-             ". So the id at " + p.pointer + " means another server or client than in the file. Change the ids too";
+    if (names_missing_id(p) && std::ranges::none_of(sets, replaces_it) && std::ranges::count(places, p.pointer) == 0)
+      places.push_back(p.pointer);
   }
-  return std::nullopt;
+  if (places.empty()) return std::nullopt;
+  return "warning: the ids now stand for " + roles_of_ids(after) + ". So " +
+         (places.size() == 1 ? "the id at " + places.front() + " means another process"
+                             : "the ids at " + enumerate(places) + " mean other processes") +
+         " than in the file. Change the ids too";
 }
 
 void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Problem>& problems) {

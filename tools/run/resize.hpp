@@ -17,8 +17,8 @@ std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std
 /// A warning if the settings have changed the number of processes, and some are in no region now.
 std::optional<std::string> warning_of_missing_regions(const Scenario&, const std::vector<std::string>& sets);
 
-/// A warning if the settings have changed the number of servers, so that an id in the text means another server or
-/// client than before. `text` is the scenario before the settings.
+/// A warning if the settings have changed the number of servers or the twins, so that an id in the text means another
+/// process than before. `text` is the scenario before the settings.
 std::optional<std::string> warning_of_shifted_ids(const std::string& text, const Scenario&,
                                                   const std::vector<std::string>& sets);
 

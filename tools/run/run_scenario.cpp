@@ -194,6 +194,7 @@ JudgedRunOptions judging_options(const ScenarioRunOptions& options, const Scenar
   JudgedRunOptions judging;
   if (wants_measurements(options, scenario) || !options.sinks.empty()) judging.sink = &watcher;
   judging.stop = options.stop;
+  judging.most_events = options.most_events;
   judging.after = [&](const Judge& judge) {
     watcher.see(judge);
     if (options.after) options.after(judge);

@@ -27,14 +27,20 @@ std::optional<std::vector<std::string>> keys_beside(const Shorthand& shorthand, 
 }  // namespace
 
 std::vector<std::string> warnings_of_dropped_keys(std::string text, const std::vector<std::string>& sets) {
+  std::string last = text;
+  for (const std::string& set : sets)
+    if (apply_set(last, set)) return {};
   std::vector<std::string> warnings;
   for (const std::string& set : sets) {
     const std::string before = text;
     if (apply_set(text, set)) break;
     for (const Shorthand& shorthand : shorthands) {
       if (shorthand.pointer == "/expect" || !is_set_by(set, shorthand.pointer)) continue;  // "expect" changes no run
-      const auto dropped = keys_beside(shorthand, before);
-      if (!dropped || dropped->empty() || keys_beside(shorthand, text)) continue;
+      auto dropped = keys_beside(shorthand, before);
+      if (!dropped || keys_beside(shorthand, text)) continue;
+      for (const std::string& restored : keys_beside(shorthand, last).value_or(std::vector<std::string>{}))
+        std::erase(*dropped, restored);
+      if (dropped->empty()) continue;
       const std::string name(shorthand.pointer.substr(1));
       warnings.push_back("warning: setting " + name + " replaces the whole object, so the run is without " +
                          enumerate(*dropped) + ". To keep " + (dropped->size() == 1 ? "it" : "them") + ", set " + name +
