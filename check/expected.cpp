@@ -23,8 +23,10 @@ std::vector<const Finding*> find_named(std::string_view name, std::span<const Fi
   return outermost.empty() ? others : outermost;
 }
 
-/// Files of the first releases cannot name these properties, which a violation that they expect may break too.
+/// Files of the first releases cannot name these properties, which a violation that they expect may break too. Nor can
+/// they know that a damaged disk leaves SPREAD of a convergent object open.
 bool is_younger_than_files(const Finding& f) {
+  if (f.label == "CRDT3" && f.reason == Reason::BrokenAssumption) return true;
   constexpr std::string_view labels[] = {"AE1", "CRDT5", "ECS3", "QS3", progress_property.label};
   return std::ranges::count(labels, f.label) > 0;
 }

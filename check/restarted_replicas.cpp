@@ -32,23 +32,25 @@ std::optional<VersionVector> seen_after(const ConvergentObject::Update& update, 
 
 void RestartedReplicas::request(const Observation& o, const ConvergentObject::Update& update) {
   if (!first_update_) first_update_ = update;
-  if (const auto own = own_.find(o.process); own != own_.end())
-    own->second = {own->second.count + 1, own->second.lacking_since.value_or(o.at)};
-  if (Restarted& replica = replicas_[index(o.process)]; replica.kept == Kept::NotShown) replica = {Kept::Silent, o.at};
+  Restarted& replica = replicas_[index(o.process)];
+  if (replica.own) replica.own = {replica.own->count + 1, replica.own->lacking_since.value_or(o.at)};
+  if (replica.kept == Kept::NotShown) replica = {Kept::Silent, o.at, replica.own};
 }
 
 void RestartedReplicas::crash(ProcessId p, Time at, std::uint64_t own) {
-  own_[p] = {own};
-  if (Restarted& replica = replicas_[index(p)]; replica.kept != Kept::Fewer) replica = {Kept::NotShown, at};
+  Restarted& replica = replicas_[index(p)];
+  if (replica.kept != Kept::Fewer) replica = {Kept::NotShown, at};
+  replica.own = OwnUpdates{own};
 }
 
-void RestartedReplicas::changed(ProcessId p, bool has_all) {
-  if (Kept& kept = replicas_[index(p)].kept; kept != Kept::All) kept = has_all ? Kept::All : Kept::Fewer;
+void RestartedReplicas::show(Restarted& replica, bool has_all) {
+  if (replica.kept != Kept::All) replica.kept = has_all ? Kept::All : Kept::Fewer;
 }
 
-void RestartedReplicas::count_own(ProcessId p, std::uint64_t own) {
-  if (const auto made = own_.find(p); made != own_.end() && own >= made->second.count)
-    made->second.lacking_since.reset();
+void RestartedReplicas::changed(ProcessId p, bool has_all, std::uint64_t own) {
+  Restarted& replica = replicas_[index(p)];
+  show(replica, has_all);
+  if (replica.own && own >= replica.own->count) replica.own->lacking_since.reset();
 }
 
 void RestartedReplicas::ask_copy(ProcessId p, const Process& process, const VersionVector& seen, const RunFacts& run) {
@@ -58,21 +60,27 @@ void RestartedReplicas::ask_copy(ProcessId p, const Process& process, const Vers
   const auto has = [&](const auto& updates) {  // the last update of `p` is the one that the copy has just got
     return number_of(*now, updates.first) >= updates.second + (updates.first == p ? 1 : 0);
   };
-  changed(p, std::ranges::all_of(seen, has));
+  show(replicas_[index(p)], std::ranges::all_of(seen, has));
+}
+
+/// A replica that has lost its own updates gives their numbers to new ones, and then seems to have all.
+void RestartedReplicas::judge_own(const RunFacts& run, const std::vector<VersionVector>& seen, Goals& goals) const {
+  for (std::uint32_t number = 0; number < replicas_.size(); ++number) {
+    const ProcessId p{number};
+    const Restarted& replica = replicas_[number];
+    const OwnUpdates own = replica.own.value_or(OwnUpdates{});
+    if (!is_correct(run, p) || replica.kept != Kept::All || !own.lacking_since) continue;
+    goals.add(*own.lacking_since, false, std::nullopt, [&] {
+      return Violation{"own-never-seen",
+                       "{} has made {} updates, but counts only {} since its restart",
+                       {p, own.count, number_of(seen[number], p)}};
+    });
+  }
 }
 
 void RestartedReplicas::judge(const RunFacts& run, const std::vector<VersionVector>& seen, Goals& goals,
                               Tally& tally) const {
-  // A replica that has lost its own updates gives their numbers to new ones, and then seems to have all.
-  for (const auto& [p, own] : own_) {
-    if (!run.disks_honest || !is_correct(run, p) || replicas_[index(p)].kept != Kept::All || !own.lacking_since)
-      continue;
-    goals.add(*own.lacking_since, false, std::nullopt, [&, p = p, count = own.count] {
-      return Violation{"own-never-seen",
-                       "{} has made {} updates, but counts only {} since its restart",
-                       {p, count, number_of(seen[index(p)], p)}};
-    });
-  }
+  judge_own(run, seen, goals);
   // If all replicas may have lost their disks, the service has made no progress, which progress.hpp reports.
   if (!run.disks_honest && std::ranges::count(replicas_, Kept::NotShown, &Restarted::kept) == std::ssize(replicas_))
     return;

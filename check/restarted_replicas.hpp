@@ -3,7 +3,8 @@
 // A restart need not indicate anything, so only the next Changed tells. If none comes, a copy of the process gets one
 // more update at the end of the run.
 #pragma once
-#include <map>
+#include <optional>
+#include <vector>
 
 #include "check/goals.hpp"
 #include "protocols/crdt/ports.hpp"
@@ -17,10 +18,8 @@ class RestartedReplicas {
   void request(const Observation&, const ConvergentObject::Update&);
   /// A process has crashed after it had seen an update. `own` is the number of its own ones.
   void crash(ProcessId, Time, std::uint64_t own);
-  /// `has_all` says whether the replica has each update that it has ever seen.
-  void changed(ProcessId, bool has_all);
-  /// The replica has indicated so many updates of its own.
-  void count_own(ProcessId, std::uint64_t own);
+  /// `has_all` says whether the replica has each update that it has ever seen. It has indicated `own` of its own.
+  void changed(ProcessId, bool has_all, std::uint64_t own);
   /// Asks a copy of the process which updates it has. `seen` are those that the process has ever indicated.
   void ask_copy(ProcessId, const Process&, const VersionVector& seen, const RunFacts&);
   /// Adds a goal of SPREAD for each correct process that has lost updates. Leaves SPREAD open if one may have. `seen`
@@ -34,18 +33,20 @@ class RestartedReplicas {
     Silent,  ///< it has not answered an update since its crash
     Fewer,
   };
-  struct Restarted {
-    Kept kept = Kept::All;
-    Time since{};  ///< of the crash, or of the update if it is Silent
-  };
   /// The updates that a process has indicated before its last crash, and those that it has been asked for since.
   struct OwnUpdates {
     std::uint64_t count = 0;
     std::optional<Time> lacking_since{};  ///< it has counted fewer ever since
   };
+  struct Restarted {
+    Kept kept = Kept::All;
+    Time since{};                     ///< of the crash, or of the update if it is Silent
+    std::optional<OwnUpdates> own{};  ///< nothing before its first crash
+  };
+  static void show(Restarted&, bool has_all);
+  void judge_own(const RunFacts&, const std::vector<VersionVector>& seen, Goals&) const;
 
   std::vector<Restarted> replicas_;  // by process
-  std::map<ProcessId, OwnUpdates> own_;
   std::optional<ConvergentObject::Update> first_update_;
 };
 

@@ -140,8 +140,7 @@ class ObjectChecker final : public ForgetfulChecker {
     raise_to(seen, e.seen);
     values_.changed(o, e);
     const std::uint64_t count = count_updates(e.seen);
-    restarted_.changed(o.process, count >= count_updates(seen));
-    restarted_.count_own(o.process, number_of(seen, o.process));
+    restarted_.changed(o.process, count >= count_updates(seen), number_of(seen, o.process));
     if (count < forgotten_below_ && forgetting.note_surprise())
       tally_.open("CONVERGE", Reason::Undecided, [] { return "the checker has forgotten a value that it needs"; });
     const MessageKey value(nobody, nobody, e.value);

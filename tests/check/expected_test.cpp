@@ -133,6 +133,22 @@ TEST_CASE("a file that expects a violation need not name the properties that are
   CHECK(with_converge(Verdict::Ok) == Names{"VALUE is violated, expected was ok (it is not named)"});
 }
 
+TEST_CASE("a file that expects a violation need not name SPREAD only if a broken assumption leaves it open") {
+  const auto with = [](Verdict converge, Verdict is, Reason reason) {
+    Finding spread = finding("", "SPREAD", is);
+    spread.label = "CRDT3";
+    spread.reason = reason;
+    return surprises({.verdict = Verdict::Ok, .properties = {{"CONVERGE", converge}}},
+                     std::vector{finding("", "CONVERGE", converge), spread});
+  };
+  const Names open{"SPREAD is inconclusive, expected was ok (it is not named)"};
+  CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::BrokenAssumption) == Names{});
+  CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::Undecided) == open);
+  CHECK(with(Verdict::Ok, Verdict::Inconclusive, Reason::BrokenAssumption) == open);
+  CHECK(with(Verdict::Violated, Verdict::Violated, {}) ==
+        Names{"SPREAD is violated, expected was ok (it is not named)"});
+}
+
 TEST_CASE("the names that a file may use are those of the stack") {
   know_protocols();
   know_checkers();
