@@ -117,7 +117,9 @@ TEST_CASE("the longer run of a regression stops before it has too many faults") 
     "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
   const Ran ran = call("run " + file + " --regression --quiet");
   CHECK(ran.code == 0);
-  CHECK_THAT(ran.out, Contains("fixed: nothing is violated up to 38.4s; a longer run cannot be loaded: "));
+  CHECK(ran.out ==
+        "fixed: nothing is violated up to 38.4s; a longer run cannot be loaded: found \"5ms\", which makes more than "
+        "10,000 faults; give \"times\" or a longer time\n");
 }
 
 TEST_CASE("the longer run of a regression stops at its limit of events, and says where", "[no_sanitize]") {

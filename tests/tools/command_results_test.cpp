@@ -290,13 +290,24 @@ TEST_CASE("a setting warns of each id that meant a twin") {
   CHECK(call(run + " --set twins=[0,1]").err.empty());
 }
 
+TEST_CASE("a setting of twins warns of the id of a client only if that moves") {
+  const Folder folder;
+  const std::string run = "check " + folder.write("s.json", R"({"processes": 4, "twins": [0], "clients": 2,
+    "protocol": "LogStateMachine", "until": "3s", "workload": [{"at": "1s", "by": 6}],
+    "faults": [{"at": "2s", "fault": "crash", "target": 4}]})");
+  CHECK_THAT(call(run + " --set twins=[1]").err, Contains("So the id at /faults/0/target means"));
+  CHECK_THAT(call(run + " --set twins=[0,1]").err, Contains("So the id at /workload/0/by means"));
+}
+
 TEST_CASE("a setting warns if an id of the file then means a client") {
   const Folder folder;
   const std::string file = folder.write("s.json", R"({"processes": 5, "clients": 2, "protocol": "LogStateMachine",
     "until": "3s", "workload": [{"at": "1s"}], "faults": [{"at": "2s", "fault": "crash", "target": 4}]})");
   const std::string run = "run " + file + " --quiet --set processes=";
   for (const char* three : {"3", R"('{"count": 3}')"})
-    CHECK_THAT(call(run + three).err, Contains("clients (processes 3 and 4). So the id at /faults/0/target means"));
+    CHECK_THAT(call(run + three).err,
+               Contains("warning: the ids now stand for servers (processes 0 to 2) and clients (processes 3 and 4). So "
+                        "the id at /faults/0/target means another process than in the file. Change the ids too\n"));
   for (const char* same : {"5", "7", "3 --set faults.0.target=4"}) CHECK(call(run + same).err.empty());
 }
 

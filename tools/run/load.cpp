@@ -297,7 +297,7 @@ static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text,
   if (!problems.empty()) return problems;
   auto loaded = load_set(std::move(text), file, needs);
   if (auto* right = std::get_if<Loaded>(&loaded)) {
-    right->notes = warnings_of_dropped_keys(merged(files), sets);
+    right->notes = warnings_of_dropped_keys(merged(files), sets, right->text);
     for (const auto& warning : {warning_of_missing_regions(right->scenario, sets),
                                 warning_of_shifted_ids(merged(files), right->scenario, sets)})
       if (warning) right->notes.push_back(*warning);

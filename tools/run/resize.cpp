@@ -36,11 +36,25 @@ std::string processes_from(std::uint32_t first, std::uint32_t count) {
 
 /// "servers (processes 0 to 2) and clients (processes 3 and 4)"
 std::string roles_of_ids(const Processes& processes) {
-  const std::uint32_t servers = processes.members(), twins = processes.count - servers - processes.clients;
+  const std::uint32_t servers = processes.members(), twins = static_cast<std::uint32_t>(processes.twins.size());
   std::vector<std::string> roles{"servers (" + processes_from(0, servers) + ")"};
   if (twins > 0) roles.push_back("twins (" + processes_from(servers, twins) + ")");
   if (processes.clients > 0) roles.push_back("clients (" + processes_from(servers + twins, processes.clients) + ")");
   return enumerate(roles);
+}
+
+/// The places at which the scenario has an id from `first` on, apart from those that a setting replaces.
+std::vector<std::string> places_of_ids_from(std::size_t first, std::string text, const std::vector<std::string>& sets) {
+  // The text keeps only the smaller ids, so the reader finds each other one.
+  for (const std::string& set : {"clients=0"s, "twins=[]"s, "processes.count=" + std::to_string(first)})
+    if (apply_set(text, set)) return {};
+  std::vector<std::string> places;
+  for (const Problem& p : read_partly(text, "").problems) {
+    const auto replaces_it = [&](const std::string& set) { return is_set_by(set, p.pointer); };
+    if (names_missing_id(p) && std::ranges::none_of(sets, replaces_it) && std::ranges::count(places, p.pointer) == 0)
+      places.push_back(p.pointer);
+  }
+  return places;
 }
 
 /// Then the file does not load with fewer processes, so the settings have no other meaning.
@@ -123,15 +137,10 @@ std::optional<std::string> warning_of_shifted_ids(const std::string& text, const
     if (before.twins == after.twins) return std::nullopt;
     same_ids += static_cast<std::uint32_t>(std::ranges::mismatch(before.twins, after.twins).in1 - before.twins.begin());
   }
-  std::string common = text;  // has only the ids that mean the same in both, so the reader finds each other id
-  for (const std::string& set : {"clients=0"s, "twins=[]"s, "processes.count=" + std::to_string(same_ids)})
-    if (apply_set(common, set)) return std::nullopt;
-  std::vector<std::string> places;
-  for (const Problem& p : read_partly(common, "").problems) {
-    const auto replaces_it = [&](const std::string& set) { return is_set_by(set, p.pointer); };
-    if (names_missing_id(p) && std::ranges::none_of(sets, replaces_it) && std::ranges::count(places, p.pointer) == 0)
-      places.push_back(p.pointer);
-  }
+  std::vector<std::string> places = places_of_ids_from(same_ids, text, sets);
+  if (before.members() == after.members() && before.twins.size() == after.twins.size())  // the clients keep their ids
+    for (const std::string& client : places_of_ids_from(after.count - after.clients, text, sets))
+      std::erase(places, client);
   if (places.empty()) return std::nullopt;
   return "warning: the ids now stand for " + roles_of_ids(after) + ". So " +
          (places.size() == 1 ? "the id at " + places.front() + " means another process"

@@ -26,10 +26,8 @@ std::optional<std::vector<std::string>> keys_beside(const Shorthand& shorthand, 
 
 }  // namespace
 
-std::vector<std::string> warnings_of_dropped_keys(std::string text, const std::vector<std::string>& sets) {
-  std::string last = text;
-  for (const std::string& set : sets)
-    if (apply_set(last, set)) return {};
+std::vector<std::string> warnings_of_dropped_keys(std::string text, const std::vector<std::string>& sets,
+                                                  const std::string& last) {
   std::vector<std::string> warnings;
   for (const std::string& set : sets) {
     const std::string before = text;

@@ -9,7 +9,9 @@
 namespace faultline::tools {
 
 /// A warning for each setting such as "processes=3" that replaces an object of the text, and so drops its other keys.
-std::vector<std::string> warnings_of_dropped_keys(std::string text, const std::vector<std::string>& sets);
+/// `text` is the scenario before all settings, and `last` after them.
+std::vector<std::string> warnings_of_dropped_keys(std::string text, const std::vector<std::string>& sets,
+                                                  const std::string& last);
 
 /// Prints Loaded::notes, and the warnings of warn_of_literal_texts(), on the error stream.
 void warn_of_scenario(const Loaded&, const Console&);
