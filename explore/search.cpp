@@ -242,7 +242,11 @@ class Search : Visited {
   /// Finds the states on the way to a state again, by the events that led there.
   std::vector<std::string> path_to(std::uint32_t state) {
     std::vector<std::uint32_t> events;
-    for (; state != none; state = origins.at(state).parent) events.push_back(origins.at(state).event);
+    while (state != none) {
+      const Origin origin = origins.at(state);
+      events.push_back(origin.event);
+      state = origin.parent;
+    }
     std::vector<std::string> path;
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
       NextStates found;

@@ -22,7 +22,7 @@ TEST_CASE("a slow message that was sent before the last fault does not violate l
   const auto scenario = std::get<Scenario>(read_scenario(text, "a test"));
   const JudgedRun run = judged_run(scenario, deploy(scenario));
   CHECK(run.facts.worst_delay_since_disturbance > std::chrono::seconds(19));
-  CHECK(verdict(run.findings) != Verdict::Violated);
+  CHECK(verdict(run.findings) == Verdict::Ok);  // the run goes on until the message arrives
 }
 
 }  // namespace
