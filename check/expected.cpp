@@ -26,7 +26,8 @@ std::vector<const Finding*> find_named(std::string_view name, std::span<const Fi
 /// Files of the first releases cannot name these properties, which a violation that they expect may break too. Nor can
 /// they know that a damaged disk leaves SPREAD of a convergent object open.
 bool is_younger_than_files(const Finding& f) {
-  if (f.label == "CRDT3" && f.reason == Reason::BrokenAssumption) return true;
+  const bool blames_only_disks = f.broken_assumptions == Needs::Recovery || f.broken_assumptions == Needs::None;
+  if (f.label == "CRDT3" && f.reason == Reason::BrokenAssumption && blames_only_disks) return true;
   constexpr std::string_view labels[] = {"AE1", "CRDT5", "ECS3", "QS3", progress_property.label};
   return std::ranges::count(labels, f.label) > 0;
 }

@@ -29,7 +29,8 @@ std::string_view name_of(Verdict);
 /// If `expect.verdict` is "violated", the other properties do not matter. Otherwise, the other properties of the
 /// outermost module must have this verdict, and no property of another module may be violated. If the verdict is "ok",
 /// some of them may be not exercised. If a named property is violated, then VALUE, DURABLE, VISIBLE of stores, SPREAD
-/// of anti-entropy and PROGRESS matter only if they are named, because older files cannot know them.
+/// of anti-entropy and PROGRESS matter only if they are named, because older files cannot know them. So does SPREAD of
+/// a convergent object that a damaged disk leaves open.
 std::vector<std::string> surprises(const Expect&, std::span<const Finding>);
 
 /// The expectation that this property is violated. `module` is its place in the stack; empty: the outermost one. If a

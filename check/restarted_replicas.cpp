@@ -33,24 +33,38 @@ std::optional<VersionVector> seen_after(const ConvergentObject::Update& update, 
 void RestartedReplicas::request(const Observation& o, const ConvergentObject::Update& update) {
   if (!first_update_) first_update_ = update;
   Restarted& replica = replicas_[index(o.process)];
-  if (replica.own) replica.own = {replica.own->count + 1, replica.own->lacking_since.value_or(o.at)};
-  if (replica.kept == Kept::NotShown) replica = {Kept::Silent, o.at, replica.own};
+  if (replica.own) {
+    ++replica.own->count;
+    if (!replica.own->lacking_since) replica.own->lacking_since = o.at;
+  }
+  if (replica.kept != Kept::NotShown) return;
+  replica.kept = Kept::Silent;
+  replica.since = o.at;
 }
 
 void RestartedReplicas::crash(ProcessId p, Time at, std::uint64_t own) {
   Restarted& replica = replicas_[index(p)];
-  if (replica.kept != Kept::Fewer) replica = {Kept::NotShown, at};
-  replica.own = OwnUpdates{own};
+  if (replica.own && replica.own->seems_reused) replica.crashed_after_reuse = true;
+  replica.own = OwnUpdates{own, own};
+  if (replica.kept == Kept::Fewer) return;
+  replica.kept = Kept::NotShown;
+  replica.since = at;
 }
 
 void RestartedReplicas::show(Restarted& replica, bool has_all) {
   if (replica.kept != Kept::All) replica.kept = has_all ? Kept::All : Kept::Fewer;
 }
 
-void RestartedReplicas::changed(ProcessId p, bool has_all, std::uint64_t own) {
+void RestartedReplicas::changed(ProcessId p, const VersionVector& now, const VersionVector& before) {
   Restarted& replica = replicas_[index(p)];
-  show(replica, has_all);
-  if (replica.own && own >= replica.own->count) replica.own->lacking_since.reset();
+  if (!replica.own) return;
+  show(replica, includes(now, before));
+  OwnUpdates& own = *replica.own;
+  const std::uint64_t number = number_of(now, p);
+  if (number >= own.count) own = {own.old, own.count};
+  if (!own.lacking_since || number == 0) return;
+  // With the last old number and with new updates of others, it is a merge that comes before the answer.
+  if (number < own.old || (number == own.old && includes(before, now))) own.seems_reused = true;
 }
 
 void RestartedReplicas::ask_copy(ProcessId p, const Process& process, const VersionVector& seen, const RunFacts& run) {
@@ -64,12 +78,17 @@ void RestartedReplicas::ask_copy(ProcessId p, const Process& process, const Vers
 }
 
 /// A replica that has lost its own updates gives their numbers to new ones, and then seems to have all.
-void RestartedReplicas::judge_own(const RunFacts& run, const std::vector<VersionVector>& seen, Goals& goals) const {
+void RestartedReplicas::judge_own(const RunFacts& run, const std::vector<VersionVector>& seen, Goals& goals,
+                                  Tally& tally) const {
   for (std::uint32_t number = 0; number < replicas_.size(); ++number) {
     const ProcessId p{number};
     const Restarted& replica = replicas_[number];
     const OwnUpdates own = replica.own.value_or(OwnUpdates{});
+    const auto doubt = [&] { return name(p) + " seems to have given the number of a lost update to a new one"; };
+    if (replica.crashed_after_reuse)
+      tally.open("SPREAD", run.disks_honest ? Reason::Undecided : Reason::BrokenAssumption, doubt);
     if (!is_correct(run, p) || replica.kept != Kept::All || !own.lacking_since) continue;
+    if (own.seems_reused && !is_old(run, *own.lacking_since)) tally.ask_for_time("SPREAD", doubt);
     goals.add(*own.lacking_since, false, std::nullopt, [&] {
       return Violation{"own-never-seen",
                        "{} has made {} updates, but counts only {} since its restart",
@@ -80,7 +99,7 @@ void RestartedReplicas::judge_own(const RunFacts& run, const std::vector<Version
 
 void RestartedReplicas::judge(const RunFacts& run, const std::vector<VersionVector>& seen, Goals& goals,
                               Tally& tally) const {
-  judge_own(run, seen, goals);
+  judge_own(run, seen, goals, tally);
   // If all replicas may have lost their disks, the service has made no progress, which progress.hpp reports.
   if (!run.disks_honest && std::ranges::count(replicas_, Kept::NotShown, &Restarted::kept) == std::ssize(replicas_))
     return;

@@ -137,10 +137,10 @@ class ObjectChecker final : public ForgetfulChecker {
       for (std::uint64_t n = std::max(number_of(seen, origin), updates.first()) + 1; n <= number; ++n)
         updates[n] = {o.at, o.record};
     }
+    restarted_.changed(o.process, e.seen, seen);
     raise_to(seen, e.seen);
     values_.changed(o, e);
     const std::uint64_t count = count_updates(e.seen);
-    restarted_.changed(o.process, count >= count_updates(seen), number_of(seen, o.process));
     if (count < forgotten_below_ && forgetting.note_surprise())
       tally_.open("CONVERGE", Reason::Undecided, [] { return "the checker has forgotten a value that it needs"; });
     const MessageKey value(nobody, nobody, e.value);

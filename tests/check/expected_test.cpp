@@ -133,16 +133,19 @@ TEST_CASE("a file that expects a violation need not name the properties that are
   CHECK(with_converge(Verdict::Ok) == Names{"VALUE is violated, expected was ok (it is not named)"});
 }
 
-TEST_CASE("a file that expects a violation need not name SPREAD only if a broken assumption leaves it open") {
-  const auto with = [](Verdict converge, Verdict is, Reason reason) {
+TEST_CASE("a file that expects a violation need not name SPREAD only if a damaged disk leaves it open") {
+  const auto with = [](Verdict converge, Verdict is, Reason reason, Needs broken = Needs::None) {
     Finding spread = finding("", "SPREAD", is);
     spread.label = "CRDT3";
     spread.reason = reason;
+    spread.broken_assumptions = broken;
     return surprises({.verdict = Verdict::Ok, .properties = {{"CONVERGE", converge}}},
                      std::vector{finding("", "CONVERGE", converge), spread});
   };
   const Names open{"SPREAD is inconclusive, expected was ok (it is not named)"};
   CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::BrokenAssumption) == Names{});
+  CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::BrokenAssumption, Needs::Recovery) == Names{});
+  CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::BrokenAssumption, Needs::Fair) == open);
   CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::Undecided) == open);
   CHECK(with(Verdict::Ok, Verdict::Inconclusive, Reason::BrokenAssumption) == open);
   CHECK(with(Verdict::Violated, Verdict::Violated, {}) ==

@@ -45,8 +45,16 @@ struct PartlyStoredReplica {
   }
 };
 
+Finding spread_of(const Scenario& scenario) {
+  const JudgedRun run = judged_run(scenario, deploy(scenario));
+  const auto spread = std::ranges::find(run.findings, "SPREAD", &Finding::check);
+  REQUIRE(spread != run.findings.end());
+  return *spread;
+}
+
 /// Process 0 makes two updates. Then both processes crash, and restart. Then process 0 makes `later` updates.
-Finding spread_after_restarts(const std::string& loses, const std::string& waits = "false", int later = 0) {
+Finding spread_after_restarts(const std::string& loses, const std::string& waits = "false", int later = 0,
+                              const std::string& more_faults = "") {
   know_protocols();
   know_checkers();
   know<PartlyStoredReplica>();
@@ -54,17 +62,14 @@ Finding spread_after_restarts(const std::string& loses, const std::string& waits
       R"({"processes": 2, "until": "3s", "workload": [{"by": 0, "at": "100ms"}, {"by": 0, "at": "200ms"}],
     "protocol": {"algorithm": "PartlyStoredReplica", "parameters": {"PartlyStoredReplica.loses": ")" +
       loses + R"(", "PartlyStoredReplica.waits": )" + waits +
-      R"(}}, "faults": [{"at": "1s", "fault": "crash", "target": "all", "for": "200ms"}]})";
+      R"(}}, "faults": [{"at": "1s", "fault": "crash", "target": "all", "for": "200ms"})" + more_faults + "]}";
   auto scenario = std::get<Scenario>(read_scenario(text, "a test"));
   for (int i = 0; i < later; ++i) {
     Work work = scenario.workload.front();
     work.first() += std::chrono::milliseconds(1500 + 100 * i);
     scenario.workload.push_back(work);
   }
-  const JudgedRun run = judged_run(scenario, deploy(scenario));
-  const auto spread = std::ranges::find(run.findings, "SPREAD", &Finding::check);
-  REQUIRE(spread != run.findings.end());
-  return *spread;
+  return spread_of(scenario);
 }
 
 TEST_CASE("a silent replica violates SPREAD after its restart if it has not stored all of its updates") {
@@ -86,6 +91,32 @@ TEST_CASE("a restarted replica that gives the numbers of lost updates to new one
   constexpr int up_to_the_end = 14;
   CHECK(spread_after_restarts("nothing", waits, up_to_the_end).verdict == Verdict::Ok);
   CHECK(spread_after_restarts("own", waits, up_to_the_end).verdict == Verdict::Violated);
+}
+
+TEST_CASE("another crash does not hide that a replica has reused a number") {
+  const std::string waits = GENERATE("false", "true");
+  const std::string crash = R"(, {"at": "2s", "fault": "crash", "target": 0, "for": "10ms"})";
+  CHECK(spread_after_restarts("nothing", waits, 8, crash).verdict == Verdict::Ok);
+  CHECK(spread_after_restarts("own", waits, 3, crash).verdict != Verdict::Ok);
+}
+
+TEST_CASE("a wiped disk leaves SPREAD open, also if the reuse of a number is late or another crash follows") {
+  know_protocols();
+  know_checkers();
+  const std::string crash = R"({"fault": "crash", "target": 0, "for": "100ms", "at": )";
+  const auto [at, more] = GENERATE_COPY(
+      table<std::string, std::string>({{R"("1s")", ""}, {R"("4400ms")", ""}, {R"("1s")", ", " + crash + R"("2s"})"}}));
+  const auto spread = [&, at = at, more = more](const std::string& wipe) {
+    const std::string text = R"({"processes": 2, "until": "5s", "network": {"latency": "60ms"},
+      "protocol": {"algorithm": "StateReplication", "uses": {"ConvergentDataType": "GCounter"}},
+      "workload": [{"start": "100ms", "every": "99ms"}], "faults": [)" +
+                             wipe + crash + at + "}" + more + "]}";
+    return spread_of(std::get<Scenario>(read_scenario(text, "a test")));
+  };
+  CHECK(spread("").verdict == Verdict::Ok);
+  const Finding wiped = spread(R"({"fault": "disk", "target": 0, "wiped": true, "for": "1ms", "at": )" + at + "}, ");
+  CHECK(wiped.verdict == Verdict::Inconclusive);
+  CHECK(wiped.reason == Reason::BrokenAssumption);
 }
 
 TEST_CASE("a restarted replica that cannot be asked for its updates is not believed") {
