@@ -297,6 +297,11 @@ TEST_CASE("a setting of twins warns of the id of a client only if that moves") {
     "faults": [{"at": "2s", "fault": "crash", "target": 4}]})");
   CHECK_THAT(call(run + " --set twins=[1]").err, Contains("So the id at /faults/0/target means"));
   CHECK_THAT(call(run + " --set twins=[0,1]").err, Contains("So the id at /workload/0/by means"));
+  CHECK_THAT(call(run + " --set twins=[0,1] --set processes=3").err, Contains("So the id at /faults/0/target means"));
+  const std::string range = "check " + folder.write("range.json", R"({"processes": 4, "twins": [0, 1], "clients": 1,
+    "protocol": "LogStateMachine", "until": "3s", "workload": [{"at": "1s"}],
+    "faults": [{"at": "2s", "fault": "crash", "target": "4..6"}, {"at": "1s", "fault": "crash", "target": "5..6"}]})");
+  CHECK_THAT(call(range + " --set twins=[2,1]").err, Contains("So the id at /faults/0/target means"));
 }
 
 TEST_CASE("a setting warns if an id of the file then means a client") {

@@ -5,6 +5,7 @@
 
 #include "faults/shrink.hpp"
 #include "sim/core/words.hpp"
+#include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/write.hpp"
@@ -41,6 +42,28 @@ std::string roles_of_ids(const Processes& processes) {
   if (twins > 0) roles.push_back("twins (" + processes_from(servers, twins) + ")");
   if (processes.clients > 0) roles.push_back("clients (" + processes_from(servers + twins, processes.clients) + ")");
   return enumerate(roles);
+}
+
+/// What an id stands for: a server, the twin of a server or a client, and which one.
+std::pair<std::string_view, std::uint32_t> meaning_of(std::uint32_t id, const Processes& processes) {
+  const std::uint32_t servers = processes.members(), first_client = processes.count - processes.clients;
+  if (id < servers) return {"server", id};
+  if (id < first_client) return {"twin", index(processes.twins[id - servers])};
+  return {"client", id - first_client};
+}
+
+/// Is the value an id, or a range such as "3..5", whose meaning is the same in both?
+bool mean_the_same(const json_text::Value& value, const Processes& before, const Processes& after) {
+  const std::string text = value.is(json_text::JsonType::String) ? value.string() : std::string(value.text());
+  const char* const end = text.data() + text.size();
+  std::uint32_t first = 0;
+  const char* rest = std::from_chars(text.data(), end, first).ptr;
+  std::uint32_t last = first;
+  if (std::string_view(rest, end).starts_with("..")) rest = std::from_chars(rest + 2, end, last).ptr;
+  if (rest != end || last >= after.count) return false;
+  for (std::uint32_t id = first; id <= last; ++id)
+    if (meaning_of(id, before) != meaning_of(id, after)) return false;
+  return true;
 }
 
 /// The places at which the scenario has an id from `first` on, apart from those that a setting replaces.
@@ -138,9 +161,12 @@ std::optional<std::string> warning_of_shifted_ids(const std::string& text, const
     same_ids += static_cast<std::uint32_t>(std::ranges::mismatch(before.twins, after.twins).in1 - before.twins.begin());
   }
   std::vector<std::string> places = places_of_ids_from(same_ids, text, sets);
-  if (before.members() == after.members() && before.twins.size() == after.twins.size())  // the clients keep their ids
-    for (const std::string& client : places_of_ids_from(after.count - after.clients, text, sets))
-      std::erase(places, client);
+  if (places.empty()) return std::nullopt;
+  const auto document = std::get<json_text::Document>(json_text::parse(text));
+  std::erase_if(places, [&](const std::string& place) {
+    const json_text::Found found = json_text::resolve(document, place);
+    return found.exact && mean_the_same(found.value, before, after);
+  });
   if (places.empty()) return std::nullopt;
   return "warning: the ids now stand for " + roles_of_ids(after) + ". So " +
          (places.size() == 1 ? "the id at " + places.front() + " means another process"
