@@ -115,6 +115,28 @@ TEST_CASE("a write that went to a dead process is named beside the answers that 
                   "arrived before the violation, and it was not sent to process 3 instead"});
 }
 
+TEST_CASE("a lost write is named if a client that waits for answers reads it only later", "[violation_notes]") {
+  const auto losses = [](bool is_lost_before_first_read) {
+    WrittenTrace trace;
+    trace.port.usage = Usage::Sequential;
+    const auto lose = [&] { trace.send(1, 2, {"Pass", R"({"item":[0,1]})"}, DropReason::Down); };
+    const auto look = [&](std::uint32_t server, const char* items) {
+      trace.add(Kind::Request, 0, {"Look", "{}"});
+      trace.add(Kind::Indication, 0, {"Saw", items}, trace.send(server, 0, {"Answer", items}));
+    };
+    if (is_lost_before_first_read) lose();
+    trace.send(1, 3, {"Pass", R"({"item":[0,2]})"});
+    look(3, R"({"items":[[0,2]]})");
+    if (!is_lost_before_first_read) lose();
+    look(1, R"({"items":[[0,1],[0,2]]})");
+    return texts_of_notes(trace.notes({}).losses);
+  };
+  CHECK(losses(true) ==
+        NoteTexts{"process 1 sent Pass (item [0, 1]) to process 2, which was down when it came; no copy "
+                  "arrived before the violation, and it was not sent to process 3 instead"});
+  CHECK(losses(false).empty());
+}
+
 TEST_CASE("a lost append is named if only one of two reads has its text as a part", "[violation_notes]") {
   const auto losses = [](const std::string& second_read) {
     WrittenTrace trace;

@@ -93,9 +93,9 @@ std::string fall_in_words(const Inquiry& q, const AnsweredRequests& all, const A
   return subject + " fell from " + std::to_string(high.front().value) + " to " + std::to_string(low.front().value);
 }
 
-void add_values_of_one_side(Inquiry& q, const Content& one, const Content& other) {
+void add_values_of_one_side(Values& values, const Content& one, const Content& other) {
   for (const std::string& value : distinctive_values(one.json))
-    if (!carries(other.json, {value})) q.values.insert(value);
+    if (!carries(other.json, {value})) values.insert(value);
 }
 
 /// `text` is a JSON string.
@@ -178,12 +178,13 @@ void compare_with_earlier_requests(Inquiry& q, std::size_t answer, Notes& notes)
   notes.values.push_back(note_about_answer(q, notes.summary.empty() ? *wrong : *next));
   if (same != nullptr) {
     notes.values.push_back(note_about_answer(q, *same));
-    add_values_of_one_side(q, same->answered, wrong->answered);
+    add_values_of_one_side(q.values, same->answered, wrong->answered);
+    add_values_of_one_side(q.gained, wrong->answered, same->answered);
     add_parts_of_one_side(q, *same, *wrong);
   }
   if (update != nullptr) {
     notes.values.push_back(note_about_answer(q, *update));
-    add_values_of_one_side(q, update->asked, {"", wrong->asked.json + wrong->answered.json});
+    add_values_of_one_side(q.values, update->asked, {"", wrong->asked.json + wrong->answered.json});
   }
 }
 
@@ -204,8 +205,8 @@ void compare_with_earlier_indication(Inquiry& q, std::size_t indication, Notes& 
     notes.values.push_back({i, q.name(other) + " indicated " + message_in_words(before)});
     notes.values.push_back({indication, q.name(own) + " indicated " + message_in_words(now)});
     q.witnesses.push_back(i);
-    add_values_of_one_side(q, before, now);
-    add_values_of_one_side(q, now, before);
+    add_values_of_one_side(q.values, before, now);
+    add_values_of_one_side(q.values, now, before);
     return;
   }
 }

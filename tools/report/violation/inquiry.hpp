@@ -16,7 +16,8 @@ struct Inquiry {
   std::vector<std::size_t> witnesses{};
   Values values{};  ///< those that the violation is about
   Values parts{};   ///< texts of requests that are a part of only one of two answers, as after an append
-  std::vector<std::size_t> compared{};  ///< the events of these two answers
+  Values gained{};  ///< those that only the later one of two answers has
+  std::vector<std::size_t> compared{};  ///< the events of these two answers, in their order
 
   const PastEvent& at(std::size_t i) const { return run.past.events[i]; }
   std::string name(ProcessId) const;

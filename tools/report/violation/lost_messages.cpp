@@ -43,16 +43,18 @@ class LostMessages {
         last_crashes_.empty())
       return {};
     const Carriers carriers = find_carriers(q_.values);
-    if (const auto note = find_lost_value(carriers)) return {*note};
+    if (const auto note = find_lost_value(carriers, find_actors())) return {*note};
     if (const auto note = find_dead_end(carriers, q_.witnesses)) return {*note};
     if (const auto note = q_.is_about_end ? find_loss_after_request() : find_silence()) return {*note};
     if (auto notes = find_late_inputs(); !notes.empty()) return notes;
     if (const auto note = find_dead_end(find_carriers(q_.parts), q_.compared)) return {*note};
+    if (const auto note = find_gap_in_earlier_answer()) return {*note};
     return {};
   }
 
  private:
   using Carriers = std::map<std::string, std::vector<const FollowedMessage*>>;  // by value of the violation
+  using Actors = std::vector<std::pair<ProcessId, std::size_t>>;  // each with the last event that it could know of
 
   void find_stranded_messages() {
     std::map<ProcessId, std::size_t> down_since;
@@ -72,15 +74,20 @@ class LostMessages {
 
   Content content(const FollowedMessage& m) const { return q_.run.past.content(m.send); }
 
-  /// The processes that may have acted without knowing a value, each with the last event that it could know of: those
-  /// of the witnesses, the senders of their inputs, and the others that the violation names.
-  std::vector<std::pair<ProcessId, std::size_t>> find_actors() const {
-    std::vector<std::pair<ProcessId, std::size_t>> actors;
-    for (const std::size_t witness : q_.witnesses) {
+  /// The processes of the witnesses, and the senders of their inputs.
+  Actors actors_of(const std::vector<std::size_t>& witnesses) const {
+    Actors actors;
+    for (const std::size_t witness : witnesses) {
       actors.emplace_back(q_.at(witness).process, witness);
       const PastEvent& input = q_.at(q_.run.past.input_of(witness));
       if (input.kind == Kind::Deliver && input.cause) actors.emplace_back(input.peer, *input.cause);
     }
+    return actors;
+  }
+
+  /// The processes that may have acted without knowing a value. The violation may name more than its witnesses.
+  Actors find_actors() const {
+    Actors actors = actors_of(q_.witnesses);
     for (const ProcessId p : q_.named)
       if (std::ranges::none_of(q_.witnesses, [&](std::size_t witness) { return q_.at(witness).process == p; }))
         actors.emplace_back(p, q_.end);
@@ -100,9 +107,9 @@ class LostMessages {
   }
 
   /// A message with a value of the violation was lost, and an actor had neither received nor sent that value.
-  std::optional<Note> find_lost_value(const Carriers& carriers) const {
+  std::optional<Note> find_lost_value(const Carriers& carriers, const Actors& actors) const {
     std::optional<Note> indirect;
-    for (const auto& [actor, by] : find_actors())
+    for (const auto& [actor, by] : actors)
       for (const auto& [value, all] : carriers) {
         if (has_known(actor, by, all)) continue;
         for (const FollowedMessage* m : all)
@@ -110,6 +117,15 @@ class LostMessages {
         if (!indirect) indirect = find_loss_on_the_way(actor, by, all);
       }
     return indirect;
+  }
+
+  /// The earlier one of two answers lacks a value of the later one, because that was lost before the earlier answer.
+  std::optional<Note> find_gap_in_earlier_answer() const {
+    if (q_.gained.empty()) return {};
+    const Carriers carriers = find_carriers(q_.gained);
+    const std::vector<std::size_t> earlier{q_.compared.front()};
+    if (auto note = find_lost_value(carriers, actors_of(earlier))) return note;
+    return find_dead_end(carriers, earlier);
   }
 
   static bool has_known(ProcessId p, std::size_t by, const std::vector<const FollowedMessage*>& carriers) {
