@@ -97,7 +97,8 @@ TEST_CASE("another crash does not hide that a replica has reused a number") {
   const std::string waits = GENERATE("false", "true");
   const std::string crash = R"(, {"at": "2s", "fault": "crash", "target": 0, "for": "10ms"})";
   CHECK(spread_after_restarts("nothing", waits, 8, crash).verdict == Verdict::Ok);
-  CHECK(spread_after_restarts("own", waits, 3, crash).verdict != Verdict::Ok);
+  const Finding spread = spread_after_restarts("own", waits, 3, crash);
+  CHECK(spread.verdict == (waits == "true" ? Verdict::Inconclusive : Verdict::Violated));
 }
 
 TEST_CASE("a wiped disk leaves SPREAD open, also if the reuse of a number is late or another crash follows") {

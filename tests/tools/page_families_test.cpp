@@ -223,6 +223,14 @@ TEST_CASE("a request that waited for an earlier answer is told with both of its 
                              Catch::Contains("so the first one was made only at 0.900 s."));
 }
 
+TEST_CASE("the story counts the requests that were due, but never made", "[page_families]") {
+  const FamilyPage page = family_page(R"({"processes": 3, "protocol": "ReadImposeWriteMajority", "until": "3s",
+    "network": {"latency": "30ms"}, "faults": [{"at": "470ms", "fault": "crash", "target": [0, 2]}],
+    "workload": [{"request": "Read", "by": 1, "start": "200ms", "every": "50ms", "count": 5}],
+    "expect": "inconclusive"})");
+  CHECK_THAT(page.story, Catch::Contains("1 of 3 requests") && Catch::Contains("2 more were due, but never made."));
+}
+
 TEST_CASE("the story of a broadcast counts all processes that had the message at a time", "[page_families]") {
   const FamilyPage page = family_page(R"({"processes": 20, "protocol": "RumourMongering", "until": "200ms",
     "network": {"latency": "1ms"}, "workload": [{"request": "Broadcast", "by": 0, "at": "0s"}]})");

@@ -166,7 +166,7 @@ void print_measurements(const RunResult& result, const Console& console) {
   if (!m.operations.empty()) {
     print_operations(m, result.machine_names, console);
     if (const double rate = answers_per_second(m); rate >= 1)
-      console.out << "  " << grouped(static_cast<std::uint64_t>(rate + 0.5)) << " answers a second\n";
+      console.out << "  " << counted(static_cast<std::uint64_t>(rate + 0.5), "answer") << " a second\n";
     print_costly_defaults();
     for (const std::string& sentence : explain_outage(result)) print_wrapped(sentence, Style::Doubt, console);
     print_outages(result, console);

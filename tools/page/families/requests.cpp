@@ -93,6 +93,8 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
   const ClientOperation& shown = *most->second.front();
   if (shown.result != OperationResult::Refused) text += why_no_answer_is_allowed(run, shown);
   if (recent > 0) text += " " + grouped(recent) + " more had only just been made.";
+  if (m.never_made > 0)
+    text += " " + grouped(m.never_made) + (m.never_made == 1 ? " more was" : " more were") + " due, but never made.";
   StoryLine line = run.line_at(std::min<std::size_t>(shown.request, run.log.events.size() - 1), text);
   if (shown.result == OperationResult::Refused && shown.request == 0) {  // it was never made, so it has no event
     line.event.reset();
