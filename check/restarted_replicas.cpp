@@ -61,7 +61,7 @@ void RestartedReplicas::changed(ProcessId p, const VersionVector& now, const Ver
   show(replica, includes(now, before));
   OwnUpdates& own = *replica.own;
   const std::uint64_t number = number_of(now, p);
-  if (number >= own.count) own = {own.old, own.count};
+  if (number >= own.count) own = {.old = 0, .count = own.count};
   if (!own.lacking_since || number == 0) return;
   // With the last old number and with new updates of others, it is a merge that comes before the answer.
   if (number < own.old || (number == own.old && includes(before, now))) own.seems_reused = true;
@@ -87,8 +87,9 @@ void RestartedReplicas::judge_own(const RunFacts& run, const std::vector<Version
     const auto doubt = [&] { return name(p) + " seems to have given the number of a lost update to a new one"; };
     if (replica.crashed_after_reuse)
       tally.open("SPREAD", run.disks_honest ? Reason::Undecided : Reason::BrokenAssumption, doubt);
-    if (!is_correct(run, p) || replica.kept != Kept::All || !own.lacking_since) continue;
+    if (!is_correct(run, p) || !own.lacking_since) continue;
     if (own.seems_reused && !is_old(run, *own.lacking_since)) tally.ask_for_time("SPREAD", doubt);
+    if (replica.kept != Kept::All) continue;  // judge() says what it lacks
     goals.add(*own.lacking_since, false, std::nullopt, [&] {
       return Violation{"own-never-seen",
                        "{} has made {} updates, but counts only {} since its restart",

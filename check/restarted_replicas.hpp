@@ -35,7 +35,7 @@ class RestartedReplicas {
   };
   /// The own updates of a process since its last crash.
   struct OwnUpdates {
-    std::uint64_t old = 0;                ///< it had indicated so many before the crash
+    std::uint64_t old = 0;                ///< it had indicated so many before the crash; 0 once it has shown them all
     std::uint64_t count = 0;              ///< the old ones, and those that it has been asked for since
     std::optional<Time> lacking_since{};  ///< it has counted fewer ever since
     bool seems_reused = false;            ///< it seems to have given the number of an old one to a new one

@@ -26,9 +26,14 @@ struct PartlyStoredReplica {
   Stable<VersionVector> stored;
   Param<std::string> loses{"nothing", "The updates that it does not store: own, foreign or later."};
   Param<bool> waits{false, "It answers an update in a later step."};
+  Param<bool> repeats{false, "It indicates its replica after a restart, and again before it makes an update."};
 
-  void on(Context&, const Recover&) { seen = stored.get(); }
+  void on(Context& ctx, const Recover&) {
+    seen = stored.get();
+    if (*repeats) ctx.trigger(ConvergentObject::Changed{seen, Seen{}});
+  }
   void on(Context& ctx, const ConvergentObject::Update&) {
+    if (*repeats && !seen.empty()) ctx.trigger(ConvergentObject::Changed{seen, Seen{}});
     if (*waits) ctx.set_timer(std::chrono::milliseconds(1), Answer{});
     else on(ctx, Answer{});
   }
@@ -45,6 +50,13 @@ struct PartlyStoredReplica {
   }
 };
 
+Scenario scenario_of(const std::string& text) {
+  know_protocols();
+  know_checkers();
+  know<PartlyStoredReplica>();
+  return std::get<Scenario>(read_scenario(text, "a test"));
+}
+
 Finding spread_of(const Scenario& scenario) {
   const JudgedRun run = judged_run(scenario, deploy(scenario));
   const auto spread = std::ranges::find(run.findings, "SPREAD", &Finding::check);
@@ -55,15 +67,12 @@ Finding spread_of(const Scenario& scenario) {
 /// Process 0 makes two updates. Then both processes crash, and restart. Then process 0 makes `later` updates.
 Finding spread_after_restarts(const std::string& loses, const std::string& waits = "false", int later = 0,
                               const std::string& more_faults = "") {
-  know_protocols();
-  know_checkers();
-  know<PartlyStoredReplica>();
   const std::string text =
       R"({"processes": 2, "until": "3s", "workload": [{"by": 0, "at": "100ms"}, {"by": 0, "at": "200ms"}],
     "protocol": {"algorithm": "PartlyStoredReplica", "parameters": {"PartlyStoredReplica.loses": ")" +
       loses + R"(", "PartlyStoredReplica.waits": )" + waits +
       R"(}}, "faults": [{"at": "1s", "fault": "crash", "target": "all", "for": "200ms"})" + more_faults + "]}";
-  auto scenario = std::get<Scenario>(read_scenario(text, "a test"));
+  Scenario scenario = scenario_of(text);
   for (int i = 0; i < later; ++i) {
     Work work = scenario.workload.front();
     work.first() += std::chrono::milliseconds(1500 + 100 * i);
@@ -101,9 +110,29 @@ TEST_CASE("another crash does not hide that a replica has reused a number") {
   CHECK(spread.verdict == (waits == "true" ? Verdict::Inconclusive : Verdict::Violated));
 }
 
+TEST_CASE("a replica that reuses a number just before the end violates SPREAD, also if it has not caught up") {
+  const auto spread = [](const std::string& loses) {
+    return spread_of(scenario_of(R"({"processes": 2, "until": "5s",
+      "protocol": {"algorithm": "PartlyStoredReplica", "parameters": {"PartlyStoredReplica.loses": ")" +
+                                 loses + R"("}},
+      "workload": [{"by": 0, "start": "100ms", "every": "100ms", "count": 3}, {"by": 0, "at": "4990ms"}],
+      "faults": [{"at": "4980ms", "fault": "crash", "target": 0, "for": "1ms"}]})"));
+  };
+  CHECK(spread("nothing").verdict == Verdict::Ok);
+  CHECK(spread("own").verdict == Verdict::Violated);
+}
+
+TEST_CASE("a replica that has shown its old updates is not suspected if a crash interrupts a new one") {
+  const Scenario scenario = scenario_of(R"({"processes": 2, "until": "5s",
+    "protocol": {"algorithm": "PartlyStoredReplica",
+                 "parameters": {"PartlyStoredReplica.waits": true, "PartlyStoredReplica.repeats": true}},
+    "workload": [{"by": 0, "at": "100ms"}, {"by": 0, "at": "2s"}],
+    "faults": [{"at": "1s", "fault": "crash", "target": 0, "for": "1ms"},
+               {"at": "2000500us", "fault": "crash", "target": 0, "for": "1ms"}]})");
+  CHECK(spread_of(scenario).verdict == Verdict::Ok);
+}
+
 TEST_CASE("a wiped disk leaves SPREAD open, also if the reuse of a number is late or another crash follows") {
-  know_protocols();
-  know_checkers();
   const std::string crash = R"({"fault": "crash", "target": 0, "for": "100ms", "at": )";
   const auto [at, more] = GENERATE_COPY(
       table<std::string, std::string>({{R"("1s")", ""}, {R"("4400ms")", ""}, {R"("1s")", ", " + crash + R"("2s"})"}}));
@@ -112,7 +141,7 @@ TEST_CASE("a wiped disk leaves SPREAD open, also if the reuse of a number is lat
       "protocol": {"algorithm": "StateReplication", "uses": {"ConvergentDataType": "GCounter"}},
       "workload": [{"start": "100ms", "every": "99ms"}], "faults": [)" +
                              wipe + crash + at + "}" + more + "]}";
-    return spread_of(std::get<Scenario>(read_scenario(text, "a test")));
+    return spread_of(scenario_of(text));
   };
   CHECK(spread("").verdict == Verdict::Ok);
   const Finding wiped = spread(R"({"fault": "disk", "target": 0, "wiped": true, "for": "1ms", "at": )" + at + "}, ");
