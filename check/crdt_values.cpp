@@ -24,7 +24,7 @@ void ValueJudge::request(const Observation& o, const Payload& command) {
 
 void ValueJudge::crash(ProcessId p) {
   Client& client = clients_[index(p)];
-  client.has_crashed = true;
+  client.may_lack_own = true;
   client.interrupted.insert(client.interrupted.end(), client.waiting.begin(), client.waiting.end());
   client.waiting.clear();
 }
@@ -49,11 +49,13 @@ std::size_t ValueJudge::count_kept_updates() const {
 void ValueJudge::changed(const Observation& o, const ConvergentObject::Changed& e) {
   if (is_over_ || (family_ == Family::Unknown && !choose_model(o, e.value))) return;
   if (gives_number_twice(o, number_of(e.seen, o.process))) return;
+  Client& client = clients_[index(o.process)];
+  if (number_of(e.seen, o.process) >= client.updates.last()) client.may_lack_own = false;
   View& view = views_[index(o.process)];
   if (!includes(e.seen, view.seen)) view = {};  // the process has lost its state
   for (const auto& [origin, number] : e.seen)
     if (origin != o.process && number > 0 && !number_interrupted(origin, number)) return;
-  const auto& updates = clients_[index(o.process)].updates;
+  const auto& updates = client.updates;
   const std::uint64_t known = updates.last();
   const VersionVector before = view.seen;
   if (!number_waiting(o.process, e.seen) || !advance(view, e.seen)) return;
@@ -84,7 +86,7 @@ bool ValueJudge::choose_model(const Observation& o, const Payload& value) {
 /// A process that has lost its state counts its updates again. All replicas then take two updates for one.
 bool ValueJudge::gives_number_twice(const Observation& o, std::uint64_t number) {
   Client& client = clients_[index(o.process)];
-  if (!client.has_crashed || client.waiting.empty() || number == 0 || number > client.updates.last()) return false;
+  if (!client.may_lack_own || client.waiting.empty() || number == 0 || number > client.updates.last()) return false;
   if (number == client.updates.last() && client.waiting.back().at != o.at) return false;  // it may be a merge
   if (is_forgotten(client, number)) return true;
   is_over_ = true;

@@ -35,7 +35,7 @@ class ValueJudge {
     LogSuffix<std::shared_ptr<const Update>> updates;  // by number; the first one counts as forgotten
     std::deque<Update> waiting;                        // requests that have no number yet
     std::deque<Update> interrupted;                    // the same, from before a crash; they may have reached the disk
-    bool has_crashed = false;
+    bool may_lack_own = false;                         ///< it has crashed, and has not shown all of its updates since
   };
   /// What one replica has seen.
   struct View {

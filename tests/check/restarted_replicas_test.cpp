@@ -3,6 +3,7 @@
 
 #include "check/judged_run.hpp"
 #include "protocols/catalog.hpp"
+#include "protocols/crdt/commands.hpp"
 #include "protocols/crdt/ports.hpp"
 #include "sim/process/algorithm.hpp"
 #include "sim/scenario/deploy.hpp"
@@ -47,6 +48,32 @@ struct PartlyStoredReplica {
     raise_to(seen, m.updates);
     if (*loses != "foreign") stored = seen;
     ctx.trigger(ConvergentObject::Changed{seen, Seen{}});
+  }
+};
+
+/// A correct counter of one process. It shows its old value when it is asked, and makes the update a little later.
+struct DeferringCounter {
+  using Port = ConvergentObject;
+  static constexpr About about{.title = "Deferring counter", .model = Model::FailRecovery, .tolerates = "N"};
+  struct Apply {
+    Counter::Add add;
+  };
+  using Commands = types<Counter::Add>;
+  using Timers = types<Apply>;
+
+  Stable<VersionVector> seen;
+  Stable<Counter::Value> sum;
+
+  void show(Context& ctx) const { ctx.trigger(ConvergentObject::Changed{seen.get(), sum.get()}); }
+  void on(Context& ctx, const Recover&) { show(ctx); }
+  void on(Context& ctx, const ConvergentObject::Update& update) {
+    show(ctx);
+    ctx.set_timer(std::chrono::milliseconds(1), Apply{update.command.as<Counter::Add>().value_or(Counter::Add{})});
+  }
+  void on(Context& ctx, const Apply& apply) {
+    seen = VersionVector{{ctx.self(), number_of(seen.get(), ctx.self()) + 1}};
+    sum = Counter::Value{sum.get().value + apply.add.amount};
+    show(ctx);
   }
 };
 
@@ -130,6 +157,17 @@ TEST_CASE("a replica that has shown its old updates is not suspected if a crash 
     "faults": [{"at": "1s", "fault": "crash", "target": 0, "for": "1ms"},
                {"at": "2000500us", "fault": "crash", "target": 0, "for": "1ms"}]})");
   CHECK(spread_of(scenario).verdict == Verdict::Ok);
+}
+
+TEST_CASE("VALUE does not take an old value for the answer of a replica that has shown its old updates") {
+  know<DeferringCounter>();
+  const Scenario scenario = scenario_of(R"({"processes": 1, "until": "5s", "protocol": "DeferringCounter",
+    "workload": [{"at": "100ms"}, {"at": "2s"}],
+    "faults": [{"at": "1s", "fault": "crash", "target": 0, "for": "1ms"}]})");
+  const JudgedRun run = judged_run(scenario, deploy(scenario));
+  const auto value = std::ranges::find(run.findings, "VALUE", &Finding::check);
+  REQUIRE(value != run.findings.end());
+  CHECK(value->verdict == Verdict::Ok);
 }
 
 TEST_CASE("a wiped disk leaves SPREAD open, also if the reuse of a number is late or another crash follows") {
