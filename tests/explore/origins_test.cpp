@@ -51,7 +51,7 @@ TEST_CASE("origins are the same in memory and in their file") {
   const std::uint32_t count = GENERATE(0U, 999U, 1000U, 1001U, 70'500U);
   Origins origins(1000);
   check_origins(origins, push_numbered(origins, count));
-  CHECK(origins.memory() == sizeof(Origin) * (count % 1000));
+  CHECK(origins.memory() == 8 * (count % 1000));
 }
 
 TEST_CASE("origins stay in memory if their file is full") {
@@ -65,7 +65,7 @@ TEST_CASE("origins stay in memory if their file is full") {
   setrlimit(RLIMIT_FSIZE, &before);
   (void)std::signal(SIGXFSZ, handler);
   check_origins(origins, pushed);
-  CHECK(origins.memory() == sizeof(Origin) * 3000);
+  CHECK(origins.memory() == 8 * 3000);
 }
 
 TEST_CASE("origins of a large search are saved, and lead to the wrong state", "[no_sanitize]") {
