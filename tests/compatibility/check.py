@@ -2,7 +2,7 @@
 """check.py PART [BUILD]: tries the files and programs of each release with a build (docs/reference/compatibility.md).
 
 Each folder beside this file is a release. Its release.json says what to try, and what the release did.
-PART is unchanged, stored, interface, mpi or programs.
+PART is unchanged, stored, interface, machines, mpi or programs.
 """
 import hashlib
 import json
@@ -23,9 +23,11 @@ PARTS = {
                "recordings": stored.recording, "replays": stored.replay, "searches": stored.search,
                "sweeps": stored.sweep},
     "interface": {"commands": offered.command, "names": offered.names, "json_outputs": offered.json_output,
-                  "routes": offered.routes},
+                  "routes": offered.routes, "headers": offered.header, "ci_scripts": offered.ci_script},
+    "machines": {"machine_scenarios": stored.scenario, "machine_traces": stored.trace,
+                 "machine_json_outputs": offered.json_output},
     "mpi": {"mpi_commands": offered.mpi_command},
-    "programs": {"headers": offered.header, "programs": offered.program},
+    "programs": {"programs": offered.program},
 }
 
 

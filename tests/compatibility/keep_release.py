@@ -5,6 +5,7 @@ SOURCE is a checkout of the release, and BUILD is its build, with faultline-mpi.
 files and all expected results.
 """
 import json
+import os
 import pathlib
 import shutil
 import sys
@@ -12,12 +13,14 @@ import tempfile
 
 from check import HERE, checksums
 from running import Build, keys_in, options_in, require, verdicts_in
+from stored import run_on_page
 
 # Together they use most keys of scenario files, and most kinds of fault.
 SCENARIOS = """first small bad-clocks bad-hour bit-rot busy-uplink impostor key-value lossy majority-ring new-members
     one-stream one-way-cut remote-clients single-messages split-vote star two-faced-leader two-halves
     beyond/reliable-is-not-uniform outside/raft-forgets outside/raft-without-majority
-    questions/leader-cut-off""".split()
+    questions/leader-cut-off questions/retry-budget crash-at-a-send events/at-the-moment hybrid-clock tombstones
+    outside/raft-disk-cache schedules/coin-adversary""".split()
 
 INPUTS = {
     "scenarios/tiny.json": """{
@@ -33,6 +36,33 @@ INPUTS = {
     "scenarios/extends.json": """// A file may have comments.
 {"extends": "tiny.json", "name": "extends", "processes": 3, "faults": null, "expect": "ok"}
 """,
+    # The verdicts of these two hold on every schedule, because runs of real programs differ between hosts.
+    "machines/durable.json": """{
+  "name": "durable",
+  "machines": {
+    "db": {
+      "count": 2, "cpus": 1, "restart": "on-failure", "environment": {"PEERS": "{each db: {address}}"},
+      "files": {"serve.sh": {"text": "echo {name} serves $PEERS; exec sleep 99"}},
+      "setup": [["sh", "-c", "echo kept >state"]], "command": "sh serve.sh",
+      "ready": "serves", "leader": "db0 serves", "forbid": ["panic"], "tolerates": ["full"],
+      "stalls": {"one_in": 100, "for": "1ms"}, "upgrade": {"at": "3s", "every": "500ms", "command": "sh serve.sh"},
+      "finally": "grep -q kept state"
+    },
+    "user": {"command": ["bash", "-c", "echo hello >/dev/udp/db0/9"], "client": true, "after": "db"}
+  },
+  "faults": [{"at": "1s", "fault": "crash", "target": "leader", "for": "100ms"},
+             {"at": "2s", "fault": "kill", "target": "db1", "for": "100ms"}],
+  "until": "10s"
+}
+""",
+    "machines/stale-lock.json": """{
+  "name": "stale-lock",
+  "machines": {"db": {"command": "sh {here}/stale-lock.sh"}},
+  "faults": [{"at": "1s", "fault": "kill", "target": "db", "for": "100ms"}],
+  "until": "2s"
+}
+""",
+    "machines/stale-lock.sh": "[ -e lock ] && exit 1\n: >lock\nexec sleep 99\n",
     "model.json": '{"crashes": 2, "restarts": false, "late": true, "lost": true}\n',
     "wrong.json": '{"processes": 0}\n',
     "histories/good.jsonl": """{"process": 0, "type": "invoke", "f": "write", "value": 1}
@@ -65,7 +95,11 @@ JSON_COMMANDS = [
     "fuzz FloodingConsensus --model outside --jobs 1 --out found",
     "history check histories/good.jsonl histories/stale.jsonl wrong.json --model register",
     "history check histories/aborted-read.edn --model list-append",
+    "sweep scenarios/extends.json --vary network.loss=0,10% --seeds 1..2", "run scenarios/crash-at-a-send.json",
+    "run written/FloodingConsensus-CAGR.json --regression",
 ]
+MACHINE_JSON_COMMANDS = ["run machines/durable.json", "run machines/stale-lock.json",
+                         "fuzz machines/stale-lock.json --runs 1 --jobs 1 --out found"]
 
 TINY = {"name": "tiny", "formats": ["shiviz", "perfetto", "mermaid", "scenario"],
         "differs_from": "scenarios/small.json"}
@@ -87,6 +121,15 @@ def write_inputs(source, folder):
         (folder / name).write_text(text)
 
 
+def verdicts_of_files(build, *folders):
+    for folder in folders:
+        for path in sorted((build.work / folder).rglob("*.json")):
+            file = str(path.relative_to(build.work))
+            report = build.json("run", file, exits=(0, 1, 3))
+            yield {"file": file, "verdict": report["verdict"], "exit": report["exit"],
+                   "properties": verdicts_in(report)}
+
+
 def scenarios(build):
     """Also lets the release write scenarios: a failure, a counterexample, a random one, and a recorded run."""
     build.faultline("fuzz", "FloodingConsensus", "--model", "outside", "--jobs", 1, "--out", "written", exits=(1,))
@@ -95,12 +138,12 @@ def scenarios(build):
                     exits=(1,))
     (build.work / "written/random.json").write_text(build.faultline("random", "Raft"))
     build.faultline("replay", "recording", "--to-scenario", "written/recorded.json")
-    for folder in ("scenarios", "written"):
-        for path in sorted((build.work / folder).rglob("*.json")):
-            file = str(path.relative_to(build.work))
-            report = build.json("run", file, exits=(0, 1, 3))
-            yield {"file": file, "verdict": report["verdict"], "exit": report["exit"],
-                   "properties": verdicts_in(report)}
+    return verdicts_of_files(build, "scenarios", "written", "new-scenario")
+
+
+def machine_scenarios(build):
+    build.faultline("fuzz", "machines/stale-lock.json", "--runs", 1, "--jobs", 1, "--out", "machines/saved", exits=(1,))
+    return verdicts_of_files(build, "machines", "new-server")
 
 
 def models(build):
@@ -109,11 +152,25 @@ def models(build):
     yield {"file": "model.json", "algorithm": "FloodingConsensus", "runs": 2000, "violates": "CAGR"}
 
 
+def trace_of(build, scenario):
+    name = pathlib.Path(scenario).stem
+    trace, export = f"{name}.trace", f"{name}.jsonl"
+    build.faultline("run", scenario, "--trace", trace)
+    build.faultline("export", trace, "--out", export)
+    tail = json.loads((build.work / export).read_text().splitlines()[-1])
+    return {"file": trace, "digest": tail["digest"], "records": tail["records"], "export": export, **TINY, "name": name}
+
+
 def traces(build):
-    build.faultline("run", "scenarios/tiny.json", "--trace", "tiny.trace")
-    build.faultline("export", "tiny.trace", "--out", "tiny.jsonl")
-    tail = json.loads((build.work / "tiny.jsonl").read_text().splitlines()[-1])
-    yield {"file": "tiny.trace", "digest": tail["digest"], "records": tail["records"], "export": "tiny.jsonl", **TINY}
+    yield trace_of(build, "scenarios/tiny.json")
+
+
+def machine_traces(build):
+    """The HTML report omits the internal timers of machines, so it has fewer events than the trace has records."""
+    entry = trace_of(build, "machines/durable.json")
+    events = len(run_on_page(build, entry["file"])["events"]["t"])
+    (build.work / "page.html").unlink()
+    yield {**entry, "page_events": events}
 
 
 def recordings(_):
@@ -134,6 +191,7 @@ def searches(build):
     fresh = build.json(*command, "--depth", 1, exits=(3,))
     require(fresh["states"] < saved["states"] < whole["states"], "the search must be saved in its middle")
     yield {"file": "small.search", "scenario": command[1], "options": command[2:], "saved_states": saved["states"],
+           "names_its_build": True,
            "result": {key: whole[key] for key in ("verdict", "complete", "states", "transitions", "properties")}}
 
 
@@ -141,7 +199,7 @@ def sweeps(build):
     vary = ["--vary", "network.loss=0,10%"]
     build.faultline("sweep", "scenarios/extends.json", *vary, "--seeds", "1..2", "--jobs", 1, "--out", "sweep.csv")
     yield {"file": "sweep.csv", "scenario": "scenarios/extends.json", "options": [*vary, "--seeds", "1..3"],
-           "missing_runs": 2}
+           "missing_runs": 2, "names_its_build": True}
 
 
 def commands(build, command=""):
@@ -156,20 +214,24 @@ def commands(build, command=""):
 
 
 def mpi_commands(build):
-    for command in ("", "run", "fuzz"):
+    for command in ("", "run", "fuzz", "sweep"):
         yield {"command": command, "options": options_in(build.help("faultline-mpi", command))}
     plan = "plan scenarios/first.json"
     yield {"command": plan, "prints": build.call(build.folder / "faultline-mpi", *plan.split())}
 
 
-def json_outputs(build):
-    for command in JSON_COMMANDS:
+def json_outputs(build, json_commands=JSON_COMMANDS):
+    for command in json_commands:
         ran = build.run(build.folder / "faultline", *command.split(), "--json")
         document = json.loads(ran.stdout)
         first = document[0] if isinstance(document, list) else document
         yield {"command": command, "exit": ran.returncode, "version": first.get("version", 1),
                "keys": sorted(keys_in(document))}
     shutil.rmtree(build.work / "found")
+
+
+def machine_json_outputs(build):
+    return json_outputs(build, MACHINE_JSON_COMMANDS)
 
 
 def routes(build):
@@ -195,6 +257,13 @@ def programs(_):
         {"command": "lock test", "exit": 0, "prints": "process 2 acquired the lock 1 times"},
         {"command": "lock run lock/lock.json", "exit": 0, "prints": "ok: "},
         {"command": "lock describe LeaseLock", "exit": 0, "prints": "A server lends the lock"}]}
+    yield {"file": "new-protocol", "runs": [
+        {"command": "new-protocol run new-protocol/new-protocol.json", "exit": 0, "prints": "ok: "},
+        {"command": "new-protocol fuzz new-protocol/new-protocol.json --runs 50", "exit": 0, "prints": "no failure"}]}
+
+
+def ci_scripts(_):
+    yield {"file": "new-scenario/ci.sh", "reports": ["run.xml", "fuzz.xml"]}
 
 
 def names(build):
@@ -218,16 +287,20 @@ def keep(folder, manifest):
 def main(name, source, build_folder):
     if (HERE / name).exists():
         sys.exit(f"{name} exists already")
+    os.environ["PATH"] = "/usr/bin:/bin"  # a saved failure with machines stores it
     with tempfile.TemporaryDirectory() as work:
         build = Build(build_folder, pathlib.Path(work, name))
         write_inputs(pathlib.Path(source), build.work)
+        for kind in ("scenario", "protocol", "server"):
+            build.faultline("new", kind, f"new-{kind}")
         build.call("mpirun", "--oversubscribe", "--bind-to", "none", "-n", 2, build.folder / "faultline-mpi", "run",
                    "scenarios/tiny.json", "--record", "recording")
         for file in build.work.glob("recording/*.pid"):
             file.unlink()
         manifest = {"about": [f"keep_release.py made these files and results with the programs of release {name}."]}
         for section in (scenarios, models, traces, recordings, replays, searches, sweeps, commands, mpi_commands,
-                        names, json_outputs, routes, headers, programs):
+                        names, json_outputs, routes, headers, programs, ci_scripts, machine_scenarios, machine_traces,
+                        machine_json_outputs):
             manifest[section.__name__] = list(section(build))
         keep(shutil.copytree(build.work, HERE / name), manifest)
 

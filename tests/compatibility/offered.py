@@ -58,6 +58,13 @@ def routes(build, entry):
                 require_keys(route["keys"], json.loads(body))
 
 
+def ci_script(build, entry):
+    """The script that `faultline new` generated passes, and writes its reports."""
+    script = build.work / entry["file"]
+    build.call("env", f"FAULTLINE={build.folder / 'faultline'}", "BUILD_NUMBER=1", "sh", script, "1s")
+    require_all("these reports", entry["reports"], [file.name for file in script.parent.glob("results/*")])
+
+
 def installed(build):
     """Installs the build, once for all releases. Returns the prefix."""
     prefix = build.work.parent / "prefix"

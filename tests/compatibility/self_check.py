@@ -45,6 +45,13 @@ def program_that_prints(text):
     return damage
 
 
+def script_of(text):
+    def damage(_, folder):
+        (folder / "ci.sh").write_text(text)
+        return {"file": "ci.sh", "reports": ["run.xml"]}
+    return damage
+
+
 # The section, a text in the entry, the damage, and a text in the problem.
 CASES = [
     ("scenarios", "tiny.json", file_with("scenarios/tiny.json", b'"until"', b'"till"'), "ends with 2"),
@@ -67,6 +74,8 @@ CASES = [
     ("searches", "", file_with("small.search", b"search 2", b"search 9"), "you need a later release"),
     ("searches", "", entry_with(file="absent.search"), "the search begins with"),
     ("searches", "", entry_with(result={"states": 1}), '"states" of the result'),
+    ("ci_scripts", "", script_of("exit 1"), "ends with 1"),
+    ("ci_scripts", "", script_of("exit 0"), "reports are missing: run.xml"),
     ("sweeps", "", file_with("scenarios/tiny.json", b"300ms", b"301ms"), "is of another scenario"),
     ("sweeps", "", entry_with(missing_runs=6), "the number of new lines is 2"),
     ("commands", '"diff", "options"', entry_with(command="gone"), "there is no such command"),
@@ -109,7 +118,7 @@ def damaged_entries(root, build):
         if section == "mpi_commands" and not pathlib.Path(build, "faultline-mpi").exists():
             print(f"not tried: {section}: this build has no Open MPI")
             continue
-        entry = next(entry for entry in manifest[section] if mark in json.dumps(entry))
+        entry = next(entry for entry in manifest.get(section, [{}]) if mark in json.dumps(entry))
         yield problems_of(root, build, section, damage(entry, fresh_copy(root))), sentence
 
 
@@ -127,6 +136,9 @@ def wrong_programs(root, build):
         program.write_text(f'#!/bin/sh\n{line}\nexec "{pathlib.Path(build, "faultline").resolve()}" "$@"\n')
         program.chmod(0o755)
         yield problems_of(root, program.parent, "traces", entry), sentence
+    entry = {**json.loads((fresh_copy(root) / "release.json").read_text())["searches"][0], "names_its_build": True}
+    program.write_text(f'#!/bin/sh\ntrap "rm -f *.old" EXIT\n"{pathlib.Path(build, "faultline").resolve()}" "$@"\n')
+    yield problems_of(root, program.parent, "searches", entry), "has not kept the file"
 
 
 def wrong_lists(root, build):
@@ -155,8 +167,9 @@ def main(build):
                    *changed_releases(root)]
     wrong = [f"expected a problem with: {sentence}\nfound: {problems}" for problems, sentence in results
              if not any(sentence in problem for problem in problems)]
-    covered = {case[0] for case in CASES}
-    wrong += [f"no case damages the section {name}" for part in PARTS.values() for name in part if name not in covered]
+    checks = {name: check for part in PARTS.values() for name, check in part.items()}
+    covered = {checks[case[0]] for case in CASES}
+    wrong += [f"no case damages the section {name}" for name, check in checks.items() if check not in covered]
     print("\n".join(wrong) or f"each of {len(results)} damages was noticed")
     return 1 if wrong else 0
 

@@ -112,7 +112,8 @@ def require_other_commands(build, entry, head, records):
     require_equal("the name on the page", run["name"], entry["name"])
     require_verdict(build, entry, head, run)
     events = len(run["events"]["t"])  # more than the records, if a recording was executed again
-    require(events >= len(records), f"the page has {events} events, and the export has {len(records)}")
+    expected = entry.get("page_events", len(records))
+    require(events >= expected, f"the page has {events} events, expected at least {expected}")
 
 
 def trace(build, entry):
@@ -157,14 +158,24 @@ def with_and_without_trust(go_on):
     return try_both
 
 
+def starts_over(entry, trust):
+    """Another build resumes from a file that names its build only with --trust, as in the release itself."""
+    return entry.get("names_its_build", False) and not trust
+
+
 @with_and_without_trust
 def search(build, entry, trust):
     """The search goes on from the file, and ends as a search that was never interrupted."""
     command = ("explore", entry["scenario"], *entry["options"], "--save", entry["file"], *trust)
+    before = (build.work / entry["file"]).read_bytes() if starts_over(entry, trust) else None
     # A new search would have only a few states at this depth.
     at_once = build.json(*command, "--depth", 1, exits=(3,))
-    require(at_once["states"] >= entry["saved_states"],
-            f"the search begins with {at_once['states']} states, and the file has {entry['saved_states']}")
+    if starts_over(entry, trust):
+        backup = build.work / (entry["file"] + ".old")
+        require(backup.exists() and backup.read_bytes() == before, "the search has not kept the file")
+    else:
+        require(at_once["states"] >= entry["saved_states"],
+                f"the search begins with {at_once['states']} states, and the file has {entry['saved_states']}")
     result = build.json(*command, exits=VERDICT_EXITS)
     require_equal("whether the result rests on the file", result.get("rests_on_trust", False), bool(trust))
     for key, value in entry["result"].items():
@@ -180,4 +191,5 @@ def sweep(build, entry, trust):
     require_equal("whether the table rests on the file", "the table rests on" in text, bool(trust))
     after = file.read_bytes()
     require(after.startswith(before), "the sweep has changed the lines of the file")
-    require_equal("the number of new lines", after[len(before):].count(b"\n"), entry["missing_runs"])
+    repeated = len(before.splitlines()[1:]) if starts_over(entry, trust) else 0
+    require_equal("the number of new lines", after[len(before):].count(b"\n"), entry["missing_runs"] + repeated)
