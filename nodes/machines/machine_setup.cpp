@@ -1,8 +1,8 @@
 #include "nodes/machines/machine_setup.hpp"
 
 #include <filesystem>
-#include <sstream>
 
+#include "nodes/machines/visible_paths.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 
@@ -28,42 +28,12 @@ std::map<std::string, std::string> environment_of(const PlacedMachine& machine, 
   return variables;
 }
 
-/// A program may be a symbolic link into a folder that a machine has for itself, such as /tmp.
-void add_folders_behind_links(std::filesystem::path program, std::vector<std::string>& folders) {
-  constexpr int most_links = 40;  // as in Linux
-  std::error_code error;
-  for (int i = 0; i < most_links && program.is_absolute() && std::filesystem::is_symlink(program, error); ++i) {
-    program = program.parent_path() / std::filesystem::read_symlink(program, error);
-    const std::string real = std::filesystem::canonical(program.parent_path(), error).string() + "/";
-    for (const std::string_view own : {"/tmp/", "/var/tmp/", "/run/", "/dev/shm/"})
-      if (real.starts_with(own) || program.string().starts_with(own)) folders.push_back(program.parent_path());
-  }
-}
-
-/// The folders of the host that the scenario names for this machine: its own, those of the programs, and those in
-/// variables such as PATH and LD_LIBRARY_PATH.
-std::vector<std::string> folders_named_for(const PlacedMachine& machine, std::span<const PlacedMachine> all,
-                                           const HostFacts& host) {
-  const MachineGroup& group = *machine.group;
-  std::vector<std::string> folders{group.here};
-  const std::map<std::string, std::string> environment = environment_of(machine, all, host);
-  for (const MachineCommand& command : all_commands_of(group)) {
-    const std::filesystem::path program = path_of_program(fill_placeholders(command.front(), machine, all), group);
-    folders.push_back(program.parent_path());
-    add_folders_behind_links(program, folders);
-    std::istringstream search(program.is_absolute() ? "" : environment.at("PATH"));
-    for (std::string folder; std::getline(search, folder, ':');) add_folders_behind_links(folder / program, folders);
-  }
-  for (const auto& [name, value] : environment) {
-    std::istringstream list(name.ends_with("PATH") ? value : "");
-    for (std::string folder; std::getline(list, folder, ':');) folders.push_back(folder);
-  }
-  std::erase_if(folders, [](const std::string& folder) {
-    std::error_code error;
-    return !folder.starts_with('/') || (folder + "/").starts_with(std::string(folder_of_machines) + "/") ||
-           !std::filesystem::is_directory(folder, error);
-  });
-  return folders;
+std::vector<std::string> arguments_of(const MachineCommand& written, const PlacedMachine& machine,
+                                      std::span<const PlacedMachine> all) {
+  std::vector<std::string> arguments;
+  for (const std::string& word : written) arguments.push_back(fill_placeholders(word, machine, all));
+  arguments.front() = path_of_program(arguments.front(), *machine.group);
+  return arguments;
 }
 
 }  // namespace
@@ -98,7 +68,9 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   setup.stalls_from = group.stalls.from;
   setup.stalls_to = group.stalls.to;
   setup.stops_at_events = true;
-  setup.visible = folders_named_for(machine, all, scenario.host);
+  std::vector<std::vector<std::string>> commands;
+  for (const MachineCommand& written : all_commands_of(group)) commands.push_back(arguments_of(written, machine, all));
+  setup.visible = visible_host_paths(group.here, commands, environment_of(machine, all, scenario.host));
   return setup;
 }
 
@@ -106,8 +78,7 @@ nodes::Command command_of_machine(const Scenario& scenario, ProcessId p, const M
   const std::vector<PlacedMachine> all = placed_machines(scenario);
   const PlacedMachine& machine = all.at(index(p));
   nodes::Command command;
-  for (const std::string& word : written) command.arguments.push_back(fill_placeholders(word, machine, all));
-  command.arguments.front() = path_of_program(command.arguments.front(), *machine.group);
+  command.arguments = arguments_of(written, machine, all);
   command.environment = assignments_of_variables(environment_of(machine, all, scenario.host));
   return command;
 }
