@@ -9,6 +9,7 @@
 #include "protocols/storage/ring.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "sim/scenario/deploy.hpp"
+#include "tests/support/erasure_codes.hpp"
 #include "tests/support/processes.hpp"
 
 using namespace faultline;
@@ -92,7 +93,7 @@ double measured_life(const ErasureCode& code, std::uint64_t seed) {
 }  // namespace
 
 TEST_CASE("an object lives as long as the Markov model says") {
-  if (!ErasureCode::is_available()) return;
+  if (testing::skip_without_erasure_codes()) return;
   know_protocols();
   constexpr int runs = 100;  // so the standard error is 10 %
   for (const ErasureCode code : {ErasureCode{4, 1}, ErasureCode{3, 2}}) {
