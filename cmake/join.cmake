@@ -12,7 +12,11 @@ list(TRANSFORM FAULTLINE_ALONE PREPEND ${PROJECT_SOURCE_DIR}/)
 
 # faultline_join(target size sources...): makes groups of at most `size` files. Small folders share a group, and a large
 # folder is split into equal groups. So a new file rarely changes the groups of other folders.
+#
+# FAULTLINE_JOIN_FACTOR multiplies the size in builds that are rarely repeated after an edit. Larger groups need less
+# CPU time in total, but more memory per job, and they keep fewer cores busy.
 function(faultline_join target size)
+  math(EXPR size "${size} * ${FAULTLINE_JOIN_FACTOR}")
   set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
   set(folders)
   foreach(source IN LISTS ARGN)

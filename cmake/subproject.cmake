@@ -9,6 +9,7 @@ add_compile_options(-w)  # its warnings, and its -Werror, are meant for its own 
 # The same as the preset `release`, unless that project has chosen Debug or a level of its own.
 set(CMAKE_UNITY_BUILD ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 8)
+set(FAULTLINE_JOIN_FACTOR 4)
 set(CMAKE_CXX_FLAGS_RELEASE -O2)
 get_directory_property(inherited_options COMPILE_OPTIONS)
 if(NOT " ${CMAKE_CXX_FLAGS};${inherited_options}" MATCHES "[ ;]-O")
