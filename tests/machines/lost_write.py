@@ -5,6 +5,8 @@ import subprocess
 import sys
 from typing import Any
 
+from scripts import seeds
+
 Json = dict[str, Any]
 SERVER = [sys.executable, "-SI", str(pathlib.Path(__file__).resolve().with_name("hasty_store.py")), "hasty"]
 WRITE = {"at": "200ms", "client": 0, "f": "write", "key": "k0", "value": 7}
@@ -36,4 +38,4 @@ def call(command: str, scenario: Json, *options: str) -> str:
 
 
 def with_lost_write(scenario: Json) -> Json:
-    return next(s for s in ({**scenario, "seed": seed} for seed in range(1, 40)) if "cannot be" in call("run", s))
+    return next(s for s in ({**scenario, "seed": seed} for seed in seeds()) if "cannot be" in call("run", s))

@@ -1,12 +1,33 @@
 """Runs scenarios whose machines have scripts of the shell. The first argument of the test is the program faultline."""
 import json
+import os
 import pathlib
 import subprocess
 import sys
 import tempfile
+import traceback
+from collections.abc import Callable
 from typing import Any
 
 Json = dict[str, Any]
+# An outcome that one schedule in ten shows is missed by all of these with a probability below one in a billion.
+MOST_SEEDS = 200
+
+
+def seeds() -> range:
+    """The seeds to write into a scenario in search of an outcome. tests/machines/shifted leaves those unchanged."""
+    first = 1 + int(os.environ.get("SEED_SHIFT", "0"))
+    return range(first, first + MOST_SEEDS)
+
+
+def outcomes_of(run: Callable[[int], Any], wanted: set[Any], at_least: int) -> set[Any]:
+    """Collects run(seed) for `at_least` seeds, and for more until each wanted outcome has occurred."""
+    found = set()
+    for count, seed in enumerate(seeds(), 1):
+        found.add(run(seed))
+        if count >= at_least and wanted <= found:
+            break
+    return found
 
 
 def sh(script: str) -> list[str]:
@@ -45,9 +66,21 @@ class Run:
         return [round(float(line[1:line.index("s]")]), 1) for line in lines]
 
 
+def first_run_with(condition: Callable[[Run], bool], faults: list[Json], **machines: Json) -> Run:
+    """Searches the seeds for a run in which a random event has happened, such as the loss of unsynced data."""
+    return next(filter(condition, (Run(faults, options=("--seed", str(seed)), **machines) for seed in seeds())))
+
+
 def run_tests(names: Json) -> None:
-    """Runs those whose names have all words of the other arguments."""
+    """Runs those whose names have all words of the other arguments, also after one has failed."""
+    failed = []
     for name, test in list(names.items()):
         if name.startswith("test_") and all(word in name for word in sys.argv[2:]):
             print(name, flush=True)
-            test()
+            try:
+                test()
+            except Exception:
+                traceback.print_exc()
+                failed.append(name)
+    if failed:
+        sys.exit("failed: " + ", ".join(failed))

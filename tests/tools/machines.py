@@ -63,7 +63,8 @@ class Machines(unittest.TestCase):
                       faults=[{"at": "2s", "fault": "crash", "target": "db2"},
                               {"at": "2s", "fault": "kill", "target": "db0"}])
         out = self.call("run s.json").stdout
-        self.assertIn("s: 4 machines (db0 to db2, user), seed 1\n", out)
+        seed = 1 + int(os.environ.get("SEED_SHIFT", "0"))  # tests/machines/shifted
+        self.assertIn(f"s: 4 machines (db0 to db2, user), seed {seed}\n", out)
         self.assertRegex(out, r"db0 +10\.0\.0\.1 +sh +was killed at 2\.00 s")
         self.assertRegex(out, r"db1 +10\.0\.0\.2 +sh +runs\n")
         self.assertRegex(out, r"db2 +10\.0\.0\.3 +sh +went down with its machine at 2\.00 s")
