@@ -1,3 +1,39 @@
+area_needs(faultline ${mpi_program})
+if(FAULTLINE_PLANTED)
+  area_needs(faultline-planted)
+endif()
+
+# The lock service of docs/tutorial.md.
+faultline_program(lock ${PROJECT_SOURCE_DIR}/examples/lock/lock.cpp)
+set_target_properties(lock PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+if(TARGET lock-mpi)
+  set_target_properties(lock-mpi PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+endif()
+
+# The plain model of docs/guide/models.md.
+add_executable(spin_lock ${PROJECT_SOURCE_DIR}/examples/model/spin_lock.cpp)
+target_link_libraries(spin_lock PRIVATE faultline::faultline)
+set_target_properties(spin_lock PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+
+# Checks that docs/reference/matrix.md equals the output of `faultline matrix`.
+# The quick test `tools` checks the content.
+add_test(NAME matrix_page
+  COMMAND sh -c "$<TARGET_FILE:faultline> matrix | diff docs/reference/matrix.md - >&2"
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(matrix_page PROPERTIES LABELS documents)
+
+# The schema of scenario files is what the command prints.
+add_test(NAME scenario_schema
+  COMMAND sh -c "$<TARGET_FILE:faultline> describe --schema | diff scenarios/scenario.schema.json - >&2"
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(scenario_schema PROPERTIES LABELS "quick;one_build")
+
+# docs/reference/algorithms.md is what the command prints.
+add_test(NAME algorithms_page
+  COMMAND sh -c "$<TARGET_FILE:faultline> list protocols --markdown | diff docs/reference/algorithms.md - >&2"
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(algorithms_page PROPERTIES LABELS "quick;one_build")
+
 # page_test(NAME LABELS PAGE... [NEEDS LANGUAGE]): the fenced "$ commands" of the pages print what the pages show.
 set(tutorial_pages)
 function(page_test name labels)
@@ -21,7 +57,7 @@ page_test(stores "quick;one_build" docs/studies/availability.md docs/studies/cod
 page_test(clients "quick;one_build" docs/guide/clients.md docs/studies/detectors.md)
 page_test(results "quick;one_build" docs/guide/results.md)
 page_test(transports documents docs/studies/transports.md)
-page_test(any_language "quick;one_build" docs/guide/any_language.md NEEDS go)
+page_test(any_language "slow;one_build" docs/guide/any_language.md NEEDS go)
 set_tests_properties(any_language PROPERTIES RESOURCE_LOCK go)
 
 # The reference for authors quotes these two programs, and runs them.
@@ -48,7 +84,7 @@ endforeach()
 
 # All other commands of the documents and of the help. Some of the long ones build, so nothing runs beside them.
 add_test(NAME docs COMMAND ${CMAKE_CURRENT_LIST_DIR}/commands ${PROJECT_BINARY_DIR} --tutorial ${tutorial_pages})
-set_tests_properties(docs PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 1800)
+set_tests_properties(docs PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 1800 COST 400)
 add_test(NAME docs_long COMMAND ${CMAKE_CURRENT_LIST_DIR}/commands ${PROJECT_BINARY_DIR} --long)
 set_tests_properties(docs_long PROPERTIES LABELS documents RUN_SERIAL ON TIMEOUT 3600)
 

@@ -5,6 +5,7 @@
 
 #include <catch2/catch.hpp>
 #include <csignal>
+#include <span>
 
 #include "explore/search.hpp"
 #include "tests/support/folder.hpp"
@@ -24,8 +25,8 @@ void check_origins(const Origins& origins, const std::vector<Origin>& pushed) {
   single.reserve(pushed.size());
   for (std::size_t i = 0; i < pushed.size(); ++i) single.push_back(origins.at(i));
   origins.for_each_block([&](const void* bytes, std::size_t size) {
-    const auto* first = static_cast<const Origin*>(bytes);
-    blocks.insert(blocks.end(), first, first + size / sizeof(Origin));
+    const std::span block(static_cast<const Origin*>(bytes), size / sizeof(Origin));
+    blocks.insert(blocks.end(), block.begin(), block.end());
   });
   CHECK((single == pushed));
   CHECK((blocks == pushed));

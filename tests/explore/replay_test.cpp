@@ -116,7 +116,7 @@ std::size_t compare_scenario(Scenario s, std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("the simulator sends the same messages as the search on random paths") {
+TEST_CASE("the simulator sends the same messages as the search on random paths", "[slow]") {
   std::size_t compared = 0;
   for (const auto& [name, s] : scenarios()) {
     if (!is_small_and_explorable(s)) continue;

@@ -33,7 +33,7 @@ TEST_CASE("a random scenario is the same for the same seed, and its file gives i
   }
 }
 
-TEST_CASE("every fault in a random scenario is written out: who, when, for how long") {
+TEST_CASE("every fault in a random scenario is written out: who, when, for how long", "[slow]") {
   for (const Algorithm* algorithm : our_algorithms()) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
       const Scenario s = random_scenario(*algorithm, seed);
@@ -46,7 +46,7 @@ TEST_CASE("every fault in a random scenario is written out: who, when, for how l
   }
 }
 
-TEST_CASE("a random scenario is inside the model of every algorithm of its stack") {
+TEST_CASE("a random scenario is inside the model of every algorithm of its stack", "[slow]") {
   for (const Algorithm* algorithm : our_algorithms()) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
       const Scenario s = random_scenario(*algorithm, seed);

@@ -1,3 +1,7 @@
+faultline_test(faults faults)
+faultline_slow_cases(faults)
+target_sources(test_faults PRIVATE faults/traps.cpp)
+
 # Conformance: random scenarios inside the model of each algorithm. The test files say which variables choose the seeds.
 
 # A tenth of the fixed seeds, and all of them for a changed algorithm.

@@ -1,5 +1,6 @@
 # The simulated kernel of machines.
 if(NOT FAULTLINE_MACHINES)
+  add_custom_target(test_linux)  # the part sanitize-engine builds it
   add_test(NAME linux COMMAND sh -c "echo 'skipped: machines need Linux on x86-64'; exit 77")
   set_tests_properties(linux PROPERTIES LABELS quick SKIP_RETURN_CODE 77)
   return()

@@ -1,12 +1,26 @@
+area_needs(faultline)
+
 # Scenarios whose machines run real programs. tests/linux has the tests of the simulated kernel.
 function(faultline_machine_test name labels)
   add_test(NAME machines_${name} COMMAND ${CMAKE_CURRENT_LIST_DIR}/needs $<TARGET_FILE:faultline> ${ARGN})
   set_tests_properties(machines_${name} PROPERTIES LABELS "${labels}" SKIP_RETURN_CODE 77 TIMEOUT 900)
 endfunction()
 
-foreach(name aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story verdicts
-    workloads)
+# The server of examples/asio. The runtime of a sanitizer would make syscalls of its own in it.
+add_executable(asio_store ${PROJECT_SOURCE_DIR}/examples/asio/store.cpp)
+target_compile_options(asio_store PRIVATE -O0 -fno-sanitize=all)
+target_link_options(asio_store PRIVATE -pthread -fno-sanitize=all)
+set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+
+set(scripts aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story verdicts
+  visible_files workloads)
+foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
+endforeach()
+list(TRANSFORM scripts PREPEND machines/)
+foreach(shift RANGE 100 1000 100)
+  faultline_machine_test(elsewhere_${shift} portability
+    ${CMAKE_CURRENT_LIST_DIR}/elsewhere $<TARGET_FILE:faultline> ${shift} ${scripts} tools/machines.py)
 endforeach()
 faultline_machine_test(story_in_browser "quick;one_build"
   ${CMAKE_CURRENT_LIST_DIR}/story_in_browser $<TARGET_FILE:faultline>)

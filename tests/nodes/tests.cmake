@@ -1,3 +1,5 @@
+area_needs(faultline)
+
 faultline_test(nodes nodes)
 
 # Programs of other languages. A language without its tool chain is skipped.
@@ -6,7 +8,7 @@ foreach(language go rust cpp c python)
   set_tests_properties(nodes_${language} PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 1800)
 endforeach()
 # The test any_language compiles the same programs. The test that comes second finds them in the caches.
-set_tests_properties(nodes_go PROPERTIES RESOURCE_LOCK go)
+set_tests_properties(nodes_go PROPERTIES LABELS "slow;one_build" RESOURCE_LOCK go)
 
 # The other way round: our algorithms as nodes of Maelstrom.
 add_test(NAME maelstrom_node COMMAND ${CMAKE_CURRENT_LIST_DIR}/maelstrom $<TARGET_FILE:faultline>)

@@ -1,3 +1,5 @@
+area_needs(faultline ${mpi_program})
+
 # Every output of every command (docs/reference/outputs.md).
 set(check ${CMAKE_CURRENT_LIST_DIR}/check.py)
 add_test(NAME outputs COMMAND ${check} simulator $<TARGET_FILE:faultline>)
@@ -10,5 +12,5 @@ set_tests_properties(outputs outputs_of_programs outputs_of_machines
 # Without ranks, the test `mpi` is skipped with its reason.
 if(TARGET faultline-mpi)
   add_test(NAME outputs_of_ranks COMMAND ${check} ranks $<TARGET_FILE:faultline-mpi>)
-  set_tests_properties(outputs_of_ranks PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi COST 500)
+  set_tests_properties(outputs_of_ranks PROPERTIES LABELS "slow;one_build" RESOURCE_LOCK mpi COST 500)
 endif()

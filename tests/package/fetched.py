@@ -7,7 +7,7 @@ import sys
 import unittest
 
 sys.dont_write_bytecode = True
-from user import ROOT, User  # noqa: E402
+from user import BUILD, ROOT, User  # noqa: E402
 
 # As on a computer that has neither of them.
 CONFIGURE = "cmake -B build " + " ".join(f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON"
@@ -80,6 +80,10 @@ class Built(Fetching):
         self.type(build + " --parallel 2")
         self.do_main_job(*commands, runs=300)
         self.pass_on_build_server(script)
+        shutil.copy(ROOT / "examples/store/store.json", self.folder)  # the scenario of the README
+        fetched, own = (json.loads(self.type(f"'{program}' run store.json --json"))
+                        for program in ("build/mine", BUILD / "faultline"))
+        self.assertEqual((fetched["verdict"], fetched["digest"]), ("ok", own["digest"]))
 
 
 if __name__ == "__main__":

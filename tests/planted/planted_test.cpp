@@ -33,10 +33,7 @@ bool is_seen_violated(const std::string& check) {
   return false;
 }
 
-}  // namespace
-
-TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few faults and processes") {
-  const Demands demands = GENERATE(of_swarm, of_aimed);
+void require_easy_bugs_found(const Demands& demands) {
   INFO(name_of(demands.strategy));
   std::vector<std::size_t> faults, processes;
   std::vector<double> percent_gone;  // below 0 where a crash that was not needed spared work
@@ -62,6 +59,16 @@ TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few 
   CHECK(median(faults) <= 4);
   CHECK(median(processes) <= 5);
   CHECK(median(percent_gone) >= 90);
+}
+
+}  // namespace
+
+TEST_CASE("each planted bug is found within a thousand runs, and shrinks to few faults and processes", "[.][aimed]") {
+  require_easy_bugs_found(of_aimed);
+}
+
+TEST_CASE("the strategy swarm finds and shrinks each planted bug too", "[.][swarm]") {
+  require_easy_bugs_found(of_swarm);
 }
 
 TEST_CASE("the default strategy finds a bug that needs several faults in a row, and swarm does not in as many runs") {

@@ -9,3 +9,5 @@ add_custom_command(OUTPUT ${copy}
   DEPENDS ${sources} ${CMAKE_CURRENT_SOURCE_DIR}/rename.sed VERBATIM)
 faultline_test_executable(renamed quick faults renamed_test.cpp ${copy})
 set_source_files_properties(${copy} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+get_directory_property(tests TESTS)
+set_property(TEST ${tests} APPEND PROPERTY LABELS area_renamed)

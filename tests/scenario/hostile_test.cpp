@@ -134,7 +134,7 @@ void check(const std::string& text, const std::string& which, Cost& worst) {
 
 }  // namespace
 
-TEST_CASE("Hostile files give problems or a scenario, in under 200 MB") {
+TEST_CASE("Hostile files give problems or a scenario, in under 200 MB", "[slow]") {
   Cost worst;
   const auto files = hostile::crafted();
   for (std::size_t i = 0; i < files.size(); ++i) check(files[i].text(), "crafted file " + std::to_string(i), worst);

@@ -61,7 +61,7 @@ TEST_CASE("Strings are unescaped and quoted as JSON says") {
   CHECK(compact(d.root()) == "\"\\\"\\\\/\\u0008\\u000c\\n\\u000d\\tA\u00fc\U0001f600\"");
 }
 
-TEST_CASE("The parser takes what nlohmann's takes and last commas, and gives the same value") {
+TEST_CASE("The parser takes what nlohmann's takes and last commas, and gives the same value", "[slow]") {
   const std::string seeds[] = {R"({"a":[1,-2.5e+3,0.1E-2,true,false,null],"b":{"c":"\ud83d\ude00\u00e4x"}})",
                                "[[[[]]],{}]", to_json(test::random_scenario(1)), to_json(test::random_scenario(2))};
   const std::string alphabet = "{}[]\",:\\u0123456789.-+eEtrufalsn /\n\t\x01\xc3\xa4\xf0";

@@ -1,3 +1,5 @@
+area_needs(faultline)
+
 # The instructions of fixed scenarios, and that this check can fail.
 add_test(NAME instructions COMMAND ${PROJECT_SOURCE_DIR}/bench/instructions $<TARGET_FILE:faultline>)
 add_test(NAME instructions_self_check COMMAND ${CMAKE_CURRENT_LIST_DIR}/self_check $<TARGET_FILE:faultline>)

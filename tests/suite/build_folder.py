@@ -1,4 +1,4 @@
-"""What the checks of this folder know about a build, and about the slice that tools/test has chosen."""
+"""What the checks of this folder know about a build, and about the files that have changed."""
 import concurrent.futures
 import json
 import os
@@ -8,7 +8,6 @@ import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LIBRARIES = ["sim", "protocols", "check", "nodes", "explore", "faults", "mpi_backend", "tools", "include"]
-SLICES = 10
 
 
 def compile_commands(build):
@@ -31,10 +30,6 @@ def common_flags(build):
 
 def changed_files():
     return {ROOT / path for path in os.environ.get("FAULTLINE_CHANGED", "").split()}
-
-
-def slice_of(items):
-    return items[int(os.environ.get("FAULTLINE_SLICE", "0"))::SLICES]
 
 
 def run(command, folder=ROOT):

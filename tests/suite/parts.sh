@@ -1,51 +1,64 @@
 # shellcheck shell=bash
-# The parts of the long checks, for tools/test. Each takes at most 15 minutes on two cores.
+# The long parts of tools/test.
 
-parts=(
-  "sanitize-engine  the tests of the engine, the protocols and all scenarios, with sanitizers"
-  "conformance      1,000 seeds of each algorithm, and how often each property was judged"
-  "clang            the tests of the libraries and all digests, built by clang"
-  "headers          each header compiles alone"
-  "hard-bugs        the search for the planted bugs that need more than 1,000 runs"
-  "sanitize-search  the tests of the checkers, of fuzz and of explore, with sanitizers"
-  "explore          each algorithm and each planted bug, explored to the end"
-  "o0               the tests of the engine and all digests, built by g++ -O0"
-  "parsers          libFuzzer on each parser that we wrote"
-  "documents        the slow commands and tables of the documents"
-  "sanitize-tools   all other tests, such as those of the commands and the server, with sanitizers"
-  "new-seeds        conformance and campaigns with seeds that follow from the number of the commit"
-  "o3               the tests of the engine and all digests, built by g++ -O3"
-  "sources          each source file of the libraries compiles alone"
-  "large            a million processes, and 10,000 runs of each randomized consensus"
-  "instructions     three fixed scenarios take at most 3 % more instructions than is recorded"
-  "machines         programs in five languages on machines, with 20 seeds each, twice"
-  "packages         the Debian packages, installed on a clean Debian 12, and a build by FetchContent"
-  "tlc              the specifications and exported runs, where TLC_JAR names TLC"
-)
-part_names=("${parts[@]%% *}")
+part_names=() part_lines=()
+# part NAME DIRECTORIES SUMMARY: declares a part. Run it after a change in one of the directories.
+part() {
+  part_names+=("$1")
+  part_lines+=("$(printf '%-16s %s\n%-16s covers %s' "$1" "$3" '' "$2")")
+}
+libraries='sim protocols check nodes explore faults mpi_backend tools'
 
-list_parts() { printf '%s\n' "${parts[@]}"; }
+part slow "$libraries" 'the cases tagged [slow], all easy planted bugs, Go in WebAssembly, and long MPI runs'
+part instructions 'sim protocols check' 'three fixed scenarios take at most 3 % more instructions than is recorded'
+part sanitize-engine 'sim protocols check nodes/linux' 'the engine, all scenarios and the simulated kernel, sanitized'
+part sanitize-search 'sim/scenario protocols check explore faults' \
+  'the scenario reader, protocols, checkers, fuzzer and model checker, sanitized'
+part sanitize-tools 'nodes mpi_backend tools' 'all other test programs, such as those of the commands, sanitized'
+part conformance 'sim protocols check faults' '1,000 seeds of each algorithm, and how often each property was checked'
+part new-seeds 'sim protocols check faults' 'conformance and campaigns with the seeds that FAULTLINE_ROUND selects'
+part hard-bugs 'protocols check faults' 'the planted bugs that need over 1,000 runs, and all with the strategy swarm'
+part explore 'protocols check explore' 'model checking of each algorithm and each planted bug'
+part large 'sim/engine protocols/consensus' 'a million processes, and 10,000 runs of each randomized consensus'
+part machines 'nodes faults examples' 'programs in five languages with 20 seeds each, and campaigns on real servers'
+part portability 'nodes faults examples tests/machines' \
+  'the tests of real programs with ten other seeds, and another directory, PATH and user'
+part parsers 'sim check/history nodes explore tools/run' 'libFuzzer on each parser that we wrote'
+part documents 'docs examples scenarios protocols tools' 'the slow commands and tables of the documents'
+part packages 'cmake include examples' 'the Debian packages on a clean Debian 12, and a FetchContent build'
+part clang "$libraries" 'the test programs and all digests, built by clang'
+part o0 'sim protocols check' 'the tests of the engine and all digests, built by g++ -O0'
+part o3 'sim protocols check' 'the tests of the engine and all digests, built by g++ -O3'
+part headers "$libraries include" 'each header compiles alone'
+part sources "$libraries" 'each source file compiles alone'
+part tlc 'specs tools/trace' 'the TLA+ specifications and exported runs, if TLC_JAR names TLC'
+
+list_parts() { printf '%s\n' "${part_lines[@]}"; }
 is_part() { [[ $1 != *' '* && " ${part_names[*]} " == *" $1 "* ]]; }
 
-# run_areas PRESET AREA...: builds and runs the test programs of these folders of tests/.
-run_areas() {
+# one_of WORD...: prints a regular expression that matches exactly these words.
+one_of() { (IFS='|' && echo "^($*)\$"); }
+
+tests_of_programs() { one_of "$@" "${@/%/_slow}"; }
+
+# run_programs PRESET AREA...: builds and runs the Catch2 programs of these areas.
+run_programs() {
   local preset=$1
   shift
-  run_tests "$preset" "${*/#/test_}" -L '^quick$' -R "^($(IFS='|' && echo "$*"))\$"
+  run_tests "$preset" "${*/#/test_}" -R "$(tests_of_programs "$@")"
 }
 
 run_part() {
-  local engine=(core scenario process engine recording scenarios) search=(check explore faults)
-  local other_builds=(-L '^quick$' -LE one_build)
+  local engine=(core process engine recording scenarios) search=(scenario protocols check explore faults)
+  local other_builds=(-L "$(one_of quick slow)" -LE one_build)
   case $1 in
-    sanitize-engine) run_areas sanitize "${engine[@]}" protocols ;;
-    sanitize-search) run_areas sanitize "${search[@]}" ;;
+    sanitize-engine) run_programs sanitize "${engine[@]}" linux ;;
+    sanitize-search) run_programs sanitize "${search[@]}" ;;
     sanitize-tools)
-      local elsewhere="${engine[*]} protocols ${search[*]}"
-      run_tests sanitize all "${other_builds[@]}" -E "^(${elsewhere// /|})\$"
+      run_tests sanitize all "${other_builds[@]}" -E "$(tests_of_programs "${engine[@]}" linux "${search[@]}")"
       ;;
     clang) run_tests clang all "${other_builds[@]}" ;;
-    o0 | o3) run_areas "$1" "${engine[@]}" ;;
+    o0 | o3) run_programs "$1" "${engine[@]}" scenario ;;
     machines)
       tools/setup release jdk
       run_tests release all -L '^machines$'

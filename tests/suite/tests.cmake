@@ -1,12 +1,11 @@
 # Checks of the whole source, and the tests of the scripts of this folder.
 set(alone ${CMAKE_CURRENT_LIST_DIR}/alone ${PROJECT_BINARY_DIR} ${CMAKE_CXX_COMPILER})
-add_test(NAME headers COMMAND ${alone} slice)
-add_test(NAME lint COMMAND ${CMAKE_CURRENT_LIST_DIR}/lint ${PROJECT_BINARY_DIR})
-add_test(NAME sanitized COMMAND ${CMAKE_CURRENT_LIST_DIR}/sanitized ${PROJECT_BINARY_DIR})
+add_test(NAME headers COMMAND ${alone} changed)
 add_test(NAME suite COMMAND ${CMAKE_CURRENT_LIST_DIR}/self_check ${PROJECT_BINARY_DIR})
-set_tests_properties(headers lint sanitized suite PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
-# They use all cores, which would disturb the real time of ranks.
-set_tests_properties(headers lint sanitized PROPERTIES RESOURCE_LOCK mpi)
+add_test(NAME setup COMMAND ${CMAKE_CURRENT_LIST_DIR}/setup_check)
+set_tests_properties(headers suite setup PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+# It uses all cores, which would disturb the real time of ranks.
+set_tests_properties(headers PROPERTIES RESOURCE_LOCK mpi)
 
 foreach(files headers sources)
   add_test(NAME all_${files} COMMAND ${alone} ${files})

@@ -70,7 +70,7 @@ TEST_CASE("check passes by what stands beside scenarios, unless it is asked for 
   CHECK(json::parse(call("check --json scenarios/first.json scenarios/digests.json").out).size() == 1);
 }
 
-TEST_CASE("what is listed can be described") {
+TEST_CASE("what is listed can be described", "[slow]") {
   const Ran names = call("list --names");
   CHECK(names.code == 0);
   std::istringstream lines(names.out);

@@ -189,7 +189,8 @@ std::uint64_t number_in_source(const std::string& file, const std::string& words
 
 }  // namespace
 
-TEST_CASE("each limit on input is where the page says, and its refusal needs little time and memory", "[no_sanitize]") {
+TEST_CASE("each limit on input is where the page says, and its refusal needs little time and memory",
+          "[no_sanitize][slow]") {
   const Folder folder;
   const auto limits = limits_on_page("Input");
   const auto trials = limit_trials(folder);

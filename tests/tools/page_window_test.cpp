@@ -170,7 +170,7 @@ TEST_CASE("a wrong window is refused, and no page is written") {
   CHECK_FALSE(std::filesystem::exists(folder / "page.html"));
 }
 
-TEST_CASE("the page of a large run says which states it lacks, and the others are right") {
+TEST_CASE("the page of a large run says which states it lacks, and the others are right", "[slow]") {
   const std::string run = "bench/scenarios/report-overload.json --set until=3s --set faults=[]";
   const Json large = page_data(run);
   CHECK_THAT(large["note"].get<std::string>(), Contains("only after some steps") && Contains("--from and --to"));

@@ -1,3 +1,17 @@
+faultline_test(tools tools)
+faultline_slow_cases(tools)
+set_tests_properties(tools PROPERTIES COST 400)  # ctest starts the most expensive tests first
+
+# The command line is tested from outside, on the built binary.
+add_dependencies(test_tools faultline)
+target_compile_definitions(test_tools PRIVATE FAULTLINE_BINARY="$<TARGET_FILE:faultline>")
+target_link_libraries(test_tools PRIVATE faultline_simulator ZLIB::ZLIB)
+
+# The page of a run, in a browser.
+add_test(NAME page_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/page_in_browser $<TARGET_FILE:faultline>
+  $<TARGET_FILE:test_tools>)
+set_tests_properties(page_in_browser PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+
 add_test(NAME stored_page_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/stored_page_in_browser $<TARGET_FILE:faultline>)
 set_tests_properties(stored_page_in_browser PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
 add_test(NAME charts_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/charts_in_browser $<TARGET_FILE:faultline>)

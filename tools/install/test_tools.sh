@@ -1,12 +1,14 @@
 # shellcheck shell=bash
 # A part of tools/setup: installs the programs that the tests run.
 
+lint_packages=(git python3 clang-tidy-22 shellcheck flake8 mypy eslint node-typescript)
 test_packages=(
-  git procps python3 python3-fastjsonschema python3-pip ca-certificates
+  "${lint_packages[@]}"                                                  # the tests of tools/lint
+  procps python3-fastjsonschema python3-pip ca-certificates
   python3-pandas                                                         # docs/guide/results.md
   iproute2 iptables                                                      # tools/cluster
   chromium zsh fish                                                      # the page, and completion
-  clang-format-19 clang-tidy-19 shellcheck flake8 mypy eslint node-typescript  # tools/format and tools/lint
+  clang-format-19                                                        # tools/format
   clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libclang-rt-19-dev-wasm32     # programs in WebAssembly
   valgrind time                                                          # bench/instructions, bench/peers
   debootstrap dpkg-dev file                                              # the Debian packages

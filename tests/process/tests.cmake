@@ -1,0 +1,2 @@
+faultline_test(process protocols)
+target_link_libraries(test_process PRIVATE test_actors)

@@ -1,0 +1,1 @@
+faultline_test(protocols check)  # some cases use the checkers

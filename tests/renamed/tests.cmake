@@ -1,0 +1,2 @@
+add_subdirectory(renamed)
+area_needs(test_renamed)

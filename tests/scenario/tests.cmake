@@ -1,0 +1,3 @@
+faultline_test(scenario sim)
+faultline_slow_cases(scenario)
+target_link_libraries(test_scenario PRIVATE test_random_scenario)
