@@ -18,12 +18,12 @@ bool is_at_or_below(const std::string& path, std::string_view directory) {
   return (path + "/").starts_with(std::string(directory) + "/");
 }
 
-/// Whether a private directory hides this host directory, as written or with its symbolic links resolved.
-bool is_hidden_directory(const std::filesystem::path& directory) {
+/// Whether a private directory hides this host path, as written or with its symbolic links resolved.
+bool is_hidden_path(const std::filesystem::path& path) {
   std::error_code error;
-  const std::string real = std::filesystem::canonical(directory, error);
+  const std::string real = std::filesystem::canonical(path, error);
   return std::ranges::any_of(private_directories, [&](std::string_view hidden) {
-    return is_at_or_below(directory, hidden) || is_at_or_below(real, hidden);
+    return is_at_or_below(path, hidden) || is_at_or_below(real, hidden);
   });
 }
 
@@ -46,19 +46,25 @@ std::vector<std::string> split_search_path(const std::string& list) {
   return directories;
 }
 
+constexpr std::string_view path_separators = " \t\n\"'`=:,;|&<>()@";
+
+/// Whether the path of an input can follow `before`: after a separator or an option such as -f, but not after >.
+bool can_precede_input(std::string_view before) {
+  if (before.substr(0, before.find_last_not_of(" \t\"'") + 1).ends_with('>')) return false;
+  const std::string_view prefix = before.substr(before.find_last_of(path_separators) + 1);
+  return prefix.empty() || (prefix.size() == 2 && prefix.starts_with('-'));
+}
+
 /// Returns the regular files whose absolute paths occur in `text`, such as "--config=/tmp/a" or a shell script. A path
 /// may itself contain separators, so every possible end is tried.
-std::vector<std::filesystem::path> host_files_named_in(const std::string& text) {
-  const auto is_separator = [](char c) {
-    return std::string_view(" \t\n\"'`=:,;|&<>()@").find(c) != std::string::npos;
-  };
+std::vector<std::filesystem::path> host_files_named_in(std::string_view text) {
   std::vector<std::filesystem::path> files;
   std::error_code error;
   for (auto begin = text.find('/'); begin != std::string::npos; begin = text.find('/', begin + 1)) {
-    if (begin > 0 && !is_separator(text[begin - 1])) continue;
+    if (!can_precede_input(text.substr(0, begin))) continue;
     const std::size_t line_end = std::min(text.find('\n', begin), text.size());
     for (std::size_t end = begin + 1; end <= line_end; ++end) {
-      if (end < line_end && !is_separator(text[end])) continue;
+      if (end < line_end && path_separators.find(text[end]) == std::string::npos) continue;
       const std::filesystem::path candidate = text.substr(begin, end - begin);
       if (!std::filesystem::is_directory(candidate.parent_path(), error)) break;
       if (std::filesystem::is_regular_file(candidate, error)) files.push_back(candidate);
@@ -67,20 +73,9 @@ std::vector<std::filesystem::path> host_files_named_in(const std::string& text) 
   return files;
 }
 
-/// Adds the directory of a hidden file, because a script may load the files beside it. A file directly in /tmp or its
-/// like is added alone, and one directly in the working directory is the machine's own.
-void add_named_file(const std::filesystem::path& file, std::vector<std::string>& paths) {
-  std::error_code error;
-  const std::string real = std::filesystem::canonical(file.parent_path(), error);
-  if (!is_hidden_directory(file.parent_path()) || real == folder_of_machines) return;
-  paths.push_back(std::ranges::count(private_directories, real) > 0 ? file : file.parent_path());
-}
-
 void add_files_named_in(const std::string& text, std::vector<std::string>& paths) {
-  for (const std::filesystem::path& file : host_files_named_in(text)) {
-    add_named_file(file, paths);
-    for (const std::filesystem::path& target : symlink_targets(file)) add_named_file(target, paths);
-  }
+  for (const std::filesystem::path& file : host_files_named_in(text))
+    if (is_hidden_path(file) && file.parent_path() != folder_of_machines) paths.push_back(file);
 }
 
 void add_program_directories(const std::filesystem::path& program, const std::string& search_path,
@@ -88,7 +83,7 @@ void add_program_directories(const std::filesystem::path& program, const std::st
   paths.push_back(program.parent_path());
   for (const std::string& directory : split_search_path(program.is_absolute() ? "/" : search_path))
     for (const std::filesystem::path& target : symlink_targets(directory / program))
-      if (is_hidden_directory(target.parent_path())) paths.push_back(target.parent_path());
+      if (is_hidden_path(target.parent_path())) paths.push_back(target.parent_path());
 }
 
 }  // namespace

@@ -10,9 +10,10 @@
 namespace faultline {
 
 /// Returns the paths for MachineSetup::visible: the scenario's directory `here`, the directories in variables such as
-/// PATH, and the directory of each program and of each regular file that a command or a variable names.
+/// PATH, the directory of each program, and each regular file that a command or a variable names.
 ///
-/// A directory that an argument names stays hidden, because it is usually a data directory that must start empty.
+/// A directory that an argument names stays hidden, and so do the neighbours of a named file, because they may be the
+/// data of an earlier native run. A file directly in the working directory is always the machine's own.
 /// Placeholders must already be filled in.
 std::vector<std::string> visible_host_paths(const std::string& here,
                                             const std::vector<std::vector<std::string>>& commands,
