@@ -12,8 +12,8 @@ target_compile_options(asio_store PRIVATE -O0 -fno-sanitize=all)
 target_link_options(asio_store PRIVATE -pthread -fno-sanitize=all)
 set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
-set(scripts aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story verdicts
-  visible_files workloads)
+set(scripts aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story
+  story_in_browser verdicts visible_files workloads)
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
@@ -22,8 +22,6 @@ foreach(shift RANGE 100 1000 100)
   faultline_machine_test(elsewhere_${shift} portability
     ${CMAKE_CURRENT_LIST_DIR}/elsewhere $<TARGET_FILE:faultline> ${shift} ${scripts} tools/machines.py)
 endforeach()
-faultline_machine_test(story_in_browser "quick;one_build"
-  ${CMAKE_CURRENT_LIST_DIR}/story_in_browser $<TARGET_FILE:faultline>)
 foreach(language go python node)
   faultline_machine_test(${language} "quick;one_build"
     ${CMAKE_CURRENT_LIST_DIR}/in_language $<TARGET_FILE:faultline> ${language} 1)
