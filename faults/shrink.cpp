@@ -132,7 +132,8 @@ class Shrinker {
   }
 
   template <class T> void remove_some(std::vector<T> Scenario::* list) {
-    removals::try_parts(best_, list, [this] { return is_over(); }, [this](const auto& change) { attempt(change); });
+    removals::try_parts(
+        best_, list, [this] { return is_over(); }, [this](const auto& change) { this->attempt(change); });
   }
   void remove_processes() {
     const auto try_candidate = [this](const Scenario& smaller) {
@@ -153,7 +154,7 @@ class Shrinker {
     })) {}
   }
   template <class T> void remove_with_other_seed(std::vector<T> Scenario::* list) {
-    const auto with_other_seed = [this](const auto& change) { attempt_with_other_seed(change); };
+    const auto with_other_seed = [this](const auto& change) { this->attempt_with_other_seed(change); };
     removals::try_lines(best_, list, [this] { return is_over(); }, with_other_seed);
   }
   /// Takes another algorithm for a part, if the run then has far fewer events.

@@ -21,5 +21,5 @@ file(GLOB linux_test_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*_test.
 faultline_test_executable(linux nightly linux ${linux_test_sources} ${CMAKE_CURRENT_LIST_DIR}/cluster.cpp)
 add_dependencies(test_linux linux_cases)
 add_test(NAME linux COMMAND sh -c [["$0" '[possible]' && exec "$0" "$@"]] $<TARGET_FILE:test_linux>
-  $<$<BOOL:${FAULTLINE_SANITIZE}>:~[no_sanitize]~[.]> WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  ${excluded_cases} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(linux PROPERTIES LABELS quick SKIP_RETURN_CODE 77 TIMEOUT 300)

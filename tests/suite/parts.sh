@@ -10,6 +10,7 @@ part() {
 libraries='sim protocols check nodes explore faults mpi_backend tools'
 
 part slow "$libraries" 'the cases tagged [slow], all easy planted bugs, Go in WebAssembly, and long MPI runs'
+part first-run "$libraries cmake" 'the unoptimized program of a new clone builds, and gives the same digests'
 part instructions 'sim protocols check' 'three fixed scenarios take at most 3 % more instructions than is recorded'
 part sanitize-engine 'sim protocols check nodes/linux' 'the engine, all scenarios and the simulated kernel, sanitized'
 part sanitize-search 'sim/scenario protocols check explore faults' \

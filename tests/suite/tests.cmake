@@ -7,6 +7,9 @@ set_tests_properties(headers suite setup PROPERTIES LABELS "quick;one_build" SKI
 # It uses all cores, which would disturb the real time of ranks.
 set_tests_properties(headers PROPERTIES RESOURCE_LOCK mpi)
 
+add_test(NAME first_run COMMAND ${CMAKE_CURRENT_LIST_DIR}/first_run $<TARGET_FILE:faultline>)
+set_tests_properties(first_run PROPERTIES LABELS first-run)
+
 foreach(files headers sources)
   add_test(NAME all_${files} COMMAND ${alone} ${files})
   set_tests_properties(all_${files} PROPERTIES LABELS ${files})

@@ -221,29 +221,29 @@ void print_value(const ordered_json& about, const Console& console) {
   console.out << "\n  faultline sweep FILE --show " << name << '\n';
 }
 
-struct Answer {
+struct Described {
   std::string about;  // JSON
   void (*print)(const ordered_json&, const Console&);
 };
 
-std::optional<Answer> answer(const std::string& name) {
-  if (const Algorithm* a = catalog().algorithm(name)) return Answer{describe_algorithm(*a), print_algorithm};
-  if (auto p = describe_parameter(name)) return Answer{*std::move(p), print_parameter};
-  if (const PortInfo* p = catalog().port(name)) return Answer{describe_port(*p), print_port};
-  if (auto p = describe_property(name)) return Answer{*std::move(p), print_property};
-  if (auto f = describe_fault(name)) return Answer{*std::move(f), print_fault};
+std::optional<Described> answer(const std::string& name) {
+  if (const Algorithm* a = catalog().algorithm(name)) return Described{describe_algorithm(*a), print_algorithm};
+  if (auto p = describe_parameter(name)) return Described{*std::move(p), print_parameter};
+  if (const PortInfo* p = catalog().port(name)) return Described{describe_port(*p), print_port};
+  if (auto p = describe_property(name)) return Described{*std::move(p), print_property};
+  if (auto f = describe_fault(name)) return Described{*std::move(f), print_fault};
   for (const KnownScenario& s : known_scenarios()) {
     if (s.name != name && s.file != name) continue;
     const ordered_json about{
         {"kind", "scenario"}, {"name", s.name}, {"file", s.file}, {"protocol", s.protocol}, {"about", s.about}};
-    return Answer{json_document(about) + "\n", print_scenario};
+    return Described{json_document(about) + "\n", print_scenario};
   }
   for (const RunValue& v : values_of({})) {
     if (v.name != name) continue;
     const ordered_json about{{"kind", "value"}, {"name", v.name}, {"unit", v.unit}, {"text", v.text}};
-    return Answer{json_document(about) + "\n", print_value};
+    return Described{json_document(about) + "\n", print_value};
   }
-  if (auto key = describe_key(name)) return Answer{*std::move(key), print_key};
+  if (auto key = describe_key(name)) return Described{*std::move(key), print_key};
   return std::nullopt;
 }
 
@@ -261,7 +261,7 @@ std::vector<std::string> all_names() {
 }
 
 /// The answer to a name that is spelt in another way, such as "reliable broadcast". Nothing unless only one name fits.
-std::optional<Answer> answer_to_other_spelling(const std::string& name) {
+std::optional<Described> answer_to_other_spelling(const std::string& name) {
   std::set<std::string> fitting;
   for (const Algorithm* a : catalog().all_algorithms())
     if (is_same_name(a->name, name) || is_same_name(a->about.title, name)) fitting.emplace(a->name);
@@ -282,16 +282,16 @@ void print_matching(const ordered_json& about, const Console& console) {
 }
 
 /// The algorithm that the field knows by this name, or a list if there are several.
-std::optional<Answer> answer_to_words(const std::string& words) {
+std::optional<Described> answer_to_words(const std::string& words) {
   const auto matches = algorithms_matching(words);
   if (matches.empty()) return std::nullopt;
   if (matches.size() == 1) return answer(std::string(matches[0]->name));
   ordered_json about{{"kind", "matches"}, {"name", words}};
   for (const Algorithm* a : matches) about["algorithms"].push_back(a->name);
-  return Answer{json_document(about) + "\n", print_matching};
+  return Described{json_document(about) + "\n", print_matching};
 }
 
-std::optional<Answer> answer_to_words_of_properties(const std::string& words) {
+std::optional<Described> answer_to_words_of_properties(const std::string& words) {
   const auto fold = [](unsigned char c) { return std::isalnum(c) ? std::tolower(c) : ' '; };
   ordered_json about{{"kind", "properties"}, {"name", words}};
   for (const std::string& name : property_names())
@@ -304,7 +304,7 @@ std::optional<Answer> answer_to_words_of_properties(const std::string& words) {
   const auto print = [](const ordered_json& all, const Console& to) {
     print_guarantees("Properties with these words", all["properties"], to);
   };
-  return Answer{json_document(about) + "\n", print};
+  return Described{json_document(about) + "\n", print};
 }
 
 /// "; did you mean X?", where X is a name with few different letters, or else a name that contains `name`.

@@ -32,9 +32,9 @@ auto count_faults_and_leaders(const std::vector<StoryLine>& lines) {
                                [](const StoryLine& l) { return l.tone == Tone::Fault || l.tone == Tone::Leader; });
 }
 
-class Storyteller {
+class PageStoryteller {
  public:
-  Storyteller(const Loaded& loaded, const RunResult& result, const RunLog& log)
+  PageStoryteller(const Loaded& loaded, const RunResult& result, const RunLog& log)
       : loaded_(loaded),
         result_(result),
         m_(*result.measured),
@@ -392,7 +392,7 @@ class Storyteller {
 }  // namespace
 
 Story tell_story(const Loaded& loaded, const RunResult& result, const RunLog& log) {
-  return Storyteller(loaded, result, log).tell();
+  return PageStoryteller(loaded, result, log).tell();
 }
 
 }  // namespace faultline::tools

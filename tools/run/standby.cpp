@@ -62,7 +62,7 @@ void before_own_end() {
   if (watched_process != getpid()) return;
   constexpr std::string_view last_words =
       "faultline: a handler or a checker has ended the program before the command was done\n";
-  std::ignore = write(STDERR_FILENO, last_words.data(), last_words.size());
+  std::ignore = ::write(STDERR_FILENO, last_words.data(), last_words.size());
   end_process(own_failure);
 }
 
@@ -76,13 +76,13 @@ void on_crash(int signal) {
   hand_over();
   if (lacks_memory && command_process == getpid()) {
     constexpr std::string_view no_verdict = "faultline: no verdict, because there is not enough memory\n";
-    std::ignore = write(STDERR_FILENO, no_verdict.data(), no_verdict.size());
+    std::ignore = ::write(STDERR_FILENO, no_verdict.data(), no_verdict.size());
     end_process(open_question);
   }
   constexpr std::string_view last_words =
       "faultline: the program crashed outside of the handlers, in a checker or in Faultline itself; a debugger shows "
       "where\n";
-  if (command_process == getpid()) std::ignore = write(STDERR_FILENO, last_words.data(), last_words.size());
+  if (command_process == getpid()) std::ignore = ::write(STDERR_FILENO, last_words.data(), last_words.size());
   std::signal(signal, SIG_DFL);
   std::raise(signal);
 }
