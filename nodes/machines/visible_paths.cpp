@@ -73,9 +73,15 @@ std::vector<std::filesystem::path> host_files_named_in(std::string_view text) {
   return files;
 }
 
+/// Whether the path never means a host file. On the host, /dev/stdout would lead to Faultline's own output file.
+bool is_machines_own_file(const std::filesystem::path& file) {
+  return file.parent_path() == folder_of_machines || is_at_or_below(file, "/proc") ||
+         (is_at_or_below(file, "/dev") && !is_at_or_below(file, "/dev/shm"));
+}
+
 void add_files_named_in(const std::string& text, std::vector<std::string>& paths) {
   for (const std::filesystem::path& file : host_files_named_in(text))
-    if (is_hidden_path(file) && file.parent_path() != folder_of_machines) paths.push_back(file);
+    if (is_hidden_path(file) && !is_machines_own_file(file)) paths.push_back(file);
 }
 
 void add_program_directories(const std::filesystem::path& program, const std::string& search_path,
