@@ -34,6 +34,11 @@ add_test(NAME algorithms_page
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(algorithms_page PROPERTIES LABELS "quick;one_build")
 
+add_test(NAME examples_page COMMAND sh -c "tools/manual/scenario_index | diff docs/reference/examples.md - >&2"
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+add_test(NAME docs_site COMMAND ${CMAKE_CURRENT_LIST_DIR}/site)
+set_tests_properties(examples_page docs_site PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+
 # page_test(NAME LABELS PAGE... [NEEDS LANGUAGE]): the fenced "$ commands" of the pages print what the pages show.
 set(tutorial_pages)
 function(page_test name labels)
