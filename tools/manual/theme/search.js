@@ -12,12 +12,12 @@ const TITLE_BOOST = 10;
  * @param {string} term The excerpt begins shortly before this word.
  */
 function renderResult(section, pageTitle, term) {
-  const article = document.createElement('article');
-  const link = article.appendChild(document.createElement('h3')).appendChild(document.createElement('a'));
+  const article = document.createElement("article");
+  const link = article.appendChild(document.createElement("h3")).appendChild(document.createElement("a"));
   link.href = section.location;
   link.textContent = section.title === pageTitle ? pageTitle : `${pageTitle}: ${section.title}`;
-  const start = section.text.lastIndexOf(' ', section.text.toLowerCase().indexOf(term) - EXCERPT_LENGTH / 4) + 1;
-  article.appendChild(document.createElement('p')).textContent = section.text.slice(start, start + EXCERPT_LENGTH);
+  const start = section.text.lastIndexOf(" ", section.text.toLowerCase().indexOf(term) - EXCERPT_LENGTH / 4) + 1;
+  article.appendChild(document.createElement("p")).textContent = section.text.slice(start, start + EXCERPT_LENGTH);
   return article;
 }
 
@@ -30,22 +30,23 @@ function startSearch(lunr, sections) {
   lunr.tokenizer.separator = /\W+/;
   const index = lunr((/** @type {any} */ builder) => {
     builder.pipeline.remove(lunr.stopWordFilter);  // "for" and "every" are scenario keys
-    builder.ref('location');
-    builder.field('title', {boost: TITLE_BOOST});
-    builder.field('text');
-    sections.filter((section) => section.location.includes('#')).forEach((section) => builder.add(section));
+    builder.ref("location");
+    builder.field("title", {boost: TITLE_BOOST});
+    builder.field("text");
+    sections.filter((section) => section.location.includes("#")).forEach((section) => builder.add(section));
   });
-  const input = /** @type {HTMLInputElement} */ (document.getElementById('mkdocs-search-query'));
+  const input = /** @type {HTMLInputElement} */ (document.getElementById("mkdocs-search-query"));
   const search = () => {
     const words = input.value.toLowerCase().match(/\w+/g) ?? [];
     /** @type {{ref: string}[]} */
-    const matches = words.length > 0 ? index.search(words.map((word) => `+${word}`).join(' ')) : [];
-    const results = matches.slice(0, MAX_RESULTS).map(
-      ({ref}) => renderResult(byLocation.get(ref), byLocation.get(ref.split('#')[0]).title, words[0]));
-    document.getElementById('mkdocs-search-results').replaceChildren(...results.length > 0 ? results : ['No results']);
+    const matches = words.length > 0 ? index.search(words.map((word) => `+${word}`).join(" ")) : [];
+    const results =
+        matches.slice(0, MAX_RESULTS)
+            .map(({ref}) => renderResult(byLocation.get(ref), byLocation.get(ref.split("#")[0]).title, words[0]));
+    document.getElementById("mkdocs-search-results").replaceChildren(...results.length > 0 ? results : ["No results"]);
   };
-  input.value = new URLSearchParams(location.search).get('q') ?? '';
-  input.addEventListener('input', search);
+  input.value = new URLSearchParams(location.search).get("q") ?? "";
+  input.addEventListener("input", search);
   search();
 }
 
