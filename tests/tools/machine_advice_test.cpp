@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <catch2/catch.hpp>
+#include <cstdlib>
 #include <filesystem>
 
 #include "tests/support/forbid_call.hpp"
@@ -26,6 +27,7 @@ Ran call_without_ptrace(const std::string& arguments) {
   const pid_t child = fork();
   if (child == 0) {
     testing::forbid_call(SYS_ptrace);
+    setenv("LSAN_OPTIONS", "detect_leaks=0", 1);  // LeakSanitizer itself needs ptrace, and fails without it
     const Ran ran = call(arguments);
     folder.write("err", ran.err);
     _exit(ran.code);
