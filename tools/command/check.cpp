@@ -21,21 +21,20 @@ class Check final : public Command {
   CommandHelp help() const override {
     return {.name = "check",
             .topic = Topic::Run,
-            .summary = "Says whether scenario files are valid, or what is wrong in which line",
+            .summary = "Validates scenario files",
             .details =
-                "A problem has its file, line, column and JSON pointer. All problems of a file are told at once. A "
-                "folder stands for all scenarios in it. It starts no program of a machine, but says which programs and "
-                "files are missing.",
+                "Reports every error in a file with its line, column and JSON pointer. A directory stands for all "
+                "scenarios in it. For machines, it reports missing programs and files without starting anything.",
             .examples =
                 "  faultline check scenarios\n"
                 "  faultline check my.json --set network.loss=5%\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("FILE"), paths_, "Scenario files or folders; - for the standard input");
+    options.argument(Argument::file("FILE"), paths_, "Scenario files or directories; - for stdin");
     add_set_option(options, sets_);
     add_json_flag(options, json_);
-    options.flag("--quiet", quiet_, "Print problems only");
+    options.flag("--quiet", quiet_, "Print only errors and warnings");
   }
 
   int run(Console& console) override;

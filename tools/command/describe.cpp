@@ -323,36 +323,33 @@ std::string suggestion(const std::string& name) {
 
 class Describe final : public Command {
   CommandHelp help() const override {
-    return {
-        .name = "describe",
-        .topic = Topic::Catalogue,
-        .summary =
-            "Explains an algorithm, a parameter, a port, a property, a kind of fault, a value of a run, a scenario or "
-            "a key of scenario files",
-        .details =
-            "For an algorithm: its system model, guarantees, cost and source, the ports that it uses with "
-            "the algorithms to choose from, and its parameters with their defaults and effects. An algorithm is also "
-            "found by the names that the field has for it, and by words of its title and its source. Case, hyphens and "
-            "blanks do not matter. If several algorithms match, they are listed.",
-        .examples =
-            "  faultline describe EagerReliableBroadcast\n"
-            "  faultline describe hinted handoff\n"
-            "  faultline describe Raft.election_low\n"
-            "  faultline describe ReliableBroadcast\n"
-            "  faultline describe AGREE\n"
-            "  faultline describe partition\n"
-            "  faultline describe scenario\n"
-            "  faultline describe workload\n"
-            "  faultline describe --schema > scenarios/scenario.schema.json\n"};
+    return {.name = "describe",
+            .topic = Topic::Catalogue,
+            .summary = "Explains an algorithm, parameter, port, property, fault type, metric, scenario or scenario key",
+            .details =
+                "For an algorithm, it prints the system model, guarantees, cost and source, the ports that it uses "
+                "with their implementations, and its parameters with their defaults. You can also find an algorithm by "
+                "its common names, or by words from its title or source. Case, hyphens and spaces are ignored. If "
+                "several algorithms match, they are listed.",
+            .examples =
+                "  faultline describe EagerReliableBroadcast\n"
+                "  faultline describe hinted handoff\n"
+                "  faultline describe Raft.election_low\n"
+                "  faultline describe ReliableBroadcast\n"
+                "  faultline describe AGREE\n"
+                "  faultline describe partition\n"
+                "  faultline describe scenario\n"
+                "  faultline describe workload\n"
+                "  faultline describe --schema > scenarios/scenario.schema.json\n"};
   }
 
   void declare(Options& options) override {
     options.argument(Argument::word("NAME", all_names), words_,
-                     "Its name, as `faultline list` shows it, or a name of the field, such as 2PC or Bracha");
+                     "A name from `faultline list`, or a common name such as 2PC or Bracha");
     add_json_flag(options, json_);
     options.flag("--schema", schema_, "Print the JSON Schema of scenario files, for editors");
     options.option("--page", Argument::one_of("PAGE", {"scenario", "faults", "commands"}), page_,
-                   "Print a page of the reference as Markdown: scenario, faults or commands");
+                   "Print a reference page as Markdown: scenario, faults or commands");
   }
 
   int run(Console& console) override {

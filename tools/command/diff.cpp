@@ -23,24 +23,23 @@ class Diff final : public Command {
             .topic = Topic::Explain,
             .summary = "Finds the first event in which two traces differ",
             .details =
-                "The protocol of the runs may have changed or be unknown. A folder of recordings is replayed, which "
-                "gives all its events. If a replay is impossible or not exact, only the messages and the faults of "
-                "recordings are compared, and a sentence says why.",
+                "Traces can be compared even if their protocol has changed or is unknown. A directory of recordings is "
+                "replayed to obtain all its events. If it cannot be replayed exactly, the command states why and "
+                "compares only messages and faults.",
             .examples =
                 "  faultline diff a.trace b.trace\n"
                 "  faultline diff a.trace b.trace --context 20\n",
             .exit_codes =
-                "  0  the traces have the same events\n"
-                "  1  they differ\n"
-                "  2  a trace is damaged or missing, or only one of the runs has all its events\n"};
+                "  0  the traces contain the same events\n"
+                "  1  the traces differ\n"
+                "  2  a trace is corrupt or missing, or only one of the runs is complete\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("A"), a_,
-                     "A trace, which `faultline run --trace` wrote, or a folder of recordings");
-    options.argument(Argument::file("B"), b_, "Another trace or folder");
+    options.argument(Argument::file("A"), a_, "A trace from `faultline run --trace`, or a directory of recordings");
+    options.argument(Argument::file("B"), b_, "The trace or directory to compare with A");
     options.option("--context", Argument::number(0, 1000), context_,
-                   "How many events to show before the first difference; default: 5");
+                   "Number of events to show before the first difference. Default: 5");
     options.flag("--records-only", records_only_, "Do not replay recordings; compare only their messages and faults");
   }
 

@@ -42,83 +42,79 @@ class Explore final : public Command {
     return {
         .name = "explore",
         .topic = Topic::FindBugs,
-        .summary = "Visits every state that the processes of a small scenario can reach",
+        .summary = "Model checks a small scenario by visiting every reachable state",
         .details =
-            "Messages arrive in every order, and timers fire at every time. Processes crash at any time, also in the "
-            "middle of a step, as often as the options say. Clients make the requests of the scenario. If its runs can "
-            "do more than the search, such as corrupt a message, the verdict is inconclusive, and the report says why. "
-            "Every safety property is "
-            "checked in each state, and the liveness properties in states in which nothing can happen any more, and in "
-            "fair cycles. The report has the shortest way to a "
-            "violation, and a scenario file that `faultline run` and `faultline report` repeat. The number of states "
-            "grows fast: begin with three processes and one or two requests.",
+            "The model checker tries every order of messages and timers for the requests of the scenario. Within the "
+            "limits of the options, processes crash at any point, even during a step. It checks safety properties in "
+            "every state, and liveness properties in terminal states and fair cycles. For a violation, it prints the "
+            "shortest counterexample and saves a scenario for `faultline run` and `faultline report`. If the scenario "
+            "allows behaviour that was not explored, such as message corruption, the verdict is inconclusive and the "
+            "report states why. The state space grows quickly, so begin with three processes and one or two requests.",
         .examples =
             "  faultline explore scenarios/small.json\n"
             "  faultline explore scenarios/small.json --crashes 2\n",
         .exit_codes =
             "  0  no reachable state violates a property\n"
             "  1  a property is violated\n"
-            "  2  wrong usage or a wrong file\n"
-            "  3  the search was not finished or did not cover the file, there was no progress, or no property was "
-            "judged\n"
-            "  4  a checker has crashed or thrown, or a mistake in Faultline itself\n"};
+            "  2  usage error or invalid file\n"
+            "  3  the search was incomplete or did not cover the file, there was no progress, or no property was "
+            "checked\n"
+            "  4  a checker crashed or threw, or a bug in Faultline\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("SCENARIO"), file_, "The scenario, a JSON file; - for the standard input");
+    options.argument(Argument::file("SCENARIO"), file_, "The scenario file; - for stdin");
     const Argument some = Argument::number(0, FaultBudget::most);
-    options.option("--crashes", some, crashes_,
-                   "How many crashes a run may have. Default: those of the file, at most 2; at least 1 if the "
-                   "algorithm tolerates any");
+    options.option(
+        "--crashes", some, crashes_,
+        "Maximum number of crashes. Default: as in the file, at most 2; at least 1 if the algorithm tolerates crashes");
     options.option("--spare", Argument::number(0, 1'000'000), spared_,
-                   "This process does not crash, such as a master or a client; may come many times");
+                   "Never crash this process, such as a master or a client; may be repeated");
     options.option("--restarts", some, restarts_,
-                   "How many restarts. Default: those of the file, at most 2; at least 1 if the algorithm has stable "
-                   "storage for them");
+                   "Maximum number of restarts. Default: as in the file, at most 2; at least 1 if the algorithm uses "
+                   "stable storage to recover");
     options.option(
         "--losses", some, losses_,
-        "How many messages may be lost. Default: 1 if the file has losses that no perfect link repairs, else 0");
+        "Maximum number of lost messages. Default: 1 if the file has losses that no perfect link repairs, else 0");
     options.option(
         "--duplicates", some, duplicates_,
-        "How many messages may come twice. Default: 1 if the file has duplicates that no perfect link removes, else 0");
+        "Maximum number of duplicates. Default: 1 if the file has duplicates that no perfect link removes, else 0");
     options.option("--lies", some, lies_,
-                   "How many messages the liars of the scenario may change; 255 is any number. They may always be "
-                   "silent. Default: any number if the scenario has a fault \"lie\", else 0");
-    options.option(
-        "--timers", Argument::number(0, 1'000'000), timers_,
-        "How many timers may fire. Default: any number. An algorithm that sends again after each time-out then "
-        "has infinitely many states");
+                   "Maximum number of messages that Byzantine nodes alter, or 255 for no limit; they may always stay "
+                   "silent. Default: no limit if the scenario has a \"lie\" fault, else 0");
+    options.option("--timers", Argument::number(0, 1'000'000), timers_,
+                   "Maximum number of timers that fire. Default: no limit, so an algorithm that retransmits on each "
+                   "timeout has infinitely many states");
     options.option("--draws", Argument::number(0, 1'000'000), draws_,
-                   "How many steps may toss a coin or draw other random numbers after the start. Default: any number");
+                   "Maximum number of steps that draw random numbers after startup. Default: no limit");
     options.option("--depth", Argument::number(1, 1'000'000), depth_,
-                   "How many events a run may have: deliveries, time-outs, requests and faults. Default: any number");
+                   "Maximum number of deliveries, timeouts, requests and faults in a run. Default: no limit");
     options.option("--memory", Argument::number(1, 1'000'000), megabytes_,
-                   "Stop at about so many megabytes. Default: 1000, which is enough for up to 60 million states");
+                   "Approximate memory limit in megabytes. Default: 1000, enough for up to 60 million states");
     options.option("--threads", Argument::number(1, 256), threads_,
-                   "Threads that search; the result does not depend on it. Default: one for each processor");
-    options.option(
-        "--save", Argument::output("FILE", Writes::Resumed), save_,
-        "Keep the search in this file: from time to time, if it is interrupted, and if the memory is full. The same "
-        "command then goes on from there, or begins anew if this program or one of the scenario has changed");
+                   "Number of threads, which does not affect the result. Default: one per core");
+    options.option("--save", Argument::output("FILE", Writes::Resumed), save_,
+                   "Save a checkpoint in this file periodically, on interruption and at the memory limit. The same "
+                   "command resumes from it, or starts over if Faultline or a program of the scenario has changed");
     options.flag("--trust", trust_,
-                 "Go on from the file of --save even if another build or an earlier release has saved it");
+                 "Resume from --save even if another build or an earlier release wrote the checkpoint");
     options.option("--prevent", Argument::word("PROPERTY", property_names), prevent_,
-                   "Look for a schedule that keeps this liveness property from being fulfilled, although every message "
-                   "arrives and no process crashes");
+                   "Search for a schedule that prevents this liveness property although every message arrives and no "
+                   "process crashes");
     options.option("--rounds", Argument::number(1, 1000), rounds_,
-                   "For a randomized consensus: calculate the exact probability that all processes have decided after "
-                   "1, 2, ... rounds, in the schedule that is worst for them");
+                   "For randomized consensus, compute the exact probability that all processes have decided after 1, "
+                   "2, ... rounds under the worst schedule");
     options.option("--changes", Argument::number(0, 1000), changes_,
-                   "Only try runs that differ from the run of the scenario in at most so many choices: a message comes "
-                   "earlier or later. With --crashes, --restarts and --losses, such faults are changes too");
-    options.flag("--no-luck", no_luck_, "All random numbers are 0, so that the algorithm is deterministic");
+                   "Try only runs that differ from the scenario's run in at most this many message reorderings. Faults "
+                   "allowed by --crashes, --restarts and --losses also count as changes");
+    options.flag("--no-luck", no_luck_, "Use 0 for all random numbers, so that the algorithm is deterministic");
     options.flag("--sample-times", sample_times_,
-                 "Give a verdict on the waits and random time-outs that the search tries, the shortest and the "
-                 "longest. Default: inconclusive if others may matter");
+                 "Accept a verdict that covers only the shortest and longest waits and random timeouts. Default: "
+                 "inconclusive if other durations may matter");
     options.flag("--no-reductions", no_reductions_,
-                 "Also visit the states that make no difference. It finds no more violations");
-    options.option("--out", Argument::output("FOLDER", Writes::Failures), out_,
-                   "Where to write a scenario that shows the violation; default: failures");
+                 "Disable state space reductions, which does not find more violations");
+    options.option("--out", Argument::output("DIR", Writes::Failures), out_,
+                   "The directory for the counterexample. Default: failures");
     add_set_option(options, sets_);
     add_json_flag(options, json_);
   }

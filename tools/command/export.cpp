@@ -35,34 +35,31 @@ const std::vector<std::string> formats = {"jsonl", "shiviz",   "perfetto", "merm
 
 class Export final : public Command {
   CommandHelp help() const override {
-    return {
-        .name = "export",
-        .topic = Topic::Explain,
-        .summary = "Writes a trace in a format of other programs",
-        .details =
-            "The protocol of the run may have changed or be unknown. A folder of recordings is replayed, which gives "
-            "all its events. If the replay is impossible or not exact, the recorded messages and the faults are "
-            "written, and a sentence says why. If the trace is damaged, the part before the damage is written, "
-            "the damage is reported, and the exit code is 2.",
-        .examples =
-            "  faultline run scenarios/first.json --trace first.trace\n"
-            "  faultline export first.trace --format jsonl | head\n"
-            "  faultline export first.trace --format perfetto --out first.json   for ui.perfetto.dev\n"
-            "  faultline export first.trace --format scenario --out again.json   the run as a scenario\n"};
+    return {.name = "export",
+            .topic = Topic::Explain,
+            .summary = "Converts a trace to the format of another tool",
+            .details =
+                "A trace can be exported even if its protocol has changed or is unknown. A directory of recordings is "
+                "replayed to obtain all its events. If it cannot be replayed exactly, the command states why and "
+                "writes only the recorded messages and faults. For a corrupt trace, it writes the intact part, reports "
+                "the corruption and exits with 2.",
+            .examples =
+                "  faultline run scenarios/first.json --trace first.trace\n"
+                "  faultline export first.trace --format jsonl | head\n"
+                "  faultline export first.trace --format perfetto --out first.json   for ui.perfetto.dev\n"
+                "  faultline export first.trace --format scenario --out again.json   the run as a scenario\n"};
   }
 
   void declare(Options& options) override {
     options.argument(Argument::file("TRACE"), trace_,
-                     "A file that `faultline run --trace` wrote, or a folder of recordings");
+                     "A trace from `faultline run --trace`, or a directory of recordings");
     options.option(
         "--format", Argument::word("FORMAT", [] { return formats; }), format_,
-        "jsonl (default): one object for each event, between a header and a footer; events: only the events, as a "
-        "table for pandas; shiviz: bestchai.bitbucket.io/shiviz; perfetto: "
-        "ui.perfetto.dev; mermaid: a sequence diagram; tla: a module for tools/tlc; scenario: the scenario of the "
-        "run, with the processes that each fault affected; history: what the clients of machines saw, for "
-        "`faultline history check`");
-    options.option("--out", Argument::output("FILE", Writes::Scenario), out_,
-                   "Write to this file instead of the standard output");
+        "jsonl (default): one object per event, between a header and a footer; events: only the events, as a table for "
+        "pandas; shiviz: bestchai.bitbucket.io/shiviz; perfetto: ui.perfetto.dev; mermaid: a sequence diagram; tla: a "
+        "module for tools/tlc; scenario: the scenario of the run, with the processes that each fault affected; "
+        "history: the client history of machines, for `faultline history check`");
+    options.option("--out", Argument::output("FILE", Writes::Scenario), out_, "Write to this file instead of stdout");
     options.flag("--records-only", records_only_, "Do not replay recordings; write only their messages and faults");
   }
 

@@ -249,11 +249,10 @@ class Fuzz final : public Command {
   CommandHelp help() const override {
     return {.name = "fuzz",
             .topic = Topic::FindBugs,
-            .summary = "Runs random scenarios until one violates a property, and makes that one small",
+            .summary = "Injects random faults until a property is violated, and shrinks the failure",
             .details =
-                "Faults stay inside the system model of the protocol, and end early enough to judge liveness. "
-                "Failures are grouped by property, made small, and written to a folder as scenarios for "
-                "`faultline run`.",
+                "Faults stay within the protocol's system model, and end early enough to check liveness. Failures are "
+                "grouped by property, shrunk, and saved as scenarios that `faultline run` reproduces.",
             .examples =
                 "  faultline fuzz EagerReliableBroadcast --runs 10000\n"
                 "  faultline fuzz scenarios/first.json --for 60s --keep-going\n"
@@ -261,12 +260,12 @@ class Fuzz final : public Command {
                 "  faultline fuzz node.wasm --workload broadcast\n",
             .exit_codes =
                 "  0  no failure\n"
-                "  1  there are failures; their scenarios are in --out\n"
-                "  2  wrong usage or a wrong file\n"
+                "  1  failures were found and saved in --out\n"
+                "  2  usage error or invalid file\n"
                 "  3  interrupted, a run has no verdict, or no run made progress and could have violated a property\n"};
   }
 
-  void declare(Options& options) override { declare_fuzz(options, arguments_, "one for each core"); }
+  void declare(Options& options) override { declare_fuzz(options, arguments_, "one per core"); }
 
   int run(Console& console) override {
     check_usage(arguments_);
@@ -294,39 +293,37 @@ std::unique_ptr<Command> fuzz_command() { return std::make_unique<Fuzz>(); }
 
 void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string& default_jobs) {
   options.argument(Argument::word_or_file("TARGET", algorithm_names), arguments.target,
-                   "An algorithm, in random stacks, workloads and networks; or a scenario file, to which faults are "
-                   "added; or a program for Maelstrom");
+                   "An algorithm, which runs in random stacks, workloads and networks; a scenario file, to which "
+                   "faults are added; or a Maelstrom node");
   options.option("--workload", Argument::one_of("NAME", workload_names()), arguments.workload,
-                 "What a program does that was written for Maelstrom, such as broadcast");
+                 "The Maelstrom workload to run, such as broadcast");
   add_set_option(options, arguments.sets);
   options.option("--runs", Argument::number(1), arguments.runs,
-                 "Stop after so many runs. Default: 10000, or no limit if there is --for or a program of Linux");
+                 "Stop after this many runs. Default: 10000, or no limit with --for or a Linux binary");
   options.option("--for", Argument::time(), arguments.time,
-                 "Stop after this time, such as 60s. Default for programs of Linux without --runs: 60s");
+                 "Stop after this time, such as 60s. Default for Linux binaries without --runs: 60s");
   options.option("--seed", Argument::number(), arguments.seed,
-                 "The seed of the first run, such as the number of a build. It also chooses the later runs, so each "
-                 "seed searches other runs. Default: 1");
+                 "The seed of the campaign and its first run, such as a CI build number. Each seed generates different "
+                 "runs. Default: 1");
   options.option("--seeds-from", Argument::number(), arguments.seeds_from,
-                 "Instead of --seed: the runs have this seed and the next numbers. After an interrupted campaign it "
-                 "makes other runs; what that campaign had learned is lost");
+                 "Use consecutive seeds from N instead of --seed. This continues an interrupted campaign with new "
+                 "runs, but without its coverage feedback");
   options.option("--jobs", Argument::number(1, 1024), arguments.jobs,
-                 "Processes that run at one time; the results do not depend on it. Default: " + default_jobs);
+                 "Number of worker processes, which does not affect the results. Default: " + default_jobs);
   arguments.model.clear();  // the default depends on the target
   options.option("--model", Argument::word_or_file("MODEL", [] { return known_models; }), arguments.model,
-                 "inside (default): only faults that the protocol tolerates; outside: each run breaks one assumption; "
-                 "maelstrom (default for its programs): only partitions; "
-                 "or a JSON file with the faults that may happen, such as "
-                 "{\"crashes\": 2, \"restarts\": true, \"late\": true, \"lost\": true}");
-  options.option(
-      "--strategy", Argument::one_of("NAME", strategy_names()), arguments.strategy,
-      "How runs are chosen: aimed (default) learns from its runs and aims faults at their rare moments; swarm and pct "
-      "draw each run anew; guided changes earlier runs a little; mixed takes these three in turn");
+                 "The fault model. inside (default): only faults that the protocol tolerates; outside: each run breaks "
+                 "one assumption; maelstrom (default for Maelstrom nodes): only partitions; or a JSON file of allowed "
+                 "faults, such as {\"crashes\": 2, \"restarts\": true, \"late\": true, \"lost\": true}");
+  options.option("--strategy", Argument::one_of("NAME", strategy_names()), arguments.strategy,
+                 "How runs are generated: aimed (default) injects faults at rare events of earlier runs; swarm and pct "
+                 "generate independent runs; guided mutates earlier runs; mixed alternates among these three");
   options.option("--property", Argument::word("NAME", property_names), arguments.properties,
-                 "Look only for violations of this property; may come many times");
+                 "Report only violations of this property; may be repeated");
   options.option("--out", Argument::output("DIR", Writes::Failures), arguments.out,
-                 "The folder for the scenarios of failures; existing files are never overwritten. Default: failures");
+                 "The directory for saved failures; existing files are never overwritten. Default: failures");
   options.option("--junit", Argument::output("FILE", Writes::Markup), arguments.junit,
-                 "Write a JUnit report for build servers to this file");
+                 "Write a JUnit report for CI to this file");
   options.flag("--keep-going", arguments.keep_going, "Do not stop at the first failure");
   add_json_flag(options, arguments.json);
 }

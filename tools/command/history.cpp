@@ -254,10 +254,10 @@ class HistoryCheck final : public Command {
   CommandHelp help() const override {
     return {.name = "history check",
             .topic = Topic::Explain,
-            .summary = "Says whether histories are linearizable, or which operation does not fit",
+            .summary = "Checks histories for linearizability or another consistency model",
             .details =
-                "For an operation that does not fit, the report has the states in which the object may have "
-                "been before it, and what the object would have answered in each.",
+                "For an operation that cannot be linearized, the report lists the possible states of the object before "
+                "it, and the expected response in each.",
             .examples =
                 "  faultline history check etcd.log --model cas-register\n"
                 "  faultline history check kv.edn --model key-value --svg kv.svg\n"
@@ -266,50 +266,49 @@ class HistoryCheck final : public Command {
                 "  faultline history check *.jsonl --model queue --timeout 10s --json\n",
             .exit_codes =
                 "  0  all histories are ok\n"
-                "  1  one is violated\n"
-                "  2  wrong usage or a wrong file\n"
-                "  3  inconclusive: a limit was reached, or nothing could have failed\n",
-            .group_summary = "Judges histories of client operations"};
+                "  1  a history violates the consistency model\n"
+                "  2  usage error or invalid file\n"
+                "  3  inconclusive: a limit was reached, or no operation could have violated the model\n",
+            .group_summary = "Checks histories of client operations"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("FILE"), arguments_.files, "Histories; - for the standard input");
+    options.argument(Argument::file("FILE"), arguments_.files, "History files; - for stdin");
     options.option("--model", Argument::word("NAME", names_of_file_models), arguments_.model,
-                   "The object that the clients used, or their workload: " + enumerate(names_of_file_models(), "or"));
-    options.option("--format",
-                   Argument::word("FORMAT", [] { return Argument::Words(begin(format_names), end(format_names)); }),
-                   arguments_.format,
-                   "etcd-log (any log of Jepsen, or its history.txt), edn or jsonl; default: what the file looks like");
+                   "The object or workload of the clients: " + enumerate(names_of_file_models(), "or"));
+    options.option(
+        "--format", Argument::word("FORMAT", [] { return Argument::Words(begin(format_names), end(format_names)); }),
+        arguments_.format, "etcd-log (any Jepsen log or history.txt), edn or jsonl. Default: detected from the file");
     options.option(
         "--order",
         Argument::word("ORDER", [] { return Argument::Words(begin(event_order_names), end(event_order_names)); }),
-        arguments_.order,
-        "What says which event came first: lines or times; default: the lines, unless a time goes back");
+        arguments_.order, "What orders the events: lines or times. Default: lines, unless a timestamp decreases");
     options.option("--key-field", Argument::text("NAME"), arguments_.key_field,
-                   "The member of the events that has the key, or none; default: key");
+                   "The event field that contains the key, or none. Default: key");
     options.option("--time-field", Argument::text("NAME"), arguments_.time_field,
-                   "The member of the events that has the time, or none; default: time");
+                   "The event field that contains the time, or none. Default: time");
     options.option("--initial", Argument::text("VALUE"), arguments_.initial,
-                   "What the object, or each key, holds at first: 0, nil, [1 2], '\"text\"'; default: depends on the "
-                   "model");
+                   "The initial value of the object or of each key, such as 0, nil, [1 2] or '\"text\"'. Default: "
+                   "depends on --model");
     options.option("--fail",
                    Argument::word("MEANING", [] { return Argument::Words(begin(fail_names), end(fail_names)); }),
                    arguments_.fail,
-                   "What a failed cas means: absent (it did not take place) or refused (the object had another value); "
-                   "default: refused in a line of a log that names no error, else absent");
+                   "The meaning of a failed cas: absent (it did not execute) or refused (the comparison failed). "
+                   "Default: refused for a log line that names no error, else absent");
     options.option("--level", Argument::word("LEVEL", level_names), arguments_.level,
-                   "The isolation level that the transactions of " + enumerate(transactional_names(), "or") +
-                       " were promised: " + enumerate(level_names(), "or") + "; default: strict-serializable");
+                   "The isolation level to check for " + enumerate(transactional_names(), "or") + ": " +
+                       enumerate(level_names(), "or") + ". Default: strict-serializable");
     options.option("--total-amount", Argument::text("N"), arguments_.total,
-                   "The sum of all balances of a bank; default: the sum that most reads have");
+                   "The sum of a bank's balances. Default: the most frequent sum among the reads");
     options.option("--accounts", Argument::text("LIST"), arguments_.accounts,
-                   "The accounts of a bank, such as '[0 1 2]'; default: those of the first read and of the transfers");
-    options.flag("--allow-negative-balances", arguments_.allows_negative, "A balance of a bank may be negative");
-    options.option("--svg", Argument::output("OUT", Writes::Markup), arguments_.svg, "Draw the history to this file");
+                   "A bank's accounts, such as '[0 1 2]'. Default: those in the first read and in transfers");
+    options.flag("--allow-negative-balances", arguments_.allows_negative, "Allow negative balances in a bank");
+    options.option("--svg", Argument::output("OUT", Writes::Markup), arguments_.svg,
+                   "Draw the history in this SVG file");
     options.option("--steps", Argument::number(1), arguments_.steps,
-                   "Give up after so many steps for a file; default: 200000000");
+                   "Limit the search to this many steps per file. Default: 200000000");
     options.option("--timeout", Argument::time(), arguments_.timeout,
-                   "Give up after this time for a file, such as 10s; default: never");
+                   "Limit the search to this time per file, such as 10s. Default: no limit");
     add_json_flag(options, arguments_.json);
   }
 

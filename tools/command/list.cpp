@@ -111,10 +111,10 @@ class List final : public Command {
 
   void declare(Options& options) override {
     options.argument(Argument::word("WHAT", section_names), words_,
-                     "protocols, ports, properties, faults or scenarios; default: all. Other words, such as Paxos, "
-                     "list the algorithms that have them in a name, a title or a source");
+                     "protocols, ports, properties, faults or scenarios. Default: all. Any other word, such as Paxos, "
+                     "lists the algorithms whose name, title or source contains it");
     add_json_flag(options, json_);
-    options.flag("--names", names_, "Print names only, one a line, for scripts");
+    options.flag("--names", names_, "Print only names, one per line, for scripts");
     options.flag("--markdown", markdown_,
                  "Print the page docs/reference/algorithms.md: every port with its algorithms");
   }

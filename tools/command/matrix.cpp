@@ -14,15 +14,15 @@ class Matrix final : public Command {
   CommandHelp help() const override {
     return {.name = "matrix",
             .topic = Topic::FindBugs,
-            .summary = "Shows which property breaks without which assumption, as predicted and as found",
-            .details = "The output is a page of Markdown.",
+            .summary = "Shows which properties fail without each assumption, as predicted and as observed",
+            .details = "The output is Markdown.",
             .examples =
                 "  faultline matrix FloodingConsensus\n"
                 "  faultline matrix > docs/reference/matrix.md\n",
             .exit_codes =
-                "  0  all was found as predicted\n"
-                "  1  something was not\n"
-                "  2  wrong usage\n"
+                "  0  all results match the predictions\n"
+                "  1  a result differs from its prediction\n"
+                "  2  usage error\n"
                 "  3  interrupted\n"};
   }
 
@@ -30,7 +30,7 @@ class Matrix final : public Command {
     options.argument(Argument::word("ALGORITHM", algorithm_names), algorithms_, "Only these algorithms. Default: all");
     options.option(
         "--seeds", Argument::number(1), seeds_,
-        "How many scenarios to try for a row, or up to 20 times as many if a property must break. Default: 300");
+        "Number of scenarios per row; up to 20 times as many are tried if a violation is predicted. Default: 300");
   }
 
   int run(Console& console) override;

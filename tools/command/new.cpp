@@ -154,25 +154,25 @@ class NewProject final : public Command {
   CommandHelp help() const override {
     return {.name = "new",
             .topic = Topic::Run,
-            .summary = "Makes a folder with a scenario, a project for a protocol, or a test of a real server",
+            .summary = "Creates a project for a scenario, a protocol, or a test of a real server",
             .details =
-                "The folder works at once, and has the script ci.sh for a build server. The command prints what to "
-                "type next. It never replaces a file.",
+                "The project runs as generated, and includes the script ci.sh for CI. The command prints the next "
+                "steps, and never overwrites a file.",
             .examples =
                 "  faultline new scenario failover\n"
                 "  faultline new protocol tickets\n"
                 "  faultline new server my-store\n",
             .exit_codes =
-                "  0  the folder is made\n"
-                "  2  wrong usage, or the folder has files or cannot be made; nothing is changed\n"};
+                "  0  the project was created\n"
+                "  2  usage error, or the directory is not empty or cannot be created; nothing was changed\n"};
   }
 
   void declare(Options& options) override {
     options.argument(Argument::word("KIND", [] { return template_kinds; }), kind_,
-                     "scenario: a JSON file for protocols of Faultline; protocol: a CMake project with a protocol and "
-                     "its checker; server: a scenario that runs an unmodified program of Linux");
+                     "scenario: a JSON file for the built-in protocols; protocol: a CMake project with a protocol and "
+                     "its checker; server: a scenario that runs an unmodified Linux binary");
     options.argument(Argument::output("NAME", Writes::NewFolder), name_,
-                     "Of the folder, its scenario and its program, such as my-store");
+                     "The name of the directory, its scenario and its program, such as my-store");
   }
 
   int run(Console& console) override;

@@ -294,24 +294,23 @@ class RealNode {
 
 class Node final : public Command {
   CommandHelp help() const override {
-    return {
-        .name = "node",
-        .topic = Topic::Run,
-        .summary = "Runs one process of an algorithm as a node of Maelstrom",
-        .details =
-            "Speaks Maelstrom's protocol on the standard input and output, so that Maelstrom and Jepsen judge an "
-            "algorithm of Faultline in real time. Broadcasts take the workloads broadcast and g-set, and replicated "
-            "services take lin-kv. The process keeps nothing on disk.",
-        .examples =
-            "  faultline node EagerReliableBroadcast\n"
-            "  faultline node LogStateMachine\n",
-        .exit_codes =
-            "  0  the standard input has ended\n"
-            "  2  there is no such algorithm, or Maelstrom has no workload for it\n"};
+    return {.name = "node",
+            .topic = Topic::Run,
+            .summary = "Runs one process of an algorithm as a Maelstrom node",
+            .details =
+                "Speaks the Maelstrom protocol on stdin and stdout, so that Maelstrom can check a built-in algorithm "
+                "in real time. Broadcast algorithms support the workloads broadcast and g-set, and replicated services "
+                "support lin-kv. The node stores nothing on disk.",
+            .examples =
+                "  faultline node EagerReliableBroadcast\n"
+                "  faultline node LogStateMachine\n",
+            .exit_codes =
+                "  0  stdin was closed\n"
+                "  2  the algorithm is unknown, or Maelstrom has no workload for it\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::word("ALGORITHM", algorithm_names), algorithm_, "What the node runs");
+    options.argument(Argument::word("ALGORITHM", algorithm_names), algorithm_, "The algorithm that the node runs");
   }
 
   int run(Console& console) override {

@@ -34,7 +34,7 @@ class Random final : public Command {
   CommandHelp help() const override {
     return {.name = "random",
             .topic = Topic::FindBugs,
-            .summary = "Makes a random scenario inside the system model of an algorithm, or just outside",
+            .summary = "Generates a random scenario within or just outside an algorithm's system model",
             .examples =
                 "  faultline random EagerReliableBroadcast --seed 7 | faultline run -\n"
                 "  faultline random FloodingConsensus --without synchrony --seed 3 --run\n"};
@@ -42,8 +42,8 @@ class Random final : public Command {
 
   void declare(Options& options) override {
     options.argument(Argument::word("ALGORITHM", algorithm_names), algorithm_,
-                     "Its name, as `faultline list protocols` shows it");
-    options.option("--seed", Argument::number(), seed_, "Each seed gives another scenario. Default: 1");
+                     "An algorithm from `faultline list protocols`");
+    options.option("--seed", Argument::number(), seed_, "The seed of the generator. Default: 1");
     options.option("--without", Argument::word("ASSUMPTION", assumption_names), without_,
                    "Break one assumption: " + enumerate(assumption_names(), "or"));
     options.flag("--run", run_, "Run the scenario, as `faultline run` does, instead of printing it");

@@ -89,10 +89,10 @@ class Replay final : public Command {
   CommandHelp help() const override {
     return {.name = "replay",
             .topic = Topic::Run,
-            .summary = "Repeats a run that MPI ranks have recorded, and judges it",
+            .summary = "Replays and checks a run that was recorded on MPI ranks",
             .details =
-                "Every process must do byte for byte what its rank did. If one does not, the report names the "
-                "first difference with both states, and the exit code is 1. A damaged recording gives 2.",
+                "Each process must reproduce the output of its rank byte for byte. Otherwise the report shows the "
+                "first difference with both states, and the exit code is 1. For a corrupt recording it is 2.",
             .examples =
                 "  faultline replay r                    r is from `mpirun -n 5 faultline-mpi run FILE --record r`\n"
                 "  faultline replay r --trace r.trace\n"
@@ -101,20 +101,20 @@ class Replay final : public Command {
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::folder("FOLDER"), arguments_.folder,
-                     "The folder that `faultline-mpi run --record` made");
+    options.argument(Argument::folder("DIR"), arguments_.folder,
+                     "The directory that `faultline-mpi run --record` created");
     options.option("--trace", Argument::output("OUT"), arguments_.trace,
-                   "Write every event to this file, for `faultline export` and `diff`");
+                   "Write a trace to this file, for `faultline export` and `diff`");
     options.option("--to-scenario", Argument::output("OUT", Writes::Scenario), arguments_.scenario,
-                   "Write a scenario that gives the same run without the recordings. Its schedule says when each "
+                   "Write a scenario that reproduces the run without the recordings. Its schedule specifies when each "
                    "process handled its events, and which messages were late or lost");
     add_json_flag(options, arguments_.json);
-    options.flag("--quiet", arguments_.quiet, "Print only the verdict, one line");
+    options.flag("--quiet", arguments_.quiet, "Print only the verdict");
   }
 
   int run(Console& console) override {
     require(!arguments_.folder.empty(),
-            "replay needs a FOLDER, which `mpirun ... faultline-mpi run FILE --record FOLDER` makes");
+            "replay needs a DIR, which `mpirun ... faultline-mpi run FILE --record DIR` makes");
     return replay(arguments_, console);
   }
 

@@ -62,19 +62,16 @@ class Report final : public Command {
   CommandHelp help() const override {
     return {.name = "report",
             .topic = Topic::Run,
-            .summary = "Writes a page that shows what happened in a run",
+            .summary = "Writes an HTML report of a run",
             .details =
-                "The page is one HTML file. It works from a disk, without a network. It tells the run in a few "
-                "sentences, and has the latencies, leaders and faults over time, each message, the causes of "
-                "each event, and the state of each process at any time. With several files, or with the folder in "
-                "which `faultline fuzz` writes its failures, the page begins with a list of the runs, and compares two "
-                "of them from their first difference. A trace or a folder of recordings is executed again and judged, "
-                "if that gives the same run. Otherwise the page shows the stored records, without verdicts and "
-                "states, and says why. The run is then not judged, so the exit code is 3, or 1 if a replay differs "
-                "from its recordings. The trace of a run that was interrupted or killed is shown as far as it goes. "
-                "The exit code for a damaged file is 2. The page of a large run has the states of processes only after "
-                "some steps, and says so. With --from or --to, it has the messages and states of that window of time, "
-                "and the story and the verdicts of the whole run.",
+                "The report is one self-contained file with a summary, charts of latencies, leaders and faults, every "
+                "message, the causes of each event, and the state of each process over time. For a large run it "
+                "samples the states, unless --from or --to selects a time window; the timeline and verdicts always "
+                "cover the whole run. Given several files or a directory of failures, it lists the runs and compares "
+                "any two from their first difference. A trace or recording is executed again and checked. If that does "
+                "not reproduce the run, the report shows only the stored records and states the reason; the exit code "
+                "is then 3, or 1 if a replay differs from its recordings. A truncated trace is shown up to its end. "
+                "For a corrupt file the exit code is 2.",
             .examples =
                 "  faultline report scenarios/raft_partition.json\n"
                 "  faultline report scenarios/raft_partition.json --seed 7 --out run.html\n"
@@ -88,15 +85,14 @@ class Report final : public Command {
 
   void declare(Options& options) override {
     options.argument(Argument::file("FILE"), files_,
-                     "A scenario, a trace, or a folder of recordings; - for a scenario on the standard input. Or "
-                     "several of them, or folders of scenarios");
+                     "Scenarios, traces, or directories of scenarios or recordings; - for a scenario on stdin");
     options.option("--out", Argument::output("OUT", Writes::Markup), out_,
-                   "Write the page to this file. Default: the name of FILE with .html, in this folder");
+                   "Write the report to this file. Default: the name of FILE with .html, in the current directory");
     options.option("--seed", Argument::number(), seed_, "Use this seed instead of the scenario's");
     add_set_option(options, sets_);
     window_.declare(options);
-    options.flag("--records-only", records_only_, "Show a trace or recordings without executing or judging the run");
-    options.flag("--finish", finish_, "If a trace is cut, make its run again to the end, and show and judge that run");
+    options.flag("--records-only", records_only_, "Show a trace or recordings without executing or checking the run");
+    options.flag("--finish", finish_, "For a truncated trace, execute its run to the end, and show and check that run");
   }
 
   int run(Console&) override;

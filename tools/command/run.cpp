@@ -239,15 +239,14 @@ class Run final : public Command {
   CommandHelp help() const override {
     return {.name = "run",
             .topic = Topic::Run,
-            .summary = "Runs a scenario and judges it",
+            .summary = "Runs a scenario and checks its properties",
             .details =
-                "The report has a verdict for each property with how often it was judged, how fast clients were "
-                "answered, the longest time without an answer, who led, what each fault did, the messages, the "
-                "time and the digest. With --seeds it has latencies, and names the first seed that violates each "
-                "property, and the command that repeats that run; Ctrl-C ends it early, with what was found "
-                "until then. With several files or a folder, it prints a line for each scenario and a summary, and the "
-                "exit code is the worst one. With --verify, two runs that differ give exit code 1, and the report "
-                "names the first event in which they differ and both states.",
+                "Prints each property's verdict and how often it was checked, client latencies, the longest outage, "
+                "the leaders, the effect of each fault, message counts, the time and the digest. With --seeds, it "
+                "prints latencies and, for each violated property, the first seed and a command that reproduces the "
+                "run; Ctrl-C prints the results so far. With several files or a directory, it prints one line per "
+                "scenario and a summary, and exits with the worst code. If --verify finds that two runs differ, it "
+                "shows the first differing event with both states, and exits with 1.",
             .examples =
                 "  faultline run scenarios/first.json\n"
                 "  faultline run scenarios/first.json --seed 7 --trace first.trace\n"
@@ -262,35 +261,34 @@ class Run final : public Command {
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("FILE"), paths_,
-                     "The scenario, a JSON file; - for the standard input. Or several files and folders");
+    options.argument(Argument::file("FILE"), paths_, "Scenario files or directories; - for stdin");
     options.option("--seed", Argument::number(), run_.seed, "Use this seed instead of the file's");
-    options.option("--seeds", Argument::text("A..B"), seeds_, "Run once with each seed from A to B, B included");
+    options.option("--seeds", Argument::text("A..B"), seeds_, "Run once with each seed from A to B inclusive");
     add_set_option(options, run_.sets);
     options.option("--trace", Argument::output("OUT"), run_.trace,
-                   "Write every event to this file, for `faultline export` and `diff`");
-    options.option("--history", Argument::output("OUT", Writes::History), run_.history,
-                   "Write what clients saw to this file: .edn, .jsonl or .log for `faultline history check`, or .svg");
-    options.option("--series", Argument::output("OUT"), run_.series,
-                   "Write requests, answers, failures, latencies and messages over time to this file, as CSV");
-    options.option("--operations", Argument::output("OUT"), run_.operations,
-                   "Write each operation with its client, region, outcome, times and latency to this file, as CSV");
-    options.option("--junit", Argument::output("OUT", Writes::Markup), run_.junit,
-                   "Write a JUnit report for build servers to this file, with a test for each scenario");
-    options.flag("--regression", run_.regression,
-                 "For saved failures: a file that expects a violation fails as long as anything is violated, and "
-                 "passes when the bug is gone");
-    options.flag("--verify", run_.verify, "Run two copies side by side and compare them after each event");
+                   "Write a trace to this file, for `faultline export` and `diff`");
     options.option(
-        "--log", Argument::one_of("LEVEL", log_levels), run_.log,
-        "Print events with their simulated time on the error stream: off (default), warn (faults and "
-        "failures), info (also requests, indications and logs), debug (also messages) or trace (everything)");
+        "--history", Argument::output("OUT", Writes::History), run_.history,
+        "Write the client history to this file: .edn, .jsonl or .log for `faultline history check`, or .svg");
+    options.option("--series", Argument::output("OUT"), run_.series,
+                   "Write time series of requests, responses, failures, latencies and messages to this CSV file");
+    options.option("--operations", Argument::output("OUT"), run_.operations,
+                   "Write each operation with its client, region, outcome, times and latency to this CSV file");
+    options.option("--junit", Argument::output("OUT", Writes::Markup), run_.junit,
+                   "Write a JUnit report for CI to this file, with one test per scenario");
+    options.flag("--regression", run_.regression,
+                 "Run saved failures as regression tests, which fail as long as any property is violated");
+    options.flag("--verify", run_.verify,
+                 "Check determinism: run two copies side by side and compare them after each event");
+    options.option("--log", Argument::one_of("LEVEL", log_levels), run_.log,
+                   "Print events with their simulated time to stderr: off (default), warn (faults and failures), info "
+                   "(also requests, indications and logs), debug (also messages) or trace (everything)");
     run_.machines.declare(options);
     options.option("--jobs", Argument::number(1, 1024), run_.jobs,
-                   "Threads for --seeds; the results do not depend on it. Default: one for each core");
+                   "Number of threads for --seeds, which does not affect the results. Default: one per core");
     add_json_flag(options, run_.json);
-    options.flag("--brief", run_.brief, "Print only how clients were answered, who led, the limits and the verdict");
-    options.flag("--quiet", run_.quiet, "Print only the verdict, one line");
+    options.flag("--brief", run_.brief, "Print only client latencies, leaders, limits and the verdict");
+    options.flag("--quiet", run_.quiet, "Print only the verdict");
   }
 
   int run(Console& console) override {

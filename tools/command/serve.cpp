@@ -14,29 +14,29 @@ namespace {
 
 class Serve final : public Command {
   CommandHelp help() const override {
-    return {.name = "serve",
-            .topic = Topic::Run,
-            .summary = "Shows and runs the scenarios of a folder in a browser",
-            .details =
-                "Open the address that it prints. Choose a scenario to see its run as the page of `faultline report`. "
-                "Change the scenario or its seed there, run it again, and compare both runs. The files stay as they "
-                "are. Only browsers of this machine can reach the server, and it reads and runs no file outside of the "
-                "folder. A run that takes more than " +
-                json::to_text(WorkLimits{}.time) + " or " + std::to_string(WorkLimits{}.memory >> 30) +
-                " GiB is stopped. Ctrl-C ends the server.",
-            .examples =
-                "  faultline serve\n"
-                "  faultline serve failures              failures is from `faultline fuzz ALGORITHM`\n",
-            .exit_codes =
-                "  0  it was ended by Ctrl-C\n"
-                "  2  wrong usage, no scenario in the folder, or a port that is taken\n"};
+    return {
+        .name = "serve",
+        .topic = Topic::Run,
+        .summary = "Shows and runs the scenarios of a directory in a browser",
+        .details =
+            "Open the printed address and choose a scenario to see its HTML report. You can edit the scenario or its "
+            "seed there, rerun it and compare both runs, without changing any file. The server accepts only local "
+            "connections, and neither reads nor runs files outside the directory. A run that takes more than " +
+            json::to_text(WorkLimits{}.time) + " or " + std::to_string(WorkLimits{}.memory >> 30) +
+            " GiB is stopped. Ctrl-C stops the server.",
+        .examples =
+            "  faultline serve\n"
+            "  faultline serve failures              failures is from `faultline fuzz ALGORITHM`\n",
+        .exit_codes =
+            "  0  stopped by Ctrl-C\n"
+            "  2  usage error, no scenario in the directory, or the TCP port is in use\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(
-        Argument::folder("FOLDER"), folder_,
-        "A folder with scenarios, also in its folders. Default: scenarios, or this folder if there is none");
-    options.option("--port", Argument::number(1, 65535), port_, "Listen on this port. Default: one that is free");
+    options.argument(Argument::folder("DIR"), folder_,
+                     "The directory to search recursively for scenarios. Default: scenarios if it exists, else the "
+                     "current directory");
+    options.option("--port", Argument::number(1, 65535), port_, "Listen on this TCP port. Default: any free port");
   }
 
   int run(Console& console) override {

@@ -33,24 +33,23 @@ class Shrink final : public Command {
   CommandHelp help() const override {
     return {.name = "shrink",
             .topic = Topic::FindBugs,
-            .summary = "Makes a scenario that violates a property as small as possible, and tells its story",
+            .summary = "Shrinks a failing scenario and prints its timeline",
             .examples =
                 "  faultline shrink failing.json --out small.json\n"
                 "  faultline shrink failing.json --property AGREE --for 10s | faultline run -\n",
             .exit_codes =
-                "  0  it is smaller\n"
-                "  2  wrong usage or a wrong file\n"
-                "  3  the scenario violates nothing, or there is not enough memory\n"};
+                "  0  the scenario was shrunk\n"
+                "  2  usage error or invalid file\n"
+                "  3  the scenario violates no property, or out of memory\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("SCENARIO"), file_, "The scenario, a JSON file; - for the standard input");
-    options.option("--property", Argument::word("NAME", property_names), properties_,
-                   "The property that the small scenario must violate too. Default: the one that the file expects to "
-                   "be violated, or else the first that is");
-    options.option("--for", Argument::time(), time_, "Stop after this time; default: 60s");
-    options.option("--out", Argument::output("FILE", Writes::Scenario), out_,
-                   "Write to this file instead of the standard output");
+    options.argument(Argument::file("SCENARIO"), file_, "The scenario file; - for stdin");
+    options.option(
+        "--property", Argument::word("NAME", property_names), properties_,
+        "The property that must remain violated. Default: the violation that the file expects, or else the first one");
+    options.option("--for", Argument::time(), time_, "Stop after this time. Default: 60s");
+    options.option("--out", Argument::output("FILE", Writes::Scenario), out_, "Write to this file instead of stdout");
   }
 
   int run(Console& console) override;

@@ -71,49 +71,45 @@ class SweepCommand final : public Command {
   CommandHelp help() const override {
     return {.name = "sweep",
             .topic = Topic::Run,
-            .summary = "Compares settings: runs a scenario with all combinations of their values",
+            .summary = "Compares settings by running a scenario with every combination of their values",
             .details =
-                "Each combination is run with the same seeds. Without --vary, the scenario is run as it is. The table "
-                "has the median and the quartiles of what was "
-                "measured. A run that lacks a time or a share, because something never arrived, counts as the worst. "
-                "With --out, each run is a line of a CSV file. If the sweep was interrupted, the same "
-                "command goes on where it was. It also goes on if you add values or seeds. After a new build of this "
-                "program or of a "
-                "program of the scenario, the runs are made again, and the old lines stay in the file.",
+                "Every combination runs with the same seeds; without --vary, the scenario runs unchanged. The table "
+                "shows the median and quartiles of each metric. A run that lacks a time or share, because something "
+                "never arrived, ranks as the worst. With --out, each run is a line of a CSV file, from which the same "
+                "command resumes after an interruption or after you add values or seeds. If Faultline or a program of "
+                "the scenario has been rebuilt, the runs are repeated and the old lines stay in the file.",
             .examples =
                 "  faultline sweep scenarios/first.json --vary network.loss=0,1%,5%\n"
                 "  faultline sweep scenarios/first.json --vary processes.count=3,5,7 --vary network.loss=0,5% \\\n"
                 "    --seeds 1..100 --out runs.csv --plot runs.svg\n"
                 "  faultline sweep scenarios/first.json --vary processes.count+until=3+2s,30+1s\n",
             .exit_codes =
-                "  0  all runs were made\n"
-                "  1  all runs were made, and one did not go as the scenario expects\n"
-                "  2  wrong usage or a wrong file\n"
-                "  3  interrupted, or a run had not enough memory\n"};
+                "  0  all runs completed\n"
+                "  1  all runs completed, and at least one did not match the scenario's \"expect\"\n"
+                "  2  usage error or invalid file\n"
+                "  3  interrupted, or a run ran out of memory\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("FILE"), file_, "The scenario, a JSON file; - for the standard input");
+    options.argument(Argument::file("FILE"), file_, "The scenario file; - for stdin");
     options.option("--vary", Argument::text("PATH=VALUE,..."), vary_,
-                   "A setting and its values, such as network.loss=0,1%,5%; may come many times. Settings that change "
-                   "together are joined by +, and so are their values: a+b=1+10,2+20");
+                   "A setting and its values, such as network.loss=0,1%,5%; may be repeated. To vary settings "
+                   "together, join their names and their values with +, as in a+b=1+10,2+20");
     options.option("--seeds", Argument::text("A..B"), seeds_, "The seeds of each combination. Default: 1..20");
     add_set_option(options, sets_);
-    options.option("--show", Argument::word("NAME", value_names), show_,
-                   "A value for the table and the plot, such as messages; the latency of one operation, such as "
-                   "latency.Put.p99; or the type of a message to count, such as Rumour. May come many times. "
-                   "`describe` explains each value. Default: the first three that differ between runs");
-    options.flag("--max", max_,
-                 "Show in the table the greatest value of all seeds and its seed, instead of the median");
+    options.option(
+        "--show", Argument::word("NAME", value_names), show_,
+        "A metric for the table and the plot, such as messages or latency.Put.p99, or a message type to count, such as "
+        "Rumour; may be repeated. `describe` explains each metric. Default: the first three that differ between runs");
+    options.flag("--max", max_, "Show the maximum over all seeds, with its seed, instead of the median");
     options.option("--out", Argument::output("FILE", Writes::Resumed), out_,
                    "Append a line for each run to this CSV file, from which an interrupted sweep resumes");
-    options.flag("--trust", trust_,
-                 "Take the lines of --out as results even if another build or an earlier release has written them");
+    options.flag("--trust", trust_, "Reuse the lines of --out even if another build or an earlier release wrote them");
     options.option("--plot", Argument::output("FILE", Writes::Markup), plot_,
-                   "Draw medians and quartiles to this SVG file");
+                   "Plot medians and quartiles in this SVG file");
     options.option("--jobs", Argument::number(1, 1024), ranks_ ? ranks_->jobs : jobs_,
-                   std::string("Processes that run at one time") + (ranks_ ? " in each rank" : "") +
-                       "; the results do not depend on it. Default: " + (ranks_ ? "1" : "one for each core"));
+                   std::string("Number of worker processes") + (ranks_ ? " in each rank" : "") +
+                       ", which does not affect the results. Default: " + (ranks_ ? "1" : "one per core"));
     add_json_flag(options, json_);
   }
 

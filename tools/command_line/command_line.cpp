@@ -18,11 +18,11 @@
 namespace faultline::tools {
 
 const char* const usual_exit_codes =
-    "  0  the run went as the scenario expects\n"
-    "  1  a property is violated, or the run ended otherwise than the scenario expects\n"
-    "  2  wrong usage or a wrong file\n"
-    "  3  inconclusive, where a verdict was expected; or not enough memory\n"
-    "  4  a checker has crashed or thrown, or a mistake in Faultline itself\n";
+    "  0  the result matches the scenario's \"expect\"\n"
+    "  1  a property is violated, or the result differs from \"expect\"\n"
+    "  2  usage error or invalid file\n"
+    "  3  unexpectedly inconclusive, or out of memory\n"
+    "  4  a checker crashed or threw, or a bug in Faultline\n";
 
 namespace {
 
@@ -41,13 +41,13 @@ const char* heading(Topic topic) {
     case Topic::Run:
       return "Run scenarios";
     case Topic::Explain:
-      return "Look into a run";
+      return "Inspect a run";
     case Topic::FindBugs:
       return "Find bugs";
     case Topic::Catalogue:
       break;
   }
-  return "See what there is";
+  return "Browse the library";
 }
 
 std::string footer(const CommandHelp& help) {
@@ -128,17 +128,17 @@ void refuse_empty_values(const CLI::App& app) {
 
 CommandLine::CommandLine() : app_(std::make_unique<CLI::App>("", "faultline")) {
   app_->description(
-      "Faultline runs distributed protocols in simulated time, injects faults, and checks what they promise");
+      "Faultline tests distributed systems by deterministic simulation, fault injection and model checking");
   app_->formatter(help_formatter());
   app_->option_defaults()->disable_flag_override();  // or CLI11 takes "--quiet=no" for --quiet
   app_->set_version_flag("-V,--version", std::string("faultline ") + version(), "Print the version and exit");
   app_->set_help_flag("-h,--help", "Print this help and exit; every command has it too");
   app_->footer(
       "Examples\n"
-      "  faultline run scenarios/first.json              one run, judged\n"
+      "  faultline run scenarios/first.json              run once and check all properties\n"
       "  faultline run scenarios/first.json --seeds 1..1000\n"
-      "  faultline list protocols                        what there is\n"
-      "  faultline describe EagerReliableBroadcast       what it guarantees, and when\n\n"
+      "  faultline list protocols                        list the built-in algorithms\n"
+      "  faultline describe EagerReliableBroadcast       show its guarantees and assumptions\n\n"
       "`faultline COMMAND --help` explains a command.\n\n"
       "Exit codes\n" +
       std::string(usual_exit_codes));

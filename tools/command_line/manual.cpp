@@ -60,15 +60,14 @@ void print_command(const CommandLine::Entry& entry, std::ostream& out) {
 void print_manual(const CommandLine& line, std::ostream& out) {
   out << R"(.TH FAULTLINE 1 "" "Faultline" "User Commands"
 .SH NAME
-faultline \- run distributed protocols in simulated time, inject faults, and check what the protocols promise
+faultline \- test distributed systems by deterministic simulation, fault injection and model checking
 .SH SYNOPSIS
 .B faultline
 .I COMMAND
 .RI [ options ]
 .SH DESCRIPTION
-A scenario is a JSON file. It says which protocol runs on how many processes, over which network, with which faults,
-and what is expected of the run.
-The same file gives the same run, bit for bit, on every machine. Two runs are the same exactly if their digests are.
+A scenario is a JSON file that specifies the protocol, processes, network, faults and expected result of a run.
+The same file reproduces the run bit for bit; runs of Linux binaries also depend on the host. A digest identifies a run.
 .SH COMMANDS
 )";
   for (const auto& entry : line.entries()) print_command(entry, out);
@@ -85,7 +84,7 @@ Print the version. Only without a command.
   out << R"(.SH ENVIRONMENT
 .TP
 NO_COLOR
-If it is set and not empty, the output has no colours.
+A non-empty value disables coloured output.
 )";
 }
 

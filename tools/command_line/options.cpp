@@ -144,8 +144,7 @@ void add_json_flag(Options& options, bool& json) {
 
 void add_set_option(Options& options, std::vector<std::string>& sets) {
   options.option("--set", Argument::text("PATH=VALUE"), sets,
-                 "Change a value of the scenario for this run, such as processes.count=7 or /network/loss=5%; "
-                 "may come many times");
+                 "Override a scenario value, such as processes.count=7 or /network/loss=5%; may be repeated");
 }
 
 }  // namespace faultline::tools

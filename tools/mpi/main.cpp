@@ -77,11 +77,10 @@ class RankCommandLine {
                 "If ranks may die, give mpirun the settings for Open MPI 4 and 5:\n" +
                 "  --mca orte_allowed_exit_without_sync 1 --mca prte_allowed_exit_without_sync 1");
     declare_run(add("run",
-                    "Runs one process of a scenario in each rank, and judges the run. With --seeds, it spreads "
+                    "Runs one process of a scenario on each rank, and checks the run. With --seeds, it distributes "
                     "simulated runs over the ranks"));
-    declare_fuzz(add("fuzz", "Looks for runs that violate a property, as `faultline fuzz`, on all ranks"), fuzz_,
-                 "one for each rank");
-    sweep_->declare(add("sweep", "Compares settings, as `faultline sweep`, on all ranks"));
+    declare_fuzz(add("fuzz", "Distributes `faultline fuzz` over all ranks"), fuzz_, "one per rank");
+    sweep_->declare(add("sweep", "Distributes `faultline sweep` over all ranks"));
     app_.get_subcommand("fuzz")->footer("");  // instead of the footer of `app_`
     app_.get_subcommand("sweep")->footer("Exit codes\n" + sweep_->help().exit_codes)->get_option("FILE")->required();
     app_.get_subcommand("run")->get_option("FILE")->required();
@@ -124,30 +123,31 @@ class RankCommandLine {
 
   void declare_run(Options& options) {
     options.argument(Argument::file("FILE"), seeds_.paths,
-                     "The scenario, a JSON file. With --seeds, also several files and folders");
-    options.option("--record", Argument::output("FOLDER", Writes::Recordings), run_.record,
-                   "Keep the recordings in this folder, for `faultline replay`. It must not have those of another run");
+                     "The scenario file. With --seeds, also several files and directories");
+    options.option(
+        "--record", Argument::output("DIR", Writes::Recordings), run_.record,
+        "Save the recordings in this directory, for `faultline replay`. It must not contain other recordings");
     options.flag("--unrecorded", run_.unrecorded,
-                 "Neither record nor judge the run, to measure what recordings cost. With --record, the folder still "
-                 "gets the counters of each rank");
+                 "Neither record nor check the run, to measure the cost of recording. With --record, each rank's "
+                 "counters are still saved");
     options.flag("--real-faults", run_.real_faults,
-                 "Leave out the faults that `faultline-mpi plan FILE` lists, because tools/cluster injects them");
+                 "Skip the faults that `faultline-mpi plan FILE` lists, because tools/cluster injects them");
     options.option("--speed", Argument::text("FACTOR"), speed_,
-                   "Simulated seconds in a real second, from 0.001x to 1000x; default: 1x");
+                   "Simulated seconds per real second, from 0.001x to 1000x. Default: 1x");
     options.option("--seed", Argument::text("N"), seed_, "Use this seed instead of the one in the file");
     options.option("--set", Argument::text("PATH=VALUE"), run_.sets,
-                   "Change a value of the scenario for this run, as in `faultline run`");
-    options.option("--trace", Argument::output("OUT"), run_.report.trace, "Write every event to this file");
+                   "Override a scenario value, as in `faultline run`");
+    options.option("--trace", Argument::output("OUT"), run_.report.trace, "Write a trace to this file");
     options.flag("--json", run_.report.json, "Print one JSON document instead of text");
-    options.flag("--quiet", run_.report.quiet, "Print only the verdict, one line");
+    options.flag("--quiet", run_.report.quiet, "Print only the verdict");
     options.option("--seeds", Argument::text("A..B"), seeds_.seeds,
-                   "Make no real run, but simulate one run with each seed from A to B, as `faultline run --seeds`. Any "
-                   "number of ranks will do");
-    options.option("--jobs", Argument::number(1, 1024), ranks_.jobs,
-                   "With --seeds: processes that run at one time in each rank; the results do not depend on it. "
-                   "Default: 1");
+                   "Instead of a real run, simulate one run for each seed from A to B, as `faultline run --seeds` "
+                   "does, on any number of ranks");
+    options.option(
+        "--jobs", Argument::number(1, 1024), ranks_.jobs,
+        "With --seeds: number of worker processes in each rank, which does not affect the results. Default: 1");
     options.option("--junit", Argument::output("OUT", Writes::Markup), seeds_.junit,
-                   "With --seeds: write a JUnit report for build servers to this file");
+                   "With --seeds: write a JUnit report for CI to this file");
   }
 
   /// Checks and stores the values. Throws Misuse.

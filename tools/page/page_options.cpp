@@ -16,8 +16,8 @@ Time end_of_window(const std::string& option, const std::string& typed) {
 }  // namespace
 
 void WindowOptions::declare(Options& options) {
-  options.option("--from", Argument::time(), from_, "Show messages and states only from this time of the run on");
-  options.option("--to", Argument::time(), to_, "Show messages and states only up to this time of the run");
+  options.option("--from", Argument::time(), from_, "Show messages and states only from this simulated time on");
+  options.option("--to", Argument::time(), to_, "Show messages and states only up to this simulated time");
 }
 
 void WindowOptions::read() {

@@ -64,7 +64,7 @@ std::vector<std::string> link_keys() {
 
 template <class F> ordered_json fault_schema() {
   ordered_json members{
-      {"at", explained_as("When it takes effect. Required without \"when\"; with it, events count from then on.",
+      {"at", explained_as("The start time. Required without \"when\"; with \"when\", the time from which events count.",
                           "duration")},
       {"fault", explained(F::about.summary, {{"const", F::about.name}})}};
   std::vector<std::string> required{"fault"}, changes;
@@ -78,17 +78,17 @@ template <class F> ordered_json fault_schema() {
     if (rule.is_change) changes.insert(changes.end(), keys.begin(), keys.end());
   });
   if (F::about.lasts) members["for"] = explained_as(F::about.afterwards, "length");
-  members["when"] = explained_as("The event at which it begins. See `faultline describe when`.", "event");
+  members["when"] = explained_as("The event that starts the fault. See `faultline describe when`.", "event");
   if (F::about.lasts)
-    members["until"] = explained_as("The event at which it ends, unless \"for\" is over before.", "event");
-  members["name"] = explained_as("The name by which the events of other faults refer to this one.", "fault_name");
-  members["every"] = explained_as("The fault comes again and again, so long after each other.", "length");
-  members["times"] = explained("How often it comes in all. Default: until the run ends.",
+    members["until"] = explained_as("The event that ends the fault, unless \"for\" expires first.", "event");
+  members["name"] = explained_as("A name by which the triggers of other faults refer to this fault.", "fault_name");
+  members["every"] = explained_as("Repeats the fault at this interval.", "length");
+  members["times"] = explained("The total number of repetitions. Default: until the run ends.",
                                {{"type", "integer"}, {"minimum", 1}, {"maximum", 10'000}});
   if (members.contains("target"))
     members["in_turn"] =
-        explained(R"(With "every": each time it hits only the next process of the target, as in a rolling restart. )"
-                  R"(Without "times" it hits each one once. Default: false.)",
+        explained(R"(With "every", each repetition affects only the next process of the target, as in a rolling )"
+                  R"(restart. Without "times", each process is affected once. Default: false.)",
                   {{"type", "boolean"}});
   ordered_json schema{{"description", F::about.summary},
                       {"type", "object"},

@@ -27,7 +27,7 @@ std::variant<std::vector<Recording>, std::string> read_recordings(const std::fil
     return only_one_rank(folder.string());
   if (!has_recordings(folder))
     return "there is no recording in \"" + folder.string() + "\": allowed is a folder that `faultline-mpi run FILE " +
-           "--record FOLDER` has made";
+           "--record DIR` has made";
   for (std::uint32_t rank = 0; rank == 0 || rank < all[0].head.ranks; ++rank) {
     const std::string name = "rank-" + std::to_string(rank);
     std::error_code none;

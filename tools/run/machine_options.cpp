@@ -12,18 +12,18 @@
 namespace faultline::tools {
 
 void MachineOptions::declare(Options& options) {
-  options.option("--logs", Argument::output("FOLDER", Writes::Logs), logs,
-                 "Write the log of each machine to FOLDER/NAME.log, with simulated times");
-  options.option("--files", Argument::output("FOLDER", Writes::NewFolder), files,
-                 "At the end, copy the files of each machine to FOLDER/NAME; FOLDER must be new or empty");
+  options.option("--logs", Argument::output("DIR", Writes::Logs), logs,
+                 "Write the log of each machine to DIR/NAME.log, with simulated timestamps");
+  options.option("--files", Argument::output("DIR", Writes::NewFolder), files,
+                 "At the end, copy the files of each machine to DIR/NAME; DIR must be new or empty");
   options.option("--calls", Argument::text("MACHINE"), calls,
-                 "Print the system calls of this machine on the error stream; may be repeated");
+                 "Print the syscalls of this machine to stderr; may be repeated");
   options.option("--stop-at", Argument::time(), stop_at,
                  "Stop the machines at this simulated time, for --core, --attach or --files; the run counts as "
                  "interrupted");
-  options.option("--core", Argument::output("FOLDER", Writes::NewFolder), cores,
-                 "At the end, write a core file of each process of each machine to FOLDER, and print the "
-                 "commands for gdb; FOLDER must be new or empty");
+  options.option("--core", Argument::output("DIR", Writes::NewFolder), cores,
+                 "At the end, write a core file of each process of each machine to DIR, and print the "
+                 "commands for gdb; DIR must be new or empty");
   options.flag("--attach", attach,
                "At the end, leave all processes of the machines stopped for `gdb -p`, and wait for Enter or Ctrl-C");
 }
