@@ -1,6 +1,7 @@
 #include "tests/linux/cluster.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 
 namespace faultline::linux_test {
@@ -14,6 +15,7 @@ Cluster::Cluster(std::size_t count, std::uint64_t seed, const std::function<void
       errors(count),
       statuses(count),
       wakes_(count) {
+  if (const char* const shift = std::getenv("SEED_SHIFT")) seed += std::stoull(shift);  // tests/machines/elsewhere
   std::vector<MachineSetup::Host> hosts;
   hosts.reserve(count);
   for (std::uint32_t i = 0; i < count; ++i) hosts.push_back({"m" + std::to_string(i), first_address + i});

@@ -17,10 +17,11 @@ set(scripts aiming assertions clients dead_parts examples faults histories lifet
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
-list(TRANSFORM scripts PREPEND machines/)
+list(TRANSFORM scripts PREPEND machines_)
 foreach(shift RANGE 100 1000 100)
   faultline_machine_test(elsewhere_${shift} portability
-    ${CMAKE_CURRENT_LIST_DIR}/elsewhere $<TARGET_FILE:faultline> ${shift} ${scripts} tools/machines.py)
+    ${CMAKE_CURRENT_LIST_DIR}/elsewhere ${PROJECT_BINARY_DIR} ${shift} ${scripts} machines_on_command_line
+    machines_in_commands outputs_of_machines compatibility_machines new_server linux)
 endforeach()
 foreach(language go python node)
   faultline_machine_test(${language} "quick;one_build"

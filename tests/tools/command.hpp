@@ -18,11 +18,16 @@ struct Ran {
   std::string out, err;
 };
 
+/// The program under test, quoted for the shell. tests/machines/elsewhere substitutes a wrapper that shifts the seed.
+inline std::string quoted_program() {
+  const char* const wrapper = std::getenv("FAULTLINE_WRAPPER");
+  return "'" + std::string(wrapper ? wrapper : FAULTLINE_BINARY) + "'";
+}
+
 /// `arguments` go through a shell, from the repository's root.
 inline Ran call(const std::string& arguments) {
   const Folder folder;
-  const std::string line =
-      std::string(FAULTLINE_BINARY) + " " + arguments + " >" + (folder / "out") + " 2>" + (folder / "err");
+  const std::string line = quoted_program() + " " + arguments + " >" + (folder / "out") + " 2>" + (folder / "err");
   const int status = std::system(line.c_str());
   Ran ran{WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), {}, {}};
   ran.out = read(folder / "out"), ran.err = read(folder / "err");

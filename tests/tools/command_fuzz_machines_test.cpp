@@ -52,7 +52,7 @@ const std::string losses_of_power = R"(, "faults": [
 /// The scenario with these faults, and a seed with which the loss of power tears the state.
 std::pair<Scenario, RealTrial> failing_keeper(const Folder& folder) {
   Scenario scenario = std::get<tools::Loaded>(tools::load(scenario_of_keeper(folder, "", losses_of_power))).scenario;
-  for (; scenario.seed <= 20; ++scenario.seed)
+  for (; scenario.seed <= 200; ++scenario.seed)
     if (auto trial = try_real_programs(scenario, {}, [] { return true; }).value(); !trial.failures.empty())
       return {scenario, trial};
   throw std::logic_error("no loss of power tears the state");
@@ -96,7 +96,7 @@ TEST_CASE("a campaign that ends its workers in their runs leaves no files of mac
   const Folder folder, temporary;
   const std::string scenario = folder.write("endless.json", R"({"until": "4s", "machines": {
       "server": {"command": ["sh", "-c", "echo a >f; sleep 9"]}, "user": {"command": "sleep 9", "client": true}}})");
-  const std::string line = "TMPDIR=" + (temporary / "") + " " + FAULTLINE_BINARY + " fuzz " + scenario + " --out " +
+  const std::string line = "TMPDIR=" + (temporary / "") + " " + quoted_program() + " fuzz " + scenario + " --out " +
                            (folder / "found") + " --for 200ms --jobs 2 >/dev/null; test $? = 3";
   CHECK(std::system(line.c_str()) == 0);  // no verdict, however many runs there are
   CHECK(std::filesystem::is_empty(temporary / ""));
@@ -154,12 +154,13 @@ TEST_CASE("one run without progress among many good ones has no verdict") {
 
 TEST_CASE("a campaign counts its runs by verdict, and saves a scenario for each cause", "[.machines]") {
   const Folder folder;
-  // The clients act by chance, so the runs are ok, or one of two commands has not ended.
+  // The clients act by chance, so the runs are ok, or one of two commands has not ended. Each outcome has a probability
+  // of at least 9/32, so 64 runs miss one of them for about two seeds in a billion.
   const std::string scenario = folder.write("two.json", R"json({"until": "1s", "machines": {
       "server": {"command": "sleep 9"},
       "user": {"client": true, "count": 2, "command": ["bash", "-c", "((SRANDOM % 4)) || sleep 9"]},
       "last": {"client": true, "command": "true", "finally": [["bash", "-c", "((SRANDOM % 2)) || sleep 9"]]}}})json");
-  const Ran ran = fuzz_machines(folder, scenario, "--runs 16 --json");
+  const Ran ran = fuzz_machines(folder, scenario, "--runs 64 --json");
   CHECK(ran.code == 3);
   const auto report = nlohmann::json::parse(ran.out);
   REQUIRE(report.at("inconclusive").size() == 2);
@@ -169,9 +170,9 @@ TEST_CASE("a campaign counts its runs by verdict, and saves a scenario for each 
     const std::string text = cause.at("text");
     CHECK_THAT(call("run " + cause.at("file").get<std::string>()).out, Contains(text.substr(text.find(' '), 20)));
   }
-  CHECK(open < 16);
-  CHECK(report.at("ok") == 16 - open);
-  CHECK_THAT(fuzz_machines(folder, scenario, "--runs 16").out,
+  CHECK(open < 64);
+  CHECK(report.at("ok") == 64 - open);
+  CHECK_THAT(fuzz_machines(folder, scenario, "--runs 64").out,
              Contains(" ok, 0 failed, " + std::to_string(open) + " without a verdict\n"));
 }
 
