@@ -255,8 +255,12 @@ TEST_CASE("bits rot only in bytes that were written") {
   CHECK(std::ranges::count(bytes, 0) >= 19998);
 }
 
+/// An unsynced change survives about one power loss in four. The schedule differs between hosts, so the number of
+/// rounds must show every outcome for any seed: 80 rounds miss one with a probability of about 1e-10.
+constexpr int rounds = 80;
+
 /// The lines that printing these files gives in the folders /data/0, /data/1 and so on.
-Outcomes printed_in_rounds(Cluster& cluster, int rounds, const std::vector<std::string>& files) {
+Outcomes printed_in_rounds(Cluster& cluster, const std::vector<std::string>& files) {
   std::vector<std::string> steps;
   for (int round = 0; round < rounds; ++round) {
     steps.push_back("enter /data/" + std::to_string(round));
@@ -269,7 +273,6 @@ Outcomes printed_in_rounds(Cluster& cluster, int rounds, const std::vector<std::
 }
 
 TEST_CASE("names and mapped bytes need the right sync") {
-  constexpr int rounds = 10;
   Cluster cluster(1);
   for (int round = 0; round < rounds; ++round) {
     const std::string folder = std::to_string(round);
@@ -284,14 +287,12 @@ TEST_CASE("names and mapped bytes need the right sync") {
                             "write_out w", "write /dev/shm/a 2", "write /run/a 2"}) == "");
     cluster[0].lose_power();
   }
-  CHECK(printed_in_rounds(cluster, rounds,
-                          {"s/a", "n/d/e/a", "ms", "o", "r/a", "gone", "m", "w", "/dev/shm/a", "/run/a"}) ==
+  CHECK(printed_in_rounds(cluster, {"s/a", "n/d/e/a", "ms", "o", "r/a", "gone", "m", "w", "/dev/shm/a", "/run/a"}) ==
         Outcomes{"s/a=2", "n/d/e/a=2", "ms=2", "o=2", "r/a=1", "r/a=2", "gone=1", "print gone: ENOENT", "m=1", "m=2",
                  "w=1", "w=2", "print /dev/shm/a: ENOENT", "print /run/a: ENOENT"});
 }
 
 TEST_CASE("fsync of a file saves its rename, and fdatasync does so only with a new size") {
-  constexpr int rounds = 10;
   Cluster cluster(1);
   for (int round = 0; round < rounds; ++round) {
     const std::string folder = std::to_string(round);
@@ -302,11 +303,10 @@ TEST_CASE("fsync of a file saves its rename, and fdatasync does so only with a n
                               "fdatasync c"}) == "");
     cluster[0].lose_power();
   }
-  CHECK(printed_in_rounds(cluster, rounds, {"a", "b", "c"}) == Outcomes{"a=1", "b=12", "c=2", "print c: ENOENT"});
+  CHECK(printed_in_rounds(cluster, {"a", "b", "c"}) == Outcomes{"a=1", "b=12", "c=2", "print c: ENOENT"});
 }
 
 TEST_CASE("a loss of power can undo MADV_REMOVE, and can leave what stood in a mapping for a second") {
-  constexpr int rounds = 20;
   Cluster cluster(1);
   for (int round = 0; round < rounds; ++round) {
     const std::string folder = std::to_string(round);
@@ -316,13 +316,12 @@ TEST_CASE("a loss of power can undo MADV_REMOVE, and can leave what stood in a m
               2s);
     cluster[0].lose_power();
   }
-  const Outcomes found = printed_in_rounds(cluster, rounds, {"hole", "flag"});
+  const Outcomes found = printed_in_rounds(cluster, {"hole", "flag"});
   CHECK(found.contains("hole=1"));
   CHECK(found.contains("flag=2"));
 }
 
 TEST_CASE("a sync of a name takes all earlier changes of names along, and no later one") {
-  constexpr int rounds = 10;
   const std::string synced = GENERATE("d/new", "d");
   Cluster cluster(1);
   for (int round = 0; round < rounds; ++round) {
@@ -332,12 +331,11 @@ TEST_CASE("a sync of a name takes all earlier changes of names along, and no lat
                      "sync", "rename wal old", "remove gone", "write d/new", "remove late", "fsync " + synced}) == "");
     cluster[0].lose_power();
   }
-  CHECK(printed_in_rounds(cluster, rounds, {"wal", "old", "gone", "d/new", "late"}) ==
+  CHECK(printed_in_rounds(cluster, {"wal", "old", "gone", "d/new", "late"}) ==
         Outcomes{"print wal: ENOENT", "old=1", "print gone: ENOENT", "d/new=", "late=1", "print late: ENOENT"});
 }
 
 TEST_CASE("a sync keeps only what was written before it began, and a disk that forgets keeps that later") {
-  constexpr int rounds = 5;
   Cluster cluster(1, 1, [](MachineSetup& setup) { setup.sync = 50ms; });
   for (int round = 0; round < rounds; ++round) {
     const std::string folder = std::to_string(round);
@@ -355,8 +353,7 @@ TEST_CASE("a sync keeps only what was written before it began, and a disk that f
     cluster[0].set_disk({});
     cluster[0].lose_power();
   }
-  CHECK(printed_in_rounds(cluster, rounds, {"a", "early", "late"}) ==
-        Outcomes{"a=2", "a=3", "early=2", "late=1", "late=2"});
+  CHECK(printed_in_rounds(cluster, {"a", "early", "late"}) == Outcomes{"a=2", "a=3", "early=2", "late=1", "late=2"});
 }
 
 TEST_CASE("a disk can be full, failing or slow") {
