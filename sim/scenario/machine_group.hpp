@@ -105,6 +105,9 @@ struct HostFacts {
   std::map<std::string, std::string> files{};      ///< the hash of each file of the host that a program has read
   std::map<std::string, std::string> variables{};  ///< the hash of each variable of the shell that the scenario uses
   std::string path{};                              ///< the PATH of the machines whose "environment" has none
+  std::string configuration{};                     ///< the hash of the scenario's commands and settings
+  /// How many variations of the run were tried when it was saved, and how many of them failed too.
+  std::uint32_t nearby_runs = 0, nearby_failures = 0;
   bool operator==(const HostFacts&) const = default;
 };
 

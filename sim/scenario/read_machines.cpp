@@ -328,7 +328,10 @@ void ScenarioReader::host(Value v) {
           {"features", each(out.features, "features", [this](Value x, std::string& feature) { text(feature)(x); })},
           {"files", texts(out.files, "an object from files to hashes", false)},
           {"variables", texts(out.variables, "an object from variables to hashes", false)},
-          {"path", text(out.path)}});
+          {"path", text(out.path)},
+          {"configuration", text(out.configuration)},
+          {"nearby_runs", whole(out.nearby_runs, 0, UINT32_MAX)},
+          {"nearby_failures", whole(out.nearby_failures, 0, UINT32_MAX)}});
 }
 
 }  // namespace faultline

@@ -194,6 +194,9 @@ std::string host_facts(const HostFacts& host) {
       .put("files", host.files, {}, texts_by_name)
       .put("variables", host.variables, {}, texts_by_name)
       .put("path", host.path, std::string{}, quote)
+      .put("configuration", host.configuration, std::string{}, quote)
+      .put("nearby_runs", host.nearby_runs, std::uint32_t{0}, whole<std::uint32_t>)
+      .put("nearby_failures", host.nearby_failures, std::uint32_t{0}, whole<std::uint32_t>)
       .text();
 }
 
