@@ -9,4 +9,8 @@ void make_up_etc(FileTree&, Kernel&, const InodePtr& folder);
 void make_up_proc(FileTree&, Kernel&, const InodePtr& folder);
 void make_up_sys(FileTree&, Kernel&, const InodePtr& folder);
 
+/// Records that `reader` did not find the relative `path` in a directory of /dev, /proc or /sys. A process, descriptor
+/// or terminal that does not exist is not recorded, because Linux would not have it either.
+void note_failed_lookup(Kernel&, const Process& reader, const Inode& directory, std::string_view path);
+
 }  // namespace faultline::nodes::os

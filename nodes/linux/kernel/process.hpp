@@ -15,6 +15,7 @@ struct ProcessSignals;   // kernel/signals.hpp
 struct ThreadSignals;    // kernel/signals.hpp
 struct ProcessSettings;  // calls/settings.hpp
 struct ProcessTimers;    // calls/timers.cpp
+struct Terminal;         // terminal/terminal.hpp
 
 struct Process {
   int id = 0, parent = 1;
@@ -46,6 +47,12 @@ struct Process {
   int signal_at_end = SIGCHLD;  ///< for its parent
   int signal_at_end_of_parent = 0;
   std::optional<int> change{};  ///< a stop or a continuation that the parent has not yet seen, as for wait4
+
+  std::vector<std::string> environment{};  ///< of its last execve
+  Duration started{};                      ///< since boot
+  Duration children_cpu_time{};            ///< of the descendants that were waited for
+  std::weak_ptr<Terminal> terminal{};      ///< the controlling terminal
+  int group_at_hangup = 0;                 ///< of a session leader: the foreground group when its terminal hung up
 };
 
 /// A thread in a call that cannot finish yet. Nobody wakes it: the scheduler asks whether it can go on.
@@ -82,6 +89,7 @@ struct Thread {
   bool is_spinning = false;  ///< then `wait` is only a pause, and the thread is not in a call
   bool is_stalled = false;   ///< the same, but no signal ends this pause
   int yields = 0;            ///< calls of sched_yield since its last other call
+  Duration started{};        ///< since boot
 };
 
 }  // namespace faultline::nodes::os
