@@ -63,6 +63,8 @@ struct Finding {
   /// Position in the trace at which the violation was certain. Nothing: only at the end of the run.
   std::optional<std::uint64_t> certain_at{};
   bool is_excused = false;  ///< it is inconclusive because of one of RunFacts::excuses
+  /// The RunFacts::missing_features that preceded the violation, the latest first.
+  std::vector<MissingFeature> preceded_by{};
 };
 
 /// The results of a checker: how often each property was judged, and its first violation.

@@ -15,6 +15,7 @@ constexpr const char* wrong_platform = "machines cannot run: they need Linux on 
 struct Machine::Parts {};
 
 std::optional<std::string> Machine::why_impossible() { return wrong_platform; }
+bool Machine::has_fixed_cpu() { return false; }
 Machine::Machine(MachineSetup) { refuse_platform(); }  // NOLINT(performance-unnecessary-value-param)
 Machine::~Machine() = default;
 

@@ -12,6 +12,7 @@
 #include "nodes/linux/net/inet_socket.hpp"
 #include "nodes/linux/net/network.hpp"
 #include "nodes/linux/net/own_connections.hpp"
+#include "nodes/linux/trace/cpu_profile.hpp"
 #include "nodes/linux/trace/tracer.hpp"
 
 namespace faultline::nodes {
@@ -31,6 +32,8 @@ struct Machine::Parts {
 };
 
 std::optional<std::string> Machine::why_impossible() { return os::Tracer::why_impossible(); }
+
+bool Machine::has_fixed_cpu() { return os::can_present_cpu_profile(); }
 
 Machine::Machine(MachineSetup setup) {
   if (const auto reason = why_impossible()) throw std::runtime_error(*reason);

@@ -4,6 +4,7 @@
 // of its functions, and of the files and the processor of the host. This is the only header of nodes/linux/ that other
 // folders include. One thread must make all calls to a machine, and destroy it, because ptrace belongs to a thread.
 #pragma once
+#include <map>
 #include <memory>
 #include <optional>
 #include <stdexcept>
@@ -56,7 +57,10 @@ struct MachineSetup {
   std::uint32_t stalls_one_in = 0;
   Duration longest_stall{};
   Time stalls_from{}, stalls_to = Time::max();
-  bool stops_at_events = false;  ///< see MachineOutput::events
+  bool stops_at_events = false;                  ///< see MachineOutput::events
+  std::vector<std::string> accepted_syscalls{};  ///< unsupported uses of these are not among Machine::gaps()
+  /// By program name, up to four code addresses at which a thread yields, for busy loops that make no syscall.
+  std::map<std::string, std::vector<std::uint64_t>> preemption_points{};
 };
 
 struct Command {
@@ -103,6 +107,10 @@ struct MachineOutput {
     int status;
     std::string program;
   };
+  struct SanitizerReport {
+    std::string program;
+    std::string summary;  ///< such as "ThreadSanitizer: data race main.c:7 in add"
+  };
   /// What has happened to a connection of Machine::connect(). After Refused or Closed, its number means nothing.
   struct Transfer {
     enum class Kind : std::uint8_t { Connected, Refused, Received, Closed };
@@ -128,6 +136,9 @@ struct MachineOutput {
   std::vector<Text> unfinished{};
   std::vector<Transfer> transfers{};
   std::vector<Event> events{};  ///< only with MachineSetup::stops_at_events. No thread has run since the last one
+  std::vector<SanitizerReport> sanitizer_reports{};
+  /// The unsupported syscalls and the missing paths in /proc, /sys and /dev that programs asked for the first time.
+  std::vector<std::string> missing_features{};
 };
 
 /// One stop of a thread, for the search for a difference between two runs.
@@ -145,6 +156,8 @@ class Machine {
  public:
   /// One sentence if this computer cannot run machines, such as because it forbids ptrace.
   static std::optional<std::string> why_impossible();
+  /// Whether programs see a fixed CPU profile. If the host cannot trap cpuid, they see the host's CPU.
+  static bool has_fixed_cpu();
 
   /// Throws std::runtime_error if machines are impossible, or if a file of the setup is missing.
   explicit Machine(MachineSetup);

@@ -8,9 +8,10 @@ namespace faultline {
 
 Time EquipmentOfRun::now() const { return scheduler_.now(); }
 
+std::uint64_t EquipmentOfRun::current_record() const { return std::max<std::uint64_t>(scheduler_.records(), 1) - 1; }
+
 void EquipmentOfRun::add_excuse(RunExcuse::Cause cause, std::string text) {
-  const std::uint64_t last = std::max<std::uint64_t>(scheduler_.records(), 1) - 1;
-  excuses_.push_back({cause, now(), last, std::move(text)});
+  excuses_.push_back({cause, now(), current_record(), std::move(text)});
 }
 
 void EquipmentOfRun::add_facts(RunFacts& facts) const {

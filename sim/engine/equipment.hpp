@@ -41,7 +41,8 @@ class EquipmentOfRun {
  public:
   EquipmentOfRun(const Scenario& scenario, const Scheduler& scheduler) : scenario_(scenario), scheduler_(scheduler) {}
   const Scenario& scenario() const { return scenario_; }
-  Time now() const;  ///< the time of the run
+  Time now() const;                      ///< the time of the run
+  std::uint64_t current_record() const;  ///< the position in the trace of the current event
   /// Notes that the current event of the run is an excuse.
   void add_excuse(RunExcuse::Cause, std::string text);
   /// Adds the excuses, and the facts of all equipment.

@@ -21,6 +21,13 @@ struct RunExcuse {
   std::string text{};        ///< follows "because"
 };
 
+/// Something that a real program asked for and the simulated kernel lacks. A failure report lists those before it.
+struct MissingFeature {
+  std::string machine{};
+  std::string name{};        ///< a syscall, such as "io_uring_setup", or a path, such as "/proc/kallsyms"
+  std::uint64_t record = 0;  ///< position in the trace of the first request
+};
+
 /// A time in which programs ran on a machine that is no client.
 struct ServerSpan {
   Time from{};
@@ -89,6 +96,7 @@ struct RunFacts {
   std::vector<std::string> absent_calls{};
   std::vector<ServerSpan> server_spans{};
   bool has_lasting_fault{};  ///< a fault that lasts, such as a loss or a full disk, has begun and has not ended
+  std::vector<MissingFeature> missing_features{};
 };
 
 /// How often things happened.

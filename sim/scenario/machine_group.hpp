@@ -95,6 +95,8 @@ struct MachineGroup {
   ThreadStalls stalls{};
   std::optional<MachineWorkload> workload{};  ///< in place of `commands`; the group is then a client
   HistoryRules history{};
+  std::vector<std::string> accepted_syscalls{};  ///< unsupported uses of these do not make a violation inconclusive
+  std::map<std::string, std::vector<std::uint64_t>> preemption_points{};  ///< code addresses, by program name
   bool operator==(const MachineGroup&) const = default;
 };
 

@@ -26,6 +26,10 @@ void Kernel::note_gap(const std::string& sentence) {
   output.gaps.push_back(sentence);
 }
 
+void Kernel::note_missing(const std::string& name) {
+  if (missing_features.insert(name).second) output.missing_features.push_back(name);
+}
+
 void Kernel::add_to_digest(std::string_view bytes) { digest = mix(digest + draw_step) ^ hash_of(bytes); }
 
 void Kernel::add_alarm(std::weak_ptr<Alarm> alarm) { alarms.push_back(std::move(alarm)); }

@@ -19,6 +19,8 @@ struct Kernel {
 
   /// Notes that the simulation differs from Linux here. The sentence has no end, and it is noted once.
   void note_gap(const std::string& sentence);
+  /// Notes that a program asked in vain for a syscall, or for a path in /proc, /sys or /dev.
+  void note_missing(const std::string& name);
   /// Adds bytes that a program has handed over to the digest.
   void add_to_digest(std::string_view bytes);
   /// The alarm rings as long as it exists.
@@ -40,7 +42,8 @@ struct Kernel {
   std::uint64_t digest = 0;
   std::vector<std::string> gaps;
   std::set<std::string> absent_calls;  ///< see Machine::absent_calls()
-  std::set<int> signalled_commands;    ///< by Machine::signal_command(), which may cut their last lines
+  std::set<std::string> missing_features;
+  std::set<int> signalled_commands;  ///< by Machine::signal_command(), which may cut their last lines
   std::vector<std::weak_ptr<Alarm>> alarms;
   static constexpr int first_id = 100;
   int last_id = first_id - 1;  ///< of a process or a thread

@@ -1,36 +1,22 @@
 #include "nodes/linux/trace/instructions.hpp"
 
 #include <asm/prctl.h>
-#include <cpuid.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
 
+#include "nodes/linux/trace/cpu_profile.hpp"
+
 namespace faultline::nodes::os {
 namespace {
 
-/// The answer of the host, without the number of the core, and without instructions that cannot be trapped and whose
-/// results differ from run to run.
 void answer_cpuid(user_regs_struct& registers) {
-  const auto leaf = static_cast<std::uint32_t>(registers.rax), subleaf = static_cast<std::uint32_t>(registers.rcx);
-  std::uint32_t a = 0, b = 0, c = 0, d = 0;
-  __cpuid_count(leaf, subleaf, a, b, c, d);
-  if (leaf == 1) {
-    b &= 0x00ff'ffff;  // the id of the APIC
-    c &= ~(1U << 30);  // rdrand
-  } else if (leaf == 7 && subleaf == 0) {
-    b &= ~(1U << 18 | 1U << 11 | 1U << 4);  // rdseed, and transactions, which interrupts abort
-    c &= ~(1U << 22 | 1U << 5);             // rdpid and tpause
-  } else if (leaf == 0xb || leaf == 0x1f || leaf == 0x8000'0026) {
-    d = 0;  // the id of the APIC
-  } else if (leaf == 0x8000'0001) {
-    c &= ~(1U << 29);  // mwaitx
-  } else if (leaf == 0x8000'0008) {
-    b &= ~(1U << 4);  // rdpru
-  } else if (leaf == 0x8000'001e) {
-    a = 0, b &= ~0xffU, c &= ~0xffU;  // the ids of the APIC, the core and the node
-  }
-  registers.rax = a, registers.rbx = b, registers.rcx = c, registers.rdx = d;
+  const CpuidResult result =
+      cpuid_of_profile(static_cast<std::uint32_t>(registers.rax), static_cast<std::uint32_t>(registers.rcx));
+  registers.rax = result.eax;
+  registers.rbx = result.ebx;
+  registers.rcx = result.ecx;
+  registers.rdx = result.edx;
 }
 
 bool is_next_instruction(const Tracee& tracee, std::string_view code) {
