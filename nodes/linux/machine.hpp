@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include <set>
 #include "sim/core/random.hpp"
 #include "sim/core/types.hpp"
 
@@ -30,6 +31,9 @@ struct Packet {
 
 /// A file of each machine whose lines become MachineOutput::texts. Programs may truncate it, and that does nothing.
 inline constexpr std::string_view path_of_sdk_output = "/dev/antithesis";
+
+/// A value for PATH that searches MachineSetup::search_path without naming its directories, then the standard ones.
+inline constexpr std::string_view default_search_path = "/.path/0:/usr/local/bin:/usr/bin:/bin";
 
 struct MachineSetup {
   struct Host {
@@ -61,6 +65,10 @@ struct MachineSetup {
   std::vector<std::string> accepted_syscalls{};  ///< unsupported uses of these are not among Machine::gaps()
   /// By program name, up to four code addresses at which a thread yields, for busy loops that make no syscall.
   std::map<std::string, std::vector<std::uint64_t>> preemption_points{};
+  std::string root = "/";  ///< the host directory that is the root file system
+  std::string here{};      ///< a host directory that programs also see at a fixed path (sim/scenario/project_paths.hpp)
+  std::vector<std::string> search_path{};  ///< the machine's directories that `default_search_path` searches first
+  std::string snapshot{};                  ///< if set, all host paths above are resolved inside this directory
 };
 
 struct Command {
@@ -216,6 +224,8 @@ class Machine {
   std::vector<std::string> absent_calls() const;
   /// The regular files of the host that programs have opened or run, and the folders whose names were read.
   std::vector<std::string> host_files() const;
+  /// Each executed binary or script that comes from the host: its path on the machine, and the host file behind it.
+  std::set<std::pair<std::string, std::string>> programs() const;
   /// From now on, each stop is appended to `records`. Null ends that.
   void record_calls(std::vector<CallRecord>* records);
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include <set>
 #include "sim/core/types.hpp"
 #include "sim/scenario/scenario.hpp"
 
@@ -97,6 +98,8 @@ struct RunFacts {
   std::vector<ServerSpan> server_spans{};
   bool has_lasting_fault{};  ///< a fault that lasts, such as a loss or a full disk, has begun and has not ended
   std::vector<MissingFeature> missing_features{};
+  /// Each binary or script that a machine executed: its path on the machine, and the host file behind it.
+  std::set<std::pair<std::string, std::string>> programs{};
 };
 
 /// How often things happened.

@@ -97,6 +97,7 @@ struct MachineGroup {
   HistoryRules history{};
   std::vector<std::string> accepted_syscalls{};  ///< unsupported uses of these do not make a violation inconclusive
   std::map<std::string, std::vector<std::uint64_t>> preemption_points{};  ///< code addresses, by program name
+  std::string root{};  ///< the directory that is the root file system, with placeholders; empty: that of the host
   bool operator==(const MachineGroup&) const = default;
 };
 
@@ -110,6 +111,11 @@ struct HostFacts {
   std::string configuration{};                     ///< the hash of the scenario's commands and settings
   /// How many variations of the run were tried when it was saved, and how many of them failed too.
   std::uint32_t nearby_runs = 0, nearby_failures = 0;
+  std::string directory{};  ///< where "here" of the first group was, so that `files` and `path` can follow a move
+  // `faultline pack` sets the rest.
+  std::string snapshot{};  ///< the directory that replaces the host's file system, relative to that "here"
+  std::map<std::string, std::string> environment{};  ///< values for {env NAME}, which override those of the shell
+  std::string digest{};                              ///< of the packed run
   bool operator==(const HostFacts&) const = default;
 };
 

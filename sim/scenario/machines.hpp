@@ -28,6 +28,7 @@ struct PlacedMachine {
   std::uint32_t address = 0;  ///< of IPv4, in the byte order of the host
   std::uint32_t index = 0;    ///< in its group
   const MachineGroup* group = nullptr;
+  const HostFacts* host = nullptr;
 };
 
 /// Returns the machines in the order of their ids. They point into the scenario.
@@ -42,9 +43,8 @@ std::string dotted_address(std::uint32_t address);
 /// The value of Scenario::protocol that follows from the machines.
 Protocol protocol_of_machines(std::span<const PlacedMachine>);
 
-/// The PATH of a machine whose "environment" has none: the usual folders, and then the PATH of Faultline.
-/// Even its length changes a run. So a saved run keeps its own, unless one of its files is gone, as on another
-/// computer.
+/// The host directories in which a machine looks for programs, unless its "environment" has a PATH: those of the
+/// shell's PATH, then the standard ones. A saved run keeps its own, unless one of its files is gone.
 std::string default_path_of_machines(const HostFacts& saved);
 
 /// The path on the host for a path of the group, such as "./server" or MachineFile::from. An absolute one stays.
@@ -61,6 +61,10 @@ std::string path_of_program(const std::string& written, const MachineGroup&);
 /// {env NAME: default}. "{{name}}" becomes "{name}". All other braces stay, and so does "${name}". Throws
 /// std::runtime_error, with a sentence for users, if a variable is not set or if a placeholder is wrong.
 std::string fill_placeholders(std::string_view text, const PlacedMachine&, std::span<const PlacedMachine> all);
+
+/// The same for a text that programs see, in which {here} is a fixed path (sim/scenario/project_paths.hpp).
+std::string fill_placeholders_on_machine(std::string_view text, const PlacedMachine&,
+                                         std::span<const PlacedMachine> all);
 
 /// Says what is wrong with the placeholders of the text. It does not look at Faultline's environment.
 std::optional<std::string> why_wrong_placeholders(std::string_view text, const PlacedMachine&,

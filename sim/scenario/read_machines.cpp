@@ -160,6 +160,7 @@ ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
                {"setup", [this, &out](Value x) { machine_setup(x, out.setup); }},
                {"environment", [this, &out](Value x) { machine_environment(x, out.environment); }},
                {"files", [this, &out](Value x) { machine_files(x, out.files); }},
+               {"root", [this, &out](Value x) { out.root = machine_text(x); }},
                {"restart", restart},
                {"cpus", whole(out.cpus, 1, most_cpus_of_machine)},
                {"finally", [this, &out](Value x) { machine_setup(x, out.final_commands); }},
@@ -329,6 +330,10 @@ void ScenarioReader::host(Value v) {
           {"files", texts(out.files, "an object from files to hashes", false)},
           {"variables", texts(out.variables, "an object from variables to hashes", false)},
           {"path", text(out.path)},
+          {"directory", text(out.directory)},
+          {"snapshot", text(out.snapshot)},
+          {"environment", texts(out.environment, "an object from variables to values", false)},
+          {"digest", text(out.digest)},
           {"configuration", text(out.configuration)},
           {"nearby_runs", whole(out.nearby_runs, 0, UINT32_MAX)},
           {"nearby_failures", whole(out.nearby_failures, 0, UINT32_MAX)}});

@@ -134,6 +134,7 @@ std::string machine_group(const MachineGroup& group) {
   if (group.stalls.one_in != 0) o.put("stalls", machine_stalls(group.stalls));
   o.put("environment", group.environment, {}, texts_by_name)
       .put("files", group.files, {}, machine_files)
+      .put("root", group.root, std::string{}, quote)
       .put("start", group.start, Duration{}, duration)
       .put("after", group.after, {}, one_text_or_list)
       .put("restart", group.restart, usual.restart, restart)
@@ -194,6 +195,10 @@ std::string host_facts(const HostFacts& host) {
       .put("files", host.files, {}, texts_by_name)
       .put("variables", host.variables, {}, texts_by_name)
       .put("path", host.path, std::string{}, quote)
+      .put("directory", host.directory, std::string{}, quote)
+      .put("snapshot", host.snapshot, std::string{}, quote)
+      .put("environment", host.environment, {}, texts_by_name)
+      .put("digest", host.digest, std::string{}, quote)
       .put("configuration", host.configuration, std::string{}, quote)
       .put("nearby_runs", host.nearby_runs, std::uint32_t{0}, whole<std::uint32_t>)
       .put("nearby_failures", host.nearby_failures, std::uint32_t{0}, whole<std::uint32_t>)
