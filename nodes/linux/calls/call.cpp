@@ -81,7 +81,7 @@ long Call::delay(Duration time, std::function<long(Call&)> then) {
 
 long Call::wait_for(const std::shared_ptr<Description>& awaited, unsigned events, bool never_waits) {
   if (never_waits || awaited->is_nonblocking()) return -EAGAIN;
-  const auto is_ready = [awaited, events] { return (awaited->events() & (events | POLLERR | POLLHUP)) != 0; };
+  const auto is_ready = [awaited, events] { return awaited->ends_wait(events); };
   const std::optional<Duration> timeout = events & POLLOUT ? awaited->send_timeout : awaited->receive_timeout;
   return timeout ? wait(is_ready, kernel.clocks.after(*timeout), -EAGAIN) : wait_or_repeat(is_ready);
 }

@@ -20,6 +20,9 @@ class Description {
   virtual ~Description() = default;
   /// POLLIN, POLLOUT and so on. epoll has the same numbers.
   virtual unsigned events() const = 0;
+  /// Whether a blocked read (POLLIN) or write (POLLOUT) can proceed. For sockets this can differ from what poll
+  /// reports.
+  virtual bool ends_wait(unsigned wanted) const { return (events() & (wanted | POLLERR | POLLHUP)) != 0; }
   /// Grows whenever Linux would wake a waiter for these events: when something arrives, when there is room again, and
   /// at an error. An edge-triggered epoll reports the description again then.
   virtual Edges edges(unsigned /*wanted*/) const { return {}; }

@@ -1,6 +1,9 @@
 // The interfaces lo and eth0, as netlink and ioctl show them.
+#include "nodes/linux/net/interfaces.hpp"
+
+#include <linux/ethtool.h>
 #include <linux/rtnetlink.h>
-#include <net/if.h>
+#include <linux/sockios.h>
 #include <net/if_arp.h>
 #include <sys/ioctl.h>
 
@@ -12,29 +15,6 @@
 
 namespace faultline::nodes::os {
 namespace {
-
-struct NetworkInterface {
-  int index;
-  std::string name;
-  std::uint32_t address;
-  std::uint8_t prefix;
-  unsigned flags;
-  std::uint16_t hardware;
-  int mtu;
-
-  bool is_loopback() const { return (flags & IFF_LOOPBACK) != 0; }
-  std::uint32_t mask() const { return ~0U << (32 - prefix); }
-  std::uint32_t broadcast() const { return is_loopback() ? 0 : address | ~mask(); }
-  std::string hardware_address() const {
-    return is_loopback() ? std::string(6, '\0') : "\x02\x42" + std::string(bytes_of(htonl(address)));
-  }
-};
-
-std::array<NetworkInterface, 2> interfaces_of(const Kernel& kernel) {
-  constexpr unsigned works = IFF_UP | IFF_RUNNING;
-  return {{{1, "lo", INADDR_LOOPBACK, 8, works | IFF_LOOPBACK, ARPHRD_LOOPBACK, 65536},
-           {2, "eth0", kernel.setup.address, 16, works | IFF_BROADCAST | IFF_MULTICAST, ARPHRD_ETHER, 1500}}};
-}
 
 std::string netlink_attribute(std::uint16_t type, std::string_view value) {
   std::string bytes(bytes_of(rtattr{static_cast<std::uint16_t>(RTA_LENGTH(value.size())), type}));
@@ -189,6 +169,9 @@ bool describe_interface(const NetworkInterface& link, unsigned long request, ifr
     case SIOCGIFMETRIC:
       entry.ifr_metric = 0;
       return true;
+    case SIOCGIFMAP:
+      std::memset(&entry.ifr_map, 0, sizeof entry.ifr_map);
+      return true;
     case SIOCGIFTXQLEN:
       entry.ifr_qlen = 1000;
       return true;
@@ -200,7 +183,27 @@ bool describe_interface(const NetworkInterface& link, unsigned long request, ifr
   }
 }
 
+/// Both interfaces behave like the loopback driver, which reports its link state but no speed or driver name.
+long answer_ethtool(Call& call, Address request) {
+  const auto command = call.tracee.get<std::uint32_t>(request);
+  if (command == ETHTOOL_GSET || command == ETHTOOL_GLINKSETTINGS || command == ETHTOOL_GDRVINFO) return -EOPNOTSUPP;
+  if (command != ETHTOOL_GLINK)
+    return call.lacks("with the SIOCETHTOOL command " + std::to_string(command), EOPNOTSUPP);
+  call.tracee.put(request, ethtool_value{command, 1});
+  return 0;
+}
+
 }  // namespace
+
+std::array<NetworkInterface, 2> interfaces_of(const Kernel& kernel) {
+  constexpr unsigned works = IFF_UP | IFF_RUNNING;
+  return {{{1, "lo", INADDR_LOOPBACK, 8, works | IFF_LOOPBACK, ARPHRD_LOOPBACK, 65536},
+           {2, "eth0", kernel.setup.address, 16, works | IFF_BROADCAST | IFF_MULTICAST, ARPHRD_ETHER, 1500}}};
+}
+
+NetworkInterface interface_for(const Kernel& kernel, std::uint32_t address) {
+  return interfaces_of(kernel)[Endpoint{address}.is_loopback() ? 0 : 1];
+}
 
 std::shared_ptr<Socket> make_netlink_socket(Network::Parts& network, int type, const Process& process) {
   return std::make_shared<NetlinkSocket>(network, type, process.id);
@@ -209,13 +212,14 @@ std::shared_ptr<Socket> make_netlink_socket(Network::Parts& network, int type, c
 long control_interfaces(Call& call, unsigned long request, Address argument) {
   if (request == SIOCGIFCONF) return list_interfaces(call, argument);
   const auto interfaces = interfaces_of(call.kernel);
-  if (ifreq unused{}; !describe_interface(interfaces[0], request, unused))
+  if (ifreq unused{}; request != SIOCETHTOOL && !describe_interface(interfaces[0], request, unused))
     return call.lacks("with the request " + name_of_socket_request(request) + " for a socket", ENOTTY);
   auto entry = call.tracee.get<ifreq>(argument);
   for (const NetworkInterface& link : interfaces) {
     const bool is_meant = request == SIOCGIFNAME ? entry.ifr_ifindex == link.index
                                                  : std::strncmp(entry.ifr_name, link.name.c_str(), IFNAMSIZ) == 0;
     if (!is_meant) continue;
+    if (request == SIOCETHTOOL) return answer_ethtool(call, reinterpret_cast<Address>(entry.ifr_data));
     describe_interface(link, request, entry);
     call.tracee.put(argument, entry);
     return 0;
