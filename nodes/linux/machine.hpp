@@ -24,13 +24,15 @@ struct Packet {
   std::uint32_t from = 0, to = 0;  ///< addresses of IPv4, in the byte order of the host
   std::uint16_t from_port = 0, to_port = 0;
   std::uint64_t sequence = 0, acknowledged = 0;
-  std::uint32_t window = 0;
+  std::uint32_t window = 0;    ///< in a Datagram: its TTL and TOS, or 0 for the defaults
   std::uint32_t checksum = 0;  ///< of all other fields
   std::string bytes{};
 };
 
 /// A file of each machine whose lines become MachineOutput::texts. Programs may truncate it, and that does nothing.
 inline constexpr std::string_view path_of_sdk_output = "/dev/antithesis";
+/// ANTITHESIS_OUTPUT_DIR: a writable directory in memory, whose sdk.jsonl is a link to path_of_sdk_output.
+inline constexpr std::string_view sdk_output_directory = "/run/antithesis";
 
 /// A value for PATH that searches MachineSetup::search_path without naming its directories, then the standard ones.
 inline constexpr std::string_view default_search_path = "/.path/0:/usr/local/bin:/usr/bin:/bin";

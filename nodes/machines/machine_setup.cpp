@@ -24,6 +24,7 @@ std::map<std::string, std::string> environment_of(const PlacedMachine& machine, 
                                                   const HostFacts& host) {
   std::map<std::string, std::string> variables = default_variables_of_machine(machine.name, host);
   variables["ANTITHESIS_SDK_LOCAL_OUTPUT"] = nodes::path_of_sdk_output;
+  variables["ANTITHESIS_OUTPUT_DIR"] = nodes::sdk_output_directory;
   for (const auto& [name, value] : machine.group->environment) variables[name] = fill_placeholders(value, machine, all);
   return variables;
 }

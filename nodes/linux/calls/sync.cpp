@@ -1,10 +1,12 @@
 // Calls that wait for the disk.
 #include "nodes/linux/calls/paths.hpp"
+#include "nodes/linux/files/sdk_output.hpp"
 
 namespace faultline::nodes::os {
 namespace {
 
 long sync_one_file(Call& call) {
+  if (dynamic_cast<const SdkOutput*>(usable_description(call).get())) return 0;  // programs expect a regular file
   const InodePtr inode = usable_file(call, EINVAL)->inode;
   if (inode->volume == Volume::MadeUp) return -EINVAL;
   return files_of(call).disk.sync(call, {.inode = inode, .is_for_data = call.number == SYS_fdatasync});

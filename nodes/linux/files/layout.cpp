@@ -98,6 +98,9 @@ InodePtr FileTree::lay_out() {
   const InodePtr devices = own_folder(root, "dev", 0755, Volume::MadeUp);
   own_folder(devices, "shm", 01777, Volume::Memory);
   make_up_dev(*this, devices);
+  const InodePtr sdk_link = make(S_IFLNK | 0777, Volume::Memory);
+  sdk_link->target = path_of_sdk_output;
+  place(std::string(sdk_output_directory) + "/sdk.jsonl", sdk_link);
   make_up_etc(*this, kernel_, host_folder("etc"));
   make_up_proc(*this, kernel_, own_folder(root, "proc", 0555, Volume::MadeUp));
   make_up_sys(*this, kernel_, own_folder(root, "sys", 0555, Volume::MadeUp));
