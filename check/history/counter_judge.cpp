@@ -260,7 +260,7 @@ CollectionVerdict judge_counter(const History& history, const std::vector<std::s
   std::vector<std::size_t> operations;
   for (const std::size_t i : all)
     if (is_add(history.operations[i]) || history.operations[i].outcome == Outcome::Returned) operations.push_back(i);
-  const std::int64_t initial = history.initial ? *history.initial->as<std::int64_t>() : 0;
+  const std::int64_t initial = history.initial && !history.initial->nil() ? *history.initial->as<std::int64_t>() : 0;
   CollectionVerdict result;
   if (!counter_judge::is_plain(history, operations, initial)) return result;
   const bool only_grows = std::ranges::none_of(operations, [&](std::size_t i) {

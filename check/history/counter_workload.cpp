@@ -35,7 +35,9 @@ struct Amounts {
   std::int64_t all = 0;
 };
 
-std::int64_t initial_of(const History& history) { return history.initial ? *history.initial->as<std::int64_t>() : 0; }
+std::int64_t initial_of(const History& history) {
+  return history.initial && !history.initial->nil() ? *history.initial->as<std::int64_t>() : 0;
+}
 
 /// A counter that refuses all adds has shown nothing, although its reads are right.
 bool has_counted(const History& history, const std::vector<std::size_t>& operations) {

@@ -64,6 +64,7 @@ std::optional<Format> guess_format(std::string_view text, std::string_view file)
   if (start.find(" jepsen.") != start.npos) return Format::EtcdLog;  // whose events come later
   if (const std::size_t brace = start.find('{'); brace != start.npos)
     if (const auto format = format_of_key(start.substr(brace + 1))) return format;
+  if (file.ends_with(".gz")) file.remove_suffix(3);
   if (file.ends_with(".edn")) return Format::Edn;
   if (file.ends_with(".jsonl") || file.ends_with(".ndjson") || file.ends_with(".json")) return Format::Jsonl;
   if (file.ends_with(".log")) return Format::EtcdLog;

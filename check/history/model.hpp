@@ -156,8 +156,13 @@ template <class M> std::vector<Value> touches(const Operation& o) {
   else return {o.key};
 }
 template <class M> bool observes(const Operation& o) {
-  if constexpr (requires { M::observes(o); }) return M::observes(o);
-  else return std::ranges::find(M::functions, o.function, &Function::name)->returns != Returns::Nothing;
+  if constexpr (requires { M::observes(o); }) {
+    return M::observes(o);
+  } else {
+    const auto f = std::ranges::find(M::functions, o.function, &Function::name);
+    // A workload may add functions to its object. Those without an argument, such as drain, are reads.
+    return f == std::end(M::functions) ? o.argument.nil() : f->returns != Returns::Nothing;
+  }
 }
 
 template <class M> std::string_view wanted(std::string_view function, const Value& argument) {

@@ -90,7 +90,7 @@ std::optional<Value> KeyValue::apply(const Operation& o) {
 bool Counter::start(const Value& initial, const Value&) {
   const auto* number = initial.as<std::int64_t>();
   if (number) sum = *number;
-  return number;
+  return number || initial.nil();
 }
 
 std::optional<Value> Counter::apply(const Operation& o) {

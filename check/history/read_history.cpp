@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <sstream>
 
 #include "check/history/error_words.hpp"
 #include "check/history/etcd_model.hpp"
 #include "check/history/event_source.hpp"
+#include "check/history/read_input.hpp"
+#include "check/history/workloads.hpp"
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/json_text.hpp"
 
@@ -268,7 +269,8 @@ class Assembly {
     const Function* f = model_.find(event.function);
     if (f && f->takes == Takes::Nothing) event.value = {};  // some histories put a read's result into its invocation
     if (f && takes_steps(f->takes) && are_steps(event.value)) tidy_steps(event.value, true);
-    if (auto wrong = model_.unfit(event.function, event.value)) return complain(event, *std::move(wrong));
+    if (auto wrong = model_.unfit(event.function, event.value))
+      return complain(event, *wrong + workload_hint(model_, event.function));
     const std::uint64_t client = event.client ? *event.client : free_client();
     const auto [at, fresh] = open_.try_emplace(client, history_.operations.size());
     if (!fresh)
@@ -304,6 +306,7 @@ class Assembly {
     if (f.returns == Returns::Nothing) event.value = {};
     else if (f.returns == Returns::Success && !event.value.as<bool>()) event.value = true;
     else if (event.unreadable) return complain_of_value(event);
+    if (f.name == "read" && event.value.nil()) event.value = value_of_absent_object(model_);
     if (takes_steps(f.takes)) {
       if (!may_answer(event.value, history_.operations[operation].argument))
         return complain(event, "found an answer with the value " + json_text::shorten(to_text(event.value), 60) +
@@ -357,8 +360,9 @@ std::optional<EventOrder> event_order_named(std::string_view name) {
 }
 Fail usual_fail(Format format) { return format == Format::EtcdLog ? Fail::Refused : Fail::Absent; }
 
-std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, const std::string& file,
-                                                         const Model& model, const ReadingOptions& options) {
+std::variant<Reading, std::vector<Problem>> read_uncompressed_history(std::istream& bytes, const std::string& file,
+                                                                      const Model& model,
+                                                                      const ReadingOptions& options) {
   TextStream text(bytes, StrayBytes::Keep);  // because the other lines of a log may have any bytes
   TextWindow window(text);
   window.grow();
@@ -384,14 +388,6 @@ std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, co
   if (model.name == EtcdStore::name) narrow_unanswered_requests(reading.history);
   reading.remarks = std::move(findings.remarks);
   return reading;
-}
-
-std::variant<History, std::vector<Problem>> read_history(std::string_view text, const std::string& file, Format format,
-                                                         const Model& model, std::optional<Fail> fail) {
-  std::istringstream bytes{std::string(text)};
-  auto read = read_history(bytes, file, model, {.format = format, .fail = fail});
-  if (auto* reading = std::get_if<Reading>(&read)) return std::move(reading->history);
-  return std::get<1>(std::move(read));
 }
 
 }  // namespace faultline::history

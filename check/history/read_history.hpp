@@ -52,7 +52,7 @@ struct Reading {
 };
 
 /// Returns the history, or at most 20 problems. `bytes` has any encoding of sim/core/text_file.hpp, and any length.
-/// Memory grows with the operations and their values, and not with the other members of events.
+/// It may be gzipped. Memory grows with the operations and their values, and not with the other members of events.
 std::variant<Reading, std::vector<Problem>> read_history(std::istream& bytes, const std::string& file, const Model&,
                                                          const ReadingOptions& = {});
 

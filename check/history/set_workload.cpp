@@ -12,8 +12,6 @@
 namespace faultline::history {
 namespace set_workload {
 
-constexpr std::size_t most_named = 10;
-
 struct Member {
   bool is_initial = false;
   const Operation* first_add = nullptr;  ///< of those that did not fail
@@ -59,10 +57,6 @@ class Replicas {
   static void witness(Member& member, const Operation& o) {
     if (!member.witness || o.returned.order < member.witness->returned.order) member.witness = &o;
   }
-  void blame(std::string_view kind, const Value& element, std::size_t read, const auto& story) {
-    Breach& breach = result_.blame(kind, read, [&] { return brief_text(element) + story(); });
-    if (breach.elements.size() < most_named) breach.elements.push_back(element);
-  }
 
   /// As in Jepsen, nil is an empty set.
   void collect_read(std::size_t read) {
@@ -81,7 +75,8 @@ class Replicas {
       witness(member, o);
       if (member.reads.empty() || member.reads.back() != place) member.reads.push_back(place);
       else if (duplicated_.insert(&member).second)
-        blame("duplicated", element, read, [&] { return " is duplicated: " + call_text(o) + " has it twice."; });
+        result_.blame_element("duplicated", element, read,
+                              [&] { return " is duplicated: " + call_text(o) + " has it twice."; });
     }
   }
 
@@ -89,7 +84,7 @@ class Replicas {
     const Operation* witness = member.is_initial ? nullptr : member.witness;
     if (!member.is_initial && !witness) return;  // its add has no answer, and may never have taken effect
     if (witness && (!member.first_add || witness->precedes(*member.first_add))) {
-      blame("invented", element, static_cast<std::size_t>(witness - history_.operations.data()), [&] {
+      result_.blame_element("invented", element, static_cast<std::size_t>(witness - history_.operations.data()), [&] {
         return " is invented: " + call_text(*witness) + " has it, but " +
                (member.first_add ? "it was sent only later." : "no client sent it, or only in operations that failed.");
       });
@@ -105,7 +100,7 @@ class Replicas {
     ++result_.judged;
     const auto lacks = [&](std::uint32_t place) { return !std::ranges::binary_search(member.reads, place); };
     const auto lacking = [&](std::string_view kind, const char* what, const char* which, std::uint32_t place) {
-      blame(kind, element, reads_[place], [&] {
+      result_.blame_element(kind, element, reads_[place], [&] {
         const std::string known = witness
                                       ? call_text(*witness) + (witness->function == "read" ? " had it" : " added it")
                                       : "it was there at first";

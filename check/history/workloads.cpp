@@ -13,6 +13,8 @@ constexpr Function read{"read", Takes::Nothing, Returns::Value, true}, broadcast
     transfer{"transfer", Takes::Value, Returns::Success};
 constexpr Function of_set_full[] = {{"add", Takes::Value}, read}, of_broadcast[] = {broadcast, read},
                    of_bank[] = {transfer, read};
+constexpr Function of_total_queue[] = {
+    Queue::functions[0], Queue::functions[1], {"drain", Takes::Nothing, Returns::Value}};
 
 struct Row {
   std::string_view name;
@@ -30,7 +32,8 @@ constexpr Row counter_bounds{"counter-bounds", Counter::name, Counter::functions
                              "no read returned, or no add took effect"};
 constexpr Row pn_counter{"pn-counter", Counter::name, Counter::functions, "each final read is a possible sum",
                          "no read with :final? true returned, or no add took effect"};
-constexpr const Row* with_own_name[] = {&set_full, &broadcasts, &counter_bounds, &pn_counter};
+constexpr Row total_queue{"total-queue", Queue::name, of_total_queue, none_lost, "no enqueue was acknowledged"};
+constexpr const Row* with_own_name[] = {&set_full, &broadcasts, &counter_bounds, &pn_counter, &total_queue};
 
 const Row* named(std::string_view name) {
   if (find_model(name)) return nullptr;  // a program has made a model of its own known by this name
@@ -57,7 +60,8 @@ const Row* of_history(const History& history, const Model& model, const BankRule
 }
 
 WorkloadVerdict judge(const Row& row, const History& history, const BankRules& rules) {
-  WorkloadVerdict result{.workload = row.name, .unit = row.object == Set::name ? "element" : "read"};
+  const bool has_elements = row.object == Set::name || row.object == Queue::name;
+  WorkloadVerdict result{.workload = row.name, .unit = has_elements ? "element" : "read"};
   OperationsByKey by_key;
   for (std::size_t i = 0; i < history.operations.size(); ++i) {
     const Operation& o = history.operations[i];
@@ -70,6 +74,7 @@ WorkloadVerdict judge(const Row& row, const History& history, const BankRules& r
   if (&row == &bank) judge_bank(history, by_key, rules, result);
   else if (&row == &counter_bounds) judge_counter_bounds(history, by_key, result);
   else if (&row == &pn_counter) judge_final_counts(history, by_key, result);
+  else if (&row == &total_queue) check_total_queue(history, by_key, result);
   else judge_converging_set(history, by_key, result);
   std::ranges::stable_sort(result.breaches, {}, &Breach::read);
   if (!result.breaches.empty()) {
@@ -110,6 +115,21 @@ std::optional<Model> file_model(std::string_view name) {
     model.functions = of_bank;
   }
   return model;
+}
+
+Value value_of_absent_object(const Model& model) {
+  const auto* row = workload_table::named(model.name);
+  const std::string_view object = row ? row->object : model.name;
+  if (object == Counter::name) return 0;
+  return object == Set::name ? Value(Value::List{}) : Value();
+}
+
+std::string workload_hint(const Model& model, std::string_view function) {
+  if (model.find(function)) return "";
+  for (const auto* row : workload_table::with_own_name)
+    if (row->object == model.name && std::ranges::count(row->functions, function, &Function::name) > 0)
+      return "; for " + std::string(function) + ", use the model " + std::string(row->name);
+  return "";
 }
 
 std::optional<WorkloadVerdict> judge_workload(const History& history, const Model& model, const BankRules& rules) {

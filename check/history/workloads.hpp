@@ -4,6 +4,7 @@
 //     set-full, broadcast   a read may be stale, but the set loses no element
 //     counter-bounds        a read lies between the sum of the adds that are done and of those that have begun
 //     pn-counter            a final read has all adds that are done, and some of those without answer
+//     total-queue           each enqueued element is delivered at least once, in any order
 //
 // Each key is judged by itself, in time N log N. Only pn-counter takes longer, if the possible sums have many gaps.
 #pragma once
@@ -24,6 +25,9 @@ struct BankRules {
   bool allows_negative = false;
   bool are_given() const { return total || accounts || allows_negative; }
 };
+
+/// The text of a value, cut to the length that fits into a sentence.
+std::string brief_text(const Value&);
 
 /// All errors of one kind.
 struct Breach {
@@ -51,6 +55,13 @@ struct WorkloadVerdict {
     ++breach->count;
     return *breach;
   }
+  /// Counts an error about an element of a set or queue. The element's text precedes the story.
+  template <class Story>
+  void blame_element(std::string_view kind, const Value& element, std::size_t read, const Story& story) {
+    constexpr std::size_t most_named = 10;  // these fit on a line
+    Breach& breach = blame(kind, read, [&] { return brief_text(element) + story(); });
+    if (breach.elements.size() < most_named) breach.elements.push_back(element);
+  }
 };
 
 /// The names of models(), and those of the workloads.
@@ -58,6 +69,12 @@ std::vector<std::string> names_of_file_models();
 /// The model with which a file is read; nothing if there is none of this name. Beside its own functions, a set has
 /// Maelstrom's `broadcast` and a bank has Jepsen's `read`. So ask judge_workload() before linearizable().
 std::optional<Model> file_model(std::string_view name);
+
+/// What a read of nil means. Stores create an object at its first write, so this is 0 for a counter, an empty list for
+/// a set, and otherwise nil.
+Value value_of_absent_object(const Model&);
+/// A suffix for the error about a function that the model lacks, if a workload on the same object has that function.
+std::string workload_hint(const Model&, std::string_view function);
 
 /// Nothing if the history is one of an object, and so is to be judged for linearizability or isolation.
 std::optional<WorkloadVerdict> judge_workload(const History&, const Model&, const BankRules& = {});
@@ -71,7 +88,6 @@ void judge_bank(const History&, const OperationsByKey&, const BankRules&, Worklo
 void judge_converging_set(const History&, const OperationsByKey&, WorkloadVerdict&);
 void judge_counter_bounds(const History&, const OperationsByKey&, WorkloadVerdict&);
 void judge_final_counts(const History&, const OperationsByKey&, WorkloadVerdict&);
-/// The text of a value, cut to the length that fits into a sentence.
-std::string brief_text(const Value&);
+void check_total_queue(const History&, const OperationsByKey&, WorkloadVerdict&);
 
 }  // namespace faultline::history

@@ -21,6 +21,9 @@ set_tests_properties(charts_in_browser PROPERTIES LABELS "quick;one_build" SKIP_
 add_test(NAME histories_public COMMAND test_tools [public-histories] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(histories_public PROPERTIES LABELS quick SKIP_REGULAR_EXPRESSION "skipped: ")
 
+add_test(NAME history_inputs COMMAND ${CMAKE_CURRENT_LIST_DIR}/history_inputs.py $<TARGET_FILE:faultline>)
+set_tests_properties(history_inputs PROPERTIES LABELS quick)
+
 add_test(NAME machines_on_command_line COMMAND ${CMAKE_CURRENT_LIST_DIR}/machines.py $<TARGET_FILE:faultline>)
 set_tests_properties(machines_on_command_line PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)
 

@@ -14,7 +14,8 @@ bool is_one_of_several_clients(const std::string& file) {
   std::error_code ignored;
   const fs::path path = fs::absolute(file, ignored).lexically_normal(), client = path.parent_path();
   const auto is_client = [](const fs::path& folder) { return folder.filename().string().starts_with("client-"); };
-  if (path.filename() != "operations.json" || !is_client(client)) return false;
+  const fs::path name = path.extension() == ".gz" ? path.stem() : path.filename();
+  if (name != "operations.json" || !is_client(client)) return false;
   for (const fs::directory_entry& other : fs::directory_iterator(client.parent_path(), ignored))
     if (other.path() != client && is_client(other.path()) && fs::exists(other.path() / path.filename(), ignored))
       return true;

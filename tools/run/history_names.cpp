@@ -27,7 +27,7 @@ std::vector<std::string> models_that_fit(MachineWorkload::Kind kind) {
     case MachineWorkload::Kind::Counter:
       return {"counter", "counter-bounds", "pn-counter"};
     case MachineWorkload::Kind::Queue:
-      return {"queue"};
+      return {"queue", "total-queue"};
     case MachineWorkload::Kind::ListAppend:
       return {"list-append"};
   }
