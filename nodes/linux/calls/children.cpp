@@ -58,6 +58,12 @@ long wait_with_status(Call& call) {
   const int id = call.integer(0), options = call.integer(2);
   if (options & ~options_of_all_waits) return -EINVAL;
   if (id == INT_MIN) return -ESRCH;
+  Thread* const traced = call.kernel.find_thread(id);
+  if (traced && traced->traced_by == call.process.id && traced->has_unreported_stop) {
+    traced->has_unreported_stop = false;
+    if (call.args[1] != 0) call.tracee.put(call.args[1], W_STOPCODE(SIGSTOP));
+    return id;
+  }
   WantedChildren wanted{call.process.id, P_PGID, id == 0 ? call.process.group : std::abs(id), options | WEXITED};
   if (id > 0) wanted.kind = P_PID;
   if (id == -1) wanted.kind = P_ALL;

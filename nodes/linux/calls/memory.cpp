@@ -72,6 +72,12 @@ long map_memory(Call& call) {
   return result;
 }
 
+long sys_mmap(Call& call) {
+  const long result = map_memory(call);
+  if (result == -ENOMEM && (call.args[3] & MAP_HUGETLB) == 0) call.kernel.tracer->note_denied_memory(call.process);
+  return result;
+}
+
 /// Returns 0 if all pages of the range are mapped, and else -EINVAL or -ENOMEM. It changes nothing.
 long check_mapped_range(Call& call, Address from, std::uint64_t size) {
   return call.tracee.run(SYS_msync, {from, size, MS_ASYNC});
@@ -176,7 +182,7 @@ long map_real_file(Call& call, const std::string& real_path, bool is_writable, A
 }
 
 Handlers memory_calls() {
-  return {{SYS_mmap, map_memory},
+  return {{SYS_mmap, sys_mmap},
           {SYS_msync, sync_memory},
           {SYS_madvise, advise_memory},
           {SYS_mlock, lock_memory},

@@ -58,6 +58,8 @@ long clone_thread_or_process(Call& call, Arguments args) {
   constexpr std::uint32_t simulated = CSIGNAL | CLONE_PARENT | CLONE_VFORK | CLONE_PARENT_SETTID | CLONE_CHILD_SETTID |
                                       CLONE_CHILD_CLEARTID | CLONE_DETACHED | CLONE_UNTRACED | CLONE_PTRACE | CLONE_IO;
   constexpr std::uint32_t real = of_threads | CLONE_VM | CLONE_SETTLS | CLONE_SYSVSEM;
+  // The helper of LeakSanitizer runs while all threads are suspended, so it cannot tell a copied descriptor table.
+  if (args[0] == (CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_UNTRACED)) args[0] = CLONE_VM;
   const auto flags = static_cast<std::uint32_t>(args[0]);
   const bool is_thread = (flags & CLONE_THREAD) != 0;
   if ((is_thread && !(flags & CLONE_SIGHAND)) || ((flags & CLONE_SIGHAND) && !(flags & CLONE_VM))) return -EINVAL;
@@ -100,13 +102,9 @@ long set_address_of_thread_id(Call& call) {
   return call.thread.id;
 }
 
-// A thread that yields again and again waits for something. Pauses let that time pass with few stops.
 long yield_to_other_threads(Call& call) {
-  constexpr int yields_without_pause = 100, most_microseconds = 1000;
   call.kernel.scheduler->end_turn();
-  int& yields = call.thread.yields;
-  yields = std::min(yields + 1, yields_without_pause + most_microseconds);
-  return call.delay((yields - yields_without_pause) * 1us, [](Call&) { return 0L; });
+  return 0;
 }
 
 }  // namespace

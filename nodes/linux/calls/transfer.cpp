@@ -1,6 +1,7 @@
 // transfer.cpp: reading and writing, for any description.
 #include "nodes/linux/calls/transfer.hpp"
 
+#include "nodes/linux/kernel/sanitizers.hpp"
 #include "nodes/linux/kernel/signals.hpp"
 
 namespace faultline::nodes::os {
@@ -37,6 +38,8 @@ long write_from_pieces(Call& call, const std::shared_ptr<Description>& target, c
     } catch (const Errno& error) {
       return end_write(call, *target, -error.number);
     }
+    if (auto summary = sanitizer_summary(bytes))
+      call.kernel.output.sanitizer_reports.push_back({call.process.name, std::move(*summary)});
     const long result = target->write(bytes);
     if (result < 0 && result != -EAGAIN) return end_write(call, *target, result);
     if (result > 0) done += result;

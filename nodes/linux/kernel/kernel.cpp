@@ -19,10 +19,10 @@ Kernel::Kernel(MachineSetup given)
 
 Kernel::~Kernel() { kill_all_processes(*this); }
 
-void Kernel::note_gap(const std::string& sentence) {
+void Kernel::note_gap(const std::string& sentence, const std::string& advice) {
   constexpr std::size_t most_gaps = 100;
-  if (gaps.size() >= most_gaps || std::ranges::find(gaps, sentence) != gaps.end()) return;
-  gaps.push_back(sentence);
+  if (gaps.size() >= most_gaps || !gaps_without_advice.insert(sentence).second) return;
+  gaps.push_back(advice.empty() ? sentence : sentence + "; " + advice);
   output.gaps.push_back(sentence);
 }
 
@@ -40,6 +40,7 @@ Process* Kernel::find_process(int id) {
 }
 
 Process* Kernel::find_process_of_thread(int id) {
+  if (id == init.id) return &init;
   if (Thread* const thread = find_thread(id)) return &thread->process;
   Process* const process = find_process(id);
   return process && !process->is_zombie ? process : nullptr;

@@ -18,7 +18,8 @@ struct Kernel {
   ~Kernel();
 
   /// Notes that the simulation differs from Linux here. The sentence has no end, and it is noted once.
-  void note_gap(const std::string& sentence);
+  /// `advice` is appended in reports but not in the trace, so it may depend on the host.
+  void note_gap(const std::string& sentence, const std::string& advice = {});
   /// Notes that a program asked in vain for a syscall, or for a path in /proc, /sys or /dev.
   void note_missing(const std::string& name);
   /// Adds bytes that a program has handed over to the digest.
@@ -41,6 +42,7 @@ struct Kernel {
   MachineOutput output;
   std::uint64_t digest = 0;
   std::vector<std::string> gaps;
+  std::set<std::string> gaps_without_advice;
   std::set<std::string> absent_calls;  ///< see Machine::absent_calls()
   std::set<std::string> missing_features;
   std::set<int> signalled_commands;  ///< by Machine::signal_command(), which may cut their last lines
@@ -48,6 +50,14 @@ struct Kernel {
   static constexpr int first_id = 100;
   int last_id = first_id - 1;  ///< of a process or a thread
   std::uint64_t last_ticket = 0;
+  /// The parent of commands and orphans. It never runs, and is not among `processes`.
+  Process init{.id = 1,
+               .parent = 0,
+               .group = 1,
+               .session = 1,
+               .name = "init",
+               .program = "/sbin/init",
+               .arguments = {"/sbin/init"}};
 
   // A part may use those above it in its constructor and its destructor.
   const std::unique_ptr<FileSystem> files;

@@ -67,6 +67,8 @@ void add_end_to_output(Kernel& kernel, const Process& zombie, int status) {
 void make_zombie(Kernel& kernel, Process& process) {
   end_real_process(kernel, process);
   destroy_ended_threads(kernel);
+  for (Thread& thread : kernel.threads)
+    if (thread.traced_by == process.id) thread.traced_by = 0;
   forget_memory(process);
   process.timers.reset();
   Descriptors& descriptors = process.descriptors;

@@ -5,6 +5,7 @@
 
 #include "nodes/linux/kernel/clocks.hpp"
 #include "nodes/linux/kernel/description.hpp"
+#include "nodes/linux/kernel/polling.hpp"
 #include "nodes/linux/trace/tracee.hpp"
 
 namespace faultline::nodes::os {
@@ -88,8 +89,10 @@ struct Thread {
   Address cleared_at_end = 0, robust_list = 0;
   bool is_spinning = false;  ///< then `wait` is only a pause, and the thread is not in a call
   bool is_stalled = false;   ///< the same, but no signal ends this pause
-  int yields = 0;            ///< calls of sched_yield since its last other call
-  Duration started{};        ///< since boot
+  PollingBackoff polling{};
+  int traced_by = 0;                 ///< the process that has suspended it with PTRACE_ATTACH
+  bool has_unreported_stop = false;  ///< that process has not waited for it yet
+  Duration started{};                ///< since boot
 };
 
 }  // namespace faultline::nodes::os

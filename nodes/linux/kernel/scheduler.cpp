@@ -1,5 +1,6 @@
 #include "nodes/linux/kernel/scheduler.hpp"
 
+#include <sstream>
 #include <utility>
 
 #include "nodes/linux/calls/call.hpp"
@@ -17,6 +18,24 @@ constexpr int stops_in_turn = 16;  // on average
 
 /// CallRecord::number of the stops that are no calls.
 enum StopNumber : long { SignalStop = -1, InstructionStop = -2, SpinStop = -3, LastStop = -4 };
+
+bool is_suspended(const Thread& thread) { return thread.process.is_stopped || thread.traced_by != 0; }
+
+/// HotSpot interprets a hot loop, which makes no syscall, until one of these threads has compiled it. Nothing could
+/// preempt that loop, so these threads run first.
+bool is_jit_compiler(const Thread& thread) {
+  const std::string_view name = thread.name;
+  return name == "C1 CompilerThre" || name == "C2 CompilerThre" || name.starts_with("JVMCI");
+}
+
+std::string advice_for_long_computation(const Process& process, Address loop) {
+  std::ostringstream text;
+  text << "give it less work, or let it sleep between parts of the work";
+  if (loop != 0)
+    text << R"(. If it loops until another thread acts, add "preempt_at": ")" << process.name << ":0x" << std::hex
+         << loop << "\" to its machine";
+  return text.str();
+}
 
 /// Turns the watchdog on at the first turn, so that a machine in which no thread runs makes no real call.
 class WatchedWork {
@@ -52,7 +71,7 @@ std::optional<Time> Scheduler::run(Time limit) {
     Thread* const thread = choose_thread();
     if (!thread) {
       for (const Thread& waiting : kernel_.threads)
-        if (!waiting.process.is_stopped && waiting.wait->deadline)
+        if (!is_suspended(waiting) && waiting.wait->deadline)
           keep_earliest(wakes, kernel_.clocks.time_of(*waiting.wait->deadline));
       return wakes;
     }
@@ -90,7 +109,7 @@ std::optional<Time> Scheduler::ring_alarms() {
 }
 
 bool Scheduler::can_run(Thread& thread) {
-  if (thread.process.is_stopped) return false;
+  if (is_suspended(thread)) return false;
   if (!thread.wait) return true;
   const Wait& wait = *thread.wait;
   if (wait.deadline && kernel_.clocks.is_over(*wait.deadline)) return true;
@@ -100,7 +119,9 @@ bool Scheduler::can_run(Thread& thread) {
 }
 
 Thread* Scheduler::choose_thread() {
-  if (current_ && !current_->wait && !current_->process.is_stopped && order_.below(stops_in_turn) != 0) return current_;
+  for (Thread& thread : kernel_.threads)
+    if (is_jit_compiler(thread) && can_run(thread)) return &thread;
+  if (current_ && !current_->wait && !is_suspended(*current_) && order_.below(stops_in_turn) != 0) return current_;
   ready_.clear();
   for (Thread& thread : kernel_.threads)
     if (can_run(thread)) ready_.push_back(&thread);
@@ -110,7 +131,7 @@ Thread* Scheduler::choose_thread() {
 
 bool Scheduler::has_output() const {
   const MachineOutput& output = kernel_.output;
-  return !output.texts.empty() || !output.ends.empty() || !output.gaps.empty() ||
+  return !output.texts.empty() || !output.ends.empty() || !output.gaps.empty() || !output.sanitizer_reports.empty() ||
          std::ranges::any_of(output.packets, [](const Packet& packet) { return packet.kind != Packet::Kind::Ack; });
 }
 
@@ -143,12 +164,16 @@ void Scheduler::give_turn(Thread& thread) {
     case Turn::Kind::Instruction:
       return record(thread, InstructionStop, 0, "instruction");
     case Turn::Kind::Spins:
-      thread.is_spinning = true;
-      thread.wait = Wait{.deadline = kernel_.clocks.after(pause_of_spinner)};
+      pause(thread, pause_of_spinner);
       return record(thread, SpinStop, 0, "spins");
+    case Turn::Kind::Preempted:
+      end_turn();
+      pause(thread, thread.polling.after_yield());
+      return record(thread, SpinStop, 0, "is preempted");
     case Turn::Kind::Endless:
-      kernel_.note_gap(process.name +
-                       " computed for long without a system call, or with only a few, so Faultline ended it");
+      kernel_.note_gap(
+          process.name + " computed for long without a system call, or with only a few, so Faultline ended it",
+          advice_for_long_computation(process, turn.loop));
       break;
     case Turn::Kind::Ended:
       kernel_.note_gap("something outside the simulation ended " + process.name);
@@ -164,7 +189,6 @@ void Scheduler::make_call(Thread& thread) {
   const auto number = static_cast<long>(tracee.registers.orig_rax);
   Call call{kernel_, thread, thread.process, tracee, number, tracee.arguments()};
   const bool has_waited = call.has_waited();
-  if (number != SYS_sched_yield) thread.yields = 0;
   const std::string text = records ? text_of_call(call) : std::string();
   const long result = call.dispatch();
   if (result == Call::waits) {
@@ -179,6 +203,14 @@ void Scheduler::make_call(Thread& thread) {
   end_temporary_mask(kernel_, thread, result == -EINTR);
   if (result == Call::repeats) tracee.repeat_call(number);
   else tracee.answer(result);
+  if (has_waited) thread.polling = {};
+  else pause(thread, thread.polling.after_syscall(number, call.args, result));
+}
+
+void Scheduler::pause(Thread& thread, Duration time) {
+  if (time == Duration{}) return;
+  thread.is_spinning = true;
+  thread.wait = Wait{.deadline = kernel_.clocks.after(time)};
 }
 
 void Scheduler::make_call_with_stall(Thread& thread, Stalls::Stall stall) {

@@ -31,6 +31,7 @@ class Scheduler {
   void give_turn(Thread&);
   void make_call(Thread&);
   void make_call_with_stall(Thread&, Stalls::Stall);
+  void pause(Thread&, Duration);  ///< outside a syscall; a signal ends the pause
   void record(const Thread&, long number, long result, const std::string& text);
 
   Kernel& kernel_;

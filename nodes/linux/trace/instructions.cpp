@@ -55,7 +55,7 @@ bool answer_instruction(Tracee& tracee, std::uint64_t ticks) {
     if (has_core) registers.rcx = 0, registers.rip += 1;
   }
   registers.rip += 2;
-  registers.eflags &= ~0x1'0000ULL;  // the resume flag, which the fault has set
+  registers.eflags &= ~resume_flag;  // the fault has set it
   return true;
 }
 

@@ -34,6 +34,8 @@ std::vector<MemoryRegion> regions_of(const Tracee& tracee) {
 void read_region(const Tracee& tracee, const MemoryRegion& region, bool only_used,
                  const std::function<void(Address, std::string_view)>& use) {
   constexpr Address page = MemoryRegion::page;
+  constexpr Address shadow_size = Address{1} << 40;  // only a sanitizer maps this much, and a scan would take minutes
+  if (only_used && region.to - region.from >= shadow_size) return;
   const auto read_pages = [&](Address from, std::size_t count) {
     try {
       use(from, tracee.read(from, count * page));

@@ -10,6 +10,8 @@
 #include <cstring>
 #include <stdexcept>
 
+#include "nodes/linux/trace/cpu_profile.hpp"
+
 namespace faultline::nodes::os {
 namespace {
 
@@ -38,6 +40,15 @@ void replace_auxiliary_vector(const Tracee& tracee, Draws& random) {
         break;
       case AT_SYSINFO_EHDR:
         set(SharedLayout::vdso_address);
+        break;
+      case AT_HWCAP:
+        set(cpuid_of_profile(1, 0).edx);
+        break;
+      case AT_HWCAP2:
+        set(0);
+        break;
+      case AT_MINSIGSTKSZ:  // the largest signal frame, that of a CPU with AMX
+        set(11952);
         break;
       case AT_UID:
       case AT_EUID:

@@ -18,6 +18,7 @@
 #include <stdexcept>
 #include <vector>
 
+#include "nodes/linux/trace/host_limits.hpp"
 #include "nodes/linux/vdso/layout.hpp"
 
 namespace faultline::nodes::os {
@@ -39,6 +40,8 @@ std::vector<sock_filter> make_call_filter() {
     end(action);
   };
   constexpr std::uint32_t arguments = offsetof(seccomp_data, args);
+  const std::uint32_t allocate =
+      host_limits().on_memory.empty() ? SECCOMP_RET_ALLOW : SECCOMP_RET_TRACE | watched_allocation;
 
   load(offsetof(seccomp_data, arch));
   jump(BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0);
@@ -46,9 +49,9 @@ std::vector<sock_filter> make_call_filter() {
   load(offsetof(seccomp_data, nr));
   end_if(BPF_JGE, 0x8000'0000, SECCOMP_RET_TRACE);
   end_if(BPF_JGE, 0x4000'0000, SECCOMP_RET_TRAP);
-  for (const std::uint32_t number :
-       {SYS_munmap, SYS_mprotect, SYS_mremap, SYS_brk, SYS_rt_sigreturn, SYS_sigaltstack, SYS_arch_prctl})
+  for (const std::uint32_t number : {SYS_munmap, SYS_rt_sigreturn, SYS_sigaltstack, SYS_arch_prctl})
     end_if(BPF_JEQ, number, SECCOMP_RET_ALLOW);
+  for (const std::uint32_t number : {SYS_mprotect, SYS_mremap, SYS_brk}) end_if(BPF_JEQ, number, allocate);
 
   jump(BPF_JEQ, SYS_mmap, 0, 12);
   load(arguments + 8 + 4);  // the upper half of the size
@@ -57,7 +60,7 @@ std::vector<sock_filter> make_call_filter() {
   end_if(BPF_JGE, large_mapping, SECCOMP_RET_TRACE);
   load(arguments + 3 * 8);
   end_if(BPF_JSET, MAP_HUGETLB | MAP_LOCKED, SECCOMP_RET_TRACE);
-  end_if(BPF_JSET, MAP_ANONYMOUS, SECCOMP_RET_ALLOW);
+  end_if(BPF_JSET, MAP_ANONYMOUS, allocate);
   end(SECCOMP_RET_TRACE);
 
   jump(BPF_JEQ, SYS_madvise, 0, 6);
@@ -106,7 +109,7 @@ void forget_shell_of_user() {
     syscall(SYS_prlimit64, 0, RLIMIT_NOFILE, nullptr, &limit);
     for (rlim_t file = 0; file < std::min<rlim_t>(limit.rlim_cur, 1 << 20); ++file) syscall(SYS_close, file);
   }
-  set_soft_limit_of_child(RLIMIT_STACK, 8 << 20);  // the addresses of all mappings depend on it
+  set_soft_limit_of_child(RLIMIT_STACK, initial_stack_limit);  // the addresses of all mappings depend on it
   set_soft_limit_of_child(RLIMIT_CORE, 0);
   for (const int resource : {RLIMIT_AS, RLIMIT_DATA, RLIMIT_CPU, RLIMIT_NPROC, RLIMIT_SIGPENDING})
     set_soft_limit_of_child(resource, RLIM_INFINITY);

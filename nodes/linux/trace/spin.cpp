@@ -26,13 +26,20 @@ std::uint64_t hash_of_used_memory(const Tracee& tracee) {
   return hash;
 }
 
-/// False for an instruction that enters the kernel, and for pushf, which would store the flag of single steps.
+/// False for an instruction that enters the kernel, or that reads or writes the trap flag of single-stepping. After a
+/// step over popf or iret, Linux takes that flag for the program's own, and leaves it set.
 bool can_step_unseen(const Tracee& tracee) {
+  constexpr std::string_view prefixes = "\x26\x2e\x36\x3e\x64\x65\x66\x67\xf0\xf2\xf3";
+  constexpr std::string_view visible = "\x8e\x9c\x9d\xcc\xcd\xcf\xf1";  // mov to ss, pushf, popf, int3, int, iret, int1
+  constexpr std::string_view visible_after_escape = "\x05\x34";         // syscall, sysenter
+  constexpr char escape = 0x0f, rex = 0x40;
   try {
-    const auto first = tracee.get<std::uint8_t>(tracee.registers.rip);
-    if (first != 0x0f) return first != 0x9c && first != 0xcc && first != 0xcd && first != 0xf1;
-    const auto second = tracee.get<std::uint8_t>(tracee.registers.rip + 1);
-    return second != 0x05 && second != 0x34;
+    for (Address at = tracee.registers.rip;; ++at) {
+      const auto byte = tracee.get<char>(at);
+      if (byte == escape) return std::ranges::count(visible_after_escape, tracee.get<char>(at + 1)) == 0;
+      const bool is_prefix = (byte & 0xf0) == rex || std::ranges::count(prefixes, byte) > 0;
+      if (!is_prefix) return std::ranges::count(visible, byte) == 0;
+    }
   } catch (const Errno&) {
     return false;
   }
@@ -47,10 +54,11 @@ Spin step_to_state(Tracee& tracee, const std::string& goal, std::string& smalles
   Spin spin;
   for (int steps = 0; steps < most_steps && !spin.is_cycle && can_step_unseen(tracee); ++steps) {
     const Stop stop = tracee.step();
-    if (stop.signal != SIGTRAP) {
+    if (stop.signal != SIGTRAP || tracee.is_at_breakpoint()) {
       spin.stop = stop;
       break;
     }
+    spin.lowest_address = std::min<Address>(spin.lowest_address, tracee.registers.rip);
     const std::string state = state_of_registers(tracee);
     smallest = std::min(smallest, state);
     spin.is_cycle = state == goal;
@@ -75,7 +83,7 @@ Spin find_cycle(Tracee& tracee, int most_steps) {
   const std::uint64_t memory = hash_of_used_memory(tracee);
   std::string smallest = state_of_registers(tracee);
   if (const Spin second = step_to_state(tracee, state_of_registers(tracee), smallest); !second.is_cycle) return second;
-  if (hash_of_used_memory(tracee) != memory) return {};
+  if (hash_of_used_memory(tracee) != memory) return {.lowest_address = first.lowest_address};
   return step_to_state(tracee, smallest, unused);
 }
 

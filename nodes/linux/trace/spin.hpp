@@ -10,7 +10,8 @@ namespace faultline::nodes::os {
 
 struct Spin {
   bool is_cycle = false;
-  std::optional<Stop> stop{};  ///< a step led to this stop, and the caller must handle it
+  std::optional<Stop> stop{};           ///< a step led to this stop, and the caller must handle it
+  Address lowest_address = UINT64_MAX;  ///< of the instructions that the steps reached
 };
 
 /// For a thread that the watchdog has stopped. If it is in a cycle, it ends up in the smallest state of the cycle.

@@ -8,6 +8,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <cstring>
 #include <sstream>
 
@@ -144,7 +146,31 @@ void Tracee::detach() {
   for (int tries = 0; tries < 1000 && field_of_real_thread(id_, 3) == "R"; ++tries) usleep(100);
 }
 
+bool Tracee::set_breakpoints(const std::vector<Address>& addresses) {
+  constexpr std::size_t control_register = 7;
+  const auto set_debug_register = [&](std::size_t number, std::uint64_t value) {
+    return trace_request(PTRACE_POKEUSER, id_, offsetof(user, u_debugreg) + number * sizeof value, value) == 0;
+  };
+  if (addresses == breakpoints_) return true;
+  std::uint64_t enabled = 0;
+  for (std::size_t i = 0; i < addresses.size(); ++i) {
+    if (!set_debug_register(i, addresses[i])) return false;
+    enabled |= std::uint64_t{1} << (2 * i);
+  }
+  if (!set_debug_register(control_register, enabled)) return false;
+  breakpoints_ = addresses;
+  return true;
+}
+
+bool Tracee::is_at_breakpoint() const { return std::ranges::count(breakpoints_, registers.rip) > 0; }
+
 // ---- calls
+
+std::uint64_t Tracee::filter_data() const {
+  std::uint64_t data = 0;
+  trace_request(PTRACE_GETEVENTMSG, id_, 0, &data);
+  return data;
+}
 
 Arguments Tracee::arguments() const {
   return {registers.rdi, registers.rsi, registers.rdx, registers.r10, registers.r8, registers.r9};
@@ -215,6 +241,7 @@ long Tracee::run(long number, const Arguments& values) {
 
   if (number == SYS_execve && result == 0) {
     call_instruction_ = 0;
+    breakpoints_.clear();
     const Address handler = fault_action_->has_handler() ? SignalAction::by_default : fault_action_->handler;
     fault_action_ = std::make_shared<SignalAction>(SignalAction{.handler = handler});
     return 0;

@@ -5,10 +5,13 @@
 
 #include <csignal>
 #include <memory>
+#include <vector>
 
 #include "nodes/linux/trace/signal_action.hpp"
 
 namespace faultline::nodes::os {
+
+constexpr std::uint64_t resume_flag = 0x1'0000;  ///< in eflags: the next instruction ignores its breakpoint
 
 /// Why a thread has stopped.
 struct Stop {
@@ -47,7 +50,12 @@ class Tracee {
   bool is_spinning = false;                    ///< its last turn ended in a cycle (spin.hpp)
   std::uint64_t calls_with_trapped_cpuid = 0;  ///< that are left (instructions.hpp)
 
+  /// Sets up to four hardware breakpoints, which raise SIGTRAP. Returns false if the host cannot.
+  bool set_breakpoints(const std::vector<Address>&);
+  bool is_at_breakpoint() const;
+
   // ---- at a stop of the kind Call
+  std::uint64_t filter_data() const;  ///< SECCOMP_RET_DATA of the rule that stopped it
   Arguments arguments() const;
   /// Lets the real kernel run this call in place of the one that the thread wanted, and returns its result. It can be
   /// used several times at one stop, and at the other kinds of stop. Pending signals stay pending, and only execve
@@ -95,6 +103,7 @@ class Tracee {
   pid_t id_;
   user_regs_struct real_registers_{};  ///< as the kernel has them
   Address call_instruction_ = 0;       ///< that led to this stop, or 0
+  std::vector<Address> breakpoints_;   ///< Linux clears them in execve, and a child inherits none
   bool is_before_call_ = false;        ///< the filter has stopped it, and the call has not run
   bool is_interrupted_ = false;        ///< by the watchdog, in this turn
   bool has_ended_ = false;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "nodes/linux/files/file_system.hpp"
+#include "nodes/linux/trace/host_limits.hpp"
 #include "nodes/linux/trace/instructions.hpp"
 #include "nodes/linux/trace/random_device.hpp"
 #include "nodes/linux/trace/regions.hpp"
@@ -52,6 +53,11 @@ struct Tracer::State {
   Time watched_since{};
   std::map<int, Duration> cpu_times{};  // of processes, when they were first looked at since then
   std::uint64_t turns = 0;
+  std::map<int, Duration> stepping_times{};  // by process
+  HostLimits limits = host_limits();
+
+  /// Real CPU time without that of single-stepping, which grows with the host's load.
+  Duration computing_time_of(const Process& process) { return real_cpu_time_of(process) - stepping_times[process.id]; }
 
   /// Does the process compute so much between its calls that the simulated time nearly stands still?
   bool holds_time_back(const Process& process) {
@@ -60,7 +66,7 @@ struct Tracer::State {
       watched_since = kernel.clocks.now;
       cpu_times.clear();
     }
-    const Duration used = real_cpu_time_of(process);
+    const Duration used = computing_time_of(process);
     const Duration most = std::max<Duration>(3 * kernel.setup.longest_computation, 100ms);
     return used - cpu_times.try_emplace(process.id, used).first->second > most;
   }
@@ -79,24 +85,54 @@ struct Tracer::State {
       kernel.note_gap(name + " has a std::random_device that may use rdrand, which Faultline cannot hide on this host");
   }
 
-  /// Runs the thread until a stop that does not depend on real time. Nothing: it spins, or it computes without end.
-  std::optional<Stop> run_to_stop(Thread& thread, int signal) const {
+  void note_denied_memory(const Process& process) const {
+    if (limits.on_memory.empty()) return;
+    kernel.note_gap("the host denied " + process.name + " memory", "run Faultline without " + limits.on_memory);
+  }
+
+  /// Returns false if the stop is no watched_allocation. Otherwise the call is completed as if it had not stopped.
+  bool complete_allocation(Thread& thread) const {
+    Tracee& tracee = thread.tracee;
+    if (limits.on_memory.empty() || !tracee.is_before_call() || tracee.filter_data() != watched_allocation)
+      return false;
+    const auto number = static_cast<long>(tracee.registers.orig_rax);
+    const long result = tracee.run(number, tracee.arguments());
+    if (number == SYS_brk ? std::cmp_less(result, tracee.arguments()[0]) : result == -ENOMEM)
+      note_denied_memory(thread.process);
+    tracee.answer(result);
+    return true;
+  }
+
+  void set_preemption_points(Thread& thread) const {
+    const auto points = kernel.setup.preemption_points.find(thread.process.name);
+    if (points != kernel.setup.preemption_points.end() && !thread.tracee.set_breakpoints(points->second))
+      kernel.note_gap("the host cannot set the hardware breakpoints of \"preempt_at\" in " + thread.process.name);
+  }
+
+  /// Runs the thread until a stop that does not depend on real time. Without a stop, it spins or computes without end.
+  Spin run_to_stop(Thread& thread, int signal) {
     Tracee& tracee = thread.tracee;
     if (tracee.is_before_call()) count_call_for_cpuid(tracee);
+    set_preemption_points(thread);
     Spin spin;
     if (std::exchange(tracee.is_spinning, false) && signal == 0) spin = follow_cycle(tracee);
     std::optional<Duration> limit;
     // The search for a cycle is slow. So it comes less and less often, and only then looks for long cycles.
     for (int watchdog_ticks = 2; !spin.is_cycle && !spin.stop; watchdog_ticks = std::min(watchdog_ticks * 2, 64)) {
       const Stop stop = tracee.resume(std::exchange(signal, 0), watchdog_ticks);
-      if (stop.kind != Stop::Kind::Watchdog) return stop;
-      spin = find_cycle(tracee, 100 * watchdog_ticks);
-      const Duration used = real_cpu_time_of(thread.process);
+      if (stop.kind == Stop::Kind::Watchdog) {
+        const Duration before = real_cpu_time_of(thread.process);
+        spin = find_cycle(tracee, 100 * watchdog_ticks);
+        stepping_times[thread.process.id] += real_cpu_time_of(thread.process) - before;
+      } else if (!complete_allocation(thread)) {
+        return {.stop = stop};
+      }
+      const Duration used = computing_time_of(thread.process);
       if (!limit) limit = used + kernel.setup.longest_computation;
       if (used > *limit) break;
     }
     tracee.is_spinning = spin.is_cycle;
-    return spin.stop;
+    return spin;
   }
 
   /// Returns false if the signal is for the program.
@@ -145,7 +181,12 @@ void Tracer::begin_work() { state_->supervisor->begin_work(); }
 void Tracer::end_work() { state_->supervisor->end_work(); }
 Address Tracer::copy_to_scratch(std::string_view bytes) { return state_->shared.copy_to_scratch(bytes); }
 
-Tracee Tracer::spawn() { return spawn_isolated(state_->kernel.files->store().c_str(), &state_->shared.layout()); }
+void Tracer::note_denied_memory(const Process& process) { state_->note_denied_memory(process); }
+
+Tracee Tracer::spawn() {
+  for (const std::string& limit : state_->limits.names) state_->kernel.note_missing("more than the host's " + limit);
+  return spawn_isolated(state_->kernel.files->store().c_str(), &state_->shared.layout());
+}
 
 long Tracer::execute(Thread& thread, const std::string& real_path, const std::vector<std::string>& arguments,
                      const std::vector<std::string>& environment) {
@@ -196,13 +237,18 @@ Turn Tracer::run(Thread& thread, int signal, std::int64_t free_clock_reads) {
   layout.clock_reads = 0;
   layout.free_clock_reads = free_clock_reads;
   state_->shared.clear_scratch();
-  const std::optional<Stop> stop = state_->run_to_stop(thread, signal);
+  const auto [is_cycle, stop, loop] = state_->run_to_stop(thread, signal);
   const auto clock_reads = std::clamp<std::int64_t>(layout.clock_reads, 0, SharedLayout::clock_reads_in_turn);
   clocks.now += Duration(clock_reads * SharedLayout::cost_of_clock_read);
 
-  if (!stop) return {thread.tracee.is_spinning ? Turn::Kind::Spins : Turn::Kind::Endless};
+  if (is_cycle) return {Turn::Kind::Spins};
+  if (!stop) return {.kind = Turn::Kind::Endless, .loop = loop == UINT64_MAX ? 0 : loop};
   if (stop->kind == Stop::Kind::Call) return {Turn::Kind::Call, 0, clock_reads};
   if (stop->kind != Stop::Kind::Signal) return {Turn::Kind::Ended};
+  if (stop->signal == SIGTRAP && thread.tracee.is_at_breakpoint()) {
+    thread.tracee.registers.eflags |= resume_flag;
+    return {Turn::Kind::Preempted};
+  }
   if (state_->answer_signal(thread, stop->signal)) return {Turn::Kind::Instruction};
   return {Turn::Kind::Signal, stop->signal};
 }

@@ -17,12 +17,14 @@ struct Turn {
     Signal,       ///< it is about to get a signal
     Instruction,  ///< the tracer has answered an instruction such as rdtsc
     Spins,        ///< it waits for another thread in a loop without calls; let it go on a little later
+    Preempted,    ///< it has reached one of MachineSetup::preemption_points
     Endless,      ///< it computes without end, in a loop that has no cycle
     Ended,        ///< something outside the simulation has ended it
   };
   Kind kind;
   int signal = 0;
   std::int64_t clock_reads = 0;  ///< before a Call
+  Address loop = 0;  ///< of Endless: an instruction that the thread keeps executing, or 0. It depends on real time
 };
 
 class Tracer {
@@ -49,6 +51,8 @@ class Tracer {
   /// `free_clock_reads` of them, the next one is a call.
   Turn run(Thread&, int signal, std::int64_t free_clock_reads);
 
+  /// Call this when the host has denied memory. That is a gap if a host limit such as `ulimit -v` may be the cause.
+  void note_denied_memory(const Process&);
   /// Call this after a private mapping of code from a file, at this address.
   void prepare_code(Thread&, Address);
 

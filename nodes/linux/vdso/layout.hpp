@@ -5,7 +5,8 @@
 namespace faultline::nodes::os {
 
 struct SharedLayout {
-  static constexpr std::uint64_t vdso_address = 0x6fff'0000'0000, vdso_size = 8192;  ///< a private copy of clock.cpp
+  // ThreadSanitizer rejects mappings outside its application ranges, the highest of which begins at 0x7e80'0000'0000.
+  static constexpr std::uint64_t vdso_address = 0x7e90'0000'0000, vdso_size = 8192;  ///< a private copy of clock.cpp
   static constexpr std::uint64_t address = vdso_address + vdso_size;
   /// After so many reads of the clock a thread makes a call, so that others get a turn.
   static constexpr std::int64_t clock_reads_in_turn = 100;

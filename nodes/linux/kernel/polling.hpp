@@ -1,0 +1,28 @@
+// polling.hpp: lets simulated time pass quickly while a thread polls and finds nothing.
+//
+// A syscall takes 1 us of simulated time and about 15 us of real time, so busy polling would make a run far slower than
+// real time. Each fruitless round of a polling loop therefore takes a little longer than the one before.
+#pragma once
+#include <set>
+#include <utility>
+
+#include "nodes/linux/basics.hpp"
+
+namespace faultline::nodes::os {
+
+class PollingBackoff {
+ public:
+  /// Returns how long the thread pauses after a syscall that did not block.
+  Duration after_syscall(long number, const Arguments&, long result);
+  Duration after_yield();
+
+ private:
+  Duration after_empty_poll(long number, int object);
+  Duration end_round(Duration growth);
+
+  std::set<std::pair<long, int>> polled_;  // syscall and descriptor or PID; a repetition begins the next round
+  std::uint64_t rounds_ = 0;
+  Duration per_round_{}, owed_{};
+};
+
+}  // namespace faultline::nodes::os
