@@ -80,7 +80,7 @@ add_test(NAME docs_entries COMMAND ${CMAKE_CURRENT_LIST_DIR}/entries)
 set_tests_properties(docs_entries PROPERTIES LABELS "quick;one_build")
 
 # These pages are what the program prints.
-foreach(page scenario faults commands)
+foreach(page scenario faults commands syscalls)
   add_test(NAME ${page}_page
     COMMAND sh -c "$<TARGET_FILE:faultline> describe --page ${page} | diff docs/reference/${page}.md - >&2"
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

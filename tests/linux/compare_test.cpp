@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/syscalls.hpp"
 #include "tests/linux/cluster.hpp"
 
 namespace faultline::linux_test {
@@ -61,9 +62,24 @@ TEST_CASE("each simulated call does what the real kernel does, and the same in a
   REQUIRE(!calls.empty());
   if (chosen) return;
   std::string untested;
-  for (const auto& [number, handler] : nodes::os::all_handlers())
-    if (!calls.contains(number)) untested += " " + nodes::os::name_of_call(number);
+  for (const nodes::Syscall& call : nodes::all_syscalls()) {
+    const bool is_simulated =
+        call.support != nodes::SyscallSupport::Host && call.support != nodes::SyscallSupport::Unsupported;
+    if (is_simulated && !calls.contains(call.number)) untested.append(" ").append(call.name);
+  }
   CHECK(untested == "");
+}
+
+TEST_CASE("the table of syscalls lists exactly those with handlers as supported") {
+  std::set<long> handled;
+  for (const auto& [number, handler] : nodes::os::all_handlers()) handled.insert(number);
+  for (const nodes::Syscall& call : nodes::all_syscalls()) {
+    INFO(call.name);
+    const bool is_partial = call.support == nodes::SyscallSupport::Partial;
+    CHECK((handled.erase(call.number) > 0) == (is_partial || call.support == nodes::SyscallSupport::Full));
+    if (is_partial) CHECK(!call.caveat.empty());
+  }
+  CHECK(handled.empty());
 }
 
 }  // namespace

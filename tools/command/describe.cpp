@@ -348,8 +348,8 @@ class Describe final : public Command {
                      "A name from `faultline list`, or a common name such as 2PC or Bracha");
     add_json_flag(options, json_);
     options.flag("--schema", schema_, "Print the JSON Schema of scenario files, for editors");
-    options.option("--page", Argument::one_of("PAGE", {"scenario", "faults", "commands"}), page_,
-                   "Print a reference page as Markdown: scenario, faults or commands");
+    options.option("--page", Argument::one_of("PAGE", {"scenario", "faults", "commands", "syscalls"}), page_,
+                   "Print a reference page as Markdown: scenario, faults, commands or syscalls");
   }
 
   int run(Console& console) override {
@@ -361,6 +361,7 @@ class Describe final : public Command {
       require(words_.empty() && !json_, "--page takes neither a NAME nor --json");
       if (page_ == "scenario") print_scenario_page(console.out);
       else if (page_ == "faults") print_faults_page(console.out);
+      else if (page_ == "syscalls") print_syscalls_page(console.out);
       else print_commands_page(console.out);
       return as_expected;
     }

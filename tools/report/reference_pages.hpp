@@ -9,6 +9,7 @@ namespace faultline::tools {
 void print_scenario_page(std::ostream&);  ///< scenario.md, from the schema
 void print_faults_page(std::ostream&);    ///< faults.md, from the kinds of fault
 void print_commands_page(std::ostream&);  ///< commands.md, from the help
+void print_syscalls_page(std::ostream&);  ///< syscalls.md, from the table of the simulated kernel
 
 /// A plain text as Markdown that fits into a cell of a table. A `span` stays a span.
 std::string markdown_text(std::string_view);

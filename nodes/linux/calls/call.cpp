@@ -3,6 +3,7 @@
 #include <stdexcept>
 
 #include "nodes/linux/kernel/signals.hpp"
+#include "nodes/linux/syscalls.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -28,6 +29,17 @@ Wait first_wait_of(const Call& call, std::optional<Deadline> deadline) {
   return wait;
 }
 
+/// For a call without a handler.
+long reject_call(Call& call) {
+  const Syscall* const known = find_syscall(call.number);
+  if (known && known->support == SyscallSupport::Denied) return -EPERM;
+  if (!known || known->support != SyscallSupport::Absent) return call.lacks();
+  if (call.number == SYS_clone3 || call.number == SYS_rseq) return -ENOSYS;  // glibc probes these in every program
+  call.kernel.absent_calls.emplace(known->name);
+  call.kernel.note_missing(std::string(known->name));
+  return -ENOSYS;
+}
+
 }  // namespace
 
 long Call::dispatch() {
@@ -39,23 +51,18 @@ long Call::dispatch() {
       return then(*this);
     }
     const Handler handler = number >= 0 && number < std::ssize(table) ? table[number] : nullptr;
-    return handler ? handler(*this) : lacks();
+    return handler ? handler(*this) : reject_call(*this);
   } catch (const Errno& error) {
     return -error.number;
   }
 }
 
 long Call::lacks(const std::string& detail, int error) {
-  kernel.note_gap(process.name + " made the call " + name_of_call(number) + (detail.empty() ? "" : " " + detail) +
-                  ", which Faultline lacks");
+  const std::string name = name_of_call(number), form = detail.empty() ? name : name + " " + detail;
+  kernel.note_missing(form);
+  if (std::ranges::count(kernel.setup.accepted_syscalls, name) == 0)
+    kernel.note_gap(process.name + " made the call " + form + ", which Faultline lacks");
   return -error;
-}
-
-long refuse_as_old_kernel(Call& call) {
-  // The C library tries these in each program, and the program sees no difference.
-  const bool is_only_probed = call.number == SYS_clone3 || call.number == SYS_rseq;
-  if (!is_only_probed) call.kernel.absent_calls.insert(name_of_call(call.number));
-  return -ENOSYS;
 }
 
 long Call::wait(std::function<bool()> is_over, std::optional<Deadline> deadline, long at_deadline) {

@@ -1,7 +1,7 @@
 // call.hpp: one system call, and what its handler may do.
 //
 // A handler returns the result, or a negative error number, or throws Errno. If it has to wait, it returns
-// `call.wait(...)`, and runs again from its beginning when the wait is over. A call without a handler is a gap.
+// `call.wait(...)`, and runs again from its beginning when the wait is over. syscalls.hpp covers calls without one.
 #pragma once
 #include <sys/syscall.h>
 
@@ -82,8 +82,6 @@ struct CallHandler {
 /// file. The build lists them (cmake/linux.cmake).
 using Handlers = std::vector<CallHandler>;
 Handlers all_handlers();
-/// The handler of a call that older kernels lack. It gives ENOSYS and is no gap, but Machine::absent_calls() names it.
-long refuse_as_old_kernel(Call&);
 /// Such as "openat", or the number as text if it is unknown.
 std::string name_of_call(long number);
 /// Such as: write(7, "abc", 3)

@@ -144,7 +144,6 @@ Handlers path_calls() {
       {SYS_open, [](Call& c) { return open_path(c, here, c.args[0], c.integer(1), c.args[2]); }},
       {SYS_openat, [](Call& c) { return open_path(c, c.integer(0), c.args[1], c.integer(2), c.args[3]); }},
       {SYS_creat, [](Call& c) { return open_path(c, here, c.args[0], O_CREAT | O_WRONLY | O_TRUNC, c.args[1]); }},
-      {SYS_openat2, refuse_as_old_kernel},
       {SYS_memfd_create, make_memory_file},
       {SYS_mkdir, [](Call& c) { return make_folder_at(c, here, c.args[0], c.args[1]); }},
       {SYS_mkdirat, [](Call& c) { return make_folder_at(c, c.integer(0), c.args[1], c.args[2]); }},
