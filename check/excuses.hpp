@@ -28,4 +28,9 @@ class JudgedPosition {
 /// Makes each violation inconclusive that an excuse may have caused. If both causes fit, the reason is the gap.
 void excuse_violations(std::vector<Finding>&, std::span<const RunExcuse>);
 
+/// Fills in Finding::preceded_by of each violation. The features are in the order of the trace.
+void attach_missing_features(std::vector<Finding>&, std::span<const MissingFeature>);
+/// A sentence that names the last few of Finding::preceded_by. Empty if there are none.
+std::string note_on_missing_features(const Finding&);
+
 }  // namespace faultline

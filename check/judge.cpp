@@ -341,6 +341,7 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
   progress_->judge(all, run);
   add_mark_findings(marks_, run, all);
   all.push_back(readable(run));
+  attach_missing_features(all, run.missing_features);
   excuse_violations(all, run.excuses);
   return all;
 }

@@ -90,6 +90,8 @@ std::variant<int, std::string> Computer::start(const Context& ctx, std::uint32_t
 nodes::MachineOutput Computer::go_on(Context& ctx) {
   nodes::MachineOutput output = at(ctx).go_on();
   note_excuses();
+  for (const std::string& name : output.missing_features)
+    missing_features_.push_back({name_, name, run_.current_record()});
   for (const std::string& gap : output.gaps) ctx.note("[" + gap + "]");
   for (const auto& event : output.events) ctx.note(note_about_event(event));
   if (output.wakes) wake_at(ctx, *output.wakes);
@@ -112,8 +114,7 @@ void Computer::wake_at(Context& ctx, Time wanted) {
 }
 
 void Computer::add_gap(std::string sentence) {
-  run_.add_excuse(RunExcuse::Cause::Gap, sentence);
-  gaps_.push_back(std::move(sentence));
+  gaps_.push_back({RunExcuse::Cause::Gap, run_.now(), run_.current_record(), std::move(sentence)});
 }
 
 void Computer::note_excuses() {
@@ -149,7 +150,9 @@ std::uint32_t Computer::flip_disk_bits(std::uint32_t count, Draws draws) {
 }
 
 void Computer::add_facts(RunFacts& facts) const {
-  facts.gaps.insert(facts.gaps.end(), gaps_.begin(), gaps_.end());
+  for (const RunExcuse& gap : gaps_) facts.gaps.push_back(gap.text);
+  if (!gaps_.empty() && can_affect_verdict()) facts.excuses.insert(facts.excuses.end(), gaps_.begin(), gaps_.end());
+  facts.missing_features.insert(facts.missing_features.end(), missing_features_.begin(), missing_features_.end());
   for (std::string& file : machine_.host_files()) facts.host_files.push_back(std::move(file));
   for (const std::string& call : machine_.absent_calls()) facts.absent_calls.push_back(call);
 }

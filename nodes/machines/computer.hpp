@@ -66,6 +66,8 @@ class Computer : public Equipment {
   static Computer& add(const Context&, std::unique_ptr<Computer>);
   /// Sets a timer whose handler calls wake().
   virtual void set_timer(Context&, Duration after, const MachineWake&) const = 0;
+  /// If not, its gaps excuse no violation.
+  virtual bool can_affect_verdict() const { return true; }
 
   EquipmentOfRun& run_;
   const std::string name_;
@@ -73,7 +75,8 @@ class Computer : public Equipment {
   std::set<Time> timers_;            // that have not fired
   std::set<std::uint32_t> started_;  // the commands that have ever started
   Duration wall_ahead_{};
-  std::vector<std::string> gaps_;
+  std::vector<MissingFeature> missing_features_;
+  std::vector<RunExcuse> gaps_;
   std::size_t gaps_of_machine_ = 0;  // how many of Machine::gaps() are in `gaps_`
 };
 

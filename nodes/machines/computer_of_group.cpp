@@ -10,7 +10,10 @@ namespace faultline {
 
 ComputerOfGroup::ComputerOfGroup(EquipmentOfRun& run, const nodes::MachineSetup& setup)
     : Computer(run, setup),
-      group_(group_of_process(run.scenario(), process_at_address(setup.address))) {}
+      group_(group_of_process(run.scenario(), process_at_address(setup.address))),
+      process_(process_at_address(setup.address)) {
+  is_witness = group_.workload || !group_.history.model.empty();
+}
 
 ComputerOfGroup* ComputerOfGroup::find(const EquipmentOfRun& all, ProcessId p) {
   return dynamic_cast<ComputerOfGroup*>(all.find(p));
@@ -23,6 +26,7 @@ void ComputerOfGroup::set_timer(Context& ctx, Duration after, const MachineWake&
 void ComputerOfGroup::give_up(Context& ctx, const std::string& why) {
   const std::string gap = name() + " " + why;
   add_gap(gap);
+  is_witness = true;
   ctx.note("[" + gap + "]");
   end_span(true);
   has_lost_programs = true;
@@ -72,6 +76,24 @@ void ComputerOfGroup::note_failed_disk(const std::string& fault) {
   if (std::ranges::count(group_.tolerated, fault) > 0) return;
   if (!std::exchange(has_failed_disk_, true))
     run().add_excuse(RunExcuse::Cause::Disk, "a disk failed or lost data, on " + name());
+}
+
+/// True if a chain of packets connects the machine with a witness. Direction and time do not matter, because an
+/// unsupported syscall may be the reason why a response was never sent.
+bool ComputerOfGroup::can_affect_verdict() const {
+  std::set<ProcessId> connected{process_};
+  for (std::vector<const ComputerOfGroup*> open{this}; !open.empty();) {
+    const ComputerOfGroup* const machine = open.back();
+    open.pop_back();
+    if (machine->is_witness) return true;
+    for (const auto& [p, _] : run().all()) {
+      const ComputerOfGroup* const other = find(run(), p);
+      const bool is_peer =
+          other && (machine->destinations.contains(p) || other->destinations.contains(machine->process_));
+      if (is_peer && connected.insert(p).second) open.push_back(other);
+    }
+  }
+  return false;
 }
 
 void ComputerOfGroup::add_facts(RunFacts& facts) const {

@@ -39,14 +39,19 @@ class ComputerOfGroup final : public Computer {
   std::set<std::uint32_t> ended_finals{};
   std::shared_ptr<const workloads::WorkloadPlan> workload{};  ///< null if the machine runs programs
   std::uint64_t requests_made = 0;                            ///< by its workload
+  /// A violation can rest on its output: a history, an assertion, a forbidden line or a failed program.
+  bool is_witness = false;
+  std::set<ProcessId> destinations{};  ///< of its packets
 
  private:
   void set_timer(Context&, Duration after, const MachineWake&) const override;
   void note_excuses() override;
   void note_failed_disk(const std::string& fault);
+  bool can_affect_verdict() const override;
   void end_span(bool was_stopped);
 
   const MachineGroup& group_;
+  const ProcessId process_;
   bool has_failed_disk_ = false;
   Time last_upgrade_{};
   std::vector<ServerSpan> spans_;

@@ -22,11 +22,12 @@ template <class P> struct MachineOfPort {
                                                     : "Runs unmodified programs of Linux in simulated time."};
   using Messages = IpPacket::All;
   using Timers = types<MachineWake, MachineTimer::Begin, MachineTimer::Again, MachineTimer::Agenda>;
-  using Reports = types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended,
-                        MachineReport::WroteWrongMark, MachineReport::WasGivenUp, MachineReport::DaemonEnded,
-                        MachineReport::ChildCrashed, MachineReport::Waits, MachineReport::BecameReady,
-                        MachineReport::BeganUpgrade, MachineReport::Upgraded, MachineReport::WroteForbiddenText,
-                        HistoryReport::Declared, HistoryReport::Line, HistoryReport::CommandEnded>;
+  using Reports =
+      types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended, MachineReport::WroteWrongMark,
+            MachineReport::WasGivenUp, MachineReport::DaemonEnded, MachineReport::ChildCrashed, MachineReport::Waits,
+            MachineReport::BecameReady, MachineReport::BeganUpgrade, MachineReport::Upgraded,
+            MachineReport::WroteForbiddenText, HistoryReport::Declared, HistoryReport::Line,
+            HistoryReport::CommandEnded, MachineReport::SanitizerReported>;
 
   MachinePrograms programs;
 

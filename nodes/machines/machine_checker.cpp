@@ -55,6 +55,8 @@ template <class Port> class MachineChecker final : public Checker {
     } else if (const auto* e = o.as<MachineReport::ChildCrashed>()) {
       const std::string what = "the child " + e->program + " on " + machine.name + " " + words_for_status(e->status);
       keep_first(o, {"child-crashed", "{} at {}{}", {what, o.at, e->last_words}});
+    } else if (const auto* e = o.as<MachineReport::SanitizerReported>()) {
+      keep_first(o, {"sanitizer-report", "{} on {} reported at {}: {}", {e->program, machine.name, o.at, e->summary}});
     } else if (o.as<MachineReport::WasGivenUp>()) {
       tally_.broken(check, o.record,
                     [&] { return Violation{"given-up", "the programs of {} were ended at {}", {machine.name, o.at}}; });

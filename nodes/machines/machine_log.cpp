@@ -2,6 +2,7 @@
 
 #include "nodes/foreign_json.hpp"
 #include "nodes/machines/antithesis_line.hpp"
+#include "nodes/machines/computer_of_group.hpp"
 #include "nodes/machines/history_lines.hpp"
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
@@ -12,7 +13,13 @@
 namespace faultline {
 namespace {
 
+void note_witness(const Context& ctx) {
+  if (!ctx.step().equipment) return;
+  if (auto* computer = ComputerOfGroup::find(*ctx.step().equipment, ctx.self())) computer->is_witness = true;
+}
+
 void judge_mark_of_machine(Context& ctx, const std::string& line) {
+  note_witness(ctx);
   const auto read = nodes::read_mark_line(line);
   if (const auto* mark = std::get_if<nodes::MarkLine>(&read)) ctx.step().mark(ctx.module(), mark->site, mark->outcome);
   else ctx.report(MachineReport::WroteWrongMark{std::get<std::string>(read) + ": " + nodes::shortened(line)});
@@ -106,6 +113,7 @@ void MachineLog::see_line_of_sdk(Context& ctx, const nodes::MachineOutput::Text&
   using Kind = nodes::AntithesisLine::Kind;
   const nodes::AntithesisLine read = nodes::read_antithesis_line(line.text);
   if (read.kind == Kind::Needless || line.text.empty()) return;
+  note_witness(ctx);
   if (read.kind == Kind::Mark) {
     if (!read.text.empty()) ctx.note(read.text);
     return ctx.step().mark(ctx.module(), MarkSite{read.mark, read.name}, read.outcome);
@@ -119,8 +127,10 @@ void MachineLog::see_line_of_sdk(Context& ctx, const nodes::MachineOutput::Text&
 void MachineLog::look_for_texts(Context& ctx, std::string_view line, Writer writer) {
   if (is_main_writer(writer) && !ready.empty() && line.find(ready) != line.npos) has_said_ready = true;
   for (const std::string& text : forbidden)
-    if (const std::size_t at = text.empty() ? line.npos : line.find(text); at != line.npos)
+    if (const std::size_t at = text.empty() ? line.npos : line.find(text); at != line.npos) {
+      note_witness(ctx);
       return ctx.report(MachineReport::WroteForbiddenText{text, part_of_line_around(line, at)});
+    }
 }
 
 }  // namespace faultline

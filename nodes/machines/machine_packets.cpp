@@ -46,6 +46,7 @@ void PacketSender::send(Context& ctx, ComputerOfGroup& computer, nodes::Packet p
     computer.give_up(ctx, "floods the network with 100,000 packets in a second, so its programs were ended");
     ctx.report(MachineReport::WasGivenUp{});
   }
+  computer.destinations.insert(process_at_address(packet.to));
   send_packet_as_message(ctx, std::move(packet));
 }
 

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "nodes/linux/syscalls.hpp"
 #include "nodes/machines/visible_paths.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
@@ -69,6 +70,12 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   setup.stalls_from = group.stalls.from;
   setup.stalls_to = group.stalls.to;
   setup.stops_at_events = true;
+  for (const std::string& name : group.accepted_syscalls)
+    if (std::ranges::count(nodes::all_syscalls(), name, &nodes::Syscall::name) == 0)
+      throw std::runtime_error(R"("accept_unsupported" names ")" + name +
+                               "\", which is no syscall; `faultline describe --page syscalls` lists them");
+  setup.accepted_syscalls = group.accepted_syscalls;
+  setup.preemption_points = group.preemption_points;
   std::vector<std::vector<std::string>> commands;
   for (const MachineCommand& written : all_commands_of(group)) commands.push_back(arguments_of(written, machine, all));
   setup.visible = visible_host_paths(group.here, commands, environment_of(machine, all, scenario.host));

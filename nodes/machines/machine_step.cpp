@@ -131,6 +131,10 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
   for (const auto& line : output.texts) state_.log.see(ctx_, line, writer_of(line));
   for (const auto& line : output.unfinished) state_.log.see_unfinished(ctx_, line, writer_of(line));
   for (nodes::Packet& packet : output.packets) state_.sender.send(ctx_, computer_, std::move(packet));
+  for (const auto& [program, summary] : output.sanitizer_reports) {
+    computer_.is_witness = true;
+    ctx_.report(MachineReport::SanitizerReported{program, summary});
+  }
   for (const auto& crash : output.crashes) note_crash(crash);
   for (const auto& end : output.ends) note_end(end);
   for (const int started : output.emptied) note_end_of_last_process(started);
@@ -155,6 +159,7 @@ void MachineStep::note_if_ready() {
 
 void MachineStep::note_crash(const nodes::MachineOutput::Crash& crash) {
   const MachinePrograms::Running* const running = find_running(crash.command);
+  computer_.is_witness = true;
   ctx_.note("[the child " + crash.program + " " + words_for_status(crash.status) + "]");
   ctx_.report(MachineReport::ChildCrashed{crash.program, crash.status, running ? running->last.clause() : ""});
 }
@@ -201,6 +206,7 @@ void MachineStep::report_end(std::uint32_t command, int status, const std::strin
   ctx_.note("[" + program + " " + words_for_status(status) + (leaves_daemon ? ", and its children go on]" : "]"));
   ctx_.report(MachineReport::Ended{command, program, status, last_words, restarts, is_setup, leaves_daemon, is_final,
                                    is_stopped && !is_status_of_bug(status)});
+  if (status != 0) computer_.is_witness = true;
   if (is_final) computer_.ended_finals.insert(command);
   if (role == CommandRole::Main && status == 0 && !is_stopped) state_.succeeded.insert(command);
   if (restarts) state_.restarting.insert(command);

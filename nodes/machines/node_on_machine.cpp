@@ -65,6 +65,7 @@ Reaction reaction_of_node(ComputerOfNode& computer, const MachineOutput& output)
     reaction.last_words = computer.last.clause();
     break;
   }
+  if (!output.sanitizer_reports.empty()) reaction.ended = "it reported " + output.sanitizer_reports.front().summary;
   return reaction;
 }
 

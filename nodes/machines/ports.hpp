@@ -79,6 +79,9 @@ struct MachineReport {
     std::int32_t status;
     std::string last_words;
   };
+  struct SanitizerReported {
+    std::string program, summary;
+  };
   struct WasGivenUp {};  ///< Computer::give_up() has ended its programs
   struct WroteWrongMark {
     std::string why;

@@ -17,6 +17,8 @@ void EquipmentOfRun::add_excuse(RunExcuse::Cause cause, std::string text) {
 void EquipmentOfRun::add_facts(RunFacts& facts) const {
   facts.excuses.insert(facts.excuses.end(), excuses_.begin(), excuses_.end());
   for (const auto& [_, equipment] : all_) equipment->add_facts(facts);
+  std::ranges::stable_sort(facts.excuses, {}, &RunExcuse::record);
+  std::ranges::stable_sort(facts.missing_features, {}, &MissingFeature::record);
   for (std::vector<std::string>* names : {&facts.host_files, &facts.absent_calls}) {
     std::ranges::sort(*names);
     names->erase(std::unique(names->begin(), names->end()), names->end());

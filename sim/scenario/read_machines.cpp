@@ -1,5 +1,6 @@
 // read_machines.cpp: reads the keys "machines" and "host", and a "protocol" that has a command.
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
 #include <iterator>
 
@@ -15,6 +16,7 @@ namespace {
 
 constexpr std::uint32_t most_cpus_of_machine = 64;
 constexpr std::size_t longest_name_of_group = 60;  // with its number, the name of a machine is a label of DNS
+constexpr std::size_t most_preemption_points = 4;  // the debug registers of x86-64
 
 std::string quoted_name(std::string_view name) { return json_text::quote(json_text::shorten(name, 40)); }
 
@@ -35,6 +37,18 @@ std::string path_on_machine(const std::string& path) {
   std::string all = (std::filesystem::path(folder_of_machines) / path).lexically_normal().string();
   if (all.size() > 1 && all.ends_with('/')) all.pop_back();
   return all;
+}
+
+/// Splits a string such as "server:0x401a2c".
+std::optional<std::pair<std::string, std::uint64_t>> parse_preemption_point(const std::string& text) {
+  constexpr std::string_view separator = ":0x";
+  const std::size_t at = text.rfind(separator);
+  if (at == 0 || at == std::string::npos) return std::nullopt;
+  std::uint64_t address = 0;
+  const char* const end = text.data() + text.size();
+  const auto [rest, error] = std::from_chars(text.data() + at + separator.size(), end, address, 16);
+  if (error != std::errc{} || rest != end) return std::nullopt;
+  return std::pair{text.substr(0, at), address};
 }
 
 }  // namespace
@@ -155,6 +169,13 @@ ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
     if (word == std::end(words_of_restart)) wrong(x, R"(, where "no", "on-failure" or "always" is expected)");
     else out.restart = static_cast<MachineGroup::Restart>(word - std::begin(words_of_restart));
   };
+  const Read preemption_point = [this, &out](Value x) {
+    const auto point = parse_preemption_point(x.is(JsonType::String) ? x.string() : "");
+    if (!point) return wrong(x, R"(, where a program and a code address are expected, such as "server:0x401a2c")");
+    std::vector<std::uint64_t>& addresses = out.preemption_points[point->first];
+    addresses.push_back(point->second);
+    if (addresses.size() > most_preemption_points) wrong(x, ", but a program can have at most 4 preemption points");
+  };
   Members keys{{key_of_program, [this, &out](Value x) { out.commands.push_back(machine_command(x)); }},
                {"commands", [this, &out](Value x) { machine_commands(x, out.commands); }},
                {"setup", [this, &out](Value x) { machine_setup(x, out.setup); }},
@@ -166,6 +187,8 @@ ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
                {"finally", [this, &out](Value x) { machine_setup(x, out.final_commands); }},
                {"upgrade", [this, &out](Value x) { one_or_list(x, [&](Value one) { machine_upgrade(one, out); }); }},
                {"tolerates", tolerated_faults(out.tolerated)},
+               {"accept_unsupported", distinct_texts(out.accepted_syscalls, "the name of a syscall", [](Value) {})},
+               {"preempt_at", [this, preemption_point](Value x) { one_or_list(x, preemption_point); }},
                {"stalls", [this, &out](Value x) { machine_stalls(x, out.stalls); }}};
   const Members of_log{{"ready", line_of_log(out.ready)},
                        {"forbid", forbidden_texts(out.forbidden)},

@@ -1,4 +1,6 @@
 // write_machines.cpp: writes the keys "machines" and "host".
+#include <sstream>
+
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/write_parts.hpp"
@@ -45,6 +47,14 @@ std::string machine_files(const std::map<std::string, MachineFile>& files) {
   for (const auto& [path, file] : files)
     o.put(path.starts_with(folder) ? path.substr(folder.size()) : path, machine_file(file));
   return o.text();
+}
+
+std::string preemption_points(const std::map<std::string, std::vector<std::uint64_t>>& points) {
+  std::vector<std::string> all;
+  for (const auto& [program, addresses] : points)
+    for (const std::uint64_t address : addresses)
+      all.push_back((std::ostringstream() << program << ":0x" << std::hex << address).str());
+  return array(all, quote);
 }
 
 std::string texts_by_name(const std::map<std::string, std::string>& texts) {
@@ -140,6 +150,8 @@ std::string machine_group(const MachineGroup& group) {
       .put("restart", group.restart, usual.restart, restart)
       .put("upgrade", group.upgrades, {}, machine_upgrades)
       .put("finally", group.final_commands, {}, machine_setup)
+      .put("accept_unsupported", group.accepted_syscalls, {}, one_text_or_list)
+      .put("preempt_at", group.preemption_points, {}, preemption_points)
       .put("tolerates", group.tolerated, {}, one_text_or_list);
   return o.put("ready", group.ready, std::string{}, quote)
       .put("forbid", group.forbidden, {}, one_text_or_list)

@@ -1,4 +1,5 @@
 // The tracer hides the host: loops without calls, random instructions, and several supervisors.
+#include <cpuid.h>
 #include <elf.h>
 #include <sched.h>
 #include <sys/procfs.h>
@@ -12,6 +13,7 @@
 #include <sstream>
 #include <thread>
 
+#include "nodes/linux/trace/cpu_profile.hpp"
 #include "tests/linux/cluster.hpp"
 
 namespace faultline::linux_test {
@@ -71,6 +73,24 @@ TEST_CASE("std::random_device and AT_RANDOM follow the seed") {
   };
   CHECK(line(other, false) != line(first, false));
   CHECK(line(other, true) != line(first, true));
+}
+
+TEST_CASE("programs see the CPU profile exactly if the machine says so") {
+  const std::string seen = run_traced_case("trace_cpu_brand").output;
+  REQUIRE(!seen.empty());
+  CHECK((seen == nodes::os::cpu_model_name() + " 2\n") == Machine::has_fixed_cpu());
+}
+
+TEST_CASE("the CPU profile is encoded as cpuid specifies, and omits hardware randomness") {
+  using nodes::os::cpuid_of_profile;
+  const auto vendor = cpuid_of_profile(0, 0), cache = cpuid_of_profile(4, 3);
+  CHECK(std::array{vendor.ebx, vendor.edx, vendor.ecx} ==
+        std::array<std::uint32_t, 3>{signature_INTEL_ebx, signature_INTEL_edx, signature_INTEL_ecx});
+  CHECK(((cache.ebx >> 22) + 1) * ((cache.ebx & 0xfff) + 1) * (cache.ecx + 1) == 8 << 20);
+  CHECK(cpuid_of_profile(4, 4).eax == 0);
+  CHECK((cpuid_of_profile(1, 0).edx & bit_SSE2) != 0);
+  CHECK((cpuid_of_profile(1, 0).ecx & bit_RDRND) == 0);
+  CHECK((cpuid_of_profile(7, 0).ebx & ~std::uint32_t{bit_BMI | bit_AVX2 | bit_BMI2}) == 0);
 }
 
 TEST_CASE("two threads each run machines, on one CPU each, and get all CPUs back") {

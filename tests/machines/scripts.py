@@ -1,7 +1,9 @@
 """Runs scenarios whose machines have scripts of the shell. The first argument of the test is the program faultline."""
+import atexit
 import json
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -36,6 +38,15 @@ def sh(script: str) -> list[str]:
 
 def group(script: str, **keys: Any) -> Json:
     return {"command": sh(script), **keys}
+
+
+def compiled(source: str, *options: str) -> str:
+    """Builds a C program named "app" in a directory that lasts until the test ends, and returns its path."""
+    directory = tempfile.mkdtemp()
+    atexit.register(shutil.rmtree, directory)
+    program = os.path.join(directory, "app")
+    subprocess.run(["gcc", "-xc", "-", "-pthread", "-o", program, *options], input=source, text=True, check=True)
+    return program
 
 
 class Run:

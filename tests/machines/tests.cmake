@@ -12,7 +12,8 @@ target_compile_options(asio_store PRIVATE -O0 -fno-sanitize=all)
 target_link_options(asio_store PRIVATE -pthread -fno-sanitize=all)
 set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
-set(scripts aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story
+set(scripts sanitizers unsupported
+  aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story
   story_in_browser verdicts visible_files workloads)
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
@@ -31,5 +32,7 @@ foreach(language go python node java rust)
   faultline_machine_test(${language}_seeds machines
     ${CMAKE_CURRENT_LIST_DIR}/in_language $<TARGET_FILE:faultline> ${language} 20)
 endforeach()
+faultline_machine_test(tracer "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> native)
+faultline_machine_test(tracer_java machines ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> java)
 faultline_machine_test(wire_formats machines ${CMAKE_CURRENT_LIST_DIR}/wire_formats $<TARGET_FILE:faultline>)
 faultline_machine_test(campaigns machines ${CMAKE_CURRENT_LIST_DIR}/campaigns $<TARGET_FILE:faultline>)

@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "check/excuses.hpp"
 #include "check/measure/waits.hpp"
 #include "sim/engine/names.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -138,6 +139,8 @@ ordered_json document(const Loaded& loaded, const RunResult& result, const RunLo
                {"missing", nullptr},
                {"hasCauses", true}});
   if (!result.facts.gaps.empty()) data["gaps"] = joined_gaps(result.facts.gaps);
+  for (const Finding& f : result.findings)
+    if (!f.preceded_by.empty()) data["note"] = "Note: " + readable(note_on_missing_features(f)) + ".";
   return data;
 }
 

@@ -5,6 +5,7 @@
 #include <ostream>
 
 #include "check/checks_of_clients.hpp"
+#include "check/excuses.hpp"
 #include "faults/real_trial.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/json.hpp"
@@ -70,7 +71,11 @@ std::vector<std::string> story_of_machines(const Scenario& scenario, const Failu
                                     .most_events = TrialOptions{}.most_events,
                                     .sink = &teller,
                                     .after = [&](const Judge& judge) { teller.see(judge); }});
-  return with_violation(teller.lines(last_record, run.plan), failure);
+  std::vector<std::string> lines = with_violation(teller.lines(last_record, run.plan), failure);
+  for (const Finding& f : run.findings)
+    if (f.check == failure.check && !f.preceded_by.empty())
+      lines.push_back("note: " + readable(note_on_missing_features(f)));
+  return lines;
 }
 
 }  // namespace

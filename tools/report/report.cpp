@@ -6,6 +6,7 @@
 #include <ostream>
 #include <sstream>
 
+#include "check/excuses.hpp"
 #include "sim/core/units.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/report/event_words.hpp"
@@ -29,6 +30,9 @@ void print_why(const Finding& f, const Console& console) {
   if (f.record) text += " (record #" + std::to_string(*f.record) + " of the trace)";
   for (const std::string& line : wrapped(text, console.width - 16))
     console.out << std::string(16, ' ') << console.paint(style_of(f.verdict), line) << '\n';
+  if (f.preceded_by.empty()) return;
+  for (const std::string& line : wrapped("note: " + readable(note_on_missing_features(f)), console.width - 16))
+    console.out << std::string(16, ' ') << line << '\n';
 }
 
 /// The properties of one module, or those of the whole run.

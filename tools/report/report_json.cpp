@@ -42,6 +42,8 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
     if (f.missing > 0) row["missing"] = f.missing, row["missing_since_ns"] = f.missing_since.time_since_epoch().count();
     if (f.broken_assumptions != Needs::None) row["assumptions"] = names_of(f.broken_assumptions);
     if (!f.mark.empty()) row["mark"] = f.mark;
+    for (const MissingFeature& feature : f.preceded_by)
+      row["unavailable"].push_back({{"machine", feature.machine}, {"name", feature.name}});
     if (f.violation) {
       row["code"] = f.violation->code;
       row["processes"] = ordered_json::array();

@@ -1,9 +1,15 @@
 // What the tracer answers or hides: clocks, instructions, loops without calls, and other ways into the kernel.
+#include <cpuid.h>
+#include <elf.h>
 #include <netinet/in.h>
 #include <pthread.h>
 #include <sys/auxv.h>
 #include <sys/mman.h>
+#include <sys/ptrace.h>
 #include <sys/syscall.h>
+#include <sys/uio.h>
+#include <sys/user.h>
+#include <sys/wait.h>
 
 #include <csignal>
 #include <cstdlib>
@@ -63,6 +69,32 @@ COMPARED(trace_loop_on_the_clock) {
   }
   SHOW(goes_back);
   SHOW(getauxval(AT_UID) == getuid() && getauxval(AT_EGID) == getegid());
+}
+
+COMPARED(trace_attaches_to_a_child) {
+  const pid_t child = fork();
+  if (child == 0) wait_in_second_thread(nullptr);
+  user_regs_struct direct{}, from_set{};
+  iovec buffer{&from_set, sizeof from_set};
+  int status = 0;
+  SHOW(ptrace(PTRACE_ATTACH, getpid(), nullptr, nullptr));
+  SHOW(ptrace(PTRACE_GETREGS, child, nullptr, &direct));
+  SHOW(ptrace(PTRACE_ATTACH, child, nullptr, nullptr));
+  SHOW(waitpid(child, &status, __WALL) == child && WIFSTOPPED(status) && WSTOPSIG(status) == SIGSTOP);
+  SHOW(ptrace(PTRACE_GETREGS, child, nullptr, &direct));
+  SHOW(ptrace(PTRACE_GETREGSET, child, long{NT_PRSTATUS}, &buffer));
+  SHOW(direct.rsp != 0 && direct.rsp == from_set.rsp && buffer.iov_len == sizeof from_set);
+  SHOW(ptrace(PTRACE_DETACH, child, nullptr, nullptr));
+  SHOW(ptrace(PTRACE_DETACH, child, nullptr, nullptr));
+  kill(child, SIGTERM);
+  SHOW(waitpid(child, &status, 0) == child && WTERMSIG(status) == SIGTERM);
+}
+
+SIMULATED(trace_cpu_brand) {
+  unsigned brand[13] = {};
+  for (std::size_t i = 0; i < 12; i += 4)
+    __cpuid(0x8000'0002 + i / 4, brand[i], brand[i + 1], brand[i + 2], brand[i + 3]);
+  std::printf("%s %d\n", reinterpret_cast<const char*>(brand), __builtin_cpu_supports("avx2") ? 2 : 0);
 }
 
 SIMULATED(trace_random) {
