@@ -120,6 +120,8 @@ class HttpFormat final : public WireFormat {
 
     std::string head = t.method + ' ' + filled(t.path, kept_in_path) + " HTTP/1.1\r\n";
     if (!has_http_header(t, "host")) head += "Host: " + std::string(host) + "\r\n";
+    // Without this header, the server may choose any coding (RFC 9110, section 12.5.3).
+    if (!has_http_header(t, "accept-encoding")) head += "Accept-Encoding: identity\r\n";
     if (!t.body.empty() && !has_http_header(t, "content-type")) head += "Content-Type: application/json\r\n";
     for (const auto& [name, value] : t.headers) head += name + ": " + filled(value, kept_in_header) + "\r\n";
     if (!body.empty() || t.method != "GET") head += "Content-Length: " + std::to_string(body.size()) + "\r\n";
@@ -130,6 +132,8 @@ class HttpFormat final : public WireFormat {
     const HttpResponse response = parse_http_response(received, is_closed);
     if (response.state == HttpResponse::State::Incomplete) return partial_answer(received, is_closed);
     if (response.state == HttpResponse::State::TooLong) return too_long_answer();
+    if (response.state == HttpResponse::State::Undecodable)
+      return unknown_answer("cannot decompress the response: " + response.body);
     if (response.state == HttpResponse::State::Malformed) {
       WireAnswer answer = unknown_answer("the answer is not HTTP/1.1: " + response.body);
       answer.wants_other_server = true;

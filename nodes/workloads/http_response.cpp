@@ -1,7 +1,10 @@
 #include "nodes/workloads/http_response.hpp"
 
 #include <boost/beast/http/basic_parser.hpp>
+#include <boost/beast/http/rfc7230.hpp>
+#include <sstream>
 
+#include "check/history/inflate.hpp"
 #include "nodes/workloads/wire_values.hpp"
 
 namespace faultline::workloads {
@@ -11,6 +14,7 @@ namespace {
 class ResponseCollector final : public boost::beast::http::basic_parser<false> {
  public:
   HttpResponse response;
+  std::string content_codings, transfer_codings;  ///< comma-separated, in the order in which the server applied them
 
  private:
   using Error = boost::beast::error_code;
@@ -25,7 +29,11 @@ class ResponseCollector final : public boost::beast::http::basic_parser<false> {
     return on_body_impl(bytes, error);
   }
   void on_request_impl(boost::beast::http::verb, Text, Text, int, Error&) override {}
-  void on_field_impl(boost::beast::http::field, Text, Text, Error&) override {}
+  void on_field_impl(boost::beast::http::field name, Text, Text value, Error&) override {
+    using boost::beast::http::field;
+    if (is_header_done() || (name != field::content_encoding && name != field::transfer_encoding)) return;
+    (name == field::content_encoding ? content_codings : transfer_codings).append(value.data(), value.size()) += ',';
+  }
   void on_header_impl(Error&) override {}
   void on_body_init_impl(const boost::optional<std::uint64_t>&, Error&) override {}
   void on_chunk_header_impl(std::uint64_t, Text, Error&) override {}
@@ -35,6 +43,47 @@ class ResponseCollector final : public boost::beast::http::basic_parser<false> {
 HttpResponse unreadable_response(const boost::beast::error_code& error) {
   if (error == boost::beast::http::error::body_limit) return {.state = HttpResponse::State::TooLong};
   return {.state = HttpResponse::State::Malformed, .body = error.message()};
+}
+
+HttpResponse undecodable_response(std::string why) {
+  return {.state = HttpResponse::State::Undecodable, .body = std::move(why)};
+}
+
+HttpResponse inflated_response(HttpResponse response, history::DeflateWrapper wrapper) {
+  std::istringstream compressed(std::exchange(response.body, {}));
+  history::InflateStream inflated(compressed, wrapper);
+  for (std::istreambuf_iterator<char> at(inflated), end; at != end; ++at) {
+    if (response.body.size() == most_bytes_of_answer) return {.state = HttpResponse::State::TooLong};
+    response.body += *at;
+  }
+  if (!inflated.error().empty()) return undecodable_response(inflated.error());
+  response.has_length = true;  // DEFLATE marks the end of its data
+  return response;
+}
+
+/// Removes one coding of RFC 9110, section 8.4.1.
+HttpResponse without_coding(HttpResponse response, const std::string& coding) {
+  using boost::beast::iequals, history::DeflateWrapper;
+  if (iequals(coding, "identity") || iequals(coding, "chunked")) return response;
+  if (iequals(coding, "gzip") || iequals(coding, "x-gzip"))
+    return inflated_response(std::move(response), DeflateWrapper::Gzip);
+  if (!iequals(coding, "deflate"))
+    return undecodable_response("found the coding " + coding + ", expected gzip or deflate");
+  // The RFC notes that some servers omit the zlib wrapper, whose first byte names the compression method 8.
+  const bool has_wrapper = (response.body.front() & 0x0f) == 8;
+  return inflated_response(std::move(response), has_wrapper ? DeflateWrapper::Zlib : DeflateWrapper::None);
+}
+
+HttpResponse decoded_response(HttpResponse response, const std::string& codings) {
+  constexpr std::size_t most_codings = 5;  // bounds the work; servers apply one or two
+  const boost::beast::http::opt_token_list list(codings);
+  std::vector<std::string> names;
+  for (const auto& name : list) names.emplace_back(name);
+  if (!boost::beast::http::validate_list(list) || names.size() > most_codings)
+    return undecodable_response("invalid codings: " + codings);
+  for (; !names.empty() && response.state == HttpResponse::State::Complete && !response.body.empty(); names.pop_back())
+    response = without_coding(std::move(response), names.back());
+  return response;
 }
 
 /// Removes the response from `bytes`.
@@ -70,7 +119,7 @@ HttpResponse take_http_response(std::string_view& bytes, bool is_closed) {
   if (!response.has_length && !(is_closed && parser.is_header_done() && parser.need_eof())) return {};
   response.state = HttpResponse::State::Complete;
   response.is_reusable = response.has_length && parser.keep_alive() && bytes.empty() && !is_closed;
-  return response;
+  return decoded_response(std::move(response), parser.content_codings + parser.transfer_codings);
 }
 
 }  // namespace

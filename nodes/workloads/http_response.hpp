@@ -7,10 +7,10 @@
 namespace faultline::workloads {
 
 struct HttpResponse {
-  enum class State : std::uint8_t { Incomplete, Complete, Malformed, TooLong };
+  enum class State : std::uint8_t { Incomplete, Complete, Malformed, TooLong, Undecodable };
   State state = State::Incomplete;
   std::uint32_t status = 0;
-  std::string body{};       ///< if Malformed: why
+  std::string body{};       ///< decompressed; if Malformed or Undecodable: why
   bool has_length = false;  ///< otherwise the body ends with the connection, so a crash may have cut it
   bool is_reusable = false;
 };

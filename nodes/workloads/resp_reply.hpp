@@ -22,7 +22,7 @@ struct RespReplies {
   bool has_more = false;      ///< bytes follow the complete replies
 };
 
-/// Reads at most `count` replies. Takes any bytes.
+/// Reads at most `count` replies, and skips the RESP3 pushes before and after them. Takes any bytes.
 RespReplies parse_resp_replies(std::string_view bytes, std::size_t count);
 
 std::string encode_resp_command(const std::vector<std::string>& words);

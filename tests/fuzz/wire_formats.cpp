@@ -58,8 +58,10 @@ Meaning read_resp_answer(std::string_view bytes) {
 Sample sample_resp_answer(Draws& draws) {
   const std::string number = random_digits(draws, 9), text = "x" + random_bytes(draws, 60);
   const std::string bulk = "$" + std::to_string(text.size()) + "\r\n" + text + "\r\n";
-  return {"+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n:2\r\n" + one_of(draws, {"*2\r\n", "~2\r\n"}) + ":" + number + "\r\n" +
-              bulk + "*2\r\n:1\r\n:" + random_digits(draws, 2) + "\r\n",
+  const std::string push = one_of(draws, {"", ">2\r\n+a\r\n*?\r\n$?\r\n;1\r\nb\r\n;0\r\n.\r\n"});
+  return {push + "+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n:2\r\n" + one_of(draws, {"*2\r\n", "~2\r\n"}) +
+              one_of(draws, {":", ":+", ":0"}) + number + "\r\n" + bulk + "*2\r\n:1\r\n:" + random_digits(draws, 2) +
+              "\r\n",
           meaning_of_list(number, text)};
 }
 
@@ -74,9 +76,14 @@ Meaning read_http_answer(std::string_view bytes) {
 
 Sample sample_http_answer(Draws& draws) {
   const std::string number = random_digits(draws, 9), text = "x" + random_bytes(draws, 20);
-  const std::string body = R"({"out": [{}, {"list": [")" + request_text::to_base64(number) + R"(", ")" +
-                           request_text::to_base64(text) + "\"]}]}";
+  std::string body = R"({"out": [{}, {"list": [")" + request_text::to_base64(number) + R"(", ")" +
+                     request_text::to_base64(text) + "\"]}]}";
   std::string bytes = one_of(draws, {"", "HTTP/1.1 100 Continue\r\n\r\n"}) + "HTTP/1.1 200 OK\r\nServer: tiny\r\n";
+  if (draws.below(2) == 0) {  // one stored DEFLATE block, which has no checksum that would reject mutations
+    const auto size = static_cast<char>(body.size());
+    body.insert(body.begin(), {'\1', size, '\0', static_cast<char>(~size), '\xff'});
+    bytes += "Content-Encoding: deflate\r\n";
+  }
   const auto framing = draws.below(3);
   if (framing == 0) {
     bytes += "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
@@ -124,8 +131,9 @@ Sample sample_request_templates(Draws& draws) {
   }
   return {R"(1{"read": {"get": "/)" + word + R"(/{key}", "result": "/a/0", "missing": [404, "none"]},
              "write": {"put": "/{base64 key}", "body": ["{json value}"], "headers": {"Content-Type": "x"}}})",
-          "GET /" + word + "/k HTTP/1.1\r\nHost: db:1\r\n\r\n" +
-              "PUT /aw== HTTP/1.1\r\nHost: db:1\r\nContent-Type: x\r\nContent-Length: 3\r\n\r\n[3]"};
+          "GET /" + word + "/k HTTP/1.1\r\nHost: db:1\r\nAccept-Encoding: identity\r\n\r\n" +
+              "PUT /aw== HTTP/1.1\r\nHost: db:1\r\nAccept-Encoding: identity\r\n" +
+              "Content-Type: x\r\nContent-Length: 3\r\n\r\n[3]"};
 }
 
 }  // namespace

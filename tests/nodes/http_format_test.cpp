@@ -1,3 +1,5 @@
+#include <zlib.h>
+
 #include <catch2/catch.hpp>
 
 #include "nodes/workloads/wire_format.hpp"
@@ -31,17 +33,40 @@ std::shared_ptr<const WireFormat> register_in_texts() {
     "cas": {"put": "/k/{key}?old={old}", "text": "{new}", "mismatch": 412, "missing": 404}})");
 }
 
+constexpr int gzip_window_bits = 16 + MAX_WBITS;
+
+std::string deflated(std::string text, int window_bits = gzip_window_bits) {
+  z_stream zlib{};
+  REQUIRE(deflateInit2(&zlib, Z_BEST_SPEED, Z_DEFLATED, window_bits, MAX_MEM_LEVEL, Z_DEFAULT_STRATEGY) == Z_OK);
+  std::string out(2 * deflateBound(&zlib, text.size()), '\0');
+  zlib.next_in = reinterpret_cast<Bytef*>(text.data());
+  zlib.avail_in = static_cast<uInt>(text.size());
+  zlib.next_out = reinterpret_cast<Bytef*>(out.data());
+  zlib.avail_out = static_cast<uInt>(out.size());
+  CHECK(deflate(&zlib, Z_FINISH) == Z_STREAM_END);
+  out.resize(zlib.total_out);
+  deflateEnd(&zlib);
+  return out;
+}
+
+std::string coded_answer(const std::string& codings, const std::string& body) {
+  std::string answer = http_answer(200, body);
+  return answer.insert(answer.find('\n') + 1, "Content-Encoding: " + codings + "\r\n");
+}
+
 }  // namespace
 
 TEST_CASE("a template makes a request in HTTP", "[wire]") {
   CHECK(register_in_base64()->request({"write", "k0", "3"}, "db0:80") ==
-        "POST /put HTTP/1.1\r\nHost: db0:80\r\nContent-Type: application/json\r\nContent-Length: 29\r\n\r\n"
+        "POST /put HTTP/1.1\r\nHost: db0:80\r\nAccept-Encoding: identity\r\n"
+        "Content-Type: application/json\r\nContent-Length: 29\r\n\r\n"
         R"({"key":"azA=","value":"Mw=="})");
   CHECK(register_in_base64()->request({"cas", "a\"", "[1,2]"}, "").ends_with(R"(["a\"",1,"2"])"));
   CHECK(register_in_texts()->request({"read", "a b"}, "db0:80") ==
-        "GET /k/a%20b HTTP/1.1\r\nX-Token: all\r\nhost: h\r\n\r\n");
+        "GET /k/a%20b HTTP/1.1\r\nAccept-Encoding: identity\r\nX-Token: all\r\nhost: h\r\n\r\n");
   CHECK(register_in_texts()->request({"write", "a/\n", "\"x&\""}, "db0:80") ==
-        "PUT /k/a%2F%0A HTTP/1.1\r\nhost: h\r\nx-token: a/%0A\r\nContent-Length: 10\r\n\r\nvalue=x%26");
+        "PUT /k/a%2F%0A HTTP/1.1\r\nAccept-Encoding: identity\r\n"
+        "host: h\r\nx-token: a/%0A\r\nContent-Length: 10\r\n\r\nvalue=x%26");
 }
 
 TEST_CASE("a pointer finds the result, and an answer of another shape is not nil", "[wire]") {
@@ -165,6 +190,32 @@ TEST_CASE("a transaction in HTTP has a result for each step, or for each read", 
   CHECK(told(*format, txn, http_answer(200, R"({"out": [{"list": [5, 1]}]})")).starts_with("unknown"));
   CHECK(told(*format, txn, http_answer(200, "{}")).starts_with("unknown"));
   CHECK(told(*format, {"txn", "", R"([["append", "a", 1]])"}, http_answer(200, "")) == R"(ok [["append","a",1]])");
+}
+
+TEST_CASE("a compressed response is decoded", "[wire]") {
+  const auto format = register_in_texts();
+  const WireOperation read{"read", "k0"};
+  const std::string zlib = deflated("42", MAX_WBITS);
+  for (const std::string& answer :
+       {coded_answer("gzip", deflated("42")), coded_answer("X-GZip", deflated("4") + deflated("2")),
+        coded_answer("deflate", zlib), coded_answer("deflate", deflated("42", -MAX_WBITS)),
+        coded_answer("identity", "42"), coded_answer("", "42"), coded_answer("deflate , gzip", deflated(zlib)),
+        coded_answer("deflate\r\nContent-Encoding: gzip", deflated(zlib))})
+    check_needs_all_bytes(*format, read, answer, "ok 42");
+  const std::string head = "HTTP/1.1 200 OK\r\nTransfer-Encoding: ";
+  CHECK(told(*format, read, head + "gzip\r\n\r\n" + deflated("42"), true) == "ok 42 (close)");
+  CHECK(told(*format, read, head + "deflate, chunked\r\n\r\na\r\n" + zlib + "\r\n0\r\n\r\n") == "ok 42");
+  CHECK(told(*format, read, head + "chunked\r\n\r\n2\r\n42\r\n0\r\nContent-Encoding: br\r\n\r\n") == "ok 42");
+  CHECK(told(*format, {"write", "k0", "3"}, "HTTP/1.1 204 X\r\nContent-Encoding: gzip\r\n\r\n") == "ok 3");
+}
+
+TEST_CASE("a response that cannot be decompressed is unknown, and never a value", "[wire]") {
+  const std::string whole = deflated("42");
+  for (const std::string& answer :
+       {coded_answer("br", "42"), coded_answer("\"gzip\"", whole), coded_answer("gzip", "42"),
+        coded_answer("gzip", whole + "x"), coded_answer("gzip", whole.substr(0, whole.size() - 1)),
+        coded_answer("gzip", deflated(std::string(5 << 20, '1')))})
+    CHECK(register_in_texts()->read_answer({"read", "k0"}, answer, false).kind == WireAnswer::Kind::Unknown);
 }
 
 }  // namespace faultline::workloads

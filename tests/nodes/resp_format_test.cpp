@@ -122,4 +122,24 @@ TEST_CASE("a new connection goes to the master that a Sentinel names", "[wire]")
   CHECK(format->read_greeting("-WRONGPASS\r\n", false).error == "WRONGPASS");
 }
 
+TEST_CASE("RESP3 pushes are skipped between replies, and are malformed inside one", "[wire]") {
+  const auto format = resp_for(MachineWorkload::Kind::Register, R"({"confirm": "WAIT 1 5", "connect": "HELLO 3"})");
+  const WireOperation read{"read", "k0"};
+  const std::string push = ">2\r\n+invalidate\r\n*1\r\n$2\r\nk0\r\n", attribute = "|1\r\n+a\r\n:1\r\n";
+  check_needs_all_bytes(*format, read, push + attribute + push + attribute + ":5\r\n", "ok 5");
+  check_needs_all_bytes(*format, {"write", "k0", "3"}, "+OK\r\n" + push + ":1\r\n", "ok 3");
+  CHECK(told(*format, read, ":5\r\n" + push) == "ok 5");
+  CHECK(told(*format, read, ":5\r\n>2\r\n") == "ok 5 (close)");
+  CHECK(format->read_greeting("%0\r\n" + push, false).kind == WireAnswer::Kind::Ok);
+  CHECK(parse_resp_replies("*1\r\n" + push, 1).is_malformed);
+}
+
+TEST_CASE("RESP numbers may have a sign, and strings and aggregates may be streamed", "[wire]") {
+  for (const char* bytes : {":+50\r\n", ":050\r\n", "(+50\r\n", ",+50\r\n", "$?\r\n;1\r\n5\r\n;1\r\n0\r\n;0\r\n"})
+    check_needs_all_bytes(*resp_for(MachineWorkload::Kind::Register), {"read", "k0"}, bytes, "ok 50");
+  check_needs_all_bytes(*resp_for(MachineWorkload::Kind::Set), {"read"}, "~?\r\n:-01\r\n:-0\r\n.\r\n", "ok [-1,0]");
+  for (const char* bytes : {":+\r\n", ":+-5\r\n", "$+1\r\n", "$?\r\n:1\r\n", "%?\r\n:1\r\n.\r\n", ".\r\n", ">-1\r\n"})
+    CHECK(parse_resp_replies(bytes, 1).is_malformed);
+}
+
 }  // namespace faultline::workloads
