@@ -54,7 +54,8 @@ class ConnectionFinder {
     }
     MachineConnection& connection = all_[known.number];
     const std::size_t side = from == End{connection.client, connection.client_port} ? 0 : 1;
-    connection.bytes[side] += is_udp ? sent.size : count_new_bytes(sent, known.next[side]);
+    if (sent.kind != PacketKind::Unreachable)  // it only quotes a datagram
+      connection.bytes[side] += is_udp ? sent.size : count_new_bytes(sent, known.next[side]);
     const std::optional<State> next = state_after(sent.kind, e.process, connection);
     if (!next) return &known;
     const bool ends = *next == State::HalfClosed || *next == State::Reset || *next == State::Refused;

@@ -1,61 +1,18 @@
-// getsockopt and setsockopt. An option that is not listed here is a gap.
-#include <linux/netlink.h>
+// getsockopt and setsockopt. An option that is neither here nor in net/option_table.cpp is unsupported.
+#include <netinet/ip.h>
 #include <netinet/tcp.h>
-#include <netinet/udp.h>
 
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/kernel/constant_names.hpp"
-#include "nodes/linux/net/socket.hpp"
+#include "nodes/linux/net/interfaces.hpp"
+#include "nodes/linux/net/option_table.hpp"
 
 namespace faultline::nodes::os {
 namespace {
 
-/// An option whose value is an int.
-struct NumberOption {
-  int level, number;
-  int SocketOptions::* field = nullptr;  ///< null if it changes nothing in the simulation
-  int least = 0, most = 0;               ///< both 0: it is on or off
-  int usual = 0;                         ///< if there is no field
-};
-
-constexpr auto number_options = std::to_array<NumberOption>({
-    {SOL_SOCKET, SO_REUSEADDR, &SocketOptions::reuses_address},
-    {SOL_SOCKET, SO_REUSEPORT, &SocketOptions::reuses_port},
-    {SOL_SOCKET, SO_KEEPALIVE, &SocketOptions::keeps_alive},
-    {SOL_SOCKET, SO_BROADCAST, &SocketOptions::may_broadcast},
-    {SOL_SOCKET, SO_OOBINLINE},
-    {SOL_SOCKET, SO_DONTROUTE},
-    {SOL_SOCKET, SO_PRIORITY, nullptr, 0, 6},
-    {IPPROTO_TCP, TCP_KEEPIDLE, &SocketOptions::keepalive_idle, 1, 32767},
-    {IPPROTO_TCP, TCP_KEEPINTVL, &SocketOptions::keepalive_interval, 1, 32767},
-    {IPPROTO_TCP, TCP_KEEPCNT, &SocketOptions::keepalive_count, 1, 127},
-    {IPPROTO_TCP, TCP_SYNCNT, &SocketOptions::syn_retries, 1, 127},
-    {IPPROTO_TCP, TCP_USER_TIMEOUT, &SocketOptions::user_timeout, 0, INT_MAX},
-    {IPPROTO_TCP, TCP_NODELAY},
-    {IPPROTO_TCP, TCP_CORK},
-    {IPPROTO_TCP, TCP_QUICKACK, nullptr, 0, 0, 1},
-    {IPPROTO_TCP, TCP_MAXSEG, nullptr, 0, 32767, 1460},
-    {IPPROTO_TCP, TCP_DEFER_ACCEPT, &SocketOptions::defer_accept, INT_MIN, INT_MAX},
-    {IPPROTO_TCP, TCP_FASTOPEN, nullptr, 0, INT_MAX},
-    {IPPROTO_TCP, TCP_FASTOPEN_CONNECT},
-    {IPPROTO_TCP, TCP_NOTSENT_LOWAT, nullptr, INT_MIN, INT_MAX},
-    {IPPROTO_IP, IP_TOS, nullptr, INT_MIN, INT_MAX},
-    {IPPROTO_IP, IP_TTL, nullptr, -1, 255, 64},
-    {IPPROTO_IP, IP_MTU_DISCOVER, nullptr, 0, 5, IP_PMTUDISC_WANT},
-    {IPPROTO_IP, IP_RECVERR},
-    {IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT},
-    {IPPROTO_IP, IP_MULTICAST_TTL, nullptr, -1, 255, 1},
-    {IPPROTO_IP, IP_MULTICAST_LOOP, nullptr, 0, 0, 1},
-    {IPPROTO_IP, IP_MULTICAST_ALL, nullptr, 0, 0, 1},
-    {IPPROTO_IPV6, IPV6_V6ONLY, &SocketOptions::is_ip6_only},
-    {IPPROTO_IPV6, IPV6_TCLASS, nullptr, -1, 255},
-    {IPPROTO_IPV6, IPV6_UNICAST_HOPS, nullptr, -1, 255, 64},
-    {IPPROTO_IPV6, IPV6_MTU_DISCOVER, nullptr, 0, 5, IPV6_PMTUDISC_WANT},
-    {IPPROTO_IPV6, IPV6_RECVERR},
-    {IPPROTO_IPV6, IPV6_MULTICAST_HOPS, nullptr, -1, 255, 1},
-    {IPPROTO_IPV6, IPV6_MULTICAST_LOOP, nullptr, 0, 0, 1},
-    {IPPROTO_IPV6, IPV6_MULTICAST_ALL, nullptr, 0, 0, 1},
-});
+constexpr int least_receive_buffer = 2304;        // SOCK_MIN_RCVBUF
+constexpr int least_tcp_mss = 88;                 // TCP_MIN_MSS
+constexpr std::size_t congestion_name_size = 16;  // TCP_CA_NAME_MAX
 
 /// One call of getsockopt or setsockopt.
 class OptionCall {
@@ -80,7 +37,10 @@ class OptionCall {
   long set() {
     if (call_.integer(4) < 0) return -EINVAL;
     check_level(ENOPROTOOPT);
-    if (level_ != SOL_SOCKET || !set_socket_option()) set_number();
+    const bool is_set = level_ == SOL_SOCKET ? set_socket_option() : set_protocol_option();
+    if (!is_set) set_number();
+    if (is(IPPROTO_TCP, TCP_NODELAY) && options_.get(level_, number_) != 0) socket_->push();
+    if (is(IPPROTO_TCP, TCP_CORK) && options_.is_corked == 0) socket_->push();
     socket_->options_changed();
     return 0;
   }
@@ -99,17 +59,12 @@ class OptionCall {
   }
 
   [[noreturn]] void lack() const {
-    // Programs probe these, because they only save time or explain errors, and old kernels lack them.
-    const bool is_probed = is(SOL_SOCKET, SO_ZEROCOPY) || is(IPPROTO_TCP, TCP_INQ) || is(IPPROTO_UDP, UDP_SEGMENT) ||
-                           is(IPPROTO_UDP, UDP_GRO) || is(SOL_NETLINK, NETLINK_EXT_ACK) ||
-                           is(SOL_NETLINK, NETLINK_GET_STRICT_CHK);
-    if (!is_probed) call_.lacks("with the option " + name_of_socket_option(level_, number_));
+    if (!is_probed_option(level_, number_)) call_.lacks("with the option " + name_of_socket_option(level_, number_));
     throw Errno{ENOPROTOOPT};
   }
 
   const NumberOption& listed() const {
-    for (const NumberOption& option : number_options)
-      if (is(option.level, option.number)) return option;
+    if (const NumberOption* option = find_number_option(level_, number_)) return *option;
     lack();
   }
 
@@ -140,7 +95,15 @@ class OptionCall {
       case SO_INCOMING_NAPI_ID:
       case SO_MARK:
         return text(0);
-      case SO_RCVLOWAT:
+      case SO_COOKIE:
+        return text(socket_->cookie());
+      case SO_TIMESTAMP:
+      case SO_TIMESTAMPNS:
+        return text<int>(options_.timestamp_type == number_);
+      case SO_BINDTOIFINDEX:
+        return text(options_.bound_interface);
+      case SO_BINDTODEVICE:
+        return bound_interface_name();
       case SO_SNDLOWAT:
         return text(1);
       case SO_RCVTIMEO:
@@ -153,24 +116,53 @@ class OptionCall {
     }
   }
 
+  std::string bound_interface_name() const {
+    if (options_.bound_interface == 0) return {};
+    if (call_.tracee.get<int>(call_.args[4]) < IFNAMSIZ) throw Errno{EINVAL};
+    for (const NetworkInterface& link : interfaces_of(call_.kernel))
+      if (link.index == options_.bound_interface) return link.name + '\0';
+    throw Errno{ENODEV};
+  }
+
   std::string value_now() const {
     if (const auto value = level_ == SOL_SOCKET ? socket_value() : std::nullopt) return *value;
     if (is(IPPROTO_IP, IP_OPTIONS)) return {};
-    if (is(IPPROTO_TCP, TCP_CONGESTION)) return "reno" + std::string(12, '\0');
+    if (is(IPPROTO_TCP, TCP_CONGESTION)) return std::string("reno").append(congestion_name_size - 4, '\0');
     if (is(IPPROTO_TCP, TCP_INFO)) {
       auto info = value_in<tcp_info>(std::string(sizeof(tcp_info), '\0'));
       socket_->describe_tcp(info);
       return text(info);
     }
-    const NumberOption& option = listed();
-    if (option.field) return text(options_.*option.field);
-    const auto found = options_.others.find({level_, number_});
-    return text(found == options_.others.end() ? option.usual : found->second);
+    if (is(IPPROTO_IP, IP_MTU) || is(IPPROTO_IPV6, IPV6_MTU))
+      return text(path_mtu(call_.kernel, endpoint_of(socket_->peer_name(), socket_->family)));
+    if (const FixedOption* fixed = find_fixed_option(level_, number_)) return text(fixed->value);
+    return text(options_.get(level_, listed().number));
   }
 
   template <class T> T given() const {
     if (call_.integer(4) < static_cast<int>(sizeof(T))) throw Errno{EINVAL};
     return call_.tracee.get<T>(call_.args[3]);
+  }
+
+  std::string given_name(std::size_t capacity) const {
+    const std::string name = call_.tracee.read(call_.args[3], std::min<std::size_t>(call_.integer(4), capacity - 1));
+    return name.substr(0, name.find('\0'));
+  }
+
+  int given_interface() const {
+    if (number_ == SO_BINDTOIFINDEX) return given<int>();
+    const std::string name = given_name(IFNAMSIZ);
+    if (name.empty()) return 0;
+    for (const NetworkInterface& link : interfaces_of(call_.kernel))
+      if (link.name == name) return link.index;
+    throw Errno{ENODEV};
+  }
+
+  /// Changing or removing the binding needs CAP_NET_RAW.
+  void bind_to_interface(int index) {
+    if (options_.bound_interface != 0) throw Errno{EPERM};
+    if (index < 0) throw Errno{EINVAL};
+    options_.bound_interface = index;
   }
 
   /// Linux doubles the size, to have room for its own structures.
@@ -193,7 +185,7 @@ class OptionCall {
         options_.is_send_buffer_fixed = true;
         return true;
       case SO_RCVBUF:
-        options_.receive_buffer = given_buffer(2304);
+        options_.receive_buffer = given_buffer(least_receive_buffer);
         options_.is_receive_buffer_fixed = true;
         return true;
       case SO_LINGER: {
@@ -205,8 +197,14 @@ class OptionCall {
       case SO_SNDTIMEO:
         set_timeout();
         return true;
-      case SO_RCVLOWAT:
-        return given<unsigned>() <= 1;
+      case SO_TIMESTAMP:
+      case SO_TIMESTAMPNS:
+        options_.timestamp_type = given<int>() != 0 ? number_ : 0;
+        return true;
+      case SO_BINDTODEVICE:
+      case SO_BINDTOIFINDEX:
+        bind_to_interface(given_interface());
+        return true;
       case SO_SNDBUFFORCE:
       case SO_RCVBUFFORCE:
       case SO_MARK:
@@ -216,6 +214,7 @@ class OptionCall {
       case SO_DOMAIN:
       case SO_PROTOCOL:
       case SO_ACCEPTCONN:
+      case SO_COOKIE:
       case SO_PEERCRED:
       case SO_SNDLOWAT:
         throw Errno{ENOPROTOOPT};
@@ -224,10 +223,41 @@ class OptionCall {
     }
   }
 
-  void set_number() {
-    const NumberOption& option = listed();
+  /// Returns false if the option is an int, or if its value is unsupported.
+  bool set_protocol_option() const {
+    if (is(IPPROTO_IP, IP_MTU) || is(IPPROTO_TCP, TCP_INFO)) throw Errno{ENOPROTOOPT};
+    if (is(IPPROTO_IP, IP_OPTIONS)) return call_.integer(4) == 0;
+    return is(IPPROTO_TCP, TCP_CONGESTION) && given_name(congestion_name_size) == "reno";
+  }
+
+  int given_number() const {
     const bool is_byte = level_ == IPPROTO_IP && call_.integer(4) < static_cast<int>(sizeof(int));
-    int value = is_byte ? given<unsigned char>() : given<int>();
+    return is_byte ? given<unsigned char>() : given<int>();
+  }
+
+  /// Applies the rules of Linux that a range cannot express.
+  int adjusted(const NumberOption& option, int value) const {
+    const bool is_tcp = socket_->protocol == IPPROTO_TCP;
+    const int ecn_bits = is_tcp ? IPTOS_ECN_MASK : 0;  // TCP controls them itself
+    if (is(IPPROTO_IP, IP_TOS)) return value & UINT8_MAX & ~ecn_bits;
+    if (is(IPPROTO_IPV6, IPV6_TCLASS) && value > 0) return value & ~ecn_bits;
+    if (is(IPPROTO_IP, IP_TTL) && value == 0) throw Errno{EINVAL};
+    if (is(IPPROTO_TCP, TCP_MAXSEG) && value != 0 && value < least_tcp_mss) throw Errno{EINVAL};
+    if (is(IPPROTO_TCP, TCP_WINDOW_CLAMP) && value != 0) return std::max(value, least_receive_buffer / 2);
+    if (is(IPPROTO_TCP, TCP_LINGER2)) return value == 0 ? option.usual : std::clamp(value, -1, option.most);
+    if (is(SOL_SOCKET, SO_PRIORITY) && (value < option.least || value > option.most)) throw Errno{EPERM};
+    if (is(SOL_SOCKET, SO_RCVLOWAT)) return value < 0 ? INT_MAX : std::max(value, 1);
+    return value;
+  }
+
+  void set_number() {
+    if (const FixedOption* fixed = find_fixed_option(level_, number_)) {
+      if (given_number() == fixed->value) return;
+      if (fixed->error != 0) throw Errno{fixed->error};
+    }
+    if (socket_->family == AF_NETLINK && is(SOL_SOCKET, SO_PASSCRED)) lack();
+    const NumberOption& option = listed();
+    int value = adjusted(option, given_number());
     if (option.least == option.most) value = value != 0 ? 1 : 0;
     else if (value < option.least || value > option.most) throw Errno{EINVAL};
     if (value == -1 && option.least == -1) value = option.usual;

@@ -66,10 +66,11 @@ class SocketTransfer {
   long receive(const Pieces& pieces, SocketMessage& message) {
     const bool is_stream = socket_->type == SOCK_STREAM, peeks = (flags & MSG_PEEK) != 0;
     if ((flags & MSG_OOB) != 0 && socket_->protocol != IPPROTO_UDP) return is_stream ? -EINVAL : -EOPNOTSUPP;
-    if ((flags & MSG_ERRQUEUE) != 0) return socket_->protocol == IPPROTO_UDP ? lacks("MSG_ERRQUEUE") : -EAGAIN;
+    if ((flags & MSG_ERRQUEUE) != 0) return receive_error(pieces, message);
     const std::size_t size = std::min<std::size_t>(size_of(pieces), INT_MAX);
-    const bool wants_all = is_stream && (flags & MSG_WAITALL) != 0;
-    if (wants_all && peeks && socket_->protocol == IPPROTO_TCP && lacks_bytes(size)) return wait_for_bytes(size);
+    const std::size_t lowat = std::min<std::size_t>(size, socket_->options->receive_lowat);
+    const std::size_t target = (flags & MSG_WAITALL) != 0 ? size : lowat;
+    if (target > 1 && peeks && socket_->protocol == IPPROTO_TCP && lacks_bytes(target)) return wait_for_bytes(target);
     const bool discards = (flags & MSG_TRUNC) != 0 && socket_->protocol == IPPROTO_TCP;
     for (;;) {
       if (done_ != 0 && has_error() && socket_->unread() == 0) return done_or(0);
@@ -80,7 +81,7 @@ class SocketTransfer {
       if (!discards) scatter(call_, pieces, message.bytes, done_);
       is_cut_ = static_cast<std::size_t>(got) > message.bytes.size();
       done_ += (flags & MSG_TRUNC) != 0 ? got : message.bytes.size();
-      if (!wants_all || peeks || got == 0 || done_ == size || !message.rights.empty()) return done_or(0);
+      if (!is_stream || peeks || got == 0 || done_ >= target || !message.rights.empty()) return done_or(0);
     }
   }
 
@@ -96,7 +97,7 @@ class SocketTransfer {
     const long result = receive(pieces_at(call_, header.pieces, header.piece_count), message);
     if (result < 0) return result;
     if (header.name != 0) write_socket_name(call_, message.name, header.name, address + offsetof(msghdr, msg_namelen));
-    header.flags = (is_cut_ ? MSG_TRUNC : 0) | (flags & MSG_CMSG_CLOEXEC);
+    header.flags = (is_cut_ ? MSG_TRUNC : 0) | (flags & (MSG_CMSG_CLOEXEC | MSG_ERRQUEUE));
     write_control(message, header);
     call_.tracee.write(address + offsetof(msghdr, msg_controllen),
                        std::string(bytes_of(header.control_size)).append(bytes_of(header.flags)));
@@ -122,6 +123,14 @@ class SocketTransfer {
   /// A call that has done something returns that, and leaves the error for the next one.
   bool has_error() const { return (socket_->events() & POLLERR) != 0; }
   long done_or(long result) { return done_ != 0 ? static_cast<long>(std::exchange(done_, 0)) : result; }
+
+  long receive_error(const Pieces& pieces, SocketMessage& message) {
+    const long size = socket_->receive_error(message, size_of(pieces));
+    if (size < 0) return size;
+    scatter(call_, pieces, message.bytes);
+    is_cut_ = size > std::ssize(message.bytes);
+    return std::ssize(message.bytes);
+  }
 
   long wait(unsigned events) {
     call_.thread.progress = messages << 32 | done_;
@@ -163,20 +172,50 @@ class SocketTransfer {
     for (std::string_view rest = bytes; rest.size() >= sizeof(ControlHeader);) {
       const auto part = value_in<ControlHeader>(rest);
       if (part.size < sizeof part || part.size > rest.size()) throw Errno{EINVAL};
-      if (part.level != SOL_SOCKET || part.type != SCM_RIGHTS) {
-        lacks("the control message " + name_of_control_message(part.level, part.type));
-        throw Errno{EINVAL};
-      }
-      for (std::size_t at = sizeof part; socket_->family == AF_UNIX && at + sizeof(int) <= part.size; at += sizeof(int))
-        message.rights.push_back(call_.description(value_in<int>(rest.substr(at))));
+      add_control({part.level, part.type, std::string(rest.substr(sizeof part, part.size - sizeof part))}, message);
       rest.remove_prefix(std::min(CMSG_ALIGN(part.size), rest.size()));
     }
     if (message.rights.size() > most_rights) throw Errno{EINVAL};
   }
 
-  /// Descriptions that find no room are closed.
+  /// Validates the level SOL_SOCKET. The socket interprets or ignores the other levels.
+  void add_control(ControlMessage part, SocketMessage& message) {
+    if (part.level != SOL_SOCKET) return message.control.push_back(std::move(part));
+    if (part.type != SCM_RIGHTS && part.type != SCM_CREDENTIALS) {
+      if (socket_->family != AF_UNIX) lacks("the control message " + name_of_control_message(part.level, part.type));
+      throw Errno{EINVAL};
+    }
+    if (socket_->family != AF_UNIX) return;
+    if (part.type == SCM_CREDENTIALS) {
+      if (part.data.size() != sizeof(ucred)) throw Errno{EINVAL};
+      if (part.data != bytes_of(ucred{call_.process.id, user_id, user_id})) throw Errno{EPERM};
+      return message.control.push_back(std::move(part));
+    }
+    for (std::string_view rest = part.data; rest.size() >= sizeof(int); rest.remove_prefix(sizeof(int)))
+      message.rights.push_back(call_.description(value_in<int>(rest)));
+  }
+
+  /// Like put_cmsg() in Linux, it truncates a control message that does not fit.
   void write_control(const SocketMessage& message, MessageHeader& header) {
-    const std::size_t room = header.control == 0 ? 0 : header.control_size;
+    std::size_t room = header.control == 0 ? 0 : header.control_size;
+    header.control_size = 0;
+    const auto put = [&](const ControlMessage& part) {
+      if (room < CMSG_LEN(part.data.size())) header.flags |= MSG_CTRUNC;
+      if (room < sizeof(ControlHeader)) return;
+      const ControlHeader start{std::min(CMSG_LEN(part.data.size()), room), part.level, part.type};
+      call_.tracee.write(header.control + header.control_size,
+                         std::string(bytes_of(start)).append(part.data, 0, start.size - sizeof start));
+      const std::size_t used = std::min(CMSG_SPACE(part.data.size()), room);
+      header.control_size += used;
+      room -= used;
+    };
+    for (const ControlMessage& part : message.control) put(part);
+    const std::string numbers = install_rights(message, room, header);
+    if (!numbers.empty()) put({SOL_SOCKET, SCM_RIGHTS, numbers});
+  }
+
+  /// Returns the bytes of the new descriptors. Descriptions that find no room are closed.
+  std::string install_rights(const SocketMessage& message, std::size_t room, MessageHeader& header) {
     Descriptors& descriptors = call_.process.descriptors;
     std::string numbers;
     try {
@@ -187,10 +226,7 @@ class SocketTransfer {
     } catch (const Errno&) {
       header.flags |= MSG_CTRUNC;
     }
-    header.control_size = numbers.empty() ? 0 : std::min(CMSG_SPACE(numbers.size()), room);
-    if (numbers.empty()) return;
-    const ControlHeader part{CMSG_LEN(numbers.size()), SOL_SOCKET, SCM_RIGHTS};
-    call_.tracee.write(header.control, std::string(bytes_of(part)) + numbers);
+    return numbers;
   }
 
   Call& call_;
@@ -237,6 +273,13 @@ long transfer_socket_messages(Call& call) {
 }
 
 }  // namespace
+
+std::optional<long> read_to_low_water_mark(Call& call, const Description& source, const Pieces& pieces) {
+  const auto* socket = dynamic_cast<const Socket*>(&source);
+  if (!socket || socket->options->receive_lowat == 1 || size_of(pieces) == 0) return std::nullopt;
+  SocketMessage message;
+  return SocketTransfer(call, 0).receive(pieces, message);
+}
 
 Handlers socket_transfer_calls() {
   return {{SYS_sendto, send_to_socket},

@@ -3,6 +3,7 @@
 
 #include "nodes/linux/kernel/sanitizers.hpp"
 #include "nodes/linux/kernel/signals.hpp"
+#include "nodes/linux/net/socket.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -54,6 +55,7 @@ template <bool is_list> long read_descriptor(Call& call) {
   const auto source = call.description(call.integer(0));
   if (!source->is_readable()) return -EBADF;
   const Pieces pieces = is_list ? pieces_at(call, call.args[1], call.args[2]) : Pieces{only_piece(call)};
+  if (const auto result = read_to_low_water_mark(call, *source, pieces)) return *result;
   return is_list && size_of(pieces) == 0 ? 0 : read_to_pieces(call, source, pieces);
 }
 

@@ -12,7 +12,6 @@ constexpr int most_window_probes = 15;
 // The payload of a frame of Ethernet, if TCP has timestamps.
 constexpr std::uint64_t payload_of_frame = 1448, one_split_in = 8;
 constexpr Duration pause_between_bursts = 100us;
-constexpr std::uint64_t most_receive_buffer = 6 << 20;
 
 }  // namespace
 
@@ -46,7 +45,9 @@ void Connection::answer(const Packet& syn, const std::shared_ptr<Backlog>& backl
 /// Linux fills a whole segment once it has begun it.
 std::size_t Connection::most_to_write() const {
   const auto buffer = static_cast<std::size_t>(options->send_buffer);
-  return sending_.size() >= buffer ? 0 : std::max(buffer - sending_.size(), std::min(buffer, large_segment));
+  if (sending_.size() >= buffer || !is_below_notsent_lowat(1)) return 0;
+  const std::size_t segment = std::min(buffer, large_segment);
+  return options->notsent_lowat > 0 ? segment : std::max(buffer - sending_.size(), segment);
 }
 
 long Connection::write(std::string_view bytes) {
@@ -90,7 +91,7 @@ void Connection::grow_receive_buffer(std::size_t read) {
     read_in_round_ = 0;
   }
   read_in_round_ += read;
-  const auto wanted = static_cast<int>(std::min(4 * read_in_round_, most_receive_buffer));
+  const auto wanted = static_cast<int>(std::min<std::uint64_t>(4 * read_in_round_, most_receive_buffer));
   options->receive_buffer = std::max(options->receive_buffer, wanted);
 }
 
@@ -131,13 +132,34 @@ void Connection::finish(int error_for_socket) {
   network_.connections.erase(key);
 }
 
-bool Connection::has_room() const { return sending_.size() * 3 / 2 <= static_cast<std::size_t>(options->send_buffer); }
+bool Connection::is_below_notsent_lowat(std::uint64_t factor) const {
+  const std::uint64_t unsent = end_ - std::min(end_, highest_);
+  return options->notsent_lowat <= 0 || factor * unsent < static_cast<std::uint64_t>(options->notsent_lowat);
+}
+
+/// Linux wakes a writer only at half of TCP_NOTSENT_LOWAT.
+bool Connection::has_room() const {
+  return sending_.size() * 3 / 2 <= static_cast<std::size_t>(options->send_buffer) && is_below_notsent_lowat(2);
+}
+
+void Connection::options_changed() {
+  const std::size_t before = std::exchange(receive_lowat_, options->receive_lowat);
+  if (receive_lowat_ <= received_.size() && received_.size() < before) ++transfers.input;
+  schedule();
+}
+
+void Connection::push() {
+  pushed_ = end_;
+  if (!is_held_by_cork_) return;
+  transmit();
+  schedule();
+}
 
 unsigned Connection::events() const {
   unsigned events = error != 0 ? POLLERR : 0;
   if (is_read_shut_ && is_write_shut_) events |= POLLHUP;
   if (is_read_shut_) events |= Socket::readable | POLLRDHUP;
-  if (received_.size() != 0) events |= Socket::readable;
+  if (received_.size() >= receive_lowat_) events |= Socket::readable;
   if (!is_opening() && (is_write_shut_ || has_room())) events |= Socket::writable;
   return events;
 }
@@ -166,7 +188,8 @@ void Connection::describe(tcp_info& info) const {
 std::uint64_t Connection::possible_window_end() const {
   const auto buffer = static_cast<std::uint64_t>(options->receive_buffer);
   const std::uint64_t room = buffer - std::min(buffer, received_.size());
-  return std::max(window_end_, expected_ + (room < std::min(buffer / 2, small_segment) ? 0 : room));
+  const std::uint64_t window = options->window_clamp == 0 ? room : std::min<std::uint64_t>(room, options->window_clamp);
+  return std::max(window_end_, expected_ + (room < std::min(buffer / 2, small_segment) ? 0 : window));
 }
 
 void Connection::send(Packet::Kind kind, std::uint64_t sequence, std::string_view bytes) {
@@ -232,12 +255,19 @@ void Connection::resume() {
 void Connection::transmit() {
   if (state != State::Open) return;
   const std::uint64_t limit = std::min(peer_window_end_, unacknowledged_ + congestion_window_);
+  const bool had_room = has_room();
+  const bool was_waiting_for_cork = std::exchange(is_held_by_cork_, false) && highest_ == unacknowledged_;
   while (next_ < std::min(end_, limit) && !resume_at_) {
+    is_held_by_cork_ = options->is_corked && !is_write_shut_ && next_ >= std::max(pushed_, highest_) &&
+                       end_ - next_ < payload_of_frame;
+    if (is_held_by_cork_) break;
+    if (was_waiting_for_cork) retry_at_.reset();
     const bool is_cut_short = limit < std::min(end_, next_ + segment_size());
     if (is_cut_short && next_ > unacknowledged_) break;  // the next acknowledgement makes room for a whole segment
     next_ = send_from(next_, std::min(limit, end_of_first_burst()));
   }
   if (next_ == end_ && is_write_shut_) next_ = send_from(next_, limit);
+  if (!had_room && has_room()) ++transfers.room;
 }
 
 // ---- timers
@@ -288,6 +318,7 @@ void Connection::ring() {
 }
 
 void Connection::retry() {
+  if (is_held_by_cork_ && highest_ == unacknowledged_) return push();  // the 200 ms ceiling of tcp(7)
   if (is_opening()) {
     if (backoff_ >= (backlog_ ? syn_ack_retries : options->syn_retries)) return finish(ETIMEDOUT);
     send_first_again();

@@ -35,6 +35,7 @@ struct Backlog {
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
   enum class State : std::uint8_t { SynSent, SynReceived, Open, TimeWait, Closed };
+  static constexpr int most_receive_buffer = 6 << 20;  ///< net.ipv4.tcp_rmem
 
   Connection(Network::Parts&, const ConnectionKey&, std::shared_ptr<SocketOptions>);
 
@@ -51,6 +52,9 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void abort(int error_for_socket);
   /// Sets the timer anew, after something has changed.
   void schedule();
+  void options_changed();
+  /// Sends the data that TCP_CORK has held back.
+  void push();
   unsigned events() const;
   void describe(tcp_info&) const;
   bool is_opening() const { return state == State::SynSent || state == State::SynReceived; }
@@ -69,7 +73,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   const std::shared_ptr<SocketOptions> options;
   State state = State::SynSent;
   int error = 0;
-  Edges wakes;  ///< changes of the state, which wake all waiters
+  Duration data_arrived_at{};  ///< on the wall clock; coalesced segments have the timestamp of the last one
+  Edges wakes;                 ///< changes of the state, which wake all waiters
   DirectedEdges transfers;
 
  private:
@@ -102,6 +107,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::optional<Time> keepalive_time() const;
   std::optional<Time> user_deadline() const;
   bool has_room() const;
+  bool is_below_notsent_lowat(std::uint64_t factor) const;
 
   // connection_input.cpp
   void take_syn(const Packet&);
@@ -127,6 +133,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::uint64_t peer_window_end_ = 0;  ///< the end of the window of the peer
   std::uint64_t congestion_window_, slow_start_end_ = UINT64_MAX;
   std::uint64_t repair_end_ = 0;  ///< each acknowledgement below it shows another lost segment
+  std::uint64_t pushed_ = 0;      ///< TCP_CORK holds no data below it
+  bool is_held_by_cork_ = false;
 
   // ---- receiving
   ByteQueue received_;
@@ -136,6 +144,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
                 window_end_ = 0;  ///< the last acknowledgement that was sent, and the end of its window
   std::optional<std::uint64_t> peer_end_;
   std::uint64_t read_in_round_ = 0;
+  std::size_t receive_lowat_ = options->receive_lowat;  ///< a copy, to detect that the option was lowered
 
   // ---- time
   std::optional<Duration> round_trip_;

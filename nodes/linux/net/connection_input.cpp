@@ -1,11 +1,13 @@
 // What a connection does with the packets that arrive. They may be late, repeated, or of an earlier connection.
 #include "nodes/linux/net/connection.hpp"
 
+#include <netinet/tcp.h>
+
 namespace faultline::nodes::os {
 namespace {
 
 constexpr Duration ack_delay = 40ms;
-constexpr Duration time_wait = 60s;  ///< also how long an orphan waits for the Fin of its peer
+constexpr Duration time_wait = 60s;
 constexpr std::uint64_t most_send_buffer = 4 << 20;
 
 }  // namespace
@@ -157,6 +159,7 @@ void Connection::take_data(const Packet& packet) {
   if (!packet.bytes.empty() && packet.sequence + packet.bytes.size() > expected_) {
     if (is_read_shut_ && is_write_shut_) return abort(ECONNRESET);
     reassemble(packet.sequence, packet.bytes);
+    data_arrived_at = network_.wall_time();
   }
   if (peer_end_ == expected_) {
     ++expected_;
@@ -188,8 +191,14 @@ void Connection::reassemble(std::uint64_t sequence, std::string_view bytes) {
 void Connection::end_if_done() {
   if (state != State::Open || !is_fin_acknowledged()) return;
   if (has_fin_ && !closes_first_) return finish(0);
-  if (has_fin_) state = State::TimeWait;
-  if (has_fin_ || (is_orphan_ && !end_at_)) end_at_ = network_.now() + time_wait;
+  if (has_fin_) {
+    state = State::TimeWait;
+    end_at_ = network_.now() + time_wait;
+  } else if (is_orphan_ && !end_at_) {
+    const int fin_timeout = options->get(IPPROTO_TCP, TCP_LINGER2);
+    if (fin_timeout < 0) return abort(0);
+    end_at_ = network_.now() + fin_timeout * 1s;
+  }
 }
 
 }  // namespace faultline::nodes::os

@@ -1,6 +1,7 @@
 #include "nodes/linux/net/inet_socket.hpp"
 
 #include "nodes/linux/net/connection.hpp"
+#include "nodes/linux/net/interfaces.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -27,7 +28,10 @@ InetSocket* InetSocket::find_receiver(const Network::Parts::Ports& ports, const 
   for (auto [at, end] = ports.equal_range(packet.to_port); at != end; ++at) {
     InetSocket& socket = *at->second;
     if (!covers_address(socket.own, *socket.options, Endpoint::at(packet.to, 0)) || !socket.wants(packet)) continue;
-    const int rank = (socket.own.is_any() ? 0 : 4) + (socket.peer ? 2 : 0) + (socket.family == AF_INET ? 1 : 0);
+    const int interface = socket.options->bound_interface;
+    if (interface != 0 && interface != interface_for(socket.network.kernel, packet.to).index) continue;
+    const int rank = (socket.own.is_any() ? 0 : 8) + (socket.peer ? 4 : 0) + (interface != 0 ? 2 : 0) +
+                     (socket.family == AF_INET ? 1 : 0);
     if (rank > best_rank) best.clear();
     best_rank = std::max(best_rank, rank);
     if (rank == best_rank) best.push_back(&socket);
@@ -42,10 +46,19 @@ void InetSocket::bind(Process&, std::string_view name) {
   const bool is_unspecified = family == AF_INET && family_of(name) == AF_UNSPEC && wanted.is_any();
   if (family_of(name) != family && !is_unspecified) throw Errno{EAFNOSUPPORT};
   if (options->is_ip6_only && !wanted.is_ip6) throw Errno{EINVAL};
-  if (!wanted.is_any() && !network.is_own(wanted.address)) throw Errno{EADDRNOTAVAIL};
+  if (!wanted.is_any() && !network.is_own(wanted.address)) check_free_bind(wanted);
   if (has_port()) throw Errno{EINVAL};
-  take_port(wanted);
+  if (wanted.port == 0 && options->get(IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT) != 0) own = wanted;
+  else take_port(wanted);
   named_ = wanted;
+}
+
+void InetSocket::check_free_bind(const Endpoint& wanted) const {
+  if (options->get(IPPROTO_IP, IP_FREEBIND) == 0 && options->get(IPPROTO_IPV6, IPV6_FREEBIND) == 0)
+    throw Errno{EADDRNOTAVAIL};
+  if (!wanted.is_ip6) return;
+  network.kernel.note_gap("a program used IP_FREEBIND with an IPv6 address, which Faultline lacks");
+  throw Errno{EADDRNOTAVAIL};
 }
 
 InetSocket::Route InetSocket::route_to(std::string_view name) const {
@@ -63,10 +76,21 @@ InetSocket::Route InetSocket::route_to(std::string_view name) const {
   }
   const bool is_local = network.is_own(to.address);
   if (!is_local && !network.is_machine(to.address)) throw Errno{ENETUNREACH};
-  if (!is_local && own.is_loopback()) throw Errno{EINVAL};
-  if (!own.is_any()) return {own.address, to};
-  if (to.is_loopback()) return {to.is_ip6 ? Endpoint::ip6_loopback : INADDR_LOOPBACK, to};
-  return {network.kernel.setup.address, to};
+  Route route{network.kernel.setup.address, to};
+  if (!own.is_any()) route.from = own.address;
+  else if (to.is_loopback()) route.from = to.is_ip6 ? Endpoint::ip6_loopback : INADDR_LOOPBACK;
+  check_route(route, options->bound_interface);
+  return route;
+}
+
+void InetSocket::check_route(const Route& route, int interface) const {
+  if (!network.is_own(route.from)) throw Errno{route.to.is_ip6 ? EINVAL : ENETUNREACH};
+  if (!network.is_own(route.to.address) && Endpoint{route.from}.is_loopback()) throw Errno{EINVAL};
+  if (interface == 0 || interface == interface_for(network.kernel, route.to.address).index) return;
+  if (std::ranges::count(interfaces_of(network.kernel), interface, &NetworkInterface::index) == 0) throw Errno{ENODEV};
+  network.kernel.note_gap(
+      "a program sent to an address outside the subnet of its chosen interface, which Faultline lacks");
+  throw Errno{ENETUNREACH};
 }
 
 std::uint16_t InetSocket::pick_port(const std::function<bool(std::uint16_t)>& is_free, int error_if_none) const {
@@ -101,6 +125,8 @@ void InetSocket::forget_chosen_address() {
 bool InetSocket::is_in_use(const Endpoint& wanted, bool may_share) const {
   const auto is_in_the_way = [&](const Endpoint& other, const SocketOptions& others, bool is_listening) {
     if (!covers_address(wanted, *options, other) && !covers_address(other, others, wanted)) return false;
+    const int interface = options->bound_interface;
+    if (interface != 0 && others.bound_interface != 0 && interface != others.bound_interface) return false;
     const bool shares_address = options->reuses_address && others.reuses_address && !is_listening;
     return !may_share || !(shares_address || (options->reuses_port && others.reuses_port));
   };

@@ -27,6 +27,8 @@ class InetSocket : public Socket {
   virtual bool wants(const Packet&) const = 0;
   /// These throw Errno.
   Route route_to(std::string_view name) const;
+  /// Checks that the source address and the interface, unless its index is 0, can reach the destination.
+  void check_route(const Route&, int interface) const;
   std::uint16_t pick_port(const std::function<bool(std::uint16_t)>& is_free, int error_if_none) const;
   /// Enters the table of ports. Port 0 stands for any free one.
   void take_port(Endpoint);
@@ -39,6 +41,9 @@ class InetSocket : public Socket {
   std::optional<Endpoint> peer;  ///< of UDP
 
  private:
+  /// Throws Errno unless IP_FREEBIND allows this address, which the machine does not have.
+  void check_free_bind(const Endpoint&) const;
+
   Network::Parts::Ports& ports_;
   Endpoint named_;  ///< by bind()
   bool is_in_table_ = false;

@@ -205,6 +205,12 @@ NetworkInterface interface_for(const Kernel& kernel, std::uint32_t address) {
   return interfaces_of(kernel)[Endpoint{address}.is_loopback() ? 0 : 1];
 }
 
+int path_mtu(const Kernel& kernel, const Endpoint& destination) {
+  const int mtu =
+      interface_for(kernel, destination.address == kernel.setup.address ? INADDR_LOOPBACK : destination.address).mtu;
+  return destination.is_ip6 ? mtu : std::min(mtu, UINT16_MAX);
+}
+
 std::shared_ptr<Socket> make_netlink_socket(Network::Parts& network, int type, const Process& process) {
   return std::make_shared<NetlinkSocket>(network, type, process.id);
 }

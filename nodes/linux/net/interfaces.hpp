@@ -27,5 +27,7 @@ struct NetworkInterface {
 std::array<NetworkInterface, 2> interfaces_of(const Kernel&);
 /// The interface whose subnet contains the address. Linux attributes even local packets to it.
 NetworkInterface interface_for(const Kernel&, std::uint32_t address);
+/// The size of the largest IP packet that reaches the destination without fragmentation.
+int path_mtu(const Kernel&, const Endpoint& destination);
 
 }  // namespace faultline::nodes::os

@@ -3,6 +3,7 @@
 
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/files/file_system.hpp"
+#include "nodes/linux/kernel/scheduler.hpp"
 #include "nodes/linux/net/parts.hpp"
 
 namespace faultline::nodes::os {
@@ -68,6 +69,7 @@ class LocalSocket : public Socket {
       disconnect();
       return 0;
     }
+    autobind();
     const std::shared_ptr<LocalSocket> other = find(call.process, name);
     if (type == SOCK_DGRAM) {
       if (!other->accepts_from(*this)) return -EPERM;
@@ -80,6 +82,7 @@ class LocalSocket : public Socket {
     const auto server = std::make_shared<LocalSocket>(network, type);
     server->path_ = other->path_;
     server->is_in_backlog_ = true;
+    if (other->passes_credentials()) server->options->others[{SOL_SOCKET, SO_PASSCRED}] = 1;
     join(*this, call.process.id, *server, other->peer_process_);
     other->ready_.push_back(server);
     ++other->wakes;
@@ -110,6 +113,7 @@ class LocalSocket : public Socket {
     if (error != 0) return -take_error();
     const bool has_name = type == SOCK_DGRAM && !message.name.empty();
     if (!has_name && !is_connected_) return -ENOTCONN;
+    autobind();
     if (message.bytes.size() + 32 > std::min(buffer(), largest_datagram)) return -EMSGSIZE;
     if (is_write_shut_) return -EPIPE;
     if (used_ >= buffer()) return -EAGAIN;
@@ -125,7 +129,7 @@ class LocalSocket : public Socket {
       full_receiver_ = other;
       return -EAGAIN;
     }
-    hand_to(*other, message.bytes, message.rights);
+    hand_to(*other, message);
     return static_cast<long>(message.bytes.size());
   }
 
@@ -135,6 +139,8 @@ class LocalSocket : public Socket {
     if (error != 0) return -take_error();
     if (inbox_.empty()) return is_read_shut_ && (type == SOCK_SEQPACKET || !is_nonblocking()) ? 0 : -EAGAIN;
     message = inbox_.front().message;
+    message.control = timestamp(inbox_.front().sent_at);
+    if (passes_credentials()) message.control.push_back(credentials_of(inbox_.front()));
     const std::size_t size = message.bytes.size();
     message.bytes.resize(std::min(size, most));
     if (!peeks) drop_first();
@@ -176,8 +182,26 @@ class LocalSocket : public Socket {
   struct Letter {
     SocketMessage message;
     std::weak_ptr<LocalSocket> sender;
+    int process;  ///< of the sender, or 0 if no credentials were requested or sent
+    Duration sent_at;
     std::size_t read = 0;
   };
+
+  static ControlMessage credentials_of(const Letter& letter) {
+    constexpr uid_t overflow_id = 65534;  // kernel.overflowuid
+    const uid_t id = letter.process != 0 ? user_id : overflow_id;
+    return control_message(SOL_SOCKET, SCM_CREDENTIALS, ucred{letter.process, id, id});
+  }
+
+  bool passes_credentials() const { return options->get(SOL_SOCKET, SO_PASSCRED) != 0; }
+
+  /// With SO_PASSCRED, a socket without a name gets an abstract one; see unix(7).
+  void autobind() {
+    if (!passes_credentials() || !path_.empty()) return;
+    path_ = unused_abstract_path();
+    key_ = abstract_key(path_);
+    network.local_names.emplace(key_, this);
+  }
 
   /// An abstract path begins with a zero byte.
   static std::string path_in(std::string_view name) {
@@ -240,9 +264,14 @@ class LocalSocket : public Socket {
     return call.wait_or_repeat(is_over);
   }
 
-  void hand_to(LocalSocket& other, std::string bytes, std::vector<std::shared_ptr<Description>> rights) {
-    used_ += cost_of(bytes.size());
-    other.inbox_.push_back({{std::move(bytes), path_.empty() ? "" : own_name(), std::move(rights)}, self()});
+  void hand_to(LocalSocket& other, SocketMessage message) {
+    const bool has_credentials = std::ranges::count(message.control, SOL_SOCKET, &ControlMessage::level) > 0 ||
+                                 passes_credentials() || other.passes_credentials() || other.is_in_backlog_;
+    const Thread* const sender = network.kernel.scheduler->caller();
+    used_ += cost_of(message.bytes.size());
+    message.name = path_.empty() ? "" : own_name();
+    other.inbox_.push_back(
+        {std::move(message), self(), has_credentials && sender ? sender->process.id : 0, network.wall_time()});
     ++other.transfers.input;
   }
 
@@ -263,13 +292,15 @@ class LocalSocket : public Socket {
     std::size_t sent = 0;
     while (sent < message.bytes.size() && used_ < buffer()) {
       const std::size_t size = std::min({message.bytes.size() - sent, largest_part, buffer() / 2 - 64});
-      hand_to(*peer, message.bytes.substr(sent, size), sent == 0 ? message.rights : decltype(message.rights){});
+      hand_to(*peer, {.bytes = message.bytes.substr(sent, size),
+                      .rights = sent == 0 ? message.rights : decltype(message.rights){},
+                      .control = message.control});
       sent += size;
     }
     return sent == 0 && !message.bytes.empty() ? -EAGAIN : static_cast<long>(sent);
   }
 
-  /// A read ends after a part that has descriptors.
+  /// A read ends after a part that has descriptors. With SO_PASSCRED, it also ends before a part from another process.
   long receive_stream(SocketMessage& message, std::size_t most, bool peeks) {
     if (!is_connected_) return -EINVAL;
     if (inbox_.empty() && error != 0) return -take_error();
@@ -277,6 +308,10 @@ class LocalSocket : public Socket {
     message.name = inbox_.front().message.name;
     for (std::size_t i = 0; i < inbox_.size() && message.bytes.size() < most && message.rights.empty();) {
       Letter& letter = inbox_[i];
+      if (passes_credentials()) {
+        if (message.control.empty()) message.control = {credentials_of(letter)};
+        if (message.control.front().data != credentials_of(letter).data) break;
+      }
       const std::size_t size = std::min(letter.message.bytes.size() - letter.read, most - message.bytes.size());
       message.bytes.append(letter.message.bytes, letter.read, size);
       message.rights = letter.message.rights;

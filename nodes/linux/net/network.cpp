@@ -1,6 +1,7 @@
 #include "nodes/linux/net/network.hpp"
 
 #include "nodes/linux/net/connection.hpp"
+#include "nodes/linux/net/datagram_control.hpp"
 #include "nodes/linux/net/inet_socket.hpp"
 #include "sim/core/hash.hpp"
 
@@ -19,6 +20,14 @@ std::uint32_t checksum_of(const Packet& packet) {
   return static_cast<std::uint32_t>(sum);
 }
 
+/// An ICMP error quotes as much of the datagram as fits into 576 bytes (RFC 1812), or 1,280 for IPv6 (RFC 4443).
+Packet port_unreachable(const Packet& datagram) {
+  const bool is_ip6 = datagram.to == Endpoint::ip6_loopback;
+  Packet reply = reply_to(datagram, Packet::Kind::Unreachable);
+  reply.bytes = datagram.bytes.substr(0, (is_ip6 ? 1280 : 576) - 2 * datagram_overhead(is_ip6));
+  return reply;
+}
+
 void deliver_datagram(Network::Parts& network, const Packet& packet) {
   InetSocket* const socket = InetSocket::find_receiver(network.udp_ports, packet);
   const bool is_datagram = packet.kind == Packet::Kind::Datagram;
@@ -30,7 +39,7 @@ void deliver_datagram(Network::Parts& network, const Packet& packet) {
   } else if (socket) {
     socket->take(packet);
   } else if (is_datagram) {
-    network.send(reply_to(packet, Packet::Kind::Unreachable));
+    network.send(port_unreachable(packet));
   }
 }
 

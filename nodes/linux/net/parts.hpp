@@ -31,6 +31,7 @@ struct Network::Parts {
 
   explicit Parts(Kernel&);
   Time now() const { return kernel.clocks.now; }
+  Duration wall_time() const { return kernel.clocks.read(CLOCK_REALTIME); }
   /// Returns the inode of a new socket.
   std::uint64_t add_socket();
   bool is_own(std::uint32_t address) const;

@@ -22,6 +22,13 @@ long Socket::read(std::string& out, std::size_t most) {
   return result < 0 ? result : static_cast<long>(out.size());
 }
 
+ControlMessages Socket::timestamp(Duration arrival) const {
+  if (options->timestamp_type == 0) return {};
+  if (options->timestamp_type == SO_TIMESTAMPNS)
+    return {control_message(SOL_SOCKET, SCM_TIMESTAMPNS, to_timespec(arrival))};
+  return {control_message(SOL_SOCKET, SCM_TIMESTAMP, timeval{arrival / 1s, arrival % 1s / 1us})};
+}
+
 long Socket::control(Call& call, unsigned long request, Address argument) {
   if (request == SIOCOUTQ || request == SIOCATMARK) {
     call.tracee.put(argument, request == SIOCOUTQ ? static_cast<int>(unsent()) : 0);

@@ -11,6 +11,8 @@ struct tcp_info;
 
 namespace faultline::nodes::os {
 
+struct Piece;  // calls/call.hpp
+
 /// The values are those that getsockopt returns. A socket from accept() begins with those of its listener.
 struct SocketOptions {
   static constexpr int usual_buffer = 212992;  ///< net.core.rmem_default and rmem_max, and the same for wmem
@@ -23,13 +25,31 @@ struct SocketOptions {
   int syn_retries = 6;
   int defer_accept = 0;  ///< in seconds
   linger lingers{};
-  std::map<std::pair<int, int>, int> others{};  ///< by level and number: those that change nothing
+  int receive_lowat = 1, notsent_lowat = 0, is_corked = 0, window_clamp = 0;
+  int bound_interface = 0;                      ///< its index, or 0 for any
+  int timestamp_type = 0;                       ///< SO_TIMESTAMP, SO_TIMESTAMPNS, or 0
+  std::map<std::pair<int, int>, int> others{};  ///< by level and number: options without a field that were set
+
+  /// The value of an option in net/option_table.cpp.
+  int get(int level, int number) const;
 };
+
+/// Ancillary data; see cmsg(3).
+struct ControlMessage {
+  int level, type;
+  std::string data;
+};
+using ControlMessages = std::vector<ControlMessage>;
+
+template <class T> ControlMessage control_message(int level, int type, const T& value) {
+  return {level, type, std::string(bytes_of(value))};
+}
 
 struct SocketMessage {
   std::string bytes{};
   std::string name{};                                  ///< of the other side; may be empty
   std::vector<std::shared_ptr<Description>> rights{};  ///< of SCM_RIGHTS
+  ControlMessages control{};                           ///< all other ancillary data
 };
 
 /// Functions that return nothing throw Errno. None of them waits, but for connect().
@@ -54,6 +74,8 @@ class Socket : public Description, public std::enable_shared_from_this<Socket> {
   virtual long send(const SocketMessage&, Process*) = 0;
   /// Returns as read() does, but for a datagram its whole size, which may be more than `most`.
   virtual long receive(SocketMessage&, std::size_t most, bool peeks) = 0;
+  /// Like receive(), for MSG_ERRQUEUE.
+  virtual long receive_error(SocketMessage&, std::size_t /*most*/) { return -EAGAIN; }
 
   virtual int take_error() { return std::exchange(error, 0); }
   virtual bool is_listening() const { return false; }
@@ -62,6 +84,8 @@ class Socket : public Description, public std::enable_shared_from_this<Socket> {
   virtual std::size_t unsent() const { return 0; }  ///< for SIOCOUTQ
   virtual void describe_tcp(tcp_info&) const {}
   virtual void options_changed() {}
+  /// Sends the data that TCP_CORK has held back.
+  virtual void push() {}
   /// With SO_LINGER, what close() waits for. It works after the socket is gone.
   virtual std::function<bool()> end_of_lingering() const { return {}; }
 
@@ -72,12 +96,16 @@ class Socket : public Description, public std::enable_shared_from_this<Socket> {
   void describe(struct stat&) const override;
   std::string name() const override { return "socket:[" + std::to_string(inode) + "]"; }
 
+  std::uint64_t cookie() const { return inode; }
+
   const int family, type, protocol;
   std::shared_ptr<SocketOptions> options = std::make_shared<SocketOptions>();
 
  protected:
   /// What a message takes of a buffer. Linux also counts its own structures.
   static std::size_t cost_of(std::size_t size) { return size + 767; }
+  /// The control message for a wall-clock time of arrival, if SO_TIMESTAMP or SO_TIMESTAMPNS requests one.
+  ControlMessages timestamp(Duration arrival) const;
 
   Network::Parts& network;
   const std::uint64_t inode;
@@ -102,5 +130,9 @@ long close_and_linger(Call&);
 std::string read_socket_name(const Call&, Address, int size);
 /// `size` points to the room at `address`, and gets the size of the whole name.
 void write_socket_name(const Call&, std::string_view name, Address address, Address size);
+
+/// read() for a stream socket with SO_RCVLOWAT, which keeps waiting after a partial result. Nothing for other
+/// descriptions. calls/socket_transfer.cpp defines it.
+std::optional<long> read_to_low_water_mark(Call&, const Description&, const std::vector<Piece>&);
 
 }  // namespace faultline::nodes::os

@@ -94,6 +94,7 @@ class TcpSocket : public InetSocket {
   long receive(SocketMessage& message, std::size_t most, bool peeks) override {
     if (!connection_) return error != 0 ? -take_error() : -ENOTCONN;
     const long result = connection_->read(message.bytes, most, peeks);
+    if (result > 0) message.control = timestamp(connection_->data_arrived_at);
     network.deliver_local();
     return result;
   }
@@ -102,6 +103,11 @@ class TcpSocket : public InetSocket {
     if (connection_) return connection_->events();
     if (backlog_) return backlog_->ready.empty() ? 0 : readable;
     return writable | POLLHUP | (error != 0 ? POLLERR : 0);
+  }
+
+  /// A blocked read collects bytes even while SO_RCVLOWAT keeps poll waiting.
+  bool ends_wait(unsigned wanted) const override {
+    return ((wanted & POLLIN) != 0 && unread() != 0) || Socket::ends_wait(wanted);
   }
 
   Edges edges(unsigned wanted) const override {
@@ -118,7 +124,17 @@ class TcpSocket : public InetSocket {
   }
 
   void options_changed() override {
-    if (connection_) connection_->schedule();
+    // As in Linux, the receive buffer must hold twice the low-water mark.
+    const int limit = options->is_receive_buffer_fixed ? options->receive_buffer : Connection::most_receive_buffer;
+    options->receive_lowat = std::min(options->receive_lowat, limit / 2);
+    options->receive_buffer = std::max(options->receive_buffer, 2 * options->receive_lowat);
+    if (connection_) connection_->options_changed();
+  }
+
+  void push() override {
+    if (!connection_) return;
+    connection_->push();
+    network.deliver_local();
   }
 
   std::function<bool()> end_of_lingering() const override {

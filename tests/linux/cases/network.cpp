@@ -159,7 +159,7 @@ SIMULATED(network_ask) {
   }
 }
 
-SIMULATED(network_unknown_option) { set_option(socket(AF_INET, SOCK_STREAM, 0), SOL_SOCKET, SO_TIMESTAMP, 1); }
+SIMULATED(network_unknown_option) { set_option(socket(AF_INET, SOCK_STREAM, 0), SOL_SOCKET, SO_ATTACH_FILTER, 1); }
 
 }  // namespace
 }  // namespace linux_cases::sockets

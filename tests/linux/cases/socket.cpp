@@ -11,15 +11,6 @@ namespace {
 
 char buffer[1 << 20];
 
-struct Connected {
-  int listener = bound_socket(SOCK_STREAM), client = socket(AF_INET, SOCK_STREAM, 0), server;
-  Connected() {
-    listen(listener, 5);
-    connect_to(client, own_name(listener));
-    server = accept(listener, nullptr, nullptr);
-  }
-};
-
 COMPARED(socket_without_connection) {
   SHOW(socket(AF_INET, SOCK_STREAM, IPPROTO_UDP));
   SHOW(socket(AF_INET, 99, 0));

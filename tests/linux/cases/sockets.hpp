@@ -50,6 +50,15 @@ inline int bound_socket(int type, Name name = name_at("127.0.0.1")) {
   return result;
 }
 
+struct Connected {
+  int listener = bound_socket(SOCK_STREAM), client = socket(AF_INET, SOCK_STREAM, 0), server;
+  Connected() {
+    listen(listener, 5);
+    connect_to(client, own_name(listener));
+    server = accept(listener, nullptr, nullptr);
+  }
+};
+
 template <class T> int set_option(int socket, int level, int option, const T& value) {
   return setsockopt(socket, level, option, &value, sizeof value);
 }
