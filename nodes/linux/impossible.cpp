@@ -44,6 +44,7 @@ std::uint64_t Machine::digest() const { refuse_platform(); }
 const std::vector<std::string>& Machine::gaps() const { refuse_platform(); }
 std::vector<std::string> Machine::absent_calls() const { refuse_platform(); }
 std::vector<std::string> Machine::host_files() const { refuse_platform(); }
+std::set<std::pair<std::string, std::string>> Machine::programs() const { refuse_platform(); }
 void Machine::record_calls(std::vector<CallRecord>*) { refuse_platform(); }
 std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string&) { refuse_platform(); }
 std::vector<Machine::StoppedProcess> Machine::detach() { refuse_platform(); }

@@ -136,6 +136,7 @@ std::vector<std::string> Machine::absent_calls() const {
   return {parts_->kernel.absent_calls.begin(), parts_->kernel.absent_calls.end()};
 }
 std::vector<std::string> Machine::host_files() const { return parts_->kernel.files->host_files(); }
+std::set<std::pair<std::string, std::string>> Machine::programs() const { return parts_->kernel.files->programs(); }
 void Machine::record_calls(std::vector<CallRecord>* records) { parts_->kernel.scheduler->records = records; }
 
 std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string& folder) {

@@ -153,6 +153,7 @@ void Computer::add_facts(RunFacts& facts) const {
   for (const RunExcuse& gap : gaps_) facts.gaps.push_back(gap.text);
   if (!gaps_.empty() && can_affect_verdict()) facts.excuses.insert(facts.excuses.end(), gaps_.begin(), gaps_.end());
   facts.missing_features.insert(facts.missing_features.end(), missing_features_.begin(), missing_features_.end());
+  facts.programs.merge(machine_.programs());
   for (std::string& file : machine_.host_files()) facts.host_files.push_back(std::move(file));
   for (const std::string& call : machine_.absent_calls()) facts.absent_calls.push_back(call);
 }

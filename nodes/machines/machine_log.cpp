@@ -61,9 +61,9 @@ MachineLog MachineLog::of_machine(const EquipmentOfRun& run, ProcessId self) {
   const MachineGroup& group = group_of_process(run.scenario(), self);
   const std::vector<PlacedMachine> all = placed_machines(run.scenario());
   MachineLog log{.leader = LeaderByLog(run, self), .has_history = !group.history.model.empty()};
-  log.ready = fill_placeholders(group.ready, all.at(index(self)), all);
+  log.ready = fill_placeholders_on_machine(group.ready, all.at(index(self)), all);
   for (const std::string& text : group.forbidden)
-    log.forbidden.push_back(fill_placeholders(text, all.at(index(self)), all));
+    log.forbidden.push_back(fill_placeholders_on_machine(text, all.at(index(self)), all));
   return log;
 }
 

@@ -6,12 +6,15 @@
 #include "nodes/machines/visible_paths.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/shell_path.hpp"
 
 namespace faultline {
 namespace {
 
-std::map<std::string, std::string> default_variables_of_machine(const std::string& name, const HostFacts& host) {
-  return {{"HOME", std::string(folder_of_machines)}, {"HOSTNAME", name}, {"PATH", default_path_of_machines(host)}};
+std::map<std::string, std::string> default_variables_of_machine(const std::string& name) {
+  return {
+      {"HOME", std::string(folder_of_machines)}, {"HOSTNAME", name}, {"PATH", std::string(nodes::default_search_path)}};
 }
 
 std::vector<std::string> assignments_of_variables(const std::map<std::string, std::string>& variables) {
@@ -21,20 +24,23 @@ std::vector<std::string> assignments_of_variables(const std::map<std::string, st
   return assignments;
 }
 
-std::map<std::string, std::string> environment_of(const PlacedMachine& machine, std::span<const PlacedMachine> all,
-                                                  const HostFacts& host) {
-  std::map<std::string, std::string> variables = default_variables_of_machine(machine.name, host);
+std::map<std::string, std::string> environment_of(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
+  std::map<std::string, std::string> variables = default_variables_of_machine(machine.name);
+  if (!machine.group->root.empty()) variables["PATH"] = search_path_in_root;
   variables["ANTITHESIS_SDK_LOCAL_OUTPUT"] = nodes::path_of_sdk_output;
   variables["ANTITHESIS_OUTPUT_DIR"] = nodes::sdk_output_directory;
-  for (const auto& [name, value] : machine.group->environment) variables[name] = fill_placeholders(value, machine, all);
+  for (const auto& [name, value] : machine.group->environment)
+    variables[name] = fill_placeholders_on_machine(value, machine, all);
   return variables;
 }
 
 std::vector<std::string> arguments_of(const MachineCommand& written, const PlacedMachine& machine,
                                       std::span<const PlacedMachine> all) {
   std::vector<std::string> arguments;
-  for (const std::string& word : written) arguments.push_back(fill_placeholders(word, machine, all));
-  arguments.front() = path_of_program(arguments.front(), *machine.group);
+  for (const std::string& word : written) arguments.push_back(fill_placeholders_on_machine(word, machine, all));
+  MachineGroup group{.files = machine.group->files, .here = std::string(here_on_machines)};
+  if (leaves_fixed_ancestors(arguments.front())) group.here = machine.group->here;
+  arguments.front() = path_of_program(arguments.front(), group);
   return arguments;
 }
 
@@ -51,8 +57,8 @@ const MachineGroup& group_of_process(const Scenario& scenario, ProcessId p) {
 
 ProcessId process_at_address(std::uint32_t address) { return ProcessId{address - first_address_of_machines}; }
 
-std::vector<std::string> default_environment_of_machine(const std::string& name, const HostFacts& host) {
-  return assignments_of_variables(default_variables_of_machine(name, host));
+std::vector<std::string> default_environment_of_machine(const std::string& name, const HostFacts&) {
+  return assignments_of_variables(default_variables_of_machine(name));
 }
 
 nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
@@ -61,9 +67,15 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   const PlacedMachine& machine = all.at(index(p));
   nodes::MachineSetup setup{.name = machine.name, .address = machine.address, .cpus = group.cpus};
   for (const PlacedMachine& other : all) setup.hosts.push_back({other.name, other.address});
+  const HostView host = host_view_of(scenario);
+  const auto on_host = [&](const std::string& written) {
+    return host.view_path(path_from_here(fill_placeholders(written, machine, all), group));
+  };
+  setup.snapshot = host.snapshot();
+  setup.here = host.view_path(group.here);
   for (const auto& [path, file] : group.files) {
-    if (file.from.empty()) setup.files.push_back({path, {}, fill_placeholders(file.text, machine, all)});
-    else setup.files.push_back({path, path_from_here(fill_placeholders(file.from, machine, all), group)});
+    if (file.from.empty()) setup.files.push_back({path, {}, fill_placeholders_on_machine(file.text, machine, all)});
+    else setup.files.push_back({path, on_host(file.from)});
   }
   setup.stalls_one_in = group.stalls.one_in;
   setup.longest_stall = group.stalls.longest;
@@ -78,7 +90,8 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   setup.preemption_points = group.preemption_points;
   std::vector<std::vector<std::string>> commands;
   for (const MachineCommand& written : all_commands_of(group)) commands.push_back(arguments_of(written, machine, all));
-  setup.visible = visible_host_paths(group.here, commands, environment_of(machine, all, scenario.host));
+  if (group.root.empty()) add_host_paths(setup, scenario.host, commands, environment_of(machine, all));
+  else setup.root = on_host(group.root);
   return setup;
 }
 
@@ -87,7 +100,7 @@ nodes::Command command_of_machine(const Scenario& scenario, ProcessId p, const M
   const PlacedMachine& machine = all.at(index(p));
   nodes::Command command;
   command.arguments = arguments_of(written, machine, all);
-  command.environment = assignments_of_variables(environment_of(machine, all, scenario.host));
+  command.environment = assignments_of_variables(environment_of(machine, all));
   return command;
 }
 

@@ -9,12 +9,14 @@
 #include "nodes/machines/machine_log.hpp"
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
+#include "nodes/machines/visible_paths.hpp"
 #include "nodes/mark_line.hpp"
 #include "nodes/native_program.hpp"
 #include "nodes/node_program.hpp"
 #include "nodes/wasm/interpreter.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/project_paths.hpp"
 
 namespace faultline::nodes {
 namespace {
@@ -95,11 +97,12 @@ Reaction start_on_machine(Context& ctx, const std::string& file, std::vector<std
   ComputerOfNode& computer = Computer::of<ComputerOfNode>(ctx, [&] {
     const std::uint32_t address = first_address_of_machines + index(ctx.self());
     MachineSetup setup{.name = name, .address = address, .hosts = {{name, address}}};
-    setup.visible = {program.parent_path(), std::filesystem::canonical(program).parent_path()};
+    setup.here = program.parent_path();
+    add_host_paths(setup, ctx.step().equipment->scenario().host, {{program}}, {});
     return setup;
   });
   computer.forget_timers();
-  arguments.insert(arguments.begin(), program);
+  arguments.insert(arguments.begin(), here_on_machines / program.filename());
   const HostFacts& host = ctx.step().equipment->scenario().host;
   const Command command{
       .arguments = std::move(arguments), .environment = default_environment_of_machine(name, host), .has_input = true};

@@ -27,7 +27,7 @@ ProcessId first_awaited_machine(const EquipmentOfRun& run, ProcessId self) {
 
 std::string what_makes_ready(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
   const MachineGroup& group = *machine.group;
-  if (!group.ready.empty()) return "to log \"" + fill_placeholders(group.ready, machine, all) + "\"";
+  if (!group.ready.empty()) return "to log \"" + fill_placeholders_on_machine(group.ready, machine, all) + "\"";
   if (group.workload) return "to finish its requests";
   return group.is_client ? "to end with the exit code 0" : "to listen on a port of TCP";
 }

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <sstream>
 
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/shell_path.hpp"
 
 namespace faultline {
 namespace {
@@ -14,36 +15,11 @@ namespace {
 constexpr std::array<std::string_view, 5> private_directories{folder_of_machines, "/tmp", "/var/tmp", "/run",
                                                               "/dev/shm"};
 
-bool is_at_or_below(const std::string& path, std::string_view directory) {
-  return (path + "/").starts_with(std::string(directory) + "/");
-}
-
-/// Whether a private directory hides this host path, as written or with its symbolic links resolved.
-bool is_hidden_path(const std::filesystem::path& path) {
-  std::error_code error;
-  const std::string real = std::filesystem::canonical(path, error);
-  return std::ranges::any_of(private_directories, [&](std::string_view hidden) {
-    return is_at_or_below(path, hidden) || is_at_or_below(real, hidden);
-  });
-}
-
-/// Returns the path that the symbolic link points to, then the path that this one points to, and so on.
-std::vector<std::filesystem::path> symlink_targets(std::filesystem::path file) {
-  constexpr std::size_t most_links = 40;  // as in Linux
-  std::vector<std::filesystem::path> targets;
-  std::error_code error;
-  while (targets.size() < most_links && file.is_absolute() && std::filesystem::is_symlink(file, error)) {
-    file = file.parent_path() / std::filesystem::read_symlink(file, error);
-    targets.push_back(file);
-  }
-  return targets;
-}
-
-std::vector<std::string> split_search_path(const std::string& list) {
-  std::vector<std::string> directories;
-  std::istringstream stream(list);
-  for (std::string directory; std::getline(stream, directory, ':');) directories.push_back(directory);
-  return directories;
+/// Whether the path never means a host file. On the host, /dev/stdout would lead to Faultline's own output file.
+bool is_machines_own_file(const std::filesystem::path& file) {
+  return file.parent_path() == folder_of_machines || is_at_or_below(file.native(), "/proc") ||
+         is_at_or_below(file.native(), "/sys") ||
+         (is_at_or_below(file.native(), "/dev") && !is_at_or_below(file.native(), "/dev/shm"));
 }
 
 constexpr std::string_view path_separators = " \t\n\"'`=:,;|&<>()@";
@@ -55,62 +31,98 @@ bool can_precede_input(std::string_view before) {
   return prefix.empty() || (prefix.size() == 2 && prefix.starts_with('-'));
 }
 
-/// Returns the regular files whose absolute paths occur in `text`, such as "--config=/tmp/a" or a shell script. A path
-/// may itself contain separators, so every possible end is tried.
-std::vector<std::filesystem::path> host_files_named_in(std::string_view text) {
-  std::vector<std::filesystem::path> files;
-  std::error_code error;
-  for (auto begin = text.find('/'); begin != std::string::npos; begin = text.find('/', begin + 1)) {
-    if (!can_precede_input(text.substr(0, begin))) continue;
-    const std::size_t line_end = std::min(text.find('\n', begin), text.size());
-    for (std::size_t end = begin + 1; end <= line_end; ++end) {
-      if (end < line_end && path_separators.find(text[end]) == std::string::npos) continue;
-      const std::filesystem::path candidate = text.substr(begin, end - begin);
-      if (!std::filesystem::is_directory(candidate.parent_path(), error)) break;
-      if (std::filesystem::is_regular_file(candidate, error)) files.push_back(candidate);
+class VisiblePaths {
+ public:
+  explicit VisiblePaths(nodes::MachineSetup& setup) : setup_(setup), host_(setup.snapshot) {}
+
+  /// Shows each package that the path passes through, also behind symbolic links.
+  void add_package(const std::string& path) {
+    std::vector<std::string> visited;
+    if (host_.resolve(on_host(path), &visited).empty()) return;
+    for (const std::filesystem::path entry : visited) {
+      const std::filesystem::path parent = entry.parent_path();
+      if (std::ranges::count(private_directories, parent.native()) == 0) continue;
+      setup_.visible.push_back(entry);
+      // A package that was unpacked directly into /tmp has no directory of its own.
+      if (entry.filename() == "bin" || S_ISREG(host_.mode(entry))) setup_.visible.push_back(parent);
     }
   }
-  return files;
-}
 
-/// Whether the path never means a host file. On the host, /dev/stdout would lead to Faultline's own output file.
-bool is_machines_own_file(const std::filesystem::path& file) {
-  return file.parent_path() == folder_of_machines || is_at_or_below(file, "/proc") ||
-         (is_at_or_below(file, "/dev") && !is_at_or_below(file, "/dev/shm"));
-}
+  void add_program(const std::string& program, const std::vector<std::string>& search_path) {
+    if (program.starts_with('/')) {
+      if (!is_at_or_below(program, folder_of_machines)) add_package(program);
+      return;
+    }
+    for (const std::filesystem::path directory : search_path)
+      if (S_ISREG(host_.mode(on_host(directory / program)))) return add_package(directory / program);
+  }
 
-void add_files_named_in(const std::string& text, std::vector<std::string>& paths) {
-  for (const std::filesystem::path& file : host_files_named_in(text))
-    if (is_hidden_path(file) && !is_machines_own_file(file)) paths.push_back(file);
-}
+  void add_directory(const std::string& path) {
+    if (S_ISDIR(host_.mode(on_host(path)))) setup_.visible.push_back(on_host(path));
+  }
 
-void add_program_directories(const std::filesystem::path& program, const std::string& search_path,
-                             std::vector<std::string>& paths) {
-  paths.push_back(program.parent_path());
-  for (const std::string& directory : split_search_path(program.is_absolute() ? "/" : search_path))
-    for (const std::filesystem::path& target : symlink_targets(directory / program))
-      if (is_hidden_path(target.parent_path())) paths.push_back(target.parent_path());
+  /// Shows the regular files whose absolute paths occur in `text`, such as "--config=/tmp/a" or a shell script. A path
+  /// may itself contain separators, so every possible end is tried.
+  void add_files_named_in(std::string_view text) {
+    for (auto begin = text.find('/'); begin != std::string::npos; begin = text.find('/', begin + 1)) {
+      if (!can_precede_input(text.substr(0, begin))) continue;
+      const std::size_t line_end = std::min(text.find('\n', begin), text.size());
+      for (std::size_t end = begin + 1; end <= line_end; ++end) {
+        if (end < line_end && path_separators.find(text[end]) == std::string::npos) continue;
+        const std::filesystem::path candidate = text.substr(begin, end - begin);
+        if (is_machines_own_file(candidate)) continue;
+        if (!S_ISDIR(host_.mode(on_host(candidate.parent_path())))) break;
+        add_file(on_host(candidate));
+      }
+    }
+  }
+
+ private:
+  std::string on_host(const std::string& path) const { return host_path_of(path, setup_.here); }
+
+  void add_file(const std::string& file) {
+    const mode_t mode = host_.mode(file);
+    if (!S_ISREG(mode)) return;
+    setup_.visible.push_back(file);
+    if ((mode & S_IXUSR) != 0 || file.ends_with(".jar")) add_package(file);
+  }
+
+  nodes::MachineSetup& setup_;
+  HostView host_;
+};
+
+/// The entries of a variable such as PATH, without those in the machine's working directory.
+std::vector<std::string> host_directories_in(const std::string& list) {
+  std::vector<std::string> directories = split_search_path(list);
+  std::erase_if(directories, [](const std::string& path) { return is_at_or_below(path, folder_of_machines); });
+  return directories;
 }
 
 }  // namespace
 
-std::vector<std::string> visible_host_paths(const std::string& here,
-                                            const std::vector<std::vector<std::string>>& commands,
-                                            const std::map<std::string, std::string>& environment) {
-  std::vector<std::string> paths{here};
-  for (const auto& command : commands) add_program_directories(command.front(), environment.at("PATH"), paths);
-  for (const auto& [name, value] : environment)
-    if (name.ends_with("PATH")) std::ranges::copy(split_search_path(value), std::back_inserter(paths));
-  std::erase_if(paths, [](const std::string& path) {
-    std::error_code error;
-    return !path.starts_with('/') || is_at_or_below(path, folder_of_machines) ||
-           !std::filesystem::is_directory(path, error);
-  });
-
-  for (const auto& command : commands)
-    for (const std::string& word : command) add_files_named_in(word, paths);
-  for (const auto& [name, value] : environment) add_files_named_in(value, paths);
-  return paths;
+void add_host_paths(nodes::MachineSetup& setup, const HostFacts& saved,
+                    const std::vector<std::vector<std::string>>& commands,
+                    const std::map<std::string, std::string>& environment) {
+  const auto own_path = environment.find("PATH");
+  const bool inherits_path = own_path == environment.end() || own_path->second == nodes::default_search_path;
+  const auto search_path =
+      inherits_path ? split_search_path(default_path_of_machines(saved)) : host_directories_in(own_path->second);
+  VisiblePaths visible(setup);
+  visible.add_directory(setup.here);
+  for (const std::string& directory : search_path) {
+    visible.add_directory(directory);
+    visible.add_package(directory);
+    if (inherits_path) setup.search_path.push_back(machine_path_of(directory, setup.here, HostView(setup.snapshot)));
+  }
+  for (const auto& command : commands) {
+    visible.add_program(command.front(), search_path);
+    for (const std::string& word : command) visible.add_files_named_in(word);
+  }
+  for (const auto& [name, value] : environment) {
+    visible.add_files_named_in(value);
+    if (name.ends_with("PATH"))
+      for (const std::string& directory : host_directories_in(value)) visible.add_directory(directory);
+  }
 }
 
 }  // namespace faultline

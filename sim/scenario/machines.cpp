@@ -1,8 +1,8 @@
 #include "sim/scenario/machines.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
+#include "sim/scenario/shell_path.hpp"
 
 namespace faultline {
 
@@ -45,10 +45,8 @@ std::string default_path_of_machines(const HostFacts& saved) {
     std::error_code error;
     return std::filesystem::exists(file.first, error);
   };
-  if (!saved.path.empty() && std::ranges::all_of(saved.files, is_there)) return saved.path;
-  const std::string usual = "/usr/local/bin:/usr/bin:/bin";
-  const char* const own = std::getenv("PATH");
-  return own != nullptr && *own != '\0' ? usual + ":" + own : usual;
+  if (!saved.snapshot.empty() || (!saved.path.empty() && std::ranges::all_of(saved.files, is_there))) return saved.path;
+  return join_search_path(shell_search_path());
 }
 
 std::string path_from_here(std::string_view path, const MachineGroup& group) {

@@ -8,6 +8,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/project_paths.hpp"
 
 namespace faultline {
 namespace {
@@ -63,7 +64,11 @@ std::size_t end_of_placeholder(std::string_view text, std::size_t open) {
 class PlaceholderFiller {
  public:
   /// A filler that only checks reads no variable, and looks only at the first and the last machine of a group.
-  PlaceholderFiller(std::span<const PlacedMachine> all, bool only_checks) : all_(all), only_checks_(only_checks) {}
+  enum class Purpose : std::uint8_t { Check, Host, Machine };
+  PlaceholderFiller(std::span<const PlacedMachine> all, Purpose purpose)
+      : all_(all),
+        only_checks_(purpose == Purpose::Check),
+        is_for_machine_(purpose == Purpose::Machine) {}
 
   std::string fill(std::string_view text, const PlacedMachine& machine, int depth = 0) {
     std::string out;
@@ -83,7 +88,9 @@ class PlaceholderFiller {
         continue;
       }
       if (depth == most_depth) refuse(whole, " inside of too many other placeholders");
-      out += value(whole, form, machine, depth + 1);
+      if (is_for_machine_ && whole == "{here}" && !leaves_fixed_ancestors(path_at(text.substr(end + 1))))
+        out += here_on_machines;
+      else out += value(whole, form, machine, depth + 1);
       if (out.size() > json_text::max_bytes) refuse(whole, ", which makes a text of more than 16 MiB");
       i = end;
     }
@@ -95,6 +102,8 @@ class PlaceholderFiller {
 
  private:
   static constexpr int most_depth = 4;
+
+  static std::string_view path_at(std::string_view text) { return text.substr(0, text.find_first_of(" \n:{")); }
 
   [[noreturn]] static void refuse(std::string_view placeholder, const std::string& why) {
     throw std::runtime_error("found " + json_text::shorten(placeholder, 60) + why);
@@ -115,7 +124,7 @@ class PlaceholderFiller {
     if (head.starts_with("each ") && text) return each(whole, head.substr(5), *text, depth);
     if (head.starts_with("env ")) {
       const auto otherwise = text ? std::optional(fill(*text, machine, depth)) : std::nullopt;
-      return variable(whole, std::string(head.substr(4)), otherwise);
+      return variable(whole, std::string(head.substr(4)), otherwise, machine.host);
     }
     refuse(whole, ", which is no placeholder; did you mean {" + std::string(form) +
                       "}? Double the braces to keep the text as it is");
@@ -146,11 +155,13 @@ class PlaceholderFiller {
     refuse(whole, ", but there is no such group of machines" + choices(group, names));
   }
 
-  std::string variable(std::string_view whole, const std::string& name, const std::optional<std::string>& otherwise) {
+  std::string variable(std::string_view whole, const std::string& name, const std::optional<std::string>& otherwise,
+                       const HostFacts* host) {
     const auto fits = [](char c) { return is_letter_of_placeholder(c) || (c >= '0' && c <= '9') || c == '_'; };
     if (!std::ranges::all_of(name, fits)) refuse(whole, ", but the name of a variable has only letters, digits and _");
     variables_.insert(name);
     if (only_checks_) return otherwise.value_or("");
+    if (host && host->environment.contains(name)) return host->environment.at(name);
     if (const char* const set = std::getenv(name.c_str())) return set;
     if (!otherwise)
       refuse(whole, ", but the variable " + name + " is not set; set it, or write {env " + name + ": a default}");
@@ -168,7 +179,7 @@ class PlaceholderFiller {
   }
 
   std::span<const PlacedMachine> all_;
-  bool only_checks_;
+  bool only_checks_, is_for_machine_;
   std::set<std::string> variables_;
 };
 
@@ -180,13 +191,18 @@ std::size_t length_of_placeholder(std::string_view text) {
 }
 
 std::string fill_placeholders(std::string_view text, const PlacedMachine& machine, std::span<const PlacedMachine> all) {
-  return PlaceholderFiller(all, false).fill(text, machine);
+  return PlaceholderFiller(all, PlaceholderFiller::Purpose::Host).fill(text, machine);
+}
+
+std::string fill_placeholders_on_machine(std::string_view text, const PlacedMachine& machine,
+                                         std::span<const PlacedMachine> all) {
+  return PlaceholderFiller(all, PlaceholderFiller::Purpose::Machine).fill(text, machine);
 }
 
 std::optional<std::string> why_wrong_placeholders(std::string_view text, const PlacedMachine& machine,
                                                   std::span<const PlacedMachine> all) {
   try {
-    PlaceholderFiller(all, true).fill(text, machine);
+    PlaceholderFiller(all, PlaceholderFiller::Purpose::Check).fill(text, machine);
     return std::nullopt;
   } catch (const std::runtime_error& e) {
     return e.what();
@@ -195,7 +211,7 @@ std::optional<std::string> why_wrong_placeholders(std::string_view text, const P
 
 std::set<std::string> variables_in_placeholders(std::string_view text, const PlacedMachine& machine,
                                                 std::span<const PlacedMachine> all) {
-  PlaceholderFiller filler(all, true);
+  PlaceholderFiller filler(all, PlaceholderFiller::Purpose::Check);
   try {
     filler.fill(text, machine);
   } catch (const std::runtime_error&) {  // why_wrong_placeholders() reports it

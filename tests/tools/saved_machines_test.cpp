@@ -17,14 +17,16 @@ TEST_CASE("a saved failure repeats in a shell with another PATH, as long as its 
   const Folder folder;
   const std::string scenario =
       folder.write("path.json", R"({"until": "1s", "machines": {"a": {"command": "sh job.sh", "files": {"job.sh":
-      {"text": "case $PATH in *:/only/here) exit 1; esac"}}}}})");
+      {"text": "! command -v only-here"}}}}})");
+  std::filesystem::create_directory(folder / "extra");
+  std::filesystem::permissions(folder.write("extra/only-here", ""), std::filesystem::perms::owner_all);
   const std::string file = folder / "found/path-RUNS.json", usual = std::getenv("PATH");
-  setenv("PATH", (usual + ":/only/here").c_str(), 1);
+  setenv("PATH", (usual + ":" + folder / "extra").c_str(), 1);
   const Ran found = fuzz_one_run(folder, scenario);
   setenv("PATH", usual.c_str(), 1);
   REQUIRE(found.code == 1);
   CHECK_THAT(call("run " + file).out, Contains("violated: RUNS, as expected"));
-  CHECK_THAT(call("shrink " + file).out, Contains(":/only/here\""));
+  CHECK_THAT(call("shrink " + file).out, Contains(":" + folder / "extra"));
   auto moved = nlohmann::json::parse(read(file));
   moved["host"]["files"]["/no/such/file"] = "0";
   CHECK_THAT(call("run " + folder.write("moved.json", moved.dump())).out, Contains("RUNS is ok"));

@@ -53,9 +53,12 @@ Scenario with_story_and_host(const Shrunk& shrunk, const std::string& title, con
 Scenario with_host(Scenario scenario, const std::vector<std::string>& host_files) {
   RunFacts facts;
   facts.host_files = host_files;
-  const std::string path = default_path_of_machines(scenario.host);
-  scenario.host = host_facts_of(facts);
-  if (!host_files.empty()) scenario.host.path = path;
+  HostFacts host = host_facts_of(facts);
+  if (!host_files.empty()) host.path = default_path_of_machines(scenario.host);
+  if (!host_files.empty() && !scenario.machines.empty()) host.directory = scenario.machines.front().here;
+  host.snapshot = scenario.host.snapshot;
+  host.environment = scenario.host.environment;
+  scenario.host = std::move(host);
   add_variables_of_shell(scenario);
   return scenario;
 }

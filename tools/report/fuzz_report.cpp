@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "faults/machine_plan.hpp"
+#include "nodes/linux/machine.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "tools/report/failure.hpp"
@@ -64,6 +65,8 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
     std::erase_if(names, [](const std::string& name) { return std::getenv(name.c_str()) == nullptr; });
     if (!names.empty())
       console.out << "  that needs " << enumerate(names) << " as in this shell; the file has no values of variables\n";
+    if (!k.shrunk.host_files.empty() && !nodes::Machine::has_fixed_cpu())
+      console.out << "  " << note_about_host_cpu << '\n';
   }
   console.out << '\n'
               << counted(report.runs, "run") << ", " << grouped(report.messages) << " messages, "

@@ -13,6 +13,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/project_paths.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/run/host_facts.hpp"
@@ -215,6 +216,17 @@ void print_marks_of_machines(const RunResult& result, const Console& console) {
   if (marks.size() > most) console.out << "  and " << grouped(marks.size() - most) << " more (--json names all)\n";
 }
 
+/// Names the host file of each program, and the link that led to it, such as that of a virtual environment.
+void print_resolved_programs(const RunFacts& facts, const Console& console) {
+  std::set<std::string> programs;
+  for (const auto& [path, file] : facts.programs) {
+    const std::string in_project = host_path_of(path, "{here}");
+    programs.insert(printable(path == file ? file : in_project + " (" + file + ")"));
+  }
+  if (!programs.empty())
+    print_wrapped("programs: " + enumerate(std::vector(programs.begin(), programs.end())), Style::Plain, console);
+}
+
 }  // namespace
 
 std::string machines_text(const Scenario& scenario) {
@@ -232,9 +244,10 @@ std::string machines_text(const Scenario& scenario) {
 
 void print_machines(const RunResult& result, const Console& console) {
   const std::vector<std::string>& absent = result.facts.absent_calls;
-  if (result.machines.empty() && absent.empty()) return;
+  if (result.machines.empty() && absent.empty() && result.facts.programs.empty()) return;
   console.heading("Machines");
   if (!result.machines.empty()) print_table_of_machines(result.machines, console);
+  print_resolved_programs(result.facts, console);
   print_ended_servers(result, console);
   if (!absent.empty()) print_wrapped("ENOSYS, as on an older kernel: " + enumerate(absent), Style::Plain, console);
   print_last_lines(result, console);
@@ -310,6 +323,7 @@ void add_machines_json(const RunResult& result, ordered_json& report) {
   if (!result.machines.empty() || !result.facts.host_files.empty() || !result.facts.gaps.empty())
     report["gaps"] = result.facts.gaps;
   if (!result.facts.absent_calls.empty()) report["absent_calls"] = result.facts.absent_calls;
+  for (const auto& [path, file] : result.facts.programs) report["programs"].push_back({{"path", path}, {"file", file}});
   if (const auto end = end_of_all_servers(result.facts)) report["servers_ended_ns"] = end->time_since_epoch().count();
   if (result.machines.empty()) return;
   for (const MarkCount& mark : result.marks.all())

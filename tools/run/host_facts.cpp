@@ -7,8 +7,10 @@
 #include <set>
 #include <sstream>
 
+#include "nodes/linux/machine.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/words.hpp"
+#include "sim/scenario/host_view.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
@@ -23,6 +25,10 @@ std::string value_in_cpuinfo(std::string_view key) {
     if (const std::size_t colon = line.find(": "); line.starts_with(key) && colon != line.npos)
       return line.substr(colon + 2);
   return {};
+}
+
+std::string processor_of_machines() {
+  return nodes::Machine::has_fixed_cpu() ? "Faultline's fixed CPU profile" : value_in_cpuinfo("model name");
 }
 
 /// Only instruction sets count, because libraries choose their code by them. Most other flags describe the kernel.
@@ -43,10 +49,8 @@ std::vector<std::string> features_of_processor() {
 
 /// Of the names in it, without the temporary folders of machines, which programs do not see.
 std::string hash_of_host_folder(const std::string& path) {
-  std::set<std::string> names;
-  std::error_code error;
-  for (std::filesystem::directory_iterator at(path, error), end; !error && at != end; at.increment(error))
-    names.insert(at->path().filename());
+  std::set<std::string> names = HostView().names(path);
+  if (!is_in_python_library(path)) names.erase(std::string(python_cache_directory));
   std::string listing;
   for (const std::string& name : names)
     if (!name.starts_with("faultline-store-")) listing += name + "/";
@@ -92,13 +96,14 @@ std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
     if (machine.index != 0) continue;  // the machines of a group have the same texts
     const MachineGroup& group = *machine.group;
     std::vector<std::string> texts = group.forbidden;
-    texts.insert(texts.end(), {group.leader, group.follower, group.ready});
+    texts.insert(texts.end(), {group.leader, group.follower, group.ready, group.root});
     for (const MachineCommand& command : all_commands_of(group))
       texts.insert(texts.end(), command.begin(), command.end());
     for (const auto& [name, value] : group.environment) texts.emplace_back(value);
     for (const auto& [path, file] : group.files) texts.emplace_back(file.from.empty() ? file.text : file.from);
     for (const std::string_view text : texts) names.merge(variables_in_placeholders(text, machine, all));
   }
+  for (const auto& [name, value] : scenario.host.environment) names.erase(name);
   return {names.begin(), names.end()};
 }
 
@@ -109,7 +114,8 @@ void add_variables_of_shell(Scenario& scenario) {
 
 HostFacts host_facts_of(const RunFacts& run) {
   if (run.host_files.empty()) return {};
-  HostFacts facts{.processor = value_in_cpuinfo("model name"), .features = features_of_processor()};
+  HostFacts facts{.processor = processor_of_machines()};
+  if (!nodes::Machine::has_fixed_cpu()) facts.features = features_of_processor();
   for (const std::string& path : run.host_files)
     if (auto hash = hash_of_host_file(path)) facts.files.emplace(path, *std::move(hash));
   return facts;
@@ -118,8 +124,7 @@ HostFacts host_facts_of(const RunFacts& run) {
 HostChanges changes_since(const HostFacts& saved) {
   HostChanges changes;
   if (!saved.processor.empty())
-    if (std::string today = value_in_cpuinfo("model name"); today != saved.processor)
-      changes.processor = std::move(today);
+    if (std::string today = processor_of_machines(); today != saved.processor) changes.processor = std::move(today);
   if (!saved.features.empty()) {
     const std::vector<std::string> today = features_of_processor();
     changes.lost_features = words_missing_in(today, saved.features);
@@ -131,7 +136,8 @@ HostChanges changes_since(const HostFacts& saved) {
     else if (*today != hash) changes.changed_files.push_back(path);
   }
   for (const auto& [name, hash] : saved.variables)
-    if (hash_of_variable(name) != hash) changes.changed_variables.push_back(name);
+    if (hash == withheld_variable ? !std::getenv(name.c_str()) : hash_of_variable(name) != hash)
+      changes.changed_variables.push_back(name);
   return changes;
 }
 

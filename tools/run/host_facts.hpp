@@ -10,11 +10,16 @@ namespace faultline::tools {
 
 /// The processor of this computer, and a hash of each of RunFacts::host_files. Empty if the run has read no such file.
 HostFacts host_facts_of(const RunFacts&);
+/// What users must know about a saved failure unless Machine::has_fixed_cpu().
+inline constexpr std::string_view note_about_host_cpu =
+    "this host cannot trap cpuid or lacks AVX2, so the run may need the same CPU model";
 
 /// The variables that the machines take from the shell with "{env NAME}". Sorted.
 std::vector<std::string> variables_of_shell_in(const Scenario&);
 /// Adds each of them to HostFacts::variables, with a hash or with "unset", because a value may be a secret.
 void add_variables_of_shell(Scenario&);
+/// Replaces the hash in a packed failure, because a short secret could be guessed from it. It matches any value.
+inline constexpr std::string_view withheld_variable = "set";
 
 /// How this computer differs today from the one on which a run was saved.
 struct HostChanges {

@@ -19,6 +19,7 @@
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "sim/scenario/project_paths.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "tools/run/checker_guard.hpp"
@@ -252,6 +253,7 @@ static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, con
   PartlyRead read = read_partly(text, file);
   std::vector<Problem> problems = std::move(read.problems);
   find_programs(read.scenario, file);
+  follow_moved_project(read.scenario);
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
   if (problems.empty() && needs.machines && has_real_programs(loaded.scenario))

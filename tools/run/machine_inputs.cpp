@@ -1,7 +1,5 @@
 #include "tools/run/machine_inputs.hpp"
 
-#include <unistd.h>
-
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -9,14 +7,12 @@
 
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/project_paths.hpp"
 #include "sim/scenario/read.hpp"
+#include "sim/scenario/shell_path.hpp"
 
 namespace faultline::tools {
 namespace {
-
-bool lies_in_folder(const std::string& path, std::string_view folder) {
-  return path == folder || path.starts_with(std::string(folder) + "/");
-}
 
 std::string as_key_of_pointer(const std::string& key) {
   std::string out;
@@ -39,7 +35,8 @@ class MachineInputs {
 
   explicit MachineInputs(const Scenario& scenario)
       : all_(placed_machines(scenario)),
-        default_path_(default_path_of_machines(scenario.host)) {
+        default_path_(default_path_of_machines(scenario.host)),
+        host_(host_view_of(scenario)) {
     for (const PlacedMachine& machine : all_) {
       machine_ = &machine;
       look_at(*machine.group);
@@ -50,7 +47,14 @@ class MachineInputs {
 
  private:
   void look_at(const MachineGroup& group) {
-    std::optional<std::string> search = default_path_;
+    std::optional<std::string> search = group.root.empty() ? default_path_ : std::string(search_path_in_root);
+    place_ = {"/root"};
+    root_ = host_;
+    if (const auto root = filled(group.root); root && !group.root.empty()) {
+      const std::string path = host_.view_path(path_from_here(*root, group));
+      if (!S_ISDIR(host_.mode(path))) return miss("there is no directory " + path);
+      root_ = HostView(host_.real_path(host_.resolve(path)));
+    }
     for (const auto& [name, value] : group.environment) {
       place_ = {"/environment/" + as_key_of_pointer(name), "/environment"};
       const auto text = filled(value);
@@ -112,9 +116,7 @@ class MachineInputs {
   }
 
   void original(const std::string& path) {
-    std::error_code none;
-    if (!std::filesystem::is_regular_file(path, none) && !std::filesystem::is_directory(path, none))
-      miss("there is no file or folder " + path);
+    if (host_.mode(host_.view_path(path)) == 0) miss("there is no file or folder " + path);
   }
 
   /// `search` is the PATH; nothing if it is not known.
@@ -129,9 +131,9 @@ class MachineInputs {
 
   void program_at(const std::string& written, bool follows_setup) {
     const std::string path = path_of_program(written, *machine_->group);
-    if (has_program(path, follows_setup)) return;
-    std::error_code none;
-    if (std::filesystem::exists(path, none)) miss("the program " + path + " is no executable file");
+    const bool is_in_project = !written.starts_with('/');
+    if (has_program(path, follows_setup, is_in_project)) return;
+    if (mode_of(path, is_in_project) != 0) miss("the program " + path + " is no executable file");
     else miss("there is no program " + path);
   }
 
@@ -152,10 +154,14 @@ class MachineInputs {
   }
 
   /// A program among the prepared files counts, and so does one that the setup may have made.
-  bool has_program(const std::string& path, bool follows_setup) const {
-    std::error_code none;
-    if (std::filesystem::is_regular_file(path, none) && access(path.c_str(), X_OK) == 0) return true;
-    return is_prepared_file(path, *machine_->group) || (follows_setup && lies_in_folder(path, folder_of_machines));
+  bool has_program(const std::string& path, bool follows_setup, bool is_in_project = false) const {
+    if (const mode_t mode = mode_of(path, is_in_project); S_ISREG(mode) && (mode & S_IXUSR) != 0) return true;
+    return is_prepared_file(path, *machine_->group) || (follows_setup && is_at_or_below(path, folder_of_machines));
+  }
+
+  mode_t mode_of(const std::string& path, bool is_in_project) const {
+    return is_in_project || is_at_or_below(path, machine_->group->here) ? host_.mode(host_.view_path(path))
+                                                                        : root_.mode(path);
   }
 
   static std::string on_machine(const std::filesystem::path& path) {
@@ -169,6 +175,7 @@ class MachineInputs {
 
   std::vector<PlacedMachine> all_;
   std::string default_path_;
+  HostView host_, root_;  ///< `root_` is the root file system of the current machine
   const PlacedMachine* machine_ = nullptr;
   std::vector<std::string> place_;
   std::set<std::string> reported_;

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
-#include <sstream>
 
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/node_on_machine.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/shell_path.hpp"
 #include "tools/run/programs.hpp"
 
 namespace faultline::tools {
@@ -19,28 +20,36 @@ bool is_file_of_host(const std::string& path) {
   return path.starts_with('/') && std::filesystem::is_regular_file(path, none);
 }
 
-/// Returns the name itself if it is a path, or if PATH has no such program.
-std::string program_on_path(const nodes::Command& command) {
+/// Returns the host file behind a machine's path. Prepared files do not count.
+std::string host_file_behind(const std::string& path, const nodes::MachineSetup& setup) {
+  const std::string on_host = host_path_of(path, setup.here);
+  const HostView view(on_host == path && setup.root != "/" ? setup.snapshot + setup.root : setup.snapshot);
+  return view.snapshot().empty() ? on_host : view.real_path(view.resolve(on_host));
+}
+
+std::string program_of_command(const nodes::Command& command, const nodes::MachineSetup& setup) {
   constexpr std::string_view variable = "PATH=";
   const std::string& name = command.arguments.front();
-  for (const std::string& entry : command.environment) {
-    if (!entry.starts_with(variable) || name.find('/') != name.npos) continue;
-    std::istringstream folders(entry.substr(variable.size()));
-    for (std::string folder; std::getline(folders, folder, ':');)
-      if (is_file_of_host(folder + "/" + name)) return folder + "/" + name;
-  }
-  return name;
+  if (name.find('/') != name.npos) return host_file_behind(name, setup);
+  std::vector<std::string> directories = setup.search_path;
+  for (const std::string& entry : command.environment)
+    if (entry.starts_with(variable))
+      std::ranges::copy(split_search_path(entry.substr(variable.size())), std::back_inserter(directories));
+  for (const std::filesystem::path directory : directories)
+    if (std::string file = host_file_behind(directory / name, setup); is_file_of_host(file)) return file;
+  return {};
 }
 
 void add_files_of_machine(const Scenario& scenario, const PlacedMachine& machine, std::set<std::string>& files) {
-  const MachineGroup& group = *machine.group;
-  for (const MachineCommand& written : all_commands_of(group)) {
+  const nodes::MachineSetup setup = setup_of_machine(scenario, machine.process);
+  for (const MachineCommand& written : all_commands_of(*machine.group)) {
     const nodes::Command command = command_of_machine(scenario, machine.process, written);
-    files.insert(program_on_path(command));
+    files.insert(program_of_command(command, setup));
     for (const std::string& word : command.arguments)
-      if (!group.here.empty() && word.starts_with(group.here + "/")) files.insert(word);
+      if (!setup.here.empty() && is_at_or_below(host_path_of(word, setup.here), setup.here))
+        files.insert(host_file_behind(word, setup));
   }
-  for (const auto& file : setup_of_machine(scenario, machine.process).files) files.insert(file.from);
+  for (const auto& file : setup.files) files.insert(setup.snapshot + file.from);
 }
 
 }  // namespace

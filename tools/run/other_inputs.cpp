@@ -32,7 +32,7 @@ std::set<std::string> programs_in_default_path(const Scenario& scenario) {
   std::set<std::string> names;
   const std::vector<PlacedMachine> all = placed_machines(scenario);
   for (const PlacedMachine& machine : all) {
-    if (machine.group->environment.contains("PATH")) continue;
+    if (machine.group->environment.contains("PATH") || !machine.group->root.empty()) continue;
     for (const MachineCommand& command : all_commands_of(*machine.group)) {
       try {
         const std::string program = fill_placeholders(command.front(), machine, all);
@@ -49,7 +49,7 @@ std::set<std::string> programs_in_default_path(const Scenario& scenario) {
 
 void warn_of_shadowed_programs(const Scenario& scenario, const Console& console) {
   const std::string saved = default_path_of_machines(scenario.host), today = default_path_of_machines({});
-  if (saved == today) return;
+  if (saved == today || !scenario.host.snapshot.empty()) return;
   for (const std::string& name : programs_in_default_path(scenario)) {
     const std::string taken = program_in_folders(name, saved), other = program_in_folders(name, today);
     if (taken.empty() || other.empty() || taken == other) continue;
@@ -70,6 +70,14 @@ void warn_of_unread_files(const Scenario& scenario, const RunFacts& run, const C
   console.out.flush();
   complain("warning: this run differs from the saved one, which also read " + printable(unread.front()) + more +
                "; has the scenario been moved or changed, or does a link lead elsewhere?",
+           console);
+}
+
+void warn_of_other_digest(const Scenario& scenario, std::uint64_t digest, const Console& console) {
+  if (scenario.host.digest.empty() || scenario.host.digest == digest_text(digest)) return;
+  console.out.flush();
+  complain("warning: this run has the digest " + digest_text(digest) + ", but the packed run had " +
+               printable(scenario.host.digest) + "; the archive contains only the files of that run",
            console);
 }
 

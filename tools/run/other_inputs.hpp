@@ -13,4 +13,7 @@ void warn_of_shadowed_programs(const Scenario&, const Console&);
 /// or a link leads elsewhere.
 void warn_of_unread_files(const Scenario&, const RunFacts&, const Console&);
 
+/// After the run of a packed failure: its digest is not the packed one, so it may have missed files.
+void warn_of_other_digest(const Scenario&, std::uint64_t digest, const Console&);
+
 }  // namespace faultline::tools

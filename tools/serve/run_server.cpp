@@ -52,7 +52,8 @@ bool changes_machines(const Loaded& asked) {
   if (asked.scenario.machines.empty()) return false;
   const auto read = load(asked.file);
   const auto* const stored = std::get_if<Loaded>(&read);
-  return !stored || stored->scenario.machines != asked.scenario.machines;
+  return !stored || stored->scenario.machines != asked.scenario.machines ||
+         stored->scenario.host != asked.scenario.host;
 }
 
 /// The work of a worker: makes the run that `task` asks for. Returns the run as its page has it, or why there is none.

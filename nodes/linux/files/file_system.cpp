@@ -1,6 +1,5 @@
 #include "nodes/linux/files/file_system.hpp"
 
-#include <elf.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -56,7 +55,7 @@ void save_file_of_machine(const FileBytes& bytes, const std::filesystem::path& p
 void save_folder_of_machine(FileTree& tree, const InodePtr& folder, const std::filesystem::path& target,
                             const std::function<void()>& make_target) {
   namespace fs = std::filesystem;
-  for (const auto& entry : folder->is_of_host ? folder->entries : tree.list(folder, nullptr)) {
+  for (const auto& entry : folder->is_of_host || folder->is_private ? folder->entries : tree.list(folder, nullptr)) {
     const InodePtr& inode = entry.second;
     if (!inode || inode->volume != Volume::Disk) continue;
     const fs::path path = target / entry.first;
@@ -79,22 +78,6 @@ void save_folder_of_machine(FileTree& tree, const InodePtr& folder, const std::f
   }
 }
 
-/// The loader that the real kernel opens on the host for this program. Empty if there is none.
-std::string loader_on_host(const FileBytes& program) {
-  Elf64_Ehdr header{};
-  program.read(0, sizeof header).copy(reinterpret_cast<char*>(&header), sizeof header);
-  if (!bytes_of(header).starts_with(ELFMAG)) return {};
-  for (std::size_t i = 0; i < header.e_phnum; ++i) {
-    Elf64_Phdr part{};
-    program.read(header.e_phoff + i * sizeof part, sizeof part).copy(reinterpret_cast<char*>(&part), sizeof part);
-    if (part.p_type != PT_INTERP) continue;
-    const std::string path = program.read(part.p_offset, std::min<std::uint64_t>(part.p_filesz, PATH_MAX));
-    std::error_code missing;
-    return std::filesystem::canonical(path.substr(0, path.find('\0')), missing);
-  }
-  return {};
-}
-
 /// Gives `root` the folders of `other` that are not on the disk.
 void take_other_volumes(const InodePtr& root, const InodePtr& other) {
   for (const auto& [name, inode] : other->entries) {
@@ -114,24 +97,6 @@ const std::string& FileSystem::store() const { return parts_->store.path(); }
 
 std::shared_ptr<Description> FileSystem::open(Process& process, const std::string& path, int flags, mode_t mode) {
   return parts_->open(process, parts_->tree.search(process, path, Parts::last_link_of_open(flags)), flags, mode);
-}
-
-FoundProgram FileSystem::find_program(Process& process, const std::string& path) {
-  const PathEnd end = parts_->tree.search(process, path, LastLink::Follow);
-  if (!end.exists()) throw Errno{ENOENT};
-  if (!end.inode || !end.inode->bytes) throw Errno{EACCES};
-  end.inode->require(X_OK);
-  if (end.inode->writers > 0 && !end.inode->has_seals) throw Errno{ETXTBSY};
-  FileBytes& bytes = *end.inode->bytes;
-  FoundProgram program{FileTree::path_of(end), bytes.host_path(), bytes.read(0, 256)};
-  if (!program.real_path.empty()) parts_->host_files.insert(program.real_path);
-  if (const std::string loader = loader_on_host(bytes); !loader.empty()) parts_->host_files.insert(loader);
-  // The host may not allow to run a file that a program has made executable.
-  const bool runs_on_host = !program.real_path.empty() && access(program.real_path.c_str(), X_OK) == 0;
-  const std::string& real = runs_on_host ? bytes.host_path() : bytes.runnable_copy();
-  parts_->mapped_paths[real] = program.path;
-  if (!runs_on_host) program.real_path = "./" + real;
-  return program;
 }
 
 InodePtr FileSystem::find_folder(Process& process, const std::string& path) {

@@ -25,8 +25,8 @@ class FileMapping {
 
 /// A program that can be run.
 struct FoundProgram {
-  std::string path;         ///< on the machine, absolute and without symbolic links
-  std::string real_path;    ///< for the real execve: an absolute path of the host, or "./" and a name in the store
+  std::string path;  ///< on the machine, absolute and without symbolic links
+  std::shared_ptr<Inode> file;
   std::string first_bytes;  ///< at most 256
 };
 
@@ -41,6 +41,9 @@ class FileSystem {
   std::shared_ptr<Description> open(Process&, const std::string& path, int flags, mode_t mode = 0);
   /// Throws Errno, such as ENOENT or EACCES.
   FoundProgram find_program(Process&, const std::string& path);
+  /// Returns a path for the real execve that is as long as `path`, valid until the next call. The real kernel then
+  /// loads the program with the machine's dynamic loader. Throws Errno if that loader is missing.
+  std::string prepare_to_execute(Process&, const FoundProgram&);
   /// A relative path begins at the root. Throws Errno.
   std::shared_ptr<Inode> find_folder(Process&, const std::string& path);
   /// For mmap. If the mapping is shared and the file is open for writing, the disk watches the file for changes as long
@@ -63,6 +66,7 @@ class FileSystem {
   std::vector<std::string> disk_failures() const;
   void save_files(const std::string& folder) const;
   std::vector<std::string> host_files() const;
+  std::set<std::pair<std::string, std::string>> programs() const;
 
   struct Parts;
   Parts& parts() { return *parts_; }

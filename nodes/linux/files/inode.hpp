@@ -72,6 +72,8 @@ struct Inode {
   // ---- a folder
   FolderEntries entries{};    ///< null hides a name of the host
   std::string host_folder{};  ///< has the entries that were not yet looked up
+  bool is_private = false;    ///< like /tmp: host entries can be looked up in it, but are not listed
+  std::function<InodePtr(std::string_view name)> find_entry{};  ///< makes entries that are not listed
 
   // ---- a regular file
   std::unique_ptr<FileBytes> bytes{};

@@ -6,8 +6,21 @@
 
 #include "nodes/linux/files/made_up.hpp"
 #include "nodes/linux/files/tree.hpp"
+#include "sim/scenario/project_paths.hpp"
 
 namespace faultline::nodes::os {
+namespace {
+
+/// Shows all that the host has in a directory, also in the subdirectories that so far only led to other paths.
+void show_host_directory(Inode& directory, const std::string& host_path) {
+  if (!directory.host_folder.empty()) return;
+  directory.host_folder = host_path;
+  directory.is_of_host = true;
+  for (const auto& [name, inode] : directory.entries)
+    if (inode && inode->is_folder()) show_host_directory(*inode, std::filesystem::path(host_path) / name);
+}
+
+}  // namespace
 
 /// A folder adds its entries to a folder that is there. Everything else replaces what is there.
 void FileTree::place(const InodePtr& folder, const std::string& name, const InodePtr& inode) {
@@ -39,51 +52,64 @@ void FileTree::place(const std::string& path, const InodePtr& inode) {
   for (const auto& [name, inner] : list(inode, nullptr)) place(end.inode, name, inner);
 }
 
+/// Makes a host path reachable. The hidden directories on the way to it get no other entries.
 void FileTree::show_host_path(const std::string& path) {
-  const auto seen_at = [&](const std::string& where) -> InodePtr {
-    try {
-      return search(root, where, LastLink::Follow, nullptr).inode;
-    } catch (const Errno&) {
-      return nullptr;
+  std::vector<std::string> visited;
+  const std::string resolved = host_.resolve(path, &visited);
+  if (resolved.empty() || resolved == "/data") return;
+  for (const std::string& step : visited) {
+    PathEnd end = search(root, step, LastLink::Name, nullptr);
+    if (!end.inode) {
+      if (end.folder->volume == Volume::MadeUp || end.folder->entries.contains(end.name)) return;
+      end.inode = import_entry(end.folder, end.name, step);
+      if (!end.inode) return;
+      end.inode->host_folder.clear();
     }
-  };
-  std::error_code error;
-  const std::string real = std::filesystem::canonical(path, error);
-  if (error) return;
-  const InodePtr seen = seen_at(real);
-  if (seen && seen->volume == Volume::MadeUp) return;
-  const InodePtr inode = seen && seen->is_of_host ? nullptr : import(real, Volume::Disk);
-  if (inode) {
-    inode->is_of_host = true;
-    place(real, inode);
+    if (step == resolved && end.inode->is_folder() && end.inode->volume != Volume::MadeUp)
+      show_host_directory(*end.inode, step);
   }
-  // A path may have a symbolic link that lies in a hidden folder.
-  const auto link_if_hidden = [&](const std::string& from, const std::string& to) {
-    if (seen_at(from)) return;
-    const InodePtr link = make(S_IFLNK | 0777, Volume::Disk);
-    link->target = to;
-    place(from.substr(0, from.find_last_not_of('/') + 1), link);
-  };
-  // The folder before each ".." must exist too, but it may be empty.
-  std::filesystem::path passed;
-  for (const std::filesystem::path& name : std::filesystem::path(path)) {
-    if (name == "..") {
-      const std::string folder = std::filesystem::canonical(passed, error);
-      if (error) return;
-      if (!seen_at(folder)) place(folder, make(S_IFDIR | 0755, Volume::Disk));
-      link_if_hidden(passed, folder);
+}
+
+/// Mounts the directory and its ancestors at `here_on_machines`.
+void FileTree::mount_project(const std::string& here) {
+  std::vector<std::pair<std::string, std::filesystem::path>> levels;  // the outermost first
+  std::filesystem::path on_host = here;
+  for (std::filesystem::path fixed = here_on_machines; fixed.has_filename(); fixed = fixed.parent_path()) {
+    levels.emplace(levels.begin(), fixed.filename(), on_host);
+    on_host = on_host.parent_path();
+  }
+  InodePtr parent = root;
+  for (const auto& [name, directory] : levels) {
+    const InodePtr inode = import_entry(parent, name, directory);
+    if (!inode || !inode->is_folder()) throw Errno{ENOTDIR};
+    inode->mode = S_IFDIR | 0755;
+    const std::string real_name = directory.filename();
+    if (real_name.empty()) {
+      for (const char* const hidden : {"dev", "proc", "sys"}) set_entry(inode, hidden, nullptr);
+    } else if (parent != root && real_name != name) {  // "../tests/x" must be the same file as "x"
+      const InodePtr link = make(S_IFLNK | 0777, Volume::Disk, number_of_entry(*parent, real_name));
+      link->target = name;
+      link->is_of_host = true;
+      set_entry(parent, real_name, link);
     }
-    if (name != ".") passed /= name;
+    parent = inode;
   }
-  link_if_hidden(passed, real);
 }
 
 InodePtr FileTree::lay_out() {
-  InodePtr before = std::exchange(root, import("/", Volume::Disk));
+  std::string path = "the root " + kernel_.setup.root;
+  const auto refusal = [&](const std::string& cause) {
+    return std::runtime_error("The machine " + kernel_.setup.name + " cannot have " + path + ": " + cause + ".");
+  };
+  const InodePtr top = import(host_.resolve(kernel_.setup.root), Volume::Disk);
+  if (!top || !top->is_folder()) throw refusal("there is no directory " + host_.real_path(kernel_.setup.root));
+  InodePtr before = std::exchange(root, top);
+  root->mode = S_IFDIR | 0755;
   root->links = 1;
   root->is_of_host = true;
   const auto own_folder = [&](const InodePtr& folder, const std::string& name, mode_t mode, Volume volume) {
     InodePtr made = make(S_IFDIR | mode, volume);
+    made->is_private = true;
     set_entry(folder, name, made);
     return made;
   };
@@ -104,22 +130,20 @@ InodePtr FileTree::lay_out() {
   make_up_etc(*this, kernel_, host_folder("etc"));
   make_up_proc(*this, kernel_, own_folder(root, "proc", 0555, Volume::MadeUp));
   make_up_sys(*this, kernel_, own_folder(root, "sys", 0555, Volume::MadeUp));
+  search_path.mount(own_folder(root, std::string(SearchPath::location.substr(1)), 0555, Volume::MadeUp));
 
-  std::string path;
-  const auto refusal = [&](const std::string& cause) {
-    return std::runtime_error("The machine " + kernel_.setup.name + " cannot have " + path + ": " + cause + ".");
-  };
   try {
     for (const std::string& visible : std::set(kernel_.setup.visible.begin(), kernel_.setup.visible.end())) {
       path = visible;
       show_host_path(std::filesystem::absolute(path));
     }
+    path = host_.resolve(kernel_.setup.here);
+    if (!path.empty()) mount_project(path);
     for (const MachineSetup::File& file : kernel_.setup.files) {
       path = file.path;
       if (!path.starts_with('/')) throw refusal("the path is not absolute");
-      std::error_code missing;
-      const InodePtr inode = file.from.empty() ? make_text_file(file.text, Volume::Disk)
-                                               : import(std::filesystem::canonical(file.from, missing), Volume::Disk);
+      const InodePtr inode =
+          file.from.empty() ? make_text_file(file.text, Volume::Disk) : import(host_.resolve(file.from), Volume::Disk);
       if (!inode) throw refusal("there is no file or folder " + file.from);
       inode->mode |= file.text.starts_with("#!") ? 0755 : 0600;
       place(path.substr(0, std::max<std::size_t>(path.find_last_not_of('/') + 1, 1)), inode);

@@ -71,6 +71,18 @@ void FileSystem::Parts::prepare_for_writing(Inode& file) {
                     " for writing, but its mappings keep the old bytes");
 }
 
+void FileSystem::Parts::prepare_for_reading(const Inode& file) {
+  const std::string& host_path = file.bytes->host_path();
+  if (host_path.empty()) return;
+  if (tree.omitted_files.contains(host_path)) {
+    kernel.note_gap("a program opened " + FileTree::path_of(file) +
+                    ", which the archive omits because the packed run did not read it");
+    throw Errno{EACCES};
+  }
+  store.descriptor(host_path);
+  host_files.insert(host_path);
+}
+
 std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const PathEnd& end, int flags, mode_t mode) {
   if ((flags & O_PATH) != 0) flags &= O_PATH | O_DIRECTORY | O_NOFOLLOW;
   const bool writes = (flags & O_ACCMODE) != O_RDONLY, creates = (flags & O_CREAT) != 0;
@@ -103,10 +115,7 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   if (S_ISSOCK(inode->mode)) throw Errno{ENXIO};
   if (inode->device == Device::Sdk) return std::make_shared<SdkOutput>(kernel, process.command, kept_flags);
   if (S_ISFIFO(inode->mode)) return std::make_shared<OpenFifo>(inode, kept_flags);
-  if (inode->bytes && !inode->bytes->host_path().empty()) {
-    store.descriptor(inode->bytes->host_path());
-    host_files.insert(inode->bytes->host_path());
-  }
+  if (inode->bytes) prepare_for_reading(*inode);
   if (inode->is_regular() && (writes || truncates)) prepare_for_writing(*inode);
   if (inode->is_regular() && truncates) {
     if ((inode->seals & F_SEAL_SHRINK) != 0 && inode->bytes->size() > 0) throw Errno{EPERM};

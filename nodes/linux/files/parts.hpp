@@ -26,12 +26,15 @@ struct FileSystem::Parts {
   InodePtr create(const PathEnd&, mode_t mode);
   /// Call it before a program can change the bytes of a regular file.
   void prepare_for_writing(Inode&);
+  /// Call it before a program can read a regular file. A host file becomes an input of the run.
+  void prepare_for_reading(const Inode&);
 
   Kernel& kernel;
   Store store;
   FileTree tree;
   SimulatedDisk disk;
   std::set<std::string> host_files;
+  std::set<std::pair<std::string, std::string>> programs;
   std::map<std::string, std::string> mapped_paths;    ///< on the machine, by names in the store and paths of the host
   std::map<int, std::weak_ptr<LockWait>> lock_waits;  ///< by process, for finding deadlocks
 };

@@ -122,6 +122,11 @@ void Store::remove(const std::string& name) {
   if (getpid() == owner_) unlinkat(folder_, name.c_str(), 0);
 }
 
+void Store::link(const std::string& name, const std::string& target) const {
+  unlinkat(folder_, name.c_str(), 0);
+  if (symlinkat(target.c_str(), folder_, name.c_str()) != 0) fail_in_store("create a symbolic link in " + path_);
+}
+
 void Store::close_descriptor(const std::string& file) {
   const auto found = std::ranges::find_if(open_, [&](const auto& one) { return one.first == file; });
   if (found == open_.end()) return;
@@ -188,10 +193,11 @@ void FileBytes::move_to_store() {
   text_.clear();
 }
 
-const std::string& FileBytes::runnable_copy() {
+const std::string& FileBytes::runnable_copy(const Patches& patches) {
   if (runnable_.empty()) {
     runnable_ = store_.create();
     copy_to(store_.descriptor(runnable_));
+    for (const auto& [offset, bytes] : patches) write_really(store_.descriptor(runnable_), offset, bytes);
     store_.prepare_to_run(runnable_);
   }
   return runnable_;

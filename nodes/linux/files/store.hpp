@@ -4,6 +4,7 @@
 #pragma once
 #include <sys/types.h>
 
+#include <map>
 #include "nodes/linux/basics.hpp"
 #include "nodes/linux/files/ranges.hpp"
 
@@ -25,6 +26,8 @@ class Store {
   const std::string& path() const { return path_; }
   std::string create();  ///< returns the name of a new, empty file
   void remove(const std::string& name);
+  /// Creates or replaces a symbolic link to a name in the store, or to an absolute path of the host.
+  void link(const std::string& name, const std::string& target) const;
   /// A real descriptor of a name in the store, or of an absolute path of the host, which it opens only for reading.
   /// Only a few stay open, so it is valid until the next but one call. Throws Errno if the host refuses a path.
   int descriptor(const std::string& file);
@@ -58,8 +61,9 @@ class FileBytes {
   const std::string& host_path() const { return host_path_; }  ///< empty once the bytes are in the store
   const std::string& stored_name() const { return name_; }     ///< empty until then
   void move_to_store();
-  /// A name in the store of a copy that nobody writes to, for execve.
-  const std::string& runnable_copy();
+  using Patches = std::map<std::uint64_t, std::string>;  ///< bytes by offset
+  /// A name in the store of a copy that nobody writes to, for execve. The patches must depend only on the content.
+  const std::string& runnable_copy(const Patches&);
 
   std::string read(std::uint64_t offset, std::uint64_t most) const;
   /// The parts of the file that may have other bytes than zeros. They depend on the file system of the host.

@@ -3,9 +3,9 @@
 #include <unistd.h>
 
 #include <climits>
-#include <filesystem>
 #include <set>
 
+#include "nodes/linux/files/made_up.hpp"
 #include "nodes/linux/files/open_file.hpp"
 #include "sim/core/hash.hpp"
 
@@ -13,17 +13,18 @@ namespace faultline::nodes::os {
 namespace {
 
 constexpr int most_links_in_path = 40;
+/// The time of all host files, so that a checkout or `touch` does not change a run. It precedes the simulated clock.
+constexpr timespec time_of_host_files{1'600'000'000, 0};
 
 std::string path_below(const std::string& folder, std::string_view name) {
   return (folder == "/" ? folder : folder + "/") + std::string(name);
 }
 
-/// It does not depend on other files of the host. It lies above all counted numbers, and a double can hold it.
-std::uint64_t number_of_host_inode(const Inode& folder, std::string_view name) {
+}  // namespace
+
+std::uint64_t FileTree::number_of_entry(const Inode& folder, std::string_view name) {
   return mix(folder.number + hash_of(name)) >> 13 | std::uint64_t{1} << 51;
 }
-
-}  // namespace
 
 InodePtr FileTree::make(mode_t mode, Volume volume) { return make(mode, volume, ++count_); }
 
@@ -44,24 +45,35 @@ InodePtr FileTree::make_text_file(std::string text, Volume volume) {
 }
 
 InodePtr FileTree::import(const std::string& host_path, Volume volume, std::optional<std::uint64_t> number) {
-  struct stat status{};
-  if (lstat(host_path.c_str(), &status) != 0) return nullptr;
-  if (!S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode) && !S_ISLNK(status.st_mode)) return nullptr;
-  InodePtr inode = make(status.st_mode & (S_IFMT | 0777), volume, number ? *number : ++count_);
-  if (inode->is_regular()) {
-    inode->bytes = std::make_unique<FileBytes>(store_, host_path, status.st_size);
-    inode->modified = {status.st_mtim.tv_sec, 0};  // Python compares it with that in a compiled file
-  } else {
-    inode->modified = {1'600'000'000, 0};  // the real time of a folder changes with each file in it
-  }
-  inode->accessed = inode->changed = inode->modified;
+  const auto entry = host_path.empty() ? std::nullopt : host_.entry(host_path);
+  if (!entry) return nullptr;
+  InodePtr inode = make(entry->mode, volume, number ? *number : ++count_);
+  inode->accessed = inode->changed = inode->modified = time_of_host_files;
+  inode->target = entry->target;
+  if (inode->is_regular()) inode->bytes = std::make_unique<FileBytes>(store_, host_.real_path(host_path), entry->size);
+  if (entry->is_omitted) omitted_files.insert(host_.real_path(host_path));
   if (inode->is_folder()) {
     inode->host_folder = host_path;
     inode->mode |= S_IRWXU;
   }
-  std::error_code error;
-  if (inode->is_link()) inode->target = std::filesystem::read_symlink(host_path, error);
   return inode;
+}
+
+InodePtr FileTree::import_entry(const InodePtr& folder, const std::string& name, const std::string& host_path) {
+  InodePtr inode = import(host_path, folder->volume, number_of_entry(*folder, name));
+  if (!inode) return nullptr;
+  inode->is_of_host = true;
+  set_entry(folder, name, inode);
+  return inode;
+}
+
+/// Python accepts cached bytecode only if it records the source's time. Installed libraries take too long to compile in
+/// each run, so their sources keep their times, and Python validates the cache as it does on the host. All other caches
+/// are hidden, because they come and go with native runs.
+bool FileTree::keeps_host_time(const Inode& folder, std::string_view name) const {
+  return name.ends_with(".py") && is_in_python_library(path_of(folder)) &&
+         (host_.entry(path_below(folder.host_folder, python_cache_directory)) ||
+          host_.entry(path_below(folder.host_folder, name) + "c"));
 }
 
 void FileTree::set_entry(const InodePtr& folder, const std::string& name, const InodePtr& inode) {
@@ -79,33 +91,36 @@ void FileTree::set_entry(const InodePtr& folder, const std::string& name, const 
 
 InodePtr FileTree::find(const InodePtr& folder, std::string_view name, Process* reader) {
   if (const auto found = folder->entries.find(name); found != folder->entries.end()) return found->second;
+  if (folder->find_entry) return folder->find_entry(name);
   if (folder->make_entries) {
     const FolderEntries entries = list(folder, reader);
     const auto found = entries.find(name);
     return found == entries.end() ? nullptr : found->second;
   }
   if (folder->host_folder.empty() || name.starts_with(Store::prefix)) return nullptr;
-  InodePtr inode = import(path_below(folder->host_folder, name), folder->volume, number_of_host_inode(*folder, name));
+  if (name == python_cache_directory && !is_in_python_library(path_of(*folder))) return nullptr;
+  const std::string host_path = path_below(folder->host_folder, name);
+  InodePtr inode = import_entry(folder, std::string(name), host_path);
   if (!inode) return nullptr;
+  if (keeps_host_time(*folder, name)) inode->modified.tv_sec = host_.entry(host_path).value_or(HostEntry{}).modified;
   inode->is_of_host = folder->is_of_host;
   if (!folder->is_of_host) inode->mode |= S_IRUSR | S_IWUSR;  // a prepared file belongs to the machine
-  set_entry(folder, std::string(name), inode);
   return inode;
 }
 
 FolderEntries FileTree::list(const InodePtr& folder, Process* reader) {
-  if (!folder->host_folder.empty()) {
-    std::set<std::string> names;
-    std::error_code error;
-    for (std::filesystem::directory_iterator at(folder->host_folder, error), end; !error && at != end;
-         at.increment(error))
-      names.insert(at->path().filename());
-    for (const std::string& name : names) find(folder, name, reader);
-    listed_host_folders.insert(folder->host_folder);
+  if (!folder->host_folder.empty() && !folder->is_private) {
+    for (const std::string& name : host_.names(folder->host_folder)) find(folder, name, reader);
+    listed_host_folders.insert(host_.real_path(folder->host_folder));
     folder->host_folder.clear();
     std::erase_if(folder->entries, [](const auto& entry) { return !entry.second; });
   }
   FolderEntries entries = folder->entries;
+  if (folder->is_private)
+    std::erase_if(entries, [&](const auto& entry) {
+      return !entry.second ||
+             (entry.second->is_of_host && entry.second->number == number_of_entry(*folder, entry.first));
+    });
   if (!folder->make_entries || !reader) return entries;
   for (const auto& [name, inode] : folder->make_entries(*reader)) {
     inode->number = folder->number;
@@ -148,6 +163,8 @@ PathEnd FileTree::search(InodePtr start, std::string_view path, LastLink last, P
     end.name = name;
     if (name == "..") end.inode = parent_of(end.folder);
     else if (name != ".") end.inode = find(end.folder, name, reader);
+    if (!end.inode && reader && end.folder->volume == Volume::MadeUp && !end.folder->find_entry)
+      note_failed_lookup(kernel_, *reader, *end.folder, path.substr(name.data() - path.data()));
 
     const bool follows =
         at != std::string_view::npos || last == LastLink::Follow || (last == LastLink::Keep && has_slash);

@@ -3,7 +3,9 @@
 #include <set>
 
 #include "nodes/linux/files/inode.hpp"
+#include "nodes/linux/files/search_path.hpp"
 #include "nodes/linux/kernel/kernel.hpp"
+#include "sim/scenario/host_view.hpp"
 
 namespace faultline::nodes::os {
 
@@ -29,10 +31,16 @@ enum class LastLink : std::uint8_t {
 
 class FileTree {
  public:
-  FileTree(Kernel& kernel, Store& store) : kernel_(kernel), store_(store) {}
+  FileTree(Kernel& kernel, Store& store)
+      : search_path(*this, kernel.setup.search_path),
+        kernel_(kernel),
+        store_(store),
+        host_(kernel.setup.snapshot) {}
 
   InodePtr root;
   std::set<std::string> listed_host_folders;  ///< their names are an input of the run
+  std::set<std::string> omitted_files;        ///< the host files whose content a snapshot lacks
+  SearchPath search_path;
 
   /// A tree as it is at the first start. Throws std::runtime_error. files/layout.cpp defines it.
   InodePtr lay_out();
@@ -55,6 +63,8 @@ class FileTree {
 
   /// Null removes the name. This counts the links, and the disk does not see it.
   static void set_entry(const InodePtr& folder, const std::string& name, const InodePtr&);
+  /// An inode number that does not depend on other files. It is above all counted numbers, and a double can hold it.
+  static std::uint64_t number_of_entry(const Inode& folder, std::string_view name);
   static std::string path_of(const Inode&);
   static std::string path_of(const PathEnd&);
 
@@ -63,10 +73,15 @@ class FileTree {
   PathEnd search(InodePtr start, std::string_view path, LastLink, Process* reader, int& links_left);
   void place(const InodePtr& folder, const std::string& name, const InodePtr&);
   void place(const std::string& path, const InodePtr&);
+  /// Gives the directory an entry for a host file. Returns null if the host has none at this path.
+  InodePtr import_entry(const InodePtr& folder, const std::string& name, const std::string& host_path);
+  bool keeps_host_time(const Inode& folder, std::string_view name) const;
   void show_host_path(const std::string& path);
+  void mount_project(const std::string& here);
 
   Kernel& kernel_;
   Store& store_;
+  HostView host_;
   std::uint64_t count_ = 1;
 };
 

@@ -6,12 +6,15 @@
 #include <stdexcept>
 #include <utility>
 
+#include <filesystem>
 #include "nodes/linux/calls/memory.hpp"
 #include "nodes/linux/calls/timers.hpp"
-#include "nodes/linux/files/file_system.hpp"
+#include "nodes/linux/files/parts.hpp"
 #include "nodes/linux/kernel/lifetime.hpp"
 #include "nodes/linux/kernel/signals.hpp"
 #include "nodes/linux/trace/tracer.hpp"
+#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/shell_path.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -35,6 +38,8 @@ FoundProgram find_binary(Kernel& kernel, Process& process, std::string& path, st
   constexpr int most_scripts = 5;
   for (int scripts = 0; scripts <= most_scripts; ++scripts) {
     FoundProgram found = kernel.files->find_program(process, path);
+    if (const std::string& on_host = found.file->bytes->host_path(); !on_host.empty())
+      kernel.files->parts().programs.emplace(path.starts_with('/') ? path : found.path, on_host);
     if (found.first_bytes.starts_with("\177ELF")) return found;
     if (!found.first_bytes.starts_with("#!")) throw Errno{ENOEXEC};
     const std::vector<std::string> interpreter = interpreter_of_script(found.first_bytes);
@@ -98,30 +103,49 @@ void forget_old_program(Thread& thread) {
   process.has_executed = true;
 }
 
-CannotStart error_of_start(const Command& command, const std::string& cause) {
-  return CannotStart("cannot start \"" + command.arguments[0] + "\": " + cause);
+/// execve has put the real path behind the arguments and the environment, where AT_EXECFN points.
+void replace_executed_path(const Tracee& tracee, const Process& process) {
+  try {
+    auto address = tracee.get<Address>(tracee.registers.rsp + sizeof(Address));
+    for (const auto* texts : {&process.arguments, &process.environment})
+      for (const std::string& text : *texts) address += std::strlen(text.c_str()) + 1;
+    tracee.write(address, process.program + '\0');
+  } catch (const Errno&) {
+    return;  // the tracer has killed a program that it cannot run, and has reported that
+  }
+}
+
+/// Messages name a project file by its host path, which is the one that the user knows.
+std::string path_for_user(const Kernel& kernel, const std::string& path) {
+  const std::filesystem::path on_host = host_path_of(path, kernel.setup.here);
+  return on_host == path ? path : on_host.lexically_normal().string();
+}
+
+CannotStart error_of_start(const Kernel& kernel, const Command& command, const std::string& cause) {
+  return CannotStart("cannot start \"" + path_for_user(kernel, command.arguments[0]) + "\": " + cause);
 }
 
 std::string search_program(Kernel& kernel, Process& process, const Command& command) {
   const std::string& name = command.arguments[0];
   if (name.find('/') != std::string::npos) return name;
-  std::string folders = "/usr/local/bin:/usr/bin:/bin";
+  std::string list(standard_search_path);
   for (const std::string& variable : command.environment)
-    if (variable.starts_with("PATH=")) folders = variable.substr(5);
+    if (variable.starts_with("PATH=")) list = variable.substr(5);
+  std::vector<std::string> folders = split_search_path(list.empty() ? "." : list);
   std::optional<std::string> forbidden;
-  for (std::size_t begin = 0; begin <= folders.size() && !name.empty();) {
-    const std::size_t end = std::min(folders.find(':', begin), folders.size());
-    std::string path = (end == begin ? "." : folders.substr(begin, end - begin)) + "/" + name;
-    begin = end + 1;
+  for (const std::string& folder : folders) {
+    std::string path = (folder.empty() ? "." : folder) + "/" + name;
     try {
       kernel.files->find_program(process, path);
       return path;
     } catch (const Errno& error) {
-      if (error.number == EACCES && !forbidden) forbidden = path;
+      if (error.number == EACCES && !forbidden && !name.empty()) forbidden = path;
     }
   }
   if (forbidden) return *forbidden;
-  throw error_of_start(command, "it is in no folder of PATH, which is " + folders);
+  if (list == default_search_path) folders = kernel.setup.search_path;
+  for (std::string& folder : folders) folder = path_for_user(kernel, folder);
+  throw error_of_start(kernel, command, "it is in no folder of PATH, which is " + join_search_path(folders));
 }
 
 std::string why_not_runnable(int error) {
@@ -131,20 +155,22 @@ std::string why_not_runnable(int error) {
   return std::string("cannot be run: ") + std::strerror(error);
 }
 
-void start_program(Kernel& kernel, Process& process, const Command& command) {
+void start_program(Kernel& kernel, Process& process, Command command) {
   try {
     process.folder = kernel.files->find_folder(process, command.folder);
   } catch (const Errno&) {
-    throw error_of_start(command, "the machine has no folder " + command.folder);
+    throw error_of_start(kernel, command, "the machine has no folder " + command.folder);
   }
-  const std::string path = search_program(kernel, process, command);
+  std::string path = search_program(kernel, process, command);
+  kernel.files->parts().tree.search_path.reveal(path, command.arguments, command.environment);
   std::string binary = path;
   try {
     std::vector<std::string> arguments = command.arguments;
     find_binary(kernel, process, binary, arguments);
   } catch (const Errno& error) {
-    throw error_of_start(command,
-                         (binary == path ? "" : "its interpreter ") + binary + " " + why_not_runnable(error.number));
+    throw error_of_start(kernel, command,
+                         (binary == path ? "" : "its interpreter ") + path_for_user(kernel, binary) + " " +
+                             why_not_runnable(error.number));
   }
   Thread& thread = add_thread(kernel, process, kernel.tracer->spawn(), process.id);
   process.real_id = thread.tracee.id();
@@ -152,26 +178,31 @@ void start_program(Kernel& kernel, Process& process, const Command& command) {
     load_program(kernel, thread, path, command.arguments, command.environment);
   } catch (const Errno& error) {
     const std::string loader = error.number == ENOENT ? "the dynamic loader of " : "";
-    throw error_of_start(command, loader + binary + " " + why_not_runnable(error.number));
+    throw error_of_start(kernel, command,
+                         loader + path_for_user(kernel, binary) + " " + why_not_runnable(error.number));
   }
 }
 
 }  // namespace
 
 void load_program(Kernel& kernel, Thread& thread, const std::string& path, std::vector<std::string> arguments,
-                  const std::vector<std::string>& environment) {
+                  std::vector<std::string> environment) {
   Process& process = thread.process;
   if (arguments.empty()) arguments.emplace_back();
   std::string binary = path;
+  kernel.files->parts().tree.search_path.reveal(binary, arguments, environment);
   const FoundProgram found = find_binary(kernel, process, binary, arguments);
+  const std::string real_path = kernel.files->prepare_to_execute(process, found);
   const bool is_alone = count_threads(kernel, process) == 1 && thread.tracee.id() == process.real_id;
-  const long result = is_alone ? kernel.tracer->execute(thread, found.real_path, arguments, environment)
-                               : execute_in_new_process(kernel, thread, found.real_path, arguments, environment);
+  const long result = is_alone ? kernel.tracer->execute(thread, real_path, arguments, environment)
+                               : execute_in_new_process(kernel, thread, real_path, arguments, environment);
   if (result != 0) throw Errno{static_cast<int>(-result)};
   forget_old_program(thread);
   process.program = found.path;
   process.name = last_part_of_path(found.path);
   process.arguments = std::move(arguments);
+  process.environment = std::move(environment);
+  replace_executed_path(thread.tracee, process);
   thread.name = last_part_of_path(path).substr(0, 15);
 }
 

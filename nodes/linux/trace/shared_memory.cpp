@@ -56,9 +56,6 @@ void replace_auxiliary_vector(const Tracee& tracee, Draws& random) {
       case AT_EGID:
         set(user_id);
         break;
-      case AT_EXECFN:  // the program must not see a name in the store, and gets its first argument
-        if (tracee.get<char>(entry.a_un.a_val) != '/') set(tracee.get<Address>(stack + 8));
-        break;
       default:
         break;
     }

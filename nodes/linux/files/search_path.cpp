@@ -1,0 +1,99 @@
+#include "nodes/linux/files/search_path.hpp"
+
+#include "nodes/linux/files/tree.hpp"
+#include "sim/scenario/shell_path.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+InodePtr make_unlisted_entry(const InodePtr& directory, std::string_view name, mode_t mode) {
+  auto inode = std::make_shared<Inode>();
+  inode->number = FileTree::number_of_entry(*directory, name);
+  inode->volume = Volume::MadeUp;
+  inode->mode = mode;
+  inode->links = 1;
+  inode->parent = inode->kept_parent = directory;
+  inode->name = name;
+  return inode;
+}
+
+}  // namespace
+
+SearchPath::SearchPath(FileTree& tree, std::vector<std::string> directories)
+    : tree_(tree),
+      directories_(std::move(directories)) {
+  std::erase_if(directories_, [](const std::string& directory) { return directory.starts_with(location); });
+  add_union(directories_, true);
+}
+
+std::string SearchPath::add_union(Directories directories, bool is_last) {
+  std::string path = std::string(location) + "/" + std::to_string(unions_.size());
+  unions_.emplace(path, Union{directories, is_last});
+  return path;
+}
+
+InodePtr SearchPath::inode_at(const std::string& path) const {
+  try {
+    return tree_.search(tree_.root, path, LastLink::Follow, nullptr).inode;
+  } catch (const Errno&) {
+    return nullptr;
+  }
+}
+
+SearchPath::Directories::iterator SearchPath::find_program(Directories directories, std::string_view name) const {
+  return std::ranges::find_if(directories, [&](const std::string& directory) {
+    const InodePtr file = inode_at((directory + "/").append(name));
+    return file && file->is_regular() && (file->mode & S_IXUSR) != 0;
+  });
+}
+
+std::string SearchPath::target_of(const Union& searched, std::string_view name) const {
+  static const std::vector<std::string> standard_directories = split_search_path(standard_search_path);
+  const auto found = find_program(searched.directories, name);
+  if (found == searched.directories.end()) return {};
+  // Where the rest of PATH finds the same program, it keeps its usual path.
+  const Directories rest = searched.is_last ? standard_directories : Directories();
+  const auto usual = find_program(rest, name);
+  if (usual != rest.end() && inode_at(*usual) == inode_at(*found)) return {};
+  return (*found + "/").append(name);
+}
+
+void SearchPath::mount(const InodePtr& directory) {
+  directory->find_entry = [this, parent = std::weak_ptr(directory)](std::string_view number) -> InodePtr {
+    const auto found = unions_.find(std::string(location).append("/").append(number));
+    if (found == unions_.end()) return nullptr;
+    InodePtr inode = make_unlisted_entry(parent.lock(), number, S_IFDIR | 0555);
+    inode->find_entry = [this, found, self = std::weak_ptr(inode)](std::string_view name) {
+      const InodePtr link = make_unlisted_entry(self.lock(), name, S_IFLNK | 0777);
+      link->target = target_of(found->second, name);
+      return link->target.empty() ? nullptr : link;
+    };
+    return inode;
+  };
+}
+
+void SearchPath::reveal(std::string& path, std::vector<std::string>& arguments, std::vector<std::string>& environment) {
+  const std::size_t slash = path.rfind('/');
+  const auto found = unions_.find(path.substr(0, slash));
+  if (found == unions_.end()) return;
+  auto& [union_path, searched] = *found;
+  const std::string name = path.substr(slash + 1), target = target_of(searched, name);
+  if (target.empty()) return;
+  if (arguments.front() == path) arguments.front() = target;
+  path = target;
+
+  const auto directory = find_program(searched.directories, name);
+  std::string& split = searched.splits[*directory];
+  if (split.empty())
+    split = join_search_path({add_union({searched.directories.begin(), directory}, false), *directory,
+                              add_union({directory + 1, searched.directories.end()}, searched.is_last)});
+  constexpr std::string_view assignment = "PATH=";
+  for (std::string& variable : environment) {
+    if (!variable.starts_with(assignment)) continue;
+    std::vector<std::string> entries = split_search_path(variable.substr(assignment.size()));
+    std::ranges::replace(entries, union_path, split);
+    variable = std::string(assignment) + join_search_path(entries);
+  }
+}
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,48 @@
+// search_path.hpp: a PATH that finds what the user's shell finds, without naming the directories that a run never uses.
+//
+// Any entry of PATH would change a run, through the size of the environment and the failed lookups. So PATH contains
+// /.path/0, a *union* of the shell's directories, in which each name is a link to the first program with that name.
+//
+// A program may look for its own directory in PATH: Python to find its virtual environment, and a wrapper to find the
+// program that it wraps. So when a program is executed through a union, the union is split in its PATH:
+// "/.path/0" becomes "/.path/1:/venv/bin:/.path/2", which preserves the order of all directories.
+#pragma once
+#include <span>
+#include "nodes/linux/files/inode.hpp"
+
+namespace faultline::nodes::os {
+
+class FileTree;
+
+class SearchPath {
+ public:
+  static constexpr std::string_view location = "/.path";
+
+  SearchPath(FileTree&, std::vector<std::string> directories);
+
+  /// Makes the unions appear in the directory at `location`.
+  void mount(const InodePtr& directory);
+  /// If `path` is in a union, changes the arguments of execve as if PATH had named the program's directory.
+  void reveal(std::string& path, std::vector<std::string>& arguments, std::vector<std::string>& environment);
+
+ private:
+  using Directories = std::span<const std::string>;
+  struct Union {
+    Directories directories;
+    bool is_last;                                 ///< the standard directories follow it in PATH
+    std::map<std::string, std::string> splits{};  ///< what replaces it in PATH, by the revealed directory
+  };
+
+  /// Returns the path of the new union.
+  std::string add_union(Directories, bool is_last);
+  InodePtr inode_at(const std::string& path) const;
+  Directories::iterator find_program(Directories, std::string_view name) const;
+  /// Returns the target of the union's link with this name, or "" if there is none.
+  std::string target_of(const Union&, std::string_view name) const;
+
+  FileTree& tree_;
+  std::vector<std::string> directories_;
+  std::map<std::string, Union> unions_;  ///< by path
+};
+
+}  // namespace faultline::nodes::os
