@@ -15,6 +15,7 @@ set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_B
 set(scripts sanitizers unsupported
   aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story
   story_in_browser verdicts visible_files workloads)
+list(APPEND scripts host_inputs packing)
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()

@@ -15,7 +15,7 @@ import xml.parsers.expat
 import stories
 import table
 import trials
-from place import BAD, MACHINE, TRACE, Place, Problem
+from place import ARCHIVE, BAD, MACHINE, TRACE, Place, Problem
 
 
 def printed(*words):
@@ -52,11 +52,12 @@ def cases_of(outputs, is_on_ranks):
             yield f"{one.command} {one.option} {other.option}", trials.is_no_other_output, (one, other)
 
 
-def problem_of(case, start, trace):
+def problem_of(case, start, inputs):
     name, trial, arguments = case
     with tempfile.TemporaryDirectory() as folder:
         place = Place(folder, start)
-        (place / TRACE).write_bytes(trace)
+        for file, data in inputs.items():
+            (place / file).write_bytes(data)
         try:
             trial(place, *arguments)
         except (Problem, ValueError, OSError, xml.parsers.expat.ExpatError) as problem:
@@ -64,11 +65,11 @@ def problem_of(case, start, trace):
     return None
 
 
-def make_trace(start):
+def make_input(start, words):
     with tempfile.TemporaryDirectory() as folder:
         place = Place(folder, start)
-        place.works(["run", BAD, "--trace", TRACE])
-        return (place / TRACE).read_bytes()
+        place.works(words)
+        return {words[-1]: (place / words[-1]).read_bytes()}
 
 
 def main(part, program):
@@ -93,8 +94,10 @@ def main(part, program):
     problems = [f"{' '.join(path)} has no row in table.py" for path in sorted(declared - tried - table.INPUTS)]
     problems += [f"{' '.join(path)} is not declared as a path" for path in sorted(tried - declared)]
     cases = [*cases_of(outputs, part == "ranks"), *((part, story, ()) for story in whole_stories)]
-    trace = make_trace(start)
-    problems += filter(None, (problem_of(case, start, trace) for case in cases))
+    inputs = make_input(start, ["run", BAD, "--trace", TRACE])
+    if part == "machines":
+        inputs |= make_input(start, ["pack", MACHINE, "--out", ARCHIVE])
+    problems += filter(None, (problem_of(case, start, inputs) for case in cases))
     for problem in problems:
         print(problem.encode(errors="backslashreplace").decode())
     print(f"{len(outputs)} outputs, {len(cases)} cases, {len(problems)} problems")

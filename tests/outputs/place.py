@@ -17,7 +17,7 @@ NAME = "=\x1b[2J\x9b\u202e<&\udce9"
 FORBIDDEN = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 
 GOOD, BAD, STORE, LARGE = (f"{kind}{NAME}.json" for kind in ("good", "bad", "store", "large"))
-MACHINE = f"machine{NAME}.json"
+MACHINE, ARCHIVE = f"machine{NAME}.json", f"{NAME}.tar.gz"
 HISTORY, TRACE = f"{NAME}.jsonl", f"{NAME}.trace"
 SCENARIOS = {
     "base.json": {"name": TEXT, "about": TEXT, "processes": 2, "protocol": "EagerReliableBroadcast", "until": "100ms",

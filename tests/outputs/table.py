@@ -2,7 +2,7 @@
 import re
 from typing import NamedTuple
 
-from place import BAD, GOOD, HISTORY, LARGE, MACHINE, STORE, TEXT, TRACE
+from place import ARCHIVE, BAD, GOOD, HISTORY, LARGE, MACHINE, STORE, TEXT, TRACE
 
 
 class Output(NamedTuple):
@@ -54,6 +54,8 @@ MACHINES = [
     Output("run", "--logs", "logs", [MACHINE], kind="logs", has_json=True),
     Output("run", "--files", "files", [MACHINE], kind="folder"),
     Output("run", "--core", "cores", [MACHINE], kind="folder"),
+    Output("pack", "--out", "out.tar.gz", [MACHINE], (), has_json=True),
+    Output("unpack", "--out", "files", [ARCHIVE], (), kind="folder"),
 ]
 
 RANKS = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [

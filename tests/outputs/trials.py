@@ -1,5 +1,6 @@
 """What must hold for each output. Each function gets a new Place."""
 import csv
+import gzip
 import io
 import json
 import os
@@ -31,6 +32,8 @@ def expect_form(data, name):
         expect(expect_text(data, name).endswith("\n"), f"{name} is not whole")
     elif name.startswith("cores/"):
         expect(data.startswith(b"\x7fELF"), f"{name} is no core file")
+    elif name.endswith(".tar.gz"):
+        expect(b"scenario.json" in gzip.decompress(data), f"{name} contains no scenario")
     elif name.endswith(".html"):
         expect(expect_text(data, name).rstrip().endswith("</html>"), f"{name} is not whole")
     else:

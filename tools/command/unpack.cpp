@@ -1,0 +1,51 @@
+// faultline unpack: extracts an archive that `faultline pack` wrote.
+#include <filesystem>
+#include <ostream>
+
+#include "tools/command_line/command.hpp"
+#include "tools/command_line/problems.hpp"
+#include "tools/pack/packed_failure.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+class UnpackCommand final : public Command {
+  CommandHelp help() const override {
+    return {
+        .name = "unpack",
+        .topic = Topic::FindBugs,
+        .summary = "Extracts a packed failure",
+        .details =
+            "Verifies the archive's checksum, writes only inside DIR, and starts no program. DIR/scenario.json then "
+            "runs with the packed files instead of this host's. Run it only if you trust its sender.",
+        .examples = "  faultline unpack failure.tar.gz --out failure\n"};
+  }
+
+  void declare(Options& options) override {
+    options.argument(Argument::file("FILE"), file_, "An archive from `faultline pack`");
+    options.option("--out", Argument::output("DIR", Writes::NewFolder), out_,
+                   "Extract into this new or empty directory");
+  }
+
+  int run(Console& console) override {
+    require(!file_.empty() && !out_.empty(), "unpack needs an archive FILE and --out DIR");
+    try {
+      extract_tar_archive(file_, out_);
+    } catch (const std::runtime_error& error) {
+      complain(printable(error.what()), console);
+      return bad_input;
+    }
+    console.out << "reproduce it with: " << console.command_for(std::filesystem::path(out_) / packed_scenario_name)
+                << '\n';
+    return as_expected;
+  }
+
+  std::string file_, out_;
+};
+
+}  // namespace
+
+std::unique_ptr<Command> unpack_command() { return std::make_unique<UnpackCommand>(); }
+
+}  // namespace faultline::tools
