@@ -45,6 +45,25 @@ struct BareDisk {
   }
 };
 
+TEST_CASE("extended attributes survive power loss after fsync, but not after fdatasync") {
+  BareDisk bare;
+  const auto survivors = [&](bool is_for_data) {
+    Outcomes found;
+    for (int round = 0; round < 200; ++round) {
+      bare.disk.change_xattrs(bare.file, {{"user.x", "old"}});
+      bare.disk.sync_at_once();
+      bare.disk.change_xattrs(bare.file, {{"user.x", "synced"}});
+      bare.disk.sync_at_once({.inode = bare.file, .is_for_data = is_for_data});
+      bare.disk.change_xattrs(bare.file, {{"user.x", "new"}});
+      bare.disk.lose_power();
+      found.insert(bare.file->xattrs.at("user.x"));
+    }
+    return found;
+  };
+  CHECK(survivors(false) == Outcomes{"synced", "new"});
+  CHECK(survivors(true) == Outcomes{"old", "synced", "new"});
+}
+
 TEST_CASE("writes that are not synced are lost, kept, torn or reordered") {
   BareDisk bare;
   CHECK(bare.outcomes("aaa", [&] { bare.write(0, "bb"); }) == Outcomes{"aaa", "baa", "aba", "bba"});

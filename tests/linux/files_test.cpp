@@ -78,9 +78,9 @@ TEST_CASE("a machine has files of its own in place of those that tell about the 
   const HostFolder empty;
   Cluster cluster(2);
   CHECK(run_steps(cluster, {"print /etc/hosts", "print /sys/devices/system/cpu/online", "print /proc/self/comm",
-                            "print /etc/localtime", "print /proc/version", "write /dev/new x"}) ==
+                            "print /etc/localtime", "print /proc/modules", "write /dev/new x"}) ==
         "/etc/hosts=127.0.0.1 localhost\n10.0.0.1 m0\n10.0.0.2 m1\n\n/sys/devices/system/cpu/online=0-1\n\n"
-        "/proc/self/comm=linux_cases\n\nprint /etc/localtime: ENOENT\nprint /proc/version: ENOENT\n"
+        "/proc/self/comm=linux_cases\n\nprint /etc/localtime: ENOENT\nprint /proc/modules: ENOENT\n"
         "write /dev/new: EACCES\n");
   CHECK_THROWS_WITH(Cluster(1, 1, [&](MachineSetup& setup) { setup.files = {{"/data/a", empty.path + "/b"}}; }),
                     Catch::Contains("there is no file or folder " + empty.path + "/b"));

@@ -47,7 +47,7 @@ TEST_CASE("a gap names the constants that Faultline knows") {
   CHECK(nodes::os::name_of_socket_request(0x8946) == "SIOCETHTOOL");
   CHECK(nodes::os::name_of_netlink_request(26) == "RTM_GETROUTE");
   CHECK(nodes::os::name_of_fcntl_command(8) == "F_SETOWN");
-  CHECK(nodes::os::name_of_prctl_option(22) == "PR_SET_SECCOMP");
+  CHECK(nodes::os::unsupported_prctl_option(22).value() == "PR_SET_SECCOMP");
 }
 
 TEST_CASE("a step of the wall clock moves the deadlines on this clock, and no durations") {

@@ -76,7 +76,7 @@ TEST_CASE("a machine names the calls of newer kernels that it has refused, but f
   Cluster cluster(1);
   cluster.start_case(0, {"process_makes_absent_calls"});
   cluster.run_for(1s);
-  CHECK(cluster[0].absent_calls() == std::vector<std::string>{"inotify_init", "io_uring_setup", "openat2"});
+  CHECK(cluster[0].absent_calls() == std::vector<std::string>{"io_uring_setup", "openat2"});
   CHECK(cluster[0].gaps().empty());
 }
 

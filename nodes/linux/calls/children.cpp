@@ -2,7 +2,8 @@
 #include <sys/resource.h>
 #include <sys/wait.h>
 
-#include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/calls/settings.hpp"
+#include "nodes/linux/kernel/pidfd.hpp"
 #include "nodes/linux/kernel/signals.hpp"
 
 namespace faultline::nodes::os {
@@ -45,12 +46,14 @@ template <class Report> long wait_for_status_of_child(Call& call, WantedChildren
   }
   const int id = child->id, status = child->is_zombie ? *child->status : *child->change;
   const siginfo_t info = signal_about(*child, status);
+  const Duration used = child->cpu_time + child->children_cpu_time;
   if (!(wanted.options & WNOWAIT)) {
+    if (child->is_zombie) call.process.children_cpu_time += used;
     child->change.reset();
     if (child->is_zombie) processes.erase(child);
   }
   report(status, info);
-  if (usage != 0) call.tracee.put(usage, rusage{});
+  if (usage != 0) call.tracee.put(usage, usage_for(used));
   return id;
 }
 
@@ -76,12 +79,18 @@ long wait_with_info(Call& call) {
   const int kind = call.integer(0), id = call.integer(1), options = call.integer(3);
   if ((options & ~(options_of_all_waits | WEXITED | WNOWAIT)) || !(options & (WEXITED | WSTOPPED | WCONTINUED)))
     return -EINVAL;
-  if (kind != P_ALL && !(kind == P_PID && id > 0) && !(kind == P_PGID && id >= 0)) return -EINVAL;
-  const WantedChildren wanted{call.process.id, static_cast<idtype_t>(kind), id == 0 ? call.process.group : id, options};
+  constexpr int p_pidfd = 3;  // glibc declares it only from 2.36
+  if (kind != P_ALL && !(kind == P_PID && id > 0) && !((kind == P_PGID || kind == p_pidfd) && id >= 0)) return -EINVAL;
+  WantedChildren wanted{call.process.id, static_cast<idtype_t>(kind), id == 0 ? call.process.group : id, options};
+  if (kind == p_pidfd) {
+    const auto pidfd = call.description_as<Pidfd>(id, EBADF);
+    wanted = {call.process.id, P_PID, pidfd->pid, options | (pidfd->is_nonblocking() ? WNOHANG : 0)};
+  }
   siginfo_t info{};
   const long result =
       wait_for_status_of_child(call, wanted, call.args[4], [&](int, const siginfo_t& news) { info = news; });
   if (result < 0) return result;
+  if (result == 0 && !(options & WNOHANG)) return -EAGAIN;
   constexpr std::size_t end_of_status = 28;  // Linux leaves the rest as it is
   if (call.args[2] != 0) call.tracee.write(call.args[2], bytes_of(info).substr(0, end_of_status));
   return 0;

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "nodes/linux/calls/paths.hpp"
+#include "nodes/linux/files/fsnotify.hpp"
 #include "nodes/linux/files/sdk_output.hpp"
 
 namespace faultline::nodes::os {
@@ -92,7 +93,10 @@ Pieces listed_file_pieces(const Call& call) { return pieces_at(call, call.args[1
 long transfer_with_flags(Call& call) {
   const bool reads = call.number == SYS_preadv2, has_offset = static_cast<long>(call.args[3]) != -1;
   const int flags = call.integer(5);
-  if ((flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND)) != 0) return -EOPNOTSUPP;
+  if ((flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND | RWF_NOWAIT)) != 0) return -EOPNOTSUPP;
+  // A read of a file never waits, because all files are in the page cache.
+  if ((flags & RWF_NOWAIT) != 0 && (!reads || usable_description(call)->is_pollable()))
+    return call.lacks("with RWF_NOWAIT", EOPNOTSUPP);
   if (has_offset && reads) return read_file_at(call, listed_file_pieces(call));
   if (has_offset) return write_file_at(call, listed_file_pieces(call), file_offset(call.args[3]), flags);
   if (!reads && dynamic_cast<OpenFile*>(usable_description(call).get()))
@@ -102,22 +106,25 @@ long transfer_with_flags(Call& call) {
   return plain.dispatch();
 }
 
-long resize_file(Call& call, const InodePtr& file, std::uint64_t size) {
+long resize_file(Call& call, const PathEnd& end, std::uint64_t size) {
+  const InodePtr& file = end.inode;
   if (size > FileBytes::largest) return -EFBIG;
   const int seal = size < file->bytes->size() ? F_SEAL_SHRINK : F_SEAL_GROW;
   if (size != file->bytes->size() && (file->seals & seal) != 0) return -EPERM;
   files_of(call).disk.resize(file, size);
+  notify_file(end, IN_MODIFY);
   return 0;
 }
 
 long truncate_by_path(Call& call) {
   const std::uint64_t size = file_offset(call.args[1]);
-  const InodePtr file = existing_at(call, AT_FDCWD, call.args[0]).inode;
+  const PathEnd end = first_path(call);
+  const InodePtr& file = end.inode;
   if (file && file->is_folder()) return -EISDIR;
   if (!file || !file->is_regular()) return -EINVAL;
   file->require(W_OK);
   files_of(call).prepare_for_writing(*file);
-  return resize_file(call, file, size);
+  return resize_file(call, end, size);
 }
 
 long truncate_by_descriptor(Call& call) {
@@ -125,7 +132,7 @@ long truncate_by_descriptor(Call& call) {
   if (dynamic_cast<const SdkOutput*>(usable_description(call).get())) return 0;  // else the SDK of Go stays silent
   const auto file = usable_file(call, EINVAL);
   if (!file->inode->bytes || !file->is_writable()) return -EINVAL;
-  return resize_file(call, file->inode, size);
+  return resize_file(call, file->location(), size);
 }
 
 long allocate_in_file(Call& call) {
@@ -135,9 +142,12 @@ long allocate_in_file(Call& call) {
   const bool keeps_size = (call.integer(1) & FALLOC_FL_KEEP_SIZE) != 0;
   const int mode = call.integer(1) & ~FALLOC_FL_KEEP_SIZE;
   const bool punches = mode == FALLOC_FL_PUNCH_HOLE && keeps_size;
+  if (mode == FALLOC_FL_COLLAPSE_RANGE || mode == FALLOC_FL_INSERT_RANGE)
+    return call.lacks("to collapse or insert a range", EOPNOTSUPP);
   if (mode != 0 && mode != FALLOC_FL_ZERO_RANGE && !punches) return -EOPNOTSUPP;
   if (!description->is_writable()) return -EBADF;
-  const InodePtr file = usable_file(call, ESPIPE)->inode;
+  const PathEnd end = usable_file(call, ESPIPE)->location();
+  const InodePtr& file = end.inode;
   if (!file->bytes) return -ENODEV;
   if (range.end > FileBytes::largest) return -EFBIG;
   if (mode != 0 && (file->seals & (F_SEAL_WRITE | F_SEAL_FUTURE_WRITE)) != 0) return -EPERM;
@@ -145,7 +155,9 @@ long allocate_in_file(Call& call) {
   if (punches) disk.punch_hole(file, range);
   else if (mode != 0) disk.write_zeros(file, range);
   else disk.allocate(file, range);
-  return keeps_size || range.end <= file->bytes->size() ? 0 : resize_file(call, file, range.end);
+  if (!keeps_size && range.end > file->bytes->size()) return resize_file(call, end, range.end);
+  notify_file(end, IN_MODIFY);
+  return 0;
 }
 
 long take_file_advice(Call& call) {

@@ -6,6 +6,7 @@
 #include "nodes/linux/files/file_system.hpp"
 #include "nodes/linux/kernel/constant_names.hpp"
 #include "nodes/linux/kernel/pipe.hpp"
+#include "nodes/linux/kernel/sigio.hpp"
 #include "nodes/linux/net/socket.hpp"
 
 namespace faultline::nodes::os {
@@ -49,9 +50,9 @@ long duplicate_with_flags(Call& call) {
 long set_status_flags(Call& call, Description& description, int wanted) {
   constexpr int changeable = O_APPEND | O_NONBLOCK | O_DIRECT | O_NOATIME;
   const bool is_pipe = S_ISFIFO(mode_of(description));
-  if ((wanted & O_ASYNC) && (is_pipe || S_ISSOCK(mode_of(description)))) return call.lacks("with O_ASYNC", EINVAL);
   if ((wanted & O_DIRECT) && is_pipe) return call.lacks("with O_DIRECT for a pipe", EINVAL);
   description.flags = (description.flags & ~changeable) | (wanted & changeable);
+  set_async(call, description, (wanted & O_ASYNC) != 0);
   return 0;
 }
 
@@ -97,9 +98,13 @@ long control_descriptor(Call& call) {
     case F_SETOWN_EX:
     case F_GETSIG:
     case F_SETSIG:
+    case F_NOTIFY:
+      return control_sigio(call, *description);
+    case F_SET_RW_HINT:  // only advice for the device
+      return call.tracee.get<std::uint64_t>(call.args[2]) > RWH_WRITE_LIFE_EXTREME ? -EINVAL : 0;
+    case F_GET_RW_HINT:
     case F_GETLEASE:
     case F_SETLEASE:
-    case F_NOTIFY:
       return call.lacks("with the command " + name_of_fcntl_command(command), EINVAL);
     default:
       return -EINVAL;
@@ -120,10 +125,12 @@ long control_device(Call& call) {
       description->flags = (description->flags & ~O_NONBLOCK) | (call.tracee.get<int>(argument) ? O_NONBLOCK : 0);
       return 0;
     case FIOASYNC:
-      return call.tracee.get<int>(argument) ? call.lacks("with FIOASYNC", ENOTTY) : 0;
+      if (call.tracee.get<int>(argument) != 0 && !description->is_pollable()) return -ENOTTY;
+      set_async(call, *description, call.tracee.get<int>(argument) != 0);
+      return 0;
     case FIONREAD: {
       const mode_t mode = mode_of(*description);
-      if (!S_ISREG(mode) && !S_ISFIFO(mode) && !S_ISSOCK(mode)) return -ENOTTY;
+      if (!S_ISREG(mode) && !S_ISFIFO(mode) && !S_ISSOCK(mode)) return description->control(call, request, argument);
       call.tracee.put(argument, static_cast<int>(std::min<std::size_t>(description->unread(), INT_MAX)));
       return 0;
     }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "nodes/linux/calls/paths.hpp"
+#include "nodes/linux/files/fsnotify.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -51,6 +52,7 @@ long read_folder(Call& call) {
   if (records.empty() && at < folder->names.size()) return -EINVAL;
   call.tracee.write(call.args[1], records);
   folder->position = at;
+  notify_file(folder->location(), IN_ACCESS);
   return std::ssize(records);
 }
 

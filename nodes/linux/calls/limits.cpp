@@ -3,9 +3,9 @@
 
 #include "nodes/linux/calls/settings.hpp"
 #include "nodes/linux/kernel/countdown.hpp"
+#include "nodes/linux/kernel/system_profile.hpp"
 
 namespace faultline::nodes::os {
-namespace {
 
 rlimit limit_of(const Process& process, int resource) {
   const auto& limits = settings_of(process).limits;
@@ -27,6 +27,15 @@ rlimit limit_of(const Process& process, int resource) {
   }
 }
 
+rusage usage_for(Duration cpu_time) {
+  rusage usage{};
+  usage.ru_utime = to_timeval(cpu_time);
+  if (cpu_time > Duration::zero()) usage.ru_maxrss = process_resident_kb;
+  return usage;
+}
+
+namespace {
+
 // The real kernel lets the stack grow, so it must know the limit.
 bool set_real_stack_limit(const Process& process, rlim_t size) {
   rlimit real{};
@@ -42,6 +51,7 @@ void apply_limit(Call& call, Process& process, int resource, rlim_t value) {
   const bool would_act =
       resource == RLIMIT_CPU || resource == RLIMIT_FSIZE || resource == RLIMIT_DATA || resource == RLIMIT_AS;
   if (would_act && value != RLIM_INFINITY) call.lacks("to limit CPU time, memory or the size of files");
+  if (resource == RLIMIT_NPROC && value < threads_max) call.lacks("to limit the number of processes");
 }
 
 long exchange_limit(Call& call, int id, int resource, std::optional<Address> wanted_at, std::optional<Address> old_at) {
@@ -52,7 +62,7 @@ long exchange_limit(Call& call, int id, int resource, std::optional<Address> wan
   const rlimit old = limit_of(*process, resource);
   if (wanted_at) {
     if (wanted.rlim_cur > wanted.rlim_max) return -EINVAL;
-    if (wanted.rlim_max > old.rlim_max) return -EPERM;
+    if (wanted.rlim_max > old.rlim_max || process == &call.kernel.init) return -EPERM;
     change_settings(*process).limits[resource] = wanted;
     apply_limit(call, *process, resource, wanted.rlim_cur);
   }
@@ -69,17 +79,19 @@ long exchange_limit_of_process(Call& call) {
 long get_resource_usage(Call& call) {
   const int whose = call.integer(0);
   if (whose != RUSAGE_SELF && whose != RUSAGE_THREAD && whose != RUSAGE_CHILDREN) return -EINVAL;
-  rusage usage{};
-  if (whose == RUSAGE_SELF) usage.ru_utime = to_timeval(call.process.cpu_time);
-  if (whose == RUSAGE_THREAD) usage.ru_utime = to_timeval(call.thread.cpu_time);
-  call.tracee.put(call.args[1], usage);
+  Duration used = call.process.children_cpu_time;
+  if (whose == RUSAGE_SELF) used = call.process.cpu_time;
+  if (whose == RUSAGE_THREAD) used = call.thread.cpu_time;
+  call.tracee.put(call.args[1], usage_for(used));
   return 0;
 }
 
 long get_process_times(Call& call) {
   const Clocks& clocks = call.kernel.clocks;
-  if (call.args[0]) call.tracee.put(call.args[0], tms{call.process.cpu_time / 10ms, 0, 0, 0});
-  return clocks.read(CLOCK_MONOTONIC) / 10ms;
+  if (call.args[0])
+    call.tracee.put(call.args[0],
+                    tms{call.process.cpu_time / user_tick, 0, call.process.children_cpu_time / user_tick, 0});
+  return clocks.read(CLOCK_MONOTONIC) / user_tick;
 }
 
 }  // namespace

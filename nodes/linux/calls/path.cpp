@@ -6,6 +6,7 @@
 
 #include "nodes/linux/calls/paths.hpp"
 #include "nodes/linux/files/fifo.hpp"
+#include "nodes/linux/files/fsnotify.hpp"
 #include "nodes/linux/kernel/scheduler.hpp"
 
 namespace faultline::nodes::os {
@@ -31,6 +32,7 @@ long open_path(Call& call, int folder, Address path, int flags, mode_t mode) {
 long make_memory_file(Call& call) {
   constexpr unsigned never_runs = 8, may_run = 16;  // MFD_NOEXEC_SEAL and MFD_EXEC
   const auto flags = static_cast<unsigned>(call.args[1]);
+  if ((flags & MFD_HUGETLB) != 0) return call.lacks("with MFD_HUGETLB", EINVAL);
   allow_only_flags(flags, MFD_CLOEXEC | MFD_ALLOW_SEALING | never_runs | may_run);
   const std::string name = call.tracee.read_text(call.args[0]);
   if (name.size() > 249) return -EINVAL;
@@ -74,6 +76,7 @@ long make_hard_link_at(Call& call, int old_folder, Address old_path, int folder,
   if (inode->links == 0 && !inode->is_linkable) return -ENOENT;
   inode->is_linkable = false;
   files_of(call).disk.change_names({{end.folder, end.name, nullptr, inode}});
+  notify_linked(end, *inode);
   return 0;
 }
 
@@ -94,6 +97,7 @@ long remove_name_at(Call& call, int folder, Address path, int flags) {
   if (end.has_slash && !end.inode->is_folder()) return -ENOTDIR;
   require_removable(call, end, flags != 0);
   files_of(call).disk.change_names({{end.folder, end.name, end.inode, nullptr}});
+  notify_unlinked(end);
   return 0;
 }
 
@@ -103,6 +107,7 @@ bool lies_in_folder(InodePtr inner, const InodePtr& folder) {
 }
 
 long rename_at(Call& call, int old_folder, Address old_path, int folder, Address path, int flags) {
+  if ((flags & ~RENAME_NOREPLACE) == RENAME_WHITEOUT) return call.lacks("with RENAME_WHITEOUT", EINVAL);
   if (flags != 0 && flags != RENAME_NOREPLACE && flags != RENAME_EXCHANGE) return -EINVAL;
   const bool exchanges = flags == RENAME_EXCHANGE;
   const PathEnd from = name_at(call, old_folder, old_path), to = name_at(call, folder, path);
@@ -123,6 +128,9 @@ long rename_at(Call& call, int old_folder, Address old_path, int folder, Address
   const std::string names = FileTree::path_of(from) + " to " + FileTree::path_of(to);
   files_of(call).disk.change_names({{from.folder, from.name, from.inode, exchanges ? to.inode : nullptr},
                                     {to.folder, to.name, to.inode, from.inode}});
+  std::uint32_t& cookie = files_of(call).last_rename_cookie;
+  notify_moved(from, to, exchanges ? nullptr : to.inode.get(), ++cookie);
+  if (exchanges) notify_moved(to, from, nullptr, ++cookie);
   if (to.folder->volume == Volume::Disk) call.kernel.scheduler->stop_at(EventKind::Renames, names);
   return 0;
 }

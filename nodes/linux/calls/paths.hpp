@@ -48,6 +48,11 @@ inline std::shared_ptr<OpenFile> usable_file(const Call& call, int error) {
   return file;
 }
 
+// The first argument of a call names a file in one of three ways.
+inline PathEnd first_path(Call& call) { return existing_at(call, AT_FDCWD, call.args[0]); }
+inline PathEnd first_path_or_link(Call& call) { return existing_at(call, AT_FDCWD, call.args[0], AT_SYMLINK_NOFOLLOW); }
+inline PathEnd first_descriptor(Call& call) { return end_at(usable_description(call)); }
+
 inline void allow_only_flags(std::uint64_t flags, unsigned allowed) {
   if ((static_cast<unsigned>(flags) & ~allowed) != 0) throw Errno{EINVAL};
 }

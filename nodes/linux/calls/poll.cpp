@@ -139,8 +139,7 @@ long control_epoll(Call& call) {
   const auto epoll = std::dynamic_pointer_cast<Epoll>(call.description(call.integer(0)));
   const auto target = call.description(descriptor);
   if (target->flags & O_PATH) return -EBADF;
-  const mode_t mode = mode_of(*target);
-  if (S_ISREG(mode) || S_ISDIR(mode) || S_ISCHR(mode)) return -EPERM;
+  if (!target->is_pollable()) return -EPERM;
   if (!epoll || epoll == target) return -EINVAL;
   if (wanted.events & EPOLLEXCLUSIVE) {
     constexpr std::uint32_t allowed = EPOLLIN | EPOLLOUT | EPOLLERR | EPOLLHUP | EPOLLWAKEUP | EPOLLET | EPOLLEXCLUSIVE;

@@ -4,8 +4,10 @@
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/calls/memory.hpp"
 #include "nodes/linux/kernel/lifetime.hpp"
+#include "nodes/linux/kernel/pidfd.hpp"
 #include "nodes/linux/kernel/scheduler.hpp"
 #include "nodes/linux/kernel/signals.hpp"
+#include "nodes/linux/kernel/system_profile.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -25,6 +27,8 @@ Process& add_child_process(Call& call, std::uint32_t flags, pid_t real_id) {
   child.name = parent.name;
   child.program = parent.program;
   child.arguments = parent.arguments;
+  child.environment = parent.environment;
+  child.terminal = parent.terminal;
   child.folder = parent.folder;
   child.umask = parent.umask;
   child.descriptors = parent.descriptors;
@@ -53,21 +57,24 @@ long wait_for_child_of_vfork(Call& call, int id) {
 }
 
 long clone_thread_or_process(Call& call, Arguments args) {
-  constexpr std::size_t most_threads = 4096;  // so that a program cannot exhaust the host
   constexpr std::uint32_t of_threads = CLONE_THREAD | CLONE_SIGHAND | CLONE_FILES | CLONE_FS;
   constexpr std::uint32_t simulated = CSIGNAL | CLONE_PARENT | CLONE_VFORK | CLONE_PARENT_SETTID | CLONE_CHILD_SETTID |
-                                      CLONE_CHILD_CLEARTID | CLONE_DETACHED | CLONE_UNTRACED | CLONE_PTRACE | CLONE_IO;
+                                      CLONE_CHILD_CLEARTID | CLONE_DETACHED | CLONE_UNTRACED | CLONE_PTRACE | CLONE_IO |
+                                      CLONE_PIDFD;
   constexpr std::uint32_t real = of_threads | CLONE_VM | CLONE_SETTLS | CLONE_SYSVSEM;
   // The helper of LeakSanitizer runs while all threads are suspended, so it cannot tell a copied descriptor table.
   if (args[0] == (CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_UNTRACED)) args[0] = CLONE_VM;
   const auto flags = static_cast<std::uint32_t>(args[0]);
   const bool is_thread = (flags & CLONE_THREAD) != 0;
   if ((is_thread && !(flags & CLONE_SIGHAND)) || ((flags & CLONE_SIGHAND) && !(flags & CLONE_VM))) return -EINVAL;
-  if (flags & ~(simulated | real)) return call.lacks("with a namespace or CLONE_PIDFD", EINVAL);
+  if ((flags & CLONE_PIDFD) && (flags & (CLONE_THREAD | CLONE_PARENT_SETTID | CLONE_DETACHED))) return -EINVAL;
+  if (flags & ~(simulated | real)) return call.lacks("with a namespace", EINVAL);
   if ((flags & of_threads) != (is_thread ? of_threads : 0) || (is_thread && (flags & CLONE_VFORK)))
     return call.lacks("for something between a thread and a process", EINVAL);
-  if (call.kernel.threads.size() + call.kernel.processes.size() >= most_threads)
-    return call.lacks("for more than " + std::to_string(most_threads) + " threads and processes", EAGAIN);
+  if (call.kernel.threads.size() + call.kernel.processes.size() >= threads_max)
+    return call.lacks("for more than " + std::to_string(threads_max) + " threads and processes", EAGAIN);
+  // This comes first because it can fail. The descriptor is added last, so that the child does not inherit it.
+  if (flags & CLONE_PIDFD) call.tracee.put(args[2], call.process.descriptors.lowest_free());
 
   // The real kernel must store no real id, and must not wait. The supervisor is the real parent of each process, so no
   // program gets a real SIGCHLD.
@@ -80,6 +87,7 @@ long clone_thread_or_process(Call& call, Arguments args) {
   Process& process = is_thread ? call.process : add_child_process(call, flags, tracee.id());
   Thread& child = add_thread(call.kernel, process, tracee, is_thread ? ++call.kernel.last_id : process.id);
   child.name = call.thread.name;
+  if (flags & CLONE_PIDFD) call.add_descriptor(std::make_shared<Pidfd>(call.kernel, child.id), O_CLOEXEC);
   if (flags & CLONE_PARENT_SETTID) store_new_id(call.tracee, args[2], child.id);
   if (flags & CLONE_CHILD_SETTID) store_new_id(child.tracee, args[3], child.id);
   if (flags & CLONE_CHILD_CLEARTID) child.cleared_at_end = args[3];

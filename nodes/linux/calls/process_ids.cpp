@@ -1,8 +1,9 @@
 // process_ids.cpp: the ids, groups, sessions and names of processes.
 #include <sys/prctl.h>
 
-#include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/calls/settings.hpp"
 #include "nodes/linux/kernel/constant_names.hpp"
+#include "nodes/linux/kernel/lifetime.hpp"
 #include "nodes/linux/kernel/signals.hpp"
 
 namespace faultline::nodes::os {
@@ -11,7 +12,7 @@ namespace {
 Process& process_in_first_argument(Call& call) {
   if (call.integer(0) == 0) return call.process;
   if (Thread* const thread = call.kernel.find_thread(call.integer(0))) return thread->process;
-  if (Process* const process = call.kernel.find_process(call.integer(0))) return *process;
+  if (Process* const process = find_process_or_init(call.kernel, call.integer(0))) return *process;
   throw Errno{ESRCH};
 }
 
@@ -35,7 +36,60 @@ long begin_session(Call& call) {
   Process& process = call.process;
   if (std::ranges::count(call.kernel.processes, process.id, &Process::group) != 0) return -EPERM;
   process.group = process.session = process.id;
+  process.terminal.reset();
   return process.id;
+}
+
+/// The options of prctl that change nothing on a machine.
+long control_inert_option(Call& call) {
+  const std::uint64_t value = call.args[1];
+  const auto set_flag = [&](bool ProcessSettings::* flag) {
+    change_settings(call.process).*flag = value != 0;
+    return 0;
+  };
+  switch (call.integer(0)) {
+    case PR_SET_DUMPABLE:
+      return value > 1 ? -EINVAL : set_flag(&ProcessSettings::is_dumpable);
+    case PR_GET_DUMPABLE:
+      return settings_of(call.process).is_dumpable;
+    case PR_SET_KEEPCAPS:
+      return value > 1 ? -EINVAL : set_flag(&ProcessSettings::keeps_capabilities);
+    case PR_GET_KEEPCAPS:
+      return settings_of(call.process).keeps_capabilities;
+    case PR_SET_THP_DISABLE:
+      return set_flag(&ProcessSettings::disables_thp);
+    case PR_GET_THP_DISABLE:
+      return settings_of(call.process).disables_thp;
+    case PR_SET_TIMERSLACK:
+      change_settings(call.process).timer_slack =
+          value == 0 ? ProcessSettings::default_timer_slack : static_cast<long>(value & LONG_MAX);
+      return 0;
+    case PR_GET_TIMERSLACK:
+      return settings_of(call.process).timer_slack;
+    case PR_SET_NO_NEW_PRIVS:
+    case PR_SET_PTRACER:
+    case PR_GET_SECUREBITS:
+    case PR_GET_SECCOMP:
+    case PR_TASK_PERF_EVENTS_DISABLE:
+    case PR_TASK_PERF_EVENTS_ENABLE:
+      return 0;
+    case PR_GET_NO_NEW_PRIVS:
+      return 1;
+    case PR_CAPBSET_READ:
+      return value <= 40 ? 1 : -EINVAL;
+    case PR_CAP_AMBIENT:
+      return value == PR_CAP_AMBIENT_RAISE ? -EPERM : 0;
+    case PR_CAPBSET_DROP:
+    case PR_SET_SECUREBITS:
+    case PR_SET_MM:
+    case PR_SET_IO_FLUSHER:
+    case PR_GET_IO_FLUSHER:
+      return -EPERM;
+    default:
+      if (const auto name = unsupported_prctl_option(call.integer(0)))
+        return call.lacks("with the option " + *name, EINVAL);
+      return -EINVAL;  // as a kernel that was built without the option
+  }
 }
 
 long control_process(Call& call) {
@@ -63,32 +117,8 @@ long control_process(Call& call) {
       return 0;
     case PR_GET_CHILD_SUBREAPER:
       return give(call.process.adopts_orphans ? 1 : 0);
-    // These change nothing that a machine has.
-    case PR_SET_DUMPABLE:
-    case PR_SET_KEEPCAPS:
-      return value > 1 ? -EINVAL : 0;
-    case PR_SET_NO_NEW_PRIVS:
-    case PR_SET_TIMERSLACK:
-    case PR_SET_THP_DISABLE:
-    case PR_SET_PTRACER:
-    case PR_GET_THP_DISABLE:
-    case PR_GET_KEEPCAPS:
-    case PR_GET_SECUREBITS:
-    case PR_GET_SECCOMP:
-      return 0;
-    case PR_GET_DUMPABLE:
-    case PR_GET_NO_NEW_PRIVS:
-      return 1;
-    case PR_GET_TIMERSLACK:
-      return 50'000;
-    case PR_CAPBSET_READ:
-      return value <= 40 ? 1 : -EINVAL;
-    case PR_SET_SECCOMP:
-    case PR_SET_TSC:
-    case PR_SET_SYSCALL_USER_DISPATCH:
-      return call.lacks("with the option " + name_of_prctl_option(call.integer(0)), EINVAL);
     default:
-      return -EINVAL;  // as a kernel that was built without the option
+      return control_inert_option(call);
   }
 }
 

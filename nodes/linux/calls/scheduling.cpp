@@ -25,9 +25,7 @@ ScheduledThread first_argument_thread(const Call& call) {
 }
 
 const SchedulingAttributes& attributes_of(const ScheduledThread& thread) {
-  const ProcessSettings& settings = settings_of(thread.process);
-  const auto found = settings.thread_attributes.find(thread.id);
-  return found == settings.thread_attributes.end() ? settings.attributes : found->second;
+  return scheduling_of(thread.process, thread.id);
 }
 
 SchedulingAttributes& change_attributes(const Call& call, const ScheduledThread& thread) {

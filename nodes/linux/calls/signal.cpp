@@ -2,6 +2,7 @@
 #include <sys/signalfd.h>
 
 #include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/kernel/pidfd.hpp"
 #include "nodes/linux/kernel/scheduler.hpp"
 #include "nodes/linux/kernel/signals.hpp"
 
@@ -56,7 +57,7 @@ long change_signal_mask(Call& call) {
 template <class Target> long send_checked_signal(Call& call, Target* target, const siginfo_t& info) {
   if (!target) return -ESRCH;
   if (info.si_signo < 0 || info.si_signo > last_signal) return -EINVAL;
-  if (info.si_signo == 0) return 0;
+  if (info.si_signo == 0 || target->id == call.kernel.init.id) return 0;  // init has no handlers, so it ignores all
   if (info.si_signo >= first_queued_signal && info.si_code != SI_USER && target->signals->pending.is_full())
     return -EAGAIN;
   call.kernel.send_signal(*target, info);
@@ -65,7 +66,7 @@ template <class Target> long send_checked_signal(Call& call, Target* target, con
 
 Process* process_to_signal(Call& call, int id) {
   Thread* const thread = call.kernel.find_thread(id);
-  return thread ? &thread->process : call.kernel.find_process(id);
+  return thread ? &thread->process : find_process_or_init(call.kernel, id);
 }
 
 /// `process` is 0 if it does not matter.
@@ -80,7 +81,6 @@ long send_signal_to_thread(Call& call, int process, int id, const siginfo_t& inf
 long signal_processes(Call& call) {
   const long id = call.integer(0);
   const siginfo_t info = signal_from(call.process.id, call.integer(1), SI_USER);
-  if (id == 1) return -EPERM;
   if (id > 0) return send_checked_signal(call, process_to_signal(call, call.integer(0)), info);
   long result = -ESRCH;
   for (Process& process : call.kernel.processes)
@@ -99,23 +99,44 @@ long signal_thread_of_process(Call& call) {
                                signal_from(call.process.id, call.integer(2), SI_TKILL));
 }
 
-/// The arguments from `first` on are the id of the receiver, the signal, and its information.
-siginfo_t queued_signal_info(const Call& call, std::size_t first) {
+/// The arguments from `first` on are the receiver, whose id is `receiver`, the signal, and its information.
+siginfo_t queued_signal_info(const Call& call, std::size_t first, int receiver) {
   constexpr std::size_t size_in_kernel = 48;
   siginfo_t info{};
   call.tracee.read(call.args[first + 2], size_in_kernel).copy(reinterpret_cast<char*>(&info), size_in_kernel);
   info.si_signo = call.integer(first + 1);
-  if ((info.si_code >= 0 || info.si_code == SI_TKILL) && call.integer(first) != call.thread.id) throw Errno{EPERM};
+  if ((info.si_code >= 0 || info.si_code == SI_TKILL) && receiver != call.thread.id) throw Errno{EPERM};
   return info;
 }
 
 long queue_signal_for_process(Call& call) {
-  return send_checked_signal(call, process_to_signal(call, call.integer(0)), queued_signal_info(call, 0));
+  return send_checked_signal(call, process_to_signal(call, call.integer(0)),
+                             queued_signal_info(call, 0, call.integer(0)));
 }
 
 long queue_signal_for_thread(Call& call) {
   if (call.integer(0) <= 0 || call.integer(1) <= 0) return -EINVAL;
-  return send_signal_to_thread(call, call.integer(0), call.integer(1), queued_signal_info(call, 1));
+  return send_signal_to_thread(call, call.integer(0), call.integer(1), queued_signal_info(call, 1, call.integer(1)));
+}
+
+/// pidfd_send_signal also accepts a descriptor of /proc/PID.
+int pid_of_descriptor(const Description& description) {
+  if (const auto* const pidfd = dynamic_cast<const Pidfd*>(&description)) return pidfd->pid;
+  constexpr std::string_view proc = "/proc/";
+  const std::string path = description.name();
+  if (!path.starts_with(proc) || path.find_first_not_of("0123456789", proc.size()) != std::string::npos)
+    throw Errno{EBADF};
+  return std::stoi(path.substr(proc.size()));
+}
+
+long sys_pidfd_send_signal(Call& call) {
+  if (call.integer(3) != 0) return -EINVAL;
+  const int pid = pid_of_descriptor(*call.description(call.integer(0)));
+  const bool has_info = call.args[2] != 0;
+  if (has_info && call.tracee.get<int>(call.args[2]) != call.integer(1)) return -EINVAL;
+  const siginfo_t info =
+      has_info ? queued_signal_info(call, 0, pid) : signal_from(call.process.id, call.integer(1), SI_USER);
+  return send_checked_signal(call, find_process_or_init(call.kernel, pid), info);
 }
 
 // ---- waiting
@@ -183,6 +204,9 @@ class SignalReader : public Description {
     if (info.si_code == SI_TIMER) {
       entry.ssi_tid = info.si_timerid;
       entry.ssi_overrun = info.si_overrun;
+    } else if (info.si_signo != SIGCHLD && info.si_code >= POLL_IN && info.si_code <= POLL_HUP) {
+      entry.ssi_band = info.si_band;
+      entry.ssi_fd = info.si_fd;
     } else {
       entry.ssi_pid = info.si_pid;
       entry.ssi_uid = info.si_uid;
@@ -220,6 +244,7 @@ Handlers signal_calls() {
           {SYS_tgkill, signal_thread_of_process},
           {SYS_rt_sigqueueinfo, queue_signal_for_process},
           {SYS_rt_tgsigqueueinfo, queue_signal_for_thread},
+          {SYS_pidfd_send_signal, sys_pidfd_send_signal},
           {SYS_pause, wait_for_any_handler},
           {SYS_rt_sigsuspend, suspend_with_mask},
           {SYS_rt_sigpending, list_pending_signals},

@@ -69,8 +69,9 @@ long send_file(Call& call) {
   const SplicedSide from{call, call.integer(1), call.args[2]}, to{call, call.integer(0), 0};
   if (!from.description->is_readable() || !to.description->is_writable()) return -EBADF;
   if (from.offset && from.is_pipe()) return -ESPIPE;
-  if (!S_ISREG(mode_of(*from.description)) || (to.description->flags & O_APPEND) || call.args[3] > SSIZE_MAX)
-    return -EINVAL;
+  const mode_t source = mode_of(*from.description);
+  if (S_ISCHR(source) || (S_ISSOCK(source) && to.is_pipe())) return call.lacks("from a device or socket", EINVAL);
+  if (!S_ISREG(source) || (to.description->flags & O_APPEND) || call.args[3] > SSIZE_MAX) return -EINVAL;
   for (const std::size_t wanted = size_of({{0, call.args[3]}}); call.thread.progress < wanted;) {
     long result = splice_once(from, to, wanted - call.thread.progress);
     const bool fills_pipe = to.is_pipe() && call.thread.progress > 0;  // then Linux does not wait

@@ -6,6 +6,8 @@
 #include <utime.h>
 
 #include "nodes/linux/calls/paths.hpp"
+#include "nodes/linux/files/fsnotify.hpp"
+#include "nodes/linux/files/mounts.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -61,11 +63,16 @@ long put_extended_status(Call& call) {
   return 0;
 }
 
+long magic_without_mount(mode_t mode) {
+  if (S_ISFIFO(mode)) return PIPEFS_MAGIC;
+  return S_ISSOCK(mode) ? SOCKFS_MAGIC : ANON_INODE_FS_MAGIC;
+}
+
 long put_volume_status(Call& call, const PathEnd& end) {
   const FileSystem::Parts& files = files_of(call);
   const Volume volume = end.inode ? end.inode->volume : Volume::MadeUp;
   struct statfs status{};
-  status.f_type = volume == Volume::Disk ? EXT4_SUPER_MAGIC : volume == Volume::Memory ? TMPFS_MAGIC : PROC_SUPER_MAGIC;
+  status.f_type = end.inode ? mount_of(*end.inode).magic : magic_without_mount(mode_of(*end.description));
   status.f_bsize = status.f_frsize = FileBytes::block;
   status.f_namelen = NAME_MAX;
   status.f_flags = 0x20;  // the flags are valid
@@ -90,9 +97,10 @@ long check_access_at(Call& call, int folder, Address path, int rights, int flags
 }
 
 /// Null for a pipe, a socket or the like, which keeps no such facts.
-Inode* inode_to_change(Call& call, const PathEnd& end) {
+Inode* inode_to_change(Call& call, const PathEnd& end, std::uint32_t event = IN_ATTRIB) {
   if (!end.inode) return nullptr;
-  if (end.inode->volume == Volume::MadeUp) throw Errno{EPERM};
+  if (end.inode->volume == Volume::MadeUp && end.inode->device != Device::Pts) throw Errno{EPERM};
+  notify_file(end, event);
   end.inode->changed = files_of(call).tree.now();
   return end.inode.get();
 }
@@ -133,7 +141,9 @@ long change_times_at(Call& call, int folder, Address path, const TwoFileTimes& t
     if (!is_special && (time.tv_nsec < 0 || time.tv_nsec >= 1'000'000'000)) return -EINVAL;
   }
   if (end.inode && end.inode->device != Device::None) return 0;
-  Inode* const inode = inode_to_change(call, end);
+  const bool sets_atime = times[0].tv_nsec != UTIME_OMIT, sets_mtime = times[1].tv_nsec != UTIME_OMIT;
+  if (!sets_atime && !sets_mtime) return 0;
+  Inode* const inode = inode_to_change(call, end, !sets_mtime ? IN_ACCESS : !sets_atime ? IN_MODIFY : IN_ATTRIB);
   if (!inode) return 0;
   const auto set = [&](timespec& field, const timespec& time) {
     if (time.tv_nsec != UTIME_OMIT) field = time.tv_nsec == UTIME_NOW ? inode->changed : time;
@@ -164,21 +174,10 @@ long change_times_in_seconds(Call& call) {
   return change_times_at(call, AT_FDCWD, call.args[0], {{{times.actime, 0}, {times.modtime, 0}}}, 0);
 }
 
-// The first argument of a call names a file in one of three ways.
-PathEnd first_path(Call& call) { return existing_at(call, AT_FDCWD, call.args[0]); }
-PathEnd first_path_or_link(Call& call) { return existing_at(call, AT_FDCWD, call.args[0], AT_SYMLINK_NOFOLLOW); }
-PathEnd first_descriptor(Call& call) { return end_at(usable_description(call)); }
-
-/// The file system has no extended attributes.
-template <PathEnd (*Find)(Call&)> long refuse_attributes(Call& call) {
-  Find(call);
-  return -ENOTSUP;
-}
-
 }  // namespace
 
 Handlers status_calls() {
-  Handlers handlers{
+  return {
       {SYS_stat, [](Call& c) { return put_file_status(c, first_path(c), c.args[1]); }},
       {SYS_lstat, [](Call& c) { return put_file_status(c, first_path_or_link(c), c.args[1]); }},
       {SYS_fstat, [](Call& c) { return put_file_status(c, end_at(c.description(c.integer(0))), c.args[1]); }},
@@ -202,13 +201,6 @@ Handlers status_calls() {
       {SYS_futimesat, [](Call& c) { return change_times_in_microseconds(c, c.integer(0), c.args[1], c.args[2]); }},
       {SYS_utimensat, change_times_in_nanoseconds},
   };
-  // Each of these is followed by its forms for a link and for a descriptor.
-  for (const long number : {SYS_setxattr, SYS_getxattr, SYS_listxattr, SYS_removexattr}) {
-    handlers.push_back({number, refuse_attributes<first_path>});
-    handlers.push_back({number + 1, refuse_attributes<first_path_or_link>});
-    handlers.push_back({number + 2, refuse_attributes<first_descriptor>});
-  }
-  return handlers;
 }
 
 }  // namespace faultline::nodes::os

@@ -6,6 +6,7 @@
 #include <sys/utsname.h>
 
 #include "nodes/linux/calls/settings.hpp"
+#include "nodes/linux/kernel/system_profile.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -22,7 +23,9 @@ long get_random_bytes(Call& call) {
 }
 
 long get_system_names(Call& call) {
-  utsname names{"Linux", "", "6.1.0", "#1 SMP", "x86_64", "(none)"};
+  utsname names{"Linux", "", "", "", "x86_64", "(none)"};
+  std::string_view(kernel_release).copy(names.release, sizeof names.release - 1);
+  std::string_view(kernel_version).copy(names.version, sizeof names.version - 1);
   call.kernel.setup.name.copy(names.nodename, sizeof names.nodename - 1);
   call.tracee.put(call.args[0], names);
   return 0;
@@ -32,7 +35,9 @@ long get_system_figures(Call& call) {
   struct sysinfo figures;
   std::fill_n(reinterpret_cast<char*>(&figures), sizeof figures, 0);  // also the padding
   figures.uptime = call.kernel.clocks.read(CLOCK_BOOTTIME) / 1s;
-  figures.totalram = 4UL << 30, figures.freeram = 3UL << 30, figures.mem_unit = 1;  // as in /proc/meminfo
+  figures.totalram = total_memory_kb * 1024;
+  figures.freeram = free_memory_kb * 1024;
+  figures.mem_unit = 1;
   figures.procs = static_cast<unsigned short>(call.kernel.threads.size());
   call.tracee.put(call.args[0], figures);
   return 0;

@@ -15,6 +15,7 @@ Piece only_piece(const Call& call) {
 
 long read_to_pieces(Call& call, const std::shared_ptr<Description>& source, const Pieces& pieces) {
   const std::size_t wanted = size_of(pieces);
+  if (const auto result = source->before_read(call, wanted)) return *result;
   std::size_t done = 0;
   for (;;) {
     std::string bytes;
@@ -29,6 +30,7 @@ long read_to_pieces(Call& call, const std::shared_ptr<Description>& source, cons
 
 long write_from_pieces(Call& call, const std::shared_ptr<Description>& target, const Pieces& pieces) {
   const std::size_t wanted = size_of(pieces);
+  if (const auto result = target->before_write(call)) return *result;
   std::uint64_t& done = call.thread.progress;
   for (;;) {
     // A description without room is asked too, because it may have an error.

@@ -225,6 +225,15 @@ void SimulatedDisk::change_names(std::vector<NameEdit> edits) {
   names_.push_back({count_, kernel_.clocks.now, std::move(edits)});
 }
 
+void SimulatedDisk::change_xattrs(const InodePtr& inode, ExtendedAttributes attributes) {
+  inode->xattrs.swap(attributes);
+  inode->changed = to_timespec(kernel_.clocks.read(CLOCK_REALTIME));
+  if (inode->volume != Volume::Disk) return;
+  write_back();
+  has_changed = true;
+  names_.push_back({++count_, kernel_.clocks.now, {}, inode, std::move(attributes)});
+}
+
 void SimulatedDisk::flip_bit(const InodePtr& file, std::uint64_t offset, int bit) {
   failures.insert("rot");
   std::string byte = file->bytes->read(offset, 1);

@@ -45,6 +45,8 @@ class SimulatedDisk {
   void allocate(const InodePtr& file, ByteRange);
   /// The edits survive a loss of power together, or not at all.
   void change_names(std::vector<NameEdit>);
+  /// The journal orders this change among the changes of names.
+  void change_xattrs(const InodePtr&, ExtendedAttributes);
   void require_space(Volume);
   /// As long as the result exists, the disk looks for changes that came through a mapping.
   std::shared_ptr<void> watch(const InodePtr& file);
@@ -69,6 +71,8 @@ class SimulatedDisk {
     std::uint64_t number;
     Time at;
     std::vector<NameEdit> edits;
+    InodePtr xattrs_of{};  ///< set for change_xattrs(), which has no edits
+    ExtendedAttributes old_xattrs{};
   };
   /// A sync that has returned too early.
   struct LateSync {

@@ -105,7 +105,8 @@ void SimulatedDisk::make_names_durable(const InodePtr& synced, std::uint64_t las
   };
   std::uint64_t needed = 0;
   for (const NameChange& change : names_)
-    if (change.number <= last && std::ranges::any_of(change.edits, is_needed)) needed = change.number;
+    if (change.number <= last && (change.xattrs_of == synced || std::ranges::any_of(change.edits, is_needed)))
+      needed = change.number;
   for (; !names_.empty() && names_.front().number <= needed; names_.pop_front()) commit_names(names_.front());
 }
 

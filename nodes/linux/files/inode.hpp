@@ -10,6 +10,8 @@ namespace faultline::nodes::os {
 
 struct Inode;
 struct FifoBuffer;  // files/fifo.cpp
+class FileWatcher;  // files/fsnotify.hpp
+using ExtendedAttributes = std::map<std::string, std::string>;
 using InodePtr = std::shared_ptr<Inode>;
 using FolderEntries = std::map<std::string, InodePtr, std::less<>>;
 
@@ -20,8 +22,20 @@ enum class Volume : std::uint8_t {
   MadeUp,  ///< /dev, /proc and /sys, which programs cannot change
 };
 
-/// The minor numbers that Linux has for them. Sdk is path_of_sdk_output, which Linux lacks.
-enum class Device : std::uint8_t { None = 0, Null = 3, Zero = 5, Full = 7, Random = 8, Urandom = 9, Sdk = 200 };
+/// The major and minor numbers that Linux has for them. Sdk is path_of_sdk_output, which Linux lacks.
+enum class Device : std::uint16_t {
+  None = 0,
+  Null = 0x103,
+  Zero = 0x105,
+  Full = 0x107,
+  Random = 0x108,
+  Urandom = 0x109,
+  Sdk = 0x1c8,
+  Tty = 0x500,
+  Ptmx = 0x502,
+  Pts = 0x8800,  ///< the name of the inode is the minor number
+  RootDisk = 0xfe00,
+};
 
 /// A write or a change of size that is not yet durable, and what undoes it.
 struct DataChange {
@@ -68,6 +82,9 @@ struct Inode {
   bool is_of_host = false;   ///< the host has it at the same path, and no program has changed its bytes or its name
   bool is_linkable = false;  ///< linkat can give it a name although it has none
   std::vector<FileLock> locks{};
+  ExtendedAttributes xattrs{};
+  std::vector<FileWatcher*> watchers{};
+  int openings = 0;  ///< descriptions
 
   // ---- a folder
   FolderEntries entries{};    ///< null hides a name of the host
@@ -93,10 +110,12 @@ struct Inode {
   std::string target{};  ///< of a symbolic link
   Device device = Device::None;
   std::weak_ptr<FifoBuffer> fifo{};
+  std::weak_ptr<Terminal> terminal{};
 
   // ---- in /proc
   std::function<FolderEntries(Process& reader)> make_entries{};
   std::function<std::string()> make_text{};
+  std::function<void(std::string_view)> take_text{};
   std::weak_ptr<Description> description{};  ///< that a link in /proc/PID/fd leads to
   InodePtr kept_parent{};                    ///< because no folder holds what make_entries() returns
 

@@ -1,8 +1,14 @@
 #include "nodes/linux/files/open_file.hpp"
 
+#include <linux/fs.h>
+#include <linux/random.h>
 #include <sys/sysmacros.h>
 
+#include "nodes/linux/calls/call.hpp"
+#include "nodes/linux/files/fsnotify.hpp"
+#include "nodes/linux/files/mounts.hpp"
 #include "nodes/linux/files/parts.hpp"
+#include "nodes/linux/kernel/constant_names.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -12,14 +18,20 @@ constexpr std::size_t longest_read_of_file = 256 << 20;
 
 }  // namespace
 
+dev_t device_number(const Inode& inode) {
+  const auto number = static_cast<dev_t>(inode.device);
+  return inode.device == Device::Pts ? makedev(major(number), std::stoi(inode.name)) : number;
+}
+
 void describe_inode(const Inode& inode, struct stat& status) {
-  status.st_dev = makedev(0, static_cast<unsigned>(inode.volume));
+  const Mount& mount = mount_of(inode);
+  status.st_dev = makedev(mount.device_major, mount.device_minor);
   status.st_ino = inode.number;
   status.st_mode = inode.mode;
   status.st_nlink = inode.links;
   status.st_uid = user_id;
   status.st_gid = user_id;
-  status.st_rdev = inode.device == Device::None ? 0 : makedev(1, static_cast<unsigned>(inode.device));
+  status.st_rdev = device_number(inode);
   status.st_blksize = FileBytes::block;
   status.st_size = static_cast<off_t>(inode.is_folder() ? FileBytes::block : inode.target.size());
   if (inode.bytes) {
@@ -38,17 +50,21 @@ PathEnd end_at(const std::shared_ptr<Description>& description) {
 
 OpenInode::~OpenInode() {
   std::erase_if(inode->locks, [this](const FileLock& lock) { return lock.description == this; });
+  --inode->openings;
+  notify_if_deleted(*inode);
 }
 
 void OpenInode::describe(struct stat& status) const { describe_inode(*inode, status); }
 
-std::string OpenInode::name() const {
+PathEnd OpenInode::location() const {
   if (const InodePtr above = folder.lock()) {
     const auto found = above->entries.find(entry);
-    if (found != above->entries.end() && found->second == inode) return FileTree::path_of(PathEnd{above, entry});
+    if (found != above->entries.end() && found->second == inode) return {above, entry, inode};
   }
-  return FileTree::path_of(*inode) + (inode->links == 0 ? " (deleted)" : "");
+  return {.inode = inode};
 }
+
+std::string OpenInode::name() const { return FileTree::path_of(location()) + (inode->links == 0 ? " (deleted)" : ""); }
 
 void OpenInode::closed_by(int process) {
   if ((flags & O_PATH) != 0) return;
@@ -62,6 +78,24 @@ OpenFile::OpenFile(Kernel& kernel, InodePtr opened, int open_flags) : OpenInode(
 
 OpenFile::~OpenFile() {
   if (is_writable()) --inode->writers;
+  if ((flags & O_PATH) == 0) notify_file(location(), is_writable() ? IN_CLOSE_WRITE : IN_CLOSE_NOWRITE);
+}
+
+long OpenFile::control(Call& call, unsigned long request, Address argument) {
+  const auto put = [&](int value) {
+    call.tracee.put(argument, value);
+    return 0;
+  };
+  constexpr int entropy_pool_bits = 256;
+  const bool is_random = inode->device == Device::Random || inode->device == Device::Urandom;
+  if (is_random) return request == RNDGETENTCNT ? put(entropy_pool_bits) : -EINVAL;
+  if (inode->volume == Volume::MadeUp) return -ENOTTY;
+  if (request == FICLONE || request == FICLONERANGE) return -EOPNOTSUPP;  // ext4 has no reflinks
+  if (request == FIGETBSZ) return put(FileBytes::block);
+  if (request == FS_IOC_GETFLAGS) return put(0);
+  if (request == FS_IOC_SETFLAGS && (call.tracee.get<int>(argument) & FS_NOCOW_FL) != 0) return -EOPNOTSUPP;
+  const auto unsupported = unsupported_file_request(request);
+  return unsupported ? call.lacks("with " + *unsupported, ENOTTY) : -ENOTTY;
 }
 
 bool OpenFile::is_misaligned(std::uint64_t offset, std::size_t count) const {
@@ -82,11 +116,13 @@ long OpenFile::read_at(std::uint64_t offset, std::string& out, std::size_t most)
   } else {
     out.assign(inode->device == Device::Null ? 0 : most, '\0');
   }
+  if (!out.empty()) notify_file(location(), IN_ACCESS);
   return static_cast<long>(out.size());
 }
 
 long OpenFile::write_at(std::uint64_t offset, std::string_view bytes) {
   if (inode->device == Device::Full) return -ENOSPC;
+  if (inode->take_text) inode->take_text(bytes);
   if (!inode->bytes || bytes.empty()) return static_cast<long>(bytes.size());
   if (is_misaligned(offset, bytes.size())) return -EINVAL;
   if (offset >= FileBytes::largest) return -EFBIG;
@@ -98,6 +134,7 @@ long OpenFile::write_at(std::uint64_t offset, std::string_view bytes) {
   } catch (const Errno& error) {
     return -error.number;
   }
+  notify_file(location(), IN_MODIFY);
   return static_cast<long>(end_of_last_write_ - offset);
 }
 

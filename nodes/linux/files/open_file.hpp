@@ -7,7 +7,7 @@ namespace faultline::nodes::os {
 /// A description that has an inode.
 class OpenInode : public Description {
  public:
-  explicit OpenInode(InodePtr opened) : inode(std::move(opened)) {}
+  explicit OpenInode(InodePtr opened) : inode(std::move(opened)) { ++inode->openings; }
   ~OpenInode() override;
   OpenInode(const OpenInode&) = delete;
   OpenInode& operator=(const OpenInode&) = delete;
@@ -15,6 +15,8 @@ class OpenInode : public Description {
   void describe(struct stat&) const override;
   std::string name() const override;
   void closed_by(int process) override;
+  /// The name under which it was opened, or only the inode if that name is gone.
+  PathEnd location() const;
 
   const InodePtr inode;
   /// Where it was opened, because the inode may have other names too.
@@ -28,6 +30,8 @@ class OpenFile : public OpenInode {
   ~OpenFile() override;
 
   unsigned events() const override { return POLLIN | POLLOUT | POLLRDNORM | POLLWRNORM; }
+  bool is_pollable() const override { return false; }
+  long control(Call&, unsigned long request, Address argument) override;
   long read(std::string& out, std::size_t most) override;
   long write(std::string_view bytes) override;
   long after_write(Call&, long written) override;
@@ -53,6 +57,7 @@ class OpenFile : public OpenInode {
   std::optional<std::string> text_;  ///< of a file in /proc, as it was when the program read its beginning
 };
 
+dev_t device_number(const Inode&);  ///< st_rdev
 /// Fills in all that stat tells.
 void describe_inode(const Inode&, struct stat&);
 /// The end of a path that names a descriptor.

@@ -4,8 +4,10 @@
 #include <climits>
 
 #include "nodes/linux/files/fifo.hpp"
+#include "nodes/linux/files/fsnotify.hpp"
 #include "nodes/linux/files/parts.hpp"
 #include "nodes/linux/files/sdk_output.hpp"
+#include "nodes/linux/terminal/terminal.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -33,6 +35,7 @@ std::shared_ptr<OpenFile> open_named_file(Kernel& kernel, const PathEnd& end, co
   auto file = std::make_shared<OpenFile>(kernel, inode, flags);
   file->folder = end.folder;
   file->entry = end.name;
+  notify_file(file->location(), IN_OPEN);
   return file;
 }
 
@@ -61,6 +64,7 @@ InodePtr FileSystem::Parts::create(const PathEnd& end, mode_t mode) {
   require_free(end, S_ISDIR(mode));
   InodePtr inode = tree.make(mode, end.folder->volume);
   disk.change_names({{end.folder, end.name, nullptr, inode}});
+  notify_created(end, *inode);
   return inode;
 }
 
@@ -114,14 +118,18 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   inode->require(((flags & O_ACCMODE) != O_WRONLY ? R_OK : 0) | (writes || truncates ? W_OK : 0));
   if (S_ISSOCK(inode->mode)) throw Errno{ENXIO};
   if (inode->device == Device::Sdk) return std::make_shared<SdkOutput>(kernel, process.command, kept_flags);
+  if (inode->device == Device::Ptmx || inode->device == Device::Pts || inode->device == Device::Tty)
+    return open_terminal(kernel, process, inode, kept_flags | (flags & O_NOCTTY));
   if (S_ISFIFO(inode->mode)) return std::make_shared<OpenFifo>(inode, kept_flags);
   if (inode->bytes) prepare_for_reading(*inode);
-  if (inode->is_regular() && (writes || truncates)) prepare_for_writing(*inode);
-  if (inode->is_regular() && truncates) {
+  if (inode->bytes && (writes || truncates)) prepare_for_writing(*inode);
+  auto file = open_named_file(kernel, end, inode, kept_flags);
+  if (inode->bytes && truncates) {
     if ((inode->seals & F_SEAL_SHRINK) != 0 && inode->bytes->size() > 0) throw Errno{EPERM};
     disk.resize(inode, 0);
+    notify_file(end, IN_MODIFY);
   }
-  return open_named_file(kernel, end, inode, kept_flags);
+  return file;
 }
 
 }  // namespace faultline::nodes::os

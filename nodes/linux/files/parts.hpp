@@ -37,6 +37,7 @@ struct FileSystem::Parts {
   std::set<std::pair<std::string, std::string>> programs;
   std::map<std::string, std::string> mapped_paths;    ///< on the machine, by names in the store and paths of the host
   std::map<int, std::weak_ptr<LockWait>> lock_waits;  ///< by process, for finding deadlocks
+  std::uint32_t last_rename_cookie = 0;               ///< for inotify
 };
 
 }  // namespace faultline::nodes::os

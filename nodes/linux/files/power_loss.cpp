@@ -171,6 +171,12 @@ std::string SimulatedDisk::lose_power() {
   if (!loses_all) kept = draws_.below(2) == 0 ? names_.size() : draws_.below(names_.size() + 1);
   std::vector<std::string> losses;
   for (; names_.size() > kept; names_.pop_back()) {
+    if (const InodePtr& inode = names_.back().xattrs_of) {
+      losses.push_back("a change of the extended attributes of " + FileTree::path_of(*inode));
+      note_loss(names_.back().number, inode);
+      inode->xattrs = std::move(names_.back().old_xattrs);
+      continue;
+    }
     const std::vector<NameEdit>& edits = names_.back().edits;
     losses.push_back(words_for(edits));
     for (const NameEdit& edit : edits) {

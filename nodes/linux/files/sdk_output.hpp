@@ -14,6 +14,7 @@ class SdkOutput final : public Description {
   SdkOutput(const SdkOutput&) = delete;
   SdkOutput& operator=(const SdkOutput&) = delete;
 
+  bool is_pollable() const override { return false; }
   unsigned events() const override { return POLLIN | POLLOUT; }
   long read(std::string& out, std::size_t most) override;
   long write(std::string_view bytes) override;

@@ -1,6 +1,8 @@
 #include "nodes/linux/kernel/constant_names.hpp"
 
 #include <fcntl.h>
+#include <linux/fiemap.h>
+#include <linux/fs.h>
 #include <linux/rtnetlink.h>
 #include <linux/sockios.h>
 #include <netinet/in.h>
@@ -140,17 +142,36 @@ constexpr NamedConstant named_netlink_requests[] = {
     NAMED(RTM_DELADDR),  NAMED(RTM_GETADDR),  NAMED(RTM_NEWROUTE), NAMED(RTM_DELROUTE), NAMED(RTM_GETROUTE),
     NAMED(RTM_NEWNEIGH), NAMED(RTM_DELNEIGH), NAMED(RTM_GETNEIGH), NAMED(RTM_NEWRULE),  NAMED(RTM_DELRULE),
     NAMED(RTM_GETRULE),  NAMED(RTM_NEWQDISC), NAMED(RTM_DELQDISC), NAMED(RTM_GETQDISC)};
-constexpr NamedConstant named_fcntl_commands[] = {NAMED(F_GETOWN),    NAMED(F_SETOWN),   NAMED(F_GETOWN_EX),
-                                                  NAMED(F_SETOWN_EX), NAMED(F_GETSIG),   NAMED(F_SETSIG),
-                                                  NAMED(F_GETLEASE),  NAMED(F_SETLEASE), NAMED(F_NOTIFY)};
-constexpr NamedConstant named_prctl_options[] = {NAMED(PR_SET_SECCOMP), NAMED(PR_SET_TSC),
-                                                 NAMED(PR_SET_SYSCALL_USER_DISPATCH)};
+constexpr NamedConstant named_fcntl_commands[] = {
+    NAMED(F_GETOWN), NAMED(F_SETOWN),   NAMED(F_GETOWN_EX), NAMED(F_SETOWN_EX), NAMED(F_GETSIG),
+    NAMED(F_SETSIG), NAMED(F_GETLEASE), NAMED(F_SETLEASE),  NAMED(F_NOTIFY),    NAMED(F_GET_RW_HINT)};
+constexpr NamedConstant named_prctl_options[] = {NAMED(PR_SET_SECCOMP),
+                                                 NAMED(PR_SET_TSC),
+                                                 NAMED(PR_SET_SYSCALL_USER_DISPATCH),
+                                                 NAMED(PR_GET_TSC),
+                                                 NAMED(PR_GET_TIMING),
+                                                 NAMED(PR_SET_TIMING),
+                                                 NAMED(PR_MCE_KILL),
+                                                 NAMED(PR_MCE_KILL_GET),
+                                                 NAMED(PR_GET_TID_ADDRESS),
+                                                 NAMED(PR_GET_SPECULATION_CTRL),
+                                                 NAMED(PR_SET_SPECULATION_CTRL)};
+constexpr NamedConstant named_tty_requests[] = {
+    NAMED(TIOCSTI),      NAMED(TIOCSETD), NAMED(TIOCGDEV), NAMED(TIOCGLCKTRMIOS), NAMED(TIOCGSOFTCAR),
+    NAMED(TIOCSSOFTCAR), NAMED(TCGETA),   NAMED(TCSETA),   NAMED(TCSETAW),        NAMED(TCSETAF)};
+constexpr NamedConstant named_file_requests[] = {
+    NAMED(FS_IOC_SETFLAGS),   NAMED(FS_IOC_FIEMAP),     NAMED(FS_IOC_GETVERSION), NAMED(FS_IOC_FSGETXATTR),
+    NAMED(FS_IOC_FSSETXATTR), NAMED(FS_IOC_GETFSLABEL), NAMED(FIOQSIZE)};
 #undef NAMED
 
-std::string name_among(NamedConstants constants, long value) {
+std::optional<std::string> find_constant_name(NamedConstants constants, long value) {
   for (const NamedConstant& constant : constants)
     if (constant.value == value) return constant.name;
-  return std::to_string(value);
+  return std::nullopt;
+}
+
+std::string name_among(NamedConstants constants, long value) {
+  return find_constant_name(constants, value).value_or(std::to_string(value));
 }
 
 NamedConstants named_options_of(int level) {
@@ -179,6 +200,15 @@ std::string name_of_socket_request(unsigned long request) {
 }
 std::string name_of_netlink_request(int type) { return name_among(named_netlink_requests, type); }
 std::string name_of_fcntl_command(int command) { return name_among(named_fcntl_commands, command); }
-std::string name_of_prctl_option(int option) { return name_among(named_prctl_options, option); }
+
+std::optional<std::string> unsupported_tty_request(unsigned long request) {
+  return find_constant_name(named_tty_requests, static_cast<long>(request));
+}
+std::optional<std::string> unsupported_file_request(unsigned long request) {
+  return find_constant_name(named_file_requests, static_cast<long>(request));
+}
+std::optional<std::string> unsupported_prctl_option(int option) {
+  return find_constant_name(named_prctl_options, option);
+}
 
 }  // namespace faultline::nodes::os

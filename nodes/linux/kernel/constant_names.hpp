@@ -1,5 +1,6 @@
 // constant_names.hpp: the names of constants of Linux, for gaps. An unknown constant appears as its number.
 #pragma once
+#include <optional>
 #include <string>
 
 namespace faultline::nodes::os {
@@ -10,6 +11,10 @@ std::string name_of_control_message(int level, int type);   ///< in the same for
 std::string name_of_socket_request(unsigned long request);  ///< of ioctl
 std::string name_of_netlink_request(int type);
 std::string name_of_fcntl_command(int command);
-std::string name_of_prctl_option(int option);
+
+// These name a value that Linux 6.1 grants an ordinary user and a machine does not, and return nothing for any other.
+std::optional<std::string> unsupported_tty_request(unsigned long request);
+std::optional<std::string> unsupported_file_request(unsigned long request);
+std::optional<std::string> unsupported_prctl_option(int option);
 
 }  // namespace faultline::nodes::os

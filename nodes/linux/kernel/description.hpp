@@ -13,6 +13,7 @@
 namespace faultline::nodes::os {
 
 struct Call;
+class SigioSender;  // kernel/sigio.cpp
 
 /// An open file, socket, pipe and so on. Its destructor closes it.
 class Description {
@@ -32,10 +33,15 @@ class Description {
   virtual long write(std::string_view /*bytes*/) { return -EINVAL; }
   /// write() would not take more than so many bytes now, so the caller need not fetch more from the program.
   virtual std::size_t most_to_write() const { return SIZE_MAX; }
+  /// These run before each attempt of a call to read or write. A result ends the attempt, and may be that of a wait.
+  virtual std::optional<long> before_read(Call& /*call*/, std::size_t /*wanted*/) { return std::nullopt; }
+  virtual std::optional<long> before_write(Call& /*call*/) { return std::nullopt; }
+  /// False if events() never changes, as for a regular file.
+  virtual bool is_pollable() const { return true; }
   /// Finishes a call that has written so many bytes. A file with O_SYNC lets the call wait here.
   virtual long after_write(Call& /*call*/, long written) { return written; }
   virtual std::size_t unread() const { return 0; }  ///< for FIONREAD
-  /// Answers ioctl, but for FIONBIO, FIONREAD, FIOCLEX and FIONCLEX.
+  /// Answers ioctl, but for FIONBIO, FIOASYNC, FIOCLEX, FIONCLEX, and FIONREAD of a file, pipe or socket.
   virtual long control(Call& /*call*/, unsigned long /*request*/, Address /*argument*/) { return -ENOTTY; }
   /// For fstat. The caller has zeroed it, and has set the owner and the size of blocks.
   virtual void describe(struct stat& status) const { status.st_mode = 0600, status.st_nlink = 1; }
@@ -49,6 +55,7 @@ class Description {
 
   int flags = O_RDWR;                                         ///< as F_GETFL returns them
   std::optional<Duration> receive_timeout{}, send_timeout{};  ///< a call that has waited so long fails with EAGAIN
+  std::shared_ptr<SigioSender> sigio{};                       ///< null until its first use
 };
 
 /// As fstat gives it.
@@ -72,11 +79,16 @@ class Descriptors {
     const auto found = entries.find(descriptor);
     return found == entries.end() ? nullptr : found->second.description;
   }
-  /// Returns the lowest free descriptor from `least` on, which now has the entry. Throws Errno{EMFILE}.
-  int add(Entry entry, int least = 0) {
+  /// Returns the lowest free descriptor from `least` on. Throws Errno{EMFILE}.
+  int lowest_free(int least = 0) const {
     int descriptor = least;
     for (auto at = entries.lower_bound(least); at != entries.end() && at->first == descriptor; ++at) ++descriptor;
     if (descriptor >= limit) throw Errno{EMFILE};
+    return descriptor;
+  }
+  /// Returns lowest_free(), which now has the entry.
+  int add(Entry entry, int least = 0) {
+    const int descriptor = lowest_free(least);
     entries[descriptor] = std::move(entry);
     return descriptor;
   }

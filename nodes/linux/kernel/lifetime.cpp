@@ -7,6 +7,7 @@
 #include "nodes/linux/kernel/futexes.hpp"
 #include "nodes/linux/kernel/scheduler.hpp"
 #include "nodes/linux/kernel/signals.hpp"
+#include "nodes/linux/terminal/terminal.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -71,6 +72,7 @@ void make_zombie(Kernel& kernel, Process& process) {
     if (thread.traced_by == process.id) thread.traced_by = 0;
   forget_memory(process);
   process.timers.reset();
+  leave_terminal(kernel, process);
   Descriptors& descriptors = process.descriptors;
   while (!descriptors.entries.empty()) descriptors.close(descriptors.entries.begin()->first, process.id);
   process.is_zombie = true;
@@ -87,6 +89,7 @@ void make_zombie(Kernel& kernel, Process& process) {
 Process& add_process(Kernel& kernel) {
   Process& process = kernel.processes.emplace_back();
   process.id = process.group = process.session = ++kernel.last_id;
+  process.started = kernel.clocks.read(CLOCK_BOOTTIME);
   process.signals = std::make_shared<ProcessSignals>();
   return process;
 }
@@ -94,12 +97,23 @@ Process& add_process(Kernel& kernel) {
 Thread& add_thread(Kernel& kernel, Process& process, const Tracee& tracee, int id) {
   kernel.threads.push_back(
       {.id = id, .process = process, .tracee = tracee, .signals = std::make_shared<ThreadSignals>()});
+  kernel.threads.back().started = kernel.clocks.read(CLOCK_BOOTTIME);
   return kernel.threads.back();
 }
 
 std::size_t count_threads(const Kernel& kernel, const Process& process) {
   return std::ranges::count_if(kernel.threads,
                                [&](const Thread& thread) { return &thread.process == &process && !thread.has_ended; });
+}
+
+const Thread* first_live_thread(const Kernel& kernel, const Process& process) {
+  for (const Thread& thread : kernel.threads)
+    if (&thread.process == &process && !thread.has_ended) return &thread;
+  return nullptr;
+}
+
+Process* find_process_or_init(Kernel& kernel, int id) {
+  return id == kernel.init.id ? &kernel.init : kernel.find_process(id);
 }
 
 void end_thread(Kernel& kernel, Thread& thread) {

@@ -4,10 +4,12 @@
 
 namespace faultline::nodes::os {
 
-/// The new process has no thread yet. It leads a session, and is a child of process 1, which is not simulated.
+/// The new process has no thread yet. It leads a session, and is a child of Kernel::init.
 Process& add_process(Kernel&);
 Thread& add_thread(Kernel&, Process&, const Tracee&, int id);
 std::size_t count_threads(const Kernel&, const Process&);
+const Thread* first_live_thread(const Kernel&, const Process&);  ///< null if there is none
+Process* find_process_or_init(Kernel&, int id);
 
 /// Ends a thread that is stopped at a call, and that is not the last of its process.
 void end_thread(Kernel&, Thread&);

@@ -56,14 +56,6 @@ void report_stop_or_continuation(Kernel& kernel, Process& process, int status) {
     kernel.send_signal(*parent, signal_about(process, status));
 }
 
-/// No shell could continue such a group, so only SIGSTOP stops it.
-bool is_in_orphaned_group(Kernel& kernel, const Process& process) {
-  return std::ranges::none_of(kernel.processes, [&](const Process& member) {
-    const Process* const parent = member.group == process.group ? kernel.find_process(member.parent) : nullptr;
-    return parent && parent->group != member.group && parent->session == member.session;
-  });
-}
-
 void act_without_handler(Kernel& kernel, Process& process, int signal) {
   if (process.status || ignores_signal(process, signal)) return;
   if (!(stopping_signals & set_of(signal))) process.status = signal;
@@ -136,6 +128,24 @@ siginfo_t signal_from(int process, int signal, int code) {
   info.si_pid = process;
   info.si_uid = user_id;
   return info;
+}
+
+siginfo_t kernel_signal(int signal) {
+  siginfo_t info = signal_from(0, signal, SI_KERNEL);
+  info.si_uid = 0;
+  return info;
+}
+
+void signal_group(Kernel& kernel, int group, const siginfo_t& info) {
+  for (Process& process : kernel.processes)
+    if (process.group == group) kernel.send_signal(process, info);
+}
+
+bool is_in_orphaned_group(Kernel& kernel, const Process& process) {
+  return std::ranges::none_of(kernel.processes, [&](const Process& member) {
+    const Process* const parent = member.group == process.group ? kernel.find_process(member.parent) : nullptr;
+    return parent && parent->group != member.group && parent->session == member.session;
+  });
 }
 
 siginfo_t signal_about(const Process& child, int status) {

@@ -46,8 +46,13 @@ struct ThreadSignals {
 
 /// A signal as this process sends it. All other bytes are 0.
 siginfo_t signal_from(int process, int signal, int code);
+siginfo_t kernel_signal(int signal);  ///< one that no process has sent
 /// What SIGCHLD and waitid tell about a child. `status` is as for wait4.
 siginfo_t signal_about(const Process& child, int status);
+
+void signal_group(Kernel&, int group, const siginfo_t&);
+/// No shell could continue such a group, so only SIGSTOP stops it.
+bool is_in_orphaned_group(Kernel&, const Process&);
 
 SignalSet mask_of(const Thread&);
 void set_mask(Thread&, SignalSet);
