@@ -14,7 +14,7 @@ set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_B
 
 set(scripts sanitizers unsupported
   aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story
-  story_in_browser verdicts visible_files workloads)
+  story_in_browser verdicts regressions visible_files workloads)
 list(APPEND scripts host_inputs packing)
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
@@ -35,5 +35,11 @@ foreach(language go python node java rust)
 endforeach()
 faultline_machine_test(tracer "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> native)
 faultline_machine_test(tracer_java machines ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> java)
+faultline_machine_test(saved_failures "quick;one_build"
+  ${CMAKE_CURRENT_LIST_DIR}/saved_failures $<TARGET_FILE:faultline> c unsynced)
+foreach(language c go python node)
+  faultline_machine_test(saved_failures_${language} machines
+    ${CMAKE_CURRENT_LIST_DIR}/saved_failures $<TARGET_FILE:faultline> ${language})
+endforeach()
 faultline_machine_test(wire_formats machines ${CMAKE_CURRENT_LIST_DIR}/wire_formats $<TARGET_FILE:faultline>)
 faultline_machine_test(campaigns machines ${CMAKE_CURRENT_LIST_DIR}/campaigns $<TARGET_FILE:faultline>)
