@@ -31,6 +31,7 @@
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/program_marks.hpp"
 #include "tools/run/programs.hpp"
+#include "tools/run/real_regression.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/trace/machine_words.hpp"
@@ -132,7 +133,7 @@ class FuzzRun {
       console_.out << "found " << name_of(failure) << ": " << readable(failure.text) << '\n';
       if (!drafts_[i].file.empty()) console_.out << "  saved as " << printable(drafts_[i].file) << '\n';
     }
-    console_.out << "making a failure smaller takes up to a minute" << std::endl;
+    console_.out << "making a failure smaller takes up to 90 s" << std::endl;
   }
   void draw(const FuzzReport& all) {
     const double rate = all.seconds > 0 ? static_cast<double>(all.runs) / all.seconds : 0;
@@ -189,7 +190,8 @@ class FuzzRun {
                           : shrink(found, bug.failure, how);
     console_.show_progress("");
     if (draft.problem) return false;
-    const Scenario told = is_real ? with_story_and_host(kept.shrunk, title_, goes_on) : with_story(kept.shrunk, title_);
+    Scenario told = is_real ? with_story_and_host(kept.shrunk, title_, goes_on) : with_story(kept.shrunk, title_);
+    if (is_real) told = with_regression_baseline(told, how.time, goes_on);
     const SavedScenario saved = save(bug, told, draft.is_new ? draft.file : "");
     kept.file = saved.file;
     if (target_.has_machines()) kept.story = told.about;

@@ -27,6 +27,7 @@
 #include "tools/run/machine_outputs.hpp"
 #include "tools/run/other_inputs.hpp"
 #include "tools/run/output_guard.hpp"
+#include "tools/run/real_regression.hpp"
 #include "tools/run/regression.hpp"
 #include "tools/run/run_progress.hpp"
 #include "tools/run/run_tables.hpp"
@@ -46,6 +47,7 @@ namespace {
 std::string command_with_seed(const RunArguments& arguments, std::uint64_t seed, const Console& console) {
   std::string text = console.command_for(arguments.file) + " --seed " + std::to_string(seed);
   for (const std::string& set : arguments.sets) text += " --set " + quoted(set);
+  if (arguments.nearby) text += " --nearby " + std::to_string(*arguments.nearby);
   return arguments.regression ? text + " --regression" : text;
 }
 
@@ -68,7 +70,6 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
     if (!arguments.history.empty()) no_history = write_history_file(judge.history(), arguments.history);
     if (story) story->see(judge);
   };
-
   if (!trace.begin({loaded.text, seed, version()}, names, options)) return bad_input;
   std::optional<Log> log;
   if (arguments.log != "off" && !is_again)
@@ -83,11 +84,11 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
 
   RunResult result = run_guarded(loaded, options);
   const bool is_regression = arguments.regression && is_saved_failure(loaded.scenario);
-  const std::string regression = is_regression ? judge_saved_failure(loaded, result, options.stop) : "";
+  const auto regression = is_regression ? check_regression(arguments, loaded, result, console) : RegressionReport{};
   const bool was_stopped = arguments.machines.stop_at && result.ended == EndReason::Interrupted;
   if (was_stopped && !arguments.json) result.surprises.clear();  // "expect" is about a whole run
   const auto print_last_line = [&](const Console& to) {
-    if (is_regression) to.out << to.paint(result.expected ? Style::Good : Style::Bad, regression) << '\n';
+    if (is_regression) to.out << to.paint(result.expected ? Style::Good : Style::Bad, regression.text) << '\n';
     else print_verdict(loaded, result, to);
   };
   const std::string failure = handler_failure(result);
@@ -99,7 +100,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (!trace.finish(result)) return bad_input;
   const std::optional<std::string> no_table = write_run_tables(arguments, result, console);
 
-  if (arguments.json) console.out << report_json(loaded, result);
+  if (arguments.json) console.out << with_regression_json(report_json(loaded, result), regression);
   if (text && !arguments.brief) print_details(loaded, result, console);
   if (story) print_machine_story(*story, result, console);
   if (text && arguments.brief) {
@@ -115,6 +116,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   }
   if (arguments.quiet && !arguments.json) warn_of_gaps(result.facts.gaps, console);
   if (seed == loaded.scenario.seed && !was_stopped) warn_of_unread_files(loaded.scenario, result.facts, console);
+  if (!was_stopped) warn_of_other_digest(loaded.scenario, result.digest, console);
   for (const std::string& problem : machines.problems()) complain(problem, console);
   for (const auto& problem : {no_history, no_table})
     if (problem) {
@@ -278,6 +280,8 @@ class Run final : public Command {
                    "Write a JUnit report for CI to this file, with one test per scenario");
     options.flag("--regression", run_.regression,
                  "Run saved failures as regression tests, which fail as long as any property is violated");
+    options.option("--nearby", Argument::number(1, 1'000'000), run_.nearby,
+                   "Nearby runs that --regression requires of Linux binaries. Default: 50 to 3,000, by rarity");
     options.flag("--verify", run_.verify,
                  "Check determinism: run two copies side by side and compare them after each event");
     options.option("--log", Argument::one_of("LEVEL", log_levels), run_.log,
@@ -285,7 +289,7 @@ class Run final : public Command {
                    "(also requests, indications and logs), debug (also messages) or trace (everything)");
     run_.machines.declare(options);
     options.option("--jobs", Argument::number(1, 1024), run_.jobs,
-                   "Number of threads for --seeds, which does not affect the results. Default: one per core");
+                   "Parallel runs for --seeds and --regression; does not affect the results. Default: one per core");
     add_json_flag(options, run_.json);
     options.flag("--brief", run_.brief, "Print only client latencies, leaders, limits and the verdict");
     options.flag("--quiet", run_.quiet, "Print only the verdict");
@@ -294,6 +298,7 @@ class Run final : public Command {
   int run(Console& console) override {
     require(!paths_.empty(), "run needs a scenario FILE");
     require(!run_.machines.stop_at || run_.trace.empty(), "--stop-at and --trace do not go together");
+    require(!run_.nearby || run_.regression, "--nearby needs --regression");
     catch_crashes();
     if (!seeds_.empty()) {
       run_.seeds = seeds_from(seeds_);
@@ -359,6 +364,7 @@ int run_files(const RunArguments& arguments, const std::vector<std::string>& fil
   std::map<int, std::size_t> counts;
   RunArguments each = arguments;
   each.quiet = !arguments.json;
+  each.is_one_of_several = each.quiet && !arguments.quiet;
   if (arguments.json) console.out << "[\n";
   bool is_first = true;
   std::vector<TestCase> tests;

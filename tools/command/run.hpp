@@ -26,7 +26,9 @@ struct RunArguments {
   bool regression = false;  ///< a file that expects a violation fails as long as there is one
   const Ranks* ranks{};     ///< if there are any, they make the runs of `seeds`
   MachineOptions machines{};
-  std::string operations{};  ///< a file to write; empty: none
+  std::string operations{};               ///< a file to write; empty: none
+  std::optional<std::uint64_t> nearby{};  ///< how many variations of real programs must pass with `regression`
+  bool is_one_of_several = false;  ///< `quiet` is set only because several files run, and the file's name is printed
 };
 
 /// Runs the scenario and prints the report. Returns an ExitCode.

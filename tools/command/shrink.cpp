@@ -21,6 +21,7 @@
 #include "tools/run/machine_inputs.hpp"
 #include "tools/run/machine_programs.hpp"
 #include "tools/run/programs.hpp"
+#include "tools/run/real_regression.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/run/scenario_warnings.hpp"
 #include "tools/trace/machine_words.hpp"
@@ -142,7 +143,8 @@ int Shrink::shrink_real(const Loaded& loaded, const TrialOptions& wanted, Consol
   if (const std::string warning = warning_of_second_run(shrunk); !warning.empty())
     complain("warning: " + warning, console);
   const std::string name = scenario.name.substr(0, scenario.name.find(" violates "));
-  return write(shrunk, with_story_and_host(shrunk, name.empty() ? "the scenario" : name, goes_on), console);
+  const Scenario told = with_story_and_host(shrunk, name.empty() ? "the scenario" : name, goes_on);
+  return write(shrunk, with_regression_baseline(told, limits(console).time, goes_on), console);
 }
 
 ShrinkOptions Shrink::limits(Console& console) const {

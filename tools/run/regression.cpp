@@ -17,7 +17,7 @@ bool expects_violation(const Expect& expect) {
          std::ranges::any_of(expect.properties, [](const auto& named) { return named.second == Verdict::Violated; });
 }
 
-static bool is_named_as_violated(const Expect& saved, const Finding& f) {
+bool is_named_as_violated(const Expect& saved, const Finding& f) {
   return std::ranges::any_of(saved.properties, [&](const auto& named) {
     return named.second == Verdict::Violated && (named.first == f.check || named.first == f.module + "." + f.check);
   });
@@ -115,18 +115,18 @@ static bool has_worse_than_open_property(const RunResult& result) {
          result.ended == EndReason::Interrupted || std::ranges::any_of(result.findings, lacks_progress);
 }
 
-static std::string fail(RunResult& result, Verdict verdict, const std::string& why) {
+std::string fail_regression(RunResult& result, Verdict verdict, const std::string& why) {
   result.verdict = verdict;
   result.surprises = {why};
   result.expected = false;
   return (verdict == Verdict::Violated ? "not fixed: " : "inconclusive: ") + why;
 }
 
-static std::string judge_up_to_until(const Scenario& s, RunResult& result) {
+std::string judge_up_to_until(const Scenario& s, RunResult& result) {
   std::string line = judge_as_regression(s.expect, result);
   if (!result.expected && has_worse_than_open_property(result)) return line;
   const auto inconclusive = [&](const std::string& why, const std::string& advice) {
-    return fail(result, Verdict::Inconclusive, why) + "; " + advice;
+    return fail_regression(result, Verdict::Inconclusive, why) + "; " + advice;
   };
   if (const std::string why = why_not_shown_gone(s, result); !why.empty())
     return inconclusive(why, "explore the scenario again");
@@ -160,7 +160,7 @@ static const Finding* find_violation(const Scenario& s, const RunResult& run) {
 }
 
 static std::string fail_by_schedule(RunResult& result, const Finding& f) {
-  return fail(
+  return fail_regression(
       result, Verdict::Inconclusive,
       name_with_module(f) + " is violated, perhaps because the schedule no longer fits; explore the scenario again");
 }
@@ -189,7 +189,7 @@ static std::optional<std::string> judge_longer_runs(const Loaded& loaded, RunRes
     if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
       const std::string& why = problems->front().message;
       if (see_it.empty())
-        return fail(result, Verdict::Inconclusive, "the run cannot go on with --set " + set + ": " + why);
+        return fail_regression(result, Verdict::Inconclusive, "the run cannot go on with --set " + set + ": " + why);
       cut_short = json::to_text(before) + "; a longer run cannot be loaded: " + why;
       break;
     }
@@ -198,8 +198,10 @@ static std::optional<std::string> judge_longer_runs(const Loaded& loaded, RunRes
     if (const Finding* f = find_violation(s, run))
       return may_be_of_schedule(s, *f)
                  ? fail_by_schedule(result, *f)
-                 : fail(result, Verdict::Violated, name_with_module(*f) + " is violated in a longer run" + see_this);
-    if (run.ended == EndReason::Interrupted) return fail(result, Verdict::Inconclusive, "the run was interrupted");
+                 : fail_regression(result, Verdict::Violated,
+                                   name_with_module(*f) + " is violated in a longer run" + see_this);
+    if (run.ended == EndReason::Interrupted)
+      return fail_regression(result, Verdict::Inconclusive, "the run was interrupted");
     if (run.ended == EndReason::Limit) {
       cut_short = json::to_text(run.facts.end.time_since_epoch()) + "; a longer run has too many events";
     } else {
@@ -210,8 +212,9 @@ static std::optional<std::string> judge_longer_runs(const Loaded& loaded, RunRes
   if (!result.expected || longer.failure_code.kind == FailureKind::WrongSchedule) return std::nullopt;
   for (const Finding& f : longer.findings)
     if (is_named_as_violated(s.expect, f) && leaves_open(s.expect, f))
-      return fail(result, Verdict::Inconclusive,
-                  name_with_module(f) + " is open in a longer run (" + std::string(name_of(f.reason)) + ")" + see_it);
+      return fail_regression(
+          result, Verdict::Inconclusive,
+          name_with_module(f) + " is open in a longer run (" + std::string(name_of(f.reason)) + ")" + see_it);
   if (cut_short.empty()) return std::nullopt;
   return "fixed: nothing is violated up to " + cut_short;
 }

@@ -1,0 +1,139 @@
+#include "faults/real_variation.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "faults/machine_activity.hpp"
+#include "faults/scenario_parts.hpp"
+#include "faults/shrink.hpp"
+#include "sim/core/random.hpp"
+
+namespace faultline {
+namespace {
+
+/// Each kind of change is drawn independently with a probability of a half or less, so that some variations differ
+/// only in their seed, and most differ in one or two respects.
+class RealVariation {
+ public:
+  RealVariation(Scenario saved, std::uint64_t number)
+      : scenario_(std::move(saved)),
+        draws_(Key(mix(scenario_.seed) + number, stream("variations"))),
+        length_(scenario_.until.time_since_epoch()) {}
+
+  Scenario draw(const std::set<std::size_t>& missed) && {
+    scenario_.seed = draws_.below(seed_limit);
+    if (one_in(2)) shift_plan();
+    const bool moves_triggers = one_in(2);
+    for (std::size_t line = 0; line < scenario_.faults.size(); ++line) {
+      Fault& fault = scenario_.faults[line];
+      if (fault.when && missed.contains(line) && !one_in(4)) broaden(*fault.when);
+      if (moves_triggers && !one_in(4)) move_to_other_event(fault);
+    }
+    if (moves_triggers && !scenario_.faults.empty()) postpone_finale(longest_wait());
+    for (MachineGroup& group : scenario_.machines)
+      if (group.stalls.one_in > 0) group.stalls.one_in = std::max(group.stalls.one_in >> draws_.below(3), 1U);
+    if (one_in(4)) scenario_.until += length_;
+    return std::move(scenario_);
+  }
+
+ private:
+  static constexpr std::uint64_t seed_limit = 1'000'000'000;  // short enough to read in a command
+  /// A shrunk run may last only milliseconds, while a change can add seconds to a program's startup.
+  static constexpr Duration least_reach = std::chrono::seconds(4);
+  static constexpr Duration finest_scale = std::chrono::milliseconds(1);  // the default latency, and the cost of a sync
+  static constexpr std::uint64_t most_events = 8;                         // that a trigger skips, as in the fuzzer
+
+  bool one_in(std::uint64_t n) { return draws_.below(n) == 0; }
+  Duration up_to(Duration most) {
+    const auto drawn = draws_.below(static_cast<std::uint64_t>(most.count()) + 1);
+    return rounded(Duration{static_cast<std::int64_t>(drawn)}, 3);
+  }
+  /// Every order of magnitude is equally likely, because the size of the program's own shift is unknown.
+  Duration at_any_scale(Duration most) {
+    std::vector<Duration> scales{most};
+    while (scales.back() / 4 >= finest_scale) scales.push_back(scales.back() / 4);
+    return up_to(scales[draws_.below(scales.size())]);
+  }
+  /// How much longer a fault may wait for its new event.
+  Duration longest_wait() const { return length_ / 4; }
+  /// The final-read phase is the last fifth of a run.
+  void postpone_finale(Duration delay) { scenario_.until += delay + delay / 4; }
+
+  /// The times of faults, stalls and upgrades. A trigger or stall that is active from the start stays so.
+  std::vector<Time*> times_of_plan() {
+    std::vector<Time*> times;
+    for (Fault& fault : scenario_.faults) {
+      if (!fault.when || fault.at > Time{}) times.push_back(&fault.at);
+      for (auto* trigger : {&fault.when, &fault.until})
+        if (*trigger && (*trigger)->latest) times.push_back(&*(*trigger)->latest);
+    }
+    for (MachineGroup& group : scenario_.machines) {
+      for (MachineUpgrade& upgrade : group.upgrades) times.push_back(&upgrade.at);
+      if (group.stalls.from > Time{}) times.push_back(&group.stalls.from);
+      if (group.stalls.to < Time::max()) times.push_back(&group.stalls.to);
+    }
+    return times;
+  }
+
+  /// Moves all faults by the same time, so that their order and overlaps stay.
+  void shift_plan() {
+    std::vector<Time*> times = times_of_plan();
+    if (one_in(4)) {
+      Time first = scenario_.until;
+      for (const Time* time : times) first = std::min(first, *time);
+      const Duration advance = at_any_scale(first.time_since_epoch() / 2);
+      for (Time* time : times) *time -= advance;
+      return;
+    }
+    const bool moves_requests = one_in(2);
+    for (MachineGroup& group : scenario_.machines)
+      if (moves_requests && group.workload && group.workload->requests)
+        for (MachineWorkload::Request& request : *group.workload->requests) times.push_back(&request.at);
+    const Duration delay = at_any_scale(std::max(length_, least_reach));
+    for (Time* time : times) *time += delay;
+    postpone_finale(delay);
+  }
+
+  void wait_for_packet(FaultTrigger& trigger) {
+    trigger.event = one_in(2) ? TriggerEvent::Sends : TriggerEvent::Receives;
+    trigger.what = scenario_.machines.empty() ? "" : packet_of_stream;
+  }
+  static bool follows_other_fault(const FaultTrigger& trigger) {
+    return trigger.event == TriggerEvent::Begins || trigger.event == TriggerEvent::Ends;
+  }
+  void broaden(FaultTrigger& trigger) {
+    if (follows_other_fault(trigger)) return;
+    trigger.text.clear();
+    trigger.nth = 1 + draws_.below(trigger.nth);
+    if (one_in(2)) wait_for_packet(trigger);
+  }
+
+  /// A fault with a fixed time waits for a packet of its target instead. A random time would rarely fall between two
+  /// particular packets, such as a read and the write that depends on it.
+  void move_to_other_event(Fault& fault) {
+    if (!fault.lasts && scenario_.faults.size() > 1) return;  // it might overtake its own "restart" or "heal"
+    if (!fault.when) {
+      fault.when.emplace().latest = fault.at;
+      if (const auto* targets = find_target_list(fault, 0)) fault.when->process = *targets;
+      wait_for_packet(*fault.when);
+    }
+    FaultTrigger& trigger = *fault.when;
+    if (follows_other_fault(trigger)) return;
+    const std::uint64_t skipped = draws_.below(1 + draws_.below(most_events));
+    trigger.nth = trigger.nth > skipped && one_in(2) ? trigger.nth - skipped : trigger.nth + skipped;
+    if (one_in(2)) trigger.delay = trigger.delay / 2 + up_to(trigger.delay);
+    if (trigger.latest) *trigger.latest += longest_wait();
+  }
+
+  Scenario scenario_;
+  Draws draws_;
+  const Duration length_;  // of the saved run
+};
+
+}  // namespace
+
+Scenario vary_real_run(const Scenario& saved, std::uint64_t number, const std::set<std::size_t>& missed) {
+  return RealVariation(saved, number).draw(missed);
+}
+
+}  // namespace faultline
