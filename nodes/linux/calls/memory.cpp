@@ -72,6 +72,22 @@ long map_memory(Call& call) {
   return result;
 }
 
+/// Some file systems align a large mapping for huge pages. An anonymous reservation selects the address instead, so
+/// that it does not depend on where the host stores the file.
+long map_at_portable_address(Tracee& tracee, Arguments arguments) {
+  constexpr std::uint64_t huge_page = 2 << 20;
+  const std::uint64_t size = arguments[1];
+  if (size < huge_page || (arguments[3] & (MAP_FIXED | MAP_FIXED_NOREPLACE | MAP_32BIT)) != 0)
+    return tracee.run(SYS_mmap, arguments);
+  const long reserved = tracee.run(SYS_mmap, {arguments[0], size, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, ~0UL});
+  if (reserved < 0) return reserved;
+  arguments[0] = reserved;
+  arguments[3] |= MAP_FIXED;
+  const long result = tracee.run(SYS_mmap, arguments);
+  if (result < 0) tracee.run(SYS_munmap, {arguments[0], size});
+  return result;
+}
+
 long sys_mmap(Call& call) {
   const long result = map_memory(call);
   if (result == -ENOMEM && (call.args[3] & MAP_HUGETLB) == 0) call.kernel.tracer->note_denied_memory(call.process);
@@ -174,7 +190,7 @@ long map_real_file(Call& call, const std::string& real_path, bool is_writable, A
   const long file = call.tracee.run(SYS_open, {call.kernel.tracer->copy_to_scratch(real_path), flags});
   if (file < 0) return call.lacks("of a file that the host cannot open", static_cast<int>(-file));
   arguments[4] = file;
-  const long result = call.tracee.run(SYS_mmap, arguments);
+  const long result = map_at_portable_address(call.tracee, arguments);
   call.tracee.run(SYS_close, {arguments[4]});
   if (result == -EPERM && (arguments[2] & PROT_EXEC) != 0)
     return call.lacks("for code on a file system of the host with noexec", EPERM);

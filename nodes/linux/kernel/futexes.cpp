@@ -45,7 +45,9 @@ void release_robust_futex(Kernel& kernel, const Thread& thread, Address address,
 std::vector<Thread*> futex_waiters(Kernel& kernel, const Thread& thread, Address address, bool is_private,
                                    std::uint32_t bits) {
   const auto waits_for_word = [&](const Thread& other) {
-    if (&other.process == &thread.process && other.futex->address == address) return true;
+    const Process &ours = thread.process, &theirs = other.process;
+    const bool shares_memory = &theirs == &ours || (ours.memory && ours.memory == theirs.memory);  // by CLONE_VM
+    if (shares_memory && other.futex->address == address) return true;
     // Reading the mappings is slow, and a word has the same place in its page in all of them.
     if (is_private || (other.futex->address - address) % 4096 != 0) return false;
     const std::optional<SharedWord> word = find_shared_word(thread, address);
