@@ -99,7 +99,8 @@ long check_access_at(Call& call, int folder, Address path, int rights, int flags
 /// Null for a pipe, a socket or the like, which keeps no such facts.
 Inode* inode_to_change(Call& call, const PathEnd& end, std::uint32_t event = IN_ATTRIB) {
   if (!end.inode) return nullptr;
-  if (end.inode->volume == Volume::MadeUp && end.inode->device != Device::Pts) throw Errno{EPERM};
+  const bool is_users_device = end.inode->device == Device::Pts || end.inode->device == Device::Sdk;
+  if (end.inode->volume == Volume::MadeUp && !is_users_device) throw Errno{EPERM};
   notify_file(end, event);
   end.inode->changed = files_of(call).tree.now();
   return end.inode.get();

@@ -117,7 +117,7 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   if (inode->is_folder() && (writes || creates || truncates)) throw Errno{EISDIR};
   inode->require(((flags & O_ACCMODE) != O_WRONLY ? R_OK : 0) | (writes || truncates ? W_OK : 0));
   if (S_ISSOCK(inode->mode)) throw Errno{ENXIO};
-  if (inode->device == Device::Sdk) return std::make_shared<SdkOutput>(kernel, process.command, kept_flags);
+  if (inode->device == Device::Sdk) return std::make_shared<SdkOutput>(kernel, inode, process.command, kept_flags);
   if (inode->device == Device::Ptmx || inode->device == Device::Pts || inode->device == Device::Tty)
     return open_terminal(kernel, process, inode, kept_flags | (flags & O_NOCTTY));
   if (S_ISFIFO(inode->mode)) return std::make_shared<OpenFifo>(inode, kept_flags);

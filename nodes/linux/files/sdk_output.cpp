@@ -6,7 +6,10 @@
 
 namespace faultline::nodes::os {
 
-SdkOutput::SdkOutput(Kernel& kernel, int command, int open_flags) : kernel_(kernel), command_(command) {
+SdkOutput::SdkOutput(Kernel& kernel, InodePtr device, int command, int open_flags)
+    : OpenInode(std::move(device)),
+      kernel_(kernel),
+      command_(command) {
   flags = open_flags;
 }
 
@@ -35,11 +38,6 @@ long SdkOutput::write(std::string_view bytes) {
   }
   if (line.text.empty()) unfinished_.erase(thread);
   return std::ssize(bytes);
-}
-
-void SdkOutput::describe(struct stat& status) const {
-  status.st_mode = S_IFCHR | 0666;
-  status.st_nlink = 1;
 }
 
 void SdkOutput::hand_over(std::string line, bool is_cut) {

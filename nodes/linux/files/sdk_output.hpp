@@ -1,15 +1,16 @@
 // sdk_output.hpp: the device at path_of_sdk_output, to which the SDKs of Antithesis write their lines.
 #pragma once
 #include "nodes/foreign_json.hpp"
+#include "nodes/linux/files/open_file.hpp"
 #include "nodes/linux/kernel/kernel.hpp"
 
 namespace faultline::nodes::os {
 
 /// It hands over the lines of each thread apart, because an SDK may write a line in many calls and without a lock.
 /// The end of an object of JSON also ends a line, because the line break may never come.
-class SdkOutput final : public Description {
+class SdkOutput final : public OpenInode {
  public:
-  SdkOutput(Kernel&, int command, int open_flags);
+  SdkOutput(Kernel&, InodePtr device, int command, int open_flags);
   ~SdkOutput() override;
   SdkOutput(const SdkOutput&) = delete;
   SdkOutput& operator=(const SdkOutput&) = delete;
@@ -18,8 +19,6 @@ class SdkOutput final : public Description {
   unsigned events() const override { return POLLIN | POLLOUT; }
   long read(std::string& out, std::size_t most) override;
   long write(std::string_view bytes) override;
-  void describe(struct stat&) const override;
-  std::string name() const override { return std::string(path_of_sdk_output); }
 
  private:
   struct Line {
