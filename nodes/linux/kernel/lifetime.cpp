@@ -65,7 +65,24 @@ void add_end_to_output(Kernel& kernel, const Process& zombie, int status) {
   if (!leaves_others) kernel.output.emptied.push_back(zombie.command);
 }
 
+/// The process groups that have a stopped member, and that a shell could continue.
+std::set<int> stopped_jobs(Kernel& kernel) {
+  std::set<int> groups;
+  for (const Process& process : kernel.processes)
+    if (process.is_stopped && !is_in_orphaned_group(kernel, process)) groups.insert(process.group);
+  return groups;
+}
+
+/// POSIX requires this of an exit, because these jobs would otherwise stay stopped forever.
+void hang_up_orphaned_jobs(Kernel& kernel, std::set<int> jobs) {
+  for (const Process& process : kernel.processes) {
+    if (!process.is_stopped || jobs.erase(process.group) == 0 || !is_in_orphaned_group(kernel, process)) continue;
+    for (const int signal : {SIGHUP, SIGCONT}) signal_group(kernel, process.group, kernel_signal(signal));
+  }
+}
+
 void make_zombie(Kernel& kernel, Process& process) {
+  const std::set<int> jobs = stopped_jobs(kernel);
   end_real_process(kernel, process);
   destroy_ended_threads(kernel);
   for (Thread& thread : kernel.threads)
@@ -80,6 +97,7 @@ void make_zombie(Kernel& kernel, Process& process) {
   process.change.reset();
   add_end_to_output(kernel, process, *process.status);
   hand_over_children(kernel, process);
+  hang_up_orphaned_jobs(kernel, jobs);
   if (!announce_zombie(kernel, process))
     kernel.processes.remove_if([&](const Process& one) { return &one == &process; });
 }

@@ -144,7 +144,7 @@ void signal_group(Kernel& kernel, int group, const siginfo_t& info) {
 bool is_in_orphaned_group(Kernel& kernel, const Process& process) {
   return std::ranges::none_of(kernel.processes, [&](const Process& member) {
     const Process* const parent = member.group == process.group ? kernel.find_process(member.parent) : nullptr;
-    return parent && parent->group != member.group && parent->session == member.session;
+    return parent && !member.is_zombie && parent->group != member.group && parent->session == member.session;
   });
 }
 

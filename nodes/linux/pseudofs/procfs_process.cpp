@@ -173,7 +173,7 @@ template <bool with_counters> std::string proc_pid_maps(const ProcTask& task) {
   if (!thread) return {};
   std::string text;
   for (const MemoryRegion& region : regions_of(thread->tracee)) {
-    if (region.path == "[vsyscall]") continue;  // it depends on how the host was booted
+    if (region.path.starts_with("[v")) continue;  // the host's [vdso], [vvar] and [vsyscall], which programs do not use
     const std::string path = proc_mapped_path(task.kernel.files->parts(), region.path);
     const bool is_file = path.starts_with('/');
     text += string_printf("%08lx-%08lx %c%c%c%c %08lx %02x:00 %d %s\n", region.from, region.to,

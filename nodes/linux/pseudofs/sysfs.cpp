@@ -49,12 +49,19 @@ PseudoNodes sysfs_topology(CpuSet all, unsigned cpu) {
 }
 
 PseudoNodes sysfs_cpus(const Kernel& kernel) {
+  static constexpr int cpu_khz = 1'000'000;  // as in the CPU profile
   const CpuSet all = all_cpus(kernel);
   PseudoNodes nodes{{"isolated", ""}, {"kernel_max", 63}, {"offline", ""}, {"smt/active", 0}};
   for (const char* const name : {"online", "possible", "present"}) nodes.emplace(name, cpu_list_text(all));
   for (unsigned cpu = 0; cpu < kernel.setup.cpus; ++cpu) {
     const auto list = [=]() -> PseudoNodes {
       return {{"cache", PseudoNode::directory([=] { return sysfs_caches(all, cpu); })},
+              {"cpufreq/cpuinfo_max_freq", cpu_khz},
+              {"cpufreq/cpuinfo_min_freq", cpu_khz},
+              {"cpufreq/scaling_cur_freq", cpu_khz},
+              {"cpufreq/scaling_max_freq", cpu_khz},
+              {"cpufreq/scaling_min_freq", cpu_khz},
+              {"cpufreq/scaling_governor", "performance"},
               {"node0", PseudoNode::link("../../node/node0")},
               {"online", 1},
               {"topology", PseudoNode::directory([=] { return sysfs_topology(all, cpu); })}};

@@ -1,6 +1,7 @@
 // /proc and /sys. Their values differ between hosts, so these cases check that the files agree with syscalls.
 #include <dirent.h>
 #include <fcntl.h>
+#include <netinet/in.h>
 #include <pthread.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -115,6 +116,30 @@ COMPARED(procfs_settings) {
   SHOW(prctl(PR_GET_TIMERSLACK));
   SHOW(prctl(PR_SET_DUMPABLE, 0L));
   SHOW(prctl(PR_GET_DUMPABLE));
+}
+
+COMPARED(procfs_sockets) {
+  for (const int type : {SOCK_STREAM, SOCK_DGRAM}) {
+    const int server = socket(AF_INET, type, 0);
+    sockaddr_in address{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+    socklen_t size = sizeof address;
+    SHOW(bind(server, reinterpret_cast<sockaddr*>(&address), size));
+    SHOW(getsockname(server, reinterpret_cast<sockaddr*>(&address), &size));
+    SHOW(listen(server, 1));
+    char entry[64];
+    const int length = std::snprintf(entry, sizeof entry, ": 0100007F:%04X 00000000:0000 ", ntohs(address.sin_port));
+    // Linux may skip an entry if another process closes a socket during the read.
+    const char* line = nullptr;
+    for (int tries = 0; tries < 5 && !line; ++tries)
+      line = std::strstr(content_of(type == SOCK_STREAM ? "/proc/net/tcp" : "/proc/net/udp"), entry);
+    unsigned state = 0;
+    unsigned long inode = 0;
+    SHOW(std::sscanf(line + length, "%x %*s %*s %*s %*s %*s %lu", &state, &inode));
+    struct stat status{};
+    fstat(server, &status);
+    SHOW(state);
+    SHOW(inode == status.st_ino);
+  }
 }
 
 COMPARED(procfs_system) {

@@ -3,6 +3,7 @@
 #include <poll.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
+#include <sys/prctl.h>
 #include <termios.h>
 
 #include <cstdlib>
@@ -179,6 +180,23 @@ COMPARED(pty_job_control) {
     SHOW(open("/dev/tty", O_RDWR));
   });
   SHOW(wait_status(leader));
+}
+
+COMPARED(pty_orphaned_job) {
+  SHOW(prctl(PR_SET_CHILD_SUBREAPER, 1L));
+  block_signal(SIGHUP);
+  SHOW(wait_status(fork_child([] {
+    setsid();
+    const int job = fork_child([] {
+      setpgid(0, 0);
+      raise(SIGSTOP);
+      _exit(await_signal(SIGHUP).si_signo);
+    });
+    SHOW(wait_status(job, WUNTRACED));
+  })));
+  int status = 0;
+  wait(&status);
+  SHOW(status);
 }
 
 COMPARED(pty_exit_of_leader) {
