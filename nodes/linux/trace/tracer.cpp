@@ -20,6 +20,9 @@
 namespace faultline::nodes::os {
 namespace {
 
+// On Linux, timers would fire and other threads would run during a computation this long, which spans many time slices.
+constexpr Duration notable_computation = 500ms;
+
 Duration real_cpu_time_of(const Process& process) {
   clockid_t clock = 0;
   timespec used{};
@@ -116,7 +119,7 @@ struct Tracer::State {
     set_preemption_points(thread);
     Spin spin;
     if (std::exchange(tracee.is_spinning, false) && signal == 0) spin = follow_cycle(tracee);
-    std::optional<Duration> limit;
+    std::optional<Duration> began;
     // The search for a cycle is slow. So it comes less and less often, and only then looks for long cycles.
     for (int watchdog_ticks = 2; !spin.is_cycle && !spin.stop; watchdog_ticks = std::min(watchdog_ticks * 2, 64)) {
       const Stop stop = tracee.resume(std::exchange(signal, 0), watchdog_ticks);
@@ -128,8 +131,10 @@ struct Tracer::State {
         return {.stop = stop};
       }
       const Duration used = computing_time_of(thread.process);
-      if (!limit) limit = used + kernel.setup.longest_computation;
-      if (used > *limit) break;
+      if (!began) began = used;
+      if (used - *began > notable_computation)
+        kernel.note_missing("preemption of " + thread.process.name + " in a long computation");
+      if (used - *began > kernel.setup.longest_computation) break;
     }
     tracee.is_spinning = spin.is_cycle;
     return spin;
