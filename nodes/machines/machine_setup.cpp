@@ -67,7 +67,7 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   const PlacedMachine& machine = all.at(index(p));
   nodes::MachineSetup setup{.name = machine.name, .address = machine.address, .cpus = group.cpus};
   for (const PlacedMachine& other : all) setup.hosts.push_back({other.name, other.address});
-  const HostView host = host_view_of(scenario);
+  const HostView host = host_view_of(scenario.host);
   const auto on_host = [&](const std::string& written) {
     return host.view_path(path_from_here(fill_placeholders(written, machine, all), group));
   };

@@ -97,8 +97,11 @@ Reaction start_on_machine(Context& ctx, const std::string& file, std::vector<std
   ComputerOfNode& computer = Computer::of<ComputerOfNode>(ctx, [&] {
     const std::uint32_t address = first_address_of_machines + index(ctx.self());
     MachineSetup setup{.name = name, .address = address, .hosts = {{name, address}}};
-    setup.here = program.parent_path();
-    add_host_paths(setup, ctx.step().equipment->scenario().host, {{program}}, {});
+    const HostFacts& saved = ctx.step().equipment->scenario().host;
+    const HostView view = host_view_of(saved);
+    setup.snapshot = view.snapshot();
+    setup.here = view.view_path(std::filesystem::canonical(program.parent_path()));
+    add_host_paths(setup, saved, {{view.view_path(program)}}, {});
     return setup;
   });
   computer.forget_timers();

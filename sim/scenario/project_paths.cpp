@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "sim/scenario/scenario.hpp"
+#include "sim/scenario/machine_group.hpp"
 #include "sim/scenario/shell_path.hpp"
 
 namespace faultline {
@@ -56,18 +56,16 @@ std::string machine_path_of(const std::string& path, const std::string& here, co
   return path;
 }
 
-HostView host_view_of(const Scenario& scenario) {
-  if (scenario.host.snapshot.empty() || scenario.machines.empty()) return HostView();
-  const std::string snapshot = std::filesystem::path(scenario.machines.front().here) / scenario.host.snapshot;
+HostView host_view_of(const HostFacts& host) {
+  if (host.snapshot.empty()) return HostView();
+  const std::string snapshot = std::filesystem::path(host.directory) / host.snapshot;
   const std::string resolved = HostView().resolve(snapshot);
   return HostView(resolved.empty() ? snapshot : resolved);
 }
 
-void follow_moved_project(Scenario& scenario) {
-  HostFacts& host = scenario.host;
-  if (scenario.machines.empty() || host.directory.empty()) return;
-  const std::string from = host.directory, to = scenario.machines.front().here;
-  if (from == to) return;
+void follow_moved_project(HostFacts& host, const std::string& to) {
+  const std::string from = host.directory;
+  if (from.empty() || to.empty() || from == to) return;
   const bool is_packed = !host.snapshot.empty();
   std::map<std::string, std::string> files;
   for (const auto& [path, hash] : host.files)

@@ -10,7 +10,7 @@
 
 namespace faultline {
 
-struct Scenario;
+struct HostFacts;
 
 inline constexpr std::string_view here_on_machines = "/_/_/_/_/_/here";
 
@@ -26,9 +26,9 @@ std::string host_path_of(const std::string& path, const std::string& here);
 std::string machine_path_of(const std::string& path, const std::string& here, const HostView&);
 
 /// Returns the snapshot of a packed failure, or else the host itself.
-HostView host_view_of(const Scenario&);
+HostView host_view_of(const HostFacts&);
 
-/// Updates the paths in Scenario::host if the project is no longer where the failure was saved.
-void follow_moved_project(Scenario&);
+/// Updates the saved paths of a project that has moved from HostFacts::directory to `to`.
+void follow_moved_project(HostFacts&, const std::string& to);
 
 }  // namespace faultline

@@ -12,6 +12,7 @@
 #include "tools/report/json_version.hpp"
 #include "tools/report/machines_report.hpp"
 #include "tools/run/host_facts.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -22,7 +23,7 @@ class PackCommand final : public Command {
     return {
         .name = "pack",
         .topic = Topic::FindBugs,
-        .summary = "Packs a failure of machines with every file that it reads",
+        .summary = "Packs a failure of Linux binaries with every file that it reads",
         .details =
             "Writes a .tar.gz archive that reproduces the run on a host without its programs, and lists the files in "
             "it. "
@@ -32,7 +33,7 @@ class PackCommand final : public Command {
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::file("FILE"), file_, "A saved failure, or another scenario with machines");
+    options.argument(Argument::file("FILE"), file_, "A saved failure, or another scenario that runs Linux binaries");
     options.option("--out", Argument::output("OUT"), out_, "Write the archive to this file");
     options.option("--env", Argument::text("NAME"), variables_,
                    "Include the value of a variable that the scenario reads with {env NAME}; may be repeated");
@@ -47,8 +48,8 @@ class PackCommand final : public Command {
       return bad_input;
     }
     const Loaded& loaded = std::get<Loaded>(read);
-    require(!loaded.scenario.machines.empty(),
-            loaded.file + " has no \"machines\"; share the file itself, with any program that it names");
+    require(has_real_programs(loaded.scenario),
+            loaded.file + " runs no Linux binary; share the file itself, with any WebAssembly program that it names");
     require(loaded.scenario.host.snapshot.empty(), loaded.file + " is already packed; share its archive");
     warn_of_changed_host(loaded.scenario, console);
     try {

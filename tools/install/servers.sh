@@ -18,5 +18,5 @@ unpack_servers() {
 
 has_all_servers() { [[ -d $servers_folder/nats ]]; }
 
-# Machines find a program in the usual folders, and then in this PATH.
+# A server that is already in PATH takes precedence.
 use_servers() { export PATH=$PATH:$servers_folder/usr/bin:$servers_folder/nats/usr/sbin; }

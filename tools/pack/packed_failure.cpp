@@ -10,8 +10,11 @@
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/shell_path.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/run/changed_inputs.hpp"
 #include "tools/run/host_facts.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/run/output_guard.hpp"
+#include "tools/run/programs.hpp"
 #include "tools/run/regression.hpp"
 #include "tools/run/run_scenario.hpp"
 #include "tools/trace/text.hpp"
@@ -109,6 +112,22 @@ std::map<std::string, TarMember> snapshot_members(const RunWithLookups& run, Pac
   return members;
 }
 
+/// Replaces each group's "here" and the path of each Maelstrom node by its canonical path, after a prefix.
+void prefix_project_paths(Scenario& scenario, const std::string& prefix) {
+  const auto prefixed = [&](const std::string& path) {
+    return prefix + HostView().resolve(std::filesystem::absolute(path));
+  };
+  for (MachineGroup& group : scenario.machines) group.here = prefixed(group.here);
+  for (const std::string& program : program_files(scenario)) {
+    const auto replace_in = [&](std::map<std::string, std::string>& parameters) {
+      for (auto& [name, value] : parameters)
+        if (value == json_text::quote(program)) value = json_text::quote(prefixed(program));
+    };
+    replace_in(scenario.protocol.parameters);
+    for (ProtocolException& exception : scenario.protocol.except) replace_in(exception.parameters);
+  }
+}
+
 /// Makes the scenario refer to the snapshot beside it.
 void point_at_snapshot(Scenario& scenario, const RunResult& result, const PackedContents& contents) {
   const HostFacts today = host_facts_of(result.facts);
@@ -117,11 +136,12 @@ void point_at_snapshot(Scenario& scenario, const RunResult& result, const Packed
   host.features = today.features;
   host.files = today.files;
   std::erase_if(host.files, [&](const auto& file) { return !contents.files.contains(file.first); });
+  host.configuration = hash_of_configuration(scenario);
   host.digest = digest_text(result.digest);
-  for (MachineGroup& group : scenario.machines) group.here = HostView().resolve(group.here);
-  host.directory = scenario.machines.front().here;
+  prefix_project_paths(scenario, "");
+  host.directory = project_directory_of(scenario);
   host.snapshot = std::filesystem::path("/").lexically_relative(host.directory);
-  for (MachineGroup& group : scenario.machines) group.here.insert(0, packed_snapshot_name);
+  prefix_project_paths(scenario, packed_snapshot_name);
   if (!contents.withheld_variables.empty()) scenario.about = {};  // it quotes logs
 }
 

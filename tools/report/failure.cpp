@@ -15,6 +15,7 @@
 #include "tools/report/story.hpp"
 #include "tools/run/host_facts.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -55,7 +56,7 @@ Scenario with_host(Scenario scenario, const std::vector<std::string>& host_files
   facts.host_files = host_files;
   HostFacts host = host_facts_of(facts);
   if (!host_files.empty()) host.path = default_path_of_machines(scenario.host);
-  if (!host_files.empty() && !scenario.machines.empty()) host.directory = scenario.machines.front().here;
+  if (!host_files.empty()) host.directory = project_directory_of(scenario);
   host.snapshot = scenario.host.snapshot;
   host.environment = scenario.host.environment;
   scenario.host = std::move(host);

@@ -253,7 +253,8 @@ static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, con
   PartlyRead read = read_partly(text, file);
   std::vector<Problem> problems = std::move(read.problems);
   find_programs(read.scenario, file);
-  follow_moved_project(read.scenario);
+  if (!read.scenario.host.directory.empty())
+    follow_moved_project(read.scenario.host, project_directory_of(read.scenario));
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
   if (problems.empty() && needs.machines && has_real_programs(loaded.scenario))

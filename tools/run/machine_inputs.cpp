@@ -36,7 +36,7 @@ class MachineInputs {
   explicit MachineInputs(const Scenario& scenario)
       : all_(placed_machines(scenario)),
         default_path_(default_path_of_machines(scenario.host)),
-        host_(host_view_of(scenario)) {
+        host_(host_view_of(scenario.host)) {
     for (const PlacedMachine& machine : all_) {
       machine_ = &machine;
       look_at(*machine.group);

@@ -58,6 +58,13 @@ bool has_real_programs(const Scenario& scenario) {
   return !scenario.machines.empty() || std::ranges::any_of(program_files(scenario), nodes::runs_on_machine);
 }
 
+std::string project_directory_of(const Scenario& scenario) {
+  if (!scenario.machines.empty()) return scenario.machines.front().here;
+  const std::vector<std::string> programs = program_files(scenario);
+  const auto native = std::ranges::find_if(programs, nodes::runs_on_machine);
+  return native == programs.end() ? "" : folder_named_in(*native, ".");
+}
+
 std::vector<std::string> files_of_machine_programs(const Scenario& scenario) {
   if (scenario.machines.empty()) return {};
   std::set<std::string> files;

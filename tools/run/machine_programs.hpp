@@ -10,6 +10,9 @@ namespace faultline::tools {
 /// Has it machines, or a native program for Maelstrom?
 bool has_real_programs(const Scenario&);
 
+/// The directory that the first machine sees at `here_on_machines`. Empty if the scenario has no real programs.
+std::string project_directory_of(const Scenario&);
+
 /// The files of the host that the commands of its machines name: each program, and each argument that is a file in the
 /// folder of the scenario, such as a script. Also the originals of prepared files, but not of folders. Sorted.
 std::vector<std::string> files_of_machine_programs(const Scenario&);
