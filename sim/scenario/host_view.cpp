@@ -10,7 +10,7 @@
 namespace faultline {
 namespace {
 
-thread_local HostRecording* current_host_recording = nullptr;
+HostRecording* current_host_recording = nullptr;
 
 constexpr std::string_view omitted_file_prefix = "omitted by faultline pack, size ";
 

@@ -49,7 +49,7 @@ class HostView {
   std::string snapshot_;
 };
 
-/// While it exists, collects the entries that any HostView of this thread finds.
+/// While it exists, collects the entries that any HostView finds. Only one run may be in progress then.
 class HostRecording {
  public:
   HostRecording();

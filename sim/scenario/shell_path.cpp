@@ -32,7 +32,7 @@ std::vector<std::string> selected_pyenv_versions(const std::filesystem::path& ro
 
 /// Returns the directory of an installed version, or "". A prefix such as 3.11 selects its latest release.
 std::string installed_pyenv_version(const std::filesystem::path& root, const std::string& version) {
-  const std::string exact = root / "versions" / version;
+  std::string exact = root / "versions" / version;
   std::error_code error;
   if (std::filesystem::is_directory(exact, error)) return exact;
   std::string latest;
