@@ -6,6 +6,7 @@
 #include "faults/machine_activity.hpp"
 #include "faults/scenario_parts.hpp"
 #include "faults/shrink.hpp"
+#include "faults/smaller_machines.hpp"
 #include "sim/core/random.hpp"
 
 namespace faultline {
@@ -22,7 +23,9 @@ class RealVariation {
 
   Scenario draw(const std::set<std::size_t>& missed) && {
     scenario_.seed = draws_.below(seed_limit);
-    if (one_in(2)) shift_plan();
+    const bool has_written_requests = smaller_machines::count_written_requests(scenario_) > 0;
+    if (has_written_requests && one_in(2)) wait_for_startup();
+    if (one_in(has_written_requests ? 4 : 2)) shift_plan();
     const bool moves_triggers = one_in(2);
     for (std::size_t line = 0; line < scenario_.faults.size(); ++line) {
       Fault& fault = scenario_.faults[line];
@@ -33,6 +36,12 @@ class RealVariation {
     for (MachineGroup& group : scenario_.machines)
       if (group.stalls.one_in > 0) group.stalls.one_in = std::max(group.stalls.one_in >> draws_.below(3), 1U);
     if (one_in(4)) scenario_.until += length_;
+    return std::move(scenario_);
+  }
+
+  Scenario drift() && {
+    const std::vector<Time*> times = times_of_plan_and_requests();
+    shift(times, -up_to(largest_advance(times)));
     return std::move(scenario_);
   }
 
@@ -75,24 +84,31 @@ class RealVariation {
     return times;
   }
 
-  /// Moves all faults by the same time, so that their order and overlaps stay.
-  void shift_plan() {
+  std::vector<Time*> times_of_plan_and_requests() {
     std::vector<Time*> times = times_of_plan();
-    if (one_in(4)) {
-      Time first = scenario_.until;
-      for (const Time* time : times) first = std::min(first, *time);
-      const Duration advance = at_any_scale(first.time_since_epoch() / 2);
-      for (Time* time : times) *time -= advance;
-      return;
-    }
-    const bool moves_requests = one_in(2);
     for (MachineGroup& group : scenario_.machines)
-      if (moves_requests && group.workload && group.workload->requests)
+      if (group.workload && group.workload->requests)
         for (MachineWorkload::Request& request : *group.workload->requests) times.push_back(&request.at);
-    const Duration delay = at_any_scale(std::max(length_, least_reach));
-    for (Time* time : times) *time += delay;
-    postpone_finale(delay);
+    return times;
   }
+  Duration reach() const { return std::max(length_, least_reach); }
+  /// The programs keep at least half of the time that they had for their startup.
+  Duration largest_advance(const std::vector<Time*>& times) const {
+    Time first = scenario_.until;
+    for (const Time* time : times) first = std::min(first, *time);
+    return first.time_since_epoch() / 2;
+  }
+  /// All times move equally, so that the order and the overlaps of faults stay.
+  void shift(const std::vector<Time*>& times, Duration delay) {
+    for (Time* time : times) *time += delay;
+    if (delay > Duration{}) postpone_finale(delay);
+  }
+  void shift_plan() {
+    const std::vector<Time*> times = times_of_plan();
+    shift(times, one_in(4) ? -at_any_scale(largest_advance(times)) : at_any_scale(reach()));
+  }
+  /// Requests that are written out determine the timing once the programs have started, so any long delay will do.
+  void wait_for_startup() { shift(times_of_plan_and_requests(), up_to(one_in(2) ? length_ : reach())); }
 
   void wait_for_packet(FaultTrigger& trigger) {
     trigger.event = one_in(2) ? TriggerEvent::Sends : TriggerEvent::Receives;
@@ -131,6 +147,8 @@ class RealVariation {
 };
 
 }  // namespace
+
+Scenario with_timing_drift(const Scenario& saved, std::uint64_t number) { return RealVariation(saved, number).drift(); }
 
 Scenario vary_real_run(const Scenario& saved, std::uint64_t number, const std::set<std::size_t>& missed) {
   return RealVariation(saved, number).draw(missed);

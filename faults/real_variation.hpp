@@ -16,4 +16,7 @@ namespace faultline {
 /// faults whose trigger no longer fires, such as after a log line was reworded. Variations broaden those triggers.
 Scenario vary_real_run(const Scenario&, std::uint64_t number, const std::set<std::size_t>& missed = {});
 
+/// Imitates a rebuild after which the programs start more slowly, by moving the faults and requests to an earlier time.
+Scenario with_timing_drift(const Scenario&, std::uint64_t number);
+
 }  // namespace faultline

@@ -33,8 +33,9 @@ constexpr std::uint32_t most_measured_runs = 200;
 constexpr std::uint64_t expected_failures = 15;
 /// Even a frequent failure needs this many runs, so that each scale of time shift is likely to be tried.
 constexpr std::uint64_t fewest_runs = 50;
-/// Without a measured failure, this many runs find a bug that 2.5 % of them show with a probability of 99.9 %.
-constexpr std::uint64_t unmeasured_runs = 300;
+/// Without a measured failure, this many runs find a bug that 1.4 % of them show with a probability of 99.9 %.
+/// Shrunk races between threads are about that rare.
+constexpr std::uint64_t unmeasured_runs = 500;
 /// The search gives up if fewer than one in this many variations is conclusive.
 constexpr std::uint64_t attempts_per_run = 5;
 /// `until` is doubled up to this time, and at least twice. It exceeds the usual timeouts and leases.
@@ -183,8 +184,9 @@ class RealRegression {
     std::vector<std::string> names;
     if (changed_.configuration) names.emplace_back("the scenario's settings");
     for (const std::string& variable : changed_.variables) names.push_back("$" + variable);
-    if (!changed_.files.empty()) names.push_back(changed_.files.front());
-    if (changed_.files.size() > 1) names.push_back(counted(changed_.files.size() - 1, "more file"));
+    constexpr std::size_t most_files = 3;
+    for (std::size_t i = 0; i < std::min(changed_.files.size(), most_files); ++i) names.push_back(changed_.files[i]);
+    if (changed_.files.size() > most_files) names.push_back(counted(changed_.files.size() - most_files, "more file"));
     std::string text = "changed: " + printable(enumerate(names));
     if (const HostFacts& host = loaded_.scenario.host; host.nearby_runs > 0)
       text += "; before that, " + grouped(host.nearby_failures) + " of " + counted(host.nearby_runs, "nearby run") +
@@ -241,7 +243,8 @@ Scenario with_regression_baseline(Scenario scenario, std::chrono::milliseconds s
   host.configuration = hash_of_configuration(saved->scenario);
   host.nearby_runs = 0;
   host.nearby_failures = 0;
-  const auto make = [&](std::uint64_t number) { return vary_real_run(saved->scenario, number); };
+  // Without the drift, a fault that must hit a narrow window would hit it far more often than after a rebuild.
+  const auto make = [&](std::uint64_t n) { return vary_real_run(with_timing_drift(saved->scenario, n), n); };
   const auto take = [&](const NearbyRun& run) {
     ++host.nearby_runs;
     if (run.violates_saved_property) ++host.nearby_failures;

@@ -37,7 +37,7 @@ async function respond(peer, request) {
   } else {
     store(bug === "behind" ? value : total);
   }
-  value = total;
+  value = total; // eslint-disable-line require-atomic-updates -- the planted race
   lockedAt = 0;
   peer.write(`:${total}\r\n`);
 }
