@@ -37,7 +37,8 @@ async function respond(peer, request) {
   } else {
     store(bug === "behind" ? value : total);
   }
-  value = total; // eslint-disable-line require-atomic-updates -- the planted race
+  // The lost update is the planted bug.
+  value = total; // eslint-disable-line require-atomic-updates
   lockedAt = 0;
   peer.write(`:${total}\r\n`);
 }
