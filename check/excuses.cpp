@@ -55,7 +55,7 @@ std::string note_on_missing_features(const Finding& f) {
     if (seen.insert(feature.name).second && names.size() < most_names)
       names.push_back(feature.name + " (" + feature.machine + ")");
   if (seen.size() > most_names) names.push_back(std::to_string(seen.size() - most_names) + " more");
-  return names.empty() ? "" : "not available to programs before the violation: " + enumerate(names);
+  return names.empty() ? "" : "before the violation, the simulation did not provide " + enumerate(names);
 }
 
 }  // namespace faultline

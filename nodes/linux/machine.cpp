@@ -22,8 +22,8 @@ struct Machine::Parts {
 
   os::Kernel kernel;
   /// No two real machines have the same clock, and many programs take their seed from it.
-  Duration wall_at_start = std::chrono::seconds(1'700'000'000) +
-                           Duration(Draws(Key(kernel.setup.seed, stream("wall clock"))).below(1'000'000));
+  Duration wall_at_start =
+      os::first_boot + Duration(Draws(Key(kernel.setup.seed, stream("wall clock"))).below(1'000'000));
   Draws ids_at_boot{Key(kernel.setup.seed, stream("ids at boot"))};
   Time given_time{};
   int commands = 0;

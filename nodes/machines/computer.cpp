@@ -88,7 +88,8 @@ std::variant<int, std::string> Computer::start(const Context& ctx, std::uint32_t
 }
 
 nodes::MachineOutput Computer::go_on(Context& ctx) {
-  nodes::MachineOutput output = at(ctx).go_on();
+  // A failure of the host, such as a full temporary directory, is no violation.
+  nodes::MachineOutput output = starting_machine([&] { return at(ctx).go_on(); });
   note_excuses();
   for (const std::string& name : output.missing_features)
     missing_features_.push_back({name_, name, run_.current_record()});

@@ -5,6 +5,7 @@
 
 #include "nodes/machines/machine_setup.hpp"
 #include "sim/process/context.hpp"
+#include "sim/scenario/machine_waits.hpp"
 
 namespace faultline {
 
@@ -12,7 +13,7 @@ ComputerOfGroup::ComputerOfGroup(EquipmentOfRun& run, const nodes::MachineSetup&
     : Computer(run, setup),
       group_(group_of_process(run.scenario(), process_at_address(setup.address))),
       process_(process_at_address(setup.address)) {
-  is_witness = group_.workload || !group_.history.model.empty();
+  is_witness = group_.is_client;
 }
 
 ComputerOfGroup* ComputerOfGroup::find(const EquipmentOfRun& all, ProcessId p) {
@@ -78,8 +79,12 @@ void ComputerOfGroup::note_failed_disk(const std::string& fault) {
     run().add_excuse(RunExcuse::Cause::Disk, "a disk failed or lost data, on " + name());
 }
 
-/// True if a chain of packets connects the machine with a witness. Direction and time do not matter, because an
-/// unsupported syscall may be the reason why a response was never sent.
+bool ComputerOfGroup::uses(const ComputerOfGroup& other) const {
+  return destinations.contains(other.process_) || group_awaits(group_, other.group_);
+}
+
+/// True if packets and start dependencies connect the machine with a witness. Direction and time do not matter, because
+/// an unsupported syscall may be the reason why a packet was never sent.
 bool ComputerOfGroup::can_affect_verdict() const {
   std::set<ProcessId> connected{process_};
   for (std::vector<const ComputerOfGroup*> open{this}; !open.empty();) {
@@ -88,8 +93,7 @@ bool ComputerOfGroup::can_affect_verdict() const {
     if (machine->is_witness) return true;
     for (const auto& [p, _] : run().all()) {
       const ComputerOfGroup* const other = find(run(), p);
-      const bool is_peer =
-          other && (machine->destinations.contains(p) || other->destinations.contains(machine->process_));
+      const bool is_peer = other && (machine->uses(*other) || other->uses(*machine));
       if (is_peer && connected.insert(p).second) open.push_back(other);
     }
   }

@@ -39,7 +39,7 @@ class ComputerOfGroup final : public Computer {
   std::set<std::uint32_t> ended_finals{};
   std::shared_ptr<const workloads::WorkloadPlan> workload{};  ///< null if the machine runs programs
   std::uint64_t requests_made = 0;                            ///< by its workload
-  /// A violation can rest on its output: a history, an assertion, a forbidden line or a failed program.
+  /// A violation can rest on it, because it is a client or has an assertion, a forbidden line or a failed program.
   bool is_witness = false;
   std::set<ProcessId> destinations{};  ///< of its packets
 
@@ -48,6 +48,7 @@ class ComputerOfGroup final : public Computer {
   void note_excuses() override;
   void note_failed_disk(const std::string& fault);
   bool can_affect_verdict() const override;
+  bool uses(const ComputerOfGroup&) const;
   void end_span(bool was_stopped);
 
   const MachineGroup& group_;

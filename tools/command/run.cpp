@@ -6,6 +6,7 @@
 #include <ostream>
 #include <thread>
 
+#include "check/excuses.hpp"
 #include "check/mark_findings.hpp"
 #include "nodes/machines/cannot_start.hpp"
 #include "sim/core/lack_of_memory.hpp"
@@ -94,8 +95,12 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   const std::string failure = handler_failure(result);
   test.seconds = result.real_seconds;
   test.message = printed(print_last_line) + (failure.empty() ? "" : "\n" + failure);
-  for (const Finding& f : result.findings)
+  std::string unavailable;
+  for (const Finding& f : result.findings) {
     if (!f.mark.empty()) test.message += "\n" + f.text;
+    if (!f.preceded_by.empty()) unavailable = "note: " + note_on_missing_features(f);
+  }
+  if (!unavailable.empty()) test.message += "\n" + unavailable;
   test.command = command_with_seed(arguments, seed, console);
   if (!trace.finish(result)) return bad_input;
   const std::optional<std::string> no_table = write_run_tables(arguments, result, console);
@@ -110,9 +115,10 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   }
   if (text && arguments.verify) console.out << "deterministic: two runs were the same, event by event\n";
   if (!arguments.json) print_last_line(console);
-  if (!arguments.json && (arguments.quiet || arguments.brief) && !failure.empty()) {
+  if (!arguments.json && (arguments.quiet || arguments.brief)) {
     console.out.flush();
-    complain(failure, console);
+    if (!failure.empty()) complain(failure, console);
+    if (!unavailable.empty()) complain(unavailable, console);
   }
   if (arguments.quiet && !arguments.json) warn_of_gaps(result.facts.gaps, console);
   if (seed == loaded.scenario.seed && !was_stopped) warn_of_unread_files(loaded.scenario, result.facts, console);

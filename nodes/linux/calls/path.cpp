@@ -88,6 +88,11 @@ void require_removable(Call& call, const PathEnd& end, bool is_for_folder) {
   if (is_for_folder && !files_of(call).tree.list(end.inode, &call.process).empty()) throw Errno{ENOTEMPTY};
 }
 
+/// The link sdk.jsonl must stay, because nothing would read the assertions in a file that replaced it.
+bool is_sdk_link(const PathEnd& end) {
+  return end.inode && end.inode->target == path_of_sdk_output && FileTree::path_of(*end.folder) == sdk_output_directory;
+}
+
 long remove_name_at(Call& call, int folder, Address path, int flags) {
   allow_only_flags(flags, AT_REMOVEDIR);
   const PathEnd end = name_at(call, folder, path);
@@ -96,6 +101,7 @@ long remove_name_at(Call& call, int folder, Address path, int flags) {
   if (!end.inode) return -ENOENT;
   if (end.has_slash && !end.inode->is_folder()) return -ENOTDIR;
   require_removable(call, end, flags != 0);
+  if (is_sdk_link(end)) return 0;
   files_of(call).disk.change_names({{end.folder, end.name, end.inode, nullptr}});
   notify_unlinked(end);
   return 0;
@@ -120,6 +126,7 @@ long rename_at(Call& call, int old_folder, Address old_path, int folder, Address
   if (lies_in_folder(to.folder, from.inode)) return -EINVAL;
   if (lies_in_folder(from.folder, to.inode)) return exchanges ? -EINVAL : -ENOTEMPTY;
   if (from.inode == to.inode) return 0;
+  if (is_sdk_link(from) || is_sdk_link(to)) return call.lacks("on sdk.jsonl", EBUSY);
   for (const PathEnd* const end : {&from, &to}) {
     FileSystem::Parts::require_changeable(*end->folder);
     if (end->inode && end->inode->volume != end->folder->volume) return -EBUSY;

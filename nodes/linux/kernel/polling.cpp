@@ -7,11 +7,11 @@
 namespace faultline::nodes::os {
 namespace {
 
-constexpr std::uint64_t free_polling_rounds = 100;  // more than the spin phase of a lock needs
-// A thread that yields is waiting. One that only polls may be an event loop that computes between its polls, so 10,000
-// of its rounds add only 0.5 s.
-constexpr Duration growth_per_yield = 1us, growth_per_poll = 10ns;
-constexpr Duration longest_polling_round = 1ms;     // bounds the delay until the thread sees an input
+constexpr std::int64_t free_polling_rounds = 100;  // more than the spin phase of a lock needs
+constexpr Duration growth_of_polling_round = 1us;
+// A thread that yields is waiting, so only the delay until it sees an input limits its rounds. One that merely polls
+// may be an event loop that computes in between, so its rounds take no longer than on a slow real machine.
+constexpr Duration longest_round_with_yield = 1ms, longest_round_without_yield = 20us;
 constexpr Duration shortest_polling_pause = 100us;  // each pause is an event of the run, so shorter ones are combined
 
 }  // namespace
@@ -27,6 +27,9 @@ Duration PollingBackoff::after_syscall(long number, const Arguments& args, long 
     case SYS_gettid:
     case SYS_rt_sigprocmask:
       return {};
+    case SYS_nanosleep:
+    case SYS_clock_nanosleep:
+    case SYS_waitid:
     case SYS_poll:
     case SYS_ppoll:
     case SYS_select:
@@ -41,24 +44,28 @@ Duration PollingBackoff::after_syscall(long number, const Arguments& args, long 
       break;
     default:
       if (result == -EAGAIN) return after_empty_poll(number, static_cast<int>(args[0]));
+      if (result == -ENOENT) return after_empty_poll(number, 0);
   }
   *this = {};
   return {};
 }
 
-Duration PollingBackoff::after_yield() { return end_round(growth_per_yield); }
+Duration PollingBackoff::after_yield() { return end_round(longest_round_with_yield); }
+
+bool PollingBackoff::has_reached_limit() const {
+  return (rounds_ - free_polling_rounds) * growth_of_polling_round >= longest_round_with_yield;
+}
 
 Duration PollingBackoff::after_empty_poll(long number, int object) {
-  const Duration pause = polled_.contains({number, object}) ? end_round(growth_per_poll) : Duration{};
+  const Duration pause = polled_.contains({number, object}) ? end_round(longest_round_without_yield) : Duration{};
   polled_.emplace(number, object);
   return pause;
 }
 
-Duration PollingBackoff::end_round(Duration growth) {
+Duration PollingBackoff::end_round(Duration longest) {
   polled_.clear();
   if (++rounds_ <= free_polling_rounds) return {};
-  per_round_ = std::min(per_round_ + growth, longest_polling_round);
-  owed_ += per_round_;
+  owed_ += std::min((rounds_ - free_polling_rounds) * growth_of_polling_round, longest);
   return owed_ < shortest_polling_pause ? Duration{} : std::exchange(owed_, {});
 }
 

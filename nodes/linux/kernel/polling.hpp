@@ -15,14 +15,16 @@ class PollingBackoff {
   /// Returns how long the thread pauses after a syscall that did not block.
   Duration after_syscall(long number, const Arguments&, long result);
   Duration after_yield();
+  /// True after about 1,000 rounds. If the thread was working instead of waiting, it has lost noticeable time.
+  bool has_reached_limit() const;
 
  private:
   Duration after_empty_poll(long number, int object);
-  Duration end_round(Duration growth);
+  Duration end_round(Duration longest);
 
   std::set<std::pair<long, int>> polled_;  // syscall and descriptor or PID; a repetition begins the next round
-  std::uint64_t rounds_ = 0;
-  Duration per_round_{}, owed_{};
+  std::int64_t rounds_ = 0;
+  Duration owed_{};
 };
 
 }  // namespace faultline::nodes::os

@@ -209,6 +209,8 @@ void Scheduler::make_call(Thread& thread) {
 
 void Scheduler::pause(Thread& thread, Duration time) {
   if (time == Duration{}) return;
+  if (thread.polling.has_reached_limit())
+    kernel_.note_missing("full speed for a polling loop in " + thread.process.name);
   thread.is_spinning = true;
   thread.wait = Wait{.deadline = kernel_.clocks.after(time)};
 }

@@ -8,10 +8,9 @@ namespace faultline::nodes::os {
 namespace {
 
 InodePtr instantiate_node(const PseudoNode& node) {
-  constexpr timespec first_boot{1'700'000'000, 0};
   auto inode = std::make_shared<Inode>();
   inode->volume = Volume::MadeUp;
-  inode->accessed = inode->modified = inode->changed = first_boot;
+  inode->accessed = inode->modified = inode->changed = timespec{first_boot.count(), 0};
   node.initialize(*inode);
   return inode;
 }

@@ -44,6 +44,7 @@ Supervisor::Supervisor(const cpu_set_t& allowed) : process_(getpid()), allowed_(
   struct sigaction action{};
   action.sa_handler = [](int) {};
   sigaction(watchdog_signal(), &action, nullptr);
+  sigaction(SIGXFSZ, &action, nullptr);  // so that a write beyond `ulimit -f` fails with an error
   sigevent event{};
   event.sigev_notify = SIGEV_THREAD_ID;
   event.sigev_signo = watchdog_signal();
