@@ -19,13 +19,16 @@ class RealVariation {
   RealVariation(Scenario saved, std::uint64_t number)
       : scenario_(std::move(saved)),
         draws_(Key(mix(scenario_.seed) + number, stream("variations"))),
-        length_(scenario_.until.time_since_epoch()) {}
+        length_(scenario_.until.time_since_epoch()),
+        allows_slow_start_(number % slow_start_period == 1) {}
 
   Scenario draw(const std::set<std::size_t>& missed) && {
     scenario_.seed = draws_.below(seed_limit);
     const bool has_written_requests = smaller_machines::count_written_requests(scenario_) > 0;
-    if (has_written_requests && one_in(2)) wait_for_startup();
+    if (allows_slow_start_) wait_for_each_start(up_to(length_ + slowest_start));
+    else if (has_written_requests && one_in(2)) shift(times_of_plan_and_requests(), up_to(length_));
     if (one_in(has_written_requests ? 4 : 2)) shift_plan();
+    if (has_written_requests && may_prolong_stalls() && one_in(2)) prolong_stalls_under_load();
     const bool moves_triggers = one_in(2);
     for (std::size_t line = 0; line < scenario_.faults.size(); ++line) {
       Fault& fault = scenario_.faults[line];
@@ -47,10 +50,14 @@ class RealVariation {
 
  private:
   static constexpr std::uint64_t seed_limit = 1'000'000'000;  // short enough to read in a command
-  /// A shrunk run may last only milliseconds, while a change can add seconds to a program's startup.
-  static constexpr Duration least_reach = std::chrono::seconds(4);
+  /// A shrunk run may last only milliseconds, while a change can add seconds to a program's startup. Faults that come
+  /// before the startup pass without showing anything, so a fixed share of the variations allows for it.
+  static constexpr Duration slowest_start = std::chrono::seconds(10);
+  static constexpr std::uint64_t slow_start_period = 4;
+  static constexpr Duration least_reach = std::chrono::seconds(1);        // of the other shifts
   static constexpr Duration finest_scale = std::chrono::milliseconds(1);  // the default latency, and the cost of a sync
   static constexpr std::uint64_t most_events = 8;                         // that a trigger skips, as in the fuzzer
+  static constexpr int restored_requests = 50;  // per client; about one stall in 50 hits a given race
 
   bool one_in(std::uint64_t n) { return draws_.below(n) == 0; }
   Duration up_to(Duration most) {
@@ -107,8 +114,42 @@ class RealVariation {
     const std::vector<Time*> times = times_of_plan();
     shift(times, one_in(4) ? -at_any_scale(largest_advance(times)) : at_any_scale(reach()));
   }
-  /// Requests that are written out determine the timing once the programs have started, so any long delay will do.
-  void wait_for_startup() { shift(times_of_plan_and_requests(), up_to(one_in(2) ? length_ : reach())); }
+  /// Inserts `delay` at the beginning, and after each kill or crash, because a restart is slower too.
+  void wait_for_each_start(Duration delay) {
+    std::set<Time> restarts;
+    for (const Fault& fault : scenario_.faults)
+      if (std::holds_alternative<CrashFault>(fault.what) && fault.lasts) restarts.insert(fault.at + *fault.lasts);
+    const bool spreads_plan = one_in(2);  // the bug may instead need a fault during the recovery
+    for (Time* time : times_of_plan_and_requests())
+      *time += delay * (1 + (spreads_plan ? std::distance(restarts.begin(), restarts.lower_bound(*time)) : 0));
+    postpone_finale(delay * (1 + (spreads_plan ? std::ssize(restarts) : 1)));
+  }
+
+  /// A final command or a client program may check the effects of exactly the saved requests.
+  bool may_prolong_stalls() const {
+    const auto stalls = [](const MachineGroup& group) { return group.stalls.one_in > 0; };
+    const auto checks = [](const MachineGroup& group) {
+      return !group.final_commands.empty() || (group.is_client && !group.workload);
+    };
+    return std::ranges::any_of(scenario_.machines, stalls) && std::ranges::none_of(scenario_.machines, checks);
+  }
+  /// Shrinking leaves a race only one opportunity, which a random stall rarely hits. This restores random requests of
+  /// the same functions, and stalls threads for as long as they last.
+  void prolong_stalls_under_load() {
+    Duration load{};
+    for (MachineGroup& group : scenario_.machines) {
+      if (!group.workload || !group.workload->requests || group.workload->requests->empty()) continue;
+      MachineWorkload& workload = *group.workload;
+      workload.mix.clear();
+      for (const MachineWorkload::Request& request : *workload.requests) workload.mix[request.function] = 1;
+      workload.requests.reset();
+      workload.most_requests = restored_requests;
+      load = std::max(load, workload.think * restored_requests);
+    }
+    for (MachineGroup& group : scenario_.machines)
+      if (group.stalls.to < Time::max()) group.stalls.to += load;
+    postpone_finale(load);
+  }
 
   void wait_for_packet(FaultTrigger& trigger) {
     trigger.event = one_in(2) ? TriggerEvent::Sends : TriggerEvent::Receives;
@@ -144,6 +185,7 @@ class RealVariation {
   Scenario scenario_;
   Draws draws_;
   const Duration length_;  // of the saved run
+  const bool allows_slow_start_;
 };
 
 }  // namespace

@@ -14,6 +14,7 @@ namespace faultline {
 
 /// Returns the variation with this number, which depends only on the arguments. `missed` contains the indexes of the
 /// faults whose trigger no longer fires, such as after a log line was reworded. Variations broaden those triggers.
+/// Every second odd number allows for a much slower startup, and so yields a long run.
 Scenario vary_real_run(const Scenario&, std::uint64_t number, const std::set<std::size_t>& missed = {});
 
 /// Imitates a rebuild after which the programs start more slowly, by moving the faults and requests to an earlier time.

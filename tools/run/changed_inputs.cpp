@@ -9,6 +9,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/run/host_facts.hpp"
+#include "tools/run/machine_programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -47,16 +48,20 @@ std::string distinctive_path_suffix(const std::string& path, const HashesByPath&
   return plain;
 }
 
-/// The files that the run has read in place of a saved file, and whose content is new.
-std::vector<std::string> files_with_new_content(const HashesByPath& saved, const HashesByPath& read) {
+/// The files with new content that the run has read in place of a saved file: at its path, under a similar name, or as
+/// one of the `programs` that the commands name, whose links may now lead anywhere.
+std::vector<std::string> files_with_new_content(const HashesByPath& saved, const HashesByPath& read,
+                                                const std::set<std::string>& programs) {
   std::set<std::string> changed;
   for (const auto& [path, hash] : saved) {
     if (const auto same = read.find(path); same != read.end()) {
       if (same->second != hash) changed.insert(path);
-    } else if (!contains_content(read, hash)) {
+    } else if (is_primary_input(path) && !contains_content(read, hash)) {
       const std::string suffix = distinctive_path_suffix(path, saved);
       for (const auto& [other, content] : read)
-        if (path_without_versions(other).ends_with(suffix) && !contains_content(saved, content)) changed.insert(other);
+        if ((programs.contains(other) || path_without_versions(other).ends_with(suffix)) &&
+            !contains_content(saved, content))
+          changed.insert(other);
     }
   }
   return {changed.begin(), changed.end()};
@@ -91,7 +96,11 @@ ChangedInputs changed_inputs(const HostFacts& saved, const Scenario& scenario, c
   std::erase_if(read, [](const auto& file) { return !is_primary_input(file.first); });
   ChangedInputs changed;
   changed.configuration = !saved.configuration.empty() && saved.configuration != hash_of_configuration(scenario);
-  changed.files = files_with_new_content(saved.files, read);
+  std::set<std::string> programs;
+  std::error_code error;
+  for (const std::string& file : files_of_machine_programs(scenario))
+    programs.insert(std::filesystem::canonical(file, error).string());
+  changed.files = files_with_new_content(saved.files, read, programs);
   for (const std::string& name : changes_since(HostFacts{.variables = saved.variables}).changed_variables)
     if (saved.variables.at(name) != withheld_variable && !variable_is_only_location(name, saved.files, read))
       changed.variables.push_back(name);

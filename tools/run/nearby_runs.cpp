@@ -29,7 +29,7 @@ std::vector<std::string> sets_for_variation(const Loaded& saved, const Scenario&
   const auto written = std::get<json_text::Document>(json_text::parse(saved.text));
   for (const MachineGroup& group : varied.machines) {
     const std::string prefix = written.root().find("machines") ? "machines." + group.name + "." : "protocol.";
-    for (const char* key : {"stalls", "upgrade", "requests"})
+    for (const char* key : {"stalls", "upgrade", "requests", "mix"})
       compare(prefix, before.at("machines").at(group.name), after.at("machines").at(group.name), key);
   }
   return sets;

@@ -8,6 +8,7 @@
 
 #include "faults/real_variation.hpp"
 #include "sim/core/words.hpp"
+#include "sim/scenario/json_text.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -34,7 +35,6 @@ constexpr std::uint64_t expected_failures = 15;
 /// Even a frequent failure needs this many runs, so that each scale of time shift is likely to be tried.
 constexpr std::uint64_t fewest_runs = 50;
 /// Without a measured failure, this many runs find a bug that 1.4 % of them show with a probability of 99.9 %.
-/// Shrunk races between threads are about that rare.
 constexpr std::uint64_t unmeasured_runs = 500;
 /// The search gives up if fewer than one in this many variations is conclusive.
 constexpr std::uint64_t attempts_per_run = 5;
@@ -49,14 +49,31 @@ std::uint64_t runs_for(const HostFacts& host) {
 }
 }  // namespace regression_effort
 
-/// A file without a hash of its configuration is compared with itself before --set.
-HostFacts baseline_of_regression(const RunArguments& arguments, const Loaded& loaded) {
-  HostFacts host = loaded.scenario.host;
+/// The saved failure as it is without --set. Returns `loaded` if the file cannot be read again.
+Loaded saved_failure_before_sets(const RunArguments& arguments, const Loaded& loaded) {
   std::error_code error;
-  if (!host.configuration.empty() || !std::filesystem::is_regular_file(arguments.file, error)) return host;
+  if (arguments.sets.empty() || !std::filesystem::is_regular_file(arguments.file, error)) return loaded;
   const auto original = load_without_running(arguments.file, {});
-  if (const auto* file = std::get_if<Loaded>(&original)) host.configuration = hash_of_configuration(file->scenario);
+  return std::holds_alternative<Loaded>(original) ? std::get<Loaded>(original) : loaded;
+}
+
+/// A file without a hash of its configuration is compared with itself before --set.
+HostFacts baseline_of_regression(HostFacts host, const Scenario& before_sets) {
+  if (host.configuration.empty()) host.configuration = hash_of_configuration(before_sets);
   return host;
+}
+
+/// The faults are compared as they are written, because process ids change with the number of machines.
+bool have_same_faults_and_stalls(const Loaded& one, const Loaded& other) {
+  const auto plan_of = [](const Loaded& loaded) {
+    const auto written = std::get<json_text::Document>(json_text::parse(loaded.text));
+    const auto faults = written.root().find("faults");
+    std::map<std::string, ThreadStalls> stalls;
+    for (const MachineGroup& group : loaded.scenario.machines)
+      if (group.stalls.one_in > 0) stalls[group.name] = group.stalls;
+    return std::pair(std::string(faults ? faults->text() : ""), stalls);
+  };
+  return plan_of(one) == plan_of(other);
 }
 
 class RealRegression {
@@ -66,7 +83,9 @@ class RealRegression {
         loaded_(loaded),
         result_(result),
         console_(console),
-        changed_(changed_inputs(baseline_of_regression(arguments, loaded), loaded.scenario, result.facts)),
+        before_sets_(saved_failure_before_sets(arguments, loaded)),
+        changed_(changed_inputs(baseline_of_regression(loaded.scenario.host, before_sets_.scenario), loaded.scenario,
+                                result.facts)),
         wanted_(arguments.nearby.value_or(regression_effort::runs_for(loaded.scenario.host))),
         longest_(loaded.scenario.until) {}
 
@@ -160,11 +179,15 @@ class RealRegression {
     if (Interrupt::asked()) return inconclusive("interrupted after " + effort());
     if (found_) return inconclusive("a property fails in one run, but an unsupported syscall may be the cause");
     if (!conclusive_until_) return std::nullopt;
-    if (has_recorded_inputs() && changed_.empty())
-      return inconclusive("no program, file or setting has changed, so the bug is still there, although " + effort() +
-                          " did not show it") +
-             "\n  search longer with --nearby; if your fix is in an input that \"host\" does not record, remove that "
-             "key";
+    if (!have_same_faults_and_stalls(before_sets_, loaded_))
+      return inconclusive("--set has changed the faults or stalls that showed the bug");
+    if (has_recorded_inputs() && changed_.empty()) {
+      const std::string unseen = loaded_.scenario.host.configuration.empty()
+                                     ? "adds a file or edits this scenario (an older release saved it)"
+                                     : "adds a file";
+      return inconclusive("nothing is violated in " + effort() + ", but no recorded input has changed") +
+             "\n  search longer with --nearby, or remove the key \"host\" if your fix " + unseen;
+    }
     if (longer_runs_ > 0 && !has_held_longer_) return inconclusive("in a longer run, " + why_longer_is_open_);
     if (passed_ < wanted_)
       return inconclusive("only " + grouped(passed_) + " of " + counted(nearby_runs_, "nearby run") +
@@ -220,6 +243,7 @@ class RealRegression {
   const Loaded& loaded_;
   RunResult& result_;
   const Console& console_;
+  const Loaded before_sets_;
   const ChangedInputs changed_;
   const std::uint64_t wanted_;  // conclusive variations
   Time longest_;
@@ -244,7 +268,8 @@ Scenario with_regression_baseline(Scenario scenario, std::chrono::milliseconds s
   host.nearby_runs = 0;
   host.nearby_failures = 0;
   // Without the drift, a fault that must hit a narrow window would hit it far more often than after a rebuild.
-  const auto make = [&](std::uint64_t n) { return vary_real_run(with_timing_drift(saved->scenario, n), n); };
+  // Even numbers omit the long variations, one of which could take all of the time.
+  const auto make = [&](std::uint64_t n) { return vary_real_run(with_timing_drift(saved->scenario, n), 2 * n); };
   const auto take = [&](const NearbyRun& run) {
     ++host.nearby_runs;
     if (run.violates_saved_property) ++host.nearby_failures;
