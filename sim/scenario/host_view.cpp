@@ -25,6 +25,19 @@ std::optional<std::uint64_t> size_of_omitted_file(const std::string& file, std::
   return size;
 }
 
+/// Whether the file has the layout in which Faultline saves a failure of machines.
+bool is_saved_failure_file(const std::filesystem::directory_entry& file) {
+  std::error_code error;
+  if (file.path().extension() != ".json" || !file.is_regular_file(error)) return false;
+  constexpr std::string_view beginning = "{\n  \"version\": ";
+  std::ifstream in(file.path());
+  std::string line(beginning.size(), '\0');
+  if (!in.read(line.data(), std::ssize(line)) || line != beginning) return false;
+  while (std::getline(in, line))
+    if (line == R"(  "host": {)") return std::getline(in, line) && line.starts_with(R"(    "processor": )");
+  return false;
+}
+
 }  // namespace
 
 std::string HostView::view_path(const std::string& real) const {
@@ -58,7 +71,7 @@ std::set<std::string> HostView::names(const std::string& directory) const {
   std::error_code error;
   for (std::filesystem::directory_iterator at(real_path(directory), error), end; !error && at != end;
        at.increment(error))
-    found.insert(at->path().filename());
+    if (!is_saved_failure_file(*at)) found.insert(at->path().filename());  // or saving a run would change it
   return found;
 }
 

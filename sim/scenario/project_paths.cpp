@@ -1,5 +1,6 @@
 #include "sim/scenario/project_paths.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "sim/scenario/machine_group.hpp"
@@ -74,7 +75,9 @@ void follow_moved_project(HostFacts& host, const std::string& to) {
   host.directory = to;
   if (is_packed) return;  // its PATH is resolved inside the snapshot
   std::vector<std::string> directories = split_search_path(host.path);
-  for (std::string& directory : directories) directory = path_after_move(directory, from, to);
+  const std::vector<std::string> still_in_use = shell_search_path();
+  for (std::string& directory : directories)
+    if (std::ranges::count(still_in_use, directory) == 0) directory = path_after_move(directory, from, to);
   host.path = join_search_path(directories);
 }
 

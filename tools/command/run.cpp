@@ -235,6 +235,17 @@ int refuse(const NotLoaded& why, Console& console, TestCase& test) {
   return why.code;
 }
 
+/// A regression test checks the programs that the shell would run, whereas a replay uses the saved ones.
+int run_with_chosen_path(RunArguments arguments, const Loaded& loaded, Console& console, TestCase& test) {
+  const std::string set = arguments.regression ? setting_for_shell_path(loaded.scenario.host) : "";
+  if (set.empty()) return run_loaded(arguments, loaded, console, test);
+  auto read = try_to_load(arguments.file, [&] { return load_text(loaded.text, loaded.file, {set}); });
+  if (const auto* why = std::get_if<NotLoaded>(&read)) return refuse(*why, console, test);
+  arguments.sets.push_back(set);
+  std::get<Loaded>(read).notes = loaded.notes;
+  return run_loaded(arguments, std::get<Loaded>(read), console, test);
+}
+
 /// Writes the report for --junit, if it is asked for. Returns the exit code of the command.
 int finish(const RunArguments& arguments, const std::vector<TestCase>& tests, int code, Console& console) {
   if (arguments.junit.empty()) return code;
@@ -357,7 +368,7 @@ int run(const RunArguments& arguments, Console& console) {
     return complain("--history takes a file in .edn, .jsonl, .log or .svg, found \"" + arguments.history + "\"",
                     console),
            bad_input;
-  return finished(run_loaded(arguments, loaded, console, tests[0]));
+  return finished(run_with_chosen_path(arguments, loaded, console, tests[0]));
 }
 
 int run_files(const RunArguments& arguments, const std::vector<std::string>& files, Console& console) {
@@ -386,7 +397,7 @@ int run_files(const RunArguments& arguments, const std::vector<std::string>& fil
     if (!arguments.json) console.out << file_name(file) << ": " << std::flush;
     else if (!is_first) console.out << ",\n";
     is_first = false;
-    test.code = ExitCode(run_loaded(each, std::get<Loaded>(read), console, test));
+    test.code = ExitCode(run_with_chosen_path(each, std::get<Loaded>(read), console, test));
     ++counts[test.code];
     if (Interrupt::asked()) break;
   }

@@ -2,9 +2,12 @@
 #include <filesystem>
 #include <ostream>
 
+#include "sim/core/words.hpp"
 #include "tools/command_line/command.hpp"
+#include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/pack/packed_failure.hpp"
+#include "tools/run/host_facts.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -31,14 +34,27 @@ class UnpackCommand final : public Command {
   int run(Console& console) override {
     require(!file_.empty() && !out_.empty(), "unpack needs an archive FILE and --out DIR");
     try {
-      extract_tar_archive(file_, out_);
+      const Interrupt interrupt;
+      extract_tar_archive(file_, out_, Interrupt::asked());
     } catch (const std::runtime_error& error) {
       complain(printable(error.what()), console);
       return bad_input;
     }
-    console.out << "reproduce it with: " << console.command_for(std::filesystem::path(out_) / packed_scenario_name)
-                << '\n';
+    const std::string scenario = std::filesystem::path(out_) / packed_scenario_name;
+    if (const std::vector<std::string> names = withheld_variables(scenario); !names.empty())
+      console.out << "set these variables to the sender's values: " << printable(enumerate(names)) << '\n';
+    console.out << "reproduce it with: " << console.command_for(scenario) << '\n';
     return as_expected;
+  }
+
+  /// Returns none for an invalid scenario, which `run` explains.
+  static std::vector<std::string> withheld_variables(const std::string& scenario) {
+    std::vector<std::string> names;
+    const auto read = load(scenario);
+    if (const auto* loaded = std::get_if<Loaded>(&read))
+      for (const auto& [name, hash] : loaded->scenario.host.variables)
+        if (hash == withheld_variable) names.push_back(name);
+    return names;
   }
 
   std::string file_, out_;

@@ -5,9 +5,11 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <sstream>
 
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/python_bytecode.hpp"
 #include "sim/scenario/shell_path.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/run/changed_inputs.hpp"
@@ -94,6 +96,27 @@ void add_packed_variables(Scenario& scenario, const std::vector<std::string>& in
   }
 }
 
+std::string content_of_member(const TarMember& member) {
+  if (member.source.empty()) return member.text;
+  std::ostringstream content;
+  content << std::ifstream(member.source).rdbuf();
+  return content.str();
+}
+
+/// Ties each valid bytecode cache to the content of its source, so that the snapshot does not depend on file times.
+void restamp_packed_bytecode(std::map<std::string, TarMember>& members) {
+  for (auto& [name, cache] : members) {
+    const std::string relative = source_of_bytecode(cache.source);
+    if (relative.empty()) continue;
+    const std::string path = HostView().resolve(std::filesystem::path(cache.source).parent_path() / relative);
+    const auto source = members.find(packed_snapshot_name + path);
+    if (path.empty() || source == members.end()) continue;
+    cache = {.entry = cache.entry, .text = content_of_member(cache)};
+    if (bytecode_stamp(cache.text) == static_cast<std::uint32_t>(source->second.entry.modified))
+      set_bytecode_stamp(cache.text, snapshot_stamp_of(content_of_member(source->second)));
+  }
+}
+
 std::map<std::string, TarMember> snapshot_members(const RunWithLookups& run, PackedContents& contents) {
   std::map<std::string, TarMember> members{{packed_snapshot_name, {.entry = {.mode = S_IFDIR | 0755}}}};
   for (const auto& [path, entry] : run.entries) {
@@ -109,6 +132,7 @@ std::map<std::string, TarMember> snapshot_members(const RunWithLookups& run, Pac
       contents.names.push_back(path);
     }
   }
+  restamp_packed_bytecode(members);
   return members;
 }
 
@@ -135,7 +159,9 @@ void point_at_snapshot(Scenario& scenario, const RunResult& result, const Packed
   host.processor = today.processor;
   host.features = today.features;
   host.files = today.files;
-  std::erase_if(host.files, [&](const auto& file) { return !contents.files.contains(file.first); });
+  std::erase_if(host.files, [&](const auto& file) {
+    return !contents.files.contains(file.first) || !source_of_bytecode(file.first).empty();  // restamped
+  });
   host.configuration = hash_of_configuration(scenario);
   host.digest = digest_text(result.digest);
   prefix_project_paths(scenario, "");
@@ -147,7 +173,7 @@ void point_at_snapshot(Scenario& scenario, const RunResult& result, const Packed
 
 void verify_packed_run(const std::string& archive, const std::string& directory, const RunResult& original,
                        const std::atomic<bool>& stop) {
-  extract_tar_archive(archive, directory);
+  extract_tar_archive(archive, directory, stop);
   const auto loaded = load(std::filesystem::path(directory) / packed_scenario_name);
   if (const auto* problems = std::get_if<std::vector<Problem>>(&loaded))
     throw std::runtime_error("the packed scenario is invalid: " + problems->front().message);

@@ -91,7 +91,10 @@ class TarWriter {
 
 class TarExtractor {
  public:
-  TarExtractor(std::string file, const std::string& target) : file_(std::move(file)), target_(target) {
+  TarExtractor(std::string file, const std::string& target, const std::atomic<bool>& stop)
+      : file_(std::move(file)),
+        target_(target),
+        stop_(stop) {
     if (access(file_.c_str(), R_OK) != 0) throw std::runtime_error(file_ + " cannot be read: " + std::strerror(errno));
     check(archive_read_support_filter_gzip(tar_.get()));
     check(archive_read_support_format_tar(tar_.get()));
@@ -151,6 +154,7 @@ class TarExtractor {
   }
 
   la_ssize_t check(la_ssize_t result) const {
+    if (stop_) throw std::runtime_error("interrupted, so nothing was unpacked");
     if (result >= 0) return result;
     const char* const cause = archive_error_string(tar_.get());
     reject(cause ? cause : "it cannot be decoded");
@@ -171,6 +175,7 @@ class TarExtractor {
   std::unique_ptr<archive, decltype(&archive_read_free)> tar_{archive_read_new(), archive_read_free};
   std::string file_, member_, buffer_;
   std::filesystem::path target_;
+  const std::atomic<bool>& stop_;
   std::set<std::string> directories_{""};
   TarChecksum checksum_;
 };
@@ -183,8 +188,8 @@ void write_tar_archive(const std::string& file, const std::map<std::string, TarM
   writer.finish();
 }
 
-void extract_tar_archive(const std::string& file, const std::string& target) {
-  TarExtractor extractor(file, target);
+void extract_tar_archive(const std::string& file, const std::string& target, const std::atomic<bool>& stop) {
+  TarExtractor extractor(file, target, stop);
   const bool is_new = std::filesystem::create_directories(target);
   if (!std::filesystem::is_empty(target))
     throw std::runtime_error("cannot unpack into " + target + ": it is not empty");
@@ -211,7 +216,9 @@ constexpr const char* libarchive_is_missing =
 void write_tar_archive(const std::string&, const std::map<std::string, TarMember>&) {
   throw std::runtime_error(libarchive_is_missing);
 }
-void extract_tar_archive(const std::string&, const std::string&) { throw std::runtime_error(libarchive_is_missing); }
+void extract_tar_archive(const std::string&, const std::string&, const std::atomic<bool>&) {
+  throw std::runtime_error(libarchive_is_missing);
+}
 
 }  // namespace faultline::tools
 

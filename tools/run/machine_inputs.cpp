@@ -134,7 +134,8 @@ class MachineInputs {
     const bool is_in_project = !written.starts_with('/');
     if (has_program(path, follows_setup, is_in_project)) return;
     if (mode_of(path, is_in_project) != 0) miss("the program " + path + " is no executable file");
-    else miss("there is no program " + path);
+    else if (is_on_project_mount(path, is_in_project) || root_.snapshot().empty()) miss("there is no program " + path);
+    else miss("there is no program " + path + " inside " + root_.snapshot());
   }
 
   void program_named(const std::string& name, const std::string& search, bool follows_setup) {
@@ -145,11 +146,13 @@ class MachineInputs {
     const auto beside = std::filesystem::status(path_from_here(name, *machine_->group), none);
     const bool can_run = (beside.permissions() & std::filesystem::perms::owner_exec) != std::filesystem::perms::none;
     std::string message = "there is no program " + json_text::quote(name) + " in the folders of PATH";
-    if (machine_->group->environment.contains("PATH")) message += " (" + search + ")";
+    const bool is_on_host = root_.snapshot().empty();
+    if (!is_on_host || machine_->group->environment.contains("PATH")) message += " (" + search + ")";
+    if (!is_on_host) message += " inside " + root_.snapshot();
     if (std::filesystem::is_regular_file(beside))
       message += can_run ? "; write ./" + name + " for the one beside the scenario"
                          : "; the file of this name beside the scenario is not executable";
-    else message += "; install it, put its folder into PATH, or write its whole path";
+    else if (is_on_host) message += "; install it, put its folder into PATH, or write its whole path";
     miss(message);
   }
 
@@ -159,9 +162,12 @@ class MachineInputs {
     return is_prepared_file(path, *machine_->group) || (follows_setup && is_at_or_below(path, folder_of_machines));
   }
 
+  bool is_on_project_mount(const std::string& path, bool is_relative) const {
+    return is_relative || is_at_or_below(path, machine_->group->here);
+  }
+
   mode_t mode_of(const std::string& path, bool is_in_project) const {
-    return is_in_project || is_at_or_below(path, machine_->group->here) ? host_.mode(host_.view_path(path))
-                                                                        : root_.mode(path);
+    return is_on_project_mount(path, is_in_project) ? host_.mode(host_.view_path(path)) : root_.mode(path);
   }
 
   static std::string on_machine(const std::filesystem::path& path) {

@@ -10,6 +10,7 @@
 
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/shell_path.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/trace/text.hpp"
 
@@ -46,6 +47,14 @@ std::set<std::string> programs_in_default_path(const Scenario& scenario) {
 }
 
 }  // namespace
+
+std::string setting_for_shell_path(const HostFacts& saved) {
+  const std::vector<std::string> before = split_search_path(default_path_of_machines(saved));
+  std::vector<std::string> after = shell_search_path();
+  for (const std::string& directory : before)
+    if (std::ranges::count(after, directory) == 0) after.push_back(directory);
+  return after == before || !saved.snapshot.empty() ? "" : "host.path=" + join_search_path(after);
+}
 
 void warn_of_shadowed_programs(const Scenario& scenario, const Console& console) {
   const std::string saved = default_path_of_machines(scenario.host), today = default_path_of_machines({});

@@ -16,4 +16,7 @@ void warn_of_unread_files(const Scenario&, const RunFacts&, const Console&);
 /// After the run of a packed failure: its digest is not the packed one, so it may have missed files.
 void warn_of_other_digest(const Scenario&, std::uint64_t digest, const Console&);
 
+/// Returns a value for --set that puts the shell's PATH before the saved one, or "" if that would change nothing.
+std::string setting_for_shell_path(const HostFacts& saved);
+
 }  // namespace faultline::tools

@@ -1,4 +1,5 @@
 // The files of a machine at its first start.
+#include <algorithm>
 #include <filesystem>
 #include <set>
 #include <stdexcept>
@@ -94,6 +95,17 @@ void FileTree::mount_project(const std::string& here) {
     }
     parent = inode;
   }
+  if (kernel_.setup.root == "/") bind_at_host_path(parent, here);
+}
+
+/// Like a bind mount. It never covers what the machine has of its own, such as /tmp or /etc.
+void FileTree::bind_at_host_path(const InodePtr& directory, const std::string& host_path) {
+  InodePtr covered = root;
+  for (const auto& name : std::filesystem::path(host_path).relative_path())
+    if (covered) covered = find(covered, name.native(), nullptr);
+  const auto is_own = [](const auto& entry) { return entry.second && !entry.second->is_of_host; };
+  if (!covered || covered->is_private || std::ranges::any_of(covered->entries, is_own)) return;
+  parent_of(covered)->entries[covered->name] = directory;
 }
 
 InodePtr FileTree::lay_out() {

@@ -121,7 +121,10 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   if (inode->device == Device::Ptmx || inode->device == Device::Pts || inode->device == Device::Tty)
     return open_terminal(kernel, process, inode, kept_flags | (flags & O_NOCTTY));
   if (S_ISFIFO(inode->mode)) return std::make_shared<OpenFifo>(inode, kept_flags);
-  if (inode->bytes) prepare_for_reading(*inode);
+  if (inode->bytes) {
+    prepare_for_reading(*inode);
+    tree.restamp_bytecode(inode);
+  }
   if (inode->bytes && (writes || truncates)) prepare_for_writing(*inode);
   auto file = open_named_file(kernel, end, inode, kept_flags);
   if (inode->bytes && truncates) {

@@ -33,27 +33,34 @@ std::string SearchPath::add_union(Directories directories, bool is_last) {
 }
 
 InodePtr SearchPath::inode_at(const std::string& path) const {
+  if (nested_lookups_ == 2) return nullptr;  // a link in a searched directory may lead back into a union
+  ++nested_lookups_;
+  InodePtr inode;
   try {
-    return tree_.search(tree_.root, path, LastLink::Follow, nullptr).inode;
+    inode = tree_.search(tree_.root, path, LastLink::Follow, nullptr).inode;
   } catch (const Errno&) {
-    return nullptr;
+    inode = nullptr;
   }
+  --nested_lookups_;
+  return inode;
 }
 
-SearchPath::Directories::iterator SearchPath::find_program(Directories directories, std::string_view name) const {
+SearchPath::Directories::iterator SearchPath::find_file(Directories directories, std::string_view name,
+                                                        mode_t permission) const {
   return std::ranges::find_if(directories, [&](const std::string& directory) {
     const InodePtr file = inode_at((directory + "/").append(name));
-    return file && file->is_regular() && (file->mode & S_IXUSR) != 0;
+    return file && file->is_regular() && (file->mode & permission) != 0;
   });
 }
 
 std::string SearchPath::target_of(const Union& searched, std::string_view name) const {
   static const std::vector<std::string> standard_directories = split_search_path(standard_search_path);
-  const auto found = find_program(searched.directories, name);
+  auto found = find_file(searched.directories, name, S_IXUSR);
+  if (found == searched.directories.end()) found = find_file(searched.directories, name, S_IRUSR);  // for `source`
   if (found == searched.directories.end()) return {};
   // Where the rest of PATH finds the same program, it keeps its usual path.
   const Directories rest = searched.is_last ? standard_directories : Directories();
-  const auto usual = find_program(rest, name);
+  const auto usual = find_file(rest, name, S_IXUSR);
   if (usual != rest.end() && inode_at(*usual) == inode_at(*found)) return {};
   return (*found + "/").append(name);
 }
@@ -63,13 +70,31 @@ void SearchPath::mount(const InodePtr& directory) {
     const auto found = unions_.find(std::string(location).append("/").append(number));
     if (found == unions_.end()) return nullptr;
     InodePtr inode = make_unlisted_entry(parent.lock(), number, S_IFDIR | 0555);
-    inode->find_entry = [this, found, self = std::weak_ptr(inode)](std::string_view name) {
-      const InodePtr link = make_unlisted_entry(self.lock(), name, S_IFLNK | 0777);
+    inode->find_entry = [this, found, self = std::weak_ptr(inode)](std::string_view name) -> InodePtr {
+      InodePtr link = make_unlisted_entry(self.lock(), name, S_IFLNK | 0777);
       link->target = target_of(found->second, name);
-      return link->target.empty() ? nullptr : link;
+      if (link->target.empty()) return nullptr;
+      std::erase(found_, link->target);
+      found_.push_front(link->target);
+      return link;
     };
     return inode;
   };
+}
+
+InodePtr SearchPath::directory_behind(const Inode& directory, std::string_view path) const {
+  const std::string start = FileTree::path_of(directory), rest(path), name = rest.substr(0, rest.find('/'));
+  const bool is_union = unions_.contains(start);
+  if (!is_union && start != location) return nullptr;  // a shell's `cd` shortens "/.path/0/.." to `location`
+  InodePtr partial_match;                              // for a file that is about to be created
+  for (const std::string& file : std::vector(found_.begin(), found_.end())) {  // lookups may reorder `found_`
+    const std::string real = file.substr(0, file.rfind('/')) + (is_union ? "/" : "/../");
+    const InodePtr first = inode_at(real + name);
+    if (!first || (is_union && !first->is_folder())) continue;
+    if (inode_at(real + rest)) return inode_at(real);
+    if (!partial_match) partial_match = inode_at(real);
+  }
+  return partial_match;
 }
 
 void SearchPath::reveal(std::string& path, std::vector<std::string>& arguments, std::vector<std::string>& environment) {
@@ -78,11 +103,13 @@ void SearchPath::reveal(std::string& path, std::vector<std::string>& arguments, 
   if (found == unions_.end()) return;
   auto& [union_path, searched] = *found;
   const std::string name = path.substr(slash + 1), target = target_of(searched, name);
-  if (target.empty()) return;
+  const auto directory = find_file(searched.directories, name, S_IXUSR);
+  if (target.empty() || directory == searched.directories.end()) return;
+  std::erase(found_, target);
+  found_.push_back(target);
   if (arguments.front() == path) arguments.front() = target;
   path = target;
 
-  const auto directory = find_program(searched.directories, name);
   std::string& split = searched.splits[*directory];
   if (split.empty())
     split = join_search_path({add_union({searched.directories.begin(), directory}, false), *directory,

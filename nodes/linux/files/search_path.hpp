@@ -6,6 +6,9 @@
 // A program may look for its own directory in PATH: Python to find its virtual environment, and a wrapper to find the
 // program that it wraps. So when a program is executed through a union, the union is split in its PATH:
 // "/.path/0" becomes "/.path/1:/venv/bin:/.path/2", which preserves the order of all directories.
+//
+// A script may also derive a path from one that it found, as in "$(dirname $(which tool))/../lib". Such a path is
+// resolved from the real directory of the latest file found for which it exists.
 #pragma once
 #include <span>
 #include "nodes/linux/files/inode.hpp"
@@ -24,6 +27,8 @@ class SearchPath {
   void mount(const InodePtr& directory);
   /// If `path` is in a union, changes the arguments of execve as if PATH had named the program's directory.
   void reveal(std::string& path, std::vector<std::string>& arguments, std::vector<std::string>& environment);
+  /// Returns the real directory in which a relative path continues that leaves a union or `location`, or null.
+  InodePtr directory_behind(const Inode& directory, std::string_view path) const;
 
  private:
   using Directories = std::span<const std::string>;
@@ -36,13 +41,17 @@ class SearchPath {
   /// Returns the path of the new union.
   std::string add_union(Directories, bool is_last);
   InodePtr inode_at(const std::string& path) const;
-  Directories::iterator find_program(Directories, std::string_view name) const;
+  Directories::iterator find_file(Directories, std::string_view name, mode_t permission) const;
   /// Returns the target of the union's link with this name, or "" if there is none.
   std::string target_of(const Union&, std::string_view name) const;
 
   FileTree& tree_;
   std::vector<std::string> directories_;
   std::map<std::string, Union> unions_;  ///< by path
+  /// The targets of the links that were looked up, the latest first. Executed ones come last, because they learn their
+  /// real paths.
+  std::deque<std::string> found_;
+  mutable int nested_lookups_ = 0;
 };
 
 }  // namespace faultline::nodes::os

@@ -8,6 +8,7 @@
 #include "nodes/linux/files/made_up.hpp"
 #include "nodes/linux/files/open_file.hpp"
 #include "sim/core/hash.hpp"
+#include "sim/scenario/python_bytecode.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -18,6 +19,11 @@ constexpr timespec time_of_host_files{1'600'000'000, 0};
 
 std::string path_below(const std::string& folder, std::string_view name) {
   return (folder == "/" ? folder : folder + "/") + std::string(name);
+}
+
+/// Whether this entry of `folder` is the second path of a directory, from FileTree::bind_at_host_path().
+bool is_bound_into(const InodePtr& folder, const InodePtr& entry) {
+  return entry && entry->is_folder() && entry->parent.lock() != folder;
 }
 
 }  // namespace
@@ -67,13 +73,23 @@ InodePtr FileTree::import_entry(const InodePtr& folder, const std::string& name,
   return inode;
 }
 
-/// Python accepts cached bytecode only if it records the source's time. Installed libraries take too long to compile in
-/// each run, so their sources keep their times, and Python validates the cache as it does on the host. All other caches
-/// are hidden, because they come and go with native runs.
-bool FileTree::keeps_host_time(const Inode& folder, std::string_view name) const {
-  return name.ends_with(".py") && is_in_python_library(path_of(folder)) &&
-         (host_.entry(path_below(folder.host_folder, python_cache_directory)) ||
-          host_.entry(path_below(folder.host_folder, name) + "c"));
+bool FileTree::matches_bytecode_stamp(const FileBytes& source, std::uint32_t stamp) const {
+  const auto entry = host_.entry(host_.view_path(source.host_path()));
+  if (!entry) return false;
+  if (host_.snapshot().empty()) return stamp == static_cast<std::uint32_t>(entry->modified);
+  return stamp == snapshot_stamp_of(entry->is_omitted ? omitted_file_text(entry->size) : source.read(0, source.size()));
+}
+
+void FileTree::restamp_bytecode(const InodePtr& file) {
+  const std::string source_path = source_of_bytecode(host_.view_path(file->bytes->host_path()));
+  if (source_path.empty()) return;
+  std::string bytecode = file->bytes->read(0, file->bytes->size());
+  const auto stamp = bytecode_stamp(bytecode);
+  if (!stamp) return;
+  const InodePtr source = search(parent_of(file), source_path, LastLink::Follow, nullptr).inode;
+  const bool is_valid = source && source->bytes && matches_bytecode_stamp(*source->bytes, *stamp);
+  set_bytecode_stamp(bytecode, is_valid ? time_of_host_files.tv_sec : 0);
+  file->bytes = std::make_unique<FileBytes>(store_, std::move(bytecode));
 }
 
 void FileTree::set_entry(const InodePtr& folder, const std::string& name, const InodePtr& inode) {
@@ -98,11 +114,11 @@ InodePtr FileTree::find(const InodePtr& folder, std::string_view name, Process* 
     return found == entries.end() ? nullptr : found->second;
   }
   if (folder->host_folder.empty() || name.starts_with(Store::prefix)) return nullptr;
+  // Caches come and go with native runs, but installed libraries take too long to compile in each run.
   if (name == python_cache_directory && !is_in_python_library(path_of(*folder))) return nullptr;
   const std::string host_path = path_below(folder->host_folder, name);
   InodePtr inode = import_entry(folder, std::string(name), host_path);
   if (!inode) return nullptr;
-  if (keeps_host_time(*folder, name)) inode->modified.tv_sec = host_.entry(host_path).value_or(HostEntry{}).modified;
   inode->is_of_host = folder->is_of_host;
   if (!folder->is_of_host) inode->mode |= S_IRUSR | S_IWUSR;  // a prepared file belongs to the machine
   return inode;
@@ -118,8 +134,9 @@ FolderEntries FileTree::list(const InodePtr& folder, Process* reader) {
   FolderEntries entries = folder->entries;
   if (folder->is_private)
     std::erase_if(entries, [&](const auto& entry) {
-      return !entry.second ||
-             (entry.second->is_of_host && entry.second->number == number_of_entry(*folder, entry.first));
+      const InodePtr& inode = entry.second;
+      return !inode || is_bound_into(folder, inode) ||
+             (inode->is_of_host && inode->number == number_of_entry(*folder, entry.first));
     });
   if (!folder->make_entries || !reader) return entries;
   for (const auto& [name, inode] : folder->make_entries(*reader)) {
@@ -152,6 +169,7 @@ PathEnd FileTree::search(InodePtr start, std::string_view path, LastLink last, P
   if (path.empty()) throw Errno{ENOENT};
   const bool has_slash = path.ends_with('/');
   PathEnd end{.folder = root, .inode = path.starts_with('/') ? root : std::move(start)};
+  InodePtr bound, above_bound;  // ".." leaves a directory that has two paths by the one that led into it
   for (std::size_t at = path.find_first_not_of('/'); at != std::string_view::npos;) {
     const std::string_view name = path.substr(at, path.find('/', at) - at);
     at = path.find_first_not_of('/', at + name.size());
@@ -161,10 +179,18 @@ PathEnd FileTree::search(InodePtr start, std::string_view path, LastLink last, P
     if (name.size() > NAME_MAX) throw Errno{ENAMETOOLONG};
     end.folder = end.inode;
     end.name = name;
-    if (name == "..") end.inode = parent_of(end.folder);
+    if (name == "..") end.inode = end.folder == bound ? above_bound : parent_of(end.folder);
     else if (name != ".") end.inode = find(end.folder, name, reader);
+    if (end.has_plain_name() && is_bound_into(end.folder, end.inode)) {
+      bound = end.inode;
+      above_bound = end.folder;
+    }
+    const std::string_view rest = path.substr(name.data() - path.data());
+    if (end.folder->find_entry && (!end.inode || name == ".."))
+      if (InodePtr real = search_path.directory_behind(*end.folder, rest))
+        return search(std::move(real), rest, last, reader, links_left);
     if (!end.inode && reader && end.folder->volume == Volume::MadeUp && !end.folder->find_entry)
-      note_failed_lookup(kernel_, *reader, *end.folder, path.substr(name.data() - path.data()));
+      note_failed_lookup(kernel_, *reader, *end.folder, rest);
 
     const bool follows =
         at != std::string_view::npos || last == LastLink::Follow || (last == LastLink::Keep && has_slash);

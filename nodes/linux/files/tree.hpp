@@ -60,6 +60,9 @@ class FileTree {
   /// A relative path begins at the current folder.
   PathEnd search(Process&, std::string_view path, LastLink);
   InodePtr parent_of(const InodePtr& folder) const;
+  /// If the regular file is a bytecode cache of the host, adapts it to the fixed time
+  /// (sim/scenario/python_bytecode.hpp).
+  void restamp_bytecode(const InodePtr& file);
 
   /// Null removes the name. This counts the links, and the disk does not see it.
   static void set_entry(const InodePtr& folder, const std::string& name, const InodePtr&);
@@ -75,9 +78,10 @@ class FileTree {
   void place(const std::string& path, const InodePtr&);
   /// Gives the directory an entry for a host file. Returns null if the host has none at this path.
   InodePtr import_entry(const InodePtr& folder, const std::string& name, const std::string& host_path);
-  bool keeps_host_time(const Inode& folder, std::string_view name) const;
+  bool matches_bytecode_stamp(const FileBytes& source, std::uint32_t stamp) const;
   void show_host_path(const std::string& path);
   void mount_project(const std::string& here);
+  void bind_at_host_path(const InodePtr& directory, const std::string& host_path);
 
   Kernel& kernel_;
   Store& store_;

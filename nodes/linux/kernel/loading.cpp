@@ -145,7 +145,8 @@ std::string search_program(Kernel& kernel, Process& process, const Command& comm
   if (forbidden) return *forbidden;
   if (list == default_search_path) folders = kernel.setup.search_path;
   for (std::string& folder : folders) folder = path_for_user(kernel, folder);
-  throw error_of_start(kernel, command, "it is in no folder of PATH, which is " + join_search_path(folders));
+  const std::string root = kernel.setup.snapshot + kernel.setup.root, inside = root == "/" ? "" : " inside " + root;
+  throw error_of_start(kernel, command, "it is in no folder of PATH, which is " + join_search_path(folders) + inside);
 }
 
 std::string why_not_runnable(int error) {
