@@ -2,7 +2,7 @@
 /* eslint-env node */
 const fs = require("fs");
 const net = require("net");
-const { setTimeout: sleep } = require("timers/promises");
+const {setTimeout: sleep} = require("timers/promises");
 
 const FIXED = 0;
 const STARTUP_MS = 0;
@@ -38,7 +38,7 @@ async function respond(peer, request) {
     store(bug === "behind" ? value : total);
   }
   // The lost update is the planted bug.
-  value = total; // eslint-disable-line require-atomic-updates
+  value = total;  // eslint-disable-line require-atomic-updates
   lockedAt = 0;
   peer.write(`:${total}\r\n`);
 }
