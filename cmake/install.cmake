@@ -88,7 +88,7 @@ if(FAULTLINE_SODIUM)
   string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libsodium-dev")
 endif()
 if(FAULTLINE_LIBARCHIVE)
-  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libarchive-dev")
+  set(CPACK_DEBIAN_FAULTLINE_PACKAGE_DEPENDS libarchive13)  # loaded on demand, so dpkg-shlibdeps misses it
 endif()
 if(FAULTLINE_ISAL)
   string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libisal-dev")

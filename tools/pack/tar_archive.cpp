@@ -5,6 +5,7 @@
 #ifdef FAULTLINE_HAS_LIBARCHIVE
 #include <archive.h>
 #include <archive_entry.h>
+#include <dlfcn.h>
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -20,6 +21,14 @@
 
 namespace faultline::tools {
 namespace {
+
+/// Loads libarchive on first use. It depends on libxml2 and ICU, which would add 40 MB to every command.
+void* libarchive_symbol(const char* name) {
+  void* const library = dlopen("libarchive.so.13", RTLD_NOW | RTLD_LOCAL);
+  if (void* const symbol = library ? dlsym(library, name) : nullptr) return symbol;
+  throw std::runtime_error(std::string("cannot load libarchive (Debian package libarchive13): ") + dlerror());
+}
+#define LIBARCHIVE(function) reinterpret_cast<decltype(&(function))>(libarchive_symbol(#function))
 
 constexpr const char* checksum_member = "checksum";
 constexpr std::size_t tar_chunk_size = 1 << 16;  // part of the format, because the checksum is chained by chunks
@@ -42,21 +51,23 @@ std::string text_or_empty(const char* text) { return text ? text : ""; }
 class TarWriter {
  public:
   explicit TarWriter(const std::string& file) {
-    check(archive_write_add_filter_gzip(tar_.get()));
-    check(archive_write_set_filter_option(tar_.get(), "gzip", "timestamp", nullptr));
-    check(archive_write_set_format_gnutar(tar_.get()));  // unlike pax, it stores names as bytes in any locale
-    check(archive_write_open_filename(tar_.get(), file.c_str()));
+    check(LIBARCHIVE(archive_write_add_filter_gzip)(tar_.get()));
+    check(LIBARCHIVE(archive_write_set_filter_option)(tar_.get(), "gzip", "timestamp", nullptr));
+    check(
+        LIBARCHIVE(archive_write_set_format_gnutar)(tar_.get()));  // unlike pax, it stores names as bytes in any locale
+    check(LIBARCHIVE(archive_write_open_filename)(tar_.get(), file.c_str()));
   }
 
   void add(const std::string& path, const TarMember& member) {
     const std::uint64_t size = member.source.empty() ? member.text.size() : member.entry.size;
-    const std::unique_ptr<archive_entry, decltype(&archive_entry_free)> header(archive_entry_new(), archive_entry_free);
-    archive_entry_set_pathname(header.get(), path.c_str());
-    archive_entry_set_mode(header.get(), member.entry.mode);
-    archive_entry_set_mtime(header.get(), member.entry.modified, 0);
-    archive_entry_set_size(header.get(), static_cast<la_int64_t>(size));
-    if (S_ISLNK(member.entry.mode)) archive_entry_set_symlink(header.get(), member.entry.target.c_str());
-    check(archive_write_header(tar_.get(), header.get()));
+    const std::unique_ptr<archive_entry, decltype(&archive_entry_free)> header(LIBARCHIVE(archive_entry_new)(),
+                                                                               LIBARCHIVE(archive_entry_free));
+    LIBARCHIVE(archive_entry_set_pathname)(header.get(), path.c_str());
+    LIBARCHIVE(archive_entry_set_mode)(header.get(), member.entry.mode);
+    LIBARCHIVE(archive_entry_set_mtime)(header.get(), member.entry.modified, 0);
+    LIBARCHIVE(archive_entry_set_size)(header.get(), static_cast<la_int64_t>(size));
+    if (S_ISLNK(member.entry.mode)) LIBARCHIVE(archive_entry_set_symlink)(header.get(), member.entry.target.c_str());
+    check(LIBARCHIVE(archive_write_header)(tar_.get(), header.get()));
     checksum_.add(path, member.entry);
     const bool is_complete =
         member.source.empty() ? copy(std::istringstream(member.text), size) : copy(std::ifstream(member.source), size);
@@ -65,7 +76,7 @@ class TarWriter {
 
   void finish() {
     add(checksum_member, {.entry = {.mode = S_IFREG | 0644}, .text = checksum_.text()});
-    check(archive_write_close(tar_.get()));
+    check(LIBARCHIVE(archive_write_close)(tar_.get()));
   }
 
  private:
@@ -73,7 +84,7 @@ class TarWriter {
     for (std::string chunk; size > 0; size -= chunk.size()) {
       chunk.resize(std::min<std::uint64_t>(size, tar_chunk_size));
       if (!in.read(chunk.data(), std::ssize(chunk))) return false;
-      check(archive_write_data(tar_.get(), chunk.data(), chunk.size()));
+      check(LIBARCHIVE(archive_write_data)(tar_.get(), chunk.data(), chunk.size()));
       checksum_.add(chunk);
     }
     return true;
@@ -81,11 +92,13 @@ class TarWriter {
 
   void check(la_ssize_t result) const {
     if (result >= 0) return;
-    throw std::runtime_error("cannot write the archive: " + text_or_empty(archive_error_string(tar_.get())) + " (" +
-                             std::strerror(archive_errno(tar_.get())) + ")");
+    throw std::runtime_error(
+        "cannot write the archive: " + text_or_empty(LIBARCHIVE(archive_error_string)(tar_.get())) + " (" +
+        std::strerror(LIBARCHIVE(archive_errno)(tar_.get())) + ")");
   }
 
-  std::unique_ptr<archive, decltype(&archive_write_free)> tar_{archive_write_new(), archive_write_free};
+  std::unique_ptr<archive, decltype(&archive_write_free)> tar_{LIBARCHIVE(archive_write_new)(),
+                                                               LIBARCHIVE(archive_write_free)};
   TarChecksum checksum_;
 };
 
@@ -96,23 +109,24 @@ class TarExtractor {
         target_(target),
         stop_(stop) {
     if (access(file_.c_str(), R_OK) != 0) throw std::runtime_error(file_ + " cannot be read: " + std::strerror(errno));
-    check(archive_read_support_filter_gzip(tar_.get()));
-    check(archive_read_support_format_tar(tar_.get()));
-    check(archive_read_open_filename(tar_.get(), file_.c_str(), tar_chunk_size));
+    check(LIBARCHIVE(archive_read_support_filter_gzip)(tar_.get()));
+    check(LIBARCHIVE(archive_read_support_format_tar)(tar_.get()));
+    check(LIBARCHIVE(archive_read_open_filename)(tar_.get(), file_.c_str(), tar_chunk_size));
   }
 
   void extract_all() {
-    for (archive_entry* header = nullptr; check(archive_read_next_header(tar_.get(), &header)) != ARCHIVE_EOF;) {
-      member_ = text_or_empty(archive_entry_pathname(header));
+    for (archive_entry* header = nullptr;
+         check(LIBARCHIVE(archive_read_next_header)(tar_.get(), &header)) != ARCHIVE_EOF;) {
+      member_ = text_or_empty(LIBARCHIVE(archive_entry_pathname)(header));
       if (member_.ends_with('/')) member_.pop_back();
       if (member_ == checksum_member) {
         if (read_chunk() != checksum_.text()) reject("the content does not match the checksum");
         return;
       }
-      if (archive_entry_hardlink(header)) reject("hard links are not allowed");
-      extract({.mode = archive_entry_mode(header),
-               .modified = archive_entry_mtime(header),
-               .target = text_or_empty(archive_entry_symlink(header))});
+      if (LIBARCHIVE(archive_entry_hardlink)(header)) reject("hard links are not allowed");
+      extract({.mode = LIBARCHIVE(archive_entry_mode)(header),
+               .modified = LIBARCHIVE(archive_entry_mtime)(header),
+               .target = text_or_empty(LIBARCHIVE(archive_entry_symlink)(header))});
     }
     reject("it ends without a checksum");
   }
@@ -150,13 +164,13 @@ class TarExtractor {
   /// Returns a whole chunk, except at the end of the member.
   std::string read_chunk() {
     buffer_.resize(tar_chunk_size);
-    return buffer_.substr(0, check(archive_read_data(tar_.get(), buffer_.data(), buffer_.size())));
+    return buffer_.substr(0, check(LIBARCHIVE(archive_read_data)(tar_.get(), buffer_.data(), buffer_.size())));
   }
 
   la_ssize_t check(la_ssize_t result) const {
     if (stop_) throw std::runtime_error("interrupted, so nothing was unpacked");
     if (result >= 0) return result;
-    const char* const cause = archive_error_string(tar_.get());
+    const char* const cause = LIBARCHIVE(archive_error_string)(tar_.get());
     reject(cause ? cause : "it cannot be decoded");
   }
 
@@ -172,7 +186,8 @@ class TarExtractor {
                              (member_.empty() ? "" : "at " + member_ + ", ") + cause);
   }
 
-  std::unique_ptr<archive, decltype(&archive_read_free)> tar_{archive_read_new(), archive_read_free};
+  std::unique_ptr<archive, decltype(&archive_read_free)> tar_{LIBARCHIVE(archive_read_new)(),
+                                                              LIBARCHIVE(archive_read_free)};
   std::string file_, member_, buffer_;
   std::filesystem::path target_;
   const std::atomic<bool>& stop_;
