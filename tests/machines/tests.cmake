@@ -12,10 +12,8 @@ target_compile_options(asio_store PRIVATE -O0 -fno-sanitize=all)
 target_link_options(asio_store PRIVATE -pthread -fno-sanitize=all)
 set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
-set(scripts sanitizers unsupported
-  aiming assertions clients dead_parts examples faults histories lifetime lines shrinking story
-  story_in_browser verdicts regressions visible_files workloads)
-list(APPEND scripts host_inputs packing)
+set(scripts aiming assertions clients dead_parts examples faults histories host_inputs lifetime lines packing
+  regressions sanitizers shrinking story story_in_browser unsupported verdicts visible_files workloads)
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
