@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
+#include "sim/scenario/shell_path.hpp"
 #include "tests/tools/command.hpp"
 #include "tools/run/host_facts.hpp"
 
@@ -22,11 +23,12 @@ TEST_CASE("a saved failure repeats in a shell with another PATH, as long as its 
   std::filesystem::permissions(folder.write("extra/only-here", ""), std::filesystem::perms::owner_all);
   const std::string file = folder / "found/path-RUNS.json", usual = std::getenv("PATH");
   setenv("PATH", (usual + ":" + folder / "extra").c_str(), 1);
+  const std::string path = join_search_path(shell_search_path());
   const Ran found = fuzz_one_run(folder, scenario);
   setenv("PATH", usual.c_str(), 1);
   REQUIRE(found.code == 1);
   CHECK_THAT(call("run " + file).out, Contains("violated: RUNS, as expected"));
-  CHECK_THAT(call("shrink " + file).out, Contains(":" + folder / "extra"));
+  CHECK_THAT(call("shrink " + file).out, Contains(":" + folder / "extra") && Contains('"' + path + '"'));
   auto moved = nlohmann::json::parse(read(file));
   moved["host"]["files"]["/no/such/file"] = "0";
   CHECK_THAT(call("run " + folder.write("moved.json", moved.dump())).out, Contains("RUNS is ok"));
