@@ -1,6 +1,6 @@
 #include "check/commands.hpp"
 
-#include "check/history/transfer.hpp"
+#include "check/history/workloads/transfer.hpp"
 #include "protocols/replication/commands.hpp"
 
 namespace faultline {

@@ -6,7 +6,7 @@
 #include "check/goals.hpp"
 #include "check/history/linearizable.hpp"
 #include "check/history/models.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "sim/core/words.hpp"
 
 namespace faultline {

@@ -1,7 +1,7 @@
 // aimer.hpp: makes the scenario of a run of the strategy `aimed`. Only faults/ uses this.
 #pragma once
-#include "faults/aim.hpp"
 #include "faults/campaign.hpp"
+#include "faults/search/aim.hpp"
 #include "sim/process/deployment.hpp"
 
 namespace faultline {

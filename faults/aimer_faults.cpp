@@ -3,8 +3,8 @@
 #include <set>
 
 #include "check/judge.hpp"
-#include "faults/aim_survey.hpp"
 #include "faults/aimer.hpp"
+#include "faults/search/aim_survey.hpp"
 #include "faults/spared.hpp"
 
 namespace faultline {

@@ -5,9 +5,9 @@
 #pragma once
 #include <stdexcept>
 
-#include "faults/aim.hpp"
 #include "faults/generate.hpp"
 #include "faults/machine_plan.hpp"
+#include "faults/search/aim.hpp"
 #include "faults/trial.hpp"
 #include "faults/workers.hpp"
 

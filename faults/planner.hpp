@@ -3,8 +3,8 @@
 #include <memory>
 #include <span>
 
-#include "faults/aim_survey.hpp"
 #include "faults/campaign.hpp"
+#include "faults/search/aim_survey.hpp"
 
 namespace faultline {
 

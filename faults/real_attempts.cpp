@@ -5,7 +5,7 @@
 #include "check/checks_of_clients.hpp"
 #include "check/expected.hpp"
 #include "check/history/run_rules.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "faults/simpler_triggers.hpp"
 #include "faults/spared.hpp"
 #include "sim/scenario/deploy.hpp"

@@ -4,8 +4,8 @@
 #include <functional>
 
 #include "check/judged_run.hpp"
-#include "faults/hit_servers.hpp"
-#include "faults/tried.hpp"
+#include "faults/summary/hit_servers.hpp"
+#include "faults/summary/tried.hpp"
 
 namespace faultline {
 

@@ -19,7 +19,7 @@
 #include <system_error>
 
 #include "check/program_lacks_memory.hpp"
-#include "faults/process_end.hpp"
+#include "faults/workers/process_end.hpp"
 #include "sim/core/lack_of_memory.hpp"
 
 namespace faultline {

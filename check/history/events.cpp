@@ -2,7 +2,7 @@
 
 #include <sstream>
 
-#include "check/history/event_source.hpp"
+#include "check/history/read/event_source.hpp"
 
 namespace faultline::history {
 

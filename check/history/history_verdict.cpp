@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <sstream>
 
-#include "check/history/collections.hpp"
-#include "check/history/isolation_levels.hpp"
+#include "check/history/collections/collections.hpp"
+#include "check/history/isolation/isolation_levels.hpp"
 #include "check/history/verdict_text.hpp"
 #include "sim/scenario/json_text.hpp"
 

@@ -5,7 +5,7 @@
 #include <numeric>
 #include <stdexcept>
 
-#include "check/history/collections.hpp"
+#include "check/history/collections/collections.hpp"
 #include "check/history/guess.hpp"
 #include "check/history/models.hpp"
 #include "check/history/search.hpp"

@@ -4,11 +4,11 @@
 #include <map>
 #include <set>
 
-#include "check/history/error_words.hpp"
 #include "check/history/etcd_model.hpp"
-#include "check/history/event_source.hpp"
-#include "check/history/read_input.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/read/error_words.hpp"
+#include "check/history/read/event_source.hpp"
+#include "check/history/read/read_input.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/json_text.hpp"
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <map>
 
-#include "check/history/cycle_story.hpp"
-#include "check/history/isolation_levels.hpp"
+#include "check/history/isolation/cycle_story.hpp"
+#include "check/history/isolation/isolation_levels.hpp"
+#include "check/history/isolation/version_search.hpp"
 #include "check/history/models.hpp"
 #include "check/history/transaction_values.hpp"
-#include "check/history/version_search.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {

@@ -4,7 +4,7 @@
 
 #include "check/history/linearizable.hpp"
 #include "check/history/transactions.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 
 namespace faultline::history {
 

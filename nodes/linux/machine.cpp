@@ -12,8 +12,8 @@
 #include "nodes/linux/net/inet_socket.hpp"
 #include "nodes/linux/net/network.hpp"
 #include "nodes/linux/net/own_connections.hpp"
-#include "nodes/linux/trace/cpu_profile.hpp"
-#include "nodes/linux/trace/tracer.hpp"
+#include "nodes/linux/ptrace/cpu_profile.hpp"
+#include "nodes/linux/ptrace/tracer.hpp"
 
 namespace faultline::nodes {
 

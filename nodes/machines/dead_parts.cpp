@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "check/history/history_verdict.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "sim/core/json.hpp"
 
 namespace faultline {

@@ -9,7 +9,7 @@
 #include "check/excuses.hpp"
 #include "check/history/history_verdict.hpp"
 #include "check/history/models.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "nodes/machines/history_events.hpp"
 #include "nodes/machines/history_lacks.hpp"
 #include "nodes/machines/history_lines.hpp"

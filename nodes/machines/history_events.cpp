@@ -6,9 +6,9 @@
 #include <charconv>
 #include <sstream>
 
+#include "check/history/read/timed_operations.hpp"
 #include "check/history/read_history.hpp"
 #include "check/history/run_rules.hpp"
-#include "check/history/timed_operations.hpp"
 #include "sim/core/json.hpp"
 #include "sim/scenario/json_text.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "check/history/history_verdict.hpp"
 #include "check/history/models.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "sim/core/json.hpp"
 
 namespace faultline {

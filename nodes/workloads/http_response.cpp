@@ -4,7 +4,7 @@
 #include <boost/beast/http/rfc7230.hpp>
 #include <sstream>
 
-#include "check/history/inflate.hpp"
+#include "check/history/read/inflate.hpp"
 #include "nodes/workloads/wire_values.hpp"
 
 namespace faultline::workloads {

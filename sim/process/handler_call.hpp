@@ -1,7 +1,7 @@
 // handler_call.hpp: counts the calls of handlers, so that a run can stop before a call that is known to crash.
 //
-// A run is deterministic, so its calls have the same numbers each time. faults/rehearsal.hpp finds out which of them
-// crash. Without a HandlerWatch, nothing is counted.
+// A run is deterministic, so its calls have the same numbers each time. faults/workers/rehearsal.hpp finds out which of
+// them crash. Without a HandlerWatch, nothing is counted.
 #pragma once
 #include <atomic>
 #include <string>

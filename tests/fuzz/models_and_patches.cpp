@@ -5,8 +5,8 @@
 #include "sim/scenario/json_text.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
+#include "tools/load/model_file.hpp"
 #include "tools/run/extend.hpp"
-#include "tools/run/model_file.hpp"
 
 namespace faultline::fuzz {
 namespace {

@@ -10,9 +10,9 @@
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
 #include "tests/support/folder.hpp"
-#include "tools/run/sweep_columns.hpp"
 #include "tools/run/sweep_file.hpp"
 #include "tools/run/values.hpp"
+#include "tools/sweep/sweep_columns.hpp"
 
 namespace faultline::fuzz {
 namespace {

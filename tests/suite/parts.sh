@@ -24,7 +24,7 @@ part large 'sim/engine protocols/consensus' 'a million processes, and 10,000 run
 part machines 'nodes faults examples' 'programs in five languages with 20 seeds each, and campaigns on real servers'
 part portability 'nodes faults examples tests/machines' \
   'the tests of real programs with ten other seeds, and another directory, PATH and user'
-part parsers 'sim check/history nodes explore tools/run' 'libFuzzer on each parser that we wrote'
+part parsers 'sim check/history nodes explore tools/run tools/load tools/sweep' 'libFuzzer on each parser that we wrote'
 part documents 'docs examples scenarios protocols tools' 'the slow commands and tables of the documents'
 part packages 'cmake include examples' 'the Debian packages on a clean Debian 12, and a FetchContent build'
 part clang "$libraries" 'the test programs and all digests, built by clang'

@@ -246,7 +246,7 @@ TEST_CASE("each limit on runs and searches is the one that the program declares"
       {"combinations of random numbers in a step of `explore`",
        number_in_source("explore/steps.cpp", "most_outcomes = ")},
       {"seeds in the quartiles of a sweep",
-       number_in_source("tools/run/sweep_results.hpp", "most_seeds_for_quartiles = ")},
+       number_in_source("tools/sweep/sweep_results.hpp", "most_seeds_for_quartiles = ")},
       {"size of a line in the CSV file of a sweep",
        number_in_source("tools/run/sweep_file.hpp", "longest_sweep_line = ")},
       {"size of an entry of a recording", number_in_source("sim/recording/recording.cpp", "most_bytes = std::size_t{")},
@@ -259,8 +259,8 @@ TEST_CASE("each limit on runs and searches is the one that the program declares"
       {"records that `report` adds to a cut trace",
        number_in_source("tools/command/report.cpp", "most_records_after_cut = ")},
       {"ranges of possible sums of a `pn-counter`",
-       number_in_source("check/history/counter_workload.cpp", "most_ranges = ")},
-      {"steps to find these sums", number_in_source("check/history/counter_workload.cpp", "most_steps = ")},
+       number_in_source("check/history/workloads/counter_workload.cpp", "most_ranges = ")},
+      {"steps to find these sums", number_in_source("check/history/workloads/counter_workload.cpp", "most_steps = ")},
       {"runs that `serve` keeps", tools::RunServer::most_kept}};
   const auto limits = limits_on_page("Runs and searches");
   CHECK(limits.size() == declared.size());

@@ -4,9 +4,9 @@
 
 #include "sim/scenario/read.hpp"
 #include "tests/tools/command.hpp"
+#include "tools/machines/host_facts.hpp"
+#include "tools/machines/machine_programs.hpp"
 #include "tools/run/extend.hpp"
-#include "tools/run/host_facts.hpp"
-#include "tools/run/machine_programs.hpp"
 
 namespace faultline::command {
 namespace {

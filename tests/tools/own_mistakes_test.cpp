@@ -5,16 +5,16 @@
 #include <iostream>
 
 #include "check/check.hpp"
-#include "faults/rehearsal.hpp"
 #include "faults/trial.hpp"
+#include "faults/workers/rehearsal.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/recording/recording.hpp"
 #include "tests/tools/clumsy_broadcast.hpp"
 #include "tests/tools/command.hpp"
 #include "tests/tools/own_process.hpp"
 #include "tools/cli.hpp"
+#include "tools/guard/standby.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/standby.hpp"
 
 namespace faultline {
 

@@ -1,5 +1,5 @@
 // Scenarios that ask for more events than a run can have are refused before the run, and no others.
-#include "tools/run/rate_limits.hpp"
+#include "tools/load/rate_limits.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -4,7 +4,7 @@
 
 #include "sim/scenario/shell_path.hpp"
 #include "tests/tools/command.hpp"
-#include "tools/run/host_facts.hpp"
+#include "tools/machines/host_facts.hpp"
 
 namespace faultline::command {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "tests/support/saved_forms.hpp"
 #include "tests/tools/command.hpp"
+#include "tools/load/model_file.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/model_file.hpp"
 
 using namespace faultline;
 using namespace faultline::tools;

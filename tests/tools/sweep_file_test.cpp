@@ -6,9 +6,9 @@
 #include "check/check.hpp"
 #include "protocols/catalog.hpp"
 #include "tests/tools/command.hpp"
-#include "tools/run/sweep_columns.hpp"
 #include "tools/run/sweep_file.hpp"
-#include "tools/run/sweep_results.hpp"
+#include "tools/sweep/sweep_columns.hpp"
+#include "tools/sweep/sweep_results.hpp"
 
 namespace faultline::sweep_file_test {
 namespace {

@@ -19,16 +19,16 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/guard/crash_guard.hpp"
+#include "tools/load/programs.hpp"
+#include "tools/load/scenario_warnings.hpp"
+#include "tools/machines/machine_inputs.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/exploration.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/report.hpp"
-#include "tools/run/crash_guard.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/machine_inputs.hpp"
-#include "tools/run/programs.hpp"
 #include "tools/run/save_scenario.hpp"
-#include "tools/run/scenario_warnings.hpp"
 
 namespace faultline::tools {
 namespace {

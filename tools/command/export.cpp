@@ -6,7 +6,7 @@
 #include "sim/core/words.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/run/output_guard.hpp"
+#include "tools/guard/output_guard.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/trace/export.hpp"
 #include "tools/trace/export_history.hpp"

@@ -11,13 +11,13 @@
 #include "check/history/history_verdict.hpp"
 #include "check/history/models.hpp"
 #include "check/history/transactions.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/load/history_file.hpp"
 #include "tools/report/history_report.hpp"
 #include "tools/report/json_version.hpp"
-#include "tools/run/history_file.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {

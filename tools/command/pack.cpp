@@ -8,11 +8,11 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/machines/host_facts.hpp"
+#include "tools/machines/machine_programs.hpp"
+#include "tools/machines/machines_report.hpp"
 #include "tools/pack/packed_failure.hpp"
 #include "tools/report/json_version.hpp"
-#include "tools/report/machines_report.hpp"
-#include "tools/run/host_facts.hpp"
-#include "tools/run/machine_programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -1,9 +1,9 @@
 // faultline run: runs a scenario once, or once for each of many seeds.
 #include "tools/command/run.hpp"
 #include "tools/command_line/command.hpp"
-#include "tools/run/output_guard.hpp"
+#include "tools/guard/output_guard.hpp"
+#include "tools/guard/standby.hpp"
 #include "tools/run/scenario_files.hpp"
-#include "tools/run/standby.hpp"
 
 namespace faultline::tools {
 namespace {

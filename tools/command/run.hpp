@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "tools/command_line/console.hpp"
-#include "tools/run/machine_options.hpp"
+#include "tools/machines/machine_options.hpp"
 
 namespace faultline::tools {
 

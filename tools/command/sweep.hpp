@@ -1,7 +1,7 @@
 // sweep.hpp: the command `sweep`, for programs of ranks.
 #pragma once
 #include "tools/command_line/command.hpp"
-#include "tools/run/ranks.hpp"
+#include "tools/sweep/ranks.hpp"
 
 namespace faultline::tools {
 

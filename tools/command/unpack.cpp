@@ -6,8 +6,8 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/machines/host_facts.hpp"
 #include "tools/pack/packed_failure.hpp"
-#include "tools/run/host_facts.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -12,8 +12,8 @@
 #include "sim/core/words.hpp"
 #include "tools/command_line/help.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/run/output_guard.hpp"
-#include "tools/run/programs.hpp"
+#include "tools/guard/output_guard.hpp"
+#include "tools/load/programs.hpp"
 
 namespace faultline::tools {
 

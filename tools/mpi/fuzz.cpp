@@ -5,10 +5,10 @@
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/guard/output_guard.hpp"
+#include "tools/machines/machine_programs.hpp"
 #include "tools/mpi/spread.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/machine_programs.hpp"
-#include "tools/run/output_guard.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -14,7 +14,7 @@
 #include "check/check.hpp"
 #include "check/checker_error.hpp"
 #include "check/unknown_property.hpp"
-#include "faults/process_end.hpp"
+#include "faults/workers/process_end.hpp"
 #include "mpi_backend/transport.hpp"
 #include "mpi_backend/watchdog.hpp"
 #include "nodes/catalog.hpp"
@@ -25,12 +25,12 @@
 #include "tools/command/sweep.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/guard/output_guard.hpp"
+#include "tools/load/programs.hpp"
 #include "tools/mpi/fuzz.hpp"
 #include "tools/mpi/run.hpp"
 #include "tools/mpi/seeds.hpp"
 #include "tools/mpi/spread.hpp"
-#include "tools/run/output_guard.hpp"
-#include "tools/run/programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

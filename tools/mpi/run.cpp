@@ -12,10 +12,10 @@
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/guard/output_guard.hpp"
+#include "tools/load/scenario_warnings.hpp"
+#include "tools/machines/machine_inputs.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/machine_inputs.hpp"
-#include "tools/run/output_guard.hpp"
-#include "tools/run/scenario_warnings.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "tools/command_line/console.hpp"
-#include "tools/run/ranks.hpp"
+#include "tools/sweep/ranks.hpp"
 
 namespace faultline::tools {
 

@@ -3,7 +3,7 @@
 #include <functional>
 
 #include "tools/command_line/console.hpp"
-#include "tools/run/ranks.hpp"
+#include "tools/sweep/ranks.hpp"
 
 namespace faultline::tools {
 

@@ -6,7 +6,7 @@
 
 #include "check/history/linearizable.hpp"
 #include "check/history/transactions.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/trace/text.hpp"
 

@@ -6,9 +6,9 @@
 #include <tuple>
 
 #include "tools/command_line/console.hpp"
+#include "tools/machines/machine_programs.hpp"
 #include "tools/page/families/values.hpp"
 #include "tools/report/report.hpp"
-#include "tools/run/machine_programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::story_lines {

@@ -9,13 +9,13 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/machines/host_facts.hpp"
+#include "tools/machines/machine_programs.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/machine_story.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/story.hpp"
-#include "tools/run/host_facts.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/machine_programs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -9,13 +9,13 @@
 #include "nodes/linux/machine.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
+#include "tools/machines/host_facts.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/report/open_runs.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/tried_report.hpp"
-#include "tools/run/host_facts.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

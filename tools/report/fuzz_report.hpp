@@ -2,7 +2,7 @@
 #pragma once
 #include "faults/campaign.hpp"
 #include "faults/shrink.hpp"
-#include "faults/tried_summary.hpp"
+#include "faults/summary/tried_summary.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/report/junit.hpp"
 

@@ -6,7 +6,7 @@
 #include "check/history/linearizable.hpp"
 #include "check/history/read_history.hpp"
 #include "check/history/transactions.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 
 namespace faultline::tools {
 

@@ -2,8 +2,8 @@
 
 #include "check/assumptions.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/machines/machines_report.hpp"
 #include "tools/report/json_version.hpp"
-#include "tools/report/machines_report.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"

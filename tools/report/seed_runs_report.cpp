@@ -4,8 +4,8 @@
 #include <ostream>
 
 #include "sim/scenario/write.hpp"
+#include "tools/machines/machines_report.hpp"
 #include "tools/report/json_version.hpp"
-#include "tools/report/machines_report.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/seed_runs.hpp"

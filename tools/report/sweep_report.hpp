@@ -6,7 +6,7 @@
 
 #include "tools/command_line/console.hpp"
 #include "tools/report/plot.hpp"
-#include "tools/run/sweep_results.hpp"
+#include "tools/sweep/sweep_results.hpp"
 
 namespace faultline::tools {
 

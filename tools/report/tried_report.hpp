@@ -2,7 +2,7 @@
 #pragma once
 #include <nlohmann/json.hpp>
 
-#include "faults/tried_summary.hpp"
+#include "faults/summary/tried_summary.hpp"
 #include "tools/command_line/console.hpp"
 
 namespace faultline::tools {

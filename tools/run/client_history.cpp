@@ -4,7 +4,7 @@
 
 #include "check/history/explain.hpp"
 #include "check/history/formats.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {

@@ -12,9 +12,9 @@
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/version.hpp"
+#include "tools/load/read_text.hpp"
+#include "tools/machines/machine_folders.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/machine_folders.hpp"
-#include "tools/run/read_text.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -9,9 +9,9 @@
 #include "check/stopped_run.hpp"
 #include "nodes/machines/cannot_start.hpp"
 #include "tools/cli.hpp"
+#include "tools/machines/machine_inputs.hpp"
+#include "tools/machines/machine_programs.hpp"
 #include "tools/run/costly_defaults.hpp"
-#include "tools/run/machine_inputs.hpp"
-#include "tools/run/machine_programs.hpp"
 #include "tools/trace/live_names.hpp"
 
 namespace faultline::tools {

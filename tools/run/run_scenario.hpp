@@ -10,9 +10,9 @@
 #include "faults/trial.hpp"
 #include "sim/recording/replay.hpp"
 #include "sim/recording/scheduled.hpp"
+#include "tools/machines/machine_summary.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/longest_queue.hpp"
-#include "tools/run/machine_summary.hpp"
 
 namespace faultline::tools {
 

@@ -7,10 +7,10 @@
 #include "sim/core/output_file.hpp"
 #include "sim/core/safe_text.hpp"
 #include "sim/scenario/version.hpp"
-#include "tools/run/file_kind.hpp"
+#include "tools/guard/file_kind.hpp"
+#include "tools/guard/output_guard.hpp"
+#include "tools/machines/machine_folders.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/machine_folders.hpp"
-#include "tools/run/output_guard.hpp"
 
 namespace faultline::tools {
 namespace {

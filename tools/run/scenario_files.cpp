@@ -7,7 +7,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "tools/command_line/options.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/run/read_text.hpp"
+#include "tools/load/read_text.hpp"
 
 namespace faultline::tools {
 

@@ -21,13 +21,13 @@
 #include "sim/scenario/version.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/options.hpp"
+#include "tools/load/programs.hpp"
+#include "tools/machines/machine_inputs.hpp"
 #include "tools/run/extend.hpp"
-#include "tools/run/machine_inputs.hpp"
-#include "tools/run/programs.hpp"
-#include "tools/run/ranks.hpp"
-#include "tools/run/sweep_columns.hpp"
 #include "tools/run/sweep_file.hpp"
 #include "tools/run/values.hpp"
+#include "tools/sweep/ranks.hpp"
+#include "tools/sweep/sweep_columns.hpp"
 
 namespace faultline::tools {
 namespace {

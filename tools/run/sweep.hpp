@@ -13,7 +13,7 @@
 
 #include "faults/workers.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/run_set.hpp"
+#include "tools/sweep/run_set.hpp"
 
 namespace faultline::tools {
 

@@ -7,7 +7,7 @@
 #include "sim/core/safe_text.hpp"
 #include "sim/core/text_file.hpp"
 #include "tools/command_line/console.hpp"
-#include "tools/run/sweep_columns.hpp"
+#include "tools/sweep/sweep_columns.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "tools/run/sweep.hpp"
-#include "tools/run/text_end.hpp"
+#include "tools/sweep/text_end.hpp"
 
 namespace faultline::tools {
 

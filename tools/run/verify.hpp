@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "tools/run/call_comparison.hpp"
+#include "tools/machines/call_comparison.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {

@@ -10,7 +10,7 @@
 #include "tools/cli.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/run/standby.hpp"
+#include "tools/guard/standby.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -4,7 +4,7 @@
 
 #include "check/history/formats.hpp"
 #include "check/history/run_rules.hpp"
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 #include "nodes/machines/history_events.hpp"
 #include "nodes/machines/history_lines.hpp"
 #include "sim/scenario/machines.hpp"

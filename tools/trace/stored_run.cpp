@@ -5,7 +5,7 @@
 #include "nodes/native_program.hpp"
 #include "sim/recording/recorded_trace.hpp"
 #include "sim/scenario/write.hpp"
-#include "tools/run/crash_guard.hpp"
+#include "tools/guard/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"

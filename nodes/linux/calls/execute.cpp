@@ -2,7 +2,7 @@
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/files/file_system.hpp"
 #include "nodes/linux/kernel/loading.hpp"
-#include "nodes/linux/trace/tracer.hpp"
+#include "nodes/linux/ptrace/tracer.hpp"
 
 namespace faultline::nodes::os {
 namespace {

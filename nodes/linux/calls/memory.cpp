@@ -7,9 +7,9 @@
 
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/files/file_system.hpp"
-#include "nodes/linux/trace/regions.hpp"
-#include "nodes/linux/trace/spawn.hpp"
-#include "nodes/linux/trace/tracer.hpp"
+#include "nodes/linux/ptrace/regions.hpp"
+#include "nodes/linux/ptrace/spawn.hpp"
+#include "nodes/linux/ptrace/tracer.hpp"
 
 namespace faultline::nodes::os {
 namespace {

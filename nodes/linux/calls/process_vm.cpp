@@ -1,7 +1,7 @@
 // process_vm.cpp: process_vm_readv and process_vm_writev, between the processes of one machine.
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/kernel/lifetime.hpp"
-#include "nodes/linux/trace/regions.hpp"
+#include "nodes/linux/ptrace/regions.hpp"
 
 namespace faultline::nodes::os {
 namespace {

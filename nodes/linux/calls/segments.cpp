@@ -8,8 +8,8 @@
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/calls/memory.hpp"
 #include "nodes/linux/files/file_system.hpp"
-#include "nodes/linux/trace/shared_memory.hpp"
-#include "nodes/linux/trace/tracer.hpp"
+#include "nodes/linux/ptrace/shared_memory.hpp"
+#include "nodes/linux/ptrace/tracer.hpp"
 
 namespace faultline::nodes::os {
 

@@ -4,7 +4,7 @@
 #include "nodes/linux/kernel/lifetime.hpp"
 #include "nodes/linux/kernel/scheduler.hpp"
 #include "nodes/linux/net/network.hpp"
-#include "nodes/linux/trace/tracer.hpp"
+#include "nodes/linux/ptrace/tracer.hpp"
 #include "sim/core/hash.hpp"
 
 namespace faultline::nodes::os {

@@ -12,7 +12,7 @@
 #include "nodes/linux/files/parts.hpp"
 #include "nodes/linux/kernel/lifetime.hpp"
 #include "nodes/linux/kernel/signals.hpp"
-#include "nodes/linux/trace/tracer.hpp"
+#include "nodes/linux/ptrace/tracer.hpp"
 #include "sim/scenario/project_paths.hpp"
 #include "sim/scenario/shell_path.hpp"
 

@@ -6,7 +6,7 @@
 #include "nodes/linux/kernel/clocks.hpp"
 #include "nodes/linux/kernel/description.hpp"
 #include "nodes/linux/kernel/polling.hpp"
-#include "nodes/linux/trace/tracee.hpp"
+#include "nodes/linux/ptrace/tracee.hpp"
 
 namespace faultline::nodes::os {
 

@@ -6,7 +6,7 @@
 #include "nodes/linux/calls/call.hpp"
 #include "nodes/linux/kernel/lifetime.hpp"
 #include "nodes/linux/kernel/signals.hpp"
-#include "nodes/linux/trace/tracer.hpp"
+#include "nodes/linux/ptrace/tracer.hpp"
 #include "sim/core/units.hpp"
 
 namespace faultline::nodes::os {

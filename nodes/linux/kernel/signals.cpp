@@ -7,7 +7,7 @@
 #include <bit>
 #include <cstring>
 
-#include "nodes/linux/trace/tracer.hpp"
+#include "nodes/linux/ptrace/tracer.hpp"
 
 namespace faultline::nodes::os {
 namespace {

@@ -5,7 +5,7 @@
 #include "nodes/linux/kernel/scheduler.hpp"
 #include "nodes/linux/kernel/system_profile.hpp"
 #include "nodes/linux/pseudofs/pseudofs.hpp"
-#include "nodes/linux/trace/cpu_profile.hpp"
+#include "nodes/linux/ptrace/cpu_profile.hpp"
 
 namespace faultline::nodes::os {
 namespace {

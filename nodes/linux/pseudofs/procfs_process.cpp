@@ -8,8 +8,8 @@
 #include "nodes/linux/kernel/signals.hpp"
 #include "nodes/linux/kernel/system_profile.hpp"
 #include "nodes/linux/pseudofs/pseudofs.hpp"
+#include "nodes/linux/ptrace/regions.hpp"
 #include "nodes/linux/terminal/terminal.hpp"
-#include "nodes/linux/trace/regions.hpp"
 
 namespace faultline::nodes::os {
 namespace {

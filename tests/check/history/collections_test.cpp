@@ -1,10 +1,10 @@
 // The judges of sets, queues and counters: against the general search, on long histories, and what they say.
-#include "check/history/collections.hpp"
+#include "check/history/collections/collections.hpp"
 
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "check/history/counter_guess.hpp"
+#include "check/history/collections/counter_guess.hpp"
 #include "check/history/explain.hpp"
 #include "check/history/models.hpp"
 #include "check/history/search.hpp"

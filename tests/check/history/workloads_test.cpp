@@ -1,5 +1,5 @@
 // The judges of workloads against their definitions, which take quadratic time.
-#include "check/history/workloads.hpp"
+#include "check/history/workloads/workloads.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,0 +1,90 @@
+#include "nodes/linux/ptrace/spin.hpp"
+
+#include <algorithm>
+
+#include "nodes/linux/ptrace/regions.hpp"
+
+namespace faultline::nodes::os {
+namespace {
+
+constexpr int longest_spin_cycle = 1000;  // instructions. The sweeper of Go 1.19 spins in a cycle of 154
+
+std::string state_of_registers(const Tracee& tracee) {
+  user_regs_struct registers = tracee.registers;
+  registers.orig_rax = 0;
+  registers.eflags &= 0xcd5;  // the flags that a program can set
+  return std::string(bytes_of(registers)) + tracee.vector_registers();
+}
+
+std::uint64_t hash_of_used_memory(const Tracee& tracee) {
+  std::uint64_t hash = 0;
+  for (const MemoryRegion& region : regions_of(tracee))
+    if (region.is_writable)
+      read_region(tracee, region, true, [&](Address at, std::string_view bytes) {
+        hash = mix(mix(hash + at) + std::hash<std::string_view>{}(bytes));
+      });
+  return hash;
+}
+
+/// False for an instruction that enters the kernel, or that reads or writes the trap flag of single-stepping. After a
+/// step over popf or iret, Linux takes that flag for the program's own, and leaves it set.
+bool can_step_unseen(const Tracee& tracee) {
+  constexpr std::string_view prefixes = "\x26\x2e\x36\x3e\x64\x65\x66\x67\xf0\xf2\xf3";
+  constexpr std::string_view visible = "\x8e\x9c\x9d\xcc\xcd\xcf\xf1";  // mov to ss, pushf, popf, int3, int, iret, int1
+  constexpr std::string_view visible_after_escape = "\x05\x34";         // syscall, sysenter
+  constexpr char escape = 0x0f, rex = 0x40;
+  try {
+    for (Address at = tracee.registers.rip;; ++at) {
+      const auto byte = tracee.get<char>(at);
+      if (byte == escape) return std::ranges::count(visible_after_escape, tracee.get<char>(at + 1)) == 0;
+      const bool is_prefix = (byte & 0xf0) == rex || std::ranges::count(prefixes, byte) > 0;
+      if (!is_prefix) return std::ranges::count(visible, byte) == 0;
+    }
+  } catch (const Errno&) {
+    return false;
+  }
+}
+
+/// Makes single steps until the registers are `goal`. Keeps the smallest state on the way.
+Spin step_to_state(Tracee& tracee, const std::string& goal, std::string& smallest,
+                   int most_steps = longest_spin_cycle) {
+  // A step raises SIGTRAP, and the kernel would remove the handler of the program if the signal were blocked.
+  const std::uint64_t mask = tracee.signal_mask(), trap = set_of(SIGTRAP);
+  if ((mask & trap) != 0) tracee.set_signal_mask(mask & ~trap);
+  Spin spin;
+  for (int steps = 0; steps < most_steps && !spin.is_cycle && can_step_unseen(tracee); ++steps) {
+    const Stop stop = tracee.step();
+    if (stop.signal != SIGTRAP || tracee.is_at_breakpoint()) {
+      spin.stop = stop;
+      break;
+    }
+    spin.lowest_address = std::min<Address>(spin.lowest_address, tracee.registers.rip);
+    const std::string state = state_of_registers(tracee);
+    smallest = std::min(smallest, state);
+    spin.is_cycle = state == goal;
+  }
+  if ((mask & trap) != 0) tracee.set_signal_mask(mask);
+  return spin;
+}
+
+}  // namespace
+
+Spin follow_cycle(Tracee& tracee) {
+  std::string unused;
+  return step_to_state(tracee, state_of_registers(tracee), unused);
+}
+
+Spin find_cycle(Tracee& tracee, int most_steps) {
+  if (static_cast<long>(tracee.registers.orig_rax) >= 0) return {};  // it is leaving a call that had no stop
+  std::string unused;
+  const Spin first =
+      step_to_state(tracee, state_of_registers(tracee), unused, std::min(most_steps, longest_spin_cycle));
+  if (!first.is_cycle) return first;
+  const std::uint64_t memory = hash_of_used_memory(tracee);
+  std::string smallest = state_of_registers(tracee);
+  if (const Spin second = step_to_state(tracee, state_of_registers(tracee), smallest); !second.is_cycle) return second;
+  if (hash_of_used_memory(tracee) != memory) return {.lowest_address = first.lowest_address};
+  return step_to_state(tracee, smallest, unused);
+}
+
+}  // namespace faultline::nodes::os

@@ -1,4 +1,0 @@
-// client_history.hpp: the older name of the header below. Programs of users may include it
-// (docs/reference/compatibility.md).
-#pragma once
-#include "tools/run/client_history.hpp"

@@ -1,4 +1,0 @@
-// live_names.hpp: the older name of the header below. Programs of users may include it
-// (docs/reference/compatibility.md).
-#pragma once
-#include "tools/trace/live_names.hpp"

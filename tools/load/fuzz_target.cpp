@@ -1,0 +1,155 @@
+#include "tools/load/fuzz_target.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "faults/machine_stalls.hpp"
+#include "faults/spared.hpp"
+#include "nodes/machines/node_on_machine.hpp"
+#include "sim/core/words.hpp"
+#include "sim/fault/kill.hpp"
+#include "sim/scenario/json_text.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
+#include "tools/command_line/problems.hpp"
+#include "tools/load/model_file.hpp"
+#include "tools/load/scenario_warnings.hpp"
+#include "tools/machines/machine_inputs.hpp"
+#include "tools/machines/machine_programs.hpp"
+#include "tools/machines/machines_report.hpp"
+#include "tools/report/descriptions.hpp"
+#include "tools/report/failure.hpp"
+#include "tools/run/load.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// A scenario for a program that was written for Maelstrom.
+std::string scenario_of_program(const FuzzArguments& arguments) {
+  // Requests that must spread end with the faults, because a later request often repairs what a fault has lost.
+  const MaelstromWorkload* const known = find_workload(arguments.workload);
+  const bool spreads = known && catalog().algorithm(known->algorithm)->port->usage == Usage::Free;
+  // The threads of a native program may race if a node has two requests at a time.
+  const bool has_clients = known && !spreads && nodes::runs_on_machine(arguments.target);
+  return std::string(has_clients ? R"({"clients": 10, )" : "{") +
+         R"("processes": 5, "network": {"latency": ["1ms", "10ms"]}, "until": "5s", "protocol": {"maelstrom": )" +
+         json_text::quote(arguments.target) + R"(, "workload": )" + json_text::quote(arguments.workload) +
+         (spreads ? R"(}, "workload": [{"rate": "5/s", "count": 4}]})" : "}}");
+}
+
+bool changes_workload(const std::string& set) { return set.starts_with("workload") || set.starts_with("/workload"); }
+
+bool has_servers_with_minority(const FuzzTarget& target) {
+  const auto has_minority = [](const MachineGroup& group) { return !group.is_client && group.count >= 3; };
+  return target.has_machines() && std::ranges::any_of(target.scenario->machines, has_minority);
+}
+
+/// Returns why a campaign of these machines would not do what the arguments ask for. Empty if it would.
+std::string why_unfit_for_machines(const FuzzArguments& arguments, const FuzzTarget& target) {
+  if (arguments.strategy != FuzzArguments{}.strategy)
+    return "--strategy does not go with machines, which have their own";
+  const std::vector<std::string> kinds = kinds_of_machine_faults(*target.scenario, target.custom);
+  const std::vector<std::string> possible = kinds_of_machine_faults(*target.scenario, {});
+  if (possible.empty()) return "all machines are clients, which get no random faults; `run --seeds` tries many seeds";
+  std::string allowed = "; these machines can get " + enumerate(possible);
+  if (target.custom && std::ranges::count(target.custom->only, DiskFault::about.name) > 0)
+    allowed += R"( (disk needs a group of at least 3 with "tolerates", and no fault of a disk in the scenario))";
+  if (kinds.empty()) return "the model " + arguments.model + " allows no fault" + allowed;
+  if (!target.custom || arguments.model == "maelstrom") return {};
+  for (const std::string& kind : target.custom->only)
+    if (std::ranges::count(kinds, kind) == 0) return "no run would have the fault " + kind + " of the model" + allowed;
+  return {};
+}
+
+/// Returns why the processes that the model spares do not fit the scenario. Empty if they fit.
+std::string why_not_spared(const CustomModel& model, const Scenario& s) {
+  for (const ProcessId p : model.spared)
+    if (index(p) >= s.processes.count)
+      return R"("spared" of the model has process )" + std::to_string(index(p)) +
+             ", but the scenario has the processes 0 to " + std::to_string(s.processes.count - 1);
+  const bool has_crashes = model.crashes > 0 || model.restarts;
+  if (has_crashes && !model.spared.empty() && processes_that_may_crash(s, model.spared).empty())
+    return R"(no run would have a crash, because "spared" of the model has all processes that could crash)";
+  return {};
+}
+
+}  // namespace
+
+static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Console& console) {
+  FuzzTarget target;
+  target.outside = arguments.model == "outside";
+  if (arguments.model == "maelstrom") target.custom = maelstrom_model();
+  else if (!arguments.model.empty() && arguments.model != "inside" && !target.outside) {
+    std::vector<Problem> warnings;
+    const auto model = read_model_file(arguments.model, warnings);
+    if (const auto* wrong = std::get_if<std::vector<Problem>>(&model)) {
+      print_problems(*wrong, console);
+      return std::nullopt;
+    }
+    print_problems(warnings, console);
+    target.custom = std::get<CustomModel>(model);
+  }
+  target.algorithm = catalog().algorithm(arguments.target);
+  if (target.algorithm && !arguments.sets.empty()) {
+    complain("--set changes a scenario, but for the algorithm " + arguments.target +
+                 " each run draws its own. Write one with `" + console.program + " random " + arguments.target +
+                 " > my.json`, and fuzz that file with --set",
+             console);
+    return {};
+  }
+  if (target.algorithm) return target;
+  const bool is_file = arguments.target == "-" || std::filesystem::exists(arguments.target);
+  if (!is_file && arguments.target.find_first_of("/.") == std::string::npos) {
+    complain("there is no algorithm and no file \"" + arguments.target + "\"" + algorithm_like(arguments.target) +
+                 " (`faultline list protocols` lists the algorithms)",
+             console);
+    return {};
+  }
+  auto read = arguments.workload.empty() ? load_with_inputs(arguments.target, arguments.sets)
+                                         : load_text(scenario_of_program(arguments), arguments.target, arguments.sets);
+  if (auto* wrong = std::get_if<std::vector<Problem>>(&read)) {
+    if (arguments.workload.empty()) print_problems(*wrong, console);
+    else  // the user has not written that scenario, so its places say nothing
+      for (const Problem& problem : *wrong)
+        complain((problem.file.starts_with("--set") ? problem.file + ": " : "") + problem.message, console);
+    return std::nullopt;
+  }
+  warn_of_scenario(std::get<Loaded>(read), console);
+  target.scenario = std::get<Loaded>(read).scenario;
+  warn_of_changed_host(*target.scenario, console);
+  if (!target.scenario->expect.limits.empty())
+    complain("note: fuzz does not judge the limits of \"expect\", because it adds faults; `run --seeds` judges them",
+             console);
+  // Many writes without an answer can explain any value of a register, so fewer requests often show more.
+  target.may_change_workload = arguments.workload == "lin-kv" && std::ranges::none_of(arguments.sets, changes_workload);
+  if (arguments.model.empty() && find_workload(target.scenario->protocol.algorithm)) target.custom = maelstrom_model();
+  std::string& name = target.scenario->name;
+  if (name.empty())
+    name = arguments.target == "-" ? "scenario" : std::filesystem::path(arguments.target).stem().string();
+  if (has_schedule(*target.scenario, console)) return std::nullopt;
+  target.has_native_program = !target.has_machines() && has_real_programs(*target.scenario);
+  return target;
+}
+
+std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& console) {
+  auto target = read_target(arguments, console);
+  if (!target) return target;
+  std::string why;
+  if (target->has_machines()) why = why_unfit_for_machines(arguments, *target);
+  else if (target->custom)
+    for (const std::string& kind : target->custom->only)
+      if (kind == about_kill.name || kind == name_of_stalls || kind == DiskFault::about.name)
+        why = "no run would have the fault " + kind + " of the model, because only machines get it";
+  if (target->custom && target->custom->minority && !has_servers_with_minority(*target))
+    why = R"("minority" of the model needs a scenario with "machines", and a group of at least 3 servers in it)";
+  if (why.empty() && target->custom && target->scenario) why = why_not_spared(*target->custom, *target->scenario);
+  if (why.empty()) return target;
+  complain(why, console);
+  return std::nullopt;
+}
+
+std::string name_of_model(const FuzzArguments& arguments, const FuzzTarget& target) {
+  if (!arguments.model.empty()) return arguments.model;
+  return target.custom ? "maelstrom" : "inside";
+}
+
+}  // namespace faultline::tools

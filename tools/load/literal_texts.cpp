@@ -1,0 +1,88 @@
+#include "tools/load/literal_texts.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <set>
+
+#include "sim/scenario/json_text.hpp"
+#include "sim/scenario/machine_text.hpp"
+#include "tools/command_line/problems.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// Adds NAME for each $NAME and ${NAME}.
+void add_dollar_variables(std::string_view text, std::set<std::string>& names) {
+  constexpr std::string_view capitals = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+  const auto is_in_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+  for (std::size_t at = text.find('$'); at != std::string_view::npos; at = text.find('$', at + 1)) {
+    const std::string_view rest = text.substr(at + (text.substr(at).starts_with("${") ? 2 : 1));
+    const std::string name(rest.begin(), std::ranges::find_if_not(rest, is_in_name));
+    const bool has_small_letter = std::ranges::any_of(name, [](unsigned char c) { return std::islower(c) != 0; });
+    if (name.find_first_of(capitals) == 0 && !has_small_letter) names.insert(name);
+  }
+}
+
+/// Stops where another program reads the variables. That may be a later word, as in `timeout 5 sh -c`.
+void add_dollar_variables(const MachineCommand& words, std::set<std::string>& names) {
+  constexpr std::array shells{"sh", "ash", "bash", "dash", "fish", "ksh", "zsh"};
+  constexpr std::array languages{"awk", "gawk", "mawk", "make", "perl", "php"};
+  bool is_in_shell = false;
+  for (const std::string& word : words) {
+    const std::string program = word.substr(word.rfind('/') + 1);
+    const bool has_script = word.starts_with('-') && !word.starts_with("--") && word.find('c') != std::string::npos;
+    if ((is_in_shell && has_script) || std::ranges::count(languages, program) > 0) return;
+    is_in_shell = is_in_shell || std::ranges::count(shells, program) > 0;
+    add_dollar_variables(word, names);
+  }
+}
+
+std::string warning_of_variable(const std::string& name, const MachineGroup& group) {
+  return "warning: no shell replaces $" + name + " for " + group.name + ", so its programs get this text. Write {env " +
+         name + "} for the variable of your shell, or use sh -c for that of the machine";
+}
+
+/// Logs often have brackets, dots and " | ", so these alone do not count.
+bool looks_like_regular_expression(std::string_view text) {
+  constexpr std::array signs{".*",  ".+",  "(?",  "\\d", "\\s",  "\\S",  "\\w",
+                             "\\b", "\\.", "\\[", "\\(", "0-9]", "a-z]", "A-Z]"};
+  for (std::size_t i = 1; i + 1 < text.size(); ++i)
+    if (text[i] == '|' && text[i - 1] != ' ' && text[i + 1] != ' ') return true;
+  const auto lower = [&](std::size_t i) { return std::tolower(static_cast<unsigned char>(text[i])); };
+  for (std::size_t i = 0; i + 3 < text.size(); ++i)  // such as [Pp]
+    if (text[i] == '[' && text[i + 3] == ']' && text[i + 1] != text[i + 2] && lower(i + 1) == lower(i + 2)) return true;
+  return text.starts_with('^') || text.ends_with('$') ||
+         std::ranges::any_of(signs, [&](const char* sign) { return text.find(sign) != std::string_view::npos; });
+}
+
+std::vector<std::string> warnings_of_expressions(const MachineGroup& group) {
+  std::vector<std::string> warnings;
+  const auto look_at = [&](const std::string& key, const std::string& text, const std::string& advice = "") {
+    if (!looks_like_regular_expression(text)) return;
+    warnings.push_back("warning: " + json_text::quote(text) + " in \"" + key + "\" of " + group.name +
+                       " looks like a regular expression, but a line must have exactly this text" + advice);
+  };
+  look_at("ready", group.ready);
+  look_at("leader", group.leader);
+  look_at("follower", group.follower);
+  for (const std::string& text : group.forbidden) look_at("forbid", text, ". Write a list to forbid several texts");
+  return warnings;
+}
+
+}  // namespace
+
+void warn_of_literal_texts(const Loaded& loaded, const Console& console) {
+  for (const MachineGroup& group : loaded.scenario.machines) {
+    std::set<std::string> names;
+    for (const MachineCommand& command : all_commands_of(group)) add_dollar_variables(command, names);
+    for (const auto& [_, value] : group.environment) add_dollar_variables(value, names);
+    for (const std::string& name : names)
+      complain(printable(loaded.file) + ": " + warning_of_variable(name, group), console);
+    for (const std::string& warning : warnings_of_expressions(group))
+      complain(printable(loaded.file + ": " + warning), console);
+  }
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,67 @@
+#include "tools/load/trigger_names.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/core/words.hpp"
+#include "sim/process/type_names.hpp"
+
+namespace faultline::tools {
+namespace {
+
+std::string owner_of_type(TriggerEvent event) {
+  if (has_peer(event)) return "message";
+  if (event == TriggerEvent::Answers) return "indication";
+  return std::string(name_of(event));
+}
+
+/// Is the type a message or timer that no module of the deployment has? A type that is no message of any algorithm may
+/// be a value that a message carries.
+bool is_of_other_protocol(const FaultTrigger& trigger, const Deployment& deployment) {
+  const bool is_timer = trigger.event == TriggerEvent::Timer;
+  if (!deployment.main() || (!is_timer && !has_peer(trigger.event))) return false;
+  std::set<std::uint32_t> own, messages;
+  for (const auto& stack : deployment.stacks())
+    for (const auto& [path, layer] : stack->layers())
+      for (const Type* type : is_timer ? layer.algorithm->timers : layer.algorithm->messages) own.insert(type->id);
+  for (const Algorithm* algorithm : catalog().algorithms())
+    for (const Type* type : algorithm->messages) messages.insert(type->id);
+  return std::ranges::all_of(types_named(trigger.what), [&](std::uint32_t id) {
+    return !own.contains(id) && (is_timer || messages.contains(id));
+  });
+}
+
+void add_unknown_names(const FaultTrigger& trigger, const Deployment& deployment, std::size_t line,
+                       const std::string& key, std::vector<TriggerProblem>& problems) {
+  if (has_type(trigger.event) && !trigger.what.empty() && types_named(trigger.what).empty())
+    problems.push_back({line,
+                        {key, "type"},
+                        "found the type \"" + trigger.what + "\", which no " + owner_of_type(trigger.event) + " has" +
+                            did_you_mean(trigger.what, type_names())});
+  else if (!trigger.what.empty() && is_of_other_protocol(trigger, deployment))
+    problems.push_back({line,
+                        {key, "type"},
+                        "found the type \"" + trigger.what + "\", which no " + owner_of_type(trigger.event) +
+                            " of this protocol has"});
+  for (const auto& [inner, target] : {std::pair{"process", &trigger.process}, std::pair{"peer", &trigger.peer}}) {
+    const auto* named = std::get_if<RoleTarget>(target);
+    if (named == nullptr || named->role == "leader" || is_follower(*target) || event_role_of(*target)) continue;
+    problems.push_back(
+        {line,
+         {key, inner},
+         "found the role \"" + named->role + R"("; the roles of processes are "leader" and "follower")"});
+  }
+}
+
+}  // namespace
+
+std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment& deployment) {
+  std::vector<TriggerProblem> problems;
+  for (std::size_t line = 0; line < plan.size(); ++line) {
+    if (const auto& when = plan[line].when) add_unknown_names(*when, deployment, line, "when", problems);
+    if (const auto& until = plan[line].until) add_unknown_names(*until, deployment, line, "until", problems);
+  }
+  return problems;
+}
+
+}  // namespace faultline::tools

@@ -1,3 +1,0 @@
-// log.hpp: the older name of the header below. Programs of users may include it (docs/reference/compatibility.md).
-#pragma once
-#include "tools/run/log.hpp"

@@ -1,3 +1,0 @@
-// text.hpp: the older name of the header below. Programs of users may include it (docs/reference/compatibility.md).
-#pragma once
-#include "tools/trace/text.hpp"
