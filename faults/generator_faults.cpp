@@ -4,8 +4,8 @@
 
 #include "check/judge.hpp"
 #include "faults/generator.hpp"
-#include "faults/simpler_triggers.hpp"
-#include "faults/spared.hpp"
+#include "faults/patterns/spared.hpp"
+#include "faults/shrinking/simpler_triggers.hpp"
 #include "sim/process/declared.hpp"
 
 namespace faultline {

@@ -1,7 +1,7 @@
 // real_attempts.hpp: runs changed scenarios of real programs, and keeps the last one that has the same failure.
 #pragma once
 #include "faults/real_shrink.hpp"
-#include "faults/real_trial.hpp"
+#include "faults/workers/real_trial.hpp"
 
 namespace faultline {
 

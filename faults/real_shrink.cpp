@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "check/checks_of_clients.hpp"
+#include "faults/machines/smaller_machines.hpp"
 #include "faults/real_attempts.hpp"
 #include "faults/removals.hpp"
-#include "faults/scenario_parts.hpp"
-#include "faults/smaller_machines.hpp"
+#include "faults/shrinking/scenario_parts.hpp"
 #include "faults/smaller_requests.hpp"
 
 namespace faultline {

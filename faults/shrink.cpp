@@ -6,10 +6,10 @@
 
 #include "check/expected.hpp"
 #include "faults/campaign.hpp"
+#include "faults/patterns/spared.hpp"
 #include "faults/removals.hpp"
-#include "faults/scenario_parts.hpp"
-#include "faults/simpler_triggers.hpp"
-#include "faults/spared.hpp"
+#include "faults/shrinking/scenario_parts.hpp"
+#include "faults/shrinking/simpler_triggers.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "faults/smaller_machines.hpp"
+#include "faults/machines/smaller_machines.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline {

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "faults/real_shrink.hpp"
-#include "faults/real_trial.hpp"
+#include "faults/workers/real_trial.hpp"
 #include "nodes/catalog.hpp"
 #include "tests/tools/command.hpp"
 #include "tests/tools/page_data.hpp"

@@ -7,7 +7,7 @@
 
 #include "faults/campaign.hpp"
 #include "faults/real_shrink.hpp"
-#include "faults/real_trial.hpp"
+#include "faults/workers/real_trial.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/write.hpp"

@@ -4,7 +4,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "faults/real_trial.hpp"
+#include "faults/workers/real_trial.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/words.hpp"
 #include "sim/engine/machine_cannot_start.hpp"

@@ -6,7 +6,7 @@
 #include <ostream>
 #include <thread>
 
-#include "faults/real_variation.hpp"
+#include "faults/machines/real_variation.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/write.hpp"

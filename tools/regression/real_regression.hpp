@@ -2,7 +2,8 @@
 //
 // One passing run shows little, because any change shifts the timing. "Fixed" therefore requires that the content of an
 // input has changed (changed_inputs.hpp), that longer runs pass, and that enough variations of the run pass
-// (faults/real_variation.hpp). How many are enough is measured when the failure is saved, while the bug still exists.
+// (faults/machines/real_variation.hpp). How many are enough is measured when the failure is saved, while the bug still
+// exists.
 #pragma once
 #include <chrono>
 

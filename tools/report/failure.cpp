@@ -5,7 +5,7 @@
 #include <set>
 
 #include "check/mark_findings.hpp"
-#include "faults/smaller_machines.hpp"
+#include "faults/machines/smaller_machines.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/command_line/problems.hpp"

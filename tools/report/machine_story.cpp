@@ -6,7 +6,7 @@
 
 #include "check/checks_of_clients.hpp"
 #include "check/excuses.hpp"
-#include "faults/real_trial.hpp"
+#include "faults/workers/real_trial.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/safe_text.hpp"

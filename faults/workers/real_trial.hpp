@@ -1,6 +1,6 @@
 // real_trial.hpp: one run of real programs in a worker. It takes seconds, so it can be given up.
 #pragma once
-#include "faults/real_course.hpp"
+#include "faults/shrinking/real_course.hpp"
 #include "faults/trial.hpp"
 #include "faults/workers.hpp"
 

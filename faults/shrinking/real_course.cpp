@@ -1,4 +1,4 @@
-#include "faults/real_course.hpp"
+#include "faults/shrinking/real_course.hpp"
 
 #include <algorithm>
 

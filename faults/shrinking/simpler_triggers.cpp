@@ -1,4 +1,4 @@
-#include "faults/simpler_triggers.hpp"
+#include "faults/shrinking/simpler_triggers.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "faults/real_trial.hpp"
+#include "faults/workers/real_trial.hpp"
 
 #include "sim/core/codec.hpp"
 

@@ -1,11 +1,11 @@
-#include "faults/smaller_machines.hpp"
+#include "faults/machines/smaller_machines.hpp"
 
 #include <algorithm>
 #include <set>
 
 #include "check/history/workload_notes.hpp"
-#include "faults/scenario_parts.hpp"
 #include "faults/shrink.hpp"
+#include "faults/shrinking/scenario_parts.hpp"
 
 namespace faultline::smaller_machines {
 namespace {

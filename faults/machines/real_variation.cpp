@@ -1,12 +1,12 @@
-#include "faults/real_variation.hpp"
+#include "faults/machines/real_variation.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "faults/machine_activity.hpp"
-#include "faults/scenario_parts.hpp"
+#include "faults/machines/smaller_machines.hpp"
 #include "faults/shrink.hpp"
-#include "faults/smaller_machines.hpp"
+#include "faults/shrinking/scenario_parts.hpp"
 #include "sim/core/random.hpp"
 
 namespace faultline {

@@ -2,7 +2,7 @@
 #pragma once
 #include <functional>
 
-#include "faults/real_course.hpp"
+#include "faults/shrinking/real_course.hpp"
 
 namespace faultline::smaller_machines {
 
