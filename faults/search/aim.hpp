@@ -46,6 +46,7 @@ struct AimedRecipe {
   bool is_calm = false;          ///< the random scenario has few processes and no random faults
   std::vector<FaultAim> aims{};  ///< applied one after the other
   bool insists = false;          ///< at the end, clients go on asking for a long time
+  bool is_plain_swarm = false;   ///< the random scenario is exactly that of the strategy `swarm`
 };
 
 }  // namespace faultline

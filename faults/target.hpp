@@ -1,0 +1,37 @@
+// target.hpp: what the fuzzer and the shrinker know about a system under test.
+//
+// Campaigns, trials and shrinking are written once, against TargetDescription. Each kind of system has one constant
+// description in target.cpp, the only file of faults/ that tells the kinds apart. To support another kind, add a
+// description and the adapters that it names.
+#pragma once
+#include <string_view>
+
+#include "faults/workers.hpp"
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline {
+
+struct FuzzTarget;
+
+struct RunCost {
+  bool takes_seconds = false;       ///< instead of milliseconds, so budgets count time and waiting needs a notice
+  WorkLimits limits{};              ///< of the worker process
+  std::uint64_t checker_steps = 0;  ///< the search budget of a consistency checker in one run
+};
+
+struct TargetDescription {
+  RunCost cost{};
+  /// The tested code runs in host processes of its own. A worker's crash is then the simulator's failure, and a run
+  /// depends on host files and on supported syscalls.
+  bool uses_host_processes = false;
+  /// The system is a stack of modules with declared message types and assumptions, whose handlers can fail.
+  bool declares_protocol = true;
+  /// FaultTrigger::what for "sends application data". Empty if every message qualifies.
+  std::string_view data_message{};
+};
+
+/// Only nodes/ can tell whether a Maelstrom node is a Linux binary, so the caller passes that in.
+const TargetDescription& describe_target(const Scenario&, bool has_linux_binary = false);
+const TargetDescription& describe_target(const FuzzTarget&);
+
+}  // namespace faultline
