@@ -23,6 +23,7 @@ struct MachineHistory {
   std::optional<std::size_t> impossible{};  ///< the operation that cannot be
   std::vector<std::size_t> contradicted{};  ///< other operations that show it, such as the write that was lost
   std::string explanation{};                ///< as `history check` gives it; each line ends with a newline
+  std::string summary{};                    ///< the conclusion alone, if the violation has several sentences
 };
 
 }  // namespace faultline

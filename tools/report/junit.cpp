@@ -1,6 +1,7 @@
 #include "tools/report/junit.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 #include "sim/core/words.hpp"
 
@@ -10,6 +11,13 @@ static bool is_error(const TestCase& test) {
   return test.code == bad_input || test.code == own_failure || test.lacks_memory;
 }
 static bool is_failure(const TestCase& test) { return test.code != as_expected && !is_error(test); }
+
+static std::string system_out(const std::string& text) {
+  std::string xml;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) xml += xml_text(line) + '\n';
+  return xml.empty() ? "" : "    <system-out>" + xml + "</system-out>\n";
+}
 
 std::string junit_report(const std::string& suite, const std::vector<TestCase>& tests) {
   const std::string name = xml_text(suite);
@@ -26,7 +34,7 @@ std::string junit_report(const std::string& suite, const std::vector<TestCase>& 
     }
     const std::string kind = is_error(test) ? "error" : "failure";
     xml += ">\n    <" + kind + " message=\"" + xml_text(test.message) + "\">" + xml_text(test.command) + "</" + kind +
-           ">\n  </testcase>\n";
+           ">\n" + system_out(test.timeline) + "  </testcase>\n";
   }
   return xml + "</testsuite>\n";
 }

@@ -15,6 +15,7 @@ struct TestCase {
   std::string message = {};     ///< why it did not pass
   std::string command = {};     ///< a command line that shows the same again; may be empty
   bool lacks_memory = false;    ///< it has no verdict for this reason, which is an error too
+  std::string timeline = {};    ///< the events before the failure, one per line
 };
 
 /// `suite` is the name of the whole, such as "faultline run".
