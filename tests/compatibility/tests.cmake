@@ -13,3 +13,8 @@ foreach(part unchanged stored interface machines mpi programs self_check)
   set_tests_properties(compatibility_${part} PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77
     ENVIRONMENT "${project_environment}")
 endforeach()
+
+if(FAULTLINE_MPI)
+  add_test(NAME compatibility_declarations COMMAND ${CMAKE_CURRENT_LIST_DIR}/declarations.py ${PROJECT_BINARY_DIR})
+  set_tests_properties(compatibility_declarations PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
+endif()

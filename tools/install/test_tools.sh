@@ -6,6 +6,7 @@ test_packages=(
   "${lint_packages[@]}"                                                  # the tests of tools/lint
   procps python3-fastjsonschema python3-pip ca-certificates
   python3-pandas                                                         # docs/guide/results.md
+  python3-clang-19 libclang-19-dev                                       # tests/compatibility/declarations.py
   mkdocs                                                                 # tools/manual/site
   iproute2 iptables                                                      # tools/cluster
   chromium zsh fish                                                      # the page, and completion
