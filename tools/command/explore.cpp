@@ -29,6 +29,7 @@
 #include "tools/report/report.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/save_scenario.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -163,9 +164,8 @@ int Explore::run(Console& console) {
     return bad_input;
   }
   const Loaded& scenario = std::get<Loaded>(loaded);
-  if (!scenario.scenario.machines.empty() ||
-      std::ranges::any_of(program_files(scenario.scenario), nodes::runs_on_machine)) {
-    print_problems({refusal_of_machines(scenario, "whose states explore cannot copy; use `faultline fuzz`")}, console);
+  if (const std::string& why = view_of(scenario.scenario).why_not_explorable; !why.empty()) {
+    print_problems({{scenario.file, 0, 0, {}, why}}, console);
     return bad_input;
   }
   warn_of_scenario(scenario, console);

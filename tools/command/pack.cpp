@@ -9,10 +9,10 @@
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/machines/host_facts.hpp"
-#include "tools/machines/machine_programs.hpp"
 #include "tools/machines/machines_report.hpp"
 #include "tools/pack/packed_failure.hpp"
 #include "tools/report/json_version.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -48,7 +48,7 @@ class PackCommand final : public Command {
       return bad_input;
     }
     const Loaded& loaded = std::get<Loaded>(read);
-    require(has_real_programs(loaded.scenario),
+    require(view_of(loaded.scenario).depends_on_host,
             loaded.file + " runs no Linux binary; share the file itself, with any WebAssembly program that it names");
     require(loaded.scenario.host.snapshot.empty(), loaded.file + " is already packed; share its archive");
     warn_of_changed_host(loaded.scenario, console);

@@ -23,6 +23,7 @@
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/sweep_report.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/run/values.hpp"
 #include "tools/sweep/sweep_output.hpp"
 #include "tools/sweep/sweep_results.hpp"
@@ -180,7 +181,7 @@ void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Co
       console.show_progress(progress_text(made, sweep.runs() - done.size(), took.count()));
     };
   std::optional<LeftoversOfMachines> leftovers;
-  if (has_real_programs(sweep.combinations.front().loaded.scenario)) leftovers.emplace();
+  if (view_of(sweep.combinations.front().loaded.scenario).depends_on_host) leftovers.emplace();
   try {
     make_missing_runs(sweep, done, options);
   } catch (const std::runtime_error&) {  // the exception of a worker has lost its type

@@ -5,13 +5,12 @@
 
 #include "nodes/mark_line.hpp"
 #include "tools/load/programs.hpp"
-#include "tools/machines/machine_programs.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 
 void add_marks_of_programs(const Scenario& scenario, TriedByCampaign& tried) {
-  const auto files = scenario.machines.empty() ? program_files(scenario) : files_of_machine_programs(scenario);
-  for (const std::string& file : files) {
+  for (const std::string& file : view_of(scenario).program_files(scenario)) {
     const std::ifstream in(file, std::ios::binary);
     if (!in) throw ProgramChanged("the program " + file + " cannot be read any more");
     std::ostringstream bytes;

@@ -13,6 +13,7 @@
 #include "sim/core/json.hpp"
 #include "sim/core/words.hpp"
 #include "tools/machines/machine_programs.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -40,7 +41,7 @@ constexpr std::string_view program_has_changed =
     "a program of the scenario has changed while it ran, so there is no verdict: ";
 
 [[noreturn]] void throw_program_changed(const Scenario& s) {
-  const std::vector<std::string> files = s.machines.empty() ? program_files(s) : files_of_machine_programs(s);
+  const std::vector<std::string> files = view_of(s).program_files(s);
   throw ProgramChanged(std::string(program_has_changed) + enumerate(files));
 }
 

@@ -206,9 +206,12 @@ std::vector<Problem> find_missing_inputs(const Loaded& loaded) {
   return problems;
 }
 
-Problem refusal_of_machines(const Loaded& loaded, const std::string& why) {
-  const std::string what = loaded.scenario.machines.empty() ? "native programs, " : "machines, ";
-  return {loaded.file, 0, 0, {}, "it has " + what + why};
+bool changes_machines(const Loaded& asked) {
+  if (asked.scenario.machines.empty()) return false;
+  const auto read = load(asked.file);
+  const auto* const stored = std::get_if<Loaded>(&read);
+  return !stored || stored->scenario.machines != asked.scenario.machines ||
+         stored->scenario.host != asked.scenario.host;
 }
 
 }  // namespace faultline::tools

@@ -19,8 +19,7 @@ std::variant<Loaded, std::vector<Problem>> load_with_inputs(const std::string& f
 std::variant<Loaded, std::vector<Problem>> load_without_running(const std::string& file,
                                                                 const std::vector<std::string>& sets);
 
-/// The problem of a command that cannot work with the machines or the native programs of the scenario.
-/// `why` ends the sentence.
-Problem refusal_of_machines(const Loaded&, const std::string& why);
+/// Do the machines differ from those in the scenario's file? They are no sandbox, so `serve` refuses that.
+bool changes_machines(const Loaded& asked);
 
 }  // namespace faultline::tools

@@ -16,6 +16,7 @@
 #include "tools/load/scenario_warnings.hpp"
 #include "tools/machines/machine_inputs.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -30,8 +31,8 @@ std::variant<Loaded, std::vector<Problem>> load_without_machines(const std::stri
                                                                  const std::vector<std::string>& sets) {
   auto read = load(file, sets);
   const auto* loaded = std::get_if<Loaded>(&read);
-  if (!loaded || loaded->scenario.machines.empty()) return read;
-  return std::vector{refusal_of_machines(*loaded, "which run only in simulated time; use `faultline run`")};
+  if (!loaded || view_of(loaded->scenario).why_not_on_ranks.empty()) return read;
+  return std::vector{Problem{loaded->file, 0, 0, {}, view_of(loaded->scenario).why_not_on_ranks}};
 }
 
 /// Reads the scenario, and refuses one with a schedule, because ranks make a schedule of their own.

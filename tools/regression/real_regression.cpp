@@ -14,12 +14,12 @@
 #include "tools/command_line/interrupt.hpp"
 #include "tools/load/programs.hpp"
 #include "tools/machines/machine_inputs.hpp"
-#include "tools/machines/machine_programs.hpp"
 #include "tools/regression/changed_inputs.hpp"
 #include "tools/regression/nearby_runs.hpp"
 #include "tools/regression/regression.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -283,7 +283,7 @@ Scenario with_regression_baseline(Scenario scenario, std::chrono::milliseconds s
 
 RegressionReport check_regression(const RunArguments& arguments, const Loaded& loaded, RunResult& result,
                                   const Console& console) {
-  if (!has_real_programs(loaded.scenario) || !loaded.scenario.schedule.empty())
+  if (!view_of(loaded.scenario).depends_on_host || !loaded.scenario.schedule.empty())
     return {.text = judge_saved_failure(loaded, result, &Interrupt::asked())};
   return RealRegression(arguments, loaded, result, console).check();
 }

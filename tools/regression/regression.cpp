@@ -8,7 +8,7 @@
 #include "sim/core/words.hpp"
 #include "tools/cli.hpp"
 #include "tools/guard/crash_guard.hpp"
-#include "tools/machines/machine_programs.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 
@@ -174,7 +174,8 @@ static std::optional<std::string> judge_longer_runs(const Loaded& loaded, RunRes
   const Scenario& s = loaded.scenario;
   const Duration length = s.until.time_since_epoch();
   if (length > year) return std::nullopt;
-  const Duration wanted = has_real_programs(s) ? 2 * length : std::max<Duration>(10 * length, std::chrono::minutes(1));
+  const SystemView& view = view_of(s);
+  const Duration wanted = std::max(view.extension_factor * length, view.shortest_extension);
   ScenarioRunOptions options;
   options.seed = result.seed;
   options.stop = stop;

@@ -8,6 +8,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/limits.hpp"
 #include "tools/report/measured_text.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -101,14 +102,13 @@ void print_unanswered(const Measurements& m, const MachineNames& machines, const
     if (!is_unknown && !is_late) continue;
     if (++count > most) continue;
     const std::string request = o.text.empty() ? m.kinds[o.kind] : value_in_words(o.text);
-    const std::string client = machines.put_into("process " + std::to_string(index(o.client)));
+    const std::string client = machines.find(o.client).value_or("process " + std::to_string(index(o.client)));
     print_wrapped(std::string(is_unknown ? "unknown: " : "still open: ") + request + " of " + client + ", asked at " +
                       rounded(o.due + o.waited),
                   Style::Plain, console);
   }
-  // An error of a real server is an answer, and may still leave the outcome unknown.
-  const char* const rest = machines.empty() ? " more without an answer\n" : " more whose outcome is not known\n";
-  if (count > most) console.out << "  and " << grouped(count - most) << rest;
+  if (count > most)
+    console.out << "  and " << grouped(count - most) << " more " << view_of(machines).unanswered << '\n';
 }
 
 /// Adds "latency_ns", and in "at_least" the names of the percentiles that are lower bounds.

@@ -16,6 +16,7 @@
 #include "tools/report/json_document.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -54,7 +55,7 @@ std::string cause_text(const RunResult& result, const Outage& outage) {
 std::string outage_text(const RunResult& result, const Outage& outage) {
   const MachineNames& machines = result.machine_names;
   std::string who = "all clients";
-  if (outage.client) who = machines.empty() ? "client of " + process_name(*outage.client) : machines.of(*outage.client);
+  if (outage.client) who = machines.find(*outage.client).value_or("client of " + process_name(*outage.client));
   return who + ": no answer for " + rounded(outage.length()) + " from " + rounded(outage.from) +
          (outage.to < result.measured->end ? "" : ", to the end") + machines.put_into(cause_text(result, outage));
 }
@@ -112,14 +113,14 @@ void print_outages(const RunResult& result, const Console& console) {
 std::string term_text(const Leadership& l) { return l.term ? "term " + std::to_string(*l.term) : ""; }
 
 void print_leaders(const Measurements& m, const MachineNames& machines, const Console& console) {
-  if ((!m.knows_leaders || !machines.empty()) && m.leaderships.empty()) return;
+  if ((!m.knows_leaders || !view_of(machines).has_port) && m.leaderships.empty()) return;
   console.heading("Leaders");
   if (m.leaderships.empty()) console.out << "  no process became leader\n";
   constexpr std::size_t most = 6;
   const std::size_t skipped = m.leaderships.size() > most ? m.leaderships.size() - most : 0;
   if (skipped > 0) {
     const auto longest = std::ranges::max_element(m.leaderships, {}, [](const Leadership& l) { return l.to - l.from; });
-    console.out << "  " << grouped(m.leaderships.size()) << " times a " << (machines.empty() ? "process" : "machine")
+    console.out << "  " << grouped(m.leaderships.size()) << " times a " << view_of(machines).process
                 << " became leader, for at most " << rounded(longest->to - longest->from) << "; the last " << most
                 << ":\n";
   }
@@ -127,7 +128,10 @@ void print_leaders(const Measurements& m, const MachineNames& machines, const Co
   for (std::size_t i = skipped; i < m.leaderships.size(); ++i) {
     const Leadership& l = m.leaderships[i];
     const std::string to = l.to >= m.end ? "to the end" : "to " + rounded(l.to);
-    table.row({{machines.put_into(process_name(l.leader))}, {term_text(l)}, {"from " + rounded(l.from)}, {to}});
+    table.row({{machines.find(l.leader).value_or(process_name(l.leader))},
+               {term_text(l)},
+               {"from " + rounded(l.from)},
+               {to}});
   }
   table.print(console);
 }

@@ -13,6 +13,7 @@
 #include "tools/report/event_words.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/measurements.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
 
@@ -113,7 +114,7 @@ void print_findings(const Loaded& loaded, const RunResult& result, const Console
   std::vector<const Finding*> outermost, inner;
   for (const Finding& f : result.findings) (f.module.empty() ? outermost : inner).push_back(&f);
   const std::string port(loaded.deployment.main()->root().algorithm->port->name);
-  console.heading(result.machines.empty() ? "Properties of " + port : "Properties");
+  console.heading(view_of(result.machine_names).has_port ? "Properties of " + port : "Properties");
   print_properties(outermost, console);
   print_inner(inner, console);
   print_history_explanation(result, console);
@@ -134,7 +135,8 @@ std::string fault_rest(const nlohmann::ordered_json& fault) {
 /// The fault with the names of machines in its lists of processes.
 nlohmann::ordered_json with_names(nlohmann::ordered_json fault, const MachineNames& machines) {
   const auto name = [&](const auto& self, nlohmann::ordered_json& value) -> void {
-    if (value.is_number_unsigned()) value = machines.of(ProcessId{value.get<std::uint32_t>()});
+    if (value.is_number_unsigned())
+      if (const auto known = machines.find(ProcessId{value.get<std::uint32_t>()})) value = *known;
     if (value.is_array())
       for (auto& element : value) self(self, element);
   };
@@ -145,17 +147,16 @@ nlohmann::ordered_json with_names(nlohmann::ordered_json fault, const MachineNam
 
 void print_messages(const RunResult& result, const Console& console) {
   const RunCounts& c = result.counts;
-  const bool are_packets = !result.machines.empty();
-  console.heading(are_packets ? "Packets" : "Messages");
+  const SystemView& view = view_of(result.machine_names);
+  console.heading(view.traffic_heading);
   std::string line = grouped(c.sent) + " sent";
   if (result.measured && result.measured->between_regions)
     line += " (" + grouped(*result.measured->between_regions) + " between regions)";
   line += ", " + grouped(c.delivered) + " delivered";
-  const auto also = [&](std::uint64_t n, const char* what) {
+  const auto also = [&](std::uint64_t n, const std::string& what) {
     if (n) line += ", " + grouped(n) + " " + what;
   };
-  also(c.lost, "lost"), also(c.cut, "cut off"),
-      also(c.to_down, are_packets ? "to crashed machines" : "to crashed processes");
+  also(c.lost, "lost"), also(c.cut, "cut off"), also(c.to_down, "to crashed " + view.processes);
   also(c.queue_full, "dropped by full queues"), also(c.duplicated, "duplicated"), also(c.corrupted, "corrupted");
   also(c.withheld, "withheld by liars");
   const std::uint64_t gone = c.delivered + c.lost + c.cut + c.to_down + c.queue_full + c.withheld;
@@ -167,7 +168,7 @@ void print_messages(const RunResult& result, const Console& console) {
   for (std::size_t i = 0; i < std::min(most, messages.size()); ++i) {
     const MessageSum& m = messages[i];
     table.row({{grouped(m.sent), Style::Plain, true},
-               {are_packets ? readable(m.message) : m.message},
+               {view.message_name(m.message)},
                {bytes_text(m.bytes), Style::Plain, true}});
   }
   table.print(console);
@@ -240,15 +241,16 @@ static std::string nodes_text(const Scenario& s) {
   return counted(nodes, "node");
 }
 
-std::string processes_text(const Scenario& s) {
-  if (!s.machines.empty()) return machines_text(s);
+std::string processes_text(const Scenario& s) { return view_of(s).summary(s); }
+
+std::string protocol_summary(const Scenario& s) {
   return (find_workload(s.protocol.algorithm) ? nodes_text(s) : counted(s.processes.members(), "process")) + " of " +
          s.protocol.algorithm + twins_and_clients_text(s.processes);
 }
 
 std::string count_of_processes_text(const Scenario& s) {
   if (find_workload(s.protocol.algorithm)) return nodes_text(s) + twins_and_clients_text(s.processes);
-  return counted(s.processes.count, s.machines.empty() ? "process" : "machine");
+  return counted(s.processes.count, view_of(s).process);
 }
 
 void print_header(const Loaded& loaded, std::uint64_t seed, const Console& console) {
@@ -288,7 +290,7 @@ void print_faults(const RunResult& result, const Console& console) {
     Table::Cell effect{report.what + ": " + grouped(report.effects)};
     if (!report.began) effect = {"warning: never began: " + why_never_began(report), Style::Doubt};
     else if (report.effects == 0) effect = {"warning: did nothing (" + report.what + ": 0)", Style::Doubt};
-    const std::string rest = fault_rest(machines.empty() ? fault : with_names(fault, machines));
+    const std::string rest = fault_rest(with_names(fault, machines));
     table.row({{time, Style::Plain, true}, {fault.value("fault", "")}, {rest}, effect});
     if (report.began && report.effects == 0 && fault.value("fault", "") == "disk" && fault.value("slow", 1) > 1)
       has_idle_slow_disk = true;
@@ -307,7 +309,7 @@ void print_faults(const RunResult& result, const Console& console) {
     print_wrapped(R"("restart" is for a process that is down; "crash" with "for" stops a process and starts it again. )"
                   R"(With "every" and "in_turn": true, that is a rolling restart)",
                   Style::Doubt, console);
-  if (has_idle_slow_disk && machines.empty())
+  if (has_idle_slow_disk && view_of(machines).has_instant_disk)
     print_wrapped(
         "a slow disk multiplies the time of a store, which is 0 unless the scenario sets storage.write or "
         "storage.flush",
@@ -341,7 +343,7 @@ void print_details(const Loaded& loaded, const RunResult& result, const Console&
   if (open.requests)
     work += "; " + counted(open.requests, "request") + " unanswered, for " +
             approximate(std::chrono::duration<double>(result.facts.end - open.since).count());
-  if (result.machines.empty()) table.row({{"work", Style::Dim}, {work}});
+  if (view_of(result.machine_names).has_port) table.row({{"work", Style::Dim}, {work}});
   table.row({{"ended", Style::Dim}, {time_text(result.facts.end) + ", " + std::string(ending(result.ended))}});
   if (result.went_on_until)
     table.row({{"went on", Style::Dim},

@@ -10,6 +10,8 @@ namespace faultline::tools {
 std::string title_text(const Loaded&);
 /// "5 processes of LogStateMachine, 20 clients"
 std::string processes_text(const Scenario&);
+/// The same for a scenario that names an algorithm.
+std::string protocol_summary(const Scenario&);
 /// "25 processes" or "3 machines"; for a program for Maelstrom "3 nodes, 6 clients".
 std::string count_of_processes_text(const Scenario&);
 /// What is about to be run, in a line.

@@ -9,6 +9,7 @@
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/seed_runs.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -253,7 +254,7 @@ std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const Comm
   for (std::size_t i = 0; i < all.runs_with_effect.size(); ++i)
     report["faults"].push_back(
         {{"fault", ordered_json::parse(to_json(loaded.scenario.faults[i]))}, {"runs", all.runs_with_effect[i]}});
-  if (!all.gaps.empty() || !loaded.scenario.machines.empty()) report["gaps"] = all.gaps;
+  if (!all.gaps.empty() || view_of(loaded.scenario).depends_on_host) report["gaps"] = all.gaps;
   add_host_json(loaded.scenario, report);
   report["events"] = all.events, report["messages"] = all.messages;
   report["real_seconds"] = all.real_seconds;

@@ -6,6 +6,7 @@
 #include "tools/report/json_version.hpp"
 #include "tools/report/sweep_report.hpp"
 #include "tools/report/sweep_values.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -56,7 +57,7 @@ std::string sweep_json(const Sweep& sweep, const std::vector<SweepRow>& rows, co
   const std::vector<RunValue> values = values_of({}, sweep.messages);
   std::vector<std::size_t> measured;
   for (std::size_t i = 0; i < values.size(); ++i)
-    if (why_machines_lack(first.scenario, values[i].name).empty()) measured.push_back(i);
+    if (view_of(first.scenario).why_not_measured(first.scenario, values[i].name).empty()) measured.push_back(i);
   ordered_json combinations = ordered_json::array();
   std::uint64_t done = 0;
   for (std::size_t c = 0; c < sweep.combinations.size(); ++c) {

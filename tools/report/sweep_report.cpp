@@ -14,6 +14,7 @@
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/sweep_values.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/run/values.hpp"
 
 namespace faultline::tools {
@@ -185,9 +186,9 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
   for (const std::size_t i : shown)
     if (statistic == SweepStatistic::Maximum && values[i].better == Better::Higher)
       console.out << "For " << values[i].name << " that is the best seed; --json also has the least value.\n";
+  const Scenario& first = sweep.combinations.front().loaded.scenario;
   for (const std::size_t i : shown)
-    if (const std::string why = why_machines_lack(sweep.combinations.front().loaded.scenario, values[i].name);
-        !why.empty())
+    if (const std::string why = view_of(first).why_not_measured(first, values[i].name); !why.empty())
       print_wrapped(why, Style::Doubt, console);
   if (has_bound)
     console.out << "A value after > is a lower bound, because requests or messages had not arrived at the end.\n";

@@ -1,11 +1,8 @@
 #include "tools/report/sweep_values.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <limits>
-
-#include "check/history/run_rules.hpp"
 
 namespace faultline::tools {
 
@@ -38,23 +35,6 @@ ValueOverRuns value_over_runs(std::span<const SweepRow> rows, std::size_t value,
   all.is_median_lower_bound = std::isfinite(all.quartiles.middle) &&
                               quartiles_of(std::move(with_bounds_as_worst)).middle != all.quartiles.middle;
   return all;
-}
-
-std::string why_machines_lack(const Scenario& scenario, const std::string& name) {
-  constexpr std::array of_packets_and_faults{"messages", "between_regions", "work_between_regions", "lost",
-                                             "traffic",  "skipped_faults",  "idle_faults"};
-  constexpr std::array of_history{"latency_p50", "latency_p99", "latency_max", "outage",  "downtime",
-                                  "succeeded",   "failed",      "refused",     "unknown", "open"};
-  if (scenario.machines.empty() || std::ranges::count(of_packets_and_faults, name) > 0) return "";
-  if (std::ranges::count(values_of({}), name, &RunValue::name) == 0) return "";
-  const bool has_history = !history::rules_of_run(scenario).model.empty();
-  const bool has_leader = std::ranges::any_of(scenario.machines, [](const auto& g) { return !g.leader.empty(); });
-  std::string why = " for machines";
-  if (std::ranges::count(of_history, name) > 0)
-    why = has_history ? "" : R"(, because no group of machines has the key "workload" or "history")";
-  else if (name == "leaderships" || name == "without_leader")
-    why = has_leader ? "" : R"(, because no group of machines has the key "leader")";
-  return why.empty() ? "" : name + " is not measured" + why + ".";
 }
 
 }  // namespace faultline::tools

@@ -37,6 +37,7 @@
 #include "tools/machines/machine_programs.hpp"
 #include "tools/run/extend.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -99,10 +100,11 @@ class NameCheck {
 
   void history_rules() {
     const auto is_in_machines = [](const Problem& p) { return p.pointer.starts_with("/machines"); };
-    if (loaded_.scenario.machines.empty() || std::ranges::any_of(problems_, is_in_machines)) return;
-    const auto document = std::get<json_text::Document>(json_text::parse(loaded_.text));
-    for (const HistoryRulesProblem& wrong : find_wrong_history_rules(loaded_.scenario))
+    if (std::ranges::any_of(problems_, is_in_machines)) return;
+    for (const HistoryRulesProblem& wrong : find_wrong_history_rules(loaded_.scenario)) {
+      const auto document = std::get<json_text::Document>(json_text::parse(loaded_.text));
       problem(json_text::resolve(document, wrong.pointer).value.pointer(), wrong.message);
+    }
   }
 
   void message_types() {
@@ -257,10 +259,10 @@ static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, con
     follow_moved_project(read.scenario.host, project_directory_of(read.scenario));
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
-  if (problems.empty() && needs.machines && has_real_programs(loaded.scenario))
+  if (problems.empty() && needs.machines && view_of(loaded.scenario).depends_on_host)
     if (const auto why = nodes::Machine::why_impossible()) problems.push_back({file, 0, 0, {}, *why});
   if (problems.empty() && needs.inputs) problems = find_missing_inputs(loaded);
-  if (problems.empty() && !loaded.scenario.machines.empty())  // a trace keeps the text, but not the name of the file
+  if (problems.empty() && view_of(loaded.scenario).depends_on_host)  // a trace does not keep the name of the file
     loaded.text = with_absolute_folders(loaded.text, {{file, loaded.text}});
   if (problems.empty()) return loaded;
   for (Problem& p : problems)  // a message that quotes a name does not show an invisible character in it

@@ -10,8 +10,8 @@
 #include "nodes/machines/cannot_start.hpp"
 #include "tools/cli.hpp"
 #include "tools/machines/machine_inputs.hpp"
-#include "tools/machines/machine_programs.hpp"
 #include "tools/run/costly_defaults.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/live_names.hpp"
 
 namespace faultline::tools {
@@ -39,8 +39,8 @@ class RunWatcher final : public Sink, public Observer {
     if (!wants_measurements(options, scenario)) return;
     recorder_.emplace(scenario, deployment);
     message_names_.emplace();
-    if (!scenario.machines.empty()) machines_.emplace(scenario);
-    if (!has_real_programs(scenario)) queues_.emplace();
+    if (view_of(scenario).notes_are_log_lines) machines_.emplace(scenario);
+    if (view_of(scenario).has_event_queues) queues_.emplace();
   }
 
   void watch(const Simulator& run) {

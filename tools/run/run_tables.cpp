@@ -7,6 +7,7 @@
 #include "sim/core/safe_text.hpp"
 #include "sim/scenario/limits.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -17,10 +18,10 @@ std::string word_for_outcome(OperationResult result) {
   return std::string(Limits::results[static_cast<std::size_t>(result)]);
 }
 
-/// The cells from due_ms to unanswered_ms. A machine makes a request that is refused; a simulated client does not.
-std::string time_cells_of(const ClientOperation& o, Time end_of_run, bool is_of_machine) {
+/// The cells from due_ms to unanswered_ms.
+std::string time_cells_of(const ClientOperation& o, Time end_of_run, const SystemView& view) {
   const auto cell = [](bool exists, Duration time) { return exists ? faultline::milliseconds(time) : ""; };
-  const bool has_started = is_of_machine || o.result != OperationResult::Refused;
+  const bool has_started = !view.has_port || o.result != OperationResult::Refused;
   const bool has_ended = o.is_answered() || o.result == OperationResult::Unknown;
   return faultline::milliseconds(o.due.time_since_epoch()) + ',' +
          cell(has_started, (o.due + o.waited).time_since_epoch()) + ',' + cell(has_ended, o.ended.time_since_epoch()) +
@@ -39,9 +40,9 @@ std::string operations_csv(const Measurements& m, const MachineNames& machines) 
   std::ranges::stable_sort(in_order, {}, &ClientOperation::due);
   std::string text = "client,region,operation,outcome,due_ms,start_ms,end_ms,latency_ms,unanswered_ms\n";
   for (const ClientOperation* o : in_order) {
-    text += machines.empty() ? std::to_string(index(o->client)) : csv_cell(machines.of(o->client));
+    text += csv_cell(machines.find(o->client).value_or(std::to_string(index(o->client))));
     text += ',' + region_of[o->client] + ',' + csv_cell(m.kinds[o->kind]) + ',' + word_for_outcome(o->result) + ',';
-    text += time_cells_of(*o, m.end, !machines.empty()) + '\n';
+    text += time_cells_of(*o, m.end, view_of(machines)) + '\n';
   }
   return text;
 }

@@ -12,6 +12,7 @@
 #include "tools/command_line/options.hpp"
 #include "tools/guard/crash_guard.hpp"
 #include "tools/load/read_text.hpp"
+#include "tools/machines/machine_inputs.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/serve/scenario_entry.hpp"
 
@@ -45,15 +46,6 @@ ordered_json problems_json(const std::vector<Problem>& problems, const std::stri
                     {"message", is_here ? p.message : to_string(p)}});
   }
   return {{"problems", list}};
-}
-
-/// Machines are no sandbox, so they must be as the file in the folder has them.
-bool changes_machines(const Loaded& asked) {
-  if (asked.scenario.machines.empty()) return false;
-  const auto read = load(asked.file);
-  const auto* const stored = std::get_if<Loaded>(&read);
-  return !stored || stored->scenario.machines != asked.scenario.machines ||
-         stored->scenario.host != asked.scenario.host;
 }
 
 /// The work of a worker: makes the run that `task` asks for. Returns the run as its page has it, or why there is none.

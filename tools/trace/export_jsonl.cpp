@@ -9,8 +9,7 @@ namespace faultline {
 namespace {
 
 void write_machine_of_record(const Record& r, const TraceText& text, std::ostream& out) {
-  if (r.process != nobody && !text.machines().empty())
-    out << R"(,"machine":)" << json_string(text.machines().of(r.process));
+  if (const auto name = text.machines().find(r.process)) out << R"(,"machine":)" << json_string(*name);
 }
 
 void write_number_and_reason(const Record& r, std::ostream& out) {
@@ -74,7 +73,8 @@ void export_jsonl(const Trace& trace, const Names& live, std::ostream& out) {
   out << R"({"format":)" << trace_format << R"(,"tool":)" << json_string(trace.header.tool);
   if (trace.format != trace_format) out << R"(,"migrated_from":)" << trace.format;
   if (trace.missing) out << R"(,"missing":)" << json_string(*trace.missing);
-  if (!text.machines().empty()) out << R"(,"machines":)" << nlohmann::json(text.machines().all()).dump();
+  if (const auto& names = text.machines().all(); !names.empty())
+    out << R"(,"machines":)" << nlohmann::json(names).dump();
   out << R"(,"seed":)" << trace.header.seed << R"(,"scenario":)";
   const std::string scenario = json_text::plain(trace.header.scenario);
   out << (is_json(scenario) ? nlohmann::ordered_json::parse(scenario).dump() : json_string(scenario));

@@ -2,6 +2,7 @@
 #include <ostream>
 #include <set>
 
+#include "tools/run/system_view.hpp"
 #include "tools/trace/export.hpp"
 #include "tools/trace/text.hpp"
 
@@ -82,7 +83,7 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
   std::set<ProcessId> processes;
   std::size_t drawable = 0, hidden = 0;
   for (const Record& r : trace.records) {
-    const bool is_logged = r.kind == Kind::Note && !text.machines().empty();
+    const bool is_logged = r.kind == Kind::Note && view_of(text.machines()).notes_are_log_lines;
     if (is_logged || (is_message(r) && is_routine_of_machine(text.content(r)))) {
       ++hidden;
       continue;
@@ -95,9 +96,10 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
   if (processes.empty()) processes.insert(ProcessId{0});
 
   out << "sequenceDiagram\n";
-  for (const ProcessId p : processes)
-    out << "    participant " << process_text(p) << (text.machines().empty() ? "" : " as " + text.machines().of(p))
-        << '\n';
+  for (const ProcessId p : processes) {
+    const auto name = text.machines().find(p);
+    out << "    participant " << process_text(p) << (name ? " as " + *name : "") << '\n';
+  }
   std::string all = process_text(*processes.begin());
   if (processes.size() > 1) all += ',' + process_text(*processes.rbegin());
   for (const Record* row : rows) {

@@ -70,9 +70,11 @@ MachineNames MachineNames::in_text(const std::string& scenario) {
   return MachineNames(read);
 }
 
-std::string MachineNames::of(ProcessId p) const {
-  return index(p) < names_.size() ? names_[index(p)] : process_text(p);
+std::optional<std::string> MachineNames::find(ProcessId p) const {
+  return index(p) < names_.size() ? std::optional(names_[index(p)]) : std::nullopt;
 }
+
+std::string MachineNames::of(ProcessId p) const { return find(p).value_or(process_text(p)); }
 
 std::string MachineNames::put_into(const std::string& sentence) const {
   if (names_.empty()) return sentence;

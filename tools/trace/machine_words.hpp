@@ -20,6 +20,7 @@ class MachineNames {
 
   bool empty() const { return names_.empty(); }
   const std::vector<std::string>& all() const { return names_; }
+  std::optional<std::string> find(ProcessId) const;
   /// Such as "etcd2". It is "p2" for a process that is no machine.
   std::string of(ProcessId) const;
   /// Turns "process 2" into "etcd2", and "processes 0 and 1" into "etcd0 and etcd1". Text in quotes stays.

@@ -312,8 +312,7 @@ const Record& TraceText::content(const Record& record) const {
 std::string TraceText::label(const Record& record, std::size_t width) const {
   const Record& r = content(record);
   if (r.type == 0 && r.body.empty()) return {};
-  if (const auto packet = machines_.empty() ? std::nullopt : packet_of(r))
-    return labelled(type(r.type), *packet, width);
+  if (const auto packet = packet_of(r)) return labelled(type(r.type), *packet, width);
   return labelled(type(r.type), body_json(r), width);
 }
 
