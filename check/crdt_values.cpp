@@ -1,6 +1,7 @@
 #include "check/crdt_values.hpp"
 
 #include "check/goals.hpp"
+#include "check/update_numbers.hpp"
 
 namespace faultline::crdt {
 namespace {
@@ -86,8 +87,8 @@ bool ValueJudge::choose_model(const Observation& o, const Payload& value) {
 /// A process that has lost its state counts its updates again. All replicas then take two updates for one.
 bool ValueJudge::gives_number_twice(const Observation& o, std::uint64_t number) {
   Client& client = clients_[index(o.process)];
-  if (!client.may_lack_own || client.waiting.empty() || number == 0 || number > client.updates.last()) return false;
-  if (number == client.updates.last() && client.waiting.back().at != o.at) return false;  // it may be a merge
+  if (!client.may_lack_own || client.waiting.empty()) return false;
+  if (!reuses_update_number(number, client.updates.last(), client.waiting.back().at != o.at)) return false;
   if (is_forgotten(client, number)) return true;
   is_over_ = true;
   tally_.judged("VALUE");

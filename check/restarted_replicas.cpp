@@ -1,6 +1,7 @@
 #include "check/restarted_replicas.hpp"
 
 #include <algorithm>
+#include "check/update_numbers.hpp"
 
 namespace faultline::crdt {
 namespace {
@@ -62,9 +63,7 @@ void RestartedReplicas::changed(ProcessId p, const VersionVector& now, const Ver
   OwnUpdates& own = *replica.own;
   const std::uint64_t number = number_of(now, p);
   if (number >= own.count) own = {.old = 0, .count = own.count};
-  if (!own.lacking_since || number == 0) return;
-  // With the last old number and with new updates of others, it is a merge that comes before the answer.
-  if (number < own.old || (number == own.old && includes(before, now))) own.seems_reused = true;
+  if (own.lacking_since && reuses_update_number(number, own.old, !includes(before, now))) own.seems_reused = true;
 }
 
 void RestartedReplicas::ask_copy(ProcessId p, const Process& process, const VersionVector& seen, const RunFacts& run) {

@@ -1,10 +1,9 @@
 // origins.hpp: how a search found each state first. It needs this only to find the way to a wrong state again.
 #pragma once
 #include <cstdint>
-#include <cstdio>
 #include <functional>
-#include <memory>
 #include <vector>
+#include "explore/visited.hpp"
 
 namespace faultline {
 
@@ -30,16 +29,13 @@ class Origins {
   std::uint64_t memory() const { return newest_.size() * sizeof(Origin); }
 
  private:
-  struct Close {
-    void operator()(std::FILE* file) const { (void)std::fclose(file); }
-  };
   void write_out();
   void read(std::uint64_t first, Origin* to, std::size_t count) const;
 
   std::size_t most_in_memory_, next_write_ = most_in_memory_;
   std::vector<Origin> newest_;
   std::uint64_t in_file_ = 0;
-  std::unique_ptr<std::FILE, Close> file_;
+  UniqueFile file_;
 };
 
 }  // namespace faultline

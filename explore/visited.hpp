@@ -16,6 +16,11 @@
 
 namespace faultline {
 
+struct FileCloser {
+  void operator()(std::FILE* file) const { (void)std::fclose(file); }
+};
+using UniqueFile = std::unique_ptr<std::FILE, FileCloser>;
+
 /// A file that is written or read from its beginning to its end. Each function throws std::runtime_error if that fails.
 class SavedFile {
  public:
@@ -43,12 +48,9 @@ class SavedFile {
   void close();
 
  private:
-  struct Close {
-    void operator()(std::FILE* file) const { std::fclose(file); }
-  };
   [[noreturn]] void fail(const char* what) const;
   const std::string path_;
-  std::unique_ptr<std::FILE, Close> file_;
+  UniqueFile file_;
 };
 
 /// A set of 64-bit fingerprints. Each takes between 11 and 16 bytes.

@@ -10,6 +10,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "sim/scenario/request_text.hpp"
 #include "tools/page/page.hpp"
 
 namespace faultline::tools {
@@ -20,19 +21,6 @@ extern const char* const page_script;
 extern const char* const page_script_sha256;
 
 namespace {
-
-std::string base64(std::string_view bytes) {
-  constexpr std::string_view digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  std::string text((bytes.size() + 2) / 3 * 4, '=');
-  for (std::size_t i = 0; i < bytes.size(); i += 3) {
-    std::uint32_t group = 0;
-    for (std::size_t k = 0; k < 3; ++k)
-      group = group << 8 | (i + k < bytes.size() ? static_cast<unsigned char>(bytes[i + k]) : 0u);
-    for (std::size_t k = 0; k < 4 && i + k <= bytes.size(); ++k)
-      text[i / 3 * 4 + k] = digits[group >> (18 - 6 * k) & 63];
-  }
-  return text;
-}
 
 std::string from_hexadecimal(std::string_view digits) {
   std::string bytes;
@@ -95,7 +83,7 @@ void PagePacker::add(std::string_view json) { compress(json, Z_NO_FLUSH); }
 
 std::string PagePacker::finish() {
   compress("", Z_FINISH);
-  return base64(packed_);
+  return request_text::to_base64(packed_);
 }
 
 void PagePacker::compress(std::string_view json, int flush) {
@@ -123,7 +111,7 @@ std::string page_of(const std::string& title, const std::vector<PageRun>& runs, 
   if (runs.size() > 1) data += block("list", pack_for_page(list_json(runs)));
   if (!server.empty()) data += block("server", pack_for_page(server));
   return fill_in(page_template, {{"TITLE", harmless(runs.size() == 1 ? runs.front().name : title)},
-                                 {"ALLOWED", base64(from_hexadecimal(page_script_sha256))},
+                                 {"ALLOWED", request_text::to_base64(from_hexadecimal(page_script_sha256))},
                                  {"CONNECT", server.empty() ? "" : " connect-src 'self';"},
                                  {"STYLE", page_style},
                                  {"SCRIPT", page_script},

@@ -162,10 +162,7 @@ class LostMessages {
   std::optional<Note> find_dead_end(const Carriers& carriers, const std::vector<std::size_t>& witnesses) const {
     std::optional<Note> of_crash;
     for (const std::size_t witness : witnesses) {
-      const PastEvent& input = q_.at(q_.run.past.input_of(witness));
-      const bool is_told = input.kind == Kind::Deliver && input.cause;
-      const ProcessId source = is_told ? input.peer : q_.at(witness).process;
-      const std::size_t by = is_told ? *input.cause : witness;
+      const auto [source, by] = actors_of({witness}).back();  // the sender of its input, if it has one
       for (const auto& [value, all] : carriers) {
         std::map<std::string, std::vector<const FollowedMessage*>> by_type;
         for (const FollowedMessage* m : all) by_type[content(*m).type].push_back(m);
