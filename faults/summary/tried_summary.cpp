@@ -4,7 +4,7 @@
 #include <set>
 #include <tuple>
 
-#include "faults/machine_stalls.hpp"
+#include "faults/machines/stalls.hpp"
 #include "sim/fault/kill.hpp"
 
 namespace faultline {
@@ -21,32 +21,7 @@ bool is_in_algorithm(const MarkSite& site, const Algorithm& algorithm) {
   return ("::" + std::string(site.function)).find(scope) != std::string::npos;
 }
 
-/// "n::Raft::" and "on" of "n::Raft::on".
-std::pair<std::string_view, std::string_view> scope_and_function_of(const MarkSite& site) {
-  const std::size_t name = site.function.rfind(':') + 1;  // npos + 1 is 0
-  return {site.function.substr(0, name), site.function.substr(name)};
-}
-
-/// Does an algorithm of the catalog have the same mark, in a function with the same name?
-bool is_copy_of_known_mark(const MarkSite& site) {
-  return std::ranges::any_of(known_marks(), [&](const MarkSite* other) {
-    if (other->kind != site.kind || other->name != site.name) return false;
-    if (scope_and_function_of(*other).second != scope_and_function_of(site).second) return false;
-    return std::ranges::any_of(catalog().all_algorithms(),
-                               [&](const Algorithm* algorithm) { return is_in_algorithm(*other, *algorithm); });
-  });
-}
-
-bool has_reached_scope_of(const MarkSite& site, const TriedByCampaign& tried) {
-  for (const auto& [position, runs] : tried.marks)
-    if (runs.with > 0 && scope_and_function_of(*known_marks()[position]).first == scope_and_function_of(site).first)
-      return true;
-  return false;
-}
-
-/// A mark that is in no algorithm of the catalog may be called by any of them, so it concerns each campaign. But the
-/// marks of a copy of an algorithm concern only a campaign that has reached one of them. The name of a function does
-/// not tell other algorithms outside the catalog from helpers, so their marks stay listed.
+/// A mark that is in no algorithm of the catalog may be called by any of them, so it concerns each campaign.
 bool concerns_campaign(const MarkSite& site, const TriedByCampaign& tried) {
   bool is_in_other = false;
   for (const Algorithm* algorithm : catalog().all_algorithms()) {
@@ -54,8 +29,7 @@ bool concerns_campaign(const MarkSite& site, const TriedByCampaign& tried) {
     if (tried.algorithms.contains(algorithm->id)) return true;
     is_in_other = true;
   }
-  if (is_in_other) return false;
-  return !is_copy_of_known_mark(site) || has_reached_scope_of(site, tried);
+  return !is_in_other;
 }
 
 std::vector<TriedSummary::MarkRow> summarize_marks(const TriedByCampaign& tried) {

@@ -4,16 +4,6 @@
 
 #include "tests/tools/marked_broadcast.hpp"
 
-namespace faultline {
-
-/// It is linked, but in no catalog.
-struct UnlistedMarkedCopy {
-  using Port = BestEffortBroadcast;
-  [[gnu::used]] static void mark(Context& p) { p.sometimes<"the system is huge">(); }
-};
-
-}  // namespace faultline
-
 namespace faultline::command {
 namespace {
 
@@ -80,13 +70,6 @@ TEST_CASE("\"no failure\" comes with what no run has done", "[marks]") {
   CHECK_THAT(text, Contains("never sent MarkedBroadcast::Rare") && Contains("no effect /faults/1: "));
   CHECK_THAT(text.substr(text.find("in no plan")), Contains(" lie") && !Contains("pause") && !Contains("heal"));
   CHECK_THAT(text, !Contains("/faults/0") && !Contains("another process") && Catch::EndsWith("no failure "));
-}
-
-TEST_CASE("a campaign does not list the marks of a copy of an algorithm that it does not run", "[marks]") {
-  REQUIRE(std::ranges::any_of(
-      known_marks(), [](const MarkSite* site) { return site->function.ends_with("UnlistedMarkedCopy::mark"); }));
-  CHECK_THAT(fuzz_marked({"--json", "--jobs", "1"}).out,
-             Contains("the system is huge") && Contains("a free function is called") && !Contains("tried_test.cpp"));
 }
 
 TEST_CASE("a campaign for marks that the protocol does not have proves nothing", "[marks]") {
