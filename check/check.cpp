@@ -140,7 +140,7 @@ std::vector<Finding> Tally::findings(std::string_view name, std::span<const Prop
   for (const auto& [check, _] : entries_) {
     bool promised = false;
     for (const Finding& f : all) promised = promised || f.check == check;
-    if (!promised) throw std::invalid_argument(unknown_property(check, name, properties));
+    if (!promised) throw UnknownProperty(unknown_property(check, name, properties));
   }
   return all;
 }

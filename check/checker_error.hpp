@@ -16,7 +16,7 @@ struct CheckerError : std::runtime_error {
 [[noreturn]] void blame_checker(std::string_view port, const Observation* event);
 /// The same with other words for the moment, such as "in its constructor".
 [[noreturn]] void blame_checker_when(std::string_view port, const std::string& when);
-/// Is it the message of a CheckerError? Only the message of an exception leaves a worker process.
+/// Deprecated, and defined in compat/: catch CheckerError instead.
 bool tells_of_checker_error(std::string_view message);
 
 }  // namespace faultline

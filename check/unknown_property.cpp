@@ -4,19 +4,13 @@
 
 namespace faultline {
 
-static constexpr std::string_view judges_unknown_property = " judges the unknown property ";
-
 std::string unknown_property(std::string_view check, std::string_view owner, std::span<const Property> properties) {
   std::vector<std::string> known;
   for (const Property& property : properties) known.emplace_back(property.check);
   const std::string name(owner);
-  return "the checker of " + name + std::string(judges_unknown_property) + '"' + std::string(check) + '"' +
+  return "the checker of " + name + " judges the unknown property \"" + std::string(check) + '"' +
          did_you_mean(check, known) + " (" + name + " has " + (known.empty() ? "none" : enumerate(known)) +
          "). With TallyOf<" + name + "> of check/tally_of.hpp, the compiler finds such a name.";
-}
-
-bool tells_of_unknown_property(std::string_view message) {
-  return message.find(judges_unknown_property) != std::string_view::npos;
 }
 
 }  // namespace faultline

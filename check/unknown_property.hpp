@@ -3,14 +3,18 @@
 #include <span>
 #include <string>
 
+#include <stdexcept>
 #include "sim/process/algorithm_info.hpp"
 
 namespace faultline {
 
+struct UnknownProperty : std::invalid_argument {
+  using std::invalid_argument::invalid_argument;
+};
+
 /// `owner` is the name of the port or of the algorithm that has these properties.
 std::string unknown_property(std::string_view check, std::string_view owner, std::span<const Property>);
-/// Does the message of an exception tell of this mistake? Only the message of an exception leaves a worker process, so
-/// its type cannot tell.
+/// Deprecated, and defined in compat/: catch UnknownProperty instead.
 bool tells_of_unknown_property(std::string_view message);
 
 }  // namespace faultline

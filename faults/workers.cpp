@@ -20,6 +20,8 @@
 
 #include "check/program_lacks_memory.hpp"
 #include "faults/workers/process_end.hpp"
+#include "faults/workers/task_error.hpp"
+#include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
 
 namespace faultline {
@@ -168,7 +170,7 @@ void Workers::serve(int socket, int errors) {
       dprintf(errors, "\nthe system has refused memory to a run\n");
       _exit(is_own_limit ? exit_out_of_memory : exit_refused_memory);
     } catch (const std::exception& e) {
-      frame = framed(threw + std::string(e.what()));
+      frame = framed(threw + codec::encode(TaskError::of(e)));
     }
     if (!write_all(socket, frame.data(), frame.size())) break;
   }
@@ -235,7 +237,7 @@ void Workers::take_answers(Worker& w, std::vector<Answer>& answers) {
     if (w.answers.size() - at - sizeof size < size) break;
     const std::string text = w.answers.substr(at + sizeof size, size);
     at += sizeof size + size;
-    if (text.front() == threw) throw std::runtime_error(text.substr(1));
+    if (text.front() == threw) codec::decode<TaskError>(text.substr(1)).value().rethrow();
     answers.push_back({w.tasks.front().id, Answer::How::Done, text.substr(1)});
     w.tasks.pop_front();
     --w.sent;

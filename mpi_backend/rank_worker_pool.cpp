@@ -50,7 +50,7 @@ struct Result {
 /// A task has thrown an exception. The rank answers no more tasks of this target.
 struct Thrown {
   std::uint64_t target = 0;
-  std::string message;
+  TaskError error;
 };
 /// The rank sends it back.
 struct Echo {
@@ -174,7 +174,7 @@ void RankWorkerPool::poll(std::vector<Answer>& answers) {
     while (transport_.poll(handle) && Clock::now() < end) {}  // heartbeats pile up while rank 0 does something else
     exclude_silent_ranks();
   }
-  if (thrown_) throw std::runtime_error(*std::exchange(thrown_, {}));
+  if (thrown_) std::exchange(thrown_, {})->rethrow();
 }
 
 void RankWorkerPool::keep_alive() {
@@ -213,7 +213,7 @@ void RankWorkerPool::handle_message(std::size_t from, std::string_view bytes, st
     const bool is_expected = result->target == target_number_ && member.tasks.erase(result->answer.id) > 0;
     if (is_expected) answers.push_back(std::move(result->answer));
   } else if (const auto* thrown = std::get_if<campaign::Thrown>(&*message)) {
-    if (thrown->target == target_number_) thrown_ = thrown->message;
+    if (thrown->target == target_number_) thrown_ = thrown->error;
   } else if (std::holds_alternative<campaign::Echo>(*message)) {
     member.is_asked = false;
   }
@@ -335,7 +335,7 @@ class ServingRank {
       send_to(transport_, 0, campaign::Refusal{error.what()});
       workers_.reset();
     } catch (const std::runtime_error& error) {
-      send_to(transport_, 0, campaign::Thrown{target_number_, error.what()});
+      send_to(transport_, 0, campaign::Thrown{target_number_, TaskError::of(error)});
       workers_.reset();
     }
   }

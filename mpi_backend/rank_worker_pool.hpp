@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "faults/workers.hpp"
+#include "faults/workers/task_error.hpp"
 #include "mpi_backend/transport.hpp"
 
 namespace faultline::mpi {
@@ -72,8 +73,8 @@ class RankWorkerPool final : public WorkerPool {
   std::uint64_t target_number_ = 0;  // changes with begin() and end(), so that late answers are known
   Workers* own_ = nullptr;           // null while there is no target
   std::size_t most_tasks_ = 32;
-  std::optional<std::string> thrown_;  // by a task of another rank
-  std::vector<Member> members_;        // by rank
+  std::optional<TaskError> thrown_;  // by a task of another rank
+  std::vector<Member> members_;      // by rank
   Clock::time_point next_heartbeat_;
 };
 

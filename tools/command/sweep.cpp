@@ -184,7 +184,7 @@ void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Co
   if (view_of(sweep.combinations.front().loaded.scenario).depends_on_host) leftovers.emplace();
   try {
     make_missing_runs(sweep, done, options);
-  } catch (const std::runtime_error&) {  // the exception of a worker has lost its type
+  } catch (const std::runtime_error&) {  // a changed program may be the cause
     for (const Combination& c : sweep.combinations) check_programs(c.loaded.scenario, c.programs);
     throw;
   }

@@ -37,12 +37,10 @@ std::uint64_t hash_of_program(const std::string& file) {
   return *entry.hash;
 }
 
-constexpr std::string_view program_has_changed =
-    "a program of the scenario has changed while it ran, so there is no verdict: ";
-
 [[noreturn]] void throw_program_changed(const Scenario& s) {
   const std::vector<std::string> files = view_of(s).program_files(s);
-  throw ProgramChanged(std::string(program_has_changed) + enumerate(files));
+  throw ProgramChanged("a program of the scenario has changed while it ran, so there is no verdict: " +
+                       enumerate(files));
 }
 
 }  // namespace
@@ -74,8 +72,6 @@ std::uint64_t hash_of_programs(const Scenario& s) {
   for (const std::string& file : files_of_machine_programs(s)) hashes += std::to_string(hash_of_program(file)) + ' ';
   return hash_of(hashes);
 }
-
-bool tells_of_changed_program(std::string_view message) { return message.find(program_has_changed) != message.npos; }
 
 void check_programs(const Scenario& s, std::uint64_t hash) {
   if (hash_of_programs(s) != hash) throw_program_changed(s);

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "faults/workers/task_error.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline::tools {
@@ -19,11 +20,11 @@ std::vector<std::string> program_files(const Scenario&);
 std::uint64_t hash_of_programs(const Scenario&);
 
 /// The command line reports it with exit code 2.
-struct ProgramChanged : std::runtime_error {
-  using std::runtime_error::runtime_error;
+struct ProgramChanged : RunInputError {
+  using RunInputError::RunInputError;
 };
 
-/// Is it the message of a ProgramChanged? An exception of a worker has lost its type.
+/// Deprecated, and defined in compat/: catch ProgramChanged instead.
 bool tells_of_changed_program(std::string_view message);
 
 /// Throws ProgramChanged if hash_of_programs() is not `hash` any more. What a command saves names the files,

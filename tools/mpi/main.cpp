@@ -12,9 +12,8 @@
 #include <iostream>
 
 #include "check/check.hpp"
-#include "check/checker_error.hpp"
-#include "check/unknown_property.hpp"
 #include "faults/workers/process_end.hpp"
+#include "faults/workers/task_error.hpp"
 #include "mpi_backend/transport.hpp"
 #include "mpi_backend/watchdog.hpp"
 #include "nodes/catalog.hpp"
@@ -54,14 +53,10 @@ int report_exception(const std::exception& e, const Console& console) {
     complain(*lack, console);
     return open_question;
   }
-  if (tells_of_unknown_property(e.what()) || tells_of_changed_program(e.what()) ||
-      dynamic_cast<const MachineCannotStart*>(&e)) {
-    complain(e.what(), console);
-    return bad_input;
-  }
-  if (tells_of_checker_error(e.what())) complain(e.what(), console);
+  const TaskError error = TaskError::of(e);
+  if (error.kind != TaskError::Kind::Internal) complain(e.what(), console);
   else complain(std::string("a mistake in Faultline itself: ") + e.what() + ". Please report it.", console);
-  return own_failure;
+  return error.is_bad_input() ? bad_input : own_failure;
 }
 
 /// The commands that need MPI.

@@ -14,6 +14,7 @@
 
 #include "check/measure/recorder.hpp"
 #include "faults/workers.hpp"
+#include "faults/workers/task_error.hpp"
 #include "nodes/machines/cannot_start.hpp"
 #include "sim/core/build_id.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -31,19 +32,6 @@
 
 namespace faultline::tools {
 namespace {
-
-/// Begins the message of a worker, because its exception loses its type.
-constexpr std::string_view start_has_failed = "a machine cannot start: ";
-
-std::vector<Answer> wait_for_runs_of_sweep(WorkerPool& workers) {
-  try {
-    return workers.wait(std::chrono::milliseconds(100));
-  } catch (const std::runtime_error& error) {
-    const std::string_view text = error.what();
-    if (!text.starts_with(start_has_failed)) throw;
-    throw MachineCannotStart(std::string(text.substr(start_has_failed.size())));
-  }
-}
 
 /// Splits the text at a separator, but not inside of brackets or quotes.
 std::vector<std::string> split(std::string_view text, char separator) {
@@ -153,11 +141,10 @@ std::string answer_for_run(const Sweep& sweep, const SweepColumns& columns, std:
     return csv_line_of(columns.cells_of(row)) + row.unmeasured;
   } catch (const std::bad_alloc&) {
     throw;
-  } catch (const MachineCannotStart& e) {
-    throw std::runtime_error(std::string(start_has_failed) + e.what());
+  } catch (const MachineCannotStart&) {
+    throw;
   } catch (const std::exception& e) {
-    throw std::runtime_error("with seed " + std::to_string(sweep.first_seed + number % sweep.seeds()) + ": " +
-                             e.what());
+    TaskError::of(e).rethrow("with seed " + std::to_string(sweep.first_seed + number % sweep.seeds()) + ": ");
   }
 }
 
@@ -271,7 +258,7 @@ void make_missing_runs(const Sweep& sweep, const RunSet& done, const SweepOption
       given.push_back({next, {}});
       ++busy;
     }
-    for (const Answer& answer : wait_for_runs_of_sweep(*workers)) {
+    for (const Answer& answer : workers->wait(std::chrono::milliseconds(100))) {
       std::ranges::lower_bound(given, answer.id, {}, &Given::number)->row = row_of_answer(sweep, columns, answer);
       --busy, ++answered;
     }

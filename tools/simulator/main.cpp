@@ -2,8 +2,7 @@
 #include <iostream>
 
 #include "check/check.hpp"
-#include "check/checker_error.hpp"
-#include "check/unknown_property.hpp"
+#include "faults/workers/task_error.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
@@ -21,16 +20,14 @@ int run_and_report(int argc, char** argv, Console& console) {
   const WatchedCommand watched;
   try {
     return CommandLine().run(argc, argv, console);
-  } catch (const CheckerError& error) {
-    complain(error.what(), console);
   } catch (const std::exception& e) {
     if (const auto lack = lack_of_memory_in(e)) {
       complain(*lack, console);
       return open_question;
     }
-    if (tells_of_unknown_property(e.what()) || tells_of_checker_error(e.what())) {
+    if (const TaskError error = TaskError::of(e); error.kind != TaskError::Kind::Internal) {
       complain(e.what(), console);
-      return tells_of_unknown_property(e.what()) ? bad_input : own_failure;
+      return error.is_bad_input() ? bad_input : own_failure;
     }
     complain(std::string("a mistake in Faultline itself: ") + e.what() +
                  ". Please report it with this command line, the scenario and `faultline --version`.",
