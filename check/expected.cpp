@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/expect_migration.hpp"
 #include "check/judge.hpp"
 #include "check/mark_findings.hpp"
 #include "check/progress.hpp"
@@ -21,15 +22,6 @@ std::vector<const Finding*> find_named(std::string_view name, std::span<const Fi
     else if (!is_outermost(f) && f.module + "." + f.check == name) others.push_back(&f);
   }
   return outermost.empty() ? others : outermost;
-}
-
-/// Files of the first releases cannot name these properties, which a violation that they expect may break too. Nor can
-/// they know that a damaged disk leaves SPREAD of a convergent object open.
-bool is_younger_than_files(const Finding& f) {
-  const bool blames_only_disks = f.broken_assumptions == Needs::Recovery || f.broken_assumptions == Needs::None;
-  if (f.label == "CRDT3" && f.reason == Reason::BrokenAssumption && blames_only_disks) return true;
-  constexpr std::string_view labels[] = {"AE1", "CRDT5", "ECS3", "QS3", progress_property.label};
-  return std::ranges::count(labels, f.label) > 0;
 }
 
 Verdict worst(const std::vector<const Finding*>& findings) {
@@ -86,10 +78,9 @@ std::vector<std::string> surprises(const Expect& expect, std::span<const Finding
   }
   if (expect.verdict == Verdict::Violated) return all;
   const bool may_have_gaps = expect.verdict == Verdict::Ok && has(Verdict::Ok);
-  const bool expects_violation = worst(named) == Verdict::Violated;
   for (const Finding& f : findings) {
     if (may_have_gaps && f.reason == Reason::NotExercised) continue;
-    if (expects_violation && is_younger_than_files(f)) continue;
+    if (expect.is_unversioned && postdates_unversioned_files(f)) continue;
     if (std::find(named.begin(), named.end(), &f) != named.end()) continue;
     const std::string what = is_outermost(f) ? f.check : f.module + "." + f.check;
     if (is_promised(f) ? f.verdict != expect.verdict : f.verdict == Verdict::Violated)

@@ -28,9 +28,7 @@ std::string_view name_of(Verdict);
 /// ALWAYS is inconclusive if no such mark was evaluated. UNREACHABLE is ok if no such mark was reached.
 /// If `expect.verdict` is "violated", the other properties do not matter. Otherwise, the other properties of the
 /// outermost module must have this verdict, and no property of another module may be violated. If the verdict is "ok",
-/// some of them may be not exercised. If a named property is violated, then VALUE, DURABLE, VISIBLE of stores, SPREAD
-/// of anti-entropy and PROGRESS matter only if they are named, because older files cannot know them. So does SPREAD of
-/// a convergent object that a damaged disk leaves open.
+/// some of them may be not exercised. expect_migration.hpp covers the files of the first releases.
 std::vector<std::string> surprises(const Expect&, std::span<const Finding>);
 
 /// The expectation that this property is violated. `module` is its place in the stack; empty: the outermost one. If a

@@ -2,6 +2,7 @@
 
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
+#include "sim/scenario/migration.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/version.hpp"
 
@@ -74,6 +75,7 @@ void ScenarioReader::scenario(Value root) {
                                           R"(whose requests come from a group of "machines" with "client": true)")},
              {"faults", each(out_.faults, "faults", entry(&ScenarioReader::fault))},
              {"expect", expect(out_.expect)},
+             {"unconfirmed", flag(out_.unconfirmed)},
              {"schedule", unless_machines(schedule(out_.schedule), "but only the seed can choose their events")},
              {"host", [this](Value v) { host(v); }},
              {"extends",
@@ -94,6 +96,7 @@ void ScenarioReader::scenario(Value root) {
   }
   check_triggers_of(root);
   add_repetitions();
+  migrate_scenario(root, out_);
 }
 
 ScenarioReader::Read ScenarioReader::protocol(Protocol& out) {

@@ -188,6 +188,7 @@ struct Expect {
   Verdict verdict = Verdict::Ok;
   std::map<std::string, Verdict> properties{};  ///< by check name; those not named follow `verdict`
   Limits limits{};
+  bool is_unversioned = false;  ///< its file may be older than some properties; see migration.hpp
   bool operator==(const Expect&) const = default;
 };
 
@@ -206,6 +207,7 @@ struct Scenario {
   Schedule schedule;
   std::vector<MachineGroup> machines{};  ///< empty: the processes are no machines
   HostFacts host{};                      ///< of the run that was saved; empty if it had no real programs
+  bool unconfirmed = false;              ///< `explore` saved it as a counterexample, but its run shows no violation
   bool operator==(const Scenario&) const = default;
 };
 

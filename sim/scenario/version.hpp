@@ -17,7 +17,7 @@ inline constexpr std::uint64_t scenario_file_version = 1;
 std::optional<Problem> check_version(std::string_view text, std::string_view file, std::uint64_t latest);
 
 /// Returns the text without `"version": 1`, and every other text as it is. Hash or compare a scenario in this form,
-/// because a file without the key means the same.
+/// because a file without the key describes the same run.
 std::string without_default_version(std::string text);
 
 }  // namespace faultline

@@ -358,8 +358,8 @@ std::string to_json(const Scenario& s) {
   const auto one_clock = [&](const Clock& c) { return clock(c, who); };
   const auto one_fault = [&](const Fault& f) { return fault(f, {who}); };
   Object o;
-  o.put("version", whole(scenario_file_version))
-      .put("name", s.name, std::string{}, quote)
+  if (!s.expect.is_unversioned) o.put("version", whole(scenario_file_version));
+  o.put("name", s.name, std::string{}, quote)
       .put("about", s.about, std::string{}, prose)
       .put("seed", s.seed, std::uint64_t{1}, whole<std::uint64_t>);
   if (s.machines.empty()) o.put("processes", processes_and_groups(s.processes));
@@ -375,6 +375,7 @@ std::string to_json(const Scenario& s) {
       .put("faults", s.faults, {}, [&](const auto& list) { return array(list, one_fault); })
       .put("until", time(s.until))
       .put("expect", s.expect, {}, expect)
+      .put("unconfirmed", s.unconfirmed, false, [](bool) { return std::string("true"); })
       .put("schedule", s.schedule, {}, schedule)
       .put("host", s.host, {}, host_facts);
   return laid_out(o.text(), json_text::pretty);

@@ -4,6 +4,8 @@
 
 #include "check/judge.hpp"
 #include "protocols/catalog.hpp"
+#include "sim/scenario/read.hpp"
+#include "sim/scenario/write.hpp"
 
 using namespace faultline;
 
@@ -122,25 +124,39 @@ TEST_CASE("PROGRESS names the finding that says no progress, whatever its port c
         Names{"PROGRESS is ok, expected was inconclusive"});
 }
 
-TEST_CASE("a file that expects a violation need not name the properties that are younger than its format") {
-  Finding value = finding("", "VALUE", Verdict::Violated);
-  value.label = "CRDT5";
-  const auto with_converge = [&](Verdict v) {
-    return surprises({.verdict = Verdict::Ok, .properties = {{"CONVERGE", v}}},
-                     std::vector{finding("", "CONVERGE", v), value});
-  };
-  CHECK(with_converge(Verdict::Violated) == Names{});
-  CHECK(with_converge(Verdict::Ok) == Names{"VALUE is violated, expected was ok (it is not named)"});
+/// The expectation of a file that names only CONVERGE. Rewriting the file must not change it.
+static Expect expect_converge(Verdict verdict, const std::string& version = "") {
+  const std::string text = "{" + version + R"("processes": 3, "protocol": "P", "until": "1s",
+    "expect": {"properties": {"CONVERGE": ")" +
+                           std::string(name_of(verdict)) + "\"}}}";
+  const auto scenario = std::get<Scenario>(read_scenario(text, "f.json"));
+  CHECK(std::get<Scenario>(read_scenario(to_json(scenario), "f.json")).expect == scenario.expect);
+  return scenario.expect;
 }
 
-TEST_CASE("a file that expects a violation need not name SPREAD only if a damaged disk leaves it open") {
+TEST_CASE("only a file without a version that expects a violation need not name the properties added since") {
+  Finding value = finding("", "VALUE", Verdict::Violated);
+  const auto with_converge = [&](Verdict v, const std::string& version) {
+    return surprises(expect_converge(v, version), std::vector{finding("", "CONVERGE", v), value});
+  };
+  const Names unnamed{"VALUE is violated, expected was ok (it is not named)"};
+  for (const char* label : {"AE1", "CRDT5", "ECS3", "QS3"}) {
+    value.label = label;
+    CHECK(with_converge(Verdict::Violated, "") == Names{});
+    CHECK(with_converge(Verdict::Violated, R"("version": 1,)") == unnamed);
+    CHECK(with_converge(Verdict::Ok, "") == unnamed);
+  }
+  value.label = "CRDT2";
+  CHECK(with_converge(Verdict::Violated, "") == unnamed);
+}
+
+TEST_CASE("a file without a version need not name SPREAD only if a damaged disk leaves it open") {
   const auto with = [](Verdict converge, Verdict is, Reason reason, Needs broken = Needs::None) {
     Finding spread = finding("", "SPREAD", is);
     spread.label = "CRDT3";
     spread.reason = reason;
     spread.broken_assumptions = broken;
-    return surprises({.verdict = Verdict::Ok, .properties = {{"CONVERGE", converge}}},
-                     std::vector{finding("", "CONVERGE", converge), spread});
+    return surprises(expect_converge(converge), std::vector{finding("", "CONVERGE", converge), spread});
   };
   const Names open{"SPREAD is inconclusive, expected was ok (it is not named)"};
   CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::BrokenAssumption) == Names{});

@@ -8,7 +8,6 @@
 #include "mpi_backend/rank.hpp"
 #include "nodes/native_program.hpp"
 #include "sim/scenario/check_triggers.hpp"
-#include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
@@ -98,11 +97,10 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
   if (loaded) options.scenario = loaded->text;
   // The text names a program relative to its own folder, which a replay does not know.
   const auto is_program = [](const auto& parameter) { return parameter.first.ends_with(".program"); };
-  if (std::ranges::any_of(scenario.protocol.parameters, is_program))
-    options.scenario = without_default_version(to_json(scenario));
+  if (std::ranges::any_of(scenario.protocol.parameters, is_program)) options.scenario = to_json(scenario);
   if (loaded && arguments.real_faults) {
     scenario.faults = mpi::host_faults(scenario, loaded->deployment).simulated;
-    options.scenario = without_default_version(to_json(scenario));
+    options.scenario = to_json(scenario);
   }
   options.tool = version();
   options.seed = scenario.seed;

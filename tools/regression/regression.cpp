@@ -64,10 +64,7 @@ std::string judge_as_regression(const Expect& saved, RunResult& result) {
   return "fixed: nothing is violated";
 }
 
-bool is_saved_failure(const Scenario& s) {
-  return expects_violation(s.expect) || s.about.starts_with("`faultline explore` has found this ") ||
-         (!s.schedule.events.empty() && s.name.find(" violates ") != std::string::npos);
-}
+bool is_saved_failure(const Scenario& s) { return expects_violation(s.expect) || s.unconfirmed; }
 
 /// Why a run without a violation does not show that the bug is gone. Empty if it does.
 static std::string why_not_shown_gone(const Scenario& s, const RunResult& result) {

@@ -15,8 +15,7 @@ bool expects_violation(const Expect&);
 /// Returns the last line of the report.
 std::string judge_as_regression(const Expect& saved, RunResult&);
 
-/// Does the file expect a violation, or has `explore` saved it? The run of such a file may not show what the search has
-/// found. It then expects another verdict, and only its `about` or its name tells what it is.
+/// Whether the file expects a violation, or is an unconfirmed counterexample of `explore`.
 bool is_saved_failure(const Scenario&);
 
 /// Does the file expect the property of this finding to be violated?

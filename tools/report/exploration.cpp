@@ -372,6 +372,7 @@ void print_prevention(const Prevention& p, const std::string& property, const st
 Scenario with_way(const Exploration& e, const std::string& title) {
   Scenario s = *e.scenario;
   s.name = title + " violates " + e.violation->check;
+  s.unconfirmed = s.expect.verdict != Verdict::Violated;
   s.about = "`faultline explore` has found this run.";
   if (e.repeats_from) s.about += " Its last events can repeat for ever.";
   if (e.violation->kind == PropertyKind::Safety && !e.is_found_by_run)
@@ -388,6 +389,7 @@ Scenario with_way(const Exploration& e, const std::string& title) {
 Scenario with_way(const Prevention& p, const std::string& title, const std::string& property) {
   Scenario s = p.scenario;
   s.name = title + " without " + property;
+  s.unconfirmed = s.expect.verdict != Verdict::Violated;
   s.about = "`faultline explore` has found this schedule. As long as it lasts, " + property +
             " is not fulfilled, although every message arrives and no process crashes. Then the run goes on as usual.";
   return s;

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "check/excuses.hpp"
+#include "check/expected.hpp"
 #include "sim/core/units.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/machines/machines_report.hpp"
@@ -385,6 +386,9 @@ std::string verdict_text(const RunResult& result) {
 
 void print_verdict(const Loaded& loaded, const RunResult& result, const Console& console) {
   const Expect& expect = loaded.scenario.expect;
+  if (expect.is_unversioned && result.expected)
+    for (const std::string& surprise : surprises({expect.verdict, expect.properties}, result.findings))
+      console.out << "warning: " << surprise << "; add \"version\": 1 to the file to make this fail\n";
   const bool usual = expect == Expect{};
   const std::string text = verdict_text(result) + (result.expected && !usual ? ", as expected" : "");
   console.out << console.paint(result.expected ? Style::Good : style_of(result.verdict), text) << '\n';
