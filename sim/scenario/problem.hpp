@@ -1,6 +1,8 @@
 // problem.hpp: what is wrong with a scenario file, and where.
 #pragma once
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -8,11 +10,18 @@
 
 namespace faultline {
 
+/// The process ids from `first` to `last`, inclusive.
+struct ProcessIdRange {
+  std::uint64_t first = 0, last = 0;
+  bool operator==(const ProcessIdRange&) const = default;
+};
+
 struct Problem {
-  std::string file;                  ///< as the caller named it
-  std::size_t line = 1, column = 1;  ///< from 1; columns count characters
-  std::string pointer;               ///< JSON pointer, empty for the whole
-  std::string message;               ///< what was found, what is allowed
+  std::string file;                                  ///< as the caller named it
+  std::size_t line = 1, column = 1;                  ///< from 1; columns count characters
+  std::string pointer;                               ///< JSON pointer, empty for the whole
+  std::string message;                               ///< what was found, what is allowed
+  std::optional<ProcessIdRange> ids_out_of_range{};  ///< the value, if it names a process that does not exist
   bool operator==(const Problem&) const = default;
 };
 

@@ -133,7 +133,9 @@ bool ScenarioReader::append_range(Value v, std::uint64_t first, std::uint64_t la
   const std::uint64_t count = out_.processes.count > 0 ? out_.processes.count : most_processes;
   if (last >= count) {
     const std::string ids = count == 1 ? "the only id is 0" : "ids are 0 to " + std::to_string(count - 1);
+    const bool is_recorded = !full();
     wrong(v, "; there are " + std::to_string(count) + (count == 1 ? " process, " : " processes, ") + ids);
+    if (is_recorded) problems_.back().ids_out_of_range = ProcessIdRange{first, last};
     return false;
   }
   if (first > last) {

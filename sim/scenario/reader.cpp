@@ -56,7 +56,7 @@ std::vector<Problem> ScenarioReader::problems() const {
   std::vector<Problem> out;
   for (Noted& p : sorted) {
     const auto [line, column] = json_text::place(text_, p.offset);
-    out.push_back({file_, line, column, std::move(p.pointer), std::move(p.message)});
+    out.push_back({file_, line, column, std::move(p.pointer), std::move(p.message), p.ids_out_of_range});
   }
   if (more_ > 0)
     out.push_back({file_, 1, 1, "", "there are more problems than the " + std::to_string(most_problems) + " shown"});

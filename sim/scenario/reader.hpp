@@ -229,6 +229,7 @@ class ScenarioReader {
   struct Noted {
     std::size_t offset;
     std::string pointer, message;
+    std::optional<ProcessIdRange> ids_out_of_range{};
   };
   std::vector<Noted> problems_;
   std::size_t more_ = 0;  ///< problems beyond the first 20

@@ -109,7 +109,7 @@ TEST_CASE("a trace of an unknown protocol is shown with the names that it has") 
   }
   const std::string file = write_other_trace(folder, trace);
   const nlohmann::json data =
-      unjudged_page(file, R"(does not accept the scenario (/protocol/algorithm: no algorithm is called "Gone"))");
+      unjudged_page(file, R"(does not accept the scenario (/protocol/algorithm: no algorithm is called "Gone")");
   CHECK(data["system"] == "5 processes of Gone");
   CHECK(data["events"]["t"].size() == trace.records.size());
   CHECK(data["types"] == nlohmann::json{"", "Gone::Message"});

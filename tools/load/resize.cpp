@@ -5,10 +5,10 @@
 
 #include "faults/shrink.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -25,9 +25,7 @@ std::uint32_t servers_set_by(const std::string& set) {
   return std::from_chars(set.data() + set.find('=') + 1, end, count).ptr == end ? count : 0;
 }
 
-bool names_missing_id(const Problem& p) {
-  return p.message.find(", ids are 0 to ") != std::string::npos || p.message.ends_with("the only id is 0");
-}
+bool names_missing_id(const Problem& p) { return p.ids_out_of_range.has_value(); }
 
 /// "process 3", or "processes 3 to 5".
 std::string processes_from(std::uint32_t first, std::uint32_t count) {
@@ -52,32 +50,24 @@ std::pair<std::string_view, std::uint32_t> meaning_of(std::uint32_t id, const Pr
   return {"client", id - first_client};
 }
 
-/// Is the value an id, or a range such as "3..5", whose meaning is the same in both?
-bool mean_the_same(const json_text::Value& value, const Processes& before, const Processes& after) {
-  const std::string text = value.is(json_text::JsonType::String) ? value.string() : std::string(value.text());
-  const char* const end = text.data() + text.size();
-  std::uint32_t first = 0;
-  const char* rest = std::from_chars(text.data(), end, first).ptr;
-  std::uint32_t last = first;
-  if (std::string_view(rest, end).starts_with("..")) rest = std::from_chars(rest + 2, end, last).ptr;
-  if (rest != end || last >= after.count) return false;
-  for (std::uint32_t id = first; id <= last; ++id)
+bool mean_the_same(ProcessIdRange ids, const Processes& before, const Processes& after) {
+  if (ids.last >= after.count) return false;
+  for (auto id = static_cast<std::uint32_t>(ids.first); id <= ids.last; ++id)
     if (meaning_of(id, before) != meaning_of(id, after)) return false;
   return true;
 }
 
-/// The places at which the scenario has an id from `first` on, apart from those that a setting replaces.
-std::vector<std::string> places_of_ids_from(std::size_t first, std::string text, const std::vector<std::string>& sets) {
+/// A problem for each place with an id from `first` on, apart from those that a setting replaces.
+std::vector<Problem> uses_of_ids_from(std::size_t first, std::string text, const std::vector<std::string>& sets) {
   // The text keeps only the smaller ids, so the reader finds each other one.
   for (const std::string& set : {"clients=0"s, "twins=[]"s, "processes.count=" + std::to_string(first)})
     if (apply_set(text, set)) return {};
-  std::vector<std::string> places;
-  for (const Problem& p : read_partly(text, "").problems) {
+  std::vector<Problem> uses = read_partly(text, "").problems;
+  std::erase_if(uses, [&](const Problem& p) {
     const auto replaces_it = [&](const std::string& set) { return is_set_by(set, p.pointer); };
-    if (names_missing_id(p) && std::ranges::none_of(sets, replaces_it) && std::ranges::count(places, p.pointer) == 0)
-      places.push_back(p.pointer);
-  }
-  return places;
+    return !names_missing_id(p) || std::ranges::any_of(sets, replaces_it);
+  });
+  return uses;
 }
 
 /// Then the file does not load with fewer processes, so the settings have no other meaning.
@@ -114,7 +104,8 @@ std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std
   const auto read = load_text(text, file, with_all);
   if (!std::holds_alternative<Loaded>(read)) return std::nullopt;
   const Scenario& whole = std::get<Loaded>(read).scenario;
-  if (!has_last_id_in_region(whole) || !whole.machines.empty() || whole.schedule != Schedule{}) return std::nullopt;
+  if (!has_last_id_in_region(whole) || !view_of(whole).is_resizable || whole.schedule != Schedule{})
+    return std::nullopt;
 
   Scenario smaller = whole;
   try {
@@ -160,13 +151,10 @@ std::optional<std::string> warning_of_shifted_ids(const std::string& text, const
     if (before.twins == after.twins) return std::nullopt;
     same_ids += static_cast<std::uint32_t>(std::ranges::mismatch(before.twins, after.twins).in1 - before.twins.begin());
   }
-  std::vector<std::string> places = places_of_ids_from(same_ids, text, sets);
-  if (places.empty()) return std::nullopt;
-  const auto document = std::get<json_text::Document>(json_text::parse(text));
-  std::erase_if(places, [&](const std::string& place) {
-    const json_text::Found found = json_text::resolve(document, place);
-    return found.exact && mean_the_same(found.value, before, after);
-  });
+  std::vector<std::string> places;
+  for (const Problem& use : uses_of_ids_from(same_ids, text, sets))
+    if (!mean_the_same(*use.ids_out_of_range, before, after) && std::ranges::count(places, use.pointer) == 0)
+      places.push_back(use.pointer);
   if (places.empty()) return std::nullopt;
   return "warning: the ids now stand for " + roles_of_ids(after) + ". So " +
          (places.size() == 1 ? "the id at " + places.front() + " means another process"

@@ -114,9 +114,9 @@ class CostlyDefaults {
     else with_defaults_ = LatencyProbe{of_whole_, as_double(result.counts.stores) / as_double(of_whole_.arrived)};
   }
 
-  /// Tries 0 if the description of the number gives that a meaning, as in "0 for no limit", and else ten times as much.
+  /// Tries ten times the default.
   void try_number(const std::string& name, const ParameterInfo& parameter) {
-    const std::string value = parameter.text.find(". 0") != parameter.text.npos ? "0" : parameter.by_default() + "0";
+    const std::string value = parameter.by_default() + "0";
     const auto other = probe({{name, value}});
     if (!other || other->stores_per_answer > 0.9 * with_defaults_->stores_per_answer) return;
     if (const auto gain = gain_text(with_defaults_->waits, other->waits, 2.0 / 3))

@@ -126,7 +126,9 @@ Problem at_source(const std::vector<ScenarioSource>& sources, const Problem& pro
     const std::size_t has = json_text::resolve(std::get<Document>(parsed), problem.pointer).value.pointer().size();
     if (has > most) best = &source, most = has;
   }
-  return locate(best->text, best->file, problem.pointer, problem.message);
+  Problem located = locate(best->text, best->file, problem.pointer, problem.message);
+  located.ids_out_of_range = problem.ids_out_of_range;
+  return located;
 }
 
 }  // namespace faultline::tools

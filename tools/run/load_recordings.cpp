@@ -34,8 +34,8 @@ std::variant<std::vector<Recording>, std::string> read_recordings(const std::fil
     const bool has_ended = std::filesystem::exists(folder / (name + ".json"), none);  // it is written last
     Recording& r = all.emplace_back(read_recording(folder / (name + ".recording")));
     if (has_ended && r.cut_short && !r.is_damaged) {
-      r.cut_short = r.cut_short->substr(0, r.cut_short->rfind(": ")) + ": its last entry is missing, although " + name +
-                    ".json says that the rank has ended (remove that file if an earlier run has left it)";
+      *r.cut_short +=
+          ", although " + name + ".json says that the rank has ended (remove that file if an earlier run has left it)";
       r.is_damaged = true;
     }
     if (r.problem) return *r.problem;

@@ -129,8 +129,7 @@ std::optional<std::string> note_on_missing_events(const StoredRun& run) {
 std::string reason_of(const std::vector<Problem>& of_scenario) {
   const Problem& first = of_scenario.front();
   const std::string place = first.pointer.empty() ? "" : first.pointer + ": ";
-  const std::string found = first.message.substr(0, first.message.find("; "));  // without what would be allowed
-  return "this program does not accept the scenario (" + place + shortened(found, longest_reason) + ")";
+  return "this program does not accept the scenario (" + place + shortened(first.message, longest_reason) + ")";
 }
 
 std::string reason_of(const ReplayDivergence& divergence, const std::string& folder) {
