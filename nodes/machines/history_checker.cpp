@@ -109,6 +109,7 @@ class MachineHistoryJudge {
     MachineHistory& known = all_.of_machines;
     known.impossible = verdict.impossible;
     known.contradicted = verdict.contradicted;
+    known.summary = verdict.summary;
     known.explanation = all_.with_names(verdict.explanation);
     std::string sentence = all_.with_names(verdict.sentence);
     if (const std::string doubt = doubt_about_templates(all_, model_, verdict.impossible, run); !doubt.empty()) {
