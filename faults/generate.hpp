@@ -5,6 +5,9 @@
 
 namespace faultline {
 
+/// All algorithms of a stack, the outermost first.
+std::vector<const Algorithm*> algorithms_of(const Layer&);
+
 /// The disturbances that a system model allows, besides crashes.
 struct Chaos {
   bool late = false;  ///< delays, pauses and clock errors without a known bound

@@ -4,7 +4,7 @@
 #include <stdexcept>
 
 #include "check/judge.hpp"
-#include "faults/generator.hpp"
+#include "faults/patterns/patterns.hpp"
 #include "faults/services.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/process/declared.hpp"
@@ -13,9 +13,6 @@
 namespace faultline {
 namespace {
 using namespace std::chrono_literals;
-
-/// The unit of time for a protocol: its slowest timer.
-Duration unit_of(const Stack& stack) { return std::max<Duration>(slowest_timer(stack), 10ms); }
 
 /// Has the stack this algorithm?
 bool contains(const Layer& root, const Algorithm& algorithm) {
@@ -50,7 +47,7 @@ bool is_noisy(const Algorithm& algorithm) {
 
 /// Chooses a random algorithm for each port that the algorithm needs, directly or through others. Noisy links are rare
 /// below a log and below an algorithm for liars, because these send many messages: one of `rarely` draws keeps them.
-void choose_parts(const Algorithm& algorithm, Draws& draws, std::map<std::string, std::string>& uses,
+void choose_parts(const Algorithm& algorithm, patterns::Choices& draws, std::map<std::string, std::string>& uses,
                   std::uint64_t rarely, bool is_busy = false) {
   is_busy = is_busy || algorithm.port->traits.sends_much || algorithm.about.model == Model::FailArbitrary;
   for (const PartInfo& part : algorithm.parts) {
@@ -58,8 +55,8 @@ void choose_parts(const Algorithm& algorithm, Draws& draws, std::map<std::string
     auto providing = catalog().providing(*part.port);
     std::erase_if(providing, [&](const Algorithm* below) { return !can_serve(*below, algorithm); });
     if (providing.empty()) throw std::invalid_argument("nothing provides " + std::string(part.port->name));
-    const Algorithm* chosen = providing[draws.below(providing.size())];
-    while (is_busy && is_noisy(*chosen) && draws.below(rarely) > 0) chosen = providing[draws.below(providing.size())];
+    const Algorithm* chosen = draws.one_of(providing);
+    while (is_busy && is_noisy(*chosen) && draws.below(rarely) > 0) chosen = draws.one_of(providing);
     uses.emplace(part.port->name, chosen->name);
     choose_parts(*chosen, draws, uses, rarely, is_busy);
   }
@@ -90,214 +87,160 @@ std::vector<const Algorithm*> algorithms_of(const Layer& layer) {
   return all;
 }
 
-Generator::Generator(const Algorithm& algorithm, std::uint64_t seed, const GenerateOptions& options)
-    : key_(seed, stream("random scenario")),
-      draws_(key_.of(algorithm.id)),
-      options_(options) {
-  s_.name = std::string(algorithm.name) + ", seed " + std::to_string(seed);
-  if (options_.without) s_.name += ", without " + std::string(name_of(*options_.without));
-  s_.seed = seed;
-  choose_stack(algorithm);
-  const auto range = options_.most - options_.fewest + 1;
-  s_.processes.count = static_cast<std::uint32_t>(options_.fewest + std::min(below(range), below(range)));
-  std::uint32_t enough = 4;  // many algorithms tolerate one faulty process only if N > 3, and some need even more
-  const Layer& root = stack_->root();
-  while (enough < options_.most && tolerated_by(root, enough) == 0 && tolerated_by(root, options_.most) > 0) ++enough;
-  const bool needs_more = is_for_liars(root) || (tolerated_by(root, enough - 1) == 0 && tolerated_by(root, enough) > 0);
-  if (needs_more && s_.processes.count < enough && options_.most >= enough)
-    s_.processes.count = enough + static_cast<std::uint32_t>(below(options_.most - enough + 1));
-  if (options_.aimed && is_for_liars(root)) use_few_processes(enough);
-  unit_ = unit_of(*stack_);
-  active_ = 4 * unit_;
-  s_.until = Time{20 * unit_};
-  analyze_stack();
-  if (options_.swarm || options_.priorities) choose_length();
-  if (swarm_.theme == Theme::ChangeLeaders)
-    s_.processes.count = std::min(std::max(s_.processes.count, 3u), options_.most);
-  if (options_.swarm) choose_parameters();
-  if (options_.aimed && is_for_liars(stack_->root())) keep_delays_below_timers();
-}
-
-Generator::Generator(Scenario base, std::uint64_t seed, const GenerateOptions& options)
-    : key_(seed, stream("random faults")),
-      draws_(key_),
-      options_(options),
-      s_(std::move(base)),
-      services_(count_services(deploy(s_), s_.processes.count)),
-      stack_(deploy(s_).main()) {
-  s_.seed = seed;
-  unit_ = std::max<Duration>(s_.until.time_since_epoch() / 20, 1us);
-  active_ = 4 * unit_;
-  analyze_stack();
-}
-
 bool is_brief(const Scenario& s) {
   const auto stack = deploy(s).main();
-  return s.until < Time{20 * unit_of(*stack)};
+  return s.until < Time{20 * patterns::unit_of(*stack)};
 }
 
+namespace patterns {
+namespace {
+
 /// Finds out which faults the stack tolerates, and how long its messages may take.
-void Generator::analyze_stack() {
-  chaos_ = allowed_in(stack_->root());
-  if (options_.custom) chaos_ = {options_.custom->late, options_.custom->lost, true};
-  longest_delay_ = chaos_.late ? unit_ / 4 : bound();
-  has_leader_ = std::ranges::any_of(algorithms_of(stack_->root()), [&](const Algorithm* algorithm) {
-    const bool is_spared = algorithm->about.has_leader_only_if_aimed && !options_.aimed;
+void analyze_stack(SwarmPlan& plan) {
+  plan.set_active(4 * plan.unit);
+  plan.longest_delay = plan.unit / 4;
+  // The longest delay with which the failure detectors of the stack make no mistakes.
+  if (!plan.model.late)
+    plan.longest_delay = Simulator(plan.scenario, plan.stack).synchrony_bound().value_or(plan.unit / 4);
+  plan.has_leader = std::ranges::any_of(plan.algorithms, [&](const Algorithm* algorithm) {
+    const bool is_spared = algorithm->about.has_leader_only_if_aimed && !plan.options.aimed;
     return algorithm->port->traits.has_leader || (algorithm->hooks.leader && !is_spared);
   });
-  choose_swarm();
+  plan.choose_swarm();
 }
 
 /// A quarter of the runs last long after the last fault, so that liveness can be judged. The others are judged only for
 /// safety, which takes a fraction of the time. Messages take as long as the protocol tolerates, or much less.
-void Generator::choose_length() {
-  brief_ = below(4) > 0;
-  if (brief_) {
-    const bool needs_many_terms = swarm_.theme == Theme::AttackLeader || (swarm_.lies_are_stale && has_leader_);
-    active_ = needs_many_terms ? 8 * unit_ : shortened(8 * unit_, swarm_.theme == Theme::ChangeLeaders ? 2 : 4);
-    s_.until = Time{active_ + unit_};
+void choose_length(SwarmPlan& plan) {
+  constexpr Odds checks_liveness{1, 4};
+  plan.brief = !plan.chance(checks_liveness);
+  if (plan.brief) {
+    const bool needs_many_terms = plan.theme == Theme::AttackLeader || (plan.lies_are_stale && plan.has_leader);
+    plan.set_active(needs_many_terms ? 8 * plan.unit
+                                     : plan.shortened(8 * plan.unit, plan.theme == Theme::ChangeLeaders ? 2 : 4));
+    plan.scenario.until = *plan.deadline;
   }
-  if (chaos_.late) longest_delay_ = brief_ ? shortened(unit_, 6) : shortened(longest_delay_, 4);
-}
-/// Takes the unit of time from the protocol of a given scenario, and the time of faults from its faults.
-void Generator::take_length() {
-  unit_ = std::min(unit_of(*stack_), s_.until.time_since_epoch() / 2);
-  if (chaos_.late) longest_delay_ = unit_ / 4;
-  for (const Fault& f : s_.faults) active_ = std::max(active_, f.at.time_since_epoch());
-}
-/// Returns a random time for a fault, often shortly before or after a request or another fault.
-Time Generator::draw_close_time() {
-  const Time any{part_of(active_)};
-  const auto& works = s_.workload;
-  const auto& faults = s_.faults;
-  if ((works.empty() && faults.empty()) || !may(Habit::CloseInTime)) return any;
-  Time to;
-  if (faults.empty() || (!works.empty() && half())) to = works[below(works.size())].first();
-  else {
-    const Fault& fault = faults[below(faults.size())];
-    to = half() ? fault.at : fault.at + fault.lasts.value_or(Duration{});
-  }
-  const Duration apart = part_of(shortened(unit_, 8));
-  return std::clamp(half() ? to + apart : to - apart, Time{}, Time{active_});
+  if (plan.model.late)
+    plan.longest_delay = plan.brief ? plan.shortened(plan.unit, 6) : plan.shortened(plan.longest_delay, 4);
 }
 
-std::vector<ProcessId> Generator::shuffled_processes() {
-  std::vector<ProcessId> all;
-  for (std::uint32_t p = 0; p < count_targets(); ++p) all.push_back(ProcessId{p});
-  for (std::size_t i = all.size(); i > 1; --i) std::swap(all[i - 1], all[below(i)]);
-  return all;
-}
-std::vector<ProcessId> Generator::some_processes(std::uint64_t at_most) {
-  if (!last_chosen_.empty() && may(Habit::SameProcesses)) {
-    auto again = last_chosen_;
-    if (half()) {  // all other processes
-      again = shuffled_processes();
-      std::erase_if(again, [&](ProcessId p) { return std::ranges::count(last_chosen_, p) > 0; });
-      std::ranges::sort(again);
-    }
-    if (!again.empty() && again.size() <= at_most) return again;
-  }
-  auto chosen = shuffled_processes();
-  chosen.resize(1 + below(at_most));
-  std::ranges::sort(chosen);
-  last_chosen_ = chosen;
-  return chosen;
-}
+/// May the ports below have any algorithms? If an assumption is broken, they have the default ones, because the
+/// predictions of theory.cpp are for these. The exception is `Stop`: links that lose their numbers in a crash may hide
+/// that the algorithm above them has lost its state.
+bool any_parts(const SwarmPlan& plan) { return !plan.options.without || *plan.options.without == Assumption::Stop; }
 
-void Generator::choose_stack(const Algorithm& algorithm) {
+void choose_stack(SwarmPlan& plan, const Algorithm& algorithm) {
   std::vector<ChoiceProblem> problems;
   const bool inner = algorithm.port->usage == Usage::Inner;
-  const auto roots = roots_for(algorithm, options_.swarm && inner && half());
-  const std::uint64_t rarely = options_.aimed ? 512 : 16;         // a run on noisy links has 30 times as many messages
-  for (int attempt = 0; attempt < 1'000 && !stack_; ++attempt) {  // some choices are circular
-    const Algorithm& root = inner ? *roots[below(roots.size())] : algorithm;
-    s_.protocol = {};
-    s_.protocol.algorithm = root.name;
+  const auto roots = roots_for(algorithm, plan.options.swarm && inner && plan.half());
+  const std::uint64_t rarely = plan.options.aimed ? 512 : 16;  // a run on noisy links has 30 times as many messages
+  for (int attempt = 0; attempt < 1'000 && !plan.stack; ++attempt) {  // some choices are circular
+    const Algorithm& root = inner ? *plan.one_of(roots) : algorithm;
+    plan.scenario.protocol = {};
+    plan.scenario.protocol.algorithm = root.name;
     if (inner) {
-      s_.protocol.uses.emplace(algorithm.port->name, algorithm.name);
-      if (any_parts()) choose_parts(algorithm, draws_, s_.protocol.uses, rarely);
+      plan.scenario.protocol.uses.emplace(algorithm.port->name, algorithm.name);
+      if (any_parts(plan)) choose_parts(algorithm, plan, plan.scenario.protocol.uses, rarely);
     }
-    if (any_parts()) choose_parts(root, draws_, s_.protocol.uses, rarely);
+    if (any_parts(plan)) choose_parts(root, plan, plan.scenario.protocol.uses, rarely);
     problems.clear();
-    stack_ = Stack::make({s_.protocol.algorithm, s_.protocol.uses, {}}, problems);
-    if (!problems.empty() || !contains(stack_->root(), algorithm)) stack_.reset();
-    else if (options_.without && !rests_on(stack_->root(), *options_.without)) stack_.reset();
+    plan.stack = Stack::make({plan.scenario.protocol.algorithm, plan.scenario.protocol.uses, {}}, problems);
+    if (!problems.empty() || !contains(plan.stack->root(), algorithm)) plan.stack.reset();
+    else if (plan.options.without && !rests_on(plan.stack->root(), *plan.options.without)) plan.stack.reset();
   }
-  if (!stack_)
+  if (!plan.stack)
     throw std::invalid_argument(std::string(algorithm.name) + ": no stack has it" +
                                 (problems.empty() ? "" : ": " + problems.front().message));
+  plan.set_stack(plan.stack);
 }
+
 /// Gives the parameters values that their algorithms have declared as worth trying.
-void Generator::choose_parameters() {
-  auto& parameters = s_.protocol.parameters;
-  for (const Algorithm* algorithm : algorithms_of(stack_->root())) {
+void choose_parameters(SwarmPlan& plan) {
+  constexpr Odds smaller_group{1, 8};
+  auto& parameters = plan.scenario.protocol.parameters;
+  for (const Algorithm* algorithm : plan.algorithms) {
     for (const ParameterTraits& traits : traits_of_parameters(*algorithm)) {
       if (traits.is_only_for_liars && algorithm->about.model != Model::FailArbitrary) continue;
       const std::string name = std::string(algorithm->name) + "." + std::string(traits.name);
       if (!traits.tries.empty()) {
-        const std::string_view value = *(traits.tries.begin() + below(traits.tries.size()));
+        const std::string_view value = *(traits.tries.begin() + plan.below(traits.tries.size()));
         if (!value.empty()) parameters[name] = tried_value_as_json(value);
-      } else if (traits.role == ParameterRole::Group && below(8) == 0) {
-        parameters[name] = json::encode(some_processes(s_.processes.count));
+      } else if (traits.role == ParameterRole::Group && plan.chance(smaller_group)) {
+        parameters[name] = json::encode(plan.some_processes(plan.scenario.processes.count));
       }
-      if (traits.is_never_for_liars && is_for_liars(stack_->root())) parameters.erase(name);
+      if (traits.is_never_for_liars && is_for_liars(plan.root())) parameters.erase(name);
     }
   }
-  stack_ = Stack::make({s_.protocol.algorithm, s_.protocol.uses, parameters});
-}
-/// May the ports below have any algorithms? If an assumption is broken, they have the default ones, because the
-/// predictions of theory.cpp are for these. The exception is `Stop`: links that lose their numbers in a crash may hide
-/// that the algorithm above them has lost its state.
-bool Generator::any_parts() const { return !options_.without || *options_.without == Assumption::Stop; }
-
-/// The longest delay with which the failure detectors of the stack make no mistakes.
-Duration Generator::bound() const { return Simulator(s_, stack_).synchrony_bound().value_or(unit_ / 4); }
-
-Distribution Generator::latency() {
-  const Duration typical = part_of(longest_delay_ / 4);
-  Distribution d;
-  switch (below(5)) {
-    case 0:
-      d.shape = Constant{typical};
-      break;
-    case 1:
-      d.shape = Uniform{typical, longest_delay_};
-      break;
-    case 2:
-      d.shape = Exponential{typical};
-      break;
-    case 3:
-      d.shape = LogNormal{typical, 1.0};
-      break;
-    default:
-      d.shape = Pareto{typical, 1.5};
-  }
-  d.maximum = longest_delay_;
-  return d;
-}
-/// Links that lose, duplicate or delay messages. They lose less than a third, so that 15 tries are enough.
-LinkModel Generator::unreliable() {
-  LinkModel m;
-  if (half()) m.loss = up_to(20);
-  else {
-    const Duration bad = std::max(part_of(unit_ / 8), Burst::shortest);
-    m.burst = Burst{bad + part_of(unit_), bad, 0, up_to(60)};
-  }
-  if (half()) m.duplication = up_to(30);
-  if (half()) m.reordering = Reordering{up_to(30), {Constant{part_of(longest_delay_)}, {}, {}}};
-  return m;
-}
-void Generator::network() {
-  const bool may_lose = chaos_.lost && is_allowed({{}, {}, LinkFault{}}, options_);
-  if (may_lose && (!chaos_.ends || brief_) && half()) s_.network.base = unreliable();
-  s_.network.base.latency = latency();
-  if (below(4) == 0) s_.network.loopback = {Constant{part_of(longest_delay_ / 4)}, {}, {}};
-  if (chaos_.late && below(4) == 0) s_.processes.step = part_of(unit_ / 5000);
+  plan.set_stack(Stack::make({plan.scenario.protocol.algorithm, plan.scenario.protocol.uses, parameters}));
 }
 
-bool Generator::recovers() const {
-  if (options_.custom) return options_.custom->restarts;
-  return may_recover(stack_->root());
+/// The cost of a Byzantine protocol grows with the square of the number of processes, so most of its aimed runs get the
+/// fewest that tolerate a fault. The others show bugs in the size of a quorum.
+std::uint32_t draw_process_count(SwarmPlan& plan) {
+  constexpr Odds more_than_needed{1, 3};
+  const auto fewest = plan.options.fewest, most = plan.options.most;
+  auto count = std::min({plan.between(fewest, most), plan.between(fewest, most)});
+  std::uint32_t enough = 4;  // many algorithms tolerate one faulty process only if N > 3, and some need even more
+  const Layer& root = plan.root();
+  while (enough < most && tolerated_by(root, enough) == 0 && tolerated_by(root, most) > 0) ++enough;
+  const bool needs_more = is_for_liars(root) || (tolerated_by(root, enough - 1) == 0 && tolerated_by(root, enough) > 0);
+  if (needs_more && count < enough && most >= enough) count = plan.between(enough, most);
+  if (plan.options.aimed && is_for_liars(root) && !plan.chance(more_than_needed))
+    count = std::min<std::uint64_t>(count, std::max(enough, fewest));
+  return static_cast<std::uint32_t>(count);
 }
 
+/// Delays are drawn from the slowest timer of the stack, and its quickest one may be 20 times as short. If every
+/// message takes longer than that, links send each one several times, and leaders change until the run ends. So only
+/// few runs have such a network. In the others, faults make timers expire.
+void keep_delays_below_timers(SwarmPlan& plan) {
+  constexpr Odds slow_network{1, 16};
+  const Duration quickest = quickest_timer(*plan.stack);
+  if (plan.model.late && quickest > Duration{} && !plan.chance(slow_network))
+    plan.longest_delay = std::min(plan.longest_delay, quickest / 2);
+}
+
+}  // namespace
+
+SwarmPlan plan_new_scenario(Scenario& s, const Algorithm& algorithm, std::uint64_t seed,
+                            const GenerateOptions& options) {
+  SwarmPlan plan(s, Key(seed, stream("random scenario")).of(algorithm.id), options);
+  s.name = std::string(algorithm.name) + ", seed " + std::to_string(seed);
+  if (options.without) s.name += ", without " + std::string(name_of(*options.without));
+  s.seed = seed;
+  choose_stack(plan, algorithm);
+  plan.set_process_count(draw_process_count(plan));
+  plan.unit = unit_of(*plan.stack);
+  s.until = Time{20 * plan.unit};
+  analyze_stack(plan);
+  if (options.swarm || options.priorities) choose_length(plan);
+  if (plan.theme == Theme::ChangeLeaders) plan.set_process_count(std::min(std::max(plan.size(), 3u), options.most));
+  if (options.swarm) choose_parameters(plan);
+  if (options.aimed && is_for_liars(plan.root())) keep_delays_below_timers(plan);
+  return plan;
+}
+
+SwarmPlan plan_given_scenario(Scenario& s, std::uint64_t seed, const GenerateOptions& options) {
+  SwarmPlan plan(s, Key(seed, stream("random faults")), options);
+  const Deployment deployment = deploy(s);
+  s.seed = seed;
+  plan.set_stack(deployment.main());
+  plan.services = count_services(deployment, s.processes.count);
+  plan.set_process_count(s.processes.count);
+  plan.unit = std::max<Duration>(s.until.time_since_epoch() / 20, 1us);
+  analyze_stack(plan);
+  return plan;
+}
+
+void choose_network(SwarmPlan& plan) {
+  constexpr Odds slow_loopback{1, 4}, slow_steps{1, 4};
+  const bool may_lose = plan.model.lost && plan.allows({{}, {}, LinkFault{}});
+  const bool must_settle = plan.options.custom || allowed_in(plan.root()).ends;
+  if (may_lose && (!must_settle || plan.brief) && plan.half()) plan.scenario.network.base = plan.unreliable();
+  plan.scenario.network.base.latency = plan.latency();
+  if (plan.chance(slow_loopback)) plan.scenario.network.loopback = constant(plan.part_of(plan.longest_delay / 4));
+  if (plan.model.late && plan.chance(slow_steps)) plan.scenario.processes.step = plan.part_of(plan.unit / 5000);
+}
+
+}  // namespace patterns
 }  // namespace faultline

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
-#include "faults/generator.hpp"
+#include "faults/generate.hpp"
 #include "sim/core/hash.hpp"
 
 namespace faultline {

@@ -1,10 +1,11 @@
 // The random plans of faults for machines. No program runs here.
-#include "faults/machine_plan.hpp"
+#include "faults/machines/random_faults.hpp"
 
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "faults/machine_activity.hpp"
+#include "faults/machine_drawer.hpp"
+#include "faults/machines/activity.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 
@@ -64,6 +65,35 @@ TEST_CASE("a plan for machines changes only the seed and adds faults and stalls,
     drawn.faults.resize(1);
     drawn.seed = base.seed;
     CHECK(drawn == base);
+  }
+}
+
+TEST_CASE("the released MachineFaultDrawer draws the plan of the scenario's seed") {
+  const MachinePlanOptions options{answers_from_two_seconds()};
+  Scenario s = three_machines_and_client();
+  MachineFaultDrawer(s, options).draw();
+  CHECK(s == with_machine_faults(three_machines_and_client(), s.seed, options));
+}
+
+TEST_CASE("an aim at machines adds one temporary fault just after its moment, and stops only servers") {
+  const bool restarts = GENERATE(false, true);
+  const MachinePlanOptions options{answers_from_two_seconds(),
+                                   CustomModel{.crashes = 1, .restarts = restarts, .late = true}};
+  for (std::uint32_t seed = 1; seed <= 60; ++seed) {
+    const Scenario parent = with_machine_faults(three_machines_and_client(), seed, options);
+    const bool is_too_late = seed % 3 == 0;
+    const RunMoment moment{.at = Time{is_too_late ? 21s : 5s}, .process = ProcessId{seed % 4}};
+    Scenario child = with_fault_at(parent, {seed, moment}, options);
+    const Fault fault = child.faults.back();
+    child.faults.pop_back();
+    REQUIRE(child == parent);
+    CHECK(fault.at + fault.lasts.value() <= Time{16s});
+    if (!is_too_late) CHECK((fault.at > moment.at && fault.at <= moment.at + 20ms));
+    if (const auto* stop = std::get_if<CrashFault>(&fault.what)) {
+      CHECK(restarts);
+      CHECK_FALSE(may_name_client(stop->target, fault));
+      if (moment.process != client_of_machines) CHECK(stop->target == Target{std::vector{moment.process}});
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-// machine_stalls.hpp: stalls of threads are a key of a group, but a model and a summary treat them as a kind of fault.
+// stalls.hpp: stalls of threads are a key of a group, but a model and a summary treat them as a kind of fault.
 #pragma once
 #include <cstdint>
 #include <string_view>

@@ -1,9 +1,9 @@
-#include "faults/spared.hpp"
+#include "faults/patterns/spared.hpp"
 
 #include <algorithm>
 
 #include "faults/services.hpp"
-#include "faults/simpler_triggers.hpp"
+#include "faults/shrinking/simpler_triggers.hpp"
 #include "sim/core/random.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/machines.hpp"
@@ -38,12 +38,15 @@ bool is_spared_by_model(ProcessId p, const GenerateOptions& options) {
 
 std::vector<ProcessId> processes_that_may_crash(const Scenario& s, const std::vector<ProcessId>& spared) {
   const std::vector<PlacedMachine> machines = placed_machines(s);
-  const std::uint32_t services = machines.empty() ? count_services(deploy(s), s.processes.count) : 0;
+  std::optional<std::uint32_t> services;  // counting them builds every stack
+  const auto is_server = [&](std::uint32_t p) {
+    if (p < machines.size()) return !machines[p].group->is_client;
+    if (!services) services = count_services(deploy(s), s.processes.count);
+    return p + *services < s.processes.count;
+  };
   std::vector<ProcessId> all;
-  for (std::uint32_t p = 0; p + services < s.processes.count; ++p) {
-    const bool is_server = machines.empty() || (p < machines.size() && !machines[p].group->is_client);
-    if (is_server && std::ranges::count(spared, ProcessId{p}) == 0) all.push_back(ProcessId{p});
-  }
+  for (std::uint32_t p = 0; p < s.processes.count; ++p)
+    if (is_server(p) && std::ranges::count(spared, ProcessId{p}) == 0) all.push_back(ProcessId{p});
   return all;
 }
 

@@ -1,9 +1,10 @@
-// machine_plan.hpp: random plans of faults for a scenario with machines (docs/guide/machines.md).
+// random_faults.hpp: random fault plans for a scenario with machines (docs/guide/machines.md).
 //
-// A run of real programs takes seconds, so a campaign has few runs. Its first run has no random faults, and shows when
+// A run of real programs takes seconds, so a campaign has few runs. Its first run has no random faults, and shows
 // what the machines do, and when. The faults of all other runs aim at these moments.
 #pragma once
 #include "faults/generate.hpp"
+#include "faults/search/aim.hpp"
 
 namespace faultline {
 
@@ -36,5 +37,13 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario&, const std::opt
 /// Returns the scenario with that seed and a few more faults. They spare the clients, but not their links. They begin
 /// when the clients have begun, and leave time for the recovery before finale_of() the scenario.
 Scenario with_machine_faults(const Scenario&, std::uint64_t seed, const MachinePlanOptions&);
+
+/// Returns `parent` with one more temporary fault, usually a quick restart, just after the aim's moment and at its
+/// server. Random ones replace a moment that is too late and a process that is no server. The result equals `parent` if
+/// the model allows no such fault.
+Scenario with_fault_at(Scenario parent, const FaultAim&, const MachinePlanOptions&);
+
+/// Whether random faults may damage the group's disks. They hit only a minority, so the scenario must damage none.
+bool may_damage_disks_of(const MachineGroup&, const Scenario&);
 
 }  // namespace faultline
