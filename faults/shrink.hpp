@@ -6,12 +6,18 @@
 
 namespace faultline {
 
+struct TargetDescription;
+
 struct ShrinkOptions {
   std::chrono::milliseconds time{60'000};  ///< the longest real time that it may take
   const std::atomic<bool>* stop = nullptr;
   std::function<void(const Scenario&, std::uint64_t trials)> progress{};  ///< called after each successful change
   std::uint64_t most_trials = ~std::uint64_t{0};  ///< a limit of runs; unlike `time`, it is the same on every machine
   std::vector<ProcessId> spared{};                ///< no change removes these processes, or makes a crash hit them
+  const TargetDescription* target = nullptr;      ///< default: describe_target() of the scenario
+  std::optional<std::uint64_t> digest{};          ///< of the run that showed the failure, for Shrunk::second_run
+  std::vector<std::string> host_files{};          ///< that this run read
+  std::function<void()> waiting{};                ///< called ten times a second while host processes run
 };
 
 /// How the same scenario went when it ran again. Only runs of real programs are repeated.
@@ -27,11 +33,10 @@ struct Shrunk {
   std::vector<std::string> host_files{};  ///< that real programs have read
 };
 
-/// Removes faults, requests and processes, shortens the run and its faults, makes the network plainer, chooses
-/// algorithms that send fewer messages, replaces random values by the values that were drawn, and rounds times. It
-/// keeps a change if the run still has the same bug (Failure::is_like). Random numbers have keys, so a change does not
-/// affect the rest of the run. If the bug disappears nevertheless, it tries a few other seeds. Throws
-/// std::invalid_argument if the scenario does not have the failure.
+/// Applies the target's passes (shrinking/driver.hpp), which remove faults, requests and processes, shorten times and
+/// simplify settings. The result has the same bug (Failure::is_like), and never more events than the given scenario.
+/// Throws std::invalid_argument if the scenario does not have the failure. For host processes with a known digest,
+/// Shrunk::second_run reports that instead.
 Shrunk shrink(const Scenario&, const Failure&, const ShrinkOptions& = {});
 
 // ---- single changes

@@ -1,7 +1,9 @@
 #include "faults/target.hpp"
 
 #include "faults/campaign.hpp"
-#include "faults/machine_activity.hpp"
+#include "faults/machines/activity.hpp"
+#include "faults/machines/shrink_plan.hpp"
+#include "faults/shrinking/passes.hpp"
 #include "faults/workers/real_trial.hpp"
 
 namespace faultline {
@@ -11,7 +13,9 @@ namespace {
 constexpr std::uint64_t checker_steps_in_campaign = 200'000;
 
 /// C++ actors, and Maelstrom nodes in WebAssembly or Python.
-TargetDescription describe_actors() { return {.cost = {.checker_steps = checker_steps_in_campaign}}; }
+TargetDescription describe_actors() {
+  return {.cost = {.checker_steps = checker_steps_in_campaign}, .shrink_plan = shrinking::thorough_plan};
+}
 
 /// Maelstrom nodes that are Linux binaries.
 TargetDescription describe_native_nodes() {
@@ -19,6 +23,7 @@ TargetDescription describe_native_nodes() {
   target.cost.takes_seconds = true;
   target.cost.limits = limits_for_real_programs();
   target.uses_host_processes = true;
+  target.shrink_plan = shrinking::quick_plan;
   return target;
 }
 
@@ -27,6 +32,7 @@ TargetDescription describe_machines() {
   target.cost.checker_steps = RunFacts{}.most_search;
   target.declares_protocol = false;
   target.data_message = packet_of_stream;
+  target.shrink_plan = shrinking::machine_plan;
   return target;
 }
 

@@ -12,6 +12,7 @@
 namespace faultline {
 
 struct FuzzTarget;
+struct ShrinkPlan;
 
 struct RunCost {
   bool takes_seconds = false;       ///< instead of milliseconds, so budgets count time and waiting needs a notice
@@ -28,6 +29,8 @@ struct TargetDescription {
   bool declares_protocol = true;
   /// FaultTrigger::what for "sends application data". Empty if every message qualifies.
   std::string_view data_message{};
+  /// The passes that shrink a failure (shrinking/driver.hpp).
+  ShrinkPlan (*shrink_plan)() = nullptr;
 };
 
 /// Only nodes/ can tell whether a Maelstrom node is a Linux binary, so the caller passes that in.

@@ -11,11 +11,6 @@ namespace faultline::smaller_machines {
 namespace {
 using Request = MachineWorkload::Request;
 
-void each_written_list(auto& scenario, const auto& action) {
-  for (auto& group : scenario.machines)
-    if (group.workload && group.workload->requests) action(*group.workload->requests);
-}
-
 std::uint64_t count_written_between(const Scenario& s, Time from, Time to) {
   std::uint64_t count = 0;
   each_written_list(s, [&](const std::vector<Request>& all) {
@@ -26,41 +21,9 @@ std::uint64_t count_written_between(const Scenario& s, Time from, Time to) {
 
 }  // namespace
 
-void end_at(Scenario& s, Time until) {
-  end_scenario_at(s, until);
-  for (MachineGroup& group : s.machines) {
-    std::erase_if(group.upgrades, [&](const MachineUpgrade& upgrade) { return upgrade.at > until; });
-    if (group.stalls.from >= until) group.stalls = {};
-  }
-  each_written_list(s, [&](auto& all) { std::erase_if(all, [&](const Request& r) { return r.at >= finale_of(s); }); });
-}
-
 Time end_for_finale(Time finale) {
   const Duration least = std::max<Duration>(finale.time_since_epoch() * 5 / 4, std::chrono::milliseconds(1));
   return Time{rounded(least + least / 20, 2)};
-}
-
-void cut_out(Scenario& s, const RealCourse& course, Time from, Duration length) {
-  const auto moved = [&](Time t) { return t <= from || t == Time::max() ? t : std::max(from, t - length); };
-  for (std::size_t line = 0; line < s.faults.size(); ++line) {
-    Fault& fault = s.faults[line];
-    const Time began = course.beginnings.at(line).value_or(fault.at);
-    if (fault.lasts) fault.lasts = std::max(moved(began + *fault.lasts) - moved(began), Duration{1});
-    fault.at = moved(fault.at);
-    for (auto* trigger : {&fault.when, &fault.until})
-      if (*trigger && (*trigger)->latest) (*trigger)->latest = moved(*(*trigger)->latest);
-  }
-  for (MachineGroup& group : s.machines) {
-    if (group.workload) group.start = moved(Time{group.start}).time_since_epoch();
-    for (MachineUpgrade& upgrade : group.upgrades) upgrade.at = moved(upgrade.at);
-    group.stalls.from = moved(group.stalls.from);
-    group.stalls.to = moved(group.stalls.to);
-    if (group.stalls.to <= group.stalls.from) group.stalls = {};
-  }
-  each_written_list(s, [&](auto& all) {
-    for (Request& request : all) request.at = moved(request.at);
-  });
-  s.until = moved(s.until);
 }
 
 void remove_client(Scenario& s, std::size_t group, std::uint32_t client) {

@@ -6,12 +6,8 @@
 
 namespace faultline::smaller_machines {
 
-/// Also removes the faults, stalls and upgrades that would come later, and the requests of the finale.
-void end_at(Scenario&, Time until);
 /// The end of a run whose finale begins at about this time, and not earlier.
 Time end_for_finale(Time finale);
-/// Cuts a span out of the run. Later moments come earlier, and faults that were in force then become shorter.
-void cut_out(Scenario&, const RealCourse&, Time from, Duration length);
 
 /// Removes one machine of a group with a workload, and its written requests. A group without machines goes too.
 void remove_client(Scenario&, std::size_t group, std::uint32_t client);

@@ -2,6 +2,7 @@
 #pragma once
 #include <vector>
 
+#include "faults/shrinking/real_course.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {
@@ -13,11 +14,16 @@ template <class Action> void each_moment(Scenario& s, const Action& action) {
   action(s.until);
 }
 
-inline void end_scenario_at(Scenario& s, Time until) {
-  s.until = until;
-  std::erase_if(s.faults, [&](const Fault& f) { return f.at > until; });
-  std::erase_if(s.workload, [&](const Work& w) { return w.first() > until; });
+/// Calls `action` for each workload's list of written requests.
+void each_written_list(auto& scenario, const auto& action) {
+  for (auto& group : scenario.machines)
+    if (group.workload && group.workload->requests) action(*group.workload->requests);
 }
+
+/// Also removes everything that would begin later, and written requests in the final-read phase.
+void end_scenario_at(Scenario&, Time until);
+/// Removes a period from the run. Later moments come earlier, and faults that were active then become shorter.
+void cut_out_period(Scenario&, const RealCourse&, Time from, Duration length);
 
 /// Returns the fault's target list with that number, or null if there are fewer.
 inline std::vector<ProcessId>* find_target_list(Fault& fault, std::size_t which) {

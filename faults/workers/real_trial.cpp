@@ -1,17 +1,15 @@
 #include "faults/workers/real_trial.hpp"
 
+#include "faults/target.hpp"
 #include "sim/core/codec.hpp"
 
 namespace faultline {
-namespace {
 
-RealTrial real_trial_of(const Scenario& scenario, const TrialOptions& wanted) {
+RealTrial try_with_course(const Scenario& scenario, TrialOptions options) {
   RealCourseWatch watch(scenario);
-  const Trial trial = try_scenario(scenario, {.properties = wanted.properties,
-                                              .plan = true,
-                                              .liveness = wanted.liveness,
-                                              .sink = &watch,
-                                              .has_real_programs = true});
+  options.plan = true;
+  options.sink = &watch;
+  const Trial trial = try_scenario(scenario, options);
   RealTrial real{trial.failures, {}, trial.open, trial.digest, trial.counts.events, trial.had_effect, trial.host_files};
   for (const Failure& failure : trial.failures) {
     const bool has_time = !failure.liveness && failure.record > 0 && failure.record < watch.times.size();
@@ -21,8 +19,6 @@ RealTrial real_trial_of(const Scenario& scenario, const TrialOptions& wanted) {
   real.course = std::move(watch.course);
   return real;
 }
-
-}  // namespace
 
 WorkLimits limits_for_real_programs() { return {.time = std::chrono::minutes(2)}; }
 
@@ -44,7 +40,10 @@ std::optional<Answer> answer_of_worker(const std::function<std::string()>& work,
 
 std::optional<RealTrial> try_real_programs(const Scenario& scenario, const TrialOptions& options,
                                            const std::function<bool()>& goes_on) {
-  const auto answer = answer_of_worker([&] { return codec::encode(real_trial_of(scenario, options)); }, goes_on);
+  TrialOptions wanted{.has_real_programs = true};
+  wanted.properties = options.properties;
+  wanted.liveness = options.liveness;
+  const auto answer = answer_of_worker([&] { return codec::encode(try_with_course(scenario, wanted)); }, goes_on);
   if (!answer) return {};
   if (answer->how != Answer::How::Done) return RealTrial{.open = open_result_of(*answer)};
   auto trial = codec::decode<RealTrial>(answer->text);

@@ -25,6 +25,9 @@ struct RealTrial {
   RealCourse course{};
 };
 
+/// Runs the scenario in this process. Overrides the options `plan` and `sink`.
+RealTrial try_with_course(const Scenario&, TrialOptions);
+
 /// Tries the scenario with answer_of_worker(). Of the options, only `properties` and `liveness` count.
 std::optional<RealTrial> try_real_programs(const Scenario&, const TrialOptions&, const std::function<bool()>& goes_on);
 

@@ -2,6 +2,8 @@
 #include "faults/shrink.hpp"
 #include "check/check.hpp"
 #include "faults/campaign.hpp"
+#include "faults/shrinking/driver.hpp"
+#include "faults/target.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/faults/conformance.hpp"
 
@@ -155,6 +157,45 @@ TEST_CASE("shrinking ends after the given number of trials, and the failure stay
   CHECK(shrunk.trials == 10);
   CHECK_FALSE(shrunk.finished);
   CHECK(shrunk.failure.is_like(bug.failure));
+}
+
+TEST_CASE("shrinking never makes a run larger, wherever it stops") {
+  our_algorithms();
+  know_checkers();
+  FuzzTarget target;
+  target.algorithm = catalog().algorithm(GENERATE("FloodingConsensus", "LazyReliableBroadcast", "TwoPhaseCommit"));
+  target.outside = true;
+  const FuzzReport report = fuzz(target, {.seed = GENERATE(1u, 1000u, 2000u)});
+  REQUIRE(report.bugs.size() == 1);
+  const Bug& bug = report.bugs.front();
+  Scenario given = target.make(bug.recipe);
+  for (const std::uint64_t trials : {15, 50, 150}) {  // each result leaves less room for the next
+    INFO(to_json(given));
+    const std::uint64_t events = try_scenario(given).counts.events;
+    const auto check_size = [&](const Scenario& kept, std::uint64_t) {
+      CHECK(try_scenario(kept).counts.events <= events);
+      CHECK(kept.until <= given.until);
+      CHECK(kept.processes.count <= given.processes.count);
+    };
+    given = shrink(given, bug.failure, {.progress = check_size, .most_trials = trials}).scenario;
+  }
+}
+
+TEST_CASE("the driver rejects a larger run that has the same failure, and does not run it twice") {
+  our_algorithms();
+  know_checkers();
+  FuzzTarget target;
+  target.algorithm = catalog().algorithm("FloodingConsensus");
+  target.outside = true;
+  const Bug bug = fuzz(target, {.properties = {"CAGR"}}).bugs.at(0);
+  const Scenario small = shrink(target.make(bug.recipe), bug.failure, {.most_trials = 20}).scenario;
+  Scenario longer = small;
+  longer.until += 1s;
+  REQUIRE_FALSE(try_scenario(longer, {.properties = {"CAGR"}}).failures.empty());
+  ShrinkDriver driver(describe_target(small), small, bug.failure, {});
+  REQUIRE(driver.confirm());
+  for (int i = 0; i < 2; ++i) CHECK_FALSE(driver.attempt([&](Scenario& s) { s = longer; }));
+  CHECK(driver.result().trials == 2);
 }
 
 TEST_CASE("two failures are the same bug if their codes are, whatever their sentences say") {

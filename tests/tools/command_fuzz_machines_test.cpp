@@ -3,6 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "faults/real_shrink.hpp"
+#include "faults/smaller_machines.hpp"
+#include "faults/smaller_requests.hpp"
 #include "faults/workers/real_trial.hpp"
 #include "nodes/catalog.hpp"
 #include "tests/tools/command.hpp"
@@ -302,6 +304,31 @@ TEST_CASE("shrinking says if a second run of real programs differs", "[.machines
   CHECK_THAT(warning(scenario, trial.digest + 1), Contains("another digest"));
   scenario.faults.clear();
   CHECK_THAT(warning(scenario, trial.digest), Contains("did not have the failure"));
+}
+
+TEST_CASE("the released RealAttempts keeps only the changes that preserve the failure", "[.machines]") {
+  using namespace std::chrono_literals;
+  const WithAlgorithmsOfMachines known;
+  const Folder folder;
+  const auto [scenario, trial] = failing_keeper(folder);
+  const RealShrinkOptions options{{.most_trials = 2}, trial.digest};
+  RealAttempts attempts(scenario, trial.failures.front(), options);
+  REQUIRE(attempts.repeat());
+  CHECK(attempts.failed_at() == trial.times.front());
+  CHECK(attempts.needed_calm() == 0s);
+  CHECK_FALSE(attempts.attempt([](Scenario& s) { s.faults.clear(); }));
+  CHECK(attempts.is_over());
+  attempts.ignore_limits();
+  CHECK(attempts.attempt([](Scenario& s) { smaller_machines::end_at(s, Time{3s}); }));
+  CHECK(attempts.attempt(
+      [&](Scenario& s) { smaller_machines::cut_out(s, attempts.trial().course, Time{2900ms}, 100ms); }));
+  shrink_random_requests(attempts, 0);
+  shrink_written_requests(attempts, 0);
+  CHECK(attempts.best().trials == 4);  // there are no requests to remove
+  const Scenario saved = tools::with_story_and_host(attempts.best(), "keeper", [] { return true; });
+  CHECK(saved.until == Time{2900ms});
+  CHECK(saved.about == tools::with_story(attempts.best(), "keeper").about);
+  CHECK_FALSE(saved.host.files.empty());
 }
 
 TEST_CASE("sweep and run --seeds work with machines, and a sweep notices a changed script", "[.machines]") {

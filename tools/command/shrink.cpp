@@ -5,9 +5,8 @@
 #include <ostream>
 #include <sstream>
 
-#include "faults/campaign.hpp"
-#include "faults/real_shrink.hpp"
-#include "faults/workers/real_trial.hpp"
+#include "faults/shrinking/driver.hpp"
+#include "faults/target.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/write.hpp"
@@ -18,12 +17,13 @@
 #include "tools/load/scenario_warnings.hpp"
 #include "tools/machines/machine_inputs.hpp"
 #include "tools/machines/machine_programs.hpp"
-#include "tools/regression/real_regression.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/report.hpp"
+#include "tools/report/shrunk_failure.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/save_scenario.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -54,9 +54,8 @@ class Shrink final : public Command {
   }
 
   int run(Console& console) override;
-  int shrink_real(const Loaded&, const TrialOptions& wanted, Console&) const;
   ShrinkOptions limits(Console&) const;
-  int write(const Shrunk&, const Scenario& with_its_story, Console&) const;
+  int write(const ShrunkFailure&, Console&) const;
 
   std::string file_, out_;
   std::vector<std::string> properties_;
@@ -80,12 +79,10 @@ int complain_of_no_failure(const Loaded& loaded, const TrialOptions& wanted, con
   return open_question;
 }
 
-/// Leaves out the warning, which has gone to the standard error.
 void print_steps_of_story(const std::string& story, const Console& console) {
   constexpr std::string_view first = "  ", further = "     ";
   std::istringstream steps(story);
   for (std::string step; std::getline(steps, step);) {
-    if (step.starts_with("warning: ")) continue;
     const std::vector<std::string> lines = wrapped(step, console.width - further.size());
     for (std::size_t i = 0; i < lines.size(); ++i) console.out << (i == 0 ? first : further) << lines[i] << '\n';
   }
@@ -105,25 +102,11 @@ int Shrink::run(Console& console) {
   const std::uint64_t programs = hash_of_programs(loaded.scenario);
   TrialOptions wanted;
   wanted.properties = properties_.empty() ? expected_violations(loaded.scenario) : properties_;
-  if (has_real_programs(loaded.scenario)) return shrink_real(loaded, wanted, console);
-  const Trial trial = try_in_worker(loaded.scenario, wanted);
-  if (trial.failures.empty()) return complain_of_no_failure(loaded, wanted, console);
-  if (trial.failures.front().check == "MEMORY" && std::ranges::count(properties_, "MEMORY") == 0)
-    throw LackOfMemory(trial.failures.front().text + "; --property MEMORY shrinks such a run");
-  Interrupt interrupt;
-  const Shrunk shrunk = shrink(loaded.scenario, trial.failures.front(), limits(console));
-  console.show_progress("");
-  check_programs(loaded.scenario, programs);
-  return write(shrunk, with_story(shrunk, loaded.scenario.protocol.algorithm), console);
-}
-
-int Shrink::shrink_real(const Loaded& loaded, const TrialOptions& wanted, Console& console) const {
   const Scenario& scenario = loaded.scenario;
-  const std::uint64_t programs = hash_of_programs(scenario);
+  const TargetDescription& target = target_of(scenario);
   Interrupt interrupt;
   const LeftoversOfMachines leftovers;
-  const auto goes_on = [] { return !Interrupt::asked(); };
-  const auto trial = try_real_programs(scenario, wanted, goes_on);
+  const auto trial = try_isolated(target, scenario, wanted, [] { return !Interrupt::asked(); });
   if (!trial) {
     complain("interrupted before the first run has ended", console);
     return open_question;
@@ -136,15 +119,20 @@ int Shrink::shrink_real(const Loaded& loaded, const TrialOptions& wanted, Consol
     return is_bad ? bad_input : open_question;
   }
   if (trial->failures.empty()) return complain_of_no_failure(loaded, wanted, console);
-  const Shrunk shrunk =
-      shrink_real_programs(scenario, trial->failures.front(), {limits(console), trial->digest, trial->host_files});
+  const Failure& failure = trial->failures.front();
+  if (failure.check == "MEMORY" && std::ranges::count(properties_, "MEMORY") == 0)
+    throw LackOfMemory(failure.text + "; --property MEMORY shrinks such a run");
+  ShrinkOptions how = limits(console);
+  how.digest = trial->digest;
+  how.host_files = trial->host_files;
+  const std::string& title = target.declares_protocol ? scenario.protocol.algorithm : scenario.name;
+  ShrunkFailure small = shrink_and_explain(scenario, failure, title.empty() ? "the scenario" : title, how);
+  if (scenario.expect == small.file.expect && !scenario.name.empty()) small.file.name = scenario.name;  // shrunk before
   console.show_progress("");
   check_programs(scenario, programs);
-  if (const std::string warning = warning_of_second_run(shrunk); !warning.empty())
+  if (const std::string warning = warning_of_second_run(small.shrunk); !warning.empty())
     complain("warning: " + warning, console);
-  const std::string name = scenario.name.substr(0, scenario.name.find(" violates "));
-  const Scenario told = with_story_and_host(shrunk, name.empty() ? "the scenario" : name, goes_on);
-  return write(shrunk, with_regression_baseline(told, limits(console).time, goes_on), console);
+  return write(small, console);
 }
 
 ShrinkOptions Shrink::limits(Console& console) const {
@@ -159,8 +147,9 @@ ShrinkOptions Shrink::limits(Console& console) const {
   return how;
 }
 
-int Shrink::write(const Shrunk& shrunk, const Scenario& with_its_story, Console& console) const {
-  const std::string text = to_json(with_its_story);
+int Shrink::write(const ShrunkFailure& small, Console& console) const {
+  const Shrunk& shrunk = small.shrunk;
+  const std::string text = to_json(small.file);
   if (out_.empty()) {
     console.out << text;
     return as_expected;
@@ -170,7 +159,7 @@ int Shrink::write(const Shrunk& shrunk, const Scenario& with_its_story, Console&
     return bad_input;
   }
   console.out << console.paint(Style::Bad, name_of(shrunk.failure)) << ": " << readable(shrunk.failure.text) << '\n';
-  print_steps_of_story(with_its_story.about, console);
+  print_steps_of_story(small.steps + '\n' + small.notes, console);
   console.out << size_text(shrunk) << " in " << grouped(shrunk.trials) << " tries\n"
               << console.paint(Style::Bold, console.command_for(out_)) << '\n';
   return as_expected;

@@ -1,7 +1,6 @@
 #include "tools/report/failure.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <set>
 
 #include "check/mark_findings.hpp"
@@ -12,10 +11,10 @@
 #include "tools/machines/host_facts.hpp"
 #include "tools/machines/machine_programs.hpp"
 #include "tools/report/descriptions.hpp"
-#include "tools/report/machine_story.hpp"
 #include "tools/report/report.hpp"
-#include "tools/report/story.hpp"
+#include "tools/report/shrunk_failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -26,29 +25,12 @@ bool has_schedule(const Scenario& s, const Console& console) {
   return true;
 }
 
-static Scenario with_lines_of_story(const Shrunk& shrunk, const std::string& title,
-                                    const std::vector<std::string>& lines) {
-  Scenario s = shrunk.scenario;
-  s.name = title + " violates " + name_of(shrunk.failure);
-  s.about.clear();
-  for (const std::string& line : lines) s.about += (s.about.empty() ? "" : "\n") + line;
-  return s;
-}
-
 Scenario with_story(const Shrunk& shrunk, const std::string& title) {
-  return with_lines_of_story(shrunk, title, story(shrunk.scenario, shrunk.failure));
+  return explain_shrunk(shrunk, title, [] { return true; }).file;
 }
 
 Scenario with_story_and_host(const Shrunk& shrunk, const std::string& title, const std::function<bool()>& goes_on) {
-  const std::string warning = warning_of_second_run(shrunk);
-  // The story takes only one more run, so it is worth a short wait after an interruption.
-  const auto latest = std::chrono::steady_clock::now() + std::chrono::seconds(10);
-  const auto may_tell = [&] {
-    return shrunk.second_run != SecondRun::WithoutFailure && (goes_on() || std::chrono::steady_clock::now() < latest);
-  };
-  std::vector<std::string> lines = story_of_real_programs(shrunk.scenario, shrunk.failure, may_tell);
-  if (!warning.empty()) lines.push_back("warning: " + warning);
-  return with_host(with_lines_of_story(shrunk, title, lines), shrunk.host_files);
+  return with_host(explain_shrunk(shrunk, title, goes_on).file, shrunk.host_files);
 }
 
 Scenario with_host(Scenario scenario, const std::vector<std::string>& host_files) {
@@ -90,19 +72,15 @@ bool write_or_complain(const std::string& file, const std::string& text, const C
 }
 
 std::string size_text(const Shrunk& s) {
-  const bool has_machines = !s.scenario.machines.empty();
   const auto has_written = [](const MachineGroup& group) { return group.workload && group.workload->requests; };
-  const std::string written = std::ranges::any_of(s.scenario.machines, has_written)
-                                  ? counted(smaller_machines::count_written_requests(s.scenario), "request") + ", "
-                                  : "";
-  const std::string events =  // a run with fewer faults may do more
-      s.events_after <= s.events_before
-          ? grouped(s.events_after) + " of " + counted(s.events_before, "event")
-          : counted(s.events_after, "event") + " (" + grouped(s.events_before) + " before shrinking)";
-  std::string text =
-      count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") + ", " + written +
-      (has_machines ? "until " + time_text(s.scenario.until) : counted(s.scenario.workload.size(), "request")) +
-      (has_machines && s.events_before == 0 ? "" : ", " + events);  // an interruption came before they were counted
+  const bool lists_all_requests = view_of(s.scenario).has_port;
+  std::string text = count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault");
+  if (lists_all_requests || std::ranges::any_of(s.scenario.machines, has_written))
+    text +=
+        ", " + counted(s.scenario.workload.size() + smaller_machines::count_written_requests(s.scenario), "request");
+  if (!lists_all_requests) text += ", until " + time_text(s.scenario.until);
+  if (s.events_before > 0)  // otherwise the first run was interrupted
+    text += ", " + grouped(s.events_after) + " of " + counted(s.events_before, "event");
   return text + (s.finished ? "" : " (and could be smaller: shrinking ended before it was done)");
 }
 

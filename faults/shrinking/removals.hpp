@@ -21,15 +21,23 @@ inline void erase_faults_without_effect(Scenario& s, const std::vector<bool>& ha
     if (!had_effect.at(line)) erase_lines(s.faults, line, line + 1);
 }
 
-/// Delta debugging: removes parts of the list, large parts first, beginning at its end.
+/// Delta debugging: calls `try_remove(begin, end)` for ever smaller ranges of a list whose current length is `size()`.
+/// Late ranges go first, because the run stays the same before them.
+void try_ranges(const auto& size, const auto& try_remove) {
+  for (std::size_t part = size(); part > 0; part = std::min(part / 2, size()))
+    for (std::size_t end = size(); end > 0;) {
+      const std::size_t begin = end - std::min(end, part);
+      try_remove(begin, end);
+      end = std::min(begin, size());
+    }
+}
+
+/// Removes ranges of lines.
 template <class T>
 void try_parts(const Scenario& best, std::vector<T> Scenario::* list, const auto& is_over, const auto& attempt) {
-  for (std::size_t part = (best.*list).size(); part > 0; part /= 2)
-    for (std::size_t end = (best.*list).size(); end > 0 && !is_over();) {
-      const std::size_t begin = end > part ? end - part : 0;
-      attempt([&](Scenario& s) { erase_lines(s.*list, begin, end); });
-      end = std::min(begin, (best.*list).size());
-    }
+  try_ranges(
+      [&] { return is_over() ? 0 : (best.*list).size(); },
+      [&](std::size_t begin, std::size_t end) { attempt([&](Scenario& s) { erase_lines(s.*list, begin, end); }); });
 }
 
 /// Removes single lines, beginning at the end of the list.

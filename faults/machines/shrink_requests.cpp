@@ -1,12 +1,13 @@
-#include "faults/smaller_requests.hpp"
-
+// The shrink passes that remove the clients, keys and requests of workloads.
 #include <algorithm>
 #include <set>
 
+#include "faults/machines/shrink_plan.hpp"
 #include "faults/machines/smaller_machines.hpp"
+#include "faults/shrinking/removals.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline {
+namespace faultline::shrinking {
 namespace {
 
 /// The value of a transaction without one of its steps. Nothing if it has no such step, or no other one.
@@ -21,32 +22,32 @@ std::optional<std::string> transaction_without_step(const std::string& steps, st
   return rest + "]";
 }
 
-class RequestShrinker {
+class RequestPasses {
  public:
   using Request = MachineWorkload::Request;
-  RequestShrinker(RealAttempts& attempts, std::uint64_t other_seeds) : attempts_(attempts), seeds_(other_seeds) {}
+  explicit RequestPasses(ShrinkDriver& driver) : driver_(driver), seeds_(driver.seeds_if_stuck()) {}
 
   void shrink_random() {
     for (std::size_t group = best().machines.size(); group-- > 0;) {
       const MachineGroup had = best().machines[group];
       if (!had.workload || had.workload->requests) continue;
       for (std::uint32_t left = 1; left < had.count && left <= 2; ++left)
-        if (attempts_.attempt([&](Scenario& s) { keep_clients(s, group, left); }, seeds_)) break;
+        if (driver_.attempt([&](Scenario& s) { keep_clients(s, group, left); }, seeds_)) break;
     }
-    attempts_.attempt([](Scenario& s) {
+    driver_.attempt([](Scenario& s) {
       for (MachineGroup& group : s.machines)
         if (group.workload && !group.workload->requests) group.workload->keys = 1;
     });
     // The run stays the same up to that time, so these often succeed.
-    const Time failed_at = attempts_.failed_at();
+    const Time failed_at = driver_.failed_at();
     for (const Time at : {last_beginning(), course().calm_before(failed_at), failed_at})
-      if (attempts_.attempt([&](Scenario& s) { smaller_machines::stop_requests_at(s, course(), at); })) break;
+      if (driver_.attempt([&](Scenario& s) { smaller_machines::stop_requests_at(s, course(), at); })) break;
   }
 
   void shrink_written() {
     const auto has_workload = [](const MachineGroup& group) { return group.workload.has_value(); };
     if (std::ranges::none_of(best().machines, has_workload)) return;
-    attempts_.attempt([&](Scenario& s) { smaller_machines::write_requests_out(s, course()); }, 3 + seeds_);
+    driver_.attempt([&](Scenario& s) { smaller_machines::write_requests_out(s, course()); }, 3 + seeds_);
     for (std::size_t line = 0; line < best().faults.size(); ++line) aim_at_last_request(line);
     for (const std::size_t count : {1, 3, 9})
       if (keep_near_moments(count)) break;
@@ -54,13 +55,13 @@ class RequestShrinker {
     remove_by_halves();
     remove_steps_of_transactions();
     remove_clients();
-    attempts_.attempt(smaller_machines::remove_unused_keys, seeds_);
-    attempts_.attempt(round_times);
+    driver_.attempt(smaller_machines::remove_unused_keys, seeds_);
+    driver_.attempt(round_times);
   }
 
  private:
-  const Scenario& best() const { return attempts_.best().scenario; }
-  const RealCourse& course() const { return attempts_.trial().course; }
+  const Scenario& best() const { return driver_.best(); }
+  const RealCourse& course() const { return driver_.course(); }
   std::size_t count_requests() const { return smaller_machines::count_written_requests(best()); }
   std::vector<Request> requests_by_time() const {
     std::vector<Request> all;
@@ -73,7 +74,7 @@ class RequestShrinker {
   Time last_beginning() const {
     Time last{};
     for (const RealCourse::Disturbance& disturbance : course().disturbances)
-      if (disturbance.from <= attempts_.failed_at()) last = std::max(last, disturbance.from);
+      if (disturbance.from <= driver_.failed_at()) last = std::max(last, disturbance.from);
     return last;
   }
   static void keep_clients(Scenario& s, std::size_t group, std::uint32_t left) {
@@ -81,7 +82,7 @@ class RequestShrinker {
       smaller_machines::remove_client(s, group, count - 1);
   }
   bool keep(const std::function<bool(const Request&, std::size_t)>& stays, std::uint64_t other_seeds) {
-    return attempts_.attempt([&](Scenario& s) { smaller_machines::keep_requests(s, course(), stays); }, other_seeds);
+    return driver_.attempt([&](Scenario& s) { smaller_machines::keep_requests(s, course(), stays); }, other_seeds);
   }
 
   /// A fault that waits for the first event after one request does not depend on earlier requests.
@@ -93,7 +94,7 @@ class RequestShrinker {
     std::erase_if(before, [&](const Request& r) { return r.at > event || r.at < best().faults[line].at; });
     for (int tries = 0; tries < 2 && !before.empty(); ++tries, before.pop_back()) {
       if (before.size() == 1 && best().faults[line].when->nth == 1) return;
-      const bool is_aimed = attempts_.attempt([&](Scenario& s) {
+      const bool is_aimed = driver_.attempt([&](Scenario& s) {
         s.faults[line].at = before.back().at;
         s.faults[line].when->nth = 1;
       });
@@ -103,7 +104,7 @@ class RequestShrinker {
 
   /// Keeps so many requests before each beginning and each end of a fault, and before the failure.
   bool keep_near_moments(std::size_t count) {
-    std::vector<Time> moments{attempts_.failed_at()};
+    std::vector<Time> moments{driver_.failed_at()};
     for (const auto& [from, to] : course().disturbances) moments.insert(moments.end(), {from, to});
     const std::vector<Request> all = requests_by_time();
     std::set<Time> kept;
@@ -112,7 +113,7 @@ class RequestShrinker {
       for (std::size_t i = 0; i < count && request != all.begin(); ++i) kept.insert((--request)->at);
     }
     if (2 * kept.size() > all.size()) return false;  // remove_by_halves() gains as much
-    return keep([&](const Request& r, std::size_t) { return kept.contains(r.at); }, seeds_ + 1);
+    return keep([&](const Request& r, std::size_t) { return kept.contains(r.at); }, driver_.early_seeds());
   }
 
   void keep_one_key() {
@@ -127,16 +128,11 @@ class RequestShrinker {
       if (keep([&](const Request& r, std::size_t) { return r.key == keys[i]; }, 0)) return;
   }
 
-  /// Late requests go first, because the run stays the same before them.
   void remove_by_halves() {
-    for (std::size_t part = count_requests(); part > 0 && !attempts_.is_over();
-         part = std::min(part / 2, count_requests())) {
-      for (std::size_t end = count_requests(); end > 0 && !attempts_.is_over();) {
-        const std::size_t begin = end - std::min(end, part);
-        keep([&](const Request&, std::size_t i) { return i < begin || i >= end; }, seeds_);
-        end = begin;
-      }
-    }
+    const auto remove = [&](std::size_t begin, std::size_t end) {
+      keep([&](const Request&, std::size_t i) { return i < begin || i >= end; }, seeds_);
+    };
+    removals::try_ranges([&] { return driver_.is_over() ? 0 : count_requests(); }, remove);
   }
 
   void remove_steps_of_transactions() {
@@ -150,7 +146,7 @@ class RequestShrinker {
     const auto steps_in = [&](auto& s) -> auto& { return s.machines[group].workload->requests->at(line).value; };
     std::size_t step = 0;
     while (const auto rest = transaction_without_step(steps_in(best()), step))
-      if (!attempts_.attempt([&](Scenario& s) { steps_in(s) = *rest; }, seeds_)) ++step;
+      if (!driver_.attempt([&](Scenario& s) { steps_in(s) = *rest; }, seeds_)) ++step;
   }
 
   void remove_clients() {
@@ -160,9 +156,9 @@ class RequestShrinker {
         for (Request& request : *s.machines[group].workload->requests) request.client = 0;
         keep_clients(s, group, 1);
       };
-      attempts_.attempt(by_one_client, seeds_);
+      driver_.attempt(by_one_client, seeds_);
       for (std::uint32_t client = best().machines[group].count; client-- > 0;)
-        attempts_.attempt([&](Scenario& s) { smaller_machines::remove_client(s, group, client); }, seeds_);
+        driver_.attempt([&](Scenario& s) { smaller_machines::remove_client(s, group, client); }, seeds_);
     }
   }
 
@@ -176,18 +172,13 @@ class RequestShrinker {
       if (fault.when) round_down(fault.at);
   }
 
-  RealAttempts& attempts_;
+  ShrinkDriver& driver_;
   const std::uint64_t seeds_;
 };
 
 }  // namespace
 
-void shrink_random_requests(RealAttempts& attempts, std::uint64_t other_seeds) {
-  RequestShrinker(attempts, other_seeds).shrink_random();
-}
+void reduce_random_requests(ShrinkDriver& driver) { RequestPasses(driver).shrink_random(); }
+void reduce_written_requests(ShrinkDriver& driver) { RequestPasses(driver).shrink_written(); }
 
-void shrink_written_requests(RealAttempts& attempts, std::uint64_t other_seeds) {
-  RequestShrinker(attempts, other_seeds).shrink_written();
-}
-
-}  // namespace faultline
+}  // namespace faultline::shrinking
