@@ -4,93 +4,54 @@
 #include <stdexcept>
 
 #include "check/program_lacks_memory.hpp"
-#include "faults/aimer.hpp"
-#include "faults/coverage.hpp"
-#include "faults/machine_activity.hpp"
-#include "faults/machines/stalls.hpp"
 #include "faults/patterns/spared.hpp"
-#include "faults/planner.hpp"
+#include "faults/search/planner.hpp"
+#include "faults/target.hpp"
 #include "faults/workers/process_end.hpp"
 #include "faults/workers/real_trial.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
-#include "sim/scenario/deploy.hpp"
 
 namespace faultline {
 namespace {
 using RealClock = std::chrono::steady_clock;
 
-/// The task of a worker: one run.
-struct RunTask {
-  Recipe recipe;
-  bool with_coverage;
-};
 /// The answer of a worker.
 struct RunOutcome {
   std::vector<Failure> failures;  ///< at most the first one
   std::uint64_t judged = 0, digest = 0, events = 0, messages = 0;
-  std::vector<std::uint32_t> features;  ///< of the coverage
   TriedByRun tried{};
-  RunSurvey survey{};
+  RunFeedback feedback{};
   bool is_cut = false;
   std::optional<OpenResult> open{};
   std::vector<std::string> gaps{}, host_files{};
-  MachineActivity activity{};
   ServersInRun servers{};
 };
 
-std::uint64_t last_seed_of(const Recipe& recipe) {
-  return recipe.aimed->aims.empty() ? recipe.seed : recipe.aimed->aims.back().seed;
-}
-
 std::string work(const FuzzTarget& target, const std::vector<std::string>& properties, std::string_view bytes) {
-  const auto task = codec::decode<RunTask>(bytes);
+  const auto task = codec::decode<PlannedRun>(bytes);
   if (!task) throw std::logic_error("a worker received bytes that are no task");
-  Coverage coverage;
-  TrialOptions options;
+  const TargetDescription& description = describe_target(target);
+  const Scenario scenario = target.make(task->recipe);
+  TrialOptions options = trial_options_for(description);
   options.properties = properties;
   options.tried = true;
-  options.plan = target.has_machines();
-  options.has_real_programs = target.has_real_programs();
   if (target.scenario) options.own_plan = target.scenario->faults;
-  if (task->with_coverage) {
-    options.sink = &coverage;
-    options.after_event = [&](const Simulator& run) { coverage.see_state(run); };
-  }
-  const Scenario scenario = target.make(task->recipe);
-  options.liveness = target.scenario || !is_brief(scenario);
-  std::optional<Surveyor> surveyor;
-  if (task->recipe.aimed) {
-    options.sink = &surveyor.emplace(*deploy(scenario).main(), scenario.processes.count, last_seed_of(task->recipe));
-    options.after_event = [&](const Simulator& run) { surveyor->see_state(run); };
-  }
-  std::optional<MachineActivityWatch> machines;
-  if (target.has_machines()) options.sink = &machines.emplace(scenario);
   if (target.scenario && scenario.until > target.scenario->until)  // a longer run may have more events
     options.most_events *= static_cast<std::uint64_t>(
         1 + scenario.until.time_since_epoch() / std::max(target.scenario->until.time_since_epoch(), Duration(1000)));
-  Trial trial = try_scenario(scenario, options);
-  if (target.outside &&
-      !target.has_machines())  // a broken assumption may break the services below, which is no failure
-    std::erase_if(trial.failures, [](const Failure& f) { return !f.module.empty(); });
-  RunOutcome outcome{trial.failures, trial.judged, trial.digest, trial.counts.events, trial.counts.sent, {}};
+  auto [trial, feedback] = description.observe(target, *task, scenario, options);
+  if (!trial.failures.empty()) feedback.survey.sightings.clear();  // its mutations would mostly fail in the same way
+  RunOutcome outcome{trial.failures, trial.judged, trial.digest, trial.counts.events, trial.counts.sent};
   outcome.tried = std::move(trial.tried);
   if (outcome.failures.size() > 1) outcome.failures.resize(1);
-  outcome.features.assign(coverage.features().begin(), coverage.features().end());
-  if (surveyor) outcome.survey = surveyor->take();
-  if (machines) outcome.activity = machines->sample();
+  outcome.feedback = std::move(feedback);
   outcome.open = trial.open ? trial.open : trial.why_idle;
   outcome.servers = trial.servers;
-  if (machines && scenario.machines != target.scenario->machines) {  // the plan has given them stalls
-    outcome.tried.plan.push_back({tried_kind_of_stalls, machines->has_thread_stalled()});
-    outcome.servers.were_hit = outcome.servers.were_hit || machines->has_thread_stalled();
-  }
   outcome.gaps = std::move(trial.gaps);
   if (outcome.open || !trial.failures.empty()) outcome.host_files = std::move(trial.host_files);
   outcome.is_cut = trial.is_cut && trial.failures.empty();
-  outcome.survey.has_stalled = trial.has_stalled && options.liveness && trial.failures.empty();
-  if (!outcome.failures.empty()) outcome.survey.sightings.clear();  // its children would mostly fail in the same way
   return codec::encode(outcome);
 }
 
@@ -121,15 +82,16 @@ class Campaign {
  public:
   Campaign(const FuzzOptions& options, WorkerPool& workers)
       : options_(options),
-        planner_(planner_for(options)),
+        target_(describe_target(options)),
+        planner_(options),
         workers_(workers) {}
 
   FuzzReport run() {
     while (!is_over()) {
       if (is_late() && !last_run_) last_run_ = std::min(given_, report_.runs + 1);
       while (may_give()) {
-        const RunTask task{planner_->recipe(given_), planner_->needs_coverage(given_)};
-        workers_.give(given_++, codec::encode(task));
+        workers_.give(given_, codec::encode(planner_.plan(given_)));
+        ++given_;
       }
       for (Answer& answer : workers_.wait(std::chrono::milliseconds(100))) answers_.emplace(answer.id, answer);
       for (auto next = answers_.find(report_.runs); next != answers_.end() && !found_enough();
@@ -141,7 +103,7 @@ class Campaign {
     }
     report_.seconds = elapsed();
     report_.interrupted = is_stopped();
-    if (options_.has_machines && report_.bugs.empty())
+    if (target_.can_exit && report_.bugs.empty())
       report_.missed_servers = why_servers_were_missed(first_servers_, was_server_hit_);
     return report_;
   }
@@ -157,7 +119,7 @@ class Campaign {
     return found_enough() || is_stopped() || (last_run_ && report_.runs >= *last_run_) || report_.runs == options_.runs;
   }
   bool may_give() const {
-    return given_ < options_.runs && !is_late() && planner_->may_plan(given_) && workers_.wants_more();
+    return given_ < options_.runs && !is_late() && planner_.may_plan(given_) && workers_.wants_more();
   }
 
   /// Adds the outcome of the next run to the report.
@@ -171,7 +133,7 @@ class Campaign {
       if (report_.without_memory++ == 0)
         report_.lack_of_memory = "in run " + std::to_string(run + 1) + ", " + answer.text +
                                  (answer.has_passed_limit ? how_to_judge_memory : "");
-    } else if (options_.has_real_programs) {
+    } else if (target_.uses_host_processes) {
       outcome.open = open_result_of(answer);
     } else {
       outcome.failures = {failure_of(answer)};
@@ -180,7 +142,7 @@ class Campaign {
     report_.events += outcome.events;
     report_.messages += outcome.messages;
     report_.judged += outcome.judged;
-    const bool is_explained = outcome.open || (options_.has_real_programs && !outcome.failures.empty());
+    const bool is_explained = outcome.open || (target_.uses_host_processes && !outcome.failures.empty());
     report_.idle += outcome.judged == 0 && answer.how == Answer::How::Done && !is_explained;
     report_.cut += outcome.is_cut && outcome.judged > 0 && !outcome.open;
     report_.digest = mix(report_.digest + draw_step) ^ outcome.digest;
@@ -189,16 +151,15 @@ class Campaign {
     for (const std::string& gap : outcome.gaps) ++report_.gaps[gap];
     if (run == 0) first_servers_ = outcome.servers;
     was_server_hit_ = was_server_hit_ || outcome.servers.were_hit;
-    planner_->see_machines(outcome.activity);
-    planner_->learn(outcome.features, outcome.survey);
-    report_.features = planner_->count_features();
+    planner_.learn(outcome.feedback);
+    report_.features = planner_.count_features();
   }
   void add(const RunOutcome& outcome, std::uint64_t run) {
     const Failure& failure = outcome.failures.front();
     auto& bugs = report_.bugs;
     auto same = std::ranges::find_if(bugs, [&](const Bug& bug) { return bug.failure.is_like(failure); });
     if (same != bugs.end()) return void(++same->times);
-    bugs.push_back({failure, planner_->recipe(run), run + 1, 1, elapsed(), outcome.digest, outcome.host_files});
+    bugs.push_back({failure, planner_.plan(run).recipe, run + 1, 1, elapsed(), outcome.digest, outcome.host_files});
   }
   void add_open(const RunOutcome& outcome, std::uint64_t run) {
     OpenResult result = *outcome.open;
@@ -211,7 +172,7 @@ class Campaign {
       result.text = "one of various other causes: " + result.text;
     }
     if (const auto same = std::ranges::find_if(report_.open, is_same); same != report_.open.end()) ++same->times;
-    else report_.open.push_back({result, planner_->recipe(run), run + 1, 1, outcome.host_files});
+    else report_.open.push_back({result, planner_.plan(run).recipe, run + 1, 1, outcome.host_files});
   }
   void report_progress() {
     if (!options_.progress || RealClock::now() - last_progress_ < std::chrono::milliseconds(200)) return;
@@ -223,7 +184,8 @@ class Campaign {
   const FuzzOptions& options_;
   const RealClock::time_point began_ = RealClock::now();
   RealClock::time_point last_progress_ = began_;
-  const std::unique_ptr<RunPlanner> planner_;
+  const TargetDescription& target_;
+  SearchPlanner planner_;
   WorkerPool& workers_;
   std::uint64_t given_ = 0;                  // the number of runs that were given to workers
   std::map<std::uint64_t, Answer> answers_;  // by run; they wait for the answer of an earlier run
@@ -258,42 +220,10 @@ std::uint64_t independent_second_seed(std::uint64_t seed) {
   return seed == 1 ? 2 : Key(seed, stream("campaign")).value >> 12;  // small enough for each reader of JSON
 }
 
-FuzzOptions options_for_target(FuzzOptions options, const FuzzTarget& target) {
-  options.has_machines = target.has_machines();
-  options.has_real_programs = target.has_real_programs();
-  if (!options.has_real_programs) return options;
-  options.limits = limits_for_real_programs();
-  options.judges_memory = false;  // it is that of the simulator
-  return options;
-}
-
 Scenario FuzzTarget::make(const Recipe& recipe) const {
-  const auto spare = [this](Scenario s) {
-    if (!custom || custom->spared.empty()) return s;
-    return without_crashes_of(custom->spared, std::move(s), scenario ? scenario->faults : std::vector<Fault>{});
-  };
-  if (has_machines()) {
-    if (recipe.activity) return spare(with_machine_faults(*scenario, recipe.seed, {*recipe.activity, custom, outside}));
-    Scenario calm = *scenario;
-    calm.seed = recipe.seed;
-    return calm;
-  }
-  GenerateOptions options;
-  options.swarm = !recipe.priorities;
-  options.priorities = recipe.priorities;
-  options.custom = custom;
-  if (outside) {
-    const auto stack = Stack::make({scenario ? scenario->protocol.algorithm : std::string(algorithm->name),
-                                    scenario ? scenario->protocol.uses : std::map<std::string, std::string>{},
-                                    {}});
-    const auto breakable = assumptions_of(stack->root());
-    if (!breakable.empty()) options.without = breakable[recipe.seed % breakable.size()];
-  }
-  if (recipe.aimed) return spare(aimed_scenario(*this, recipe, options));
-  Scenario s = scenario ? with_random_faults(*scenario, recipe.seed, options)
-                        : random_scenario(*algorithm, recipe.seed, options);
-  for (auto change : recipe.changes) s = changed_a_little(s, change, options);
-  return spare(std::move(s));
+  Scenario s = describe_target(*this).generate(*this, recipe);
+  if (!custom || custom->spared.empty()) return s;
+  return without_crashes_of(custom->spared, std::move(s), scenario ? scenario->faults : std::vector<Fault>{});
 }
 
 Workers::Work work_of(const FuzzTarget& target, std::vector<std::string> properties) {

@@ -6,7 +6,7 @@
 #include <stdexcept>
 
 #include "faults/generate.hpp"
-#include "faults/machine_plan.hpp"
+#include "faults/machines/random_faults.hpp"
 #include "faults/search/aim.hpp"
 #include "faults/trial.hpp"
 #include "faults/workers.hpp"
@@ -18,7 +18,7 @@ enum class Strategy : std::uint8_t {
   Guided,      ///< runs with new coverage are changed a little, again and again
   Priorities,  ///< each run is drawn anew, with few changes of the processes' priorities ("pct")
   Mixed,       ///< these three in turn
-  Aimed,       ///< faults are aimed at the rare moments of earlier runs (aim_search.hpp)
+  Aimed,       ///< faults are aimed at the rare moments of earlier runs (search/planner.hpp)
 };
 inline constexpr std::array all_strategies{Strategy::Swarm, Strategy::Guided, Strategy::Priorities, Strategy::Mixed,
                                            Strategy::Aimed};
@@ -30,7 +30,7 @@ struct Recipe {
   bool priorities = false;
   std::vector<std::uint64_t> changes;         ///< applied one after the other
   std::optional<AimedRecipe> aimed{};         ///< only for the strategy `aimed`
-  std::optional<MachineActivity> activity{};  ///< of the first run of machines; without it they get no random faults
+  std::optional<MachineActivity> activity{};  ///< of earlier runs of machines, at which their faults aim
 };
 
 /// The target of a campaign: either an algorithm or a scenario.
@@ -99,7 +99,7 @@ struct FuzzOptions {
   /// A run that needs more than `limits.memory` has the failure MEMORY. If false, it has no verdict, like each run to
   /// which the system refuses memory. Without `keep_going`, such a run ends the campaign.
   bool judges_memory = true;
-  bool has_machines = false;  ///< they have a planner of their own, so `strategy` does not count
+  bool has_machines = false;  ///< they have weights of their own, so `strategy` does not count
   /// A run that ends its worker is inconclusive. If a command cannot start in the first run, the campaign throws
   /// MachineCannotStart.
   bool has_real_programs = false;

@@ -2,7 +2,9 @@
 
 #include "faults/campaign.hpp"
 #include "faults/machines/activity.hpp"
+#include "faults/machines/runs.hpp"
 #include "faults/machines/shrink_plan.hpp"
+#include "faults/search/protocol_runs.hpp"
 #include "faults/shrinking/passes.hpp"
 #include "faults/workers/real_trial.hpp"
 
@@ -14,7 +16,10 @@ constexpr std::uint64_t checker_steps_in_campaign = 200'000;
 
 /// C++ actors, and Maelstrom nodes in WebAssembly or Python.
 TargetDescription describe_actors() {
-  return {.cost = {.checker_steps = checker_steps_in_campaign}, .shrink_plan = shrinking::thorough_plan};
+  return {.cost = {.checker_steps = checker_steps_in_campaign},
+          .generate = generate_protocol_run,
+          .observe = observe_protocol_run,
+          .shrink_plan = shrinking::thorough_plan};
 }
 
 /// Maelstrom nodes that are Linux binaries.
@@ -32,6 +37,12 @@ TargetDescription describe_machines() {
   target.cost.checker_steps = RunFacts{}.most_search;
   target.declares_protocol = false;
   target.data_message = packet_of_stream;
+  target.can_exit = true;
+  target.fault_kinds = kinds_of_machine_faults;
+  target.has_page_cache = true;
+  target.generate = generate_machine_run;
+  target.observe = observe_machine_run;
+  target.weights = &search_weights::few_runs;
   target.shrink_plan = shrinking::machine_plan;
   return target;
 }
@@ -52,6 +63,29 @@ const TargetDescription& describe_target(const Scenario& scenario, bool has_linu
 
 const TargetDescription& describe_target(const FuzzTarget& target) {
   return select_description(target.has_machines(), target.has_native_program);
+}
+
+const TargetDescription& describe_target(const FuzzOptions& options) {
+  return select_description(options.has_machines, options.has_real_programs);
+}
+
+FuzzOptions options_for_target(FuzzOptions options, const FuzzTarget& target) {
+  options.has_machines = target.has_machines();
+  options.has_real_programs = target.has_real_programs();
+  const TargetDescription& description = describe_target(target);
+  if (description.cost.takes_seconds) options.limits = description.cost.limits;
+  if (description.uses_host_processes) options.judges_memory = false;  // a worker's memory is only the simulator's
+  return options;
+}
+
+TrialOptions trial_options_for(const TargetDescription& target) {
+  return {.has_real_programs = target.uses_host_processes};
+}
+
+TargetDescription describe_trial(const Scenario& scenario, const TrialOptions& options) {
+  TargetDescription target = describe_target(scenario, options.has_real_programs);
+  target.uses_host_processes = options.has_real_programs;
+  return target;
 }
 
 }  // namespace faultline

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "check/mark_findings.hpp"
+#include "faults/target.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "sim/scenario/deploy.hpp"
@@ -64,10 +65,11 @@ bool has_no_end(const JudgedRun& run, const Scenario& s) {
 }
 
 /// A machine has no handlers of the user. So if one of them throws, the programs are not to blame.
-std::optional<OpenResult> find_open_end(const JudgedRun& run, const Scenario& s, const TrialOptions& options) {
+std::optional<OpenResult> find_open_end(const JudgedRun& run, const TargetDescription& target,
+                                        const TrialOptions& options) {
   const bool has_failed = run.ended == EndReason::Failed;
   if (is_failed_start(run.failure_code)) return OpenResult{OpenResult::Why::CannotStart, run.failure};
-  if (s.machines.empty() && run.failure_code.kind != FailureKind::Exception) return {};
+  if (target.declares_protocol && run.failure_code.kind != FailureKind::Exception) return {};
   if (has_failed) return OpenResult{OpenResult::Why::NotJudged, run.failure, name_of(run.failure_code)};
   if (run.ended != EndReason::Limit) return {};
   return OpenResult{OpenResult::Why::NotJudged,
@@ -88,7 +90,8 @@ OpenResult open_result_of_finding(OpenResult::Why why, const Finding& f) {
   return {why, f.check + ": " + f.text, cause_of_open_finding(f)};
 }
 
-std::optional<OpenResult> find_open_finding(const JudgedRun& run, const Scenario& s, const TrialOptions& options) {
+std::optional<OpenResult> find_open_finding(const JudgedRun& run, const TargetDescription& target,
+                                            const TrialOptions& options) {
   using Why = OpenResult::Why;
   for (const auto& [reason, why] : {std::pair{Reason::Gap, Why::Gap},
                                     {Reason::BrokenAssumption, Why::BrokenAssumption},
@@ -96,7 +99,7 @@ std::optional<OpenResult> find_open_finding(const JudgedRun& run, const Scenario
                                     {Reason::Undecided, Why::Undecided},
                                     {Reason::NoChecker, Why::Undecided}})
     for (const Finding& f : run.findings)
-      if (f.reason == reason && is_wanted(f.check, options) && (reason == Reason::Gap || !s.machines.empty()))
+      if (f.reason == reason && is_wanted(f.check, options) && (reason == Reason::Gap || target.can_exit))
         return open_result_of_finding(why, f);
   return {};
 }
@@ -110,7 +113,8 @@ OpenResult why_run_is_idle(const JudgedRun& run, const TrialOptions& options) {
   return {OpenResult::Why::Idle, "no event of the run was judged"};
 }
 
-Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOptions& options) {
+Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescription& target,
+               const TrialOptions& options) {
   Trial trial;
   trial.interrupted = run.ended == EndReason::Interrupted;
   trial.failure_code = run.failure_code;
@@ -130,8 +134,8 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
     if (finding.kind == PropertyKind::Liveness && !options.liveness) continue;
     trial.failures.push_back(failure_of(finding));
   }
-  if (options.has_real_programs) {
-    trial.open = find_open_end(run, scenario, options);
+  if (target.uses_host_processes) {
+    trial.open = find_open_end(run, target, options);
     trial.gaps = run.facts.gaps;
     trial.host_files = run.facts.host_files;
   }
@@ -144,8 +148,8 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TrialOption
   std::ranges::stable_sort(trial.failures, {},
                            [](const Failure& f) { return std::pair(f.liveness, f.liveness ? 0 : f.record); });
   if (!trial.failures.empty()) trial.open.reset();
-  else if (options.has_real_programs && !trial.open) trial.open = find_open_finding(run, scenario, options);
-  if (!scenario.machines.empty() && trial.failures.empty() && !trial.open && trial.judged == 0)
+  else if (target.uses_host_processes && !trial.open) trial.open = find_open_finding(run, target, options);
+  if (target.can_exit && trial.failures.empty() && !trial.open && trial.judged == 0)
     trial.why_idle = why_run_is_idle(run, options);
   trial.digest = run.digest;
   trial.counts = run.counts;
@@ -179,20 +183,19 @@ std::string name_of(const Failure& f) {
 bool ends_process(const Failure& f) { return f.check == "CRASH" || f.check == "HANG" || f.check == "MEMORY"; }
 
 Trial try_scenario(const Scenario& scenario, const TrialOptions& options) {
-  // Less than usual, because a campaign judges thousands of runs. But a run of machines takes long anyway.
-  const std::uint64_t most_search = scenario.machines.empty() ? 200'000 : RunFacts{}.most_search;
+  const TargetDescription target = describe_trial(scenario, options);
   const Deployment deployment = deploy(scenario);
   SentTypes sent;
   const JudgedRun run = judged_run(scenario, deployment,
                                    {.go_on = options.liveness ? GoOn::IfViolated : GoOn::Never,
-                                    .most_search = most_search,
+                                    .most_search = target.cost.checker_steps,
                                     .most_events = options.most_events,
                                     .plan = options.plan,
                                     .sink = options.sink,
                                     .stop = options.stop,
                                     .after_event = options.after_event,
                                     .sent_types = options.tried ? &sent : nullptr});
-  Trial trial = trial_of(run, scenario, options);
+  Trial trial = trial_of(run, scenario, target, options);
   if (options.tried) trial.tried = tried_by(scenario, options.own_plan, deployment, run, sent);
   return trial;
 }

@@ -312,28 +312,32 @@ void Surveyor::see_processes() {
   see_all(Aspect::Clients, 0, [&](const Seen& seen) { return seen.asked * 2 + is_behind(seen); });
 }
 
-/// Each time at which the run has the feature may become its moment. The first time is the most likely one.
-void Surveyor::see(Aspect aspect, std::uint64_t hash) {
+RunMoment* SightingSampler::see(Aspect aspect, std::uint64_t hash, Draws& draws) {
   constexpr std::size_t most_sightings = 512;
   const auto feature = static_cast<std::uint32_t>(hash_all({static_cast<std::uint64_t>(aspect), hash}));
-  auto& sightings = survey_.sightings;
   auto place = places_.find(feature);
   if (place == places_.end()) {
-    if (sightings.size() == most_sightings) return;
-    place = places_.emplace(feature, Place{static_cast<std::uint32_t>(sightings.size()), 0}).first;
-    sightings.push_back({aspect, feature, {}});
+    if (sightings_.size() == most_sightings) return nullptr;
+    place = places_.emplace(feature, Place{static_cast<std::uint32_t>(sightings_.size()), 0}).first;
+    sightings_.push_back({aspect, feature, {}});
   }
-  if (draws_.below(1 + 2 * std::uint64_t{place->second.times++}) > 0) return;
-  RunMoment& moment = sightings[place->second.index].moment;
-  moment = step_.moment;
-  moment.leader = leader_;
+  if (draws.below(1 + 2 * std::uint64_t{place->second.times++}) > 0) return nullptr;
+  return &sightings_[place->second.index].moment;
+}
+
+void Surveyor::see(Aspect aspect, std::uint64_t hash) {
+  RunMoment* const moment = sampler_.see(aspect, hash, draws_);
+  if (!moment) return;
+  *moment = step_.moment;
+  moment->leader = leader_;
   if (faults_.empty()) return;
   const auto [line, began] = faults_[draws_.below(faults_.size())];
-  moment.fault = line + 1;
-  moment.fault_began = began;
+  moment->fault = line + 1;
+  moment->fault_began = began;
 }
 
 RunSurvey Surveyor::take() {
+  survey_.sightings = sampler_.take();
   std::ranges::sort(latencies_);
   if (!latencies_.empty()) survey_.scale.latency = latencies_[latencies_.size() / 2];
   return std::move(survey_);

@@ -31,6 +31,21 @@ struct Sighting {
   RunMoment moment{};
 };
 
+/// Keeps one occurrence of each feature of a run. The first occurrence is the most likely one.
+class SightingSampler {
+ public:
+  /// Returns the moment to fill in if this occurrence is kept, and otherwise null.
+  RunMoment* see(Aspect, std::uint64_t hash, Draws&);
+  std::vector<Sighting> take() { return std::move(sightings_); }
+
+ private:
+  struct Place {
+    std::uint32_t index, times;
+  };
+  std::unordered_map<std::uint32_t, Place> places_;  // in sightings_, by feature
+  std::vector<Sighting> sightings_;
+};
+
 struct RunSurvey {
   std::vector<Sighting> sightings;  ///< one for each feature
   std::vector<EventClass> events;   ///< in the order of their first occurrence
@@ -116,10 +131,7 @@ class Surveyor final : public Sink, public Observer {
   std::optional<Time> first_request_;
   std::vector<Duration> latencies_;
   std::array<std::uint64_t, aspect_count> last_{};  // feature of each aspect
-  struct Place {
-    std::uint32_t index, times;
-  };
-  std::unordered_map<std::uint64_t, Place> places_;  // in survey_.sightings, by feature
+  SightingSampler sampler_;
   RunSurvey survey_;
 };
 

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "faults/machine_stalls.hpp"
+#include "faults/machines/stalls.hpp"
+#include "faults/target.hpp"
 #include "sim/fault/kill.hpp"
 
 namespace faultline {
@@ -56,7 +57,7 @@ TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const 
   for (std::size_t line = 0; line < scenario.faults.size(); ++line) {
     const Fault& fault = scenario.faults[line];
     const bool had_effect = run.fault_effects.at(line) > 0;
-    const bool is_own_kind = is_kill(fault) && !scenario.machines.empty();
+    const bool is_own_kind = is_kill(fault) && describe_target(scenario).has_page_cache;
     tried.plan.push_back(
         {is_own_kind ? tried_kind_of_kills : static_cast<std::uint8_t>(fault.what.index()), had_effect});
     if (!had_effect) continue;

@@ -8,10 +8,9 @@
 #include "check/checker_error.hpp"
 #include "check/mark_findings.hpp"
 #include "faults/campaign.hpp"
-#include "faults/real_shrink.hpp"
-#include "faults/shrink.hpp"
+#include "faults/target.hpp"
 #include "nodes/machines/cannot_start.hpp"
-#include "nodes/machines/node_on_machine.hpp"
+#include "nodes/machines/node_program.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
@@ -24,13 +23,13 @@
 #include "tools/load/program_marks.hpp"
 #include "tools/load/programs.hpp"
 #include "tools/machines/machine_programs.hpp"
-#include "tools/regression/real_regression.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/fuzz_report.hpp"
 #include "tools/report/junit.hpp"
 #include "tools/report/open_runs.hpp"
 #include "tools/report/report.hpp"
+#include "tools/report/shrunk_failure.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/save_scenario.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -49,10 +48,11 @@ class FuzzRun {
   FuzzRun(const FuzzArguments& arguments, const FuzzTarget& target, Console& console)
       : arguments_(arguments),
         target_(target),
+        description_(describe_target(target)),
         console_(console),
         title_(target.algorithm ? std::string(target.algorithm->name) : target.scenario->name),
         campaign_{arguments.target, name_of_model(arguments, target), arguments.strategy, seeds()} {
-    campaign_.has_real_programs = target.has_real_programs();
+    campaign_.description = &description_;
   }
 
   int run() {
@@ -88,7 +88,7 @@ class FuzzRun {
  private:
   std::uint64_t runs() const { return arguments_.runs.value_or(10'000); }  // without --for
   std::optional<Duration> time() const {
-    const bool needs_limit = target_.has_real_programs() && !arguments_.time && !arguments_.runs;
+    const bool needs_limit = description_.cost.takes_seconds && !arguments_.time && !arguments_.runs;
     return needs_limit ? std::chrono::minutes(1) : arguments_.time;
   }
   /// Options in which only the seeds are set.
@@ -127,7 +127,7 @@ class FuzzRun {
   }
   /// Shrinking real programs takes long, and piped output shows no progress.
   void say_what_was_found() const {
-    if (arguments_.json || !target_.has_real_programs() || drafts_.empty()) return;
+    if (arguments_.json || !description_.cost.takes_seconds || drafts_.empty()) return;
     for (std::size_t i = 0; i < drafts_.size(); ++i) {
       const Failure& failure = campaign_.report.bugs[i].failure;
       console_.out << "found " << name_of(failure) << ": " << readable(failure.text) << '\n';
@@ -158,7 +158,7 @@ class FuzzRun {
     while (drafts_.size() < all.bugs.size()) {
       const Bug& bug = all.bugs[drafts_.size()];
       const Scenario found = target_.make(bug.recipe);
-      drafts_.push_back(save(bug, target_.has_real_programs() ? with_host(found, bug.host_files) : found, ""));
+      drafts_.push_back(save(bug, description_.uses_host_processes ? with_host(found, bug.host_files) : found, ""));
     }
   }
   /// If a program has changed, the error names the failures that were saved, because they may not show with it.
@@ -179,24 +179,15 @@ class FuzzRun {
     ShrinkOptions how;
     how.stop = &Interrupt::asked();
     if (target_.custom) how.spared = target_.custom->spared;
-    const Scenario found = target_.make(bug.recipe);
-    const bool is_real = target_.has_real_programs();
-    const auto goes_on = [&] {
-      if (arguments_.between) arguments_.between();
-      return !Interrupt::asked();
-    };
-    KeptBug& kept = campaign_.kept.emplace_back(KeptBug{bug, {}, {}});
-    kept.shrunk = is_real ? shrink_real_programs(found, bug.failure, {how, bug.digest, bug.host_files, goes_on})
-                          : shrink(found, bug.failure, how);
+    how.digest = bug.digest;
+    how.host_files = bug.host_files;
+    how.waiting = arguments_.between;
+    const ShrunkFailure small = shrink_and_explain(target_.make(bug.recipe), bug.failure, title_, how);
+    KeptBug& kept = campaign_.kept.emplace_back(KeptBug{bug, small.shrunk, {}, small.steps, small.notes});
     console_.show_progress("");
     if (draft.problem) return false;
-    Scenario told = is_real ? with_story_and_host(kept.shrunk, title_, goes_on) : with_story(kept.shrunk, title_);
-    if (is_real) told = with_regression_baseline(told, how.time, goes_on);
-    const SavedScenario saved = save(bug, told, draft.is_new ? draft.file : "");
+    const SavedScenario saved = save(bug, small.file, draft.is_new ? draft.file : "");
     kept.file = saved.file;
-    if (target_.has_machines()) kept.story = told.about;
-    else if (const auto notes = told.about.find("\nnote: "); notes != std::string::npos)
-      kept.notes = told.about.substr(notes + 1);
     return !saved.problem;
   }
   /// Writes the scenario of the first of these runs, because no seed of the user's file makes it again.
@@ -220,7 +211,7 @@ class FuzzRun {
       plan = target_.scenario->faults;
     }
     campaign_.tried = summarize_tried(campaign_.report.tried, plan);
-    if (target_.has_machines()) fit_summary_to_machines(*target_.scenario, campaign_.tried);
+    if (description_.fault_kinds) fit_summary_to_machines(*target_.scenario, campaign_.tried);
   }
   /// Returns whether --property names a kind of mark that the protocol does not have.
   bool complain_of_absent_marks() const {
@@ -241,6 +232,7 @@ class FuzzRun {
 
   const FuzzArguments& arguments_;
   const FuzzTarget& target_;
+  const TargetDescription& description_;
   Console& console_;
   const std::string title_;
   FinishedCampaign campaign_;
@@ -336,8 +328,7 @@ void check_usage(const FuzzArguments& arguments) {
   std::error_code none;
   require(arguments.workload.empty() || catalog().algorithm(target) || std::filesystem::exists(target, none),
           "there is no program " + target);
-  const bool is_native = !catalog().algorithm(target) && nodes::runs_on_machine(target);
-  require((is_native || target.ends_with(".wasm") || target.ends_with(".py")) == !arguments.workload.empty(),
+  require((!catalog().algorithm(target) && nodes::is_node_program(target)) == !arguments.workload.empty(),
           "--workload goes with a program in a .wasm or .py file or an executable file, and says what it does");
   const std::string& model = arguments.model;
   const bool is_file = has_json_ending(model) || std::filesystem::exists(model, none);
@@ -352,13 +343,13 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
   if (!target) return bad_input;
   const std::string of =
       target->algorithm ? std::string(target->algorithm->name) : target->scenario->protocol.algorithm;
-  const auto is_of_machine = [&](const std::string& property) {
-    return target->has_machines() && std::ranges::any_of(target->scenario->protocol.except, [&](const auto& other) {
+  const auto is_of_other_stack = [&](const std::string& property) {
+    return target->scenario && std::ranges::any_of(target->scenario->protocol.except, [&](const auto& other) {
              return may_have_property(*catalog().algorithm(other.algorithm), property);
            });
   };
   for (const std::string& property : arguments.properties)
-    if (!may_have_property(*catalog().algorithm(of), property) && !is_of_machine(property)) {
+    if (!may_have_property(*catalog().algorithm(of), property) && !is_of_other_stack(property)) {
       complain(property + " is no property of " + of + ", nor of what it uses; `faultline describe " + of +
                    "` names its properties",
                console);
@@ -366,7 +357,7 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
     }
   std::optional<LeftoversOfMachines> leftovers;
   std::optional<EarlyFolder> folder;
-  if (target->has_real_programs()) {
+  if (describe_target(*target).uses_host_processes) {
     leftovers.emplace();
     folder.emplace(arguments.out);
   }
@@ -384,7 +375,7 @@ int fuzz(const FuzzArguments& arguments, Console& console) {
     return fuzz_named_target(arguments, console);
   } catch (const std::exception& error) {
     const auto lack = lack_of_memory_in(error);
-    if (!lack && !dynamic_cast<const CheckerError*>(&error) && !tells_of_checker_error(error.what())) throw;
+    if (!lack && !dynamic_cast<const CheckerError*>(&error)) throw;
     const TestCase test{.name = arguments.target,
                         .code = lack ? open_question : own_failure,
                         .message = lack.value_or(error.what()),

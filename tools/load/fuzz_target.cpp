@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "faults/machine_stalls.hpp"
-#include "faults/spared.hpp"
+#include "faults/machines/stalls.hpp"
+#include "faults/patterns/spared.hpp"
+#include "faults/target.hpp"
 #include "nodes/machines/node_on_machine.hpp"
 #include "sim/core/words.hpp"
 #include "sim/fault/kill.hpp"
@@ -14,11 +15,11 @@
 #include "tools/load/model_file.hpp"
 #include "tools/load/scenario_warnings.hpp"
 #include "tools/machines/machine_inputs.hpp"
-#include "tools/machines/machine_programs.hpp"
 #include "tools/machines/machines_report.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/load.hpp"
+#include "tools/run/system_view.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -40,15 +41,14 @@ bool changes_workload(const std::string& set) { return set.starts_with("workload
 
 bool has_servers_with_minority(const FuzzTarget& target) {
   const auto has_minority = [](const MachineGroup& group) { return !group.is_client && group.count >= 3; };
-  return target.has_machines() && std::ranges::any_of(target.scenario->machines, has_minority);
+  return target.scenario && std::ranges::any_of(target.scenario->machines, has_minority);
 }
 
-/// Returns why a campaign of these machines would not do what the arguments ask for. Empty if it would.
-std::string why_unfit_for_machines(const FuzzArguments& arguments, const FuzzTarget& target) {
-  if (arguments.strategy != FuzzArguments{}.strategy)
-    return "--strategy does not go with machines, which have their own";
-  const std::vector<std::string> kinds = kinds_of_machine_faults(*target.scenario, target.custom);
-  const std::vector<std::string> possible = kinds_of_machine_faults(*target.scenario, {});
+/// Returns why a campaign would not generate the fault types that its model asks for. Empty if it would.
+std::string why_faults_are_missing(const FuzzArguments& arguments, const FuzzTarget& target) {
+  const auto fault_kinds = describe_target(target).fault_kinds;
+  const std::vector<std::string> kinds = fault_kinds(*target.scenario, target.custom);
+  const std::vector<std::string> possible = fault_kinds(*target.scenario, {});
   if (possible.empty()) return "all machines are clients, which get no random faults; `run --seeds` tries many seeds";
   std::string allowed = "; these machines can get " + enumerate(possible);
   if (target.custom && std::ranges::count(target.custom->only, DiskFault::about.name) > 0)
@@ -126,7 +126,8 @@ static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Con
   if (name.empty())
     name = arguments.target == "-" ? "scenario" : std::filesystem::path(arguments.target).stem().string();
   if (has_schedule(*target.scenario, console)) return std::nullopt;
-  target.has_native_program = !target.has_machines() && has_real_programs(*target.scenario);
+  const TargetDescription& description = target_of(*target.scenario);
+  target.has_native_program = description.declares_protocol && description.uses_host_processes;
   return target;
 }
 
@@ -134,7 +135,10 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
   auto target = read_target(arguments, console);
   if (!target) return target;
   std::string why;
-  if (target->has_machines()) why = why_unfit_for_machines(arguments, *target);
+  const TargetDescription& description = describe_target(*target);
+  if (description.weights && arguments.strategy != FuzzArguments{}.strategy)
+    why = "--strategy does not go with " + view_of(*target->scenario).processes + ", which have their own";
+  else if (description.fault_kinds) why = why_faults_are_missing(arguments, *target);
   else if (target->custom)
     for (const std::string& kind : target->custom->only)
       if (kind == about_kill.name || kind == name_of_stalls || kind == DiskFault::about.name)

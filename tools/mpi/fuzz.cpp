@@ -1,5 +1,6 @@
 #include "tools/mpi/fuzz.hpp"
 
+#include "faults/target.hpp"
 #include "mpi_backend/rank_worker_pool.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/scenario/write.hpp"
@@ -68,7 +69,7 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
     std::optional<LeftoversOfMachines> leftovers;
     const auto work = [&](const std::string& encoded) {
       Workers::Work made = make_work(encoded, target);
-      if (target.has_real_programs()) leftovers.emplace();
+      if (describe_target(target).uses_host_processes) leftovers.emplace();
       return made;
     };
     const auto limits = [&] { return options_for_target({}, target).limits; };

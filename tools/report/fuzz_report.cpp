@@ -5,7 +5,7 @@
 #include <ostream>
 #include <sstream>
 
-#include "faults/machine_plan.hpp"
+#include "faults/machines/random_faults.hpp"
 #include "nodes/linux/machine.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
@@ -22,9 +22,9 @@ namespace faultline::tools {
 
 std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report, const std::string& noun) {
   const double rate = report.seconds > 0 ? static_cast<double>(report.runs) / report.seconds : 0;
-  const auto runs = static_cast<std::uint64_t>(campaign.has_real_programs ? 60 * rate : rate);
-  return (noun.empty() ? grouped(runs) : counted(runs, noun)) +
-         (campaign.has_real_programs ? " a minute" : " a second");
+  const bool is_slow = campaign.system().cost.takes_seconds;
+  const auto runs = static_cast<std::uint64_t>(is_slow ? 60 * rate : rate);
+  return (noun.empty() ? grouped(runs) : counted(runs, noun)) + (is_slow ? " a minute" : " a second");
 }
 
 void fit_summary_to_machines(const Scenario& scenario, TriedSummary& tried) {
@@ -37,16 +37,12 @@ void fit_summary_to_machines(const Scenario& scenario, TriedSummary& tried) {
     if (std::ranges::count(tried.faults, kind, &TriedSummary::FaultRow::kind) == 0) tried.faults.push_back({kind});
 }
 
-static void print_story_or_violation(const KeptBug& k, const Console& console) {
-  const auto print = [&](const std::string& text) {
-    const std::string_view hanging = k.story.empty() && !text.starts_with("note: ") ? "" : "   ";
-    const std::vector<std::string> lines = wrapped(text, console.width - 2 - hanging.size());
+static void print_indented_lines(const std::string& text, std::string_view hanging, const Console& console) {
+  std::istringstream in(text);
+  for (std::string line; std::getline(in, line);) {
+    const std::vector<std::string> lines = wrapped(line, console.width - 2 - hanging.size());
     for (std::size_t i = 0; i < lines.size(); ++i) console.out << "  " << (i > 0 ? hanging : "") << lines[i] << '\n';
-  };
-  if (k.story.empty()) print(readable(k.shrunk.failure.text));
-  std::istringstream story(k.story + k.notes);
-  for (std::string line; std::getline(story, line);)
-    if (!line.starts_with("warning: ")) print(line);
+  }
 }
 
 void print_campaign(const FinishedCampaign& campaign, const Console& console) {
@@ -55,7 +51,11 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
     console.out << '\n'
                 << console.paint(Style::Bad, name_of(k.bug.failure)) << " in " << counted(k.bug.times, "run")
                 << ", first in run " << grouped(k.bug.first) << '\n';
-    print_story_or_violation(k, console);
+    // Without a declared protocol, the violation alone says little about its cause.
+    const bool has_timeline = !k.story.empty() && !(campaign.description && campaign.description->declares_protocol);
+    if (has_timeline) print_indented_lines(k.story, "   ", console);
+    else print_indented_lines(readable(k.shrunk.failure.text), "", console);
+    print_indented_lines(k.notes, "   ", console);
     console.out << "  " << size_text(k.shrunk) << '\n';
     if (const std::string warning = warning_of_second_run(k.shrunk); !warning.empty())
       console.out << "  " << console.paint(Style::Doubt, "warning: ") << warning << '\n';
@@ -86,7 +86,7 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   if (report.interrupted && report.runs > 0)
     console.out << "the same command with --seeds-from " << seed_of_run(campaign.seeds, report.runs)
                 << " makes other runs than these\n";
-  if (campaign.has_real_programs) console.out << verdicts_of_runs(report) << '\n';
+  if (campaign.system().uses_host_processes) console.out << verdicts_of_runs(report) << '\n';
   const std::uint64_t without_verdict = report.without_memory + count_runs_without_verdict(report);
   if (without_verdict > 0)
     console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(without_verdict, "run") << '\n';
@@ -141,9 +141,11 @@ std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode 
   const FuzzReport& report = campaign.report;
   std::vector<TestCase> tests;
   tests.reserve(campaign.kept.size());
-  for (const KeptBug& k : campaign.kept)
+  for (const KeptBug& k : campaign.kept) {
     tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, k.shrunk.failure.text,
                      k.file.empty() ? "" : console.command_for(k.file)});
+    tests.back().timeline = k.notes.empty() ? k.story : k.story + '\n' + k.notes;
+  }
   if (report.without_memory > 0)
     tests.push_back({"memory", open_question, 0, no_verdict_for_memory(report.lack_of_memory), "", true});
   for (std::size_t i = 0; code == open_question && i < report.open.size(); ++i) {

@@ -3,6 +3,7 @@
 #include "faults/campaign.hpp"
 #include "faults/shrink.hpp"
 #include "faults/summary/tried_summary.hpp"
+#include "faults/target.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/report/junit.hpp"
 
@@ -13,8 +14,8 @@ struct KeptBug {
   Bug bug;
   Shrunk shrunk;
   std::string file;     ///< empty: it could not be written
-  std::string story{};  ///< of machines, in numbered lines
-  std::string notes{};  ///< of other runs: the lines of the story that begin with "note: "
+  std::string story{};  ///< the timeline, in numbered lines
+  std::string notes{};  ///< lines that explain the violation
 };
 
 /// A campaign that has ended.
@@ -26,7 +27,12 @@ struct FinishedCampaign {
   std::vector<KeptBug> kept{};
   double shrinking_seconds = 0;
   std::vector<std::string> files_of_open_runs{};  ///< by FuzzReport::open; empty: it could not be written
-  bool has_real_programs = false;
+  bool has_real_programs = false;                 ///< only used without a `description`
+  const TargetDescription* description = nullptr;
+
+  const TargetDescription& system() const {
+    return description ? *description : describe_target(Scenario{}, has_real_programs);
+  }
 };
 
 /// "2,500 a second", with `noun` after the number. Runs of real programs are counted for a minute.

@@ -40,10 +40,8 @@ void print_below_warning(const std::string& text, const Console& console) {
 /// The first run of a campaign has no random faults.
 std::string advice_for_no_progress(const OpenRuns& open) {
   if (open.first > 1) return R"(the system may never recover; in case it is only slow, try a later "until")";
-  const auto says = [&](std::string_view words) { return open.result.text.find(words) != std::string::npos; };
-  if (says(" had never logged \"") || says(" to log \""))
-    return R"(this run has no random faults, so compare "ready" with the log, which this command shows)";
-  return R"(this run has no random faults, so check the scenario; a slow system needs a later "until")";
+  return R"(this run has no random faults, so compare "ready" with the log, which this command shows, check the rest )"
+         "of the scenario, and give a slow system more time";
 }
 
 std::uint64_t count_failed_runs(const FuzzReport& report) {
@@ -104,7 +102,7 @@ void print_open_runs(const FinishedCampaign& campaign, const Console& console) {
 }
 
 void add_open_runs(const FinishedCampaign& campaign, nlohmann::ordered_json& all) {
-  if (campaign.has_real_programs) all["ok"] = count_ok_runs(campaign.report);
+  if (campaign.system().uses_host_processes) all["ok"] = count_ok_runs(campaign.report);
   if (!campaign.report.missed_servers.empty()) all["missed_servers"] = campaign.report.missed_servers;
   for (const auto& [gap, runs] : campaign.report.gaps) all["gaps"].push_back({{"text", gap}, {"runs", runs}});
   for (std::size_t i = 0; i < campaign.report.open.size(); ++i) {

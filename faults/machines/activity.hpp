@@ -1,8 +1,9 @@
-// machine_activity.hpp: finds the moments of a run of machines at which faults can aim.
+// activity.hpp: the trigger events and coverage features of a run of machines.
 #pragma once
 #include <map>
 
-#include "faults/machine_plan.hpp"
+#include "faults/machines/random_faults.hpp"
+#include "faults/search/aim_survey.hpp"
 #include "sim/engine/observer.hpp"
 
 namespace faultline {
@@ -13,16 +14,21 @@ inline constexpr std::string_view packet_of_stream = "IpPacket::Data";
 /// are of one kind.
 std::string_view steady_part_of(std::string_view text);
 
-class MachineActivityWatch final : public Sink {
+class MachineActivityWatch final : public Sink, public Observer {
  public:
-  /// The scenario must live longer than the watch.
-  explicit MachineActivityWatch(const Scenario&);
+  /// The scenario must live longer than the watch. `seed` chooses among the moments of a feature.
+  explicit MachineActivityWatch(const Scenario&, std::uint64_t seed = 0);
   void add(const Record&) override;
+  void observe(const Observation&) override {}
+  void observe_mark(const MarkObservation&) override;
   MachineActivity sample() const;
+  /// The features: each `sometimes` assertion that held, and each kind of log line or event that followed a fault.
+  std::vector<Sighting> take_sightings() { return sampler_.take(); }
   bool has_thread_stalled() const { return has_thread_stalled_; }
 
  private:
   void add_note(const Record&);
+  void see_feature(Aspect, std::uint64_t hash, Time, ProcessId);
   std::optional<Time> beginning_of_clients() const;
 
   const Time finale_;
@@ -31,7 +37,9 @@ class MachineActivityWatch final : public Sink {
   std::vector<Time> answers_, packets_;
   std::map<std::string, Time> first_packets_;  // by the name of a group of clients
   std::map<std::pair<TriggerEvent, std::string>, std::vector<Time>> moments_;
-  bool has_thread_stalled_ = false;
+  bool has_thread_stalled_ = false, has_fault_begun_ = false;
+  Draws draws_;
+  SightingSampler sampler_;
 };
 
 /// Appends the kinds of a run with faults that `known` lacks, up to a limit.

@@ -1,7 +1,8 @@
-#include "faults/machine_activity.hpp"
+#include "faults/machines/activity.hpp"
 
 #include <algorithm>
 
+#include "sim/core/hash.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/machines.hpp"
@@ -52,14 +53,16 @@ std::string_view steady_part_of(std::string_view text) {
   return longest;
 }
 
-MachineActivityWatch::MachineActivityWatch(const Scenario& scenario)
+MachineActivityWatch::MachineActivityWatch(const Scenario& scenario, std::uint64_t seed)
     : finale_(finale_of(scenario)),
-      types_with_data_(types_named(packet_of_stream)) {
+      types_with_data_(types_named(packet_of_stream)),
+      draws_(Key(seed, stream("survey"))) {
   for (const PlacedMachine& machine : placed_machines(scenario)) groups_.push_back(machine.group);
   for (const std::uint32_t type : types_named(packet_of_datagram)) types_with_data_.push_back(type);
 }
 
 void MachineActivityWatch::add(const Record& r) {
+  if (r.kind == Kind::Fault) has_fault_begun_ = true;
   if (r.process == nobody || r.at >= finale_) return;
   const MachineGroup& group = *groups_.at(index(r.process));
   if (r.kind == Kind::Note && !group.is_client) add_note(r);
@@ -78,7 +81,18 @@ void MachineActivityWatch::add_note(const Record& r) {
   const TriggerEvent event = seen ? seen->event : TriggerEvent::Logs;
   const std::string_view text = seen ? seen->text : r.body;
   std::pair kind{event, std::string(event == TriggerEvent::Accepts ? text : steady_part_of(text))};
+  if (has_fault_begun_ || has_thread_stalled_)
+    see_feature(Aspect::Step, hash_of(kind.second) + static_cast<std::uint64_t>(event), r.at, r.process);
   if (seen || moments_.size() < most_kinds_in_run || moments_.contains(kind)) moments_[std::move(kind)].push_back(r.at);
+}
+
+void MachineActivityWatch::observe_mark(const MarkObservation& mark) {
+  if (mark.site->kind == MarkKind::Sometimes && mark.outcome == MarkOutcome::True && mark.at < finale_)
+    see_feature(Aspect::Event, hash_of(mark.site->name), mark.at, mark.process);
+}
+
+void MachineActivityWatch::see_feature(Aspect aspect, std::uint64_t hash, Time at, ProcessId process) {
+  if (RunMoment* moment = sampler_.see(aspect, hash, draws_)) *moment = {.at = at, .process = process};
 }
 
 /// A group that begins late only checks the result, so the faults do not wait for it.

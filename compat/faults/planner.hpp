@@ -1,4 +1,4 @@
-// planner.hpp: chooses the runs of a campaign. Only faults/ uses this.
+// planner.hpp: the released interface of faults/search/planner.hpp.
 #pragma once
 #include <memory>
 #include <span>

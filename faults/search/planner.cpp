@@ -1,0 +1,148 @@
+#include "faults/search/planner.hpp"
+
+#include <algorithm>
+
+#include "faults/machines/activity.hpp"
+#include "faults/target.hpp"
+
+namespace faultline {
+namespace {
+
+constexpr std::uint64_t first_swarm_replay = 1'000;  // cheap runs find most Byzantine planted bugs before this run
+constexpr std::uint64_t runs_per_repeat = 20;        // at least, because clients that keep trying cost many events
+constexpr std::uint64_t most_changes_at_once = 3;    // so that the run still resembles its parent
+constexpr std::size_t most_events_in_aim = 64;       // keeps recipes small
+
+std::vector<SearchWeights> weight_rows_for(const FuzzOptions& options) {
+  if (const SearchWeights* own = describe_target(options).weights) return {*own};
+  switch (options.strategy) {
+    case Strategy::Swarm:
+      return {search_weights::swarm};
+    case Strategy::Guided:
+      return {search_weights::guided};
+    case Strategy::Priorities:
+      return {search_weights::pct};
+    case Strategy::Mixed:
+      return {search_weights::swarm, search_weights::guided, search_weights::pct};
+    case Strategy::Aimed:
+      return {search_weights::aimed};
+  }
+  throw std::logic_error("no such strategy");
+}
+
+std::uint64_t weight_at(const GrowingWeight& weight, std::uint64_t run) {
+  return std::min(weight.first + run / weight.runs_per_step, weight.last);
+}
+
+std::vector<EventClass> sample_of_events(std::vector<EventClass> events, Draws& draws) {
+  if (events.size() <= most_events_in_aim) return events;
+  for (std::size_t i = 0; i < most_events_in_aim; ++i) std::swap(events[i], events[i + draws.below(events.size() - i)]);
+  events.resize(most_events_in_aim);
+  return events;
+}
+
+}  // namespace
+
+SearchPlanner::SearchPlanner(const FuzzOptions& options)
+    : options_(options),
+      rows_(weight_rows_for(options)),
+      pace_(std::ranges::max(rows_, {}, &SearchWeights::guidance)) {
+  if (pace_.guidance == Guidance::Moments)
+    planned_.push_back({.seed = options.seed, .changes = {}, .aimed = AimedRecipe{.is_calm = true}});
+  else if (pace_.guidance == Guidance::Coverage) plan_ahead();
+}
+
+bool SearchPlanner::may_plan(std::uint64_t run) const {
+  return run < learned_ + (planned_.empty() ? pace_.lookahead.first : planned_.size());
+}
+
+PlannedRun SearchPlanner::plan(std::uint64_t run) const {
+  return {planned_.empty() ? independent_run(run) : planned_.at(run - learned_), guidance_of(run)};
+}
+
+void SearchPlanner::learn(const RunFeedback& feedback) {
+  remember_system(feedback);
+  Draws draws(Key(seed_of_run(options_, learned_++), stream("learn")));
+  if (planned_.empty()) return;
+  const RunSurvey& survey = feedback.survey;
+  TimeScale scale = scale_;
+  scale.latency = survey.scale.latency;
+  scale.timer = std::max(scale.timer, survey.scale.timer);  // some timers act only after a fault
+  const auto run =
+      std::make_shared<const SearchCorpus::Run>(SearchCorpus::Run{std::move(planned_.front()), survey.events, scale});
+  planned_.pop_front();
+  const auto& aimed = run->recipe.aimed;
+  if (!aimed || !aimed->insists) {
+    // Clients that give up early cannot tell a dead service from a slow one.
+    if (aimed && survey.has_stalled && repeated_runs_ <= learned_ / runs_per_repeat) stalled_ = run->recipe;
+    if (count_mutations(run->recipe) < pace_.most_mutations)
+      for (const Sighting& seen : survey.sightings) corpus_.add(seen, run, draws);
+  }
+  plan_ahead();
+}
+
+void SearchPlanner::remember_system(const RunFeedback& feedback) {
+  const RunSurvey& survey = feedback.survey;
+  if (learned_ == 0) scale_ = survey.scale;
+  if (survey.has_program && pace_.guidance == Guidance::Moments) rows_ = {search_weights::black_box};
+  if (survey.is_for_liars) ++byzantine_runs_;
+  for (const EventClass& event : survey.events)
+    if (std::ranges::find(events_, event) == events_.end()) events_.push_back(event);
+  if (!activity_) activity_ = feedback.activity;
+  else if (feedback.activity) add_new_kinds_of_moment(*activity_, *feedback.activity);
+}
+
+void SearchPlanner::plan_ahead() {
+  const std::uint64_t end = std::max(pace_.first_batch, learned_ + weight_at(pace_.lookahead, learned_));
+  for (std::uint64_t run = learned_ + planned_.size(); run < end; ++run) planned_.push_back(choose(run));
+}
+
+Recipe SearchPlanner::choose(std::uint64_t run) {
+  const bool is_byzantine = 2 * byzantine_runs_ > learned_;
+  if (is_byzantine && run >= first_swarm_replay && run % 2 == 0)
+    return {.seed = seed_of_run(options_, swarm_runs_++), .changes = {}, .aimed = AimedRecipe{.is_plain_swarm = true}};
+  if (std::optional<Recipe> again = std::exchange(stalled_, {})) {
+    ++repeated_runs_;
+    again->aimed->insists = true;
+    return *again;
+  }
+  const SearchWeights& weights = weights_of(run);
+  Draws draws(Key(seed_of_run(options_, run), stream("aimed")));
+  if (draws.below(100) < independent_share(run)) return independent_run(run);
+  if (draws.below(100) < weight_at(weights.mutated, run) && run >= weights.first_mutation)
+    if (const SearchCorpus::Entry* entry = corpus_.pick(draws)) return mutated_run(*entry, draws);
+  return weights.guidance == Guidance::Moments ? aimed_run(run, draws) : independent_run(run);
+}
+
+std::uint64_t SearchPlanner::independent_share(std::uint64_t run) const {
+  const SearchWeights& weights = weights_of(run);
+  if (learned_ == 0 || run < weights.enough_runs || corpus_.size() < weights.enough_features) return weights.exploring;
+  return weights.independent + (weights.exploring - weights.independent) * byzantine_runs_ / learned_;
+}
+
+Recipe SearchPlanner::independent_run(std::uint64_t run) const {
+  Recipe recipe{.seed = seed_of_run(options_, run), .priorities = weights_of(run).priorities, .changes = {}};
+  if (guidance_of(run) == Guidance::Moments) recipe.aimed.emplace();
+  return recipe;
+}
+
+Recipe SearchPlanner::aimed_run(std::uint64_t run, Draws& draws) const {
+  TimeScale scale = scale_;
+  scale.latency = {};  // the new scenario has its own network
+  const FaultAim aim{draws.next(), {}, scale, sample_of_events(events_, draws)};
+  return {.seed = seed_of_run(options_, run), .changes = {}, .aimed = AimedRecipe{true, {aim}}, .activity = activity_};
+}
+
+Recipe SearchPlanner::mutated_run(const SearchCorpus::Entry& entry, Draws& draws) const {
+  Recipe recipe = entry.run->recipe;
+  if (!recipe.aimed) {
+    for (auto n = 1 + draws.below(most_changes_at_once); n > 0; --n) recipe.changes.push_back(draws.next());
+    return recipe;
+  }
+  const std::vector<EventClass>& events = draws.below(2) == 0 ? entry.run->events : events_;
+  recipe.aimed->aims.push_back({draws.next(), entry.moment, entry.run->scale, sample_of_events(events, draws)});
+  if (!recipe.activity) recipe.activity = activity_;  // newer activity would change the parent's faults
+  return recipe;
+}
+
+}  // namespace faultline

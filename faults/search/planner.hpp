@@ -1,0 +1,59 @@
+// planner.hpp: chooses the runs of a campaign, for every strategy and every target.
+//
+// A run is one of three kinds, in shares that a row of weights.hpp sets:
+//   independent  a random scenario that uses no feedback;
+//   aimed        a new scenario whose faults wait for trigger events that earlier runs have reported;
+//   mutated      an earlier run with a rare coverage feature (corpus.hpp), changed.
+// A campaign that aims begins with a run without random faults, which measures the system's time scale.
+//
+// The planner learns from runs in their order, and each time plans a fixed number of runs ahead. Which feedback a run
+// uses therefore depends only on its number, and never on the number or speed of the workers.
+//
+// For Byzantine protocols, aimed scenarios avoid large clusters and networks as slow as the timeouts, where runs cost
+// several times as much. Bugs that need many failed view changes hide there. So once the cheap runs have found nothing,
+// every second run is the next run of the `swarm` campaign with the same seed, and nothing that it finds is lost.
+#pragma once
+#include <deque>
+
+#include "faults/search/corpus.hpp"
+
+namespace faultline {
+
+class SearchPlanner {
+ public:
+  /// The options must outlive the planner.
+  explicit SearchPlanner(const FuzzOptions&);
+
+  /// Has the planner learned from all runs on which this one depends?
+  bool may_plan(std::uint64_t run) const;
+  /// Requires may_plan(run), and that the planner has not learned from the run yet.
+  PlannedRun plan(std::uint64_t run) const;
+  /// Takes the feedback of the oldest run that the planner has not learned from.
+  void learn(const RunFeedback&);
+  Guidance guidance_of(std::uint64_t run) const { return weights_of(run).guidance; }
+  std::uint64_t count_features() const { return corpus_.size(); }
+
+ private:
+  const SearchWeights& weights_of(std::uint64_t run) const { return rows_[run % rows_.size()]; }
+  void remember_system(const RunFeedback&);
+  void plan_ahead();
+  Recipe choose(std::uint64_t run);
+  std::uint64_t independent_share(std::uint64_t run) const;
+  Recipe independent_run(std::uint64_t run) const;
+  Recipe aimed_run(std::uint64_t run, Draws&) const;
+  Recipe mutated_run(const SearchCorpus::Entry&, Draws&) const;
+
+  const FuzzOptions& options_;
+  std::vector<SearchWeights> rows_;  // runs use them in turn
+  SearchWeights pace_;               // the row that needs the most feedback, which sets the lookahead
+  std::deque<Recipe> planned_;       // from run `learned_` on; empty if no row needs feedback
+  std::optional<Recipe> stalled_;    // to be repeated with clients that keep trying
+  std::uint64_t learned_ = 0, byzantine_runs_ = 0, repeated_runs_ = 0, swarm_runs_ = 0;
+
+  SearchCorpus corpus_;
+  TimeScale scale_;  // of the first run
+  std::vector<EventClass> events_;
+  std::optional<MachineActivity> activity_;
+};
+
+}  // namespace faultline
