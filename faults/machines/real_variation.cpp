@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "faults/machine_activity.hpp"
+#include "faults/machines/activity.hpp"
 #include "faults/machines/smaller_machines.hpp"
 #include "faults/shrink.hpp"
 #include "faults/shrinking/scenario_parts.hpp"

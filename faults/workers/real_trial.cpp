@@ -40,7 +40,7 @@ std::optional<Answer> answer_of_worker(const std::function<std::string()>& work,
 
 std::optional<RealTrial> try_real_programs(const Scenario& scenario, const TrialOptions& options,
                                            const std::function<bool()>& goes_on) {
-  TrialOptions wanted{.has_real_programs = true};
+  TrialOptions wanted = trial_options_for(describe_target(scenario, true));
   wanted.properties = options.properties;
   wanted.liveness = options.liveness;
   const auto answer = answer_of_worker([&] { return codec::encode(try_with_course(scenario, wanted)); }, goes_on);
