@@ -183,10 +183,13 @@ std::string why_not(const RunFacts& run, Needs missing) {
   return why;
 }
 
-Duration grace(const RunFacts& run) {
+static Duration time_for_messages(const RunFacts& run) {
   const Duration delay = std::max(run.worst_delay_since_disturbance, run.bound.value_or(Duration{}));
+  return std::max<std::int64_t>(10, 2 * run.processes) * delay;
+}
+Duration grace(const RunFacts& run) {
   const Duration share = run.extension > Duration{} ? Duration{} : run.end.time_since_epoch() / 5;
-  return std::max(share, std::max<std::int64_t>(10, 2 * run.processes) * delay);
+  return std::max(share, time_for_messages(run));
 }
 bool is_old(const RunFacts& run, Time t) { return run.quiescent || run.end - t >= grace(run); }
 std::uint64_t tries(const RunFacts& run) {
@@ -197,11 +200,12 @@ std::uint64_t tries(const RunFacts& run) {
   for (double left = 1; left > 1e-6 && times < most; left *= 1 - arrives) ++times;
   return std::max(times, least);
 }
-Duration patience(const RunFacts& run) {
+Duration patience(const RunFacts& run) { return std::max(grace(run), response_bound(run)); }
+Duration response_bound(const RunFacts& run) {
   constexpr Duration longest = std::chrono::hours(24 * 365);  // so that no product overflows
   const auto times = static_cast<std::int64_t>(tries(run));
   const Duration bursts = 10 * std::min(run.worst_burst, longest);
-  return std::max({grace(run), times * std::min(run.longest_timer, longest / times), bursts});
+  return std::max({time_for_messages(run), times * std::min(run.longest_timer, longest / times), bursts});
 }
 bool is_missing(const RunFacts& run, Time cause) {
   return run.quiescent || run.end - std::max(cause, run.last_disturbance) >= patience(run);

@@ -51,6 +51,8 @@ std::uint64_t tries(const RunFacts&);
 /// Something that should happen counts as missing this long after its cause and after the last disturbance. It is the
 /// longest of: grace(); tries() times the longest timer that a process has set; ten bursts of loss.
 Duration patience(const RunFacts&);
+/// patience() without the share of the run: the longest wait that the delays, timers and losses of the run explain.
+Duration response_bound(const RunFacts&);
 /// Are `cause` and the last disturbance at least patience() before the end? Always true if no event was left at the
 /// end.
 bool is_missing(const RunFacts&, Time cause);

@@ -40,15 +40,16 @@ std::string programs_in_words(const PlacedMachine& machine, std::span<const Plac
 }  // namespace
 
 void name_machines_of_marks(const Scenario& scenario, std::vector<Finding>& findings) {
-  if (scenario.machines.empty()) return;
-  const std::vector<PlacedMachine> all = placed_machines(scenario);
   for (Finding& f : findings) {
     if (!f.violation || !is_check_of_marks(f.check)) continue;
     Violation& violation = *f.violation;
     const std::string before = violation.sentence();
-    const PlacedMachine& machine = all.at(index(violation.processes().at(0)));
+    const std::vector<PlacedMachine> all = placed_machines(scenario);
+    const std::vector<ProcessId> blamed = violation.processes();
+    const auto machine = std::ranges::find_first_of(all, blamed, {}, &PlacedMachine::process);
+    if (machine == all.end()) continue;
     violation.text = "{} on {} (in {}) at {}";
-    violation.values = {violation.values.front(), machine.name, programs_in_words(machine, all),
+    violation.values = {violation.values.front(), machine->name, programs_in_words(*machine, all),
                         violation.values.back()};
     if (const std::size_t at = f.text.find(before); at != f.text.npos)
       f.text.replace(at, before.size(), violation.sentence());

@@ -3,16 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "check/clients/availability.hpp"
+#include "check/clients/vacuity.hpp"
 #include "check/goals.hpp"
 #include "sim/core/json.hpp"
 
 namespace faultline {
 namespace {
-
-/// So many failures in a row mean something if a fault lasts, or if nothing was served since the last one.
-constexpr std::uint64_t few_failures = 3;
-/// So many always mean something.
-constexpr std::uint64_t many_failures = 10;
 
 std::map<const Type*, ReadClientEvent>& known_client_events() {
   static std::map<const Type*, ReadClientEvent> known;
@@ -21,7 +18,7 @@ std::map<const Type*, ReadClientEvent>& known_client_events() {
 
 std::string text_of_kind(std::uint32_t kind) {
   const Type* type = find_type(kind);
-  return type ? std::string(type->name) : "one kind";
+  return type ? std::string(type->name) : "request of one kind";
 }
 
 /// Is something overdue, and excused only because the algorithm has stated no delay bound, or because it might have
@@ -54,7 +51,8 @@ ServiceProgress::ServiceProgress(const PortInfo& port, std::uint32_t processes, 
   const auto& known = known_client_events();
   for (const auto types : {port.requests, port.answers.empty() ? port.indications : port.answers})
     events_.insert(events_.end(), types.begin(), types.end());
-  can_refuse_ = std::ranges::any_of(port.indications, [&](const Type* type) { return known.contains(type); });
+  has_responses_ = port.usage == Usage::Sequential ||
+                   std::ranges::any_of(port.indications, [&](const Type* type) { return known.contains(type); });
 }
 
 void ServiceProgress::see(const Observation& o) {
@@ -69,18 +67,28 @@ void ServiceProgress::crash(ProcessId p) { clients_[index(p)].waits = false; }
 
 void ServiceProgress::ask(const Observation& o, const ClientEvent& event) {
   Client& client = clients_[index(o.process)];
-  const bool is_for_nothing = event.role == ClientEvent::Role::Lookup && !(event.key && keys_.contains(*event.key));
-  Request request{event.command != 0 ? event.command : o.type->id, 0, o.at, o.record, is_for_nothing};
-  if (event.key && !is_for_nothing)
-    request.key = asked_keys_.try_emplace(*event.key, static_cast<std::uint32_t>(asked_keys_.size() + 1)).first->second;
-  if (!client.first) client.first = request;
-  client.last = request;
+  if (has_responses_) {
+    using Scope = OperationStream::Scope;
+    ClientAttempt& request = client.last;
+    const std::uint32_t type = event.command != 0 ? event.command : o.type->id;
+    if (!client.first) request.client = log_.add_stream(Scope::Client, name(o.process));
+    request.kind = log_.stream_for(kinds_, type, Scope::Kind, [&] { return text_of_kind(type); });
+    request.is_conclusive = event.role != ClientEvent::Role::Lookup || (event.key && keys_.contains(*event.key));
+    request.part = whole_service;
+    if (event.key && request.is_conclusive)
+      request.part = log_.stream_for(parts_[request.kind], *event.key, Scope::Part, [&] {
+        return log_.streams()[request.kind].name + " with the key " + json::encode(*event.key);
+      });
+    request.invoked = o.at;
+    request.record = o.record;
+  }
+  if (!client.first) client.first = o.record;
   client.waits = true;
   if (client.served_after != served_) client.unserved.clear();
   client.served_after = served_;
   // A liveness property knows better which requests need no indication, such as those to a crashed process.
   const bool needs_indication = !has_liveness_ || event.role == ClientEvent::Role::Demand;
-  if (needs_indication && client.unserved.size() < many_failures) client.unserved.push_back(request);
+  if (needs_indication && client.unserved.size() < many_failures) client.unserved.emplace_back(o.at, o.record);
   ++requests_;
   last_request_ = o.at;
 }
@@ -98,167 +106,56 @@ void ServiceProgress::answer(const Observation& o, const ClientEvent& event) {
     last_record_ = o.record;
   }
   // Requests of other ports may overlap, so an answer may come although the last one has been answered.
-  const bool ends_request = has_waited || (client.last && port_.usage != Usage::Sequential);
-  if (!can_refuse_ || !ends_request || !client.last) return;
-  answers_.push_back({o.process, is_refusal, *client.last, o.at, asked_.size()});
-  if (!client.last->is_for_nothing) asked_.push_back(client.last->at);
-  if (answers_.size() >= most_answers_) drop_old_services();
+  if (!has_responses_ || !client.first || (!has_waited && port_.usage == Usage::Sequential)) return;
+  ClientAttempt ended = client.last;
+  ended.outcome = is_refusal ? ClientAttempt::Outcome::Failed : ClientAttempt::Outcome::Succeeded;
+  ended.ended = o.at;
+  log_.add(std::move(ended));
+  log_.compact();
 }
 
-/// A service before the last request ends each Streak to which it belongs, whatever came before it. So an earlier
-/// service changes nothing if such services follow for its client, and for its kind and key.
-void ServiceProgress::drop_old_services() {
-  std::set<ProcessId> clients;
-  std::set<std::pair<std::uint32_t, std::uint32_t>> kinds_and_keys;
-  std::vector<Answer> kept;
-  for (auto a = answers_.rbegin(); a != answers_.rend(); ++a) {
-    if (!a->is_refusal && a->at <= last_request_) {
-      const bool is_last_of_client = clients.insert(a->client).second;
-      const bool is_last_of_key = kinds_and_keys.emplace(a->request.kind, a->request.key).second;
-      if (!is_last_of_client && !is_last_of_key) continue;
-    }
-    kept.push_back(*a);
-  }
-  answers_.assign(kept.rbegin(), kept.rend());
-  most_answers_ = std::max(most_answers_, 2 * answers_.size());
-}
-
-std::optional<ServiceProgress::Lack> ServiceProgress::nothing_served(const RunFacts& run) const {
-  if (served_ > 0) return {};
+std::optional<ServiceProgress::Lack> ServiceProgress::find_stall(const RunFacts& run) const {
+  const bool is_sequential = port_.usage == Usage::Sequential;
+  if (refusals_ == 0 && !(is_sequential && std::ranges::any_of(clients_, &Client::waits))) return {};
+  OperationLog log = log_;
+  AvailabilityTerms terms{.healed = run.last_disturbance,
+                          .has_lasting_fault = faulty_among(run, members_) > 0 || !run.fair,
+                          .is_lossless = run.lossless_since_disturbance,
+                          .needs_every_kind = is_undisturbed(run),
+                          .bound = response_bound(run),
+                          .load_ends = std::max(run.end - run.extension, last_request_)};
   for (std::uint32_t p = 0; p < clients_.size(); ++p) {
-    if (!clients_[p].first || !is_correct(run, ProcessId{p})) continue;
-    std::string text = requests_ == 1 ? "the only request was not served"
-                                      : "none of the " + std::to_string(requests_) + " requests was served";
-    if (refusals_ > 0) text += "; the service refused or gave up " + std::to_string(refusals_);
-    return Lack{std::move(text), clients_[p].first->record, refusals_ == 0};
+    if (!clients_[p].first) continue;
+    ClientAttempt pending = clients_[p].last;
+    if (!run.fair || !is_correct(run, ProcessId{p})) terms.excused.insert(pending.client);
+    pending.ended = run.quiescent ? Time::max() : run.end;
+    if (is_sequential && clients_[p].waits && is_correct(run, ProcessId{p})) log.add(std::move(pending));
   }
-  return {};
+  const std::vector<Stall> stalls = find_stalls(log, terms);
+  if (stalls.empty()) return {};
+  const Stall& stall = stalls.front();
+  return Lack{stall.text, stall.attempts.front()->record,
+              !std::ranges::all_of(stall.attempts, &ClientAttempt::has_failed)};
 }
 
-bool ServiceProgress::is_lasting(const Streak& streak, const RunFacts& run) {
-  if (!streak.served) return streak.length >= (is_undisturbed(run) ? 1 : few_failures);
-  const bool has_recovered = *streak.served >= run.last_disturbance;
-  const bool may_have_recovered = streak.after_faults == 0 && faulty(run) == 0 && run.fair;
-  return streak.length >= (has_recovered || may_have_recovered ? many_failures : few_failures);
-}
-
-/// An extension has no new requests, so an overloaded service recovers in it. What it serves then does not count.
-std::optional<ServiceProgress::Lack> ServiceProgress::refused_to_the_end(const RunFacts& run) const {
-  if (refusals_ == 0) return {};
-  const Time end = std::max(run.end - run.extension, last_request_);
-  Streak of_all;
-  std::map<std::uint32_t, Streak> by_kind;
-  std::map<ProcessId, Streak> by_client;
-  std::map<std::pair<std::uint32_t, std::string>, Streak> by_key;  // and kind, because reads may hide refused writes
-  Streak without_key;
-  std::vector<std::string> keys(asked_keys_.size() + 1);  // by number
-  for (const auto& [key, number] : asked_keys_) keys[number] = key;
-  for (const Answer& a : answers_) {
-    const Request& r = a.request;
-    Streak& of_key = r.key != 0 ? by_key[{r.kind, keys[r.key]}] : without_key;
-    for (Streak* streak : {&of_all, &by_kind[r.kind], &by_client[a.client], &of_key}) {
-      if (a.is_refusal) {
-        if (streak->length++ == 0) streak->first = a.request;
-        streak->after_faults += a.request.at >= run.last_disturbance;
-      } else if (a.at <= end || !streak->served) *streak = {.served = a.at};
-    }
-  }
-  const auto lack = [](const Streak& streak, const std::string& which) {
-    const std::string requests = streak.length == 1 ? "request" : std::to_string(streak.length) + " requests";
-    return Lack{
-        "the service refused or gave up the last " + requests + which + ", from " + text_of(streak.first.at) + " on",
-        streak.first.record};
-  };
-  if (is_lasting(of_all, run)) return lack(of_all, "");
-  for (const auto& [kind, streak] : by_kind)
-    if (is_lasting(streak, run)) return lack(streak, " for " + text_of_kind(kind));
-  for (const auto& [client, streak] : by_client)
-    if (run.fair && is_correct(run, client) && streak.after_faults >= many_failures)
-      return lack(streak, " of " + name(client));
-  for (const auto& [key, streak] : by_key)
-    if ((has_lasting_fault(run) ? streak.length : streak.after_faults) >= few_failures && is_lasting(streak, run))
-      return lack(streak, " for " + text_of_kind(key.first) + " with the key " + json::encode(key.second));
-  return {};
-}
-
-bool ServiceProgress::has_lasting_fault(const RunFacts& run) const {
-  return faulty_among(run, members_) > 0 || !run.fair;
-}
-
-/// Requests that wait at the same time may all fail for one reason, so they count once.
-std::size_t ServiceProgress::count_rounds_of_refusals(std::span<const Answer> answers) {
-  std::size_t rounds = 0;
-  Time last{};
-  for (const Answer& a : answers) {
-    if (!a.is_refusal || a.request.at < last) continue;
-    ++rounds;
-    last = a.at;
-  }
-  return rounds;
-}
-
-/// Clients may ask for each key only once or twice. Then no key has a series of refusals, although the keys of a
-/// process that is down are never served.
-std::optional<ServiceProgress::Lack> ServiceProgress::refused_in_part(const RunFacts& run) const {
-  if (refusals_ == 0 || !has_lasting_fault(run)) return {};
-  std::vector<Answer> refusals = answers_;
-  std::erase_if(refusals, [](const Answer& a) { return !a.is_refusal || a.request.is_for_nothing; });
-  using Part = std::span<const Time>;  // of asked_
-  const Part all = asked_;
-  const auto refusals_in = [&](Part part) {
-    const auto first = static_cast<std::size_t>(part.data() - all.data());
-    return std::span<const Answer>(std::ranges::lower_bound(refusals, first, {}, &Answer::place),
-                                   std::ranges::lower_bound(refusals, first + part.size(), {}, &Answer::place));
-  };
-  const auto refused = [&](Part part) { return refusals_in(part).size(); };
-  const auto rounds = [&](Part part) { return count_rounds_of_refusals(refusals_in(part)); };
-  const auto in_both_halves = [](Part part, const auto& holds) {
-    return holds(part.first(part.size() / 2)) && holds(part.subspan(part.size() / 2));
-  };
-  const auto lack = [&](Part part) {
-    return Lack{"a fault lasts to the end, and the service refused or gave up " + std::to_string(refused(part)) +
-                    " of the last " + std::to_string(part.size()) + " requests",
-                refusals_in(part).front().request.record};
-  };
-  const auto last = [&](std::size_t count) { return all.last(std::min(count, all.size())); };
-
-  // Without losses, only the lasting fault explains refusals that go on. So their share may be small.
-  const Part after_faults(std::ranges::find_if(all, [&](Time at) { return at >= run.last_disturbance; }), all.end());
-  const auto has_some = [&](Part half) { return rounds(half) >= few_failures; };
-  if (run.lossless && in_both_halves(after_faults, has_some)) return lack(after_faults);
-
-  if (refused(last(many_failures)) == 0) return {};
-  const auto has_a_fifth = [&](Part half) { return 5 * refused(half) >= half.size(); };
-  for (std::size_t half = many_failures; half / 2 < all.size(); half *= 2) {
-    const Part part = last(2 * half);
-    if (rounds(part) >= many_failures / 2 && in_both_halves(part, has_a_fifth)) return lack(part);
-  }
-  return {};
-}
-
-std::optional<ServiceProgress::Lack> ServiceProgress::silent_to_the_end(const RunFacts& run) const {
-  std::vector<Request> missing;
+/// Where requests have no responses, one has failed if no process indicates anything after it. Such ports may drop
+/// requests, so it takes many, unless more has failed than the service tolerates.
+std::optional<ServiceProgress::Lack> ServiceProgress::find_silence(const RunFacts& run) const {
+  if (port_.usage == Usage::Sequential) return {};
+  OperationLog log;
   for (std::uint32_t p = 0; p < clients_.size(); ++p) {
     if (clients_[p].served_after != served_ || !is_correct(run, ProcessId{p})) continue;
-    for (const Request& request : clients_[p].unserved)
-      if (run.quiescent || run.end - request.at >= patience(run)) missing.push_back(request);
+    for (const auto& [at, record] : clients_[p].unserved)
+      if (run.quiescent || run.end - at >= response_bound(run))
+        log.add({.outcome = ClientAttempt::Outcome::Failed, .invoked = at, .ended = at, .record = record});
   }
-  const bool is_fault_lasting = !run.fair || faulty_among(run, members_) > run.tolerated;
-  const std::uint64_t under_fault = has_liveness_ ? 1 : few_failures;  // a port without liveness may lose some
-  if (missing.size() < (is_fault_lasting ? under_fault : many_failures)) return {};
+  const bool is_hopeless = !run.fair || faulty_among(run, members_) > run.tolerated;
+  const std::vector<Stall> stalls = find_stalls(log, {.needs_every_kind = is_hopeless && has_liveness_,
+                                                      .least_failures = is_hopeless ? few_failures : many_failures});
+  if (stalls.empty()) return {};
   return Lack{"nothing was served after " + text_of(last_served_) + ", although clients went on asking until " +
                   text_of(last_request_),
-              std::ranges::min(missing, {}, &Request::record).record, true};
-}
-
-std::optional<ServiceProgress::Lack> ServiceProgress::left_waiting(const RunFacts& run) const {
-  for (std::uint32_t p = 0; p < clients_.size(); ++p) {
-    const Client& client = clients_[p];
-    if (!client.waits || !is_correct(run, ProcessId{p}) || !is_missing(run, client.last->at)) continue;
-    return Lack{name(ProcessId{p}) + " has waited for an answer since " + text_of(client.last->at), client.last->record,
-                true};
-  }
-  return {};
+              stalls.front().attempts.front()->record, true};
 }
 
 /// Properties demand nothing of processes that are down, and do not miss data that nobody reads. So a run in which
@@ -287,10 +184,11 @@ std::optional<ServiceProgress::Lack> ServiceProgress::never_seen_again(const Run
 
 std::optional<ServiceProgress::Lack> ServiceProgress::find_lack(const RunFacts& run) const {
   if (port_.indications.empty()) return {};
-  if (auto lack = nothing_served(run)) return lack;
-  if (auto lack = refused_to_the_end(run)) return lack;
-  if (auto lack = refused_in_part(run)) return lack;
-  if (auto lack = port_.usage == Usage::Sequential ? left_waiting(run) : silent_to_the_end(run)) return lack;
+  const std::string vacuous = why_vacuous(RequestCounts{requests_, served_, refusals_});
+  for (std::uint32_t p = 0; !vacuous.empty() && p < clients_.size(); ++p)
+    if (clients_[p].first && is_correct(run, ProcessId{p})) return Lack{vacuous, *clients_[p].first, refusals_ == 0};
+  if (auto lack = find_stall(run)) return lack;
+  if (auto lack = find_silence(run)) return lack;
   return never_seen_again(run);
 }
 

@@ -1,14 +1,15 @@
 // progress.hpp: decides whether the outermost module has served its clients, whatever its port is.
 //
 // A service that stays mute, or that refuses every request, violates no safety property. Often it violates no liveness
-// property either, because its port allows a refusal or a loss. Such a run must not be ok. docs/reference/verdicts.md
-// has the rules.
+// property either, because its port allows a refusal or a loss. Such a run must not be ok. ServiceProgress is
+// the adapter that turns the events of a port into an operation log for clients/availability.hpp.
 #pragma once
 #include <map>
 #include <set>
 #include <span>
 
 #include "check/check.hpp"
+#include "check/clients/operation_log.hpp"
 
 namespace faultline {
 
@@ -57,31 +58,12 @@ class ServiceProgress {
   void judge(std::vector<Finding>&, const RunFacts&) const;
 
  private:
-  struct Request {
-    std::uint32_t kind = 0;  ///< the type of its command, or else its own type
-    std::uint32_t key = 0;   ///< its number in asked_keys_; 0 if it has none, or is_for_nothing
-    Time at{};
-    std::uint64_t record = 0;
-    bool is_for_nothing = false;  ///< a Lookup of a key that does not exist
-  };
   struct Client {
-    std::optional<Request> first, last;
-    bool waits = false;              ///< no indication has come since its last request
-    std::uint64_t served_after = 0;  ///< `served_` at its last request
-    std::vector<Request> unserved;   ///< its first requests since then
-  };
-  struct Answer {
-    ProcessId client;
-    bool is_refusal;
-    Request request;
-    Time at;
-    std::size_t place = 0;  ///< in asked_, unless the request is_for_nothing
-  };
-  /// The refusals with which some answers end.
-  struct Streak {
-    std::uint64_t length = 0, after_faults = 0;
-    Request first{};
-    std::optional<Time> served{};  ///< the time of the answer before them
+    std::optional<std::uint64_t> first;  ///< the record of its first request
+    ClientAttempt last;
+    bool waits = false;                                    ///< no indication has come since its last request
+    std::uint64_t served_after = 0;                        ///< `served_` at its last request
+    std::vector<std::pair<Time, std::uint64_t>> unserved;  ///< its first requests since then, with their records
   };
   /// Why there is no progress, and the record of a request that shows it.
   struct Lack {
@@ -92,34 +74,24 @@ class ServiceProgress {
 
   void ask(const Observation&, const ClientEvent&);
   void answer(const Observation&, const ClientEvent&);
-  void drop_old_services();
   std::optional<Lack> find_lack(const RunFacts&) const;
-  std::optional<Lack> nothing_served(const RunFacts&) const;
-  std::optional<Lack> refused_to_the_end(const RunFacts&) const;
-  std::optional<Lack> refused_in_part(const RunFacts&) const;
-  std::optional<Lack> silent_to_the_end(const RunFacts&) const;
-  std::optional<Lack> left_waiting(const RunFacts&) const;
+  std::optional<Lack> find_stall(const RunFacts&) const;
+  std::optional<Lack> find_silence(const RunFacts&) const;
   std::optional<Lack> never_seen_again(const RunFacts&) const;
-  static bool is_lasting(const Streak&, const RunFacts&);
-  static std::size_t count_rounds_of_refusals(std::span<const Answer>);
-  bool has_lasting_fault(const RunFacts&) const;
 
   const PortInfo& port_;
   const std::uint32_t members_;
   const bool has_liveness_;
   std::vector<const Type*> events_;  // the requests and answers of the port
-  bool can_refuse_ = false;          // does an indication have a registered meaning?
+  bool has_responses_ = false;       // does an indication end the last request of its process?
   std::vector<Client> clients_;      // by process
   std::uint64_t requests_ = 0, refusals_ = 0, served_ = 0;
   Time last_request_{}, last_served_{};
-  std::uint64_t last_record_ = 0;  // of the last service
-  std::vector<Answer> answers_;    // only if can_refuse_: those that end a request, without old services
-  std::set<std::string> keys_;     // that answers have named
-  std::map<std::string, std::uint32_t> asked_keys_;  // the keys of requests, with numbers from 1 on
-  /// For each answer that ends a request for something, the time of the request. All are needed, because a finding
-  /// counts the requests since the last fault, whose time is known only in the end.
-  std::vector<Time> asked_;
-  std::size_t most_answers_ = 2048;  // at this size of answers_, old services are dropped
+  std::uint64_t last_record_ = 0;                              // of the last service
+  std::set<std::string> keys_;                                 // that answers have named
+  OperationLog log_;                                           // of the requests that have ended
+  std::map<std::uint32_t, StreamId> kinds_;                    // by the type of the command, or else of the request
+  std::map<StreamId, std::map<std::string, StreamId>> parts_;  // by kind and key
 };
 
 }  // namespace faultline

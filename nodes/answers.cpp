@@ -4,17 +4,24 @@
 #include <algorithm>
 #include <set>
 
+#include "check/clients/vacuity.hpp"
 #include "check/goals.hpp"
 
 namespace faultline {
 namespace {
 
-constexpr std::size_t failures_that_violate = 3;
-constexpr const char* slow_network = "; but clients waited for less than ten message delays";
+/// A client checks on its request once a second (MaelstromNode::tick). A younger one has not failed yet.
+constexpr Duration time_to_ignore = std::chrono::seconds(1);
+constexpr Duration least_node_deadline = static_cast<int>(few_failures) * time_to_ignore;
 
-/// Can no fault explain that a request of this time has failed?
-bool is_after_faults(const RunFacts& run, Time asked) {
-  return run.lossless_since_disturbance && asked >= run.last_disturbance;
+/// The missing response makes judged_run() extend the run, so that a node that is only late violates nothing.
+void tally_node_stall(Tally& tally, const Stall& stall, Reason reason, const Violation& violation) {
+  const ClientAttempt& first = *stall.attempts.front();
+  if (!stall.overdue || reason == Reason::Blocked)
+    return tally.open("ANSWERS", reason, [&] { return violation.sentence(); });
+  tally.judged("ANSWERS");
+  tally.missing("ANSWERS", first.invoked);
+  tally.broken("ANSWERS", first.record, [&] { return violation; });
 }
 
 }  // namespace
@@ -38,42 +45,34 @@ void ProgramAnswers::see(const Observation& o) {
 }
 
 void ProgramAnswers::judge(Tally& tally, const RunFacts& run) const {
-  if (requests_.empty()) return;
-  std::set<std::pair<std::string, Purpose>> kinds;
+  RequestCounts work;  // a crash excuses each single request, but a node that never served one has shown nothing
   for (const Request& r : requests_) {
     if (r.outcome == Outcome::Served) tally.judged("ANSWERS");
-    if (r.purpose != Purpose::Greeting) kinds.emplace(r.type, r.purpose);
-  }
-  if (has_ended_) return;  // RUNS says why it does not answer
-  judge_greetings(tally, run);
-  for (const auto& [type, purpose] : kinds) judge_type(tally, run, type, purpose);
-  for (std::uint32_t p = 0; has_probes_ && p < run.correct.size(); ++p)
-    if (nodes_.are_both_correct(run, ProcessId{p})) judge_process(tally, run, ProcessId{p});
-  judge_nothing_served(tally, run);
-}
-
-/// A crash excuses each single request. But a program that has never served one has shown nothing.
-void ProgramAnswers::judge_nothing_served(Tally& tally, const RunFacts& run) const {
-  bool has_failed = false;
-  for (const Request& r : requests_) {
     if (r.purpose != Purpose::Work) continue;
-    if (r.outcome == Outcome::Served) return;
-    has_failed = has_failed || r.outcome || is_ignored(r, run) || !was_always_up(run, r.process) ||
-                 !was_always_up(run, nodes_.of(r.process));
+    work.served += r.outcome == Outcome::Served;
+    work.requests +=
+        operation_of(r, run) || !was_always_up(run, r.process) || !was_always_up(run, nodes_.of(r.process));
   }
-  if (has_failed)
-    tally.open("ANSWERS", Reason::NoProgress, [] { return "no request of the workload was ever served"; });
+  if (requests_.empty() || has_ended_) return;  // RUNS says why it does not answer
+  judge_greetings(tally, run);
+  judge_service(tally, run);
+  if (run.lossless_since_disturbance) judge_responses(tally, run);
+  if (std::string why = why_vacuous(work); !why.empty()) tally.open("ANSWERS", Reason::NoProgress, [&] { return why; });
 }
 
-bool ProgramAnswers::is_ignored(const Request& r, const RunFacts& run) {
-  return r.outcome ? r.outcome == Outcome::TimedOut : run.end - r.asked >= std::chrono::seconds(1);
-}
-
-bool ProgramAnswers::are_proof(const Requests& failed, const RunFacts& run) {
-  const auto counts = [&](const Request* r) {
-    return r->outcome == Outcome::Refused || !is_too_short_a_wait(run, (r->outcome ? r->ended : run.end) - r->asked);
-  };
-  return static_cast<std::size_t>(std::ranges::count_if(failed, counts)) >= failures_that_violate;
+/// Nothing if the request says nothing about availability.
+std::optional<ClientAttempt> ProgramAnswers::operation_of(const Request& r, const RunFacts& run) const {
+  using enum ClientAttempt::Outcome;
+  if (r.purpose == Purpose::Greeting || (!r.outcome && run.end - r.asked < time_to_ignore)) return {};
+  if (r.outcome != Outcome::Served && !nodes_.are_both_correct(run, r.process)) return {};
+  const Time ended = r.outcome ? r.ended : run.end;
+  return ClientAttempt{.outcome = r.outcome == Outcome::Served    ? Succeeded
+                                  : r.outcome == Outcome::Refused ? Failed
+                                                                  : TimedOut,
+                       .is_conclusive = r.outcome == Outcome::Refused || !is_too_short_a_wait(run, ended - r.asked),
+                       .invoked = r.asked,
+                       .ended = ended,
+                       .record = r.record};
 }
 
 void ProgramAnswers::judge_greetings(Tally& tally, const RunFacts& run) const {
@@ -88,61 +87,83 @@ void ProgramAnswers::judge_greetings(Tally& tally, const RunFacts& run) const {
   if (is_one_missing) goals.close("");
 }
 
-/// Looks at the requests of one type that came after the last one that any process has served. A probe counts only for
-/// other probes, because it may be easier than the requests of the workload.
-void ProgramAnswers::judge_type(Tally& tally, const RunFacts& run, const std::string& type, Purpose purpose) const {
-  std::optional<Time> served;
-  for (const Request& r : requests_)
-    if (r.type == type && r.outcome == Outcome::Served && (r.purpose == purpose || purpose == Purpose::Probe))
-      served = std::max(served.value_or(r.ended), r.ended);
-  Requests failed, unexcused;
+/// Some node must serve each type of request. Probes are kinds of their own, because they may be easier.
+void ProgramAnswers::judge_service(Tally& tally, const RunFacts& run) const {
+  using Scope = OperationStream::Scope;
+  OperationLog log;
+  std::vector<const Request*> origins;
+  std::map<std::string, StreamId> kinds, probes;
+  std::map<ProcessId, StreamId> clients;
+  std::set<std::string> served;
+  const bool is_promised = run.lossless_since_disturbance && run.fair && !has_any_crash(run);
   for (const Request& r : requests_) {
-    if (r.type != type || r.purpose != purpose || (served && r.asked <= *served)) continue;
-    if (!nodes_.are_both_correct(run, r.process) || (r.outcome != Outcome::Refused && !is_ignored(r, run))) continue;
-    failed.push_back(&r);
-    if (is_after_faults(run, r.asked) && run.fair && !has_any_crash(run)) unexcused.push_back(&r);
+    auto o = operation_of(r, run);
+    if (!o) continue;
+    o->kind = log.stream_for(r.purpose == Purpose::Probe ? probes : kinds, r.type, Scope::Kind, [&] { return r.type; });
+    if (is_promised && r.purpose == Purpose::Work)
+      o->client = log.stream_for(clients, r.process, Scope::Client, [&] { return name(r.process); });
+    if (o->has_succeeded() && r.purpose == Purpose::Work) {
+      served.insert(r.type);
+      o->part = log.stream_for(probes, r.type, Scope::Kind, [&] { return r.type; });
+    }
+    // A node may drop a request while it has no leader. So the wait counts only for a type that it has always ignored.
+    const bool may_drop =
+        r.purpose == Purpose::Probe || served.contains(r.type) || r.asked < first_served_.value_or(Time::max());
+    if (o->outcome == ClientAttempt::Outcome::TimedOut && may_drop) {
+      o->outcome = ClientAttempt::Outcome::Failed;
+      o->ended = o->invoked;
+    }
+    log.add(*std::move(o));
+    origins.push_back(&r);
   }
-  if (failed.empty()) return;
-  const Requests& shown = unexcused.empty() ? failed : unexcused;
-  const Request &first = *shown.front(), &last = *shown.back();
-  Violation unserved{"unserved",
-                     "{} refused or ignored a {} at {}, and no process has served one since; {} have failed",
-                     {nodes_.of(first.process), type, first.asked, std::to_string(shown.size())}};
-  // A program may drop requests while it starts, for example until it has a leader. Later, its silence counts too.
-  const bool is_silent = !served && first_served_ && *first_served_ <= first.asked && is_ignored(last, run);
-  const Time until = !is_silent ? last.asked : last.outcome ? last.ended : run.end;
-  const Duration length = unexcused.size() < failures_that_violate ? Duration{} : until - first.asked;
-  if (length >= std::max<Duration>(patience(run), std::chrono::seconds(3))) {
-    if (!are_proof(unexcused, run))
-      return tally.open("ANSWERS", Reason::NoProgress, [&] { return unserved.sentence() + slow_network; });
-    tally.judged("ANSWERS");
-    tally.missing("ANSWERS", first.asked);
-    tally.broken("ANSWERS", first.record, [&] { return unserved; });
-  } else if (purpose == Purpose::Work && (!served || (length > Duration{} && length >= grace(run))))
-    tally.open("ANSWERS", Reason::NoProgress, [&] { return unserved.sentence(); });
+  const AvailabilityTerms terms{
+      .healed = run.last_disturbance,
+      .is_lossless = run.lossless_since_disturbance,
+      .needs_every_kind = true,
+      .bound = response_bound(run),
+      .deadline = is_promised ? std::max(response_bound(run), least_node_deadline) : Duration{}};
+  for (const Stall& stall : find_stalls(log, terms)) {
+    const Request& first = *origins[stall.attempts.front()->number];
+    if (first.purpose == Purpose::Probe && !stall.overdue) continue;
+    if (log.streams()[stall.stream].scope != Scope::Kind)
+      tally.open("ANSWERS", Reason::NoProgress, [&] { return stall.text; });
+    else
+      tally_node_stall(tally, stall, Reason::NoProgress,
+                       {"unserved",
+                        "{} refused or ignored a {} at {}, and no process has served one since; {} have failed",
+                        {nodes_.of(first.process), first.type, first.asked, std::to_string(stall.attempts.size())}});
+  }
 }
 
-/// A program hangs if three requests have no answer on a network without losses, and no answer of their types has come
-/// since. Only a client with probes goes on asking until this is clear.
-void ProgramAnswers::judge_process(Tally& tally, const RunFacts& run, ProcessId p) const {
-  std::map<std::string, Time> answered;  // by type: the last time
-  for (const Request& r : requests_)
-    if (r.process == p && r.outcome && r.outcome != Outcome::TimedOut)
-      answered[r.type] = std::max(answered[r.type], r.ended);
-  Requests ignored;
-  for (const Request& r : requests_)
-    if (r.process == p && r.purpose != Purpose::Greeting && is_after_faults(run, r.asked) && is_ignored(r, run) &&
-        (!answered.contains(r.type) || answered[r.type] <= r.asked))
-      ignored.push_back(&r);
-  if (ignored.empty()) return;
-  const Request& first = *ignored.front();
-  Violation hangs{"hangs", "{} got no answer to its {} of {}, nor to a later one", {p, first.type, first.asked}};
-  if (!run.services_correct)
-    return tally.open("ANSWERS", Reason::Blocked, [&] { return hangs.sentence() + ", but the services are down"; });
-  tally.judged("ANSWERS");
-  tally.missing("ANSWERS", first.asked);
-  if (are_proof(ignored, run)) return tally.broken("ANSWERS", first.record, [&] { return hangs; });
-  tally.open("ANSWERS", first.outcome ? Reason::NoProgress : Reason::TooShort, [&] { return hangs.sentence(); });
+/// Each node must respond to each type of request, if only with an error. Only a client with probes keeps asking until
+/// a hang is certain.
+void ProgramAnswers::judge_responses(Tally& tally, const RunFacts& run) const {
+  OperationLog log;
+  std::vector<const Request*> origins;
+  std::map<std::pair<ProcessId, std::string>, StreamId> kinds;
+  for (const Request& r : requests_) {
+    auto o = operation_of(r, run);
+    if (!o || r.asked < run.last_disturbance) continue;
+    if (r.outcome == Outcome::Refused) o->outcome = ClientAttempt::Outcome::Succeeded;
+    o->kind = log.stream_for(kinds, {r.process, r.type}, OperationStream::Scope::Kind, [&] { return r.type; });
+    log.add(*std::move(o));
+    origins.push_back(&r);
+  }
+  const AvailabilityTerms terms{.needs_every_kind = has_probes_,
+                                .deadline = has_probes_ ? least_node_deadline : Duration{},
+                                .excused = {whole_service}};
+  for (const Stall& stall : find_stalls(log, terms)) {
+    const Request& first = *origins[stall.attempts.front()->number];
+    const bool may_come = !first.outcome && run.extension == Duration{};
+    tally_node_stall(tally, stall,
+                     !run.services_correct ? Reason::Blocked
+                     : may_come            ? Reason::TooShort
+                                           : Reason::NoProgress,
+                     {"hangs",
+                      run.services_correct ? "{} got no answer to its {} of {}, nor to a later one"
+                                           : "{} got no answer to its {} of {}, but the services are down",
+                      {first.process, first.type, first.asked}});
+  }
 }
 
 }  // namespace faultline

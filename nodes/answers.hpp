@@ -2,14 +2,10 @@
 #pragma once
 #include "check/assumptions.hpp"
 #include "check/check.hpp"
+#include "check/clients/availability.hpp"
 #include "nodes/node_program.hpp"
 
 namespace faultline {
-
-/// May a client that waits so long give up before a program that works can answer over this network?
-inline bool is_too_short_a_wait(const RunFacts& run, Duration wait) {
-  return wait / 10 < run.worst_delay_since_disturbance;
-}
 
 /// Which node each client uses.
 class NodesOfClients {
@@ -27,6 +23,7 @@ class NodesOfClients {
   std::map<ProcessId, ProcessId> nodes_;
 };
 
+/// The adapter that turns the requests to Maelstrom nodes into operation logs.
 /// A program need not repeat lost messages, and may refuse a request. So single failures violate nothing.
 class ProgramAnswers {
  public:
@@ -45,15 +42,11 @@ class ProgramAnswers {
     std::optional<Outcome> outcome{};  ///< nothing: the client still waits
     Time ended{};
   };
-  using Requests = std::vector<const Request*>;
 
-  static bool is_ignored(const Request&, const RunFacts&);
-  /// Have enough of these requests failed for another reason than a time-out that is too short for the network?
-  static bool are_proof(const Requests&, const RunFacts&);
+  std::optional<ClientAttempt> operation_of(const Request&, const RunFacts&) const;
   void judge_greetings(Tally&, const RunFacts&) const;
-  void judge_type(Tally&, const RunFacts&, const std::string& type, Purpose) const;
-  void judge_process(Tally&, const RunFacts&, ProcessId) const;
-  void judge_nothing_served(Tally&, const RunFacts&) const;
+  void judge_service(Tally&, const RunFacts&) const;
+  void judge_responses(Tally&, const RunFacts&) const;
 
   std::vector<Request> requests_;
   std::map<std::pair<ProcessId, std::uint64_t>, std::size_t> open_;  // by process and number: the place in requests_

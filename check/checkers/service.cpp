@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "check/clients/availability.hpp"
 #include "check/commands.hpp"
 #include "check/goals.hpp"
 #include "check/history/explain.hpp"
@@ -167,23 +168,24 @@ class ServiceChecker final : public Checker {
     Time last_answered{};  // the time of the last request that was answered
     for (const Request& r : requests_)
       if (r.fate == Fate::Answered) last_answered = r.at;
-    const bool is_dead = have_waited_in_vain(run, last_answered);
+    const bool is_dead = has_missed_deadline(run, last_answered);
     const Request* doubtful = nullptr;  // the last one that was given up, and does not tell which of the two it is
     bool is_waiting = false;
     for (const Request& r : requests_) {
       if (r.fate == Fate::CutOff || !is_correct(run, r.process)) continue;
       is_waiting = is_waiting || r.fate == Fate::Waiting;
-      if (r.fate == Fate::GivenUp) {
-        if (r.at <= last_answered || r.at - run.last_disturbance < patience(run)) continue;
-        if (!is_dead && is_missing(run, r.at)) {
-          doubtful = &r;
-          continue;
-        }
-      }
-      answered.add(r.at, r.fate == Fate::Answered, r.record, [&] {
+      const auto missed = [&] {
         return Violation{
             "never-answered", "{} was never answered to {}, asked at {}", {r.process, show(command_of(r)), r.at}};
-      });
+      };
+      if (r.fate != Fate::GivenUp) answered.add(r.at, r.fate == Fate::Answered, r.record, missed);
+      else if (r.at <= last_answered || r.at - run.last_disturbance < response_bound(run)) continue;
+      else if (!is_dead) doubtful = &r;
+      else {
+        tally_.judged("RESP");
+        tally_.missing("RESP", r.at);
+        tally_.broken("RESP", r.record, missed);
+      }
     }
     const bool may_be_answered = is_waiting && run.extension == Duration{};
     if (doubtful)
@@ -194,25 +196,21 @@ class ServiceChecker final : public Checker {
       });
     answered.close("no command of a correct process waited to be answered");
   }
-  /// Do the requests that were given up since the last fault and since `last_answered` show that the service is dead?
-  /// A request counts if its client waited longer than a service needs that works. Together they must have waited for
-  /// patience(). From the first to the last, as much time must have passed as a client gets that never gives up.
-  bool have_waited_in_vain(const RunFacts& run, Time last_answered) const {
-    const Duration enough = 10 * run.worst_delay_since_disturbance + run.shortest_timer;
-    std::optional<Time> first;
-    Time last{};
-    Duration waited{};  // by at least one client
-    for (const Request& r : requests_) {
-      if (r.fate != Fate::GivenUp || !is_correct(run, r.process)) continue;
-      if (r.at <= last_answered || r.at < run.last_disturbance || r.ended - r.at <= enough) continue;
-      if (!first) first = r.at;
-      if (r.ended <= last) continue;
-      waited += r.ended - std::max(r.at, last);
-      last = r.ended;
-    }
-    RunFacts extended = run;  // so that patience() does not depend on the length of the run
-    extended.extension = std::max(run.extension, Duration(1));
-    return first && waited >= patience(extended) && (last - *first) / 10 >= patience(extended);
+  /// Do the requests that were given up since `last_answered` show that the service is dead? The deadline is the time
+  /// that an extension gives to a client that never gives up.
+  bool has_missed_deadline(const RunFacts& run, Time last_answered) const {
+    constexpr int bounds_per_deadline = 10;
+    OperationLog log;
+    for (const Request& r : requests_)
+      if (r.fate == Fate::GivenUp && r.at > last_answered && is_correct(run, r.process))
+        log.add({.outcome = ClientAttempt::Outcome::TimedOut,
+                 .is_conclusive = r.ended - r.at > run.shortest_timer &&
+                                  !is_too_short_a_wait(run, r.ended - r.at - run.shortest_timer),
+                 .invoked = r.at,
+                 .ended = r.ended});
+    const AvailabilityTerms terms{
+        .healed = run.last_disturbance, .deadline = bounds_per_deadline * response_bound(run), .least_evidence = 1};
+    return std::ranges::any_of(find_stalls(log, terms), [](const Stall& stall) { return stall.overdue != nullptr; });
   }
 
   /// The operations in the order of the log. A repeated command, or one of an older session, is not executed there.

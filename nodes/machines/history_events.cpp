@@ -6,7 +6,7 @@
 #include <charconv>
 #include <sstream>
 
-#include "check/history/read/timed_operations.hpp"
+#include "check/clients/history_line.hpp"
 #include "check/history/read_history.hpp"
 #include "check/history/run_rules.hpp"
 #include "sim/core/json.hpp"
@@ -33,29 +33,8 @@ using ClientOfHistory = std::pair<HistoryEvents::Source, std::string>;
 struct ParsedEvent {
   const HistoryEvents::Line* line = nullptr;
   ClientOfHistory client{};
-  std::string type{}, error{};
-  std::string members{};  ///< those that count, each behind a comma
+  std::string model_fields{};
 };
-
-/// Returns why the line is no event, or the empty text.
-std::string parse_history_line(ParsedEvent& event) {
-  const auto parsed = json_text::parse(event.line->text);
-  if (const auto* troubles = std::get_if<1>(&parsed)) return "it is no JSON: " + troubles->front().message;
-  const json_text::Value root = std::get<0>(parsed).root();
-  if (!root.is(json_text::JsonType::Object)) return "it is no object of JSON";
-  for (const json_text::Value member : root.children()) {
-    const std::string name = member.name();
-    const auto is = [&](std::string_view known) { return history::is_spelling_of(known, name); };
-    if (is("process") && !member.is(json_text::JsonType::Null))
-      event.client.second = member.is(json_text::JsonType::String) ? member.string() : member.text();
-    if (is("type") && member.is(json_text::JsonType::String)) event.type = member.string();
-    if (is("error") && member.is(json_text::JsonType::String)) event.error = member.string();
-    for (const std::string_view known : {"type", "f", "key", "value", "final?"})
-      if (is(known)) event.members += ", \"" + std::string(known) + "\": " + std::string(member.text());
-  }
-  const bool is_known = event.type == "invoke" || event.type == "ok" || event.type == "fail" || event.type == "info";
-  return is_known ? "" : R"(its "type" must be "invoke", "ok", "fail" or "info")";
-}
 
 class HistoryAssembler {
  public:
@@ -66,20 +45,22 @@ class HistoryAssembler {
 
   /// Takes the lines in the order of their times.
   std::optional<UnreadableEvent> add(const HistoryEvents::Line& line) {
-    ParsedEvent event{&line, {line.source, ""}};
-    if (const std::string why = parse_history_line(event); !why.empty()) return unreadable(line, why);
+    using enum HistoryLine::Type;
+    HistoryLine parsed = parse_history_line(line.text);
+    if (parsed.type == Invalid) return unreadable(line, parsed.problem);
+    ParsedEvent event{&line, {line.source, parsed.process}, std::move(parsed.model_fields)};
     if (event.client.second == "nemesis") return {};
     auto& places = result_.of_machines.places;
     std::optional<std::size_t>& open = clients_[event.client].open;
-    if (event.type == "invoke" && open)
+    if (parsed.type == Invoke && open)
       return unreadable(line, R"(its "process" has an open operation; end that with "ok", "fail" or "info" first, )"
                               R"(or give each thread a "process" of its own)");
-    if (event.type != "invoke" && !open)
+    if (parsed.type != Invoke && !open)
       return unreadable(line, R"(its "process" has no open operation; print an "invoke" before each request)");
     if (open) {
       places[*open].ended = line.record;
       places[*open].ended_at = line.at;
-      if (event.type != "ok" && !event.error.empty()) result_.errors[*open] = event.error;
+      if (parsed.type != Ok && !parsed.error.empty()) result_.errors[*open] = parsed.error;
       result_.contacts[*open] = line.contact;
       open.reset();
     } else {
@@ -96,7 +77,7 @@ class HistoryAssembler {
     name_clients();
     std::stringstream text;
     for (const ParsedEvent& event : events_)
-      text << "{\"process\": " << clients_.at(event.client).number << event.members << "}\n";
+      text << "{\"process\": " << clients_.at(event.client).number << event.model_fields << "}\n";
     const history::ReadingOptions options{.format = history::Format::Jsonl,
                                           .order = history::EventOrder::Lines,
                                           .initial = history::edn_of_json_text(initial)};

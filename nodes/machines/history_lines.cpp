@@ -1,8 +1,10 @@
 #include "nodes/machines/history_lines.hpp"
 
-#include <algorithm>
-#include <charconv>
+#include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
+
+#include "check/clients/history_line.hpp"
 #include "check/history/run_rules.hpp"
 #include "nodes/blanks.hpp"
 #include "nodes/machines/machine_setup.hpp"
@@ -12,8 +14,6 @@
 
 namespace faultline {
 namespace {
-
-constexpr std::string_view member_for_command = R"(, "command#": )";
 
 /// The runs of small letters in the text.
 std::vector<std::string> words_in_history_line(std::string_view text) {
@@ -70,16 +70,11 @@ void report_history_line(Context& ctx, std::string_view line, std::int32_t comma
   line = nodes::without_blanks_around(line);
   std::string note(line);
   if (command != 0 && note.ends_with('}'))
-    note.insert(note.size() - 1, std::string(member_for_command) + std::to_string(command));
+    note.insert(note.size() - 1, fmt::format(R"(, "{}": {})", command_field_of_note, command));
   ctx.note(note);
   ctx.report(HistoryReport::Line{command, std::string(line), std::move(contact)});
 }
 
-std::int32_t command_of_history_note(std::string_view note) {
-  std::int32_t command = 0;
-  if (const std::size_t at = note.rfind(member_for_command); at != note.npos)
-    std::from_chars(note.data() + at + member_for_command.size(), note.data() + note.size(), command);
-  return command;
-}
+std::int32_t command_of_history_note(std::string_view note) { return parse_history_line(note).command; }
 
 }  // namespace faultline

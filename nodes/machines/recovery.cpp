@@ -1,197 +1,107 @@
 #include "nodes/machines/recovery.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 
 #include "check/checks_of_clients.hpp"
 #include "check/excuses.hpp"
-#include "check/history/history_verdict.hpp"
-#include "nodes/machines/dead_parts.hpp"
+#include "nodes/machines/recovery_log.hpp"
 #include "sim/core/json.hpp"
 
 namespace faultline {
 namespace {
 
-class RecoveryJudge {
- public:
-  RecoveryJudge(const HistoryOfRun& all, const history::Model& model, const RecoveryRules& rules, Tally& tally)
-      : all_(all),
-        operations_(all.history.operations),
-        places_(all.of_machines.places),
-        model_(model),
-        rules_(rules),
-        tally_(tally) {
-    for (std::size_t i = 0; i < operations_.size(); ++i)
-      if (begin(i) >= rules.calm) attempts_.push_back(i);
-    const auto tries_to_write = [&](std::size_t i) { return is_write(operations_[i], model_) && !may_be_refusal(i); };
-    needs_write_ = std::ranges::any_of(attempts_, tries_to_write);
-    if (needs_write_) std::erase_if(attempts_, [&](std::size_t i) { return !tries_to_write(i); });
-    for (const std::size_t i : attempts_)
-      if (has_returned(i)) served_ = std::min(served_, end(i));
+constexpr const char* advice_to_set_deadline = R"("recovers_within" would make that a violation)";
+
+/// Scripted writes may end before the server is back, as those of a shrunk failure do, and then say nothing about
+/// writes. But after a response the connection is good, so a write itself may have caused its reset.
+bool have_writes_missed_server(const RecoveryLog& clients, const HistoryOfRun& all) {
+  Time first_response = Time::max();
+  for (const ClientAttempt& o : clients.log.operations()) {
+    if (o.has_succeeded() && o.ended > clients.terms.healed) first_response = std::min(first_response, o.ended);
+    if (o.kind != clients.writes || o.invoked < clients.terms.healed) continue;
+    if (!all.contacts[clients.origins[o.number]].has_missed_server || first_response <= o.invoked) return false;
   }
+  return true;
+}
 
-  void judge() {
-    const bool had_fault = rules_.calm > Time{};
-    const bool has_limit = had_fault && rules_.lasting.empty() && rules_.limit > Duration{};
-    if (const auto late = has_limit ? find_late_attempt(attempts_, served_) : std::nullopt) return blame(*late);
-    if (had_fault && served_ == Time::max()) accept_read_after_missed_writes();
-    if (had_fault && served_ == Time::max())
-      return leave_open(Reason::NoProgress, why_never_served() + rules_.usual_error);
-    const std::vector<DeadOperations> dead = find_dead_operations(all_, model_, rules_, had_fault ? served_ : Time{});
-    for (const DeadOperations& part : dead)
-      if (const auto late = find_proof_of_death(part)) return blame(part, *late);
-    if (const std::string why = what_is_dead(dead); !why.empty()) return leave_open(Reason::NoProgress, why);
-    if (!rules_.lasting.empty()) return leave_open(Reason::NotExercised, rules_.lasting + " at the end of the run");
-    if (!had_fault) return leave_open(Reason::NotExercised, "the run had no fault");
-    if (has_limit && served_ - rules_.calm > rules_.limit)
-      return leave_open(Reason::Undecided, "the first " + noun() + " after " + last_fault() + " succeeded only at " +
-                                               words(served_) + ", but the clients had not tried all the time");
-    tally_.judged(check);
+/// Tallies the time from the last fault to the first success, which must be a write if clients attempt any. Returns
+/// that success, unless this has decided the verdict.
+std::optional<Time> tally_first_success(RecoveryLog& clients, const HistoryOfRun& all, const RecoveryRules& rules,
+                                        Tally& tally) {
+  FirstRecovery first = find_recovery(clients.log, clients.writes, clients.terms);
+  std::string noun = "write";
+  if (!first.overdue && have_writes_missed_server(clients, all)) {
+    if (first.was_tried) clients.terms.least_failures = many_failures;
+    first = find_recovery(clients.log, whole_service, clients.terms);
+    noun = "operation";
   }
-
- private:
-  static constexpr std::string_view check = check_of_recovery;
-
-  Time begin(std::size_t i) const { return operations_[i].invoked.at; }
-  Time end(std::size_t i) const { return std::min(places_[i].ended_at, rules_.end); }
-  bool has_returned(std::size_t i) const { return operations_[i].outcome == history::Outcome::Returned; }
-  bool may_be_refusal(std::size_t i) const { return may_be_mismatch(all_, model_, i); }
-  static std::string words(Time at) { return json::to_text(at.time_since_epoch()); }
-  std::string noun() const { return needs_write_ ? "write" : "operation"; }
-  std::string last_fault() const { return "the last fault at " + words(rules_.calm); }
-
-  /// The attempt that shows that clients have tried in vain for longer than the limit. Times in which they were idle
-  /// prove nothing, so the count begins again after a pause of half the limit.
-  std::optional<std::size_t> find_late_attempt(const std::vector<std::size_t>& attempts, Time served) const {
-    Time first{}, busy_until = Time::min();
-    for (const std::size_t i : attempts) {
-      if (begin(i) >= served) break;
-      if (may_be_refusal(i)) continue;
-      if (busy_until < begin(i) - rules_.limit / 2) first = begin(i);
-      busy_until = std::max(busy_until, end(i));
-      const bool has_failed = !has_returned(i) && places_[i].ended && end(i) <= served;
-      if (has_failed && begin(i) - first >= rules_.limit) return i;
-      if (std::min(end(i), served) - begin(i) > rules_.limit) return i;
-    }
-    return {};
-  }
-
-  void blame(std::size_t late) {
-    const JudgedPosition position(places_[late].ended);
-    const std::string first = served_ == Time::max() ? "none did before the end" : "the first did at " + words(served_);
-    tally_.judged(check);
-    tally_.broken(check, places_[late].ended.value_or(places_[late].invoked), [&] {
+  if (first.overdue) {
+    const JudgedPosition position(all.of_machines.places[clients.origins[first.overdue->number]].ended);
+    const std::string when = first.at ? "the first did at " + text_of(*first.at) : "none did before the end";
+    tally.judged(check_of_recovery);
+    tally.broken(check_of_recovery, first.overdue->record, [&] {
       return Violation{"not-recovered",
                        "no {} succeeded within {} after the last fault at {}, although clients went on trying; {}",
-                       {noun(), json::to_text(rules_.limit), rules_.calm, first + rules_.usual_error}};
+                       {noun, json::to_text(rules.limit), rules.calm, when + rules.usual_error}};
     });
+    return {};
   }
+  if (first.at) return first.at;
+  std::string why = fmt::format("no {} succeeded after the last fault at {}", noun, text_of(rules.calm));
+  if (!first.was_tried) why = "no client made a request after the last fault at " + text_of(rules.calm);
+  else if (!rules.lasting.empty()) why += fmt::format(", and {} at the end", rules.lasting);
+  else if (rules.limit == Duration{}) why += fmt::format("; {}", advice_to_set_deadline);
+  else why += ", but the clients had not tried for " + json::to_text(rules.limit);
+  tally.open(check_of_recovery, Reason::NoProgress, [&] { return why + rules.usual_error; });
+  return {};
+}
 
-  /// Written requests may end before the server is back, as those of a shrunk failure do. Writes that did not reach it
-  /// say nothing about writes, so the run is then judged like one without writes after the fault.
-  void accept_read_after_missed_writes() {
-    if (attempts_.empty() ||
-        !std::ranges::all_of(attempts_, [&](std::size_t i) { return all_.contacts[i].has_missed_server; }))
-      return;
-    Time first_answer = Time::max();
-    for (std::size_t i = 0; i < operations_.size(); ++i)
-      if (has_returned(i) && end(i) > rules_.calm) first_answer = std::min(first_answer, end(i));
-    // After an answer the connection is good, so the write itself may have caused the reset.
-    if (first_answer <= begin(attempts_.back())) return;
-    for (std::size_t i = attempts_.back(); i < operations_.size(); ++i)
-      if (has_returned(i)) served_ = std::min(served_, end(i));
-    needs_write_ = needs_write_ && served_ == Time::max();
+/// Returns whether there is a stall.
+bool tally_stalls(const RecoveryLog& clients, const HistoryOfRun& all, const RecoveryRules& rules, Tally& tally) {
+  const auto sentence = [&](const Stall& stall) {
+    std::set<const history::Operation*> attempts;
+    for (const auto* o : stall.attempts) attempts.insert(&all.history.operations[clients.origins[o->number]]);
+    return stall.text + all.usual_error([&](const history::Operation& o) { return attempts.contains(&o); });
+  };
+  const std::vector<Stall> stalls = find_stalls(clients.log, clients.terms);
+  if (stalls.empty()) return false;
+  for (const Stall& stall : stalls) {
+    const bool has_given_up = stall.until + rules.limit < rules.finale;
+    if (!stall.overdue || has_given_up || !doubt_about_stall(stall, clients, all, rules).empty()) continue;
+    const JudgedPosition position(stall.attempts.back()->record);  // only then is it certain that none succeeds
+    tally.judged(check_of_recovery);
+    tally.broken(check_of_recovery, stall.overdue->record,
+                 [&] { return Violation{"stopped-serving", "{}", {sentence(stall)}}; });
+    return true;
   }
-
-  Time end_of(const DeadOperations& part) const {
-    Time last{};
-    for (const std::size_t i : part.attempts) last = std::max(last, end(i));
-    return last;
-  }
-
-  /// The attempt that shows that clients have tried for longer than the limit, if they went on until the finale.
-  std::optional<std::size_t> find_proof_of_death(DeadOperations part) const {
-    if (!part.doubt.empty() || !rules_.lasting.empty() || rules_.limit == Duration{}) return {};
-    if (end_of(part) + rules_.limit < rules_.finale) return {};
-    std::erase_if(part.attempts, [&](std::size_t i) { return begin(i) < rules_.calm; });
-    return find_late_attempt(part.attempts, Time::max());
-  }
-
-  std::string words_for(const DeadOperations& part) const {
-    const auto is_attempt = [&](const history::Operation& o) {
-      return std::ranges::binary_search(part.attempts, static_cast<std::size_t>(&o - operations_.data()));
-    };
-    return "no " + part.noun + " succeeded from " + words(begin(part.attempts.front())) +
-           " on, although clients tried until " + words(end_of(part)) + all_.usual_error(is_attempt);
-  }
-
-  /// Only the last attempt makes it certain that none has succeeded.
-  void blame(const DeadOperations& part, std::size_t late) {
-    const MachineHistory::Place& last = places_[part.attempts.back()];
-    const JudgedPosition position(last.ended.value_or(last.invoked));
-    tally_.judged(check);
-    tally_.broken(check, places_[late].ended.value_or(places_[late].invoked),
-                  [&] { return Violation{"stopped-serving", "{}", {words_for(part)}}; });
-  }
-
-  std::string advice_on(const DeadOperations& part) const {
-    if (!rules_.lasting.empty()) return rules_.lasting + " at the end";
-    if (!part.doubt.empty()) return part.doubt;
-    return rules_.limit == Duration{} ? R"("recovers_within" would make that a violation)" : advice_to_run_longer;
-  }
-
-  /// Empty if nothing is.
-  std::string what_is_dead(const std::vector<DeadOperations>& dead) const {
-    if (std::string hang = find_hanging_operation(all_, rules_); !hang.empty()) return hang;
-    const std::string silence = silence_at_end();
-    if (!dead.empty()) return (silence.empty() ? words_for(dead.front()) : silence) + "; " + advice_on(dead.front());
-    if (!silence.empty()) return silence + "; " + advice_on({.doubt = advice_to_run_longer});
-    if (const std::string writes = find_unanswered_writes(all_, model_, rules_); !writes.empty())
-      return writes + "; " + advice_on({.doubt = advice_to_run_longer});
-    if (std::string program = find_silent_program(all_, rules_); !program.empty()) return program;
-    return rules_.lasting.empty() ? find_dead_server(all_, rules_) : "";
-  }
-
-  std::string why_never_served() const {
-    if (attempts_.empty()) return "no client made a request after " + last_fault();
-    const std::string why = "no " + noun() + " succeeded after " + last_fault();
-    if (!rules_.lasting.empty()) return why + ", and " + rules_.lasting + " at the end";
-    if (rules_.limit == Duration{}) return why + R"(; "recovers_within" would make that a violation)";
-    return why + ", but the clients had not tried for " + json::to_text(rules_.limit);
-  }
-
-  /// A system may also stop to serve later, or without a fault. Empty unless that has lasted for a fifth of the run.
-  std::string silence_at_end() const {
-    Time last_success{}, from = Time::max(), to{};
-    for (std::size_t i = 0; i < operations_.size(); ++i)
-      if (has_returned(i)) last_success = std::max(last_success, end(i));
-    for (std::size_t i = 0; i < operations_.size(); ++i) {
-      if (has_returned(i) || may_be_refusal(i) || begin(i) < last_success) continue;
-      from = std::min(from, begin(i));
-      to = std::max(to, end(i));
-    }
-    if (to <= from || to - from < rules_.end.time_since_epoch() / 5) return "";
-    return "no operation succeeded from " + words(from) + " on, although clients tried until " + words(to);
-  }
-
-  void leave_open(Reason reason, const std::string& why) {
-    tally_.open(check, reason, [&] { return why; });
-  }
-
-  const HistoryOfRun& all_;
-  const std::vector<history::Operation>& operations_;
-  const std::vector<MachineHistory::Place>& places_;
-  const history::Model& model_;
-  const RecoveryRules& rules_;
-  Tally& tally_;
-  std::vector<std::size_t> attempts_;  // since the last fault; only the writes, if there are any
-  bool needs_write_ = false;
-  Time served_ = Time::max();  // when the first of them succeeded
-};
+  std::string advice = doubt_about_stall(stalls.front(), clients, all, rules);
+  if (!rules.lasting.empty()) advice = rules.lasting + " at the end";
+  if (advice.empty()) advice = rules.limit == Duration{} ? advice_to_set_deadline : advice_to_run_longer;
+  tally.open(check_of_recovery, Reason::NoProgress, [&] { return sentence(stalls.front()) + "; " + advice; });
+  return true;
+}
 
 }  // namespace
 
 void judge_recovery(const HistoryOfRun& all, const history::Model& model, const RecoveryRules& rules, Tally& tally) {
-  RecoveryJudge(all, model, rules, tally).judge();
+  const auto leave_open = [&](Reason reason, const std::string& why) {
+    tally.open(check_of_recovery, reason, [&] { return why; });
+  };
+  RecoveryLog clients(all, model, rules);
+  const bool had_fault = rules.calm > Time{};
+  const std::optional<Time> recovered = had_fault ? tally_first_success(clients, all, rules, tally) : Time{};
+  if (!recovered || tally_stalls(clients, all, rules, tally)) return;
+  if (const auto why = find_silent_program(all, rules); !why.empty()) return leave_open(Reason::NoProgress, why);
+  if (!rules.lasting.empty()) return leave_open(Reason::NotExercised, rules.lasting + " at the end of the run");
+  if (const auto why = find_dead_server(all, rules); !why.empty()) return leave_open(Reason::NoProgress, why);
+  if (!had_fault) return leave_open(Reason::NotExercised, "the run had no fault");
+  if (rules.limit == Duration{} || *recovered - rules.calm <= rules.limit) return tally.judged(check_of_recovery);
+  leave_open(Reason::Undecided,
+             fmt::format("after the last fault at {}, service resumed only at {}, but the clients had not tried all "
+                         "the time",
+                         text_of(rules.calm), text_of(*recovered)));
 }
 
 }  // namespace faultline

@@ -247,15 +247,14 @@ TEST_CASE("the rules of progress count old requests") {
   Service service;
   SECTION("since the last fault") {
     for (int i = 1; i <= 10'000; ++i) service.ask("k", i % 1'000 != 500);
-    CHECK(service.lack(Time(1001ms)) ==
-          "a fault lasts to the end, and the service refused or gave up 9 of the last 9000 requests");
+    CHECK(service.lack(Time(1001ms)) == "a fault lasts to the end, and 4 of the last 3501 operations failed");
   }
   SECTION("since the last service for a key") {
     const bool is_served_again = GENERATE(false, true);
     for (int i = 0; i < 3; ++i) service.ask("old", false);
     if (is_served_again) service.ask("old", true);
     for (int i = 0; i < 10'000; ++i) service.ask("k", true);
-    CHECK(service.lack(Time{}).ends_with(R"(with the key "old", from 1ms on)") == !is_served_again);
+    CHECK(service.lack(Time{}).starts_with(R"(no Get with the key "old" succeeded from 1ms on)") == !is_served_again);
   }
 }
 

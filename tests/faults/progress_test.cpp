@@ -180,6 +180,16 @@ TEST_CASE("a service makes no progress if nobody is left to notice that it is go
                Catch::StartsWith("SPREAD: no process of the service is correct at the end"));
 }
 
+TEST_CASE("a client that waits for the last tenth of a run is not ok") {
+  test::our_algorithms();
+  know_checkers();
+  const Scenario s = std::get<Scenario>(read_scenario(R"({"processes": 3, "protocol": "LogStateMachine", "until": "20s",
+      "workload": [{"by": 0, "start": "1s", "think": "100ms"}],
+      "faults": [{"at": "18s", "fault": "pause", "target": [1, 2]}]})",
+                                                      "a test"));
+  CHECK(verdict(judged_run(s, deploy(s)).findings) == Verdict::Inconclusive);
+}
+
 TEST_CASE("a service that is only late makes progress") {
   CHECK(lack_of_progress(R"({"processes": 5, "protocol": "AntiEntropy", "network": {"latency": "5ms"}, "until": "11ms",
       "workload": [{"by": 0, "at": "10ms"}]})") == "");

@@ -1,0 +1,33 @@
+// vacuity.hpp: decides whether a run without a violation has shown anything.
+//
+// A service that does nothing satisfies every safety property. So some request must have been served, and where the
+// clients' history is the only view of the system, reads must have observed its writes.
+#pragma once
+#include <functional>
+#include <string>
+
+#include "check/history/model.hpp"
+
+namespace faultline {
+
+struct RequestCounts {
+  std::uint64_t requests = 0, served = 0, refused = 0;
+};
+/// Why the run is vacuous, or the empty string.
+std::string why_vacuous(const RequestCounts&);
+
+struct ObservedHistory {
+  using Filter = std::function<bool(const history::Operation&)>;
+  const history::History& history;
+  const history::Model& model;
+  Time healed;  ///< the last start or end of a fault
+  bool expects_final_reads;
+  Filter needs_final_read;                                ///< of a write
+  std::function<std::string(const Filter&)> usual_error;  ///< of these operations, as the end of a sentence
+};
+std::string why_vacuous(const ObservedHistory&);
+
+/// Have events at these times ceased by `end`? The silence must exceed the default bound and twice each earlier pause.
+bool has_ceased(std::vector<Time> events, Time end);
+
+}  // namespace faultline
