@@ -1,5 +1,9 @@
 // last_words.hpp: the line of its log that most likely says why a program has ended.
+//
+// The last line rarely does, because stack frames and shutdown messages follow the cause. So LastWords keeps the most
+// severe of the recent lines, and the latest among equals. The quote only explains a crash and never affects a verdict.
 #pragma once
+#include <cstdint>
 #include <string>
 
 #include "sim/core/safe_text.hpp"
@@ -12,38 +16,21 @@ inline std::string shortened(std::string_view text) {
   return std::string(cut_at_character(text, most)) + (text.size() > most ? "..." : "");
 }
 
-/// It keeps the line of a panic, or else the last one. Rust writes the place of a panic in one line, and its text in
-/// the next. A stack of Java or Node.js, and the version that Node.js writes at its end, stand for the error above
-/// them.
 struct LastWords {
   std::string words{};
-  bool is_panic = false;
-  std::string error{};  ///< the last line that names an exception
+  bool is_panic = false;       ///< `words` is a panic or sanitizer report, which nothing replaces
+  std::string error{};         ///< the last recent exception or failed assertion
+  std::string logged_error{};  ///< the last recent line with the log level ERROR or above
+  std::uint32_t error_age = 0, logged_error_age = 0;  ///< in lines, without stack frames
+  bool is_in_traceback = false;                       ///< Python names the exception after its stack
 
-  /// Such as "TypeError: x is null", "Error [ERR_X]: y", or "Caused by: java.io.IOException".
-  static bool names_exception(std::string_view line) {
-    if (line.starts_with("Exception in thread ") || line.starts_with("Caused by: ")) return true;
-    const std::string_view name = line.substr(0, line.find_first_of(": "));
-    return name.ends_with("Error") || name.ends_with("Exception");
-  }
-  static bool follows_exception(std::string_view line) {
-    const std::size_t indent = line.find_first_not_of(" \t");
-    if (indent == 0 || indent == line.npos) return line.starts_with("Node.js v") || line.starts_with("(Use `node ");
-    return line.substr(indent).starts_with("at ") || line.substr(indent).starts_with("... ");
-  }
-  void see_outside_panic(std::string_view line) {
-    if (names_exception(line)) error = line;
-    if (line.ends_with('^')) error.clear();  // Node.js points to the place of a new one
-    if (!follows_exception(line)) words = line;
-    else if (!error.empty()) words = error;
-  }
+  /// Such as "TypeError: x is null", "Caused by: java.io.IOException", or "a.c:3: main: Assertion `x' failed."
+  static bool names_exception(std::string_view line);
+  /// Is the line a stack frame of Java or Node.js, or what Node.js prints after its stack?
+  static bool follows_exception(std::string_view line);
+  void see_outside_panic(std::string_view line);
 
-  void see(std::string_view line) {
-    if (!is_panic) see_outside_panic(line);
-    else if (words.ends_with(':')) words.append(" ").append(line);
-    is_panic = is_panic || line.starts_with("panic") || line.starts_with("fatal error") ||
-               line.find("panicked at") != line.npos;
-  }
+  void see(std::string_view line);
   /// Such as: , after it wrote "out of memory"
   std::string clause() const { return words.empty() ? "" : ", after it wrote \"" + shortened(words) + "\""; }
 };

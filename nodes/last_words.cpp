@@ -1,0 +1,68 @@
+#include "nodes/last_words.hpp"
+
+#include <algorithm>
+
+namespace faultline::nodes {
+namespace {
+
+/// Shutting down takes a few lines. A program that logs more than this after an error has probably survived the error.
+constexpr std::uint32_t most_lines_after_cause = 8;
+
+bool line_has_any(std::string_view line, std::initializer_list<std::string_view> texts) {
+  return std::ranges::any_of(texts, [&](std::string_view text) { return line.find(text) != line.npos; });
+}
+
+/// In plain, logfmt or JSON logs.
+bool has_error_level(std::string_view line) {
+  return line_has_any(line, {"ERROR", "FATAL", "PANIC", "CRITICAL", "level=error", "level=fatal", R"("level":"error")",
+                             R"("level":"fatal")"});
+}
+
+/// Of Go, Rust or a sanitizer.
+bool begins_panic(std::string_view line) {
+  return line.starts_with("panic") || line.starts_with("fatal error") || line_has_any(line, {"panicked at"}) ||
+         (line.starts_with("SUMMARY: ") && line_has_any(line, {"Sanitizer: "}));
+}
+
+}  // namespace
+
+bool LastWords::names_exception(std::string_view line) {
+  for (const char* start : {"Exception in thread ", "Caused by: ", "terminate called ", "  what():"})
+    if (line.starts_with(start)) return true;
+  const std::string_view name = line.substr(0, line.find_first_of(": "));
+  return name.ends_with("Error") || name.ends_with("Exception") ||
+         line_has_any(line, {": Assertion `", "Assertion failed: "});  // glibc, musl
+}
+
+bool LastWords::follows_exception(std::string_view line) {
+  const std::size_t indent = line.find_first_not_of(" \t");
+  if (indent == 0 || indent == line.npos) return line.starts_with("Node.js v") || line.starts_with("(Use `node ");
+  return line.substr(indent).starts_with("at ") || line.substr(indent).starts_with("... ");
+}
+
+void LastWords::see_outside_panic(std::string_view line) {
+  if (line.empty() || follows_exception(line)) return;
+  const bool is_indented = line.starts_with(' ') || line.starts_with('\t');
+  const auto track = [&](std::string& kept, std::uint32_t& age, bool is_new) {
+    age = is_new ? 0 : age + !is_indented;
+    if (is_new) kept = line;
+    if (age > most_lines_after_cause || line.ends_with('^')) kept.clear();  // "^" marks the place of a new error
+  };
+  track(error, error_age, names_exception(line) || (is_in_traceback && !is_indented));
+  track(logged_error, logged_error_age, has_error_level(line));
+  if (!is_indented) is_in_traceback = line.starts_with("Traceback (most recent call last)");
+  if (!error.empty()) words = error;
+  else words = logged_error.empty() ? line : logged_error;
+}
+
+void LastWords::see(std::string_view line) {
+  if (is_panic) {
+    if (words.ends_with(':')) words.append(" ").append(line);  // Rust prints the place, and then the message
+    return;
+  }
+  is_panic = begins_panic(line);
+  if (is_panic) words = line;
+  else see_outside_panic(line);
+}
+
+}  // namespace faultline::nodes

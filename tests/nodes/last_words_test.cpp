@@ -1,0 +1,48 @@
+// Which line of a crashed program is quoted. The logs of language runtimes are real output with shortened stacks.
+#include "nodes/last_words.hpp"
+
+#include <catch2/catch.hpp>
+#include <sstream>
+
+namespace faultline::nodes {
+namespace {
+
+std::string quote_from(const std::string& log) {
+  LastWords last;
+  std::istringstream lines(log);
+  for (std::string line; std::getline(lines, line);) last.see(line);
+  return last.words;
+}
+
+TEST_CASE("a crash quotes its cause, and not its stack or its shutdown messages", "[last_words]") {
+  struct Log {
+    std::string before, cause, after;
+  };
+  const Log logs[] = {
+      {"json.decoder.JSONDecodeError: Expecting value\n\nTraceback (most recent call last):\n"
+       "  File \"a.py\", line 5, in <module>\n    raise Corrupt(\"journal is empty\")\n    ^^^^^^^^",
+       "Corrupt: journal is empty", ""},
+      {"Exception in thread \"main\" java.lang.RuntimeException: cannot start\n\tat A.main(A.java:1)",
+       "Caused by: java.io.IOException: No snapshot found", "\tat A.main(A.java:1)\nERROR Exiting JVM with code 1"},
+      {"node:fs:573\n  return binding.open(\n                 ^\n", "Error: ENOENT: no such file or directory",
+       "    at Object.openSync (node:fs:573:18) {\n  errno: -2\n}\n\nNode.js v20.20.2"},
+      {"", "panic: assignment to entry in nil map", "\ngoroutine 1 [running]:\nmain.main()\n\ta.go:2 +0x25"},
+      {"", "c: a.c:3: main: Assertion `c==2' failed.", "Aborted"},
+      {"terminate called after throwing an instance of 'std::runtime_error'", "  what():  bad term", "Aborted"},
+      {"==7==ERROR: AddressSanitizer: heap-use-after-free on address 0x602000000010",
+       "SUMMARY: AddressSanitizer: heap-use-after-free (c+0x121e) in main", "Shadow bytes:\n==7==ABORTING"},
+      {"", "[ERROR] agent: uuid string is wrong length", "[INFO]  agent: Exit code: code=1"}};
+  for (const auto& [before, cause, after] : logs)
+    CHECK(quote_from("ERROR peer is down\n" + before + "\n" + cause + "\n" + after + "\nshutting down") == cause);
+  CHECK(quote_from("thread 'main' panicked at a.rs:1:12:\nassertion `left == right` failed\n  left: 2\nnote: run") ==
+        "thread 'main' panicked at a.rs:1:12: assertion `left == right` failed");
+}
+
+TEST_CASE("an error that the program survived is not quoted", "[last_words]") {
+  std::string log = "ERROR retrying\nConnectionError: refused\n";
+  for (int i = 0; i < 20; ++i) log += "served a request\n";
+  CHECK(quote_from(log + "the state is torn") == "the state is torn");
+}
+
+}  // namespace
+}  // namespace faultline::nodes
