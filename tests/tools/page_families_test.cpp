@@ -118,7 +118,11 @@ TEST_CASE("the story of a transaction says which processes wait for which", "[pa
   const std::string file = "scenarios/questions/coordinator-dies.json";
   const FamilyPage blocked = family_page(file);
   CHECK(blocked.headline == "Blocked: 4 participants wait for process 0 since 1.22 s.");
-  CHECK(blocked.opening == "Processes 1 to 4 voted, and had not decided at the end.");
+  CHECK_THAT(blocked.story, Catch::Contains("Processes 1 to 4 voted, and had not decided at the end."));
+  CHECK(blocked.opening == "Process 0 crashes.");
+  const auto [from, to] = blocked.lines.at(blocked.opening).at("window").get<std::pair<double, double>>();
+  CHECK(from <= 1.2e9);  // the votes
+  CHECK(to < 1.4e9);
   const FamilyPage restarted = family_page(file + " --set faults.0.for=2s --set expect=ok");
   CHECK_THAT(restarted.headline,
              Catch::StartsWith("The transaction was blocked for 2 s while process 0 was down. All 5"));
@@ -242,7 +246,7 @@ TEST_CASE("the story of a broadcast counts all processes that had the message at
 
 TEST_CASE("the story opens at the election that ended an outage, which fills the diagram", "[page_families]") {
   const FamilyPage page = family_page("scenarios/raft_partition.json");
-  CHECK_THAT(page.opening, Catch::StartsWith("Process 2 was elected leader for term 2"));
+  CHECK_THAT(page.opening, Catch::StartsWith("Process 2 is elected leader for term 2"));
   constexpr double time_out = 3.282e9, elected = 3.314e9;
   const auto [from, to] = page.lines.at(page.opening).at("window").get<std::pair<double, double>>();
   CHECK(from < time_out);

@@ -23,9 +23,9 @@ std::string story_on_page_of(const std::string& file) {
 
 TEST_CASE("the story names the events at which a fault began and ended", "[page_story]") {
   CHECK_THAT(story_on_page_of("scenarios/events/at-the-moment.json"),
-             Catch::Contains("Process 2 crashes when it sends Vote to process 3, for 50 ms.") &&
+             Catch::Contains("Process 2 crashes when process 2 sends Vote to process 3, for 50 ms.") &&
                  Catch::Contains("for 135 ms, until process 2 becomes the leader. Process 3 was the leader.") &&
-                 Catch::Contains("Process 2 crashes 20 ms after it becomes the leader"));
+                 Catch::Contains("Process 2 crashes 20 ms after process 2 becomes the leader"));
 }
 
 TEST_CASE("the story does not say that one process had the events that all had together", "[page_story]") {
@@ -36,8 +36,8 @@ TEST_CASE("the story does not say that one process had the events that all had t
     {"at": "1s", "when": {"event": "sends", "process": 1, "nth": 2}, "fault": "crash", "target": 1},
     {"when": {"event": "timer", "process": 0, "nth": 2}, "fault": "crash", "target": 0, "for": "1ms"}]})");
   CHECK_THAT(story_on_page_of(file),
-             Catch::Contains("crashes when it stores (event 2 of those that count), for 1 ns") &&
-                 Catch::Contains("Process 0 crashes when it fires a timer for the 2nd time"));
+             Catch::Contains(" stores (event 2 of those that count), for 1 ns") &&
+                 Catch::Contains("Process 0 crashes when process 0 fires a timer for the 2nd time"));
 }
 
 TEST_CASE("a duration in the story has a blank before its unit, except in quoted text", "[page_story]") {

@@ -22,6 +22,7 @@
 #include "tools/run/load_recordings.hpp"
 #include "tools/run/run_progress.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -290,8 +291,7 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
   if (comparison.count_equal_records() == 0 && trace.records.front().at > Time{})
     return "the trace is of a run on ranks, which only its folder of recordings can repeat";
   return "this program makes another run of the scenario, from record #" +
-         std::to_string(comparison.count_equal_records()) + " on (" +
-         (loaded.scenario.machines.empty() ? "the protocol" : "a program, a file, PATH, the processor") +
+         std::to_string(comparison.count_equal_records()) + " on (" + view_of(loaded.scenario).inputs +
          " or the simulator has changed)";
 }
 

@@ -9,9 +9,9 @@
 #include "check/measure/waits.hpp"
 #include "sim/engine/names.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "tools/machines/machine_page.hpp"
 #include "tools/machines/machines_report.hpp"
 #include "tools/page/faults.hpp"
-#include "tools/page/machine_page.hpp"
 #include "tools/page/operations.hpp"
 #include "tools/page/page_data.hpp"
 #include "tools/page/page_lanes.hpp"
@@ -19,6 +19,7 @@
 #include "tools/page/unjudged_run.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -38,7 +39,8 @@ std::string in_words(Violation violation, std::size_t longest) {
 }
 
 ordered_json verdicts_json(const RunResult& result) {
-  const std::size_t longest = result.machines.empty() ? 100 : 10'000;  // a line of a log is one value
+  const std::size_t longest =
+      view_of(result.machine_names).notes_are_log_lines ? 10'000 : 100;  // a line of a log is one value
   ordered_json verdicts = ordered_json::array();
   for (const Finding& f : result.findings)
     verdicts.push_back({{"module", f.module},
@@ -179,6 +181,12 @@ std::string omissions_text(const RunLog& log, Time end) {
 /// Completes the document, and packs it with the events and states of the log.
 PageRun finish_run(ordered_json data, const MachineNames& machines, const RunLog& log, Time end, std::string note) {
   EventColumns events(log);
+  const SystemView& view = view_of(machines);
+  data["nouns"] = {{"process", view.process}, {"processes", view.processes}};
+  data["has"] = {{"states", view.has_readable_state},
+                 {"logs", view.notes_are_log_lines},
+                 {"packets", !view.has_decodable_messages},
+                 {"clientProcesses", view.has_client_processes}};
   show_machines(machines, log, data, events);
   if (log.window) data["window"] = {nanoseconds(log.window->from), nanoseconds(std::min(log.window->to, end))};
   const std::string omissions = omissions_text(log, end);
@@ -201,7 +209,7 @@ ScenarioRunOptions options_for_page(RunLog& log, std::uint64_t seed) {
   options.before = [&log](const Simulator& run) { log.watch(run); };
   options.after = [&log](const Judge& judge) {
     const auto clients = judge.history();
-    if (log.operations) log.operations->see(judge);
+    log.see(judge);
     if (!clients) return;
     const MachineHistory* const machines = log.operations ? judge.machine_history() : nullptr;
     log.linearization =

@@ -1,59 +1,50 @@
+// Summarizes a run around its timeline: outages, the protocol's results, the verdict and a headline.
 #include "tools/page/page_story.hpp"
 
 #include <algorithm>
-#include <cctype>
-#include <map>
 
+#include "check/checks_of_clients.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/explain/html.hpp"
 #include "tools/page/elections.hpp"
 #include "tools/page/families/family.hpp"
-#include "tools/page/fault_lines.hpp"
 #include "tools/page/lies.hpp"
-#include "tools/page/machine_lines.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/page/violation_lines.hpp"
 #include "tools/report/event_words.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
-#include "tools/trace/live_names.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {
 using namespace std::chrono_literals;
 using story_lines::is_to_the_end, story_lines::no_answer_in_words;
-using story_lines::keep_the_best, story_lines::length, story_lines::moment, story_lines::parts_of;
-using story_lines::time_of_violation, story_lines::with_blank_before_units, story_lines::with_plain_moments;
-
-bool contains(const std::vector<ProcessId>& all, ProcessId p) { return std::ranges::find(all, p) != all.end(); }
+using story_lines::keep_the_best, story_lines::length, story_lines::moment, story_lines::with_blank_before_units;
 
 auto count_faults_and_leaders(const std::vector<StoryLine>& lines) {
   return std::ranges::count_if(lines,
                                [](const StoryLine& l) { return l.tone == Tone::Fault || l.tone == Tone::Leader; });
 }
 
-class PageStoryteller {
+class RunSummary {
  public:
-  PageStoryteller(const Loaded& loaded, const RunResult& result, const RunLog& log)
+  RunSummary(const Loaded& loaded, const RunResult& result, const RunLog& log)
       : loaded_(loaded),
         result_(result),
         m_(*result.measured),
         log_(log) {}
 
   Story tell() {
-    tell_first_leader();
     if (const auto line = families::tell_first_request(run_)) story_.lines.push_back(*line);
-    tell_twins();
-    tell_faults();
+    explain::add_html_lines(explained_, explain::build_timeline(explained_), m_.end, story_.lines);
     tell_lies();
     tell_outage();
     tell_unlucky_client();
-    tell_new_leaders();
-    tell_violations();
     tell_missed_limits();
     tell_family();
     tell_result();
-    if (!result_.machines.empty()) add_lines_of_machines(log_, m_.end, story_.lines);
     story_lines::remove_repeated_elections(story_.lines, log_);
     const auto lie = first_lie_ ? std::optional(first_lie_->event) : std::nullopt;
     const Time focus = outage_ ? outage_->from : Time{};
@@ -62,10 +53,11 @@ class PageStoryteller {
     if (count_faults_and_leaders(kept) < count_faults_and_leaders(story_.lines))
       story_.lines.push_back(story_lines::tell_totals(m_));
     keep_the_best(story_.lines, focus, lie);
-    const std::string check = headline_finding_ ? headline_finding_->check : "";
+    const std::string check = violations_.empty() ? "" : violations_.front()->check;
     story_.opening = story_lines::find_opening(story_.lines, check, opening_ ? opening_ : lie);
     if (opening_ && opening_ == answer_after_outage_)
       story_.opening = story_lines::find_end_of_outage(story_.lines, story_.opening, log_);
+    explain::open_at_cause(explained_, m_.end, story_);
     add_notes_to_violations(loaded_, result_, log_, story_);
     story_lines::move_rows_to_parts(story_.lines);
     return std::move(story_);
@@ -76,53 +68,6 @@ class PageStoryteller {
     const Time from = at - std::min(before, at.time_since_epoch()), to = std::min(at + after, m_.end);
     story_.lines.push_back({.at = at, .tone = tone, .parts = std::move(parts), .from = from, .to = to});
     return story_.lines.back();
-  }
-
-  ProcessId identity(const Leadership& l) const { return loaded_.deployment.identity(l.leader); }
-  /// The process that led at that time. While a leader is cut off there may be two; this is the newer one.
-  std::optional<ProcessId> leader_at(Time at) const {
-    std::optional<ProcessId> leader;
-    for (const Leadership& l : m_.leaderships)
-      if (l.from < at && at <= l.to && leader != identity(l)) leader = l.leader;
-    return leader;
-  }
-  std::string process_name(ProcessId p) const { return process_in_words(loaded_.scenario.processes, p); }
-  /// Without terms there is no election: each process has its own opinion.
-  std::string began_to_lead(const Leadership& l) const {
-    return capitalized(process_name(l.leader)) +
-           (l.term ? " was elected leader for term " + std::to_string(*l.term) : " took itself for the leader");
-  }
-
-  void tell_first_leader() {
-    if (m_.leaderships.empty()) return;
-    const Leadership& l = m_.leaderships.front();
-    story_lines::show_election(say(l.from, Tone::Leader, {{began_to_lead(l) + "."}}, 40ms, 30ms), l, log_, m_.end);
-  }
-
-  void tell_faults() {
-    std::optional<Time> leader_told;
-    const auto spans = find_fault_spans(show_faults(result_.plan, loaded_.scenario.processes.count, log_), log_);
-    for (std::size_t event = 0; event < log_.events.size(); ++event) {
-      const RunLog::Event& e = log_.events[event];
-      if (e.kind != Kind::Fault || e.number >= result_.plan.size()) continue;
-      const Fault& fault = result_.plan[e.number];
-      const std::vector<ProcessId> hit = hit_by(fault, loaded_.scenario.processes.count);
-      std::string text = tell_fault(run_, e.number, spans.at(e.number));
-      const bool names_others = !ending_in_run(fault, result_.faults[e.number]).empty() || text.ends_with(" down.");
-      const auto leader = leader_at(e.at);
-      const std::string it = leader && names_others ? capitalized(process_name(*leader)) : "It";
-      if (leader && contains(hit, *leader) && hit.size() < loaded_.scenario.processes.count &&
-          std::exchange(leader_told, e.at) != e.at)
-        text += hit.size() == 1 ? " " + it + " was the leader." : " The leader was among them.";
-      StoryLine* same = story_.lines.empty() ? nullptr : &story_.lines.back();
-      if (same && same->tone == Tone::Fault && e.at - same->at < 1ms && same->parts.size() < 3) {
-        same->parts.push_back({" " + text});  // faults that begin together are one event for a reader
-        continue;
-      }
-      StoryLine& line = say(e.at, Tone::Fault, {{text}}, 30ms, 120ms);
-      line.event = event;
-      if (!hit.empty()) line.process = hit.front();
-    }
   }
 
   /// Up to this length, a time without an answer is an ordinary latency, or the time between two requests.
@@ -173,20 +118,11 @@ class PageStoryteller {
     if (all.empty() || !all.front().fault || run_.has_one_result()) return;
     const Outage& o = all.front();
     if (o.length() <= std::max(usual_gap(), outage_ ? 2 * outage_->length() : Duration{})) return;
-    const std::string client = result_.machines.empty() ? "The client of process " : "Process ";
+    const std::string client = view_.has_client_processes ? "Process " : "The client of process ";
     const std::string text = client + std::to_string(index(*o.client)) + " got no answer for " + length(o.length()) +
                              (is_to_the_end(o, m_) ? ", to the end" : "") +
                              (run_.is_down(*o.client, o.from + o.length() / 2) ? ". Its process was down." : ".");
     say(o.from, Tone::Clients, {{text}}, 20ms, o.length() + 20ms).process = o.client;
-  }
-
-  void tell_twins() {
-    const auto& processes = loaded_.scenario.processes;
-    for (std::uint32_t copy = processes.members(); ProcessId p : processes.twins)
-      say(Time{}, Tone::Fault,
-          {{capitalized(process_name(p)) + " is Byzantine and exists twice. Its copy is shown as " +
-            std::to_string(copy++) + "."}},
-          0ms, 120ms);
   }
 
   void tell_lies() {
@@ -197,51 +133,6 @@ class PageStoryteller {
       line.event = lie.event;
       line.rows = lie.versions;
       if (!first_lie_) first_lie_ = lie;
-    }
-  }
-
-  void tell_new_leaders() {
-    for (std::size_t i = 1; i < m_.leaderships.size(); ++i) {
-      const Leadership &old = m_.leaderships[i - 1], &l = m_.leaderships[i];
-      std::string text = began_to_lead(l);
-      for (const auto& [at, number] : std::vector(m_.faults.rbegin(), m_.faults.rend()))
-        if (at < l.from && at > old.from && number < result_.plan.size() && result_.faults[number].effects > 0 &&
-            contains(hit_by(result_.plan[number], loaded_.scenario.processes.count), old.leader)) {
-          text += ", " + length(l.from - at) + " after the fault";
-          break;
-        }
-      text += ".";
-      if (identity(old) == identity(l) && old.to > l.from) text += " So both copies led.";
-      else if (old.to > l.to) text += " That lasted for " + length(l.to - l.from) + ".";
-      else if (old.to > l.from && old.leader != l.leader)
-        text += " " + capitalized(process_name(old.leader)) + " still took itself for the leader, for " +
-                length(old.to - l.from) + ".";
-      story_lines::show_election(say(l.from, Tone::Leader, {{text}}, 60ms, 40ms), l, log_, m_.end);
-    }
-  }
-
-  void tell_violations() {
-    std::map<std::uint64_t, StoryLine*> told;  // by event; one event can violate several properties
-    const std::vector<const Finding*> violated = story_lines::violations_by_weight(result_);
-    if (!violated.empty()) headline_finding_ = violated.front();
-    story_.lines.reserve(story_.lines.size() + violated.size());  // `told` points to lines
-    for (const Finding* f : violated) {
-      const std::size_t event =
-          std::min<std::size_t>(f->record.value_or(log_.events.size() - 1), log_.events.size() - 1);
-      if (const auto before = told.find(event); before != told.end()) {
-        before->second->checks.push_back(f->check);
-        continue;
-      }
-      std::vector<StoryPart> parts{{capitalized(shortened(with_plain_moments(readable(f->text), log_), 200)) + "."}};
-      if (f->violation) parts = parts_of(*f->violation, log_, longest_value_);
-      StoryLine& line = say(log_.events[event].at, Tone::Broken, std::move(parts), 45ms, 25ms);
-      if (f->violation) line.at = std::min(time_of_violation(*f->violation, log_.events[event]), m_.end);
-      line.to = std::max(line.to, line.at);
-      line.event = event;
-      if (log_.events[event].process != nobody) line.process = log_.events[event].process;
-      line.checks.push_back(f->check);
-      line.is_needed = f == headline_finding_ && violated.size() > 3;
-      told.emplace(event, &line);
     }
   }
 
@@ -287,12 +178,8 @@ class PageStoryteller {
       if (f.verdict == Verdict::Inconclusive && f.reason != Reason::NotExercised && (!open || !f.module.size()))
         open = &f;
     }
-    if (headline_finding_) {
-      const Finding& f = *headline_finding_;
-      std::string text = f.violation ? plain_text(*f.violation) : with_plain_moments(readable(f.text), log_);
-      if (const auto end = text.find(" before itself. "); end != text.npos) text.resize(text.find('.', end));
-      text = capitalized(shortened(text, 110 + longest_value_));
-      story_.headline = text.ends_with("...") ? text : text + ".";
+    if (!violations_.empty()) {
+      story_.headline = headline_of(*violations_.front());
       return;
     }
     const auto missed = std::ranges::find(result_.limits, false, &LimitFinding::holds);
@@ -335,64 +222,73 @@ class PageStoryteller {
     if (!story_.headline.empty()) return;
     const std::string faults = m_.faults.empty() ? "no fault" : counted(m_.faults.size(), "fault");
     const std::uint64_t requests = std::max<std::uint64_t>(m_.operations.size(), result_.counts.requests);
-    const std::size_t machines = result_.machines.size();
-    story_.headline = (machines > 0 ? counted(machines, "machine") : counted(requests, "request")) + ", " + faults +
-                      ", and no property was violated.";
+    story_.headline = (view_.has_port ? counted(requests, "request") : count_of_processes_text(loaded_.scenario)) +
+                      ", " + faults + ", and no property was violated.";
   }
 
-  std::string plain_text(const Violation& violation) const {
+  std::string headline_of(const Finding& violated) const {
+    if (violated.check == check_of_client_history && log_.operations && !log_.operations->summary().empty())
+      return capitalized(log_.operations->summary()) + ".";
     std::string text;
-    for (const StoryPart& part : parts_of(violation, log_, longest_value_)) text += part.text;
+    for (const StoryPart& part : explain::violation_parts(explained_, violated)) text += part.text;
     text.pop_back();  // the full stop
-    return text;
+    text = shortened(text, 110 + view_.longest_value);
+    return text.ends_with("...") ? text : text + ".";
   }
 
   Time began(std::size_t line) const { return beginning_of(result_.plan[line], result_.faults[line]); }
+  /// Empty unless the fault stops or isolates only the leader.
+  std::string fate_of_leader(const Fault& fault, Time at) const {
+    const auto leader = explained_.leader_at(at);
+    if (!leader || hit_by(fault, loaded_.scenario.processes.count) != std::vector{*leader}) return "";
+    if (std::holds_alternative<CrashFault>(fault.what)) return "The leader crashed";
+    if (std::holds_alternative<PauseFault>(fault.what)) return "The leader stood still";
+    const auto* cut = std::get_if<CutFault>(&fault.what);
+    const bool isolates =
+        cut ? cut->both && resolved(cut->to).empty() : std::holds_alternative<PartitionFault>(fault.what);
+    return isolates ? "The leader was cut off" : "";
+  }
   std::string headline_of(const Fault& fault, Time at) const {
-    const auto leader = leader_at(at);
-    if (leader && hit_by(fault, loaded_.scenario.processes.count) == std::vector{*leader}) {
-      if (std::holds_alternative<CrashFault>(fault.what)) return "The leader crashed. ";
-      if (std::holds_alternative<PauseFault>(fault.what)) return "The leader stood still. ";
-      if (std::holds_alternative<PartitionFault>(fault.what)) return "The leader was cut off. ";
-      if (const auto* cut = std::get_if<CutFault>(&fault.what); cut && cut->both && resolved(cut->to).empty())
-        return "The leader was cut off. ";
-    }
-    return capitalized(with_blank_before_units(sentence(fault))) + ". ";
+    const std::string fate = fate_of_leader(fault, at);
+    return fate.empty() ? capitalized(with_blank_before_units(sentence(fault))) : fate;
   }
   std::string headline_of_outage() const {
     if (!outage_) return "";
     const auto lines = outage_->fault ? faults_at_once(m_, *outage_->fault) : std::vector<std::size_t>{};
-    std::string why;
-    for (std::size_t line : lines) why += headline_of(result_.plan[line], began(line));
-    if (lines.size() > 2) why = counted(lines.size(), "fault") + " began at once. ";
+    if (lines.empty()) return no_answer_in_words(*outage_, m_);
+    const Fault& first = result_.plan[lines[0]];
+    std::string why = headline_of(first, began(lines[0]));
+    if (lines.size() == 2) why += ". " + headline_of(result_.plan[lines[1]], began(lines[1]));
+    if (lines.size() > 2) why = counted(lines.size(), "fault") + " began at once";
     const auto is_alike = [&](const auto& fault) {
       return fault.second < result_.plan.size() && headline_of(result_.plan[fault.second], fault.first) == why;
     };
     if (const auto times = static_cast<std::size_t>(std::ranges::count_if(m_.faults, is_alike));
         times > 1 && !is_to_the_end(*outage_, m_))
-      return why.substr(0, why.size() - 2) + (why.starts_with("The leader") ? " " : ", ") + counted(times, "time") +
+      return why + (fate_of_leader(first, began(lines[0])).empty() ? ", " : " ") + counted(times, "time") +
              ". For up to " + length(outage_->length()) + " no client got an answer.";
-    return why + no_answer_in_words(*outage_, m_);
+    return why + ". " + no_answer_in_words(*outage_, m_);
   }
 
   const Loaded& loaded_;
   const RunResult& result_;
   const Measurements& m_;
   const RunLog& log_;
-  const std::size_t longest_value_ = story_lines::longest_value(loaded_.scenario);
+  const SystemView& view_ = view_of(loaded_.scenario);
+  const explain::Run explained_{loaded_.scenario, result_, log_};
   const families::ToldRun run_{loaded_, result_, m_, log_};
   families::Chapter family_;
   Story story_;
   std::optional<ToldLie> first_lie_;
   std::optional<Outage> outage_;
   std::optional<std::size_t> answer_after_outage_, opening_;
-  const Finding* headline_finding_ = nullptr;
+  const std::vector<const Finding*> violations_ = story_lines::violations_by_weight(result_);
 };
 
 }  // namespace
 
 Story tell_story(const Loaded& loaded, const RunResult& result, const RunLog& log) {
-  return PageStoryteller(loaded, result, log).tell();
+  return RunSummary(loaded, result, log).tell();
 }
 
 }  // namespace faultline::tools

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <cstring>
+#include <nlohmann/json.hpp>
 
 #include "nodes/node_program.hpp"
 #include "sim/engine/equipment.hpp"
 #include "sim/engine/names.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "tools/page/state_changes.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -98,16 +100,32 @@ std::uint32_t TextTable::add(const std::string& text) {
   return numbers_.emplace(hash, static_cast<std::uint32_t>(texts_.size() - 1))->second;
 }
 
+RunLog::RunLog(const Scenario& scenario, Scope wanted) : scope(wanted) { prepare(scenario); }
+
+void RunLog::prepare(const Scenario& scenario) {
+  const SystemView& view = view_of(scenario);
+  has_states_ = view.has_readable_state;
+  if (view.has_client_processes && !operations) operations.emplace(scenario);
+}
+
+void RunLog::see(const Judge& judge) {
+  if (operations) operations->see(judge);
+}
+
 void RunLog::watch(const Simulator& run) {
   runs_.push_back(&run);
-  has_machines_ = !run.equipment().scenario().machines.empty();
-  if (has_machines_ && !operations) operations.emplace(run.equipment().scenario());
+  prepare(run.equipment().scenario());
   if (window) budget_ = StateBudget(StateBudget::allowance_of_window);
   known_.resize(run.processes());
   for (std::uint32_t p = 0; p < run.processes(); ++p) known_[p].role.process = ProcessId{p};
 }
 
 void RunLog::add(const Record& r) {
+  if (operations) operations->add(r);
+  if (auto remark = r.kind == Kind::Note ? remark_for_story(r.body) : std::nullopt)
+    remarks.emplace(events.size(), *std::move(remark));
+  if (scope == Scope::Outline) return add_to_outline(r);
+  if (scope == Scope::Payloads) payloads_.emplace_back(r.type, r.kind == Kind::Store || packet_of(r) ? "" : r.body);
   const bool ends_step = begins_step(r.kind) || r.kind == Kind::Crash || r.kind == Kind::Fault ||
                          r.kind == Kind::Heal || r.kind == Kind::End;
   if (ends_step && !runs_.empty()) end_step(r);
@@ -122,11 +140,25 @@ void RunLog::add(const Record& r) {
   const bool continues =
       r.kind == Kind::Deliver || r.kind == Kind::Drop || r.kind == Kind::Duplicate || r.kind == Kind::Fire;
   event.is_routine = continues ? event.cause != no_event && events[event.cause].is_routine : is_routine_of_machine(r);
-  if (operations) operations->add(r);
   if (!add_packet(r, event) && !add_note_of_machine(r, event)) add_content(r, event);
   index_.add(r);
   if (begins_step(r.kind)) stepped_ = events.size();
   events.push_back(event);
+}
+
+/// Of the other notes, the first one of each step stays, without its text, because a leader change may happen there.
+void RunLog::add_to_outline(const Record& r) {
+  constexpr Kind kept[] = {Kind::Start,   Kind::Fault,  Kind::Heal,    Kind::Crash,
+                           Kind::Restart, Kind::Resume, Kind::Failure, Kind::End};
+  const std::uint64_t position = records_++;
+  const bool is_new_step = events.empty() || events.back().at != r.at || events.back().process != r.process;
+  const bool is_kept_note = remarks.contains(events.size()) ||
+                            (r.kind == Kind::Note && operations && (is_new_step || operations->is_event(r)));
+  if (!is_kept_note && std::ranges::count(kept, r.kind) == 0) return;
+  Event event{.at = r.at, .kind = r.kind, .process = r.process, .number = r.number, .is_routine = is_kept_note};
+  add_content(r, event);
+  events.push_back(event);
+  positions_.push_back(position);
 }
 
 /// Returns false if the record is no Send of a packet.
@@ -190,6 +222,7 @@ void RunLog::add_content(const Record& r, Event& event) {
     }
     case Kind::Crash:
       if (is_kill_record(r)) json = json_string("killed");
+      else if (!r.cause || r.cause.process != nobody) json = json_string(r.body);
       break;
     case Kind::Drop:
       json = json_string(drop_reason_name(r.number));
@@ -197,7 +230,7 @@ void RunLog::add_content(const Record& r, Event& event) {
     case Kind::Unreadable:
     case Kind::Failure:
     case Kind::Note:
-      json = json_string(has_machines_ ? shortened(std::string(r.body), longest_body * 3 / 4) : std::string(r.body));
+      json = json_string(shortened(std::string(r.body), longest_body * 3 / 4));
       break;
     default:
       break;
@@ -217,7 +250,7 @@ const Process& RunLog::process_of(ProcessId p) const { return runs_[runs_.size()
 void RunLog::end_step(const Record& next) {
   if (stepped_) keep_step(*stepped_);
   stepped_.reset();
-  if (has_machines_) return;
+  if (!has_states_) return;
   const bool is_shown = !window || (window->from <= next.at && next.at <= window->to);
   if (window && next.at >= window->from && !std::exchange(has_window_begun_, true)) {
     for (Known& known : known_) {
@@ -237,7 +270,7 @@ void RunLog::keep_step(std::size_t first) {
   const Time at = events[first].at;
   Known& known = known_[index(events[first].process)];
   const std::optional<ProcessId> leader = process_of(known.role.process).leader();
-  if (has_machines_) return keep_role(known, at, "", leader);
+  if (!has_states_) return keep_role(known, at, "", leader);
   const bool is_shown = !window || (window->from <= at && at <= window->to);
   // A phase without a leader, such as "Candidate", is short and tells much.
   const bool is_special = leader != known.role.leader || (!leader && !known.role.phase.empty());
@@ -307,6 +340,22 @@ void RunLog::keep_role(Known& known, Time at, const std::string& phase, std::opt
   if (now.phase == known.role.phase && now.leader == known.role.leader) return;
   known.role = now;
   roles.push_back(std::move(now));
+}
+
+std::size_t RunLog::event_of(std::optional<std::uint64_t> record) const {
+  if (!record) return events.size() - 1;
+  if (scope != Scope::Outline) return std::min<std::size_t>(*record, events.size() - 1);
+  const auto next = std::upper_bound(positions_.begin() + 1, positions_.end(), *record);
+  return static_cast<std::size_t>(next - positions_.begin()) - 1;
+}
+
+std::string RunLog::text_of(std::size_t event) const {
+  const auto body = nlohmann::json::parse(bodies.texts()[events[event].body], nullptr, false);
+  return body.is_string() ? body.get<std::string>() : "";
+}
+
+bool RunLog::is_kill(std::size_t event) const {
+  return events[event].kind == Kind::Crash && text_of(event) == "killed";
 }
 
 std::optional<std::size_t> RunLog::event_at(ProcessId p, Time at) const {

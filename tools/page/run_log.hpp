@@ -9,8 +9,8 @@
 #include "nodes/linux/machine.hpp"
 #include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
+#include "tools/machines/machine_operations.hpp"
 #include "tools/page/state_budget.hpp"
-#include "tools/report/machine_operations.hpp"
 
 namespace faultline::tools {
 
@@ -81,12 +81,30 @@ class RunLog final : public Sink {
     std::optional<ProcessId> leader;
   };
 
+  enum class Scope : std::uint8_t {
+    Outline,   ///< faults, crashes and operations, without causes, so that a long run needs little memory
+    Events,    ///< one event for each record
+    Payloads,  ///< the same, and the bytes for payload_of()
+  };
+
+  RunLog() = default;
+  /// A log without states, which needs no watch().
+  RunLog(const Scenario&, Scope);
+
   /// Must be called before the run, for each of its simulators. Without it, the log has no states and no roles.
   void watch(const Simulator& run);
   void add(const Record&) override;
+  /// Must be called after the run, to complete `operations`.
+  void see(const Judge&);
 
   /// The first event at process `p` that is not before `at`, if there is one.
   std::optional<std::size_t> event_at(ProcessId p, Time at) const;
+  /// The last event up to a position in the trace, or the last of all. The log must have an event.
+  std::size_t event_of(std::optional<std::uint64_t> record) const;
+  /// The text of a note or failure, or the reason for a crash that no fault caused.
+  std::string text_of(std::size_t event) const;
+  bool is_kill(std::size_t event) const;
+  PayloadView payload_of(std::size_t event) const { return {payloads_.at(event).first, payloads_.at(event).second}; }
 
   std::vector<Event> events;
   TextTable types, bodies;
@@ -95,9 +113,11 @@ class RunLog final : public Sink {
   std::optional<Time> states_until;    ///< of later states only some are there, see StateBudget
   std::vector<Role> roles;             ///< each change, in the order of their times
   std::vector<SentPacket> packets;
-  std::optional<MachineOperations> operations;  ///< if the run has machines, and was watched
-  std::vector<StateGap> state_gaps;             ///< those of each process are in order
-  std::optional<Window> window;                 ///< set it before the run; the log has no states outside of it
+  std::optional<MachineOperations> operations;   ///< if the run has machines, and was watched
+  std::vector<StateGap> state_gaps;              ///< those of each process are in order
+  std::optional<Window> window;                  ///< set it before the run; the log has no states outside of it
+  std::map<std::size_t, MachineRemark> remarks;  ///< by event
+  Scope scope = Scope::Events;
 
  private:
   /// What the log knows of a process.
@@ -111,6 +131,8 @@ class RunLog final : public Sink {
     std::optional<std::size_t> gap;  // in `state_gaps`, if the last one has not ended
   };
 
+  void prepare(const Scenario&);
+  void add_to_outline(const Record&);
   void add_content(const Record&, Event&);
   bool add_packet(const Record&, Event&);
   bool add_note_of_machine(const Record&, Event&);
@@ -133,7 +155,10 @@ class RunLog final : public Sink {
   std::string last_message_;  // the bytes of the last Send that has content; a broadcast repeats them
   std::uint32_t last_message_type_ = 0;
   std::size_t last_send_ = no_event;
-  bool has_machines_ = false;  // their state is in their programs
+  bool has_states_ = true;
+  std::uint64_t records_ = 0;
+  std::vector<std::uint64_t> positions_;                         // of an outline's events in the trace
+  std::vector<std::pair<std::uint32_t, std::string>> payloads_;  // by event
 };
 
 }  // namespace faultline::tools

@@ -6,9 +6,9 @@
 #include <tuple>
 
 #include "tools/command_line/console.hpp"
-#include "tools/machines/machine_programs.hpp"
 #include "tools/page/families/values.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::story_lines {
@@ -74,8 +74,6 @@ void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog& log)
   std::set<std::pair<ProcessId, Time>> told;
   for (const StoryLine& line : lines) {
     if (line.tone != Tone::Broken || !line.event || !line.process) continue;
-    if (!line.parts.front().text.starts_with("Process " + std::to_string(index(*line.process)) + " was elected "))
-      continue;
     told.emplace(*line.process, log.events[*line.event].at);
     told.emplace(*line.process, line.at);
   }
@@ -91,7 +89,7 @@ std::string no_answer_in_words(const Outage& o, const Measurements& m) {
   return "For " + length(o.length()) + " no client got an answer.";
 }
 
-std::size_t longest_value(const Scenario& scenario) { return has_real_programs(scenario) ? 260 : 60; }
+std::size_t longest_value(const Scenario& scenario) { return view_of(scenario).longest_value; }
 
 std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log, std::size_t longest) {
   std::vector<StoryPart> parts(1);
@@ -116,7 +114,8 @@ std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log, s
     }
   }
   parts.back().text += with_plain_moments(std::string(rest), log);
-  parts.front().text = capitalized(parts.front().text);
+  const bool may_begin_with_program = log.operations && std::string_view(violation.text).starts_with("{}");
+  if (!may_begin_with_program) parts.front().text = capitalized(parts.front().text);
   parts.back().text += ".";
   return parts;
 }

@@ -18,7 +18,7 @@ std::string with_blank_before_units(std::string_view);
 /// The time that the violation names for the process of this step, if that is later than the step; else the time of the
 /// step. They differ if the step waits for its disk.
 Time time_of_violation(const Violation&, const RunLog::Event& step);
-/// Removes each sentence about a new leader whose election a violation tells too.
+/// Removes each sentence about a new leader whose election is itself a violation.
 void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog&);
 /// The sentence of a violation. Its times are links to what happened then. Values are cut at `longest` bytes.
 std::vector<StoryPart> parts_of(const Violation&, const RunLog&, std::size_t longest);

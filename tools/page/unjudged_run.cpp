@@ -1,12 +1,14 @@
 #include "tools/page/unjudged_run.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 
 #include "check/measure/recorder.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/console.hpp"
-#include "tools/page/fault_spans.hpp"
+#include "tools/explain/html.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/live_names.hpp"
@@ -74,82 +76,38 @@ ShownFault show_stored_fault(const Record& r, std::uint32_t processes) {
       .label = "fault " + std::to_string(r.number), .text = "the fault " + shortened(body, 200), .is_momentary = true};
 }
 
-/// Tells what the records say. It draws no conclusion about a property.
-class RecordTeller {
- public:
-  RecordTeller(const Trace& trace, const UnjudgedRun& run) : trace_(trace), run_(run) {}
+/// The timeline between the first events and the end. It draws no conclusion about a property.
+Story summarize_records(const Scenario& scenario, const UnjudgedRun& stored) {
+  RunResult no_verdicts;
+  no_verdicts.machine_names = stored.machines;
+  const explain::Run run{scenario, no_verdicts, stored.log, std::nullopt, stored.faults};
+  const auto& events = stored.log.events;
+  const auto count = [&](Kind kind, const char* noun) {
+    return counted(static_cast<std::uint64_t>(std::ranges::count(events, kind, &RunLog::Event::kind)), noun);
+  };
+  explain::Timeline timeline = explain::build_timeline(run);
+  for (const auto& [kind, noun, place] : {std::tuple(Kind::Request, "request", "at"), {Kind::Send, "message", "from"}})
+    if (const auto first = std::ranges::find(events, kind, &RunLog::Event::kind); first != events.end())
+      timeline.push_back(
+          run.entry(explain::Topic::Step, static_cast<std::size_t>(first - events.begin()),
+                    fmt::format("the first of {} was {}, {} {}", count(kind, noun),
+                                short_name(stored.log.types.texts()[first->type]), place, run.name(first->process))));
+  const bool was_interrupted = events.back().number == static_cast<std::uint64_t>(EndReason::Interrupted);
+  std::string end = was_interrupted ? "the run was interrupted" : "the run ended";
+  if (events.back().kind != Kind::End) end = "the records end here, before the end of the run";
+  timeline.push_back(run.entry(explain::Topic::Step, events.size() - 1, end + ". No property was judged"));
 
-  Story tell() {
-    tell_first(Kind::Request, "request");
-    tell_first(Kind::Send, "message");
-    for (std::size_t i = 0; i < trace_.records.size(); ++i) tell_trouble(i);
-    const Record& last = trace_.records.back();
-    say(trace_.records.size() - 1, Tone::Open, end_text(last) + " No property was judged.");
-    story_lines::keep_the_best(story_.lines, Time{}, {});
-    for (const Tone tone : {Tone::Fault, Tone::Broken}) {
-      const auto line = std::ranges::find(story_.lines, tone, &StoryLine::tone);
-      if (line != story_.lines.end()) story_.opening = static_cast<std::size_t>(line - story_.lines.begin());
-    }
-    const std::string faults = run_.faults.empty() ? "" : " and " + counted(run_.faults.size(), "fault");
-    story_.headline = "A stored run with " + counted(count(Kind::Send), "message") + faults + ". It was not judged.";
-    return std::move(story_);
-  }
-
- private:
-  std::uint64_t count(Kind kind) const {
-    return static_cast<std::uint64_t>(std::ranges::count(trace_.records, kind, &Record::kind));
-  }
-  std::string name_of_process(const Record& r) const {
-    return r.process == nobody ? "the run" : process_in_words(run_.processes, r.process);
-  }
-
-  void say(std::size_t event, Tone tone, const std::string& text) {
-    constexpr Duration before = std::chrono::milliseconds(30), after = std::chrono::milliseconds(120);
-    const Time at = trace_.records[event].at;
-    story_.lines.push_back({.at = at,
-                            .tone = tone,
-                            .parts = {{capitalized(text)}},
-                            .from = std::max(Time{}, at - before),
-                            .to = std::min(at + after, run_.measured.end),
-                            .event = event});
-  }
-
-  void tell_first(Kind kind, const char* noun) {
-    const auto first = std::ranges::find(trace_.records, kind, &Record::kind);
-    if (first == trace_.records.end()) return;
-    const auto event = static_cast<std::size_t>(first - trace_.records.begin());
-    const std::string type(short_name(run_.log.types.texts()[run_.log.events[event].type]));
-    say(event, Tone::Clients,
-        "The first of " + counted(count(kind), noun) + " was " + type + (kind == Kind::Send ? ", from " : ", at ") +
-            name_of_process(*first) + ".");
-  }
-
-  /// Faults, crashes that no fault explains, and failures of handlers.
-  void tell_trouble(std::size_t event) {
-    const Record& r = trace_.records[event];
-    const auto reason = [&r] { return shortened(std::string(r.body), 200) + "."; };
-    if (r.kind == Kind::Failure) say(event, Tone::Broken, name_of_process(r) + " failed: " + reason());
-    if (r.kind == Kind::Crash && !(r.cause && r.cause.process == nobody))
-      say(event, Tone::Fault, name_of_process(r) + " crashed, because " + reason());
-    if (r.kind != Kind::Fault) return;
-    const ShownFault& fault = run_.faults.at(r.number);
-    const FaultSpan& span = spans_.at(r.number);
-    say(event, Tone::Fault, fault.text + (span.healed ? length_in_words(span, run_.log) : "") + ".");
-    if (!fault.hit.empty() && fault.hit.front() < run_.processes.count)
-      story_.lines.back().process = ProcessId{fault.hit.front()};
-  }
-
-  static std::string end_text(const Record& last) {
-    if (last.kind != Kind::End) return "The records end here, before the end of the run.";
-    return last.number == static_cast<std::uint64_t>(EndReason::Interrupted) ? "The run was interrupted."
-                                                                             : "The run ended.";
-  }
-
-  const Trace& trace_;
-  const UnjudgedRun& run_;
-  const std::map<std::uint64_t, FaultSpan> spans_ = find_fault_spans(run_.faults, run_.log);
-  Story story_;
-};
+  Story story;
+  explain::add_html_lines(run, timeline, stored.measured.end, story.lines);
+  story.lines.back().tone = Tone::Open;
+  story_lines::keep_the_best(story.lines, Time{}, {});
+  for (const Tone tone : {Tone::Fault, Tone::Broken})
+    if (const auto line = std::ranges::find(story.lines, tone, &StoryLine::tone); line != story.lines.end())
+      story.opening = static_cast<std::size_t>(line - story.lines.begin());
+  story.headline = fmt::format("A stored run with {}{}. It was not judged.", count(Kind::Send, "message"),
+                               stored.faults.empty() ? "" : " and " + counted(stored.faults.size(), "fault"));
+  return story;
+}
 
 }  // namespace
 
@@ -169,7 +127,7 @@ UnjudgedRun make_unjudged_run(const StoredRun& stored, const std::string& why) {
   for (const Record& r : trace.records)
     if (r.kind == Kind::Fault) run.faults.emplace(r.number, show_stored_fault(r, run.processes.count));
   const bool has_latencies = !stored.is_recorded && measure_stored_operations(stored, run);
-  run.story = RecordTeller(trace, run).tell();
+  run.story = summarize_records(scenario, run);
   run.missing = "This page shows only the stored records, because " + why + ". It has no verdicts, " +
                 (has_latencies ? "" : "latencies, ") + "leaders or states of processes.";
   if (trace.missing) run.missing += " " + *trace.missing;

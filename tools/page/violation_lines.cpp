@@ -4,33 +4,18 @@
 #include <set>
 #include <utility>
 
+#include "tools/explain/steps.hpp"
 #include "tools/page/story_lines.hpp"
-#include "tools/report/violation/notes.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {
 
-violation::Past past_of_log(const RunLog& log) {
-  violation::Past past;
-  past.content = [&log](std::size_t i) {
-    return violation::Content{log.types.texts()[log.events[i].type], log.bodies.texts()[log.events[i].body]};
-  };
-  past.events.reserve(log.events.size());
-  for (const RunLog::Event& e : log.events) {
-    const auto cause = e.cause == RunLog::no_event ? std::nullopt : std::optional(e.cause);
-    const bool is_kill = e.kind == Kind::Crash && log.bodies.texts()[e.body] == json_string("killed");
-    past.events.push_back({e.at, e.kind, e.process, e.peer, cause, e.number, is_kill});
-  }
-  return past;
-}
-
 /// The violation whose sentence the line has.
-const Finding* find_violation_of_line(const StoryLine& line, const RunResult& result, std::size_t last_event) {
+const Finding* find_violation_of_line(const StoryLine& line, const RunResult& result, const RunLog& log) {
   if (line.checks.empty()) return nullptr;
   const auto found = std::ranges::find_if(result.findings, [&](const Finding& f) {
-    return f.verdict == Verdict::Violated && f.check == line.checks.front() &&
-           line.event == std::min<std::size_t>(f.record.value_or(last_event), last_event);
+    return f.verdict == Verdict::Violated && f.check == line.checks.front() && line.event == log.event_of(f.record);
   });
   return found == result.findings.end() ? nullptr : &*found;
 }
@@ -71,14 +56,11 @@ std::size_t tell_summary(const RunLog& log, std::size_t violated, std::vector<vi
 }  // namespace
 
 void add_notes_to_violations(const Loaded& loaded, const RunResult& result, const RunLog& log, Story& story) {
-  if (!result.machines.empty() || std::ranges::count(story.lines, Tone::Broken, &StoryLine::tone) == 0) return;
-  const violation::Past past = past_of_log(log);
-  const PortInfo& port = *loaded.deployment.main()->root().algorithm->port;
-  const violation::ViolatedRun run{past, loaded.scenario, result.plan, port, story_lines::moment};
+  if (story.lines.empty()) return;
   std::vector<violation::Notes> notes(story.lines.size());
   for (std::size_t i = 0; i < notes.size(); ++i)
-    if (const Finding* violated = find_violation_of_line(story.lines[i], result, log.events.size() - 1))
-      notes[i] = violation::find_notes(run, *violated);
+    if (const Finding* violated = find_violation_of_line(story.lines[i], result, log))
+      notes[i] = explain::notes_on(*violated, loaded, result, log, story_lines::moment);
 
   const auto summed_up = std::ranges::find_if(notes, [](const auto& one) { return !one.summary.empty(); });
   if (summed_up != notes.end()) {
@@ -90,7 +72,7 @@ void add_notes_to_violations(const Loaded& loaded, const RunResult& result, cons
     for (const violation::Note& note : notes[line].in_order())
       if (told.emplace(note.event, note.text).second)
         story.lines[line].rows.push_back(
-            {story_lines::moment(past.events[note.event].at), capitalized(note.text) + ".", note.event});
+            {story_lines::moment(log.events[note.event].at), capitalized(note.text) + ".", note.event});
   };
   add_rows(story.opening);
   for (std::size_t line = 0; line < notes.size(); ++line) add_rows(line);

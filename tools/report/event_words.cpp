@@ -37,12 +37,7 @@ std::string happened_in_words(const FaultTrigger& trigger, ProcessId process, Pr
 
 std::string sentence_in_run(const Fault& fault, const FaultReport& report) {
   if (!fault.when || !report.when.has_fired()) return sentence(fault);
-  const std::string effect = sentence(fault);
-  std::string event = happened_with_count(*fault.when, report.when);
-  const std::string subject = "process " + std::to_string(index(report.when.process)) + " ";
-  const std::size_t place = is_event_of_fault(fault.when->event) ? std::string::npos : event.find(subject);
-  if (effect.starts_with(subject) && place != std::string::npos) event.replace(place, subject.size(), "it ");
-  return effect + " " + event;
+  return sentence(fault) + " " + happened_with_count(*fault.when, report.when);
 }
 
 std::string ending_in_run(const Fault& fault, const FaultReport& report) {

@@ -10,11 +10,11 @@
 #include "check/goals.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/explain/failure.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/step_words.hpp"
-#include "tools/report/story.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

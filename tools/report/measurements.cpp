@@ -232,7 +232,7 @@ static std::optional<std::string> explain_elections(const RunResult& result) {
          rounded(2 * run.worst_delay) + ", and the time-out leaves " + rounded(2 * *run.bound) + " for it";
 }
 
-std::vector<std::string> explain_outage(const RunResult& result) {
+std::vector<std::string> explain_blocking(const RunResult& result) {
   std::vector<std::string> sentences;
   if (!result.measured) return sentences;
   const Measurements& m = *result.measured;
@@ -242,11 +242,18 @@ std::vector<std::string> explain_outage(const RunResult& result) {
     for (const ProcessId p : m.down)
       if (m.last_crash.at(p) <= f.missing_since) down.push_back(std::to_string(index(p)));
     const std::string waiting = f.missing == 1 ? "1 participant waits" : grouped(f.missing) + " participants wait";
-    if (down.empty()) sentences.push_back("blocked: " + f.text);
+    if (down.empty()) sentences.push_back(f.text);
     else
-      sentences.push_back("blocked: " + waiting + " for process" + (down.size() > 1 ? "es " : " ") + enumerate(down) +
-                          " since " + rounded(f.missing_since));
+      sentences.push_back(waiting + " for process" + (down.size() > 1 ? "es " : " ") + enumerate(down) + " since " +
+                          rounded(f.missing_since));
   }
+  return sentences;
+}
+
+std::vector<std::string> explain_outage(const RunResult& result) {
+  if (!result.measured) return {};
+  std::vector<std::string> sentences = explain_blocking(result);
+  for (std::string& sentence : sentences) sentence.insert(0, "blocked: ");
   if (auto why = explain_elections(result)) sentences.push_back(*std::move(why));
   return sentences;
 }

@@ -13,6 +13,8 @@ std::string measurements_json(const RunResult&);
 /// Sentences that say why clients were not answered. Examples: "blocked: 4 participants wait for process 0 since 1.2s",
 /// "no leader lasted longer than 80ms: ...".
 std::vector<std::string> explain_outage(const RunResult&);
+/// For each blocked property, who waits: "4 participants wait for process 0 since 1.22 s".
+std::vector<std::string> explain_blocking(const RunResult&);
 
 /// The messages of one kind that all processes sent. A message inside a message of a link counts, and not the link's.
 struct MessageSum {

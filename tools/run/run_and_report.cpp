@@ -14,6 +14,7 @@
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/printed.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/explain/text.hpp"
 #include "tools/guard/checker_guard.hpp"
 #include "tools/guard/crash_guard.hpp"
 #include "tools/guard/output_guard.hpp"
@@ -27,7 +28,6 @@
 #include "tools/report/divergence_report.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/junit.hpp"
-#include "tools/report/machine_story.hpp"
 #include "tools/report/no_verdict.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/client_history.hpp"
@@ -35,6 +35,7 @@
 #include "tools/run/run_progress.hpp"
 #include "tools/run/run_tables.hpp"
 #include "tools/run/seed_runs.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/run/verify.hpp"
 #include "tools/sweep/seeds_on_ranks.hpp"
 #include "tools/trace/live_names.hpp"
@@ -65,10 +66,10 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   options.before = [&](const Simulator& run) { names.watch(&run); };
 
   std::optional<std::string> no_history;
-  std::optional<MachineStoryteller> story;
+  RunLog outline(loaded.scenario, RunLog::Scope::Outline);
   options.after = [&](const Judge& judge) {
     if (!arguments.history.empty()) no_history = write_history_file(judge.history(), arguments.history);
-    if (story) story->see(judge);
+    if (!outline.events.empty()) outline.see(judge);
   };
   if (!trace.begin({loaded.text, seed, version()}, names, options)) return bad_input;
   std::optional<Log> log;
@@ -78,8 +79,8 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (shows_progress(arguments, loaded, console)) options.sinks.push_back(&progress);
   MachineOutputs machines(arguments.machines, loaded.scenario, console, options);
   const bool text = !arguments.json && !arguments.quiet;
-  if (text && !arguments.brief && !loaded.scenario.machines.empty())
-    options.sinks.push_back(&story.emplace(loaded.scenario));
+  const bool prints_timeline = text && !arguments.brief && view_of(loaded.scenario).prints_timeline;
+  if (prints_timeline || !arguments.junit.empty()) options.sinks.push_back(&outline);
   if (text && !is_again) print_header(loaded, seed, console), console.out.flush();
 
   RunResult result = run_guarded(loaded, options);
@@ -106,7 +107,11 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
 
   if (arguments.json) console.out << with_regression_json(report_json(loaded, result), regression);
   if (text && !arguments.brief) print_details(loaded, result, console);
-  if (story) print_machine_story(*story, result, console);
+  if (const auto focus = explain::first_violation(result, outline)) {
+    const std::vector<std::string> lines = explain::text_lines({loaded.scenario, result, outline, focus});
+    if (prints_timeline) explain::print_timeline(lines, *focus, console);
+    for (const std::string& line : explain::numbered(lines)) test.timeline += line + '\n';
+  }
   if (text && arguments.brief) {
     print_summary(result, console);
     if (std::ranges::count(result.faults, 0u, &FaultReport::effects) > 0) print_faults(result, console);

@@ -1,7 +1,9 @@
 #include "tools/run/system_view.hpp"
 
 #include "faults/target.hpp"
+#include "tools/explain/steps.hpp"
 #include "tools/load/programs.hpp"
+#include "tools/machines/machine_entries.hpp"
 #include "tools/machines/machine_programs.hpp"
 #include "tools/machines/machines_report.hpp"
 #include "tools/report/report.hpp"
@@ -11,10 +13,13 @@
 namespace faultline {
 namespace {
 
+constexpr std::size_t longest_quote = 260;  // fits LastWords::clause()
+
 SystemView make_actor_view() {
   return {.summary = tools::protocol_summary,
           .message_name = [](const std::string& type) { return type; },
           .why_not_measured = [](const Scenario&, const std::string&) { return std::string(); },
+          .add_entries = tools::explain::add_steps,
           .program_files = tools::program_files};
 }
 
@@ -22,6 +27,7 @@ SystemView make_actor_view() {
 SystemView make_native_node_view() {
   SystemView view = make_actor_view();
   view.has_event_queues = false;
+  view.longest_value = longest_quote;
   view.depends_on_host = true;
   view.why_not_explorable = "it has native programs, whose states explore cannot copy; use `faultline fuzz`";
   view.extension_factor = 2;
@@ -41,6 +47,13 @@ SystemView make_machine_view() {
           .has_instant_disk = false,
           .notes_are_log_lines = true,
           .why_not_measured = tools::why_machines_lack,
+          .has_decodable_messages = false,
+          .has_readable_state = false,
+          .has_client_processes = true,
+          .prints_timeline = true,
+          .longest_value = longest_quote,
+          .add_entries = tools::explain::add_machine_entries,
+          .inputs = "a program, a file, PATH, the processor",
           .depends_on_host = true,
           .program_files = tools::files_of_machine_programs,
           .is_resizable = false,

@@ -11,6 +11,10 @@
 namespace faultline {
 
 class MachineNames;
+namespace tools::explain {
+struct Entry;
+struct Run;
+}  // namespace tools::explain
 struct TargetDescription;
 
 struct SystemView {
@@ -30,7 +34,16 @@ struct SystemView {
   /// Explains why runs lack this value of a sweep. Empty if they measure it.
   std::string (*why_not_measured)(const Scenario&, const std::string& value) = nullptr;
 
+  // ---- how a run is explained
+  bool has_decodable_messages = true, has_readable_state = true;
+  bool has_client_processes = false;  ///< clients are always processes of their own, and report operations in notes
+  bool prints_timeline = false;       ///< in `run`, because a violation is hard to understand without one
+  std::size_t longest_value = 60;     ///< in a sentence of the HTML report
+  /// Adds the timeline entries that only this kind of system has.
+  void (*add_entries)(const tools::explain::Run&, std::vector<tools::explain::Entry>&) = nullptr;
+
   // ---- what a run depends on
+  std::string inputs = "the protocol";
   bool depends_on_host = false;  ///< on its files, CPU and ptrace, so any change can shift the whole run
   std::vector<std::string> (*program_files)(const Scenario&) = nullptr;
 

@@ -96,6 +96,11 @@ std::string MachineNames::put_into(const std::string& sentence) const {
   return with_packets_in_words(text + sentence.substr(copied));
 }
 
+std::string MachineNames::capitalize(const std::string& sentence) const {
+  const std::string word = sentence.substr(0, sentence.find_first_of(" ,'"));
+  return std::ranges::count(names_, word) > 0 ? sentence : capitalized(sentence);
+}
+
 std::optional<nodes::Packet> packet_of(const Record& r) {
   static const std::uint32_t types[] = {type_of<IpPacket::Syn>.id,      type_of<IpPacket::SynAck>.id,
                                         type_of<IpPacket::Data>.id,     type_of<IpPacket::Ack>.id,
@@ -130,15 +135,16 @@ std::optional<std::string> line_of_machine_log(const Record& r) {
 }
 
 /// Turns "stalls for 41873204ns" into "stalls for 41.9ms".
-static std::string with_rounded_stall(const std::string& text) {
+static MachineRemark remark_on_stall(const std::string& text) {
   static const std::regex length(" stalls for ([0-9]+[a-z]+) ");
   std::smatch found;
   const auto exact = std::regex_search(text, found, length) ? json::duration_from(found.str(1)) : std::nullopt;
-  if (!exact) return text;
+  if (!exact) return {text, true};
   Duration unit(1);
   while (*exact / unit >= 1000) unit *= 10;
-  return found.prefix().str() + " stalls for " + time_text((*exact + unit / 2) / unit * unit) + " " +
-         found.suffix().str();
+  return {
+      found.prefix().str() + " stalls for " + time_text((*exact + unit / 2) / unit * unit) + " " + found.suffix().str(),
+      true, *exact};
 }
 
 std::optional<MachineRemark> remark_for_story(std::string_view note) {
@@ -147,7 +153,10 @@ std::optional<MachineRemark> remark_for_story(std::string_view note) {
       !(is_stall || note.starts_with("[the disk lost ") || note.starts_with("[the commands of upgrade ")))
     return {};
   const std::string text(note.substr(1, note.size() - 2));
-  if (is_stall) return MachineRemark{with_rounded_stall(text), true};
+  if (is_stall) return remark_on_stall(text);
+  static const std::regex upgrade(R"(the commands of (upgrade \d{1,9}) start)");
+  if (std::smatch found; std::regex_match(text, found, upgrade))
+    return MachineRemark{.text = text, .upgrade = found[1]};
   if (!text.starts_with(before_losses)) return MachineRemark{text, false};
   return MachineRemark{std::string(before_losses) + losses_by_weight(text.substr(before_losses.size())), false};
 }

@@ -25,6 +25,8 @@ class MachineNames {
   std::string of(ProcessId) const;
   /// Turns "process 2" into "etcd2", and "processes 0 and 1" into "etcd0 and etcd1". Text in quotes stays.
   std::string put_into(const std::string& sentence) const;
+  /// Capitalizes a sentence, unless it begins with a name.
+  std::string capitalize(const std::string& sentence) const;
 
  private:
   std::vector<std::string> names_;  // by process
@@ -42,6 +44,8 @@ std::optional<std::string> line_of_machine_log(const Record&);
 struct MachineRemark {
   std::string text;  ///< without its brackets
   bool is_stall = false;
+  Duration lasts{};       ///< of a stall
+  std::string upgrade{};  ///< such as "upgrade 1", if one starts
 };
 std::optional<MachineRemark> remark_for_story(std::string_view note);
 /// Is it the Send of an acknowledgement, or the SetTimer with which a machine goes on? Both are too many to be shown.

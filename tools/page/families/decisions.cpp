@@ -14,14 +14,6 @@
 namespace faultline::tools::families {
 namespace {
 
-/// What `run` says of processes that wait, such as "4 participants wait for process 0 since 1.22 s"; or nothing.
-std::optional<std::string> blocked_in_words(const ToldRun& run) {
-  constexpr std::string_view prefix = "blocked: ";
-  for (const std::string& sentence : explain_outage(run.result))
-    if (sentence.starts_with(prefix)) return shortened(readable(sentence.substr(prefix.size())), 200);
-  return {};
-}
-
 /// A time in which a process took no step, or in which links were cut.
 struct Obstacle {
   Time from{}, to{};
@@ -207,8 +199,8 @@ class DecisionStory {
 
 Chapter tell_decisions(const ToldRun& run) {
   Chapter chapter = run.has_one_result() ? DecisionStory(run).tell() : Chapter{};
-  if (const auto blocked = blocked_in_words(run)) {
-    chapter.headline = "Blocked: " + *blocked + ".";
+  if (const auto blocked = explain_blocking(run.result); !blocked.empty()) {
+    chapter.headline = "Blocked: " + shortened(readable(blocked.front()), 200) + ".";
     chapter.is_before_outage = true;
   }
   return chapter;

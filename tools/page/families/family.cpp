@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/core/words.hpp"
-#include "tools/command_line/console.hpp"
-#include "tools/trace/text.hpp"
+#include "tools/explain/timeline.hpp"
 
 namespace faultline::tools::families {
 
@@ -41,22 +39,10 @@ std::vector<std::size_t> ToldRun::events_of(Kind kind) const {
 
 std::string_view ToldRun::body(std::size_t position) const { return log.bodies.texts()[event(position).body]; }
 
-std::string ToldRun::name(ProcessId p) const {
-  return result.machines.empty() ? process_in_words(loaded.scenario.processes, p) : result.machine_names.of(p);
-}
+std::string ToldRun::name(ProcessId p) const { return names({p}); }
 
 std::string ToldRun::names(const std::vector<ProcessId>& all) const {
-  if (all.size() == 1) return name(all.front());
-  const auto has_gap = [](ProcessId a, ProcessId b) { return index(a) + 1 != index(b); };
-  if (all.size() > 2 && result.machines.empty() && std::ranges::adjacent_find(all, has_gap) == all.end())
-    return "processes " + std::to_string(index(all.front())) + " to " + std::to_string(index(all.back()));
-  const std::size_t shown = all.size() <= 6 ? all.size() : 5;
-  std::vector<std::string> words;
-  words.reserve(shown + 1);
-  for (std::size_t i = 0; i < shown; ++i)
-    words.push_back(result.machines.empty() ? std::to_string(index(all[i])) : name(all[i]));
-  if (shown < all.size()) words.push_back(grouped(all.size() - shown) + " more");
-  return (result.machines.empty() ? "processes " : "") + enumerate(words);
+  return explain::list_processes(loaded.scenario.processes, result.machine_names, all);
 }
 
 StoryLine ToldRun::line_at(std::size_t position, std::string text) const {

@@ -8,6 +8,7 @@
 #include "tools/page/families/family.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/report/measured_text.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::families {
@@ -33,7 +34,7 @@ void tell_arrivals(const ToldRun& run, const Waits& waits, Chapter& chapter) {
 
 /// Says why requests without an answer violate nothing. Empty unless the run has shown that.
 std::string why_no_answer_is_allowed(const ToldRun& run, const ClientOperation& example) {
-  if (run.result.verdict != Verdict::Ok || !run.result.machines.empty()) return "";
+  if (run.result.verdict != Verdict::Ok || !view_of(run.loaded.scenario).has_port) return "";
   const PortInfo& port = run.port();
   const auto promise = std::ranges::find(port.properties, PropertyKind::Liveness, &Property::kind);
   if (promise == port.properties.end())
@@ -141,12 +142,12 @@ std::optional<StoryLine> tell_first_request(const ToldRun& run) {
   const ClientOperation& first = *std::ranges::min_element(m.operations, {}, &ClientOperation::due);
   std::set<ProcessId> clients;
   for (const ClientOperation& o : m.operations) clients.insert(o.client);
-  const bool has_machines = !run.result.machines.empty();
-  const bool are_remote = run.loaded.scenario.processes.clients > 0 || has_machines;
+  const bool are_processes = view_of(run.loaded.scenario).has_client_processes;
+  const bool are_remote = run.loaded.scenario.processes.clients > 0 || are_processes;
   std::string text =
       are_remote ? counted(clients.size(), "client") : "Clients at " + counted(clients.size(), "process");
   if (clients.size() == 1)
-    text = (has_machines ? "" : "A client at ") + process_in_words(run.loaded.scenario.processes, first.client);
+    text = (are_processes ? "" : "A client at ") + process_in_words(run.loaded.scenario.processes, first.client);
   const std::size_t finals = run.log.operations ? run.log.operations->count_final_reads() : 0;
   text += " began to make " + requests_in_words(m.operations.size(), finals) + ".";
   if (const Percentile median = waits_for_answers(m).p50; median.time > Duration{} && !median.is_lower_bound)

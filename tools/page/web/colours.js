@@ -30,9 +30,9 @@ function placesOfNames(names, size) {
  * @returns {string}
  */
 export function colourOfStyle(run, style) {
-  const {machines, styles, types} = run.about;
+  const {has, styles, types} = run.about;
   if (!palettes.has(run)) {
-    const named = machines ? [] : [1, 2, 3, 4].filter((each) => styles.includes(each));
+    const named = has.packets ? [] : [1, 2, 3, 4].filter((each) => styles.includes(each));
     palettes.set(run, placesOfNames(named.map((each) => last(types[styles.indexOf(each)])), theme.palette.length));
   }
   return theme.palette[palettes.get(run)[style - 1]] ?? theme.messages[style];

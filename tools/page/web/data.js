@@ -50,6 +50,8 @@ function wholeColumns(data) {
 export class Run {
   constructor(data) {
     this.about = data;
+    /** @type {string[]} by process; empty if processes have only numbers */
+    this.names = data.machines ?? [];
     const e = wholeColumns(data);
     const n = (this.size = e.t.length);
     this.t = new Float64Array(n);
@@ -64,7 +66,7 @@ export class Run {
       this.t[i] = now += e.t[i];
       this.cause[i] = e.cause[i] ? i - e.cause[i] : -1;
     }
-    const starts = data.kinds.map((k) => STEPS.has(k) || k === "Omitted" || (k === "Note" && "machines" in data));
+    const starts = data.kinds.map((k) => STEPS.has(k) || k === "Omitted" || (k === "Note" && data.has.logs));
     for (let i = n - 1, end = n; i >= 0; --i) {
       this.stepEnd[i] = end;
       if (starts[this.kind[i]]) end = i;
@@ -76,20 +78,20 @@ export class Run {
     this.labels = labelsOfPackets(data.exchanges ?? []);
     this.readMessages();
     this.readStates();
-    if (data.machines) this.readLogs();
+    if (data.has.logs) this.readLogs();
     this.broken = data.verdicts.filter((v) => v.verdict === "violated" && v.record !== null);
     delete data.events;
   }
 
   /** "process 3", or "client 7" for a process that is no member of the protocol. */
   nameOf(p) {
-    if (this.about.machines?.[p]) return this.about.machines[p];
+    if (this.names[p]) return this.names[p];
     if (this.originalOf(p) !== undefined) return `copy of ${this.originalOf(p)}`;
     return `${p < this.about.members ? "process" : "client"} ${p}`;
   }
 
   /** "process 3", "Process 3" or "3", as `word` says. A machine always has its name. */
-  called(p, word = "") { return this.about.machines?.[p] ?? `${word} ${p}`.trim(); }
+  called(p, word = "") { return this.names[p] ?? `${word} ${p}`.trim(); }
 
   /** The events that are lines in the logs of machines. */
   readLogs() {
@@ -168,7 +170,7 @@ export class Run {
       m.t0[k] = this.t[s];
       m.t1[k] = this.t[ends[k]];
       m.lost[k] = this.kind[ends[k]] === drop;
-      const style = this.about.machines ? styleOfPacket(this, s) : this.about.styles[this.type[s]];
+      const style = this.about.has.packets ? styleOfPacket(this, s) : this.about.styles[this.type[s]];
       m.style[k] = this.isLie(ends[k]) || this.originalOf(this.p[s]) !== undefined ? LIE : style;
       if (!m.lost[k] && k % 16 === 0 && this.p[s] !== this.q[s]) travel.push(m.t1[k] - m.t0[k]);
     }

@@ -58,7 +58,7 @@ export class Inspector {
     this.shown = key;
     const isIdle = view.record < 0 && run.beginning >= 0 && run.isInWindow(view.cursor) && chosen < run.beginning;
     const step = isIdle ? run.beginning : chosen;  // an idle process has made no step in the window yet
-    const about = run.about.machines ? [...logBefore(view, chosen), ...this.why(chosen)] :
+    const about = run.about.has.logs ? [...logBefore(view, chosen), ...this.why(chosen)] :
         this.compares                ? [this.comparison(step)] :
                                        [...this.why(chosen), ...this.state(step)];
     box.replaceChildren(this.tabs(), ...this.event(chosen), ...this.order(chosen), ...about);
@@ -79,7 +79,7 @@ export class Inspector {
       this.set({compares: false});
       view.choose(p);
     };
-    if (count <= 5 && !run.about.machines)
+    if (count <= 5 && !run.names.length)
       return Array.from({length: count}, (_, p) => {
         const isChosen = !this.compares && p === view.process;
         return make("button", {"aria-pressed": String(isChosen), onclick: () => choose(p)}, `${p}`);
@@ -98,12 +98,12 @@ export class Inspector {
       title: "Compare the states of all processes (c)",
       onclick: () => this.set({compares: !this.compares})
     };
-    const {machines} = this.run.about;
+    const {has, nouns} = this.run.about;
     const step = (by, text, name, title) =>
         make("button", {onclick: () => view.step(by), title, "aria-label": name}, text);
     return make(
-        "div", {class: "tabs"}, make("span", {class: "tabname"}, machines ? "machine" : "process"), ...this.processes(),
-        machines ? null : make("button", all, "all"), make("span", {class: "space"}),
+        "div", {class: "tabs"}, make("span", {class: "tabname"}, nouns.process), ...this.processes(),
+        has.states ? make("button", all, "all") : null, make("span", {class: "space"}),
         step(-1, "◀", "previous event", "The event before, at this process (←)"),
         step(1, "▶", "next event", "The next event at this process (→)"));
   }
@@ -119,10 +119,10 @@ export class Inspector {
     const lines = run.isLie(chosen) && says ? [says] : [fields, says];  // a lie has its content in both
     const number = `${chosen.toLocaleString("en")} of ${run.size.toLocaleString("en")}`;
     return [
-      make("h3", {}, run.about.machines ? title : capitalized(title)),
+      make("h3", {}, run.names.length ? title : capitalized(title)),
       make(
           "p", {class: "when"},
-          `${at} ${moment(run.t[chosen], 1e3)}, ${run.about.machines ? "event" : "record"} ${number}`),
+          `${at} ${moment(run.t[chosen], 1e3)}, ${run.about.has.packets ? "event" : "record"} ${number}`),
       ...run.broken.filter((v) => v.record === chosen)
           .map((v) => make("p", {class: "verdict"}, make("b", {}, `${v.check} broken. `), v.text)),
       ...lines.filter(Boolean).map((line) => make("p", {class: "says"}, line))

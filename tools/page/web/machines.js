@@ -48,7 +48,7 @@ export function logBefore(view, chosen) {
 
 /**
  * The lines of a log that belong to a sentence of the story: the last ones before a violation, or the last one before a
- * fault and the first ones after it. Faultline's own remarks are left out, because the sentences have them.
+ * fault and the first ones after it. Faultline's own remarks and stack frames are left out.
  * @param {import("./data.js").Run} run
  * @param {Sentence} line
  * @returns {number[]} events
@@ -57,7 +57,8 @@ function linesAround(run, {tone, record, process}) {
   if (record === null || !["broken", "fault"].includes(tone)) return [];
   const machine = run.typeOf(record) === "HistoryEvent" && run.q[record] >= 0 ? run.q[record] : process;
   const lines = run.lines.filter(
-      (/** @type {number} */ i) => run.p[i] === machine && !/^(\[[a-z][^\]]*\]|\s*)$/.test(run.lineOf(i)));
+      (/** @type {number} */ i) =>
+          run.p[i] === machine && !/^(\[[a-z][^\]]*\]|\s*|\s+(at|\.\.\.) .*)$/.test(run.lineOf(i)));
   // The last words of a program come after the event that begins their step.
   const next = lines.findIndex((/** @type {number} */ i) => tone === "broken" ? run.t[i] > run.t[record] : i > record);
   const end = next < 0 ? lines.length : next;
@@ -74,7 +75,7 @@ export function logsOfStory(view) {
   const {run} = view;
   const shown = new Set();
   return run.about.story.map((/** @type {Sentence} */ line) => {
-    const lines = run.about.machines ? linesAround(run, line).filter((i) => !shown.has(i)) : [];
+    const lines = run.about.has.logs ? linesAround(run, line).filter((i) => !shown.has(i)) : [];
     const rows = lines.map((i) => {
       shown.add(i);
       const onclick = (/** @type {Event} */ e) => {
@@ -116,8 +117,8 @@ function leaveFor(view, dialog, i) {
  */
 export function showLogs(view, machine = -1) {
   const {run} = view;
-  if (!run.about.machines) return;
-  const names = ["all machines", ...run.about.machines];
+  if (!run.about.has.logs) return;
+  const names = ["all machines", ...run.names];
   $("logmachine").replaceChildren(...names.map((name, k) => make("option", {selected: k === machine + 1}, name)));
   const find = () => {
     const p = /** @type {HTMLSelectElement} */ ($("logmachine")).selectedIndex - 1;

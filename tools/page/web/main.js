@@ -62,7 +62,7 @@ function listenToButtons(view) {
     l: () => showLogs(view),
     n: () => showConnections(view),
     s: () => view.movie(),
-    c: () => !view.run.about.machines && view.inspector.set({compares: !view.inspector.compares}),
+    c: () => view.run.about.has.states && view.inspector.set({compares: !view.inspector.compares}),
     b: () => view.tell(story.findIndex((l) => l.tone === "broken"))
   };
   $("closer").onclick = () => view.diagram.zoom(0.5);
@@ -78,10 +78,11 @@ function listenToButtons(view) {
   document.querySelector("main").addEventListener("pointerdown", () => view.showing && view.movie(), true);
   $("operations").hidden = !view.run.about.history;
   $("operations").onclick = keys.o;
-  $("showlogs").hidden = $("showconnections").hidden = !view.run.about.machines;
+  $("showlogs").hidden = !view.run.about.has.logs;
+  $("showconnections").hidden = !view.run.about.has.packets;
   $("showlogs").onclick = keys.l;
   $("showconnections").onclick = keys.n;
-  if (view.run.about.machines)
+  if (view.run.about.has.packets)
     $("search").placeholder = "Search and filter: a machine, a port, a text, reset, lost (/)";
   listenToSearch(view);
   $("earlier").onclick = keys.k;

@@ -87,7 +87,7 @@ export function drawDensity(diagram, pen) {
 
 export function drawMessages(diagram, pen, {routine, notable, every}) {
   const strength = diagram.few ? 0.85 : Math.max(0.22, 0.75 - routine.length / 1800);
-  const kind = diagram.run.about.machines ? "other packets" : "routine messages";
+  const kind = diagram.run.about.has.packets ? "other packets" : "routine messages";
   if (routine.length)
     diagram.legend.set("routine", {colour: theme.routine, text: every > 1 ? `1 in ${every} ${kind}` : kind});
   strokeAll(diagram, pen, routine, theme.routine, diagram.few ? 1.1 : 0.8, strength);
@@ -98,7 +98,7 @@ export function drawMessages(diagram, pen, {routine, notable, every}) {
     for (const k of some) {
       const lie = diagram.run.isLie(diagram.run.messages.end[k]) ? "a lie" : "from the second copy";
       const type = last(diagram.run.typeOf(diagram.run.messages.begin[k]));
-      const isOperation = diagram.run.about.machines && style === OPERATION_STYLE;
+      const isOperation = diagram.run.about.has.packets && style === OPERATION_STYLE;
       const name = style === LIE ? lie : isOperation ? "request or answer" : type;
       diagram.legend.set(name, {colour, text: name});
     }
@@ -169,7 +169,7 @@ export function drawEvents(diagram, pen) {
       pen.fillRect(diagram.x(run.t[i]) - 1, diagram.y(run.p[i]) - 22, 2, 7);
       const text = isOfClient ? "an operation begins or ends" : "sync, rename or accept";
       diagram.legend.set(text, {text, colour, sign: "tick"});
-    } else if (kind === "Note" && run.about.machines) {
+    } else if (kind === "Note" && run.about.has.logs) {
       pen.fillStyle = theme.ok;
       pen.fillRect(diagram.x(run.t[i]) - 1, diagram.y(run.p[i]) - 13, 2, 7);
       diagram.legend.set("log", {text: "line of the log", colour: theme.ok, sign: "tick"});
@@ -225,7 +225,7 @@ export function drawNames(diagram, pen, {routine, notable}) {
   const isCause = (k) => chain.has(run.messages.begin[k]) && chain.has(run.messages.end[k]);
   const labelOf = (/** @type {number} */ k) => run.labels.get(run.messages.begin[k]);
   const named =
-      run.about.machines ? notable.filter(labelOf) : [...notable.filter((k) => !run.messages.lost[k]), ...routine];
+      run.about.has.packets ? notable.filter(labelOf) : [...notable.filter((k) => !run.messages.lost[k]), ...routine];
   const all = named.sort((a, b) => isCause(b) - isCause(a));
   for (const k of all.length <= 36 ? all : all.filter(isCause)) {
     const l = line(diagram, k);

@@ -30,7 +30,7 @@ export function showOperations(view) {
   const {history} = view.run.about;
   if (!history) return;
   const {operations, text} = history;
-  $("historyrows").className = view.run.about.machines ? "machines" : "";
+  $("historyrows").className = view.run.names.length ? "machines" : "";
   const show = (wanted) => {
     const first = Math.max(0, Math.min(operations.length - ROWS, wanted));
     const some = operations.slice(first, first + ROWS);

@@ -27,7 +27,7 @@ function oneLine(rows, row) {
  * @param {Row} row
  */
 export function wordsAbove(rows, row) {
-  const isNamed = row.isShared || rows.run.about.machines;
+  const isNamed = row.isShared || rows.run.names.length > 0;
   return row.height < TWO_LINES ? "" : [isNamed && rows.nameOf(row), rows.regionOf(row)].filter(Boolean).join(" · ");
 }
 

@@ -37,7 +37,7 @@ function notableProcesses(run) {
 export class Rows {
   /** @param {import("./data.js").Run} run */
   constructor(run) {
-    const {processes, members, machines, operations} = run.about;
+    const {processes, members, has, nouns, operations} = run.about;
     this.run = run;
     this.notable = notableProcesses(run);
     /** @type {string[]} by process; empty for a process in no region */
@@ -46,7 +46,7 @@ export class Rows {
       for (const p of list) this.regions[p] = name;
 
     const all = [...this.regions.keys()];
-    const askers = new Set(machines ? operations.map((/** @type {number[]} */[ask]) => run.p[ask]) : []);
+    const askers = new Set(has.clientProcesses ? operations.map((/** @type {number[]} */[ask]) => run.p[ask]) : []);
     const clients = all.filter((p) => p >= members || askers.has(p));
     const servers = all.filter((p) => p < members && !askers.has(p));
     // Without a leader the messages between all processes are the story, and a shared row would hide them.
@@ -54,7 +54,7 @@ export class Rows {
     /** @type {Group[]} */
     const parts = [...new Set(servers.map((p) => this.regions[p]))].map((region) => {
       const own = servers.filter((p) => this.regions[p] === region);
-      const name = region || plural(own.length, ...machines ? ["machine"] : ["process", "processes"]);
+      const name = region || plural(own.length, nouns.process, nouns.processes);
       return {name, processes: own, isFolded: isCrowded, isClients: false, region};
     });
     const name = plural(clients.length, "client");

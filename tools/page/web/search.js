@@ -7,7 +7,7 @@ import {plural} from "./words.js";
 function testOf(run, word) {
   const process = /^p(\d+)$/.exec(word);
   if (process) return (i) => run.p[i] === Number(process[1]) || run.q[i] === Number(process[1]);
-  const machine = run.about.machines?.findIndex((name) => name.toLowerCase() === word) ?? -1;
+  const machine = run.names.findIndex((name) => name.toLowerCase() === word);
   if (machine >= 0) return (i) => run.p[i] === machine || run.q[i] === machine;
   if (word === "lie") return (i) => run.isLie(i) || (run.kindOf(i) === "Deliver" && run.originalOf(run.q[i]) >= 0);
   if (word === "lost") return (i) => run.kindOf(i) === "Drop";

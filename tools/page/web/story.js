@@ -98,9 +98,9 @@ function tellLegend(run, view) {
   const phases = [...new Set(lanes.filter(({what}) => what === "phase").map(({phase}) => phase))];
   const signs = [
     [waits, "dot", "latency"], [hasBars, "operation", "operation"], [quiet, "busy", "messages received"],
-    [has("leader"), "leader", about.machines ? "leader" : "leader, by term"], [has("follower"), "follower", "follower"],
-    [phases.length && !quiet, "phase", phases.slice(0, 3).join(", ")], [has("down"), "down", "down"],
-    [about.bands.some((band) => !band.crash), "hit", "hit by a fault"]
+    [has("leader"), "leader", lanes.some(({term}) => term) ? "leader, by term" : "leader"],
+    [has("follower"), "follower", "follower"], [phases.length && !quiet, "phase", phases.slice(0, 3).join(", ")],
+    [has("down"), "down", "down"], [about.bands.some((band) => !band.crash), "hit", "hit by a fault"]
   ];
   $("overviewlegend")
       .replaceChildren(

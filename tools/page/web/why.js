@@ -26,7 +26,7 @@ function lostMessages(run, receiver, from, to) {
   }
   if (!count) return "";
   const names = [...senders].sort((a, b) => a - b).map((p) => run.called(p)).join(", ");
-  const noun = run.about.machines ? "" : senders.size === 1 ? "process " : "processes ";
+  const noun = run.names.length ? "" : senders.size === 1 ? "process " : "processes ";
   return `${plural(count, "message")} to it ${count === 1 ? "was" : "were"} lost, from ${noun}${names}`;
 }
 

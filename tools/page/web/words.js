@@ -67,7 +67,7 @@ const reasons = {
 /** What a record says. Short: "p4" for "process 4", for a list in which every line names processes. */
 export function sentence(run, i, short = false) {
   /** @type {(process: number, word: string) => string} */
-  const called = (process, word) => short && !run.about.machines ? `p${process}` : run.called(process, word);
+  const called = (process, word) => short && !run.names[process] ? `p${process}` : run.called(process, word);
   const p = called(run.p[i], "Process");
   const label = run.labels.get(["Deliver", "Drop", "Duplicate"].includes(run.kindOf(i)) ? run.cause[i] : i);
   const name = label ? `${label.isAnswer ? "the answer " : ""}${label.text}` : last(run.typeOf(i));
@@ -108,7 +108,7 @@ export function sentence(run, i, short = false) {
       return `${p} was down, so its client could not ask: ${name} ${body()}`;
     case "Note":
       if (run.isEventOfMachine(i)) return `${p} ${run.bodyOf(i)}`;
-      return `${p} ${run.about.machines ? "logs" : "notes"}: ${body()}`;
+      return `${p} ${run.about.has.logs ? "logs" : "notes"}: ${body()}`;
     case "Unreadable":
       return `${p} could not read a message: ${body()}`;
     case "Failure":

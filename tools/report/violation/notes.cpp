@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/report/violation/inquiry.hpp"
+#include "tools/run/system_view.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::violation {
@@ -51,7 +52,8 @@ Notes find_notes(const ViolatedRun& run, const Finding& violated) {
   const std::size_t size = run.past.events.size();
   const bool is_liveness = violated.kind == PropertyKind::Liveness;
   const bool has_place = violated.record && *violated.record < size;
-  if (!run.scenario.machines.empty() || size == 0 || !violated.violation || (!has_place && !is_liveness)) return {};
+  if (!view_of(run.scenario).has_decodable_messages) return {};
+  if (size == 0 || !violated.violation || (!has_place && !is_liveness)) return {};
   const std::size_t event = has_place ? *violated.record : size - 1;
   Inquiry q{.run = run,
             .finding = violated,

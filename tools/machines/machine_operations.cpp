@@ -1,27 +1,14 @@
-#include "tools/report/machine_operations.hpp"
+#include "tools/machines/machine_operations.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
+#include "check/clients/history_line.hpp"
 #include "nodes/machines/history_lines.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {
-
-/// An empty object if the line is no JSON object.
-nlohmann::json event_in_line(std::string_view line) {
-  const nlohmann::json event = is_json(line) ? nlohmann::json::parse(line, nullptr, false) : nlohmann::json();
-  return event.is_object() ? event : nlohmann::json::object();
-}
-
-/// A string has no quotes. Empty if there is no such member.
-std::string member_in_words(const nlohmann::json& event, const char* name) {
-  const auto member = event.find(name);
-  if (member == event.end()) return {};
-  return member->is_string() ? member->get<std::string>() : member->dump();
-}
 
 /// The end of a long result matters as much as its beginning, because the latest elements are there.
 std::string without_middle(const std::string& text) {
@@ -58,13 +45,12 @@ void MachineOperations::add(const Record& r) {
   const std::uint64_t position = records_++;
   follow_crashes(r, position);
   if (!is_event(r)) return;
-  const nlohmann::json event = event_in_line(r.body);
-  const auto name = std::ranges::find(names_.all(), member_in_words(event, "node"));
+  const HistoryLine event = parse_history_line(r.body);
+  const auto name = std::ranges::find(names_.all(), event.node);
   if (name != names_.all().end())
     servers_[position] = ProcessId{static_cast<std::uint32_t>(name - names_.all().begin())};
-  const std::pair client(r.process,
-                         member_in_words(event, "process") + " " + std::to_string(command_of_history_note(r.body)));
-  if (member_in_words(event, "type") == "invoke") {
+  const std::pair client(r.process, event.process + " " + std::to_string(event.command));
+  if (event.type == HistoryLine::Type::Invoke) {
     open_[client] = &notes_.emplace(std::pair(r.process, r.at), Notes{position})->second;
   } else if (const auto open = open_.extract(client)) {
     Notes& notes = *open.mapped();
@@ -188,17 +174,15 @@ std::vector<MachineOperations::Told> MachineOperations::tell() const {
 }
 
 std::string words_for_history_line(std::string_view line) {
-  const nlohmann::json event = event_in_line(line);
-  const std::string type = member_in_words(event, "type");
-  const std::string node = member_in_words(event, "node");
-  if (type.empty()) return "prints " + without_middle(std::string(line));
-  std::string text = type == "invoke" ? "asks" : type == "info" ? "gets no answer" : "gets " + type;
-  if (!node.empty()) text += (type == "invoke" ? " " : " from ") + node;
+  const HistoryLine event = parse_history_line(line);
+  if (event.type == HistoryLine::Type::Invalid) return "prints " + without_middle(std::string(line));
+  constexpr const char* verbs[] = {"", "asks", "gets ok", "gets fail", "gets no answer"};  // by type
+  std::string text = verbs[static_cast<std::size_t>(event.type)];
+  if (!event.node.empty()) text += (event.type == HistoryLine::Type::Invoke ? " " : " from ") + event.node;
   text += ":";
-  for (const char* name : {"f", "key", "value"})
-    if (const std::string part = member_in_words(event, name); !part.empty()) text += " " + shortened(part, 200);
-  if (const std::string error = member_in_words(event, "error"); !error.empty())
-    text += " (" + shortened(error, 200) + ")";
+  for (const std::string& part : {event.function, event.key, event.value})
+    if (!part.empty()) text += " " + shortened(part, 200);
+  if (!event.error.empty()) text += " (" + shortened(event.error, 200) + ")";
   return text;
 }
 

@@ -1,4 +1,4 @@
-#include "tools/page/connections.hpp"
+#include "tools/machines/connections.hpp"
 
 #include <algorithm>
 #include <map>

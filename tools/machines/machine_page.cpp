@@ -1,11 +1,11 @@
-#include "tools/page/machine_page.hpp"
+#include "tools/machines/machine_page.hpp"
 
 #include <map>
 #include <nlohmann/json.hpp>
 
 #include "check/checks_of_clients.hpp"
-#include "tools/page/connections.hpp"
-#include "tools/page/exchanges.hpp"
+#include "tools/machines/connections.hpp"
+#include "tools/machines/exchanges.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -85,27 +85,10 @@ ordered_json exchanges_json(const RunLog& log, const ShownEvents& shown) {
 }
 
 ordered_json upgrades_json(const RunLog& log, const ShownEvents& shown) {
-  constexpr std::string_view before = "\"[the commands of ", after = " start]\"";
   ordered_json all = ordered_json::array();
-  for (std::size_t i = 0; i < log.events.size(); ++i) {
-    const std::string& body = log.bodies.texts()[log.events[i].body];
-    if (log.events[i].kind != Kind::Note || !body.starts_with(std::string(before) + "upgrade ")) continue;
-    if (!body.ends_with(after)) continue;
-    const std::string label = body.substr(before.size(), body.size() - before.size() - after.size());
-    all.push_back({{"record", shown.number_of(i)}, {"label", label}});
-  }
+  for (const auto& [event, remark] : log.remarks)
+    if (!remark.upgrade.empty()) all.push_back({{"record", shown.number_of(event)}, {"label", remark.upgrade}});
   return all;
-}
-
-/// A sentence of a verdict begins with the name of a program or a machine, which must keep its small letter.
-std::string with_first_word_of_verdict(std::string text, const ordered_json& verdicts) {
-  for (const ordered_json& verdict : verdicts) {
-    const std::string said = verdict["text"];
-    const std::string beginning = said.substr(0, said.find(' ') + 4);
-    const bool is_name = beginning.ends_with(" on ") || beginning.ends_with(" had") || beginning.ends_with(" wro");
-    if (is_name && text.starts_with(capitalized(beginning))) text.front() = beginning.front();
-  }
-  return text;
 }
 
 std::string with_small_name(std::string text, const MachineNames& names) {
@@ -119,9 +102,7 @@ std::string with_small_name(std::string text, const MachineNames& names) {
 void show_machines(const MachineNames& names, const RunLog& log, ordered_json& document, EventColumns& events) {
   if (names.empty() || log.events.empty()) return;
   const ShownEvents shown(log);
-  const auto name = [&](ordered_json& text) {
-    text = with_small_name(with_first_word_of_verdict(names.put_into(text), document["verdicts"]), names);
-  };
+  const auto name = [&](ordered_json& text) { text = with_small_name(names.put_into(text), names); };
   shown.thin_out(events);
   document["history"] = ordered_json::parse(log.linearization);
   name(document["headline"]);

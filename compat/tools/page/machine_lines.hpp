@@ -1,4 +1,4 @@
-// machine_lines.hpp: the sentences that only the story of a page of machines has.
+// machine_lines.hpp: replaced by tools/explain/.
 #pragma once
 #include "tools/page/page_story.hpp"
 

@@ -1,4 +1,4 @@
-#include "tools/page/exchanges.hpp"
+#include "tools/machines/exchanges.hpp"
 
 #include <algorithm>
 #include <map>

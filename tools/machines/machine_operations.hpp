@@ -44,6 +44,7 @@ class MachineOperations final : public Sink {
   /// The position in the trace of the event that ends the operation, or else of the one that begins it.
   std::uint64_t record_of(std::size_t operation) const;
   std::optional<std::size_t> impossible() const { return places_.impossible; }
+  const std::string& summary() const { return places_.summary; }
   /// The operation that cannot be, and those that show it. If there are few, also all others but the final reads.
   std::vector<Told> tell() const;
   /// All operations, by their numbers.

@@ -1,4 +1,4 @@
-// fault_lines.hpp: the sentence of a story about one fault.
+// fault_lines.hpp: replaced by tools/explain/.
 #pragma once
 #include "tools/page/families/family.hpp"
 #include "tools/page/fault_spans.hpp"

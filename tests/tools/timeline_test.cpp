@@ -1,0 +1,83 @@
+// One timeline in all of its formats, and the released functions that now call it.
+#include <catch2/catch.hpp>
+
+#include "protocols/catalog.hpp"
+#include "sim/scenario/read.hpp"
+#include "tests/tools/command.hpp"
+#include "tests/tools/page_data.hpp"
+#include "tools/command_line/printed.hpp"
+#include "tools/explain/text.hpp"
+#include "tools/page/fault_lines.hpp"
+#include "tools/page/machine_lines.hpp"
+#include "tools/page/page.hpp"
+#include "tools/report/machine_story.hpp"
+
+namespace faultline::command {
+namespace {
+
+const std::string forgetful_leader = R"({"processes": 1, "protocol": "Raft", "until": "2s",
+    "workload": [{"request": "Append", "start": "500ms", "every": "500ms", "count": 2}],
+    "faults": [{"at": 0, "fault": "disk", "target": 0, "forgets": "10s"},
+               {"when": "answers", "fault": "crash", "target": "event.process", "for": "10ms"}]})";
+
+TEST_CASE("JUnit, the HTML report and a saved failure use the same words for an event", "[timeline]") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", forgetful_leader);
+  CHECK(call("run " + file + " --junit " + (folder / "run.xml")).code == 1);
+  CHECK(call("report " + file + " --out " + (folder / "run.html")).code == 1);
+  CHECK(call("shrink " + file + " --out " + (folder / "small.json")).code == 0);
+  for (const std::string& text :
+       {read(folder / "run.xml"), data_of(read(folder / "run.html")).at("story").dump(), read(folder / "small.json")})
+    CHECK_THAT(text, Catch::Contains("0 crashes when process 0 answers its client") &&
+                         Catch::Contains("0 is elected leader for term 1"));
+}
+
+TEST_CASE("an outline has the faults of the full log, and none of its messages", "[timeline]") {
+  using namespace tools;
+  know_protocols();
+  know_checkers();
+  const auto loaded = std::get<Loaded>(load("scenarios/outside/raft-forgets.json"));
+  RunLog log, outline(loaded.scenario, RunLog::Scope::Outline);
+  ScenarioRunOptions options = options_for_page(log, loaded.scenario.seed);
+  options.sinks.push_back(&outline);
+  RunResult result = run_scenario(loaded, options);
+  result.measured->leaderships.clear();
+  const auto lines = [&](const RunLog& of) {
+    return explain::text_lines({loaded.scenario, result, of, explain::first_violation(result, of)});
+  };
+  CHECK_FALSE(lines(log).empty());
+  CHECK(lines(outline) == lines(log));
+  CHECK(outline.events.size() < log.events.size() / 50);
+
+  const auto faults = show_faults(result.plan, loaded.scenario.processes.count, log);
+  for (const auto& [line, span] : find_fault_spans(faults, log))
+    CHECK_THAT(tell_fault({loaded, result, *result.measured, log}, line, span),
+               Catch::StartsWith(faults.at(line).text, Catch::CaseSensitive::No));
+}
+
+TEST_CASE("the released explainers of machines return entries of the timeline", "[timeline]") {
+  const auto scenario = std::get<Scenario>(
+      read_scenario(R"({"machines": {"db": {"command": "true", "leader": "I lead"}}, "until": "4s"})", "s.json"));
+  tools::MachineStoryteller teller(scenario, 2);
+  tools::RunLog log;
+  Time now{};
+  for (const char* note : {"I lead", "[the commands of upgrade 1 start]", "\tat A.main(A.java:1)", "too late"}) {
+    now += std::chrono::seconds(1);
+    teller.add({.at = now, .kind = Kind::Note, .body = note});
+    log.add({.at = now, .kind = Kind::Note, .body = note});
+  }
+  CHECK(teller.lines(3, {}) == std::vector<std::string>{"1s: db: I lead", "1s: db becomes the leader",
+                                                        "2s: on db, the commands of upgrade 1 start"});
+  JudgedRun run;
+  run.findings.push_back({.check = "RUNS", .verdict = Verdict::Violated, .record = 0});
+  CHECK_THAT(tools::printed([&](const tools::Console& console) { print_machine_story(teller, run, console); }),
+             Catch::Contains("Before RUNS") && Catch::Contains("2. 1s: db becomes") && !Catch::Contains("upgrade"));
+  std::vector<tools::StoryLine> lines;
+  add_lines_of_machines(log, now, lines);
+  CHECK(lines.at(0).parts.at(0).text == "On process 0, the commands of upgrade 1 start.");
+  CHECK(tools::story_of_real_programs(scenario, {"", "RUNS", "", "it ended"}, [] { return false; }) ==
+        std::vector<std::string>{"1. so RUNS is violated: it ended"});
+}
+
+}  // namespace
+}  // namespace faultline::command

@@ -1,0 +1,54 @@
+#include "tools/explain/text.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <ostream>
+
+#include "tools/report/measured_text.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools::explain {
+
+std::optional<Focus> first_violation(const JudgedRun& run, const RunLog& log) {
+  const Finding* first = nullptr;
+  for (const Finding& f : run.findings)
+    if (f.verdict == Verdict::Violated && (!first || (f.record && (!first->record || f.record < first->record))))
+      first = &f;
+  if (!first || log.events.empty()) return {};
+  return Focus{first->check, log.event_of(first->record), first->kind == PropertyKind::Liveness};
+}
+
+std::vector<std::string> text_lines(const Run& run) {
+  if (!run.focus) return {};
+  // Each topic has its own limit, so that messages or logs never displace a fault. A typical sum fills one screen.
+  std::map<Topic, int> room{{Topic::Fault, 15},     {Topic::Recovery, 15}, {Topic::Change, 15}, {Topic::Stall, 3},
+                            {Topic::Leader, 4},     {Topic::Step, 25},     {Topic::Log, 20},    {Topic::Failure, 1},
+                            {Topic::Operation, 12}, {Topic::Anomaly, 1}};
+  const Timeline timeline = build_timeline(run);
+  const auto anomaly = std::ranges::find(timeline, Topic::Anomaly, &Entry::topic);
+  const std::size_t last = std::max(run.focus->event, anomaly == timeline.end() ? 0 : anomaly->event);
+  std::vector<std::string> lines;
+  for (auto entry = timeline.rbegin(); entry != timeline.rend(); ++entry) {
+    if ((entry->event > last && !run.focus->is_liveness) || room[entry->topic] == 0) continue;
+    --room[entry->topic];
+    lines.push_back(fmt::format("{}: {}{}", time_text(entry->at), entry->text,
+                                entry->topic == Topic::Anomaly ? "; that cannot be" : ""));
+  }
+  std::ranges::reverse(lines);
+  return lines;
+}
+
+std::vector<std::string> numbered(std::vector<std::string> lines) {
+  for (std::size_t i = 0; i < lines.size(); ++i) lines[i] = fmt::format("{}. {}", i + 1, lines[i]);
+  return lines;
+}
+
+void print_timeline(const std::vector<std::string>& lines, const Focus& focus, const Console& console) {
+  if (lines.empty()) return;
+  console.heading(fmt::format("Before {} was violated", focus.check));
+  for (const std::string& line : numbered(lines)) print_wrapped(line, Style::Plain, console);
+  console.out << '\n';
+}
+
+}  // namespace faultline::tools::explain

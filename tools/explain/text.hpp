@@ -1,0 +1,18 @@
+// text.hpp: renders a timeline as lines of text, for the terminal, JUnit and a saved failure's `about`.
+#pragma once
+#include "tools/command_line/console.hpp"
+#include "tools/explain/timeline.hpp"
+
+namespace faultline::tools::explain {
+
+/// The earliest violation of a run, if it has any.
+std::optional<Focus> first_violation(const JudgedRun&, const RunLog&);
+
+/// The last entries before the run's focus, each with its time. Empty without a focus.
+std::vector<std::string> text_lines(const Run&);
+std::vector<std::string> numbered(std::vector<std::string> lines);
+
+/// Prints the lines of text_lines() under a heading, unless there are none.
+void print_timeline(const std::vector<std::string>& lines, const Focus&, const Console&);
+
+}  // namespace faultline::tools::explain

@@ -1,0 +1,78 @@
+#include "tools/machines/machine_entries.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+
+#include "check/checks_of_clients.hpp"
+#include "nodes/last_words.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools::explain {
+namespace {
+
+/// A stall that ends in a crash has opened the window for that crash, so such stalls replace all others.
+void add_remarks(const Run& run, Timeline& timeline) {
+  const auto& events = run.log.events;
+  const std::size_t last = run.focus && !run.focus->is_liveness ? run.focus->event : events.size() - 1;
+  Timeline stalls, stalls_until_crash;
+  for (const auto& [event, remark] : run.log.remarks) {
+    const Entry entry = run.entry(remark.is_stall ? Topic::Stall : Topic::Change, event,
+                                  fmt::format("on {}, {}", run.name(events[event].process), printable(remark.text)));
+    bool has_crashed = false;
+    for (std::size_t i = event; i <= last && events[i].at - entry.at <= remark.lasts && !has_crashed; ++i)
+      has_crashed = events[i].kind == Kind::Crash && events[i].process == entry.process;
+    if (remark.is_stall) (has_crashed ? stalls_until_crash : stalls).push_back(entry);
+    else timeline.push_back(entry);
+  }
+  std::ranges::move(stalls_until_crash.empty() ? stalls : stalls_until_crash, std::back_inserter(timeline));
+}
+
+/// The trace has the same note for a false "sometimes" assertion as for a violated one.
+std::string with_harmless_assertions(std::string note, const std::vector<MarkCount>& marks) {
+  for (const MarkCount& mark : marks) {
+    const auto is_broken_namesake = [&](const MarkCount& m) { return m.name == mark.name && m.first_broken; };
+    if (mark.kind != MarkKind::Sometimes || std::ranges::any_of(marks, is_broken_namesake)) continue;
+    const std::string words = fmt::format("assertion \"{}\" is false", printable(mark.name));
+    if (const std::size_t at = note.find(words); at != std::string::npos)
+      note.insert(at + words.size(), R"( (no violation, because it is a "sometimes"))");
+  }
+  return note;
+}
+
+/// A violation has the event that begins its step, so the lines written in that step count as before the violation.
+void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
+  constexpr std::size_t lines_per_machine = 5, longest_line = 160;  // a few machines then fit on a screen
+  const RunLog& log = run.log;
+  std::map<ProcessId, std::size_t> counts;
+  Timeline lines;
+  for (std::size_t event = log.events.size(); event-- > 0;) {
+    const RunLog::Event& e = log.events[event];
+    if (e.kind != Kind::Note || e.at > log.events[focus].at || counts[e.process] == lines_per_machine) continue;
+    if (!log.types.texts()[e.type].empty() || log.remarks.contains(event)) continue;
+    const std::string line = log.text_of(event);
+    if (line.empty() || nodes::LastWords::follows_exception(line)) continue;
+    ++counts[e.process];
+    const std::string text = with_harmless_assertions(printable(shortened(line, longest_line)), run.result.marks.all());
+    lines.push_back({Topic::Log, std::min(event, focus), e.at, e.process, run.name(e.process) + ": " + text});
+  }
+  timeline.insert(timeline.end(), lines.rbegin(), lines.rend());
+}
+
+}  // namespace
+
+void add_machine_entries(const Run& run, Timeline& timeline) {
+  add_remarks(run, timeline);
+  // Logs say little about a wrong response, and would hide the operations.
+  if (run.focus && run.focus->check != check_of_client_history) add_log_lines(run, run.focus->event, timeline);
+  if (!run.log.operations) return;
+  for (const MachineOperations::Told& operation : run.log.operations->tell())
+    timeline.push_back({.topic = operation.is_impossible ? Topic::Anomaly : Topic::Operation,
+                        .event = run.log.event_of(operation.record),
+                        .at = operation.at,
+                        .process = operation.client,
+                        .text = operation.text,
+                        .since = operation.asked_at});
+}
+
+}  // namespace faultline::tools::explain

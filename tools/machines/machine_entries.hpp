@@ -1,0 +1,10 @@
+// machine_entries.hpp: the part of a timeline that only machines have.
+#pragma once
+#include "tools/explain/timeline.hpp"
+
+namespace faultline::tools::explain {
+
+/// Adds disk losses, upgrades, stalls, the client operations that matter, and the last log lines before the focus.
+void add_machine_entries(const Run&, Timeline&);
+
+}  // namespace faultline::tools::explain
