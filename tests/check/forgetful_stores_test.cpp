@@ -254,7 +254,8 @@ TEST_CASE("the rules of progress count old requests") {
     for (int i = 0; i < 3; ++i) service.ask("old", false);
     if (is_served_again) service.ask("old", true);
     for (int i = 0; i < 10'000; ++i) service.ask("k", true);
-    CHECK(service.lack(Time{}).starts_with(R"(no Get with the key "old" succeeded from 1ms on)") == !is_served_again);
+    CHECK(service.lack(Time{}).ends_with(R"(key "old" succeeded from 1ms on, although clients tried until 3ms)") ==
+          !is_served_again);
   }
 }
 

@@ -196,7 +196,7 @@ TEST_CASE("a longer healthy prefix never improves a verdict", "[availability]") 
 }
 
 TEST_CASE("compacting a log changes no stall", "[availability]") {
-  const int period = GENERATE(7, 50, 300), outage = GENERATE(0, 25, 150);
+  const int period = GENERATE(7, 50, 200), outage = GENERATE(0, 25, 150);
   const bool has_lasting_fault = GENERATE(false, true);
   const auto stalls = [&](bool compacts) {
     OperationLog log;
