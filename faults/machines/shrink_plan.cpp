@@ -22,7 +22,7 @@ bool has_final_phase(const Scenario& s) {
 }
 
 /// A command that checks what clients did may also fail just because they did less. A history cannot.
-bool needs_all_requests(const FailingRun& run) {
+bool needs_all_requests(const ObservedFailure& run) {
   const auto may_check = [](const MachineGroup& group) {
     return has_final_commands(group) || (group.is_client && !group.workload);
   };
@@ -31,36 +31,38 @@ bool needs_all_requests(const FailingRun& run) {
 
 /// An earlier end leaves less time for requests, and turns a permanent outage into one that might still end.
 bool ends_too_early(const ShrinkDriver& driver, const Scenario& candidate) {
-  const FailingRun& best = driver.best_run();
+  const ObservedFailure& best = driver.best_run();
   if (candidate.until >= best.scenario.until) return false;
   return best.failure.code == "stopped-serving" || (has_final_phase(best.scenario) && needs_all_requests(best));
 }
 
 /// A final command may come too early. So may a final read, if the consistency model only requires convergence. Those
 /// models are the ones that judge_workload() checks.
-bool may_fail_by_being_slow(const FailingRun& run) {
+bool may_fail_by_being_slow(const ObservedFailure& run) {
   if (run.failure.check != check_of_client_history)
     return std::ranges::any_of(run.scenario.machines, has_final_commands);
   const auto model = history::file_model(history::rules_of_run(run.scenario).model);
   return model && history::judge_workload({}, *model).has_value();
 }
 
-Duration recovery_time(const FailingRun& run) {
+Duration recovery_time(const ObservedFailure& run) {
   return finale_of(run.scenario) - std::min(finale_of(run.scenario), run.trial.course.calm_before(run.scenario.until));
 }
 
-Duration time_after_requests(const FailingRun& run) {
+Duration time_after_requests(const ObservedFailure& run) {
   const auto& requests = run.trial.course.requests;
   return run.scenario.until - (requests.empty() ? Time{} : requests.back().written.at);
 }
 
-bool fails_during_fault(const FailingRun& run) { return run.trial.course.calm_before(run.failed_at) > run.failed_at; }
+bool fails_during_fault(const ObservedFailure& run) {
+  return run.trial.course.calm_before(run.failed_at) > run.failed_at;
+}
 
-bool has_other_cause(const ShrinkDriver& driver, const FailingRun& candidate) {
+bool has_other_cause(const ShrinkDriver& driver, const ObservedFailure& candidate) {
   for (const Failure& failure : candidate.trial.failures)
     if (std::ranges::count(driver.best_run().trial.failures, failure.check, &Failure::check) == 0) return true;
   if (fails_during_fault(candidate) && !fails_during_fault(driver.best_run())) return true;
-  const FailingRun& original = driver.original();
+  const ObservedFailure& original = driver.original();
   if (candidate.failed_at < finale_of(candidate.scenario) || !may_fail_by_being_slow(original)) return false;
   return recovery_time(candidate) < recovery_time(original) ||
          time_after_requests(candidate) < time_after_requests(original);
@@ -123,7 +125,7 @@ void reduce_workloads(ShrinkDriver& driver) {
 
 }  // namespace
 
-Duration required_recovery_time(const FailingRun& original) {
+Duration required_recovery_time(const ObservedFailure& original) {
   return may_fail_by_being_slow(original) ? recovery_time(original) : Duration{};
 }
 

@@ -13,6 +13,6 @@ void reduce_written_requests(ShrinkDriver&);
 
 /// The time that must remain between the last fault and the final-read phase. It is 0 unless a system that is merely
 /// slow would fail in the same way.
-Duration required_recovery_time(const FailingRun& original);
+Duration required_recovery_time(const ObservedFailure& original);
 
 }  // namespace faultline::shrinking

@@ -26,9 +26,11 @@ bool is_valid_scenario_text(const std::string& text) {
   return std::holds_alternative<Scenario>(read_scenario(text, ""));
 }
 
-std::optional<FailingRun> with_failure_like(const Failure& wanted, const Scenario& scenario, const RealTrial& trial) {
+std::optional<ObservedFailure> with_failure_like(const Failure& wanted, const Scenario& scenario,
+                                                 const RealTrial& trial) {
   for (std::size_t i = 0; i < trial.failures.size(); ++i)
-    if (trial.failures[i].is_like(wanted)) return FailingRun{scenario, trial.failures[i], trial, trial.times.at(i)};
+    if (trial.failures[i].is_like(wanted))
+      return ObservedFailure{scenario, trial.failures[i], trial, trial.times.at(i)};
   return {};
 }
 
@@ -127,7 +129,7 @@ bool ShrinkDriver::attempt(const Change& change, std::uint64_t other_seeds, std:
 }
 
 /// Returns the run if it is an acceptable result of shrinking.
-std::optional<FailingRun> ShrinkDriver::run_candidate(const Scenario& candidate) {
+std::optional<ObservedFailure> ShrinkDriver::run_candidate(const Scenario& candidate) {
   try {
     const auto trial = execute(candidate, false);
     if (!trial || trial->events > original_.trial.events) return {};
@@ -153,7 +155,7 @@ std::optional<RealTrial> ShrinkDriver::execute(const Scenario& scenario, bool ma
   return trial;
 }
 
-void ShrinkDriver::keep(FailingRun run) {
+void ShrinkDriver::keep(ObservedFailure run) {
   best_ = std::move(run);
   rejections_in_a_row_ = 0;
   if (options_.progress) options_.progress(best(), trials_);

@@ -23,7 +23,7 @@ class ShrinkDriver;
 using ShrinkPass = std::function<void(ShrinkDriver&)>;
 using ShrinkPasses = std::vector<ShrinkPass>;
 
-struct FailingRun {
+struct ObservedFailure {
   Scenario scenario;
   Failure failure;
   RealTrial trial{};
@@ -37,7 +37,7 @@ struct ShrinkPlan {
   ShrinkPasses last{};
   /// Optional checks, before and after its run, that a candidate might fail even without the bug.
   bool (*forbids)(const ShrinkDriver&, const Scenario& candidate) = nullptr;
-  bool (*has_other_cause)(const ShrinkDriver&, const FailingRun& candidate) = nullptr;
+  bool (*has_other_cause)(const ShrinkDriver&, const ObservedFailure& candidate) = nullptr;
 };
 
 /// Which candidates are worth a run.
@@ -68,13 +68,13 @@ class ShrinkDriver {
   /// one, which invalidates references into best().
   bool attempt(const Change&, std::uint64_t other_seeds = 0, std::uint64_t most_events = ~std::uint64_t{0});
   /// Returns to an earlier value of best_run().
-  void restore(FailingRun earlier) { best_ = std::move(earlier); }
+  void restore(ObservedFailure earlier) { best_ = std::move(earlier); }
   bool is_over() const;
   /// From now on, only ShrinkOptions::stop prevents an attempt.
   void ignore_limits() { ignores_limits_ = true; }
 
-  const FailingRun& original() const { return original_; }
-  const FailingRun& best_run() const { return best_; }
+  const ObservedFailure& original() const { return original_; }
+  const ObservedFailure& best_run() const { return best_; }
   const Scenario& best() const { return best_.scenario; }
   const RealCourse& course() const { return best_.trial.course; }
   Time failed_at() const { return best_.failed_at; }
@@ -96,15 +96,15 @@ class ShrinkDriver {
   bool is_late() const { return !ignores_limits_ && Clock::now() - began_ > options_.time; }
   void until_unchanged(const std::function<void()>& round);
   std::optional<RealTrial> execute(const Scenario&, bool may_be_late);
-  std::optional<FailingRun> run_candidate(const Scenario&);
-  void keep(FailingRun);
+  std::optional<ObservedFailure> run_candidate(const Scenario&);
+  void keep(ObservedFailure);
 
   const TargetDescription& target_;
   const ShrinkPlan plan_;
   const ShrinkEffort effort_;
   const ShrinkOptions options_;
   const Clock::time_point began_ = Clock::now();
-  FailingRun original_, best_;
+  ObservedFailure original_, best_;
   std::set<std::pair<std::size_t, std::uint64_t>> rejected_;  // the hash of a candidate's JSON, and a seed
   std::uint64_t trials_ = 0, seeds_if_stuck_ = 0, rejections_in_a_row_ = 0, events_of_all_runs_ = 0;
   SecondRun second_run_ = SecondRun::NotTried;

@@ -74,7 +74,7 @@ void shorten_period(ShrinkDriver&, Time from, Time to);
 /// Attempts a change that only improves readability, and so may add few events.
 bool attempt_simpler(ShrinkDriver&, const ShrinkDriver::Change&);
 bool has_random_latency(const Scenario&);
-/// Each change substitutes one lower-layer algorithm.
-std::vector<ShrinkDriver::Change> part_replacements(const Scenario&);
+/// Each change substitutes one lower-layer algorithm, except one whose port has the property `kept_check`.
+std::vector<ShrinkDriver::Change> part_replacements(const Scenario&, std::string_view kept_check = {});
 
 }  // namespace faultline::shrinking

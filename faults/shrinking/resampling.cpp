@@ -19,8 +19,8 @@ namespace {
 constexpr std::uint64_t rejections_before_resampling = 30;
 /// Below this size the other passes can afford thousands of runs themselves.
 constexpr std::uint64_t least_resampled_events = 2'000;
-/// One search takes at most about a quarter of the default minute.
-constexpr std::uint64_t events_per_search = 5'000'000, samples_per_search = 5'000;
+/// One search takes at most about half of the default minute.
+constexpr std::uint64_t events_per_search = 10'000'000, samples_per_search = 5'000;
 /// Each reduction is sometimes omitted, because it may rule out the failure. Such samples cost several times as much.
 constexpr std::uint64_t omit_one_in = 5;
 
@@ -63,7 +63,7 @@ void draw_reduction(Scenario& s, const std::vector<ShrinkDriver::Change>& replac
 }
 
 bool find_much_smaller_run(ShrinkDriver& driver) {
-  auto replacements = part_replacements(driver.best());
+  auto replacements = part_replacements(driver.best(), driver.best_run().failure.check);
   std::erase_if(replacements, [&](const auto& replace) { return !saves_events(driver, replace); });
   const std::uint64_t budget = driver.events_of_all_runs() + events_per_search;
   Draws draws(Key(driver.best().seed, stream("resampling")));

@@ -75,11 +75,12 @@ void simplify_timing_with_other_seeds(ShrinkDriver& driver) {
   driver.attempt([](Scenario& s) { s.network.base.reordering.reset(); }, driver.seeds_if_stuck());
 }
 
-std::vector<ShrinkDriver::Change> part_replacements(const Scenario& scenario) {
+std::vector<ShrinkDriver::Change> part_replacements(const Scenario& scenario, std::string_view kept_check) {
   std::vector<ShrinkDriver::Change> changes;
   const auto stack = deploy(scenario).main();
   for (const auto& [port, layer] : stack->layers()) {
     if (layer.algorithm->name == scenario.protocol.algorithm) continue;
+    if (std::ranges::count(layer.algorithm->port->properties, kept_check, &Property::check) > 0) continue;
     for (const Algorithm* other : catalog().providing(*layer.algorithm->port)) {
       // After a restart, an algorithm without stable storage would violate the same property without any bug.
       if (may_recover(stack->root()) && other->about.model != Model::FailRecovery) continue;
@@ -98,7 +99,7 @@ void replace_random_losses(ShrinkDriver& driver) {
   constexpr std::size_t most_tried = 500;  // each line costs about two runs
   constexpr std::size_t most_kept = 4;     // a loss rate is easier to read than more lines
   if (!driver.runs_in_process()) return;
-  const FailingRun before = driver.best_run();
+  const ObservedFailure before = driver.best_run();
   const Scenario named = with_losses_named(before.scenario);
   if (named.faults.size() > most_tried || !driver.attempt([&](Scenario& s) { s = named; })) return;
   remove_faults(driver);
