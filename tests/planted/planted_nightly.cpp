@@ -3,9 +3,12 @@
 //
 // -c NAME hunts one bug. FAULTLINE_GOLDEN=update writes the scenario of each bug that is found (kept.hpp).
 #include <catch2/catch.hpp>
+#include <fstream>
 #include <iostream>
+#include <sstream>
 #include <thread>
 
+#include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/planted/hard.hpp"
 #include "tests/planted/kept.hpp"
@@ -68,4 +71,14 @@ TEST_CASE("the search finds each hard bug, except those that are known to be bey
 
 TEST_CASE("the default campaign finds each of its hard bugs, except those that are known to be beyond it") {
   hunt_hard_bugs(of_aimed, {{Strategy::Aimed, 10'000}});
+}
+
+// The scenario has no fault, and loses its failure with almost any change (faults/shrinking/resampling.cpp).
+TEST_CASE("a failure that only random delays cause shrinks to a twentieth of its events") {
+  const WithBug planted(*find("OldestCertificatePbft"));
+  std::ostringstream text;
+  text << std::ifstream("tests/planted/chance_failure.json").rdbuf();
+  const Scenario found = std::get<Scenario>(read_scenario(text.str(), ""));
+  const Shrunk shrunk = shrink(found, try_scenario(found).failures.at(0), at_most_trials(20'000));
+  CHECK(shrunk.events_after * 20 <= shrunk.events_before);
 }
