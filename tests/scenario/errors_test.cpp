@@ -10,7 +10,7 @@ namespace {
 
 const std::string scenario_keys =
     " (keys: $schema, version, name, about, seed, until, clients, twins, machines, processes, network, protocol, "
-    "clocks, storage, workload, faults, expect, schedule, host and extends)";
+    "clocks, storage, workload, faults, expect, unconfirmed, schedule, host and extends)";
 const std::string time_units = " (units: h, min, s, ms, us and ns)";
 
 }  // namespace

@@ -175,8 +175,8 @@ TEST_CASE("clients that think wait to the end for processes that stay down") {
 TEST_CASE("a default that dominates the latency is named, unless the scenario sets it") {
   const Folder folder;
   const std::string run = "run " + scenario(folder, slow_disk) + " --brief --set 'faults=[]' --set storage.flush=1ms";
-  CHECK_THAT(call(run).out,
-             Contains("the default LogStateMachine.snapshot_every = 10 dominates the latency") && Contains("With 0, "));
+  CHECK_THAT(call(run).out, Contains("the default LogStateMachine.snapshot_every = 10 dominates the latency") &&
+                                Contains("With 100, "));
   const std::string set = R"( --set 'protocol={"algorithm": "LogStateMachine",
     "parameters": {"LogStateMachine.snapshot_every": 10}}')";
   CHECK_THAT(call(run + set).out, Contains("Clients") && !Contains("snapshot_every"));
