@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "check/history/collections/collections.hpp"
+#include <set>
 #include "check/history/isolation/isolation_levels.hpp"
 #include "check/history/verdict_text.hpp"
 #include "sim/scenario/json_text.hpp"
@@ -28,14 +28,14 @@ std::string as_one_line(const std::string& text) {
 }
 
 /// The story of an anomaly in one line. Its conclusion comes first, because the end of a long story is left out.
-std::string story_as_sentences(const std::string& story) {
+std::string story_as_sentences(const Anomaly& anomaly) {
   constexpr std::size_t enough = 1000, longest_line = 400;
   std::vector<std::string> lines;
-  std::istringstream stream(story);
+  std::istringstream stream(anomaly.story);
   for (std::string line; std::getline(stream, line);)
     if (!as_one_line(line).empty()) lines.push_back(json_text::shorten(as_one_line(line), longest_line));
-  if (lines.size() > 1 && lines.back().starts_with("So ")) {
-    lines.back().erase(0, 3);
+  if (!anomaly.conclusion.empty()) {
+    lines.back() = anomaly.conclusion;
     std::rotate(lines.begin(), lines.end() - 1, lines.end());
   }
   std::string text;
@@ -50,16 +50,6 @@ std::string story_as_sentences(const std::string& story) {
 bool writes_value(const Operation& o, const Value& value, const Model& model) {
   const auto* pair = model.find(o.function)->takes == Takes::Pair ? o.argument.as<Value::List>() : nullptr;
   return is_write(o, model) && (pair ? pair->back() : o.argument) == value;
-}
-
-/// The judges of collections say "X is lost: ...".
-std::string kind_in_finding(const std::string& finding) {
-  constexpr std::pair<std::string_view, std::string_view> kinds[] = {
-      {" is lost: ", "lost"},      {" is invented: ", "invented"},     {" is duplicated: ", "duplicated"},
-      {" is back: ", "came-back"}, {" is passed over: ", "reordered"}, {" is no list of elements", "no-set"}};
-  for (const auto& [words, kind] : kinds)
-    if (finding.find(words) != finding.npos) return std::string(kind);
-  return "";
 }
 
 /// Says how the value that a register has returned came about. A lost write and a stale read are one kind, because only
@@ -96,13 +86,10 @@ std::vector<std::size_t> last_write_before(const History& history, const Model& 
 
 /// The operations that the finding of a collection names, such as the add of a lost element. It leaves out the blocked
 /// one, and those that began after it.
-std::vector<std::size_t> named_in_finding(const History& history, const std::string& finding, std::size_t blocked) {
+std::vector<std::size_t> named_in_finding(const History& history, const FindingFacts& facts, std::size_t blocked) {
   std::vector<std::size_t> named;
-  for (std::size_t i = 0; i < history.operations.size(); ++i) {
-    const Operation& o = history.operations[i];
-    if (i == blocked || history.operations[blocked].precedes(o)) continue;
-    if (finding.find(call_text(o)) != finding.npos) named.push_back(i);
-  }
+  for (const std::size_t i : std::set(facts.operations.begin(), facts.operations.end()))
+    if (i != blocked && !history.operations[blocked].precedes(history.operations[i])) named.push_back(i);
   return named;
 }
 
@@ -158,11 +145,12 @@ HistoryVerdict verdict_on_object(const History& history, const Model& model, con
   // The finding may be about a later operation than the first one that fits nowhere. The sentence then leaves
   // that operation out, so that it blames only one.
   const std::string finding = first_line_of(obstacle.finding);
-  const bool is_about_it = finding.find(call_text(history.operations[obstacle.blocked])) != finding.npos;
+  const FindingFacts& facts = obstacle.facts;
+  const bool is_about_it = std::ranges::count(facts.operations, obstacle.blocked) > 0;
   result.sentence = is_about_it ? finding : obstacle_in_words(history, obstacle, result.explanation);
-  if (!is_about_it && !finding.empty()) result.sentence += "; " + finding.substr(0, finding.find(", and the later "));
-  result.kind = kind_in_finding(obstacle.finding);
-  if (!finding.empty()) result.contradicted = named_in_finding(history, finding, obstacle.blocked);
+  if (!is_about_it && !finding.empty()) result.sentence += "; " + (facts.premise.empty() ? finding : facts.premise);
+  result.kind = facts.kind;
+  result.contradicted = named_in_finding(history, facts, obstacle.blocked);
   if (!result.kind.empty()) return result;
   result.kind = "not-linearizable";
   if (obstacle.states == 1 && obstacle.possible.size() == 1)
@@ -204,8 +192,10 @@ HistoryVerdict verdict_on_transactions(const History& history, const Isolated& i
   // The order of a process is a part of real time, and it is chance whether a cycle needs more than one process.
   if (rules_of(level).order == Order::RealTime && result.kind.ends_with("-process"))
     result.kind = result.kind.substr(0, result.kind.rfind('-')) + "-realtime";
-  result.sentence = "not " + std::string(isolation_names[static_cast<std::size_t>(level)]) + ", because of " +
-                    worst.name + ": " + story_as_sentences(worst.story);
+  const std::string head =
+      "not " + std::string(isolation_names[static_cast<std::size_t>(level)]) + ", because of " + worst.name + ": ";
+  result.sentence = head + story_as_sentences(worst);
+  if (!worst.conclusion.empty()) result.summary = head + worst.conclusion;
   for (const std::size_t t : worst.transactions) {
     const Operation& o = history.operations[t];
     const std::uint64_t last = o.outcome == Outcome::Unknown ? o.invoked.order : o.returned.order;

@@ -20,6 +20,7 @@ struct HistoryVerdict {
   std::size_t impossible = 0;
   std::vector<std::size_t> contradicted{};
   std::uint64_t certain_at = 0;  ///< the order of the last event of these operations that it needs
+  std::string summary{};         ///< of a dependency cycle: the sentence without the steps; else empty
 };
 
 /// `model` is one of file_model(). `level` counts only for transactions.

@@ -151,8 +151,9 @@ class Group {
     if (operations_.size() <= operations_to_explain) search(steps_to_explain, allowance);  // which knows the states
     drop_search(allowance);
     if (order_) throw std::logic_error("the search finds an order although " + judgement.obstacle->finding);
-    if (failure_) failure_->obstacle.finding = std::move(judgement.obstacle->finding);
-    else failure_ = Failure{std::move(*judgement.obstacle), {}};
+    if (!failure_) failure_ = Failure{*judgement.obstacle, {}};
+    failure_->obstacle.finding = std::move(judgement.obstacle->finding);
+    failure_->obstacle.facts = std::move(judgement.obstacle->facts);
   }
 
   void drop_search(Allowance& allowance) {

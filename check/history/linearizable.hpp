@@ -33,6 +33,13 @@ struct Possible {
   bool operator==(const Possible&) const = default;
 };
 
+/// What the finding of a set, queue or counter says, for programs.
+struct FindingFacts {
+  std::string kind{};  ///< such as "lost" or "duplicated"; empty if no more is known than that there is no order
+  std::vector<std::size_t> operations{};  ///< those that it names, of History::operations
+  std::string premise{};                  ///< the finding without the operation that it blames, if that can stand alone
+};
+
 /// Why there is no order. Without the return of `last` there is one; with it, `blocked` fits nowhere: mostly `last`
 /// itself, but an answer that comes late can also deny what an earlier one took for granted.
 struct Obstacle {
@@ -42,6 +49,7 @@ struct Obstacle {
   std::uint64_t states = 0;        ///< how many there are
   bool shortest = true;            ///< false: an earlier return may leave no order already
   std::string finding{};           ///< of a set, queue or counter: a sentence that names what was lost or invented
+  FindingFacts facts{};            ///< of `finding`
 };
 
 /// One place of an order. An operation takes effect after `point`, an event's order, and before the next event.

@@ -23,6 +23,8 @@ struct ReadingOptions {
   std::optional<EventOrder> order{};
   std::optional<std::string> initial{};  ///< in EDN; History::initial gets it, spelt as the values of the history are
   std::optional<std::string> key_field{}, time_field{};  ///< names of members of the events, or no_field
+  std::optional<std::string> process_field{}, type_field{}, f_field{}, value_field{}, index_field{};  ///< likewise
+  std::optional<std::string> result_field{};  ///< replaces the value in completions
 };
 
 /// What a user must know beside the verdict.

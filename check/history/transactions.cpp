@@ -183,7 +183,7 @@ class LevelJudge {
           auto cycle = find_cycle(d.graph, rules.kinds() & ~without, rules.is_snapshot());
           if (!cycle) continue;
           std::ranges::rotate(*cycle, std::ranges::min_element(*cycle, {}, &DependencyGraph::Edge::from));
-          Anomaly anomaly{cycle_name(*cycle), weaker, story_of(history_, *cycle), {}};
+          Anomaly anomaly{cycle_name(*cycle), weaker, story_of(history_, *cycle), {}, conclusion_of(*cycle)};
           for (const auto& edge : *cycle) anomaly.transactions.push_back(edge.from);
           return anomaly;
         }

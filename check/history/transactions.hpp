@@ -60,6 +60,7 @@ struct Anomaly {
   Isolation forbidden_from{};             ///< the weakest level that forbids it
   std::string story;                      ///< who did what: some lines, each with a newline
   std::vector<std::size_t> transactions;  ///< of History::operations
+  std::string conclusion{};               ///< what the last line of the story concludes; may be empty
 };
 
 /// Versions of one key that no other version can come between, because each writer had read the version before.

@@ -2,6 +2,7 @@
 // chooses the model.
 #include <sstream>
 
+#include "check/history/read/field_mapping.hpp"
 #include "check/history/read_history.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/text_file.hpp"
@@ -24,9 +25,10 @@ std::string meaning_of_history(const History& all) {
   return text;
 }
 
-Meaning read_for_model(std::string_view bytes, const history::Model& model) {
+Meaning read_for_model(std::string_view bytes, const history::Model& model,
+                       const history::ReadingOptions& options = {}) {
   std::istringstream file{std::string(bytes)};
-  const auto read = history::read_history(file, input_name, model);
+  const auto read = history::read_history(file, input_name, model, options);
   if (const auto* reading = std::get_if<history::Reading>(&read)) {
     for (const Operation& o : reading->history.operations)
       expect(o.invoked.order < o.returned.order, "an operation returns before it begins");
@@ -45,6 +47,12 @@ Meaning read_history_file(std::string_view bytes) {
   static const auto models = history::models();
   const history::Model& model = *models[take_choice(bytes, models.size())];
   read_for_model(bytes, *models[hash_of(bytes) % models.size()]);
+  history::ReadingOptions mapped;  // any role may get the field of any other
+  const auto roles = history::field_role_names();
+  const std::uint64_t choice = hash_of(bytes);
+  history::add_field_mapping(mapped, bytes.substr(0, bytes.find('\n')));
+  history::add_field_mapping(mapped, roles[choice % roles.size()] + "=" + roles[choice / roles.size() % roles.size()]);
+  read_for_model(bytes, model, mapped);
   return read_for_model(bytes, model);
 }
 

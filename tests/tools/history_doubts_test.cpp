@@ -1,6 +1,7 @@
 // `history check` gives no verdict that depends on a guess about the meaning of a file.
 #include <catch2/catch.hpp>
 
+#include <regex>
 #include "tests/tools/command.hpp"
 
 using namespace faultline::command;
@@ -19,6 +20,12 @@ std::string write_with(int process, int value, const std::string& at_call, const
 std::string read_with(int process, int value, const std::string& at_call, const std::string& at_answer = "") {
   return event_with(process, "invoke", ":f :read", at_call) +
          event_with(process, "ok", ":f :read :value " + std::to_string(value), at_answer);
+}
+
+/// The same events as JSON, which has no schema for further fields.
+std::string as_json_events(const std::string& edn) {
+  const std::string fields = std::regex_replace(edn, std::regex(R"(:([\w-]+) (:?\w+))"), R"("$1": $2,)");
+  return std::regex_replace(fields, std::regex(R"(:(\w+))"), R"("$1")");
 }
 
 Ran check_text(const std::string& text, const std::string& options = "", const std::string& model = "register") {
@@ -41,22 +48,24 @@ TEST_CASE("history check gives no verdict that another key would change") {
            read_with(1, read, ":" + name + " :x");
   };
   for (const std::string name : {"k", "objectId", "planet", "user_id", "url"}) {
-    check_open(three(name, 1), "say --key-field " + name + " or --key-field none");
-    check_open(three(name, 2), "whether the member " + name + " is the key");
+    check_open(as_json_events(three(name, 1)), "say --field key=" + name + " or --field key=none");
+    check_open(as_json_events(three(name, 2)), "whether the member " + name + " is the key");
   }
+  for (const std::string name : {"k", "objectId", "user_id"})
+    for (const int read : {1, 2}) check_open(three(name, read), "--field key=" + name);
   CHECK(check_text(three("k", 1), "--key-field k").code == 0);
   CHECK(check_text(three("k", 2), "--key-field k").code == 1);
   CHECK(check_text(three("k", 1), "--key-field none").code == 1);
   CHECK(check_text(three("k", 3)).code == 1);
   CHECK_THAT(check_text(three("k", 1), "--key-field q").err, Contains(":1:1: found an event without the member q"));
-  check_open(write_with(0, 1, ":reg 1") + read_with(1, 1, ":reg 2"), "--key-field reg");
-  check_open(write_with(0, 1, "") + read_with(1, 1, ":k 0"), "--key-field k");
+  check_open(write_with(0, 1, ":reg 1") + read_with(1, 1, ":reg 2"), "--field key=reg");
+  check_open(write_with(0, 1, "") + read_with(1, 1, ":k 0"), "--field key=k");
 
   for (const std::string name : {"node", "debug", "client-id", "retryCount", "latency_ms"}) {
-    CHECK(check_text(three(name, 1)).code == 1);
-    CHECK(check_text(three(name, 2)).code == 0);
+    CHECK(check_text(as_json_events(three(name, 1))).code == 1);
+    CHECK(check_text(as_json_events(three(name, 2))).code == 0);
   }
-  CHECK(check_text(write_with(0, 1, ":id 1") + read_with(1, 1, ":id 2")).code == 0);
+  CHECK(check_text(as_json_events(write_with(0, 1, ":id 1") + read_with(1, 1, ":id 2"))).code == 0);
 }
 
 TEST_CASE("history check gives no verdict that another time would change") {
@@ -64,7 +73,7 @@ TEST_CASE("history check gives no verdict that another time would change") {
     const auto at = [&](int time) { return ":t " + start + std::to_string(time) + (start.size() > 2 ? "Z\"" : ""); };
     const std::string before = write_with(0, 1, at(1), at(2)) + read_with(2, 1, at(5), at(6));
     const std::string stale = before + write_with(1, 2, at(3), at(4));
-    check_open(stale, "say --time-field t or --time-field none");
+    check_open(stale, "say --field time=t or --field time=none");
     CHECK(check_text(stale, "--time-field t").code == 1);
     CHECK(check_text(stale, "--time-field none").code == 0);
     CHECK(check_text(stale, "--order lines").code == 0);
@@ -89,26 +98,27 @@ TEST_CASE("history check tries a key and a time together, and a time of any form
   for (const auto& [start, end] : {Pair{":epoch ", ""}, {":at \"12:00:", ",5\""}, {":at {:seconds ", "}"}})
     check_open(write_with(0, 1, start + "9" + end) + read_with(1, 1, start + "50" + end) +
                    write_with(2, 2, start + "20" + end),
-               "is the time; say --time-field");
+               "is the time; say --field time=");
 }
 
 TEST_CASE("a member that only repeats the function or the client does not spoil an ok") {
-  CHECK(check_text(write_with(0, 1, ":verb :put") + write_with(1, 2, ":verb :put") + read_with(1, 2, ":verb :get"))
+  CHECK(check_text(as_json_events(write_with(0, 1, ":verb :put") + write_with(1, 2, ":verb :put") +
+                                  read_with(1, 2, ":verb :get")))
             .code == 0);
   const std::string start = write_with(0, 1, ":own :a") + write_with(1, 2, ":own :b");
-  CHECK(check_text(start + read_with(0, 2, ":own :a")).code == 0);
-  check_open(start + read_with(0, 1, ":own :a"), "whether the member own is the key");
+  CHECK(check_text(as_json_events(start + read_with(0, 2, ":own :a"))).code == 0);
+  check_open(as_json_events(start + read_with(0, 1, ":own :a")), "whether the member own is the key");
 }
 
 TEST_CASE("a member is no key if several reads return what was written under its other values") {
   std::string text;
   for (int value = 1; value <= 3; ++value) {
     if (value == 3) check_open(text, "whether the member endpoint is the key");
-    text += write_with(0, value, ":endpoint " + std::to_string(value % 2)) +
-            read_with(0, value, ":endpoint " + std::to_string(1 - value % 2));
+    text += as_json_events(write_with(0, value, ":endpoint " + std::to_string(value % 2)) +
+                           read_with(0, value, ":endpoint " + std::to_string(1 - value % 2)));
   }
   CHECK(check_text(text).code == 0);
-  CHECK(check_text(text + read_with(0, 2, ":endpoint 0")).code == 1);
+  CHECK(check_text(text + as_json_events(read_with(0, 2, ":endpoint 0"))).code == 1);
 }
 
 TEST_CASE("a store that mixes up its keys is not ok, if the member has the name of a key") {
@@ -160,7 +170,7 @@ TEST_CASE("history check finds a time in a map and in answers, and gives advice 
   CHECK(check_text(inner, "--time-field meta.ts").code == 1);
   const std::string ends =
       write_with(0, 1, "", ":end 1") + read_with(2, 1, "", ":end 5") + write_with(1, 2, "", ":end 3");
-  check_open(ends, "end is the time; say --time-field none if it is not");
+  check_open(ends, "end is the time; say --field time=none if it is not");
   CHECK(check_text(ends, "--time-field none").code == 0);
   CHECK_THAT(check_text(write_with(0, 1, R"(:ts "12:00:02")") + write_with(1, 1, R"(:ts "12:00:01")")).err,
              Contains("before; sort the lines"));
@@ -224,4 +234,55 @@ TEST_CASE("a balance in quotes is the number that it spells") {
   for (const std::string balance : {"45.0", "\"45.0\"", "\"45.00\"", "\"4.5e1\""}) CHECK(code(balance) == 0);
   for (const std::string balance : {"46.0", "\"46.0\"", "nil", "\"error 500\""}) CHECK(code(balance) == 1);
   CHECK(code("\"$45\"") == 3);
+}
+
+TEST_CASE("the name of an extra field does not change the verdict on a Jepsen history") {
+  for (const std::string field : {":node", ":endpoint", ":planet"}) {
+    const std::string start = write_with(0, 1, field + " :b") + write_with(0, 2, field + " :a");
+    CHECK(check_text(start + read_with(1, 1, field + " :b")).code == 1);
+    CHECK(check_text(start + read_with(1, 2, field + " :b")).code == 0);
+  }
+  const std::string indexed = write_with(0, 1, ":index 0 :user :b", ":index 1") +
+                              write_with(0, 2, ":index 2 :user :a", ":index 3") +
+                              read_with(1, 1, ":index 4 :user :b", ":index 5");
+  const Ran by_schema = check_text(indexed);
+  CHECK(by_schema.code == 1);
+  CHECK_THAT(by_schema.out, Contains("not used: user; --field"));
+  CHECK(check_text(indexed, "--field key=user").code == 0);
+}
+
+TEST_CASE("--field maps each role, and a wrong mapping is an error") {
+  const std::string text = R"({"who": "b", "phase": "invoke", "call": "read", "req": {"path": "x"}, "at": 5}
+    {"who": "b", "phase": "ok", "out": 1, "at": 6}
+    {"who": "a", "phase": "invoke", "call": "write", "req": {"path": "x", "body": 1}, "at": 1}
+    {"who": "a", "phase": "ok", "at": 2}
+    {"who": "a", "phase": "invoke", "call": "write", "req": {"path": "y", "body": 2}, "at": 3}
+    {"who": "a", "phase": "ok", "at": 4})";
+  const std::string all =
+      "--field process=who --field type=phase --field f=call --field value=req.body "
+      "--field result=out --field key=req.path --field time=at";
+  const auto with = [&](const std::string& mapping, const std::string& instead) {
+    return check_text(text, std::string(all).replace(all.find(mapping), mapping.size(), instead));
+  };
+  CHECK(check_text(text, all).code == 0);
+  CHECK(with("key=req.path", "key=none").code == 1);
+  CHECK(with("time=at", "time=none").code == 1);
+  CHECK(with("time=at", "index=at").code == 2);  // it does not ascend
+
+  const auto error = [&](const std::string& mapping, const std::string& instead) {
+    const Ran ran = with(mapping, instead);
+    CHECK(ran.code == 2);
+    return ran.err;
+  };
+  for (const std::string field : {"=who", "=phase", "=call", "=req.body", "=out", "=req.path", "=at"})
+    CHECK_THAT(error(field, "=typo"), Contains("the member typo"));
+  CHECK_THAT(error("--field result=out", ""), Contains(":2:5:") && Contains("--field result=NAME"));
+  CHECK_THAT(error("time=at", "time"), Contains("ROLE=NAME"));
+  CHECK_THAT(error("time=at", "time="), Contains("ROLE=NAME"));
+  CHECK_THAT(error("time=at", "time=at,index=at"), Contains("repeat the option"));
+  CHECK_THAT(error("time=at", "tyme=at"), Contains("no role \"tyme\""));
+  CHECK_THAT(error("time=at", "key=at"), Contains("already mapped"));
+  CHECK_THAT(error("time=at", "time=at --time-field at"), Contains("already mapped"));
+  CHECK_THAT(error("f=call", "f=none"), Contains("required"));
+  CHECK_THAT(check_text(R"({"Op": "read", "Call": 1, "Return": 2})", "--field f=Op").err, Contains("cannot be mapped"));
 }

@@ -10,6 +10,7 @@
 #include "check/history/formats.hpp"
 #include "check/history/history_verdict.hpp"
 #include "check/history/models.hpp"
+#include "check/history/read/field_mapping.hpp"
 #include "check/history/transactions.hpp"
 #include "check/history/workloads/workloads.hpp"
 #include "tools/command_line/command.hpp"
@@ -47,6 +48,7 @@ struct HistoryArguments {
   std::optional<Duration> timeout;             ///< of real time, for each file
   std::optional<std::string> total, accounts;  ///< of a bank, in EDN
   std::optional<std::string> key_field, time_field;
+  std::vector<std::string> fields;  ///< ROLE=NAME
   bool allows_negative = false;
   bool json = false;
 };
@@ -283,10 +285,11 @@ class HistoryCheck final : public Command {
         "--order",
         Argument::word("ORDER", [] { return Argument::Words(begin(event_order_names), end(event_order_names)); }),
         arguments_.order, "What orders the events: lines or times. Default: lines, unless a timestamp decreases");
-    options.option("--key-field", Argument::text("NAME"), arguments_.key_field,
-                   "The event field that contains the key, or none. Default: key");
-    options.option("--time-field", Argument::text("NAME"), arguments_.time_field,
-                   "The event field that contains the time, or none. Default: time");
+    options.option(
+        "--field", Argument::text("ROLE=NAME"), arguments_.fields,
+        "Read a role from another event field, such as key=request.path. Roles: " + enumerate(field_role_names()));
+    options.option("--key-field", Argument::text("NAME"), arguments_.key_field, "Same as --field key=NAME");
+    options.option("--time-field", Argument::text("NAME"), arguments_.time_field, "Same as --field time=NAME");
     options.option("--initial", Argument::text("VALUE"), arguments_.initial,
                    "The initial value of the object or of each key, such as 0, nil, [1 2] or '\"text\"'. Default: "
                    "depends on --model");
@@ -323,15 +326,16 @@ class HistoryCheck final : public Command {
 };
 
 int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& console) {
-  const Wish wish{
-      .model = file_model(arguments.model),
-      .reading = {format_named(arguments.format), fail_named(arguments.fail), event_order_named(arguments.order),
-                  arguments.initial, arguments.key_field, arguments.time_field},
-      .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
-      .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
-      .bank = {.total = edn_option<std::int64_t>(arguments.total),
-               .accounts = edn_option<Value::List>(arguments.accounts),
-               .allows_negative = arguments.allows_negative}};
+  Wish wish{.model = file_model(arguments.model),
+            .reading = {format_named(arguments.format), fail_named(arguments.fail), event_order_named(arguments.order),
+                        arguments.initial, arguments.key_field, arguments.time_field},
+            .initial = arguments.initial ? value_from(*arguments.initial) : std::nullopt,
+            .level = isolation_named(arguments.level).value_or(Isolation::StrictSerializable),
+            .bank = {.total = edn_option<std::int64_t>(arguments.total),
+                     .accounts = edn_option<Value::List>(arguments.accounts),
+                     .allows_negative = arguments.allows_negative}};
+  for (const std::string& mapping : arguments.fields)
+    if (const auto wrong = add_field_mapping(wish.reading, mapping)) throw Misuse{"--field " + mapping + ": " + *wrong};
   if (const auto wrong = unfit(arguments, wish)) {
     complain(*wrong, console);
     return bad_input;

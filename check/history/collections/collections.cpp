@@ -7,14 +7,20 @@
 namespace faultline::history {
 
 void CollectionVerdict::blame(const History& history, std::size_t operation, std::string finding) {
+  blame(history, operation, {}, std::move(finding));
+}
+
+void CollectionVerdict::blame(const History& history, std::size_t operation, FindingFacts facts, std::string finding) {
   const auto end = [&](std::size_t i) { return history.operations[i].returned.order; };
   if (obstacle && end(obstacle->last) <= end(operation)) return;
+  facts.operations.push_back(operation);
   obstacle = {.last = operation,
               .blocked = operation,
               .among = {},
               .possible = {},
               .shortest = false,
-              .finding = std::move(finding)};
+              .finding = std::move(finding),
+              .facts = std::move(facts)};
 }
 
 bool CollectionVerdict::must_end(const SearchLimits& limits, std::uint64_t bytes) {

@@ -1,7 +1,12 @@
-// collections.hpp: linearizability of sets, queues and counters, without the general search. That search copies the
-// whole state for each operation, and tries each subset of the operations without answer.
+// collections.hpp: linearizability of sets, queues and counters without the general search, which copies the whole
+// state for each operation and tries each subset of the indeterminate operations.
 //
-// Each judge is exact where it gives a verdict. Where it gives none, the general search has to decide.
+// Each checker uses the structure of its type. A set is checked element by element, and precedences.hpp merges the
+// orders. A queue is checked in one pass over its enqueue-dequeue pairs. A counter is checked against bounds, and then
+// by a subset-sum search with a step limit.
+//
+// A checker reports a violation only where its argument is exact. An order that it proposes is replayed on the
+// sequential model before it counts. In all other cases the general search decides.
 #pragma once
 #include <optional>
 #include <string>
@@ -23,6 +28,8 @@ struct CollectionVerdict {
   bool must_end(const SearchLimits&, std::uint64_t bytes);
   /// The answer to `operation` is wrong. Of several findings, keeps the one whose operation returned first.
   void blame(const History&, std::size_t operation, std::string finding);
+  /// The same with facts, to which it adds `operation`.
+  void blame(const History&, std::size_t operation, FindingFacts, std::string finding);
 };
 
 /// `operations` are all on one object, in the order of their invocations, and none has failed. No verdict for other

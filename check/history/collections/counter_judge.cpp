@@ -58,7 +58,7 @@ void check_bound(const History& history, const std::vector<std::size_t>& operati
     } else if (begins) {
       raised_before[i] = raised;
     } else if (const std::int64_t bound = raised_before.extract(i).mapped() + lowered; number < bound) {
-      return result.blame(history, i,
+      return result.blame(history, i, {sign > 0 ? "lost" : "invented"},
                           std::to_string(bound - number) + (sign > 0 ? " is lost: " : " is invented: ") + call_text(o) +
                               " returned " + to_text(o.result) + ", but the adds make " +
                               (sign > 0 ? "at least " : "at most ") + std::to_string(sign * bound) + ".");
@@ -114,7 +114,7 @@ void check_growth(const History& history, const std::vector<std::size_t>& operat
     const Operation* earlier = least.witness();
     if (is_add(at(i)) || !earlier || number_of(at(i)) >= least.value()) continue;
     const std::int64_t added = least.value() - number_of(*earlier);
-    return result.blame(history, i,
+    return result.blame(history, i, {"lost", {static_cast<std::size_t>(earlier - history.operations.data())}},
                         std::to_string(least.value() - number_of(at(i))) + " is lost: " + call_text(at(i)) +
                             " returned " + to_text(at(i).result) + ", but the earlier " + call_text(*earlier) +
                             " had returned " + to_text(earlier->result) +
@@ -131,7 +131,7 @@ void check_divisor(const History& history, const std::vector<std::size_t>& opera
   if (divisor < 2) return;
   for (const std::size_t i : operations)
     if (const Operation& o = history.operations[i]; !is_add(o) && (number_of(o) - initial) % divisor != 0)
-      return result.blame(history, i,
+      return result.blame(history, i, {"invented"},
                           "The value is invented: " + call_text(o) + " returned " + to_text(o.result) +
                               ", but each add is a multiple of " + std::to_string(divisor) + ".");
 }

@@ -99,11 +99,13 @@ class Pass {
   void blame_surplus(const Value& value, std::vector<std::size_t> dequeues, std::size_t entered) {
     std::ranges::sort(dequeues, {}, [&](std::size_t i) { return at(i).returned.order; });
     const std::size_t surplus = dequeues[entered];
-    result_.blame(history_, surplus,
-                  entered == 0 ? to_text(value) + " is invented: " + call_text(at(surplus)) +
-                                     " returned it, but no enqueue of it took place."
-                               : to_text(value) + " is duplicated: " + call_text(at(dequeues[entered - 1])) + " and " +
-                                     call_text(at(surplus)) + " both returned it, more often than it was enqueued.");
+    if (entered == 0)
+      return result_.blame(history_, surplus, {"invented"},
+                           to_text(value) + " is invented: " + call_text(at(surplus)) +
+                               " returned it, but no enqueue of it took place.");
+    result_.blame(history_, surplus, {"duplicated", {dequeues[entered - 1]}},
+                  to_text(value) + " is duplicated: " + call_text(at(dequeues[entered - 1])) + " and " +
+                      call_text(at(surplus)) + " both returned it, more often than it was enqueued.");
   }
 
   // ---- the order
@@ -179,17 +181,17 @@ class Pass {
     if (!is_exact_) return;
     const std::string dequeue = call_text(at(i)), answer = to_text(at(i).result);
     if (e != none && elements_[e].enqueue != none && !has_begun(elements_[e].enqueue))
-      return result_.blame(history_, i,
+      return result_.blame(history_, i, {"invented", {elements_[e].enqueue}},
                            answer + " is invented: " + dequeue + " returned it before " +
                                call_text(at(elements_[e].enqueue)) + " began.");
     const Element& front = elements_[elements_[queue_.front()].ahead_of];
     const std::string passed =
         dequeue + (e == none ? " found the queue empty" : " returned " + answer + ", which entered later");
     if (front.dequeue != none && is_answered(front.dequeue))
-      return result_.blame(history_, i,
+      return result_.blame(history_, i, {"reordered", {front.dequeue}},
                            to_text(*front.value) + " is passed over: it stays until " + call_text(at(front.dequeue)) +
                                ", but " + passed + ".");
-    result_.blame(history_, i,
+    result_.blame(history_, i, {"lost"},
                   to_text(*front.value) + " is lost: no dequeue returned it, but " + passed + "." +
                       (has_unanswered_ ? " Too few dequeues without answer had begun to explain that." : ""));
   }

@@ -43,7 +43,7 @@ class Elements {
     if (result_.obstacle) return std::move(result_);
     Precedences::Result solved = precedences_.solve();
     if (const auto conflict = solved.conflict) {
-      result_.blame(history_, conflict->second,
+      result_.blame(history_, conflict->second, {.operations = {conflict->first}},
                     "The reads put " + call_text(history_.operations[conflict->first]) + " before " +
                         call_text(history_.operations[conflict->second]) + ", which had returned before it began.");
       return std::move(result_);
@@ -60,7 +60,9 @@ class Elements {
 
  private:
   const Operation& at(Node n) const { return history_.operations[operations_[n]]; }
-  void blame(Node n, std::string finding) { result_.blame(history_, operations_[n], std::move(finding)); }
+  void blame(Node n, FindingFacts facts, std::string finding) {
+    result_.blame(history_, operations_[n], std::move(facts), std::move(finding));
+  }
   static bool has(const Element& e, Node read) { return std::ranges::binary_search(e.reads, read); }
   bool is_contains(Node n, bool answer) const { return at(n).function == "contains" && at(n).result == Value(answer); }
 
@@ -82,13 +84,13 @@ class Elements {
   }
   void collect_read(Node n) {
     const auto* values = at(n).result.as<Value::List>();
-    if (!values) return blame(n, "The answer of " + call_text(at(n)) + " is no list of elements.");
+    if (!values) return blame(n, {"no-set"}, "The answer of " + call_text(at(n)) + " is no list of elements.");
     reads_.push_back(n);
     latest_return_.push_back(std::max(at(n).returned.order, latest_return_.empty() ? 0 : latest_return_.back()));
     for (const Value& value : *values) {
       std::vector<Node>& reads = elements_[value].reads;
       if (reads.empty() || reads.back() != n) reads.push_back(n);
-      else blame(n, to_text(value) + " is duplicated: " + call_text(at(n)) + " has it twice.");
+      else blame(n, {"duplicated"}, to_text(value) + " is duplicated: " + call_text(at(n)) + " has it twice.");
     }
     result_.steps += values->size();
   }
@@ -113,8 +115,9 @@ class Elements {
   void find_invention(const Value& value, const Element& e) {
     const auto witness = first_witness(e, false), add = first_add(e);
     if (e.is_initial || !witness || (add && !at(*witness).precedes(at(*add)))) return;
-    blame(*witness, to_text(value) + " is invented: " + call_text(at(*witness)) + " has it, but " +
-                        (add ? "its first add began later." : "no add of it took place."));
+    blame(*witness, {"invented"},
+          to_text(value) + " is invented: " + call_text(at(*witness)) + " has it, but " +
+              (add ? "its first add began later." : "no add of it took place."));
   }
   void find_loss(const Value& value, const Element& e) {
     const auto witness = first_witness(e, true);
@@ -129,8 +132,9 @@ class Elements {
     const std::string before =
         e.is_initial ? "the set had it at first"
                      : call_text(at(*witness)) + (at(*witness).function == "add" ? " added it" : " had it");
-    blame(*missing,
-          to_text(value) + " is lost: " + before + ", and the later " + call_text(at(*missing)) + " lacks it.");
+    FindingFacts facts{.kind = "lost", .premise = to_text(value) + " is lost: " + before};
+    if (!e.is_initial) facts.operations = {operations_[*witness]};
+    blame(*missing, facts, facts.premise + ", and the later " + call_text(at(*missing)) + " lacks it.");
   }
   void name_other_losses() {
     constexpr std::size_t most = 10;
@@ -184,6 +188,7 @@ class Elements {
       return !entry.second.is_removed && has(entry.second, without) && !has(entry.second, with);
     });
     blame(at(with).returned.order < at(without).returned.order ? without : with,
+          {"lost", {operations_[with], operations_[without]}},
           to_text(value) + " or " + to_text(other->first) + " is lost: " + call_text(at(with)) +
               " has only the first, and " + call_text(at(without)) + " only the second.");
   }
@@ -237,9 +242,10 @@ class Elements {
     const std::size_t blocked = search.obstacle().blocked;
     const std::string observer = call_text(at(nodes[blocked]));
     if (alone.operations[blocked].result == Value(false))
-      blame(nodes[blocked], to_text(value) + " is lost: " + observer + " lacks it, and no remove explains that.");
+      blame(nodes[blocked], {"lost"},
+            to_text(value) + " is lost: " + observer + " lacks it, and no remove explains that.");
     else if (alone.operations[blocked].result == Value(true))
-      blame(nodes[blocked],
+      blame(nodes[blocked], {"came-back"},
             to_text(value) + " is back: " + observer + " has it after its remove, and no add explains that.");
     return false;
   }

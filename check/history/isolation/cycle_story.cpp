@@ -57,12 +57,17 @@ std::string reason(const History& history, const DependencyGraph::Edge& e, const
   return "";
 }
 
+constexpr std::size_t longest_shown_cycle = 10;
+
 }  // namespace
 
+std::string conclusion_of(const Cycle& cycle) {
+  return cycle.size() > longest_shown_cycle ? "" : "T1 would come before itself";
+}
+
 std::string story_of(const History& history, const Cycle& cycle) {
-  constexpr std::size_t most = 10;
   const auto name = [&](std::size_t i) { return "T" + std::to_string(i % cycle.size() + 1); };
-  const std::size_t shown = std::min(cycle.size(), most);
+  const std::size_t shown = std::min(cycle.size(), longest_shown_cycle);
   std::string text;
   for (std::size_t i = 0; i < shown; ++i)
     text += name(i) + " = " + transaction_text(history.operations[cycle[i].from]) + "\n";
@@ -70,7 +75,7 @@ std::string story_of(const History& history, const Cycle& cycle) {
     text += name(i) + " comes before " + name(i + 1) + ", because " + reason(history, cycle[i], name(i), name(i + 1)) +
             ".\n";
   if (shown < cycle.size()) return text + "... and so on, " + std::to_string(cycle.size()) + " in all, back to T1.\n";
-  return text + "So T1 would come before itself.\n";
+  return text + "So " + conclusion_of(cycle) + ".\n";
 }
 
 std::string cycle_name(const Cycle& cycle) {

@@ -1,5 +1,12 @@
-// isolation_levels.hpp: what an isolation level forbids. A level is a kind of cycles, and an order of transactions
-// whose edges count as dependencies. The names are those of Elle.
+// isolation_levels.hpp: what each isolation level forbids, in the terms of Adya and Elle.
+//
+// A level is a class of forbidden dependency cycles, plus an order (none, session or real time) whose edges count as
+// dependencies. One cycle search therefore serves all levels.
+//
+// transactions.hpp first infers the dependencies that the reads prove, and looks for a forbidden cycle. Finding none
+// is no proof while the order of some writes is open, so version_search.hpp then searches these orders, with
+// topological_order.hpp as its incremental cycle detector. That problem is NP-complete: at the step limit the verdict
+// is inconclusive. cycle_story.hpp names and explains a cycle.
 #pragma once
 #include "check/history/transactions.hpp"
 

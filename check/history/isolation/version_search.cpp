@@ -312,6 +312,7 @@ Anomaly anomaly_of(const History& history, const Dependencies& d, Isolation leve
     anomaly.story += "If " + to_text(*order.older->last_value) + " was written to " + to_text(*key) + " before " +
                      to_text(*order.newer->first_value);
     anomaly.transactions.push_back(order.newer->first_writer);
+    anomaly.conclusion = cycle ? conclusion_of(*cycle) : "";
     if (!cycle) {
       anomaly.story += ", each order of the other writes leads to a cycle.\n";
       continue;

@@ -77,22 +77,22 @@ std::vector<UnusedMember> unused_members_of(const edn::Form& map, const EventMem
     if (form.kind == edn::Kind::Nil || used.has(form)) continue;
     members.push_back({map.items[i].text, &form});
     for (std::size_t j = 0; form.kind == edn::Kind::Map && j + 1 < form.items.size(); j += 2)
-      if (form.items[j + 1].kind != edn::Kind::Nil)
+      if (form.items[j + 1].kind != edn::Kind::Nil && !used.has(form.items[j + 1]))
         members.push_back({map.items[i].text + "." + form.items[j].text, &form.items[j + 1], true});
   }
   return members;
 }
 
-/// For a member that --time-field cannot read.
+/// For a member that --field time=NAME cannot read.
 std::string question_of_odd_time(const std::string& name) {
   return "whether the member " + json_text::shorten(name, 40) +
-         " is the time; say --time-field none if it is not, or else give each invocation and answer a whole number "
+         " is the time; say --field time=none if it is not, or else give each invocation and answer a whole number "
          "in the member time";
 }
 
 /// `role` is "key" or "time".
 std::string question_of_member(const std::string& name, const std::string& role) {
-  const std::string member = json_text::shorten(name, 40), option = "--" + role + "-field ";
+  const std::string member = json_text::shorten(name, 40), option = "--field " + role + "=";
   return "whether the member " + member + " is the " + role + "; say " + option + member + " or " + option + "none";
 }
 
@@ -212,22 +212,23 @@ bool can_count_further(const History& history, std::int64_t read) {
 
 void UnusedMembers::Column::add(const edn::Form& form, const StoredEvent& event, bool is_of_new_client) {
   last_event = event.number;
-  if (may_be_start && !is_in_all) {  // only answers have it; `starts` has the time before, or an empty text
+  if (endpoint == Endpoint::End) {  // until now, the operation has the previous end of its client, or an empty string
     std::string time;
     append_sortable(time, form);
-    may_be_start = event.role != EventRole::Invocation && starts.back() <= time;
+    if (event.role == EventRole::Invocation || time < endpoints.back()) endpoint = Endpoint::None;
     ++answers;
-    starts.back() = std::move(time);
+    endpoints.back() = std::move(time);
     return;
   }
   if (event.role == EventRole::Invocation) {
     has_single_values = has_single_values && form.items.empty();
     may_be_key = may_be_key && form.kind != edn::Kind::Boolean && form.kind != edn::Kind::Map;
-    if (may_be_start) {
+    if (endpoint == Endpoint::Start) {
       std::string start;
       append_sortable(start, form);
-      may_be_start = !start.empty() && (is_of_new_client || starts.empty() || starts.back() < start);
-      starts.push_back(std::move(start));
+      const bool ascends = is_of_new_client || endpoints.empty() || endpoints.back() < start;
+      if (start.empty() || !ascends) endpoint = Endpoint::None;
+      endpoints.push_back(std::move(start));
     }
     if (may_be_key) {
       hashes.resize(event.number + 1, hash_of_no_member);
@@ -257,11 +258,14 @@ void UnusedMembers::add(const edn::Form& map, const EventMembers& used, const St
     if (is_first) {
       const bool is_open = !is_inner && hint_of_name(name) != NameHint::Circumstance;
       const bool may_be_time = hint_of_name(name) == NameHint::None && event.at == Moment::untimed;
-      columns_[name] = {.may_be_key = is_open && !used.key, .may_be_time = may_be_time, .may_be_start = may_be_time};
+      columns_[name] = {.may_be_key = is_open && !used.key,
+                        .may_be_time = may_be_time,
+                        .endpoint = may_be_time ? Endpoint::Start : Endpoint::None};
       columns_[name].is_named_as_key = !is_inner && hint_of_name(name) == NameHint::Key;
     } else if (!invokes && may_be_end(name, event)) {
       columns_.try_emplace(
-          name, Column{.may_be_start = true, .is_in_all = false, .starts = std::vector<std::string>(invocations_)});
+          name,
+          Column{.endpoint = Endpoint::End, .is_in_all = false, .endpoints = std::vector<std::string>(invocations_)});
     } else if (invokes && !is_inner && !used.key && columns_.size() < most_late_columns && !columns_.contains(name) &&
                hint_of_name(name) == NameHint::Key) {
       columns_[name] = {.may_be_key = true, .is_in_all = false, .is_named_as_key = true};
@@ -271,14 +275,14 @@ void UnusedMembers::add(const edn::Form& map, const EventMembers& used, const St
   }
   for (auto& [_, column] : columns_) {
     if (event.role == EventRole::Answer && column.last_event != event.number) column.may_be_time = false;
-    if (!are_grouped_) column.may_be_start = false;
+    if (!are_grouped_) column.endpoint = Endpoint::None;
     if (!invokes || column.last_event == event.number) continue;
-    if (std::exchange(column.is_in_all, false)) column.may_be_start = false;
-    if (2 * column.answers + most_without_end < invocations_) column.may_be_start = false;
-    if (column.may_be_start) column.starts.push_back(is_of_new_client ? "" : column.starts.back());
+    if (std::exchange(column.is_in_all, false)) column.endpoint = Endpoint::None;
+    if (2 * column.answers + most_without_end < invocations_) column.endpoint = Endpoint::None;
+    if (column.endpoint == Endpoint::End) column.endpoints.push_back(is_of_new_client ? "" : column.endpoints.back());
   }
   std::erase_if(columns_, [](const auto& column) {
-    return !column.second.is_in_all && !column.second.is_named_as_key && !column.second.may_be_start;
+    return !column.second.is_in_all && !column.second.is_named_as_key && column.second.endpoint == Endpoint::None;
   });
 }
 
@@ -289,36 +293,45 @@ std::string UnusedMembers::names() const {
   return names;
 }
 
-void UnusedMembers::doubt_keys(std::span<const EventNumbers> events, Reading& reading) const {
+void UnusedMembers::doubt_key(const std::string& name, const Column& column, std::span<const EventNumbers> events,
+                              Reading& reading) {
   if (std::ranges::any_of(reading.history.operations, [](const Operation& o) { return !o.key.nil(); })) return;
-  for (const auto& [name, column] : columns_) {
-    const auto advances = [&](const EventNumbers& e) {
-      return e.answer < column.stamps.size() && column.stamps.at(e.invocation) < column.stamps[e.answer];
-    };
-    if (!column.may_be_key || (column.may_be_time && std::ranges::any_of(events, advances))) continue;
-    std::vector<std::int64_t> keys;
-    keys.reserve(events.size());
-    for (const EventNumbers& numbers : events)
-      keys.push_back(numbers.invocation < column.hashes.size() ? column.hashes[numbers.invocation] : hash_of_no_member);
-    const std::size_t different = std::set(keys.begin(), keys.end()).size();
-    const bool is_named_so = column.is_named_as_key;
-    // What differs in all operations is their number, their time or the like.
-    const bool is_unlike_key = different == keys.size() || follows_from(&Operation::function, reading.history, keys);
-    if (different < 2 || (is_unlike_key && !is_named_so)) continue;
-    const bool is_of_client = !is_named_so && follows_from(&Operation::client, reading.history, keys);
-    const bool spares_ok = is_of_client || (!is_named_so && are_keys_crossed(reading.history, keys));
-    const auto apply = [keys = std::move(keys)](History& history) {
-      for (std::size_t i = 0; i < keys.size(); ++i) history.operations[i].key = keys[i];
-    };
-    reading.doubts.push_back({Doubt::Topic::Key, question_of_member(name, "key"), apply, spares_ok});
-  }
+  const auto advances = [&](const EventNumbers& e) {
+    return e.answer < column.stamps.size() && column.stamps.at(e.invocation) < column.stamps[e.answer];
+  };
+  if (!column.may_be_key || (column.may_be_time && std::ranges::any_of(events, advances))) return;
+  std::vector<std::int64_t> keys;
+  keys.reserve(events.size());
+  for (const EventNumbers& numbers : events)
+    keys.push_back(numbers.invocation < column.hashes.size() ? column.hashes[numbers.invocation] : hash_of_no_member);
+  const std::size_t different = std::set(keys.begin(), keys.end()).size();
+  const bool is_named_so = column.is_named_as_key;
+  // What differs in all operations is their number, their time or the like.
+  const bool is_unlike_key = different == keys.size() || follows_from(&Operation::function, reading.history, keys);
+  if (different < 2 || (is_unlike_key && !is_named_so)) return;
+  const bool is_of_client = !is_named_so && follows_from(&Operation::client, reading.history, keys);
+  const bool spares_ok = is_of_client || (!is_named_so && are_keys_crossed(reading.history, keys));
+  const auto apply = [keys = std::move(keys)](History& history) {
+    for (std::size_t i = 0; i < keys.size(); ++i) history.operations[i].key = keys[i];
+  };
+  reading.doubts.push_back({Doubt::Topic::Key, question_of_member(name, "key"), apply, spares_ok});
+}
+
+void UnusedMembers::doubt_keys(std::span<const EventNumbers> events, Reading& reading) const {
+  for (const auto& [name, column] : columns_) doubt_key(name, column, events, reading);
+}
+
+void UnusedMembers::doubt_named_keys(std::span<const EventNumbers> events, Reading& reading) const {
+  for (const auto& [name, column] : columns_)
+    if (column.is_named_as_key) doubt_key(name, column, events, reading);
 }
 
 void UnusedMembers::doubt_times(std::span<const EventNumbers> events, Reading& reading) const {
   for (const auto& [name, column] : columns_) {
     const std::string question = column.may_be_time ? question_of_member(name, "time") : question_of_odd_time(name);
     if (column.may_be_time && doubt_stamps(column.stamps, events, question, reading)) continue;
-    if (column.may_be_start) doubt_single_times(column.starts, !column.is_in_all, question, reading);
+    if (column.endpoint != Endpoint::None)
+      doubt_single_times(column.endpoints, column.endpoint == Endpoint::End, question, reading);
   }
 }
 

@@ -24,22 +24,26 @@ class UnusedMembers {
   std::string names() const;
   /// `events` has an entry for each operation of the history.
   void doubt_keys(std::span<const EventNumbers> events, Reading&) const;
+  /// The same, only for members that are named like a key.
+  void doubt_named_keys(std::span<const EventNumbers> events, Reading&) const;
   void doubt_times(std::span<const EventNumbers> events, Reading&) const;
 
  private:
+  enum class Endpoint : std::uint8_t { None, Start, End };  ///< of an operation
   struct Column {
     bool may_be_key = false, may_be_time = false;
-    bool may_be_start = false;  ///< of the operation: it ascends in the invocations of each client
+    Endpoint endpoint = Endpoint::None;  ///< which it may be, because it ascends within each client
     bool has_single_values = true, is_in_all = true;
     bool is_named_as_key = false;  ///< then some invocations may lack it
     std::uint32_t last_event = 0;
-    std::size_t answers = 0;             ///< that have it, if invocations do not
-    std::vector<std::int64_t> hashes{};  ///< by the number of the event
-    std::vector<Stamp> stamps{};         ///< the same
-    std::vector<std::string> starts{};   ///< of the invocations, in a spelling that sorts as their numbers do
+    std::size_t answers = 0;               ///< that have it, if invocations do not
+    std::vector<std::int64_t> hashes{};    ///< by the number of the event
+    std::vector<Stamp> stamps{};           ///< the same
+    std::vector<std::string> endpoints{};  ///< by operation, in a spelling that sorts as their numbers do
 
     void add(const edn::Form&, const StoredEvent&, bool is_of_new_client);
   };
+  static void doubt_key(const std::string& name, const Column&, std::span<const EventNumbers> events, Reading&);
   bool may_be_end(const std::string& name, const StoredEvent& answer);
 
   std::map<std::string, Column, std::less<>> columns_;

@@ -2,48 +2,19 @@
 
 #include <algorithm>
 
+#include "check/history/read/vocabulary.hpp"
 #include "sim/core/hash.hpp"
 
 namespace faultline::history {
 namespace {
 
-/// Keeps only the letters and digits, so that "No error." is "noerror".
-std::string bare_letters(std::string_view text) {
-  std::string bare;
-  for (const char c : text) {
-    if (c >= 'A' && c <= 'Z') bare += static_cast<char>(c - 'A' + 'a');
-    else if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c & 0x80) != 0) bare += c;
-  }
-  return bare;
-}
-
-/// In lower case. Each other sign than a letter or a digit ends a word.
-std::vector<std::string> words_in_error(std::string_view text) {
-  std::vector<std::string> words(1);
-  for (const char& c : text) {
-    const std::string letter = bare_letters({&c, 1});
-    if (letter.empty()) words.emplace_back();
-    words.back() += letter;
-  }
-  std::erase(words, "");
-  return words;
-}
+using vocabulary::joined_words;
 
 bool says_no_error(std::string_view text) {
-  constexpr std::string_view words[] = {"ok",         "okay",      "200ok", "http200", "http200ok", "0x0",
-                                        "statusok",   "errok",     "nil",   "null",    "none",      "errnone",
-                                        "0",          "success",   "false", "noerr",   "noerror",   "noerrors",
-                                        "successful", "succeeded", "done",  "na",      "undefined"};
-  return text.empty() || text == "-" || std::ranges::find(words, bare_letters(text)) != std::end(words);
+  return text.empty() || text == "-" || vocabulary::is_success(text, vocabulary::NoError);
 }
 
-/// Such as "stored". Alone, it may be the answer to a success.
-bool is_word_of_success(std::string_view text) {
-  constexpr std::string_view words[] = {"ok",      "okay",     "success", "successful",  "succeeded",
-                                        "done",    "stored",   "created", "written",     "committed",
-                                        "deleted", "accepted", "applied", "acknowledged"};
-  return std::ranges::find(words, bare_letters(text)) != std::end(words);
-}
+bool is_word_of_success(std::string_view text) { return vocabulary::is_success(text, vocabulary::Acknowledgement); }
 
 /// Whether a map has a member such as "ok" that is false or 0.
 bool denies_success(const edn::Form& map) {
@@ -51,7 +22,7 @@ bool denies_success(const edn::Form& map) {
     const edn::Form& value = map.items[i + 1];
     const bool is_false =
         value.kind == edn::Kind::Boolean ? value.number == 0 : whole_number(value) == 0 || value.text == "false";
-    const std::string name = bare_letters(map.items[i].text);
+    const std::string name = joined_words(map.items[i].text);
     if (is_false && is_word_of_success(name.starts_with("is") ? name.substr(2) : name)) return true;
   }
   return false;
@@ -59,13 +30,9 @@ bool denies_success(const edn::Form& map) {
 
 /// The word for which a text may be the message of an error, such as "refused". Empty if it has none.
 std::string_view error_word_in(const edn::Form& form) {
-  constexpr std::string_view parts[] = {"timeout", "timedout", "deadline",    "error",         "exception",
-                                        "fail",    "unknown",  "unavailable", "unreachable",   "refused",
-                                        "cancel",  "abort",    "connection",  "indeterminate", "notfound",
-                                        "nokey",   "leader",   "noresponse",  "noreply"};
   if (form.text.empty() || says_no_error(form.text)) return {};
-  const std::string bare = bare_letters(form.text);
-  for (const std::string_view part : parts)
+  const std::string bare = joined_words(form.text);
+  for (const std::string_view part : vocabulary::errors)
     if (bare.find(part) != bare.npos) return part;
   if (bare.starts_with("err")) return "err";
   return bare == "eof" ? "eof" : "";
@@ -74,7 +41,7 @@ std::string_view error_word_in(const edn::Form& form) {
 /// Finds 200 to 208, unless that is a time, or a part of a number, an address or a path.
 bool has_status_of_success(const std::string& text) {
   const std::string padded = " " + text + "   ";
-  const auto is_border = [](char c) { return bare_letters({&c, 1}).empty() && c != '.' && c != '/'; };
+  const auto is_border = [](char c) { return joined_words({&c, 1}).empty() && c != '.' && c != '/'; };
   for (std::size_t at = padded.find("20"); at != padded.npos; at = padded.find("20", at + 1)) {
     const bool is_status = padded[at + 2] >= '0' && padded[at + 2] <= '8';
     const bool is_end = is_border(padded[at + 3]) || padded.compare(at + 3, 2, ". ") == 0;
@@ -91,10 +58,10 @@ bool may_tell_of_success(const edn::Form& form) {
       return true;
   if (const auto number = whole_number(form)) return *number / 100 == 2;
   if (says_no_error(form.text)) return false;
-  const std::vector<std::string> words = words_in_error(form.text);
+  const std::vector<std::string> words = vocabulary::split_words(form.text);
   for (std::size_t i = 0; i < words.size(); ++i) {
     const bool is_denied = i > 0 && words[i - 1] == "not";
-    if (!is_denied && (words[i] == "ok" || words[i] == "zok" || words[i].starts_with("succe"))) return true;
+    if (!is_denied && vocabulary::is_success(words[i], vocabulary::Status)) return true;
   }
   const bool ends_in_zero = !words.empty() && words.size() <= 2 &&
                             (words.back().find_first_not_of('0') == std::string::npos || words.back() == "nil");
@@ -133,7 +100,7 @@ bool is_unset_value(const edn::Form& form) {
 }
 
 bool is_timeout_text(const edn::Form& form) {
-  const std::string bare = bare_letters(form.text);
+  const std::string bare = joined_words(form.text);
   return bare == "timeout" || bare == "timedout";
 }
 

@@ -5,19 +5,18 @@
 #include <chrono>
 #include <utility>
 
+#include "check/history/read/field_mapping.hpp"
 #include "check/history/read/timed_operations.hpp"
+#include "check/history/read/vocabulary.hpp"
 
 namespace faultline::history {
 namespace {
 
 using EventMemberName = std::pair<std::string_view, edn::Form * EventMembers::*>;
 constexpr EventMemberName event_member_names[] = {
-    {"process", &EventMembers::process}, {"type", &EventMembers::type},       {"f", &EventMembers::f},
-    {"key", &EventMembers::key},         {"value", &EventMembers::value},     {"time", &EventMembers::time},
-    {"index", &EventMembers::index},     {"final?", &EventMembers::is_final}, {"timestamp", &EventMembers::stamp},
-    {"ts", &EventMembers::stamp},        {"timens", &EventMembers::stamp},    {"timeus", &EventMembers::stamp},
-    {"timems", &EventMembers::stamp},    {"timenanos", &EventMembers::stamp}, {"walltime", &EventMembers::stamp},
-    {"@timestamp", &EventMembers::stamp}};
+    {"process", &EventMembers::process}, {"type", &EventMembers::type},      {"f", &EventMembers::f},
+    {"key", &EventMembers::key},         {"value", &EventMembers::value},    {"time", &EventMembers::time},
+    {"index", &EventMembers::index},     {"final?", &EventMembers::is_final}};
 
 /// The member that an option names. Null if the event lacks it, or if the option says that there is none.
 edn::Form* chosen_member(edn::Form& map, const std::string& name) {
@@ -80,7 +79,7 @@ std::optional<Stamp> stamp_of_date(std::string_view text) {
 }  // namespace
 
 bool EventMembers::has(const edn::Form& form) const {
-  const edn::Form* const all[] = {process, type, f, key, value, time, index, is_final, stamp};
+  const edn::Form* const all[] = {process, type, f, key, value, time, index, is_final, stamp, result};
   return std::ranges::find(all, &form) != std::end(all);
 }
 
@@ -93,10 +92,14 @@ EventMembers members_of_event(edn::Form& map, const ReadingOptions& options) {
     if (!is_exact)
       known =
           std::ranges::find_if(event_member_names, [&](auto& name) { return is_spelling_of(name.first, spelling); });
-    if (known == std::end(event_member_names)) continue;
-    const auto& [name, member] = *known;
     edn::Form& form = map.items[i + 1];
-    if (!is_exact || member == &EventMembers::stamp) {
+    if (known == std::end(event_member_names)) {
+      const auto is_spelt = [&](std::string_view name) { return is_spelling_of(name, spelling); };
+      if (std::ranges::any_of(vocabulary::timestamps, is_spelt)) others.stamp = &form;
+      continue;
+    }
+    const auto& [name, member] = *known;
+    if (!is_exact) {
       const bool is_other_time = member == &EventMembers::time && form.kind != edn::Kind::Number;
       others.*(is_other_time ? &EventMembers::stamp : member) = &form;
     } else if (std::exchange(members.*member, &form)) {
@@ -105,11 +108,10 @@ EventMembers members_of_event(edn::Form& map, const ReadingOptions& options) {
   }
   for (const auto& [name, member] : event_member_names)
     if (!(members.*member)) members.*member = others.*member;
-  if (options.key_field) members.key = chosen_member(map, *options.key_field);
-  if (options.time_field) {
-    members.time = chosen_member(map, *options.time_field);
-    members.stamp = nullptr;
-  }
+  for (const FieldRole& role : field_roles)
+    if (const auto& name = options.*role.field) members.*role.member = chosen_member(map, *name);
+  if (!options.time_field) members.stamp = others.stamp;
+  if (!options.result_field) members.result = members.value;
   return members;
 }
 

@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include <spdlog/fmt/fmt.h>
 #include "check/history/etcd_model.hpp"
 #include "check/history/models.hpp"
 #include "check/history/read/error_words.hpp"
+#include "check/history/read/field_mapping.hpp"
 #include "check/history/read/timed_operations.hpp"
+#include "check/history/read/vocabulary.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {
@@ -17,9 +20,7 @@ constexpr std::size_t max_operations = 1'000'000;
 constexpr std::uint64_t has_name_bit = std::uint64_t{1} << 63;
 
 bool looks_like_fault(std::string_view process, std::string_view function) {
-  constexpr std::string_view words[] = {"nemesis", "fault", "partition", "heal",  "kill",
-                                        "crash",   "start", "stop",      "pause", "resume"};
-  return std::ranges::any_of(words, [&](std::string_view word) {
+  return std::ranges::any_of(vocabulary::faults, [&](std::string_view word) {
     return process.find(word) != process.npos || function.find(word) != function.npos;
   });
 }
@@ -47,7 +48,7 @@ Time time_of_member(const edn::Form* form) {
   if (!number || *number < 0)
     throw UnfitRecord(*form,
                       "time is a whole number of nanoseconds from 0, found " + shown(*form) +
-                          (!number && stamp_of_member(*form) ? "; --time-field time takes fractions and dates" : ""));
+                          (!number && stamp_of_member(*form) ? "; --field time=time takes fractions and dates" : ""));
   return Time(Duration(*number));
 }
 
@@ -79,17 +80,19 @@ EventSource::EventSource(const Model* model, Findings& findings, ReadingOptions 
       findings_(findings),
       options_(std::move(options)),
       values_(model && !model->find("add") && !model->find("broadcast")) {
+  if (!options_.result_field) options_.result_field = options_.value_field;
   if (options_.initial) initial_ = edn::Reader(*options_.initial).next();
 }
 
 void EventSource::read(TextWindow& window, Format format) {
+  is_json_ = format == Format::Jsonl;
   RecordReader records(window, format, findings_);
   while (!is_past_limit_) {
     std::optional<Record> record = records.next();
     if (!record) break;
     try {
-      const bool is_operation =
-          model_ && is_timed_operation(record->map, !are_timed_operations_ && !store_.entries.empty());
+      const bool is_operation = model_ && !options_.type_field &&
+                                is_timed_operation(record->map, !are_timed_operations_ && !store_.entries.empty());
       if (is_operation) read_operation(*record, window);
       else read_event(*record, window);
     } catch (const UnfitRecord& wrong) {
@@ -98,6 +101,7 @@ void EventSource::read(TextWindow& window, Format format) {
   }
   if (is_past_limit_) return;
   cut_value_ = records.cut_value();
+  check_mapped_values();
   rank_chosen_times();
   if (initial_) error_outputs_.add_written(*initial_);
   error_outputs_.complain(findings_);
@@ -114,12 +118,14 @@ void EventSource::note_unused_members() {
   const std::string names = unused_.names();
   if (names.empty() || (options_.key_field && options_.time_field)) return;
   findings_.note("each invocation has members that are not used: " + json_text::shorten(names, 80) +
-                 "; --key-field and --time-field name a key and a time");
+                 "; --field ROLE=NAME maps one, such as the key");
 }
 
 void EventSource::add_doubts(std::span<const EventNumbers> events, Sorting sorting, Reading& reading) const {
-  if (!options_.key_field) unused_.doubt_keys(events, reading);
-  if (!options_.time_field && !options_.order && !signs_.does_index_ascend()) unused_.doubt_times(events, reading);
+  const bool is_indexed = signs_.does_index_ascend();
+  if (!options_.key_field && is_json_) unused_.doubt_keys(events, reading);
+  else if (!options_.key_field && !is_indexed) unused_.doubt_named_keys(events, reading);
+  if (!options_.time_field && !options_.order && !is_indexed) unused_.doubt_times(events, reading);
   if (sorting.may_be_skewed) doubt_sorting(events, reading);
   if (cut_value_) doubt_last_value(*cut_value_, *model_, reading, findings_);
 }
@@ -147,16 +153,36 @@ void EventSource::rank_chosen_times() {
 
 /// Complains only of the first event that lacks one, because the name is more likely wrong than the events.
 bool EventSource::has_chosen_members(const EventMembers& members, const RawEvent& event) {
-  const bool lacks_key = options_.key_field && options_.key_field != no_field && event.type == "invoke" && !members.key;
-  const bool lacks_time =
-      options_.time_field && options_.time_field != no_field && event.type != "info" && !members.time;
-  if (!lacks_key && !lacks_time) return true;
-  const std::string name = json_text::shorten(lacks_key ? *options_.key_field : *options_.time_field, 40);
-  if (!std::exchange(lacks_chosen_member_, true))
-    findings_.complain(event.place, "found an event without the member " + name + ", which " +
-                                        (lacks_key ? "--key-field" : "--time-field") +
-                                        " names; add it to the events, or leave out the option");
-  return false;
+  using enum FieldRole::Required;
+  for (const FieldRole& role : field_roles) {
+    const std::optional<std::string>& name = options_.*role.field;
+    if (!name || name == no_field) continue;
+    if (role.required == EachButInfo ? event.type == "info" : event.type != (role.required == SomeOk ? "ok" : "invoke"))
+      continue;
+    if (members.*role.member) {
+      seen_roles_.insert(role.name);
+    } else if (role.required == SomeInvocation || role.required == SomeOk) {
+      first_without_role_.try_emplace(role.name, event.place);
+    } else {
+      if (!std::exchange(lacks_chosen_member_, true))
+        findings_.complain(event.place, fmt::format("found an event without the member {}, which is mapped to {}; "
+                                                    "add it to the events, or correct the mapping",
+                                                    json_text::shorten(*name, 40), role.name));
+      return false;
+    }
+  }
+  return true;
+}
+
+void EventSource::check_mapped_values() {
+  for (const FieldRole& role : field_roles) {
+    const auto first = first_without_role_.find(role.name);
+    if (first == first_without_role_.end() || seen_roles_.contains(role.name)) continue;
+    findings_.complain(first->second,
+                       fmt::format("found no {} event with the member {}; map the right one with --field {}=NAME",
+                                   role.required == FieldRole::Required::SomeOk ? "ok" : "invoke",
+                                   json_text::shorten(*(options_.*role.field), 40), role.name));
+  }
 }
 
 void EventSource::read_event(Record& record, const TextWindow& window) {
@@ -173,15 +199,17 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   const auto is_list_of_maps = [](const edn::Form& f) { return !f.items.empty() && f.items[0].kind == edn::Kind::Map; };
   if (event.type.empty() && !members.f && std::ranges::any_of(record.map.items, is_list_of_maps))
     throw UnfitRecord(record.map, "found a list of events inside of a map or an object; give only the list");
-  if (event.type.empty()) throw UnfitRecord(record.map, "found an event without type (invoke, ok, fail or info)");
+  if (!has_chosen_members(members, event)) return;
+  if (event.type.empty())
+    throw UnfitRecord(record.map,
+                      "found an event without type (invoke, ok, fail or info); --field type=NAME maps another field");
   if (are_timed_operations_) throw UnfitRecord(record.map, "found an event among operations with Call and Return");
   if (model_ && model_->name == EtcdStore::name)
     throw UnfitRecord(record.map, "found an event; the model etcd reads the reports of etcd's robustness tests");
-  if (!has_chosen_members(members, event)) return;
-  if (members.key) event.key = std::move(*members.key);
-  if (members.value) event.value = std::move(*members.value);
-  event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;
   signs_.add(members, event, store_.entries.empty() ? nullptr : &store_.entries.back());
+  if (members.key) event.key = *members.key;  // copied, because a mapped key may be part of the value
+  if (edn::Form* value = event.type == "invoke" ? members.value : members.result) event.value = std::move(*value);
+  event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;
   if (!signs_.follows_stamps() && event.at == Moment::untimed) members.stamp = nullptr;  // an unused member, then
   keep(event);
   if (!is_past_limit_) unused_.add(record.map, members, store_.entries.back());
@@ -215,8 +243,8 @@ void EventSource::read_operation(const Record& record, const TextWindow& window)
   if (!are_timed_operations_ && !store_.entries.empty())
     throw UnfitRecord(record.map, "found an operation with Call and Return among events");
   are_timed_operations_ = true;
-  if (options_.key_field || options_.time_field)
-    throw UnfitRecord(record.map, "found an operation with Call and Return; leave out --key-field and --time-field");
+  if (has_field_mapping(options_))
+    throw UnfitRecord(record.map, "found an operation with Call and Return, whose fields cannot be mapped");
   if (is_nemesis(client_member(record.map))) return findings_.skip(nemesis_skipped);
   std::optional<TimedOperation> operation = read_timed_operation(record.map, *model_, findings_);
   if (!operation) return;

@@ -1,4 +1,14 @@
-// event_source.hpp: the events of the clients in a stream, in the order in which they happened.
+// event_source.hpp: the client events of a history file, in the order in which they happened.
+//
+// Reading is a pipeline. records.hpp cuts EDN, JSON or a log into maps. event_members.hpp (Jepsen's events) and
+// timed_operations.hpp (Porcupine's and etcd's operations) read a map by its schema, to which field_mapping.hpp adapts
+// other field names. event_store.hpp keeps the events compactly, so that memory does not grow with unused fields.
+// event_order.hpp sorts them, and read_history.cpp pairs invocations with completions.
+//
+// Files of other tools are ambiguous: an extra field may be the key or the time. Instead of choosing, doubts.hpp lists
+// the other plausible histories, and `history check` is inconclusive unless all have the same verdict. The words that
+// guide this are frozen in vocabulary.hpp. Jepsen's own histories, which are EDN with an ascending :index, are read by
+// schema alone.
 #pragma once
 #include <map>
 #include <set>
@@ -45,6 +55,7 @@ class EventSource {
   Time chosen_time(const edn::Form* time);
   void rank_chosen_times();
   bool has_chosen_members(const EventMembers&, const RawEvent&);
+  void check_mapped_values();
   void note_unused_members();
   void number_named_clients();
   void survey_values();
@@ -65,6 +76,9 @@ class EventSource {
   std::vector<Stamp> chosen_times_;  // of ReadingOptions::time_field, by the number of the event
   std::optional<CutValue> cut_value_;
   bool lacks_chosen_member_ = false;
+  std::set<std::string_view> seen_roles_;  // mapped ones that an event had where it counts
+  std::map<std::string_view, TextPlace> first_without_role_;
+  bool is_json_ = false;
   ErrorOutputs error_outputs_;
   std::size_t unanswered_ = 0;  // of the operations with call and return times
 };

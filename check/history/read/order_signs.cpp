@@ -46,7 +46,7 @@ void OrderSigns::complain(Findings& findings) const {
   const std::string doubt = stamp_name_.empty()
                                 ? "an index below that of the event before, and no time that orders them; "
                                 : "a " + stamp_name_ + " below that of the event before; " +
-                                      (is_readable ? "say --time-field " + stamp_name_ + ", " : "");
+                                      (is_readable ? "say --field time=" + stamp_name_ + ", " : "");
   findings.complain(goes_back_.value_or(TextPlace()),
                     "found " + doubt + "sort the lines, or judge them as they stand with --order lines");
 }

@@ -6,7 +6,10 @@
 //     pn-counter            a final read has all adds that are done, and some of those without answer
 //     total-queue           each enqueued element is delivered at least once, in any order
 //
-// Each key is judged by itself, in time N log N. Only pn-counter takes longer, if the possible sums have many gaps.
+// These guarantees are invariants over the reads, so no checker searches for an order. judge_workload() splits the
+// history by key, and calls the checker in NAME_workload.cpp, which reports each Breach with its kind and its read. An
+// indeterminate operation counts in whichever way avoids a violation. The time is O(N log N), except for a pn-counter
+// whose possible sums have many gaps.
 #pragma once
 #include <optional>
 #include <string>

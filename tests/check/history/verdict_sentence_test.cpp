@@ -36,4 +36,17 @@ TEST_CASE("a wrong read is told with the operation that speaks against it", "[ve
         "client 2's read() returned 1 (at 7ms), although client 1's read() returned 2 before (at 5ms)");
 }
 
+TEST_CASE("the kind of a violation does not depend on the words in a value", "[verdict_sentence]") {
+  const Value element = "all is lost: really";
+  History invented, lost;
+  invented.returns(invented.invoke(0, "read"), Value::List{element});
+  CHECK(judge_history(invented, model_of<Set>(), {}, {}).kind == "invented");
+
+  lost.returns(lost.invoke(0, "add", element), {});
+  lost.returns(lost.invoke(0, "read"), Value::List{});
+  const HistoryVerdict verdict = judge_history(lost, model_of<Set>(), {}, {});
+  CHECK(verdict.kind == "lost");
+  CHECK(verdict.contradicted == std::vector<std::size_t>{0});
+}
+
 }  // namespace faultline::history::testing
