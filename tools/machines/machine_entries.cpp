@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "check/checks_of_clients.hpp"
-#include "nodes/last_words.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::explain {
@@ -51,7 +50,7 @@ void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
     if (e.kind != Kind::Note || e.at > log.events[focus].at || counts[e.process] == lines_per_machine) continue;
     if (!log.types.texts()[e.type].empty() || log.remarks.contains(event)) continue;
     const std::string line = log.text_of(event);
-    if (line.empty() || nodes::LastWords::follows_exception(line)) continue;
+    if (line.empty() || line.starts_with('\t') || line.starts_with("    ")) continue;  // a stack frame
     ++counts[e.process];
     const std::string text = with_harmless_assertions(printable(shortened(line, longest_line)), run.result.marks.all());
     lines.push_back({Topic::Log, std::min(event, focus), e.at, e.process, run.name(e.process) + ": " + text});

@@ -57,8 +57,7 @@ function linesAround(run, {tone, record, process}) {
   if (record === null || !["broken", "fault"].includes(tone)) return [];
   const machine = run.typeOf(record) === "HistoryEvent" && run.q[record] >= 0 ? run.q[record] : process;
   const lines = run.lines.filter(
-      (/** @type {number} */ i) =>
-          run.p[i] === machine && !/^(\[[a-z][^\]]*\]|\s*|\s+(at|\.\.\.) .*)$/.test(run.lineOf(i)));
+      (/** @type {number} */ i) => run.p[i] === machine && !/^(\[[a-z][^\]]*\]|\s*|(\t| {4}).*)$/.test(run.lineOf(i)));
   // The last words of a program come after the event that begins their step.
   const next = lines.findIndex((/** @type {number} */ i) => tone === "broken" ? run.t[i] > run.t[record] : i > record);
   const end = next < 0 ? lines.length : next;
