@@ -36,19 +36,28 @@ Distribution with_extreme_delays(const Distribution& latency, Draws& draws) {
   return {LogNormal{rounded(delays[samples / 2], 2), sigma}, delays.front(), delays.back()};
 }
 
-bool saves_events(const ShrinkDriver& driver, const ShrinkDriver::Change& change) {
-  Scenario changed = driver.best();
-  change(changed);
-  try {
-    return !driver.is_over() &&
-           !try_scenario(changed, {.most_events = driver.events() / 4 * 3, .liveness = false}).is_cut;
-  } catch (const std::invalid_argument&) {  // the algorithm does not fit this stack
-    return false;
+/// Returns the substitution of a part that saves the most events, or an empty function. The failing module stays.
+ShrinkDriver::Change cheapest_replacement(const ShrinkDriver& driver) {
+  ShrinkDriver::Change cheapest;
+  std::uint64_t fewest = driver.events();
+  for (const auto& replace : part_replacements(driver.best(), driver.best_run().failure.check)) {
+    if (driver.is_over()) break;
+    Scenario changed = driver.best();
+    replace(changed);
+    try {
+      const Trial trial = try_scenario(changed, {.most_events = fewest, .liveness = false});
+      if (trial.has_stalled || trial.counts.events >= fewest) continue;
+      fewest = trial.counts.events;
+      cheapest = replace;
+    } catch (const std::invalid_argument&) {
+      continue;  // the algorithm does not fit this stack
+    }
   }
+  return cheapest;
 }
 
 /// Halves the run. May also move its lines forward, substitute a part, and remove up to a third of the processes.
-void draw_reduction(Scenario& s, const std::vector<ShrinkDriver::Change>& replacements, Draws& draws) {
+void draw_reduction(Scenario& s, const ShrinkDriver::Change& replace, Draws& draws) {
   const Time until{rounded(s.until.time_since_epoch() / 2, 2)};
   const int speedup = 1 << draws.below(4);
   each_moment(s, [&](Time& time) { time = Time{rounded(time.time_since_epoch() / speedup, 2)}; });
@@ -59,18 +68,17 @@ void draw_reduction(Scenario& s, const std::vector<ShrinkDriver::Change>& replac
     removals::try_processes(s, [] { return false; }, [&](const Scenario& one) { smaller.push_back(one); });
     if (!smaller.empty()) s = smaller[draws.below(smaller.size())];
   }
-  if (!replacements.empty() && draws.below(omit_one_in) != 0) replacements[draws.below(replacements.size())](s);
+  if (replace && draws.below(omit_one_in) != 0) replace(s);
 }
 
 bool find_much_smaller_run(ShrinkDriver& driver) {
-  auto replacements = part_replacements(driver.best(), driver.best_run().failure.check);
-  std::erase_if(replacements, [&](const auto& replace) { return !saves_events(driver, replace); });
+  const ShrinkDriver::Change replace = cheapest_replacement(driver);
   const std::uint64_t budget = driver.events_of_all_runs() + events_per_search;
   Draws draws(Key(driver.best().seed, stream("resampling")));
   const Distribution latency = with_extreme_delays(*driver.best().network.base.latency, draws);
   for (std::uint64_t seed = 1; seed <= samples_per_search && driver.events_of_all_runs() < budget; ++seed) {
     const auto reduce = [&](Scenario& s) {
-      draw_reduction(s, replacements, draws);
+      draw_reduction(s, replace, draws);
       s.network.base.latency = latency;
       s.seed = seed;
     };
