@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "faults/machine_stalls.hpp"
+#include "faults/machines/stalls.hpp"
 #include "sim/core/characters.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/whole_number.hpp"
