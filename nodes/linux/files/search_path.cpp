@@ -19,9 +19,10 @@ InodePtr make_unlisted_entry(const InodePtr& directory, std::string_view name, m
 
 }  // namespace
 
-SearchPath::SearchPath(FileTree& tree, std::vector<std::string> directories)
+SearchPath::SearchPath(FileTree& tree, Kernel& kernel)
     : tree_(tree),
-      directories_(std::move(directories)) {
+      kernel_(kernel),
+      directories_(kernel.setup.search_path) {
   std::erase_if(directories_, [](const std::string& directory) { return directory.starts_with(location); });
   add_union(directories_, true);
 }
@@ -74,8 +75,7 @@ void SearchPath::mount(const InodePtr& directory) {
       InodePtr link = make_unlisted_entry(self.lock(), name, S_IFLNK | 0777);
       link->target = target_of(found->second, name);
       if (link->target.empty()) return nullptr;
-      std::erase(found_, link->target);
-      found_.push_front(link->target);
+      was_executed_[link->target] = false;
       return link;
     };
     return inode;
@@ -86,15 +86,28 @@ InodePtr SearchPath::directory_behind(const Inode& directory, std::string_view p
   const std::string start = FileTree::path_of(directory), rest(path), name = rest.substr(0, rest.find('/'));
   const bool is_union = unions_.contains(start);
   if (!is_union && start != location) return nullptr;  // a shell's `cd` shortens "/.path/0/.." to `location`
-  InodePtr partial_match;                              // for a file that is about to be created
-  for (const std::string& file : std::vector(found_.begin(), found_.end())) {  // lookups may reorder `found_`
+  // Missing files rank last: they may be about to be created. So do executed programs, which know their real paths.
+  std::map<std::pair<bool, bool>, std::set<InodePtr>> by_rank;
+  for (const auto& [file, was_executed] : std::map(was_executed_)) {  // lookups may change the original
     const std::string real = file.substr(0, file.rfind('/')) + (is_union ? "/" : "/../");
     const InodePtr first = inode_at(real + name);
-    if (!first || (is_union && !first->is_folder())) continue;
-    if (inode_at(real + rest)) return inode_at(real);
-    if (!partial_match) partial_match = inode_at(real);
+    if (first && (!is_union || first->is_folder()))
+      by_rank[{!inode_at(real + rest), was_executed}].insert(inode_at(real));
   }
-  return partial_match;
+  if (by_rank.empty()) return nullptr;
+  const auto& best = by_rank.begin()->second;
+  if (best.size() == 1) return *best.begin();
+  note_unsupported("used " + start + "/" + rest + ", which fits several directories of PATH");
+  throw Errno{ENOENT};
+}
+
+void SearchPath::note_listing(const Inode& directory) const {
+  if (directory.find_entry && unions_.contains(FileTree::path_of(directory)))
+    note_unsupported("listed " + FileTree::path_of(directory) + ", which stands for several directories of PATH");
+}
+
+void SearchPath::note_unsupported(const std::string& action) const {
+  kernel_.note_gap("a program " + action, R"(call realpath on the program's path first, or set PATH in "environment")");
 }
 
 void SearchPath::reveal(std::string& path, std::vector<std::string>& arguments, std::vector<std::string>& environment) {
@@ -105,8 +118,7 @@ void SearchPath::reveal(std::string& path, std::vector<std::string>& arguments, 
   const std::string name = path.substr(slash + 1), target = target_of(searched, name);
   const auto directory = find_file(searched.directories, name, S_IXUSR);
   if (target.empty() || directory == searched.directories.end()) return;
-  std::erase(found_, target);
-  found_.push_back(target);
+  was_executed_[target] = true;
   if (arguments.front() == path) arguments.front() = target;
   path = target;
 

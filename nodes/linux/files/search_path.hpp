@@ -8,10 +8,11 @@
 // "/.path/0" becomes "/.path/1:/venv/bin:/.path/2", which preserves the order of all directories.
 //
 // A script may also derive a path from one that it found, as in "$(dirname $(which tool))/../lib". Such a path is
-// resolved from the real directory of the latest file found for which it exists.
+// resolved from the real directory of a file found. If it exists for several of them, the lookup is unsupported.
 #pragma once
 #include <span>
 #include "nodes/linux/files/inode.hpp"
+#include "nodes/linux/kernel/kernel.hpp"
 
 namespace faultline::nodes::os {
 
@@ -21,7 +22,7 @@ class SearchPath {
  public:
   static constexpr std::string_view location = "/.path";
 
-  SearchPath(FileTree&, std::vector<std::string> directories);
+  SearchPath(FileTree&, Kernel&);
 
   /// Makes the unions appear in the directory at `location`.
   void mount(const InodePtr& directory);
@@ -29,6 +30,8 @@ class SearchPath {
   void reveal(std::string& path, std::vector<std::string>& arguments, std::vector<std::string>& environment);
   /// Returns the real directory in which a relative path continues that leaves a union or `location`, or null.
   InodePtr directory_behind(const Inode& directory, std::string_view path) const;
+  /// Reports a gap if a program lists a union, whose entries would depend on unused directories.
+  void note_listing(const Inode& directory) const;
 
  private:
   using Directories = std::span<const std::string>;
@@ -40,17 +43,17 @@ class SearchPath {
 
   /// Returns the path of the new union.
   std::string add_union(Directories, bool is_last);
+  void note_unsupported(const std::string& action) const;
   InodePtr inode_at(const std::string& path) const;
   Directories::iterator find_file(Directories, std::string_view name, mode_t permission) const;
   /// Returns the target of the union's link with this name, or "" if there is none.
   std::string target_of(const Union&, std::string_view name) const;
 
   FileTree& tree_;
+  Kernel& kernel_;
   std::vector<std::string> directories_;
-  std::map<std::string, Union> unions_;  ///< by path
-  /// The targets of the links that were looked up, the latest first. Executed ones come last, because they learn their
-  /// real paths.
-  std::deque<std::string> found_;
+  std::map<std::string, Union> unions_;       ///< by path
+  std::map<std::string, bool> was_executed_;  ///< for the target of each link that was looked up
   mutable int nested_lookups_ = 0;
 };
 

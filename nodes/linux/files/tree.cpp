@@ -125,6 +125,7 @@ InodePtr FileTree::find(const InodePtr& folder, std::string_view name, Process* 
 }
 
 FolderEntries FileTree::list(const InodePtr& folder, Process* reader) {
+  search_path.note_listing(*folder);
   if (!folder->host_folder.empty() && !folder->is_private) {
     for (const std::string& name : host_.names(folder->host_folder)) find(folder, name, reader);
     listed_host_folders.insert(host_.real_path(folder->host_folder));

@@ -32,7 +32,7 @@ enum class LastLink : std::uint8_t {
 class FileTree {
  public:
   FileTree(Kernel& kernel, Store& store)
-      : search_path(*this, kernel.setup.search_path),
+      : search_path(*this, kernel),
         kernel_(kernel),
         store_(store),
         host_(kernel.setup.snapshot) {}
