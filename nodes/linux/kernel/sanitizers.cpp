@@ -14,9 +14,23 @@ bool is_source_location(std::string_view text) {
   return !text.empty() && digits.find(text.back()) == digits.npos && text.find_first_of(":\n") == text.npos;
 }
 
+constexpr std::string_view color_prefix = "\033[";
+
+std::string first_line_without_colors(std::string_view text) {
+  std::string plain;
+  bool is_in_code = false;
+  for (const char c : text.substr(0, text.find('\n'))) {
+    if (c == color_prefix.front()) is_in_code = true;
+    else if (is_in_code) is_in_code = c != 'm';
+    else plain += c;
+  }
+  return plain;
+}
+
 }  // namespace
 
 std::optional<std::string> sanitizer_summary(std::string_view written) {
+  if (written.starts_with(color_prefix)) return sanitizer_summary(first_line_without_colors(written));
   if (written.ends_with('\n')) written.remove_suffix(1);
   if (written == "WARNING: DATA RACE") return "Go race detector: data race";
 
