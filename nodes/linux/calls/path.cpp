@@ -8,6 +8,7 @@
 #include "nodes/linux/files/fifo.hpp"
 #include "nodes/linux/files/fsnotify.hpp"
 #include "nodes/linux/kernel/scheduler.hpp"
+#include "sim/scenario/project_paths.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -93,6 +94,10 @@ bool is_sdk_link(const PathEnd& end) {
   return end.inode && end.inode->target == path_of_sdk_output && FileTree::path_of(*end.folder) == sdk_output_directory;
 }
 
+bool contains_sdk_link(const PathEnd& end) {
+  return end.inode && end.inode->is_folder() && is_at_or_below(sdk_output_directory, FileTree::path_of(end));
+}
+
 long remove_name_at(Call& call, int folder, Address path, int flags) {
   allow_only_flags(flags, AT_REMOVEDIR);
   const PathEnd end = name_at(call, folder, path);
@@ -100,6 +105,7 @@ long remove_name_at(Call& call, int folder, Address path, int flags) {
   if (!end.has_plain_name()) return end.name.empty() ? -EBUSY : end.name == "." ? -EINVAL : -ENOTEMPTY;
   if (!end.inode) return -ENOENT;
   if (end.has_slash && !end.inode->is_folder()) return -ENOTDIR;
+  if (flags != 0 && FileTree::path_of(end) == sdk_output_directory) return call.lacks("on sdk.jsonl", EBUSY);
   require_removable(call, end, flags != 0);
   if (is_sdk_link(end)) return 0;
   files_of(call).disk.change_names({{end.folder, end.name, end.inode, nullptr}});
@@ -126,10 +132,10 @@ long rename_at(Call& call, int old_folder, Address old_path, int folder, Address
   if (lies_in_folder(to.folder, from.inode)) return -EINVAL;
   if (lies_in_folder(from.folder, to.inode)) return exchanges ? -EINVAL : -ENOTEMPTY;
   if (from.inode == to.inode) return 0;
-  if (is_sdk_link(from) || is_sdk_link(to)) return call.lacks("on sdk.jsonl", EBUSY);
   for (const PathEnd* const end : {&from, &to}) {
     FileSystem::Parts::require_changeable(*end->folder);
     if (end->inode && end->inode->volume != end->folder->volume) return -EBUSY;
+    if (is_sdk_link(*end) || contains_sdk_link(*end)) return call.lacks("on sdk.jsonl", EBUSY);
   }
   if (to.inode && !exchanges) require_removable(call, to, from.inode->is_folder());
   const std::string names = FileTree::path_of(from) + " to " + FileTree::path_of(to);
