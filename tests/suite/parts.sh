@@ -7,7 +7,7 @@ part() {
   part_names+=("$1")
   part_lines+=("$(printf '%-16s %s\n%-16s covers %s' "$1" "$3" '' "$2")")
 }
-libraries='sim protocols check nodes explore faults mpi_backend tools'
+libraries='sim protocols check nodes explore faults mpi_backend tools compat'
 
 part slow "$libraries" 'the cases tagged [slow], all easy planted bugs, Go in WebAssembly, and long MPI runs'
 part first-run "$libraries cmake" 'the unoptimized program of a new clone builds, and gives the same digests'

@@ -5,8 +5,10 @@ BEGIN {
   # A folder includes only what has a lower rank, and itself.
   rank["sim"] = 1; rank["protocols"] = 2; rank["check"] = 3
   rank["faults"] = 4; rank["explore"] = 4; rank["nodes"] = 4; rank["mpi_backend"] = 5; rank["tools"] = 6
+  while ((getline entry < "compat/moved_headers.txt") > 0) { split(entry, paths, " "); moved[paths[1]] = 1 }
 }
 function report(rule, text) { findings++; print FILENAME ":" FNR ": " rule ": " text }
+function exists(name,   line, status) { status = (getline line < name); close(name); return status >= 0 }
 function end_of_file() {
   if (file == "" || reading_ratchet) return
   if (lines > max_lines && !(file in ratchet))
@@ -36,6 +38,9 @@ FNR == 1 {
   keeps_determinism = cpp && (folder == "sim" || folder == "protocols")
   may_use_floats = (FILENAME ~ /^sim\/(core\/(distribution|json|math|random|units)|scenario\/)/)
   may_use_threads = (FILENAME ~ /backend|campaign/)
+  # Loaders find out the kind of a system, two files describe each kind, and */machines/ has the adapters for one.
+  is_pipeline = cpp && folder ~ /^(check|explore|faults|mpi_backend|tools)$/ &&
+    FILENAME !~ /^tools\/load\/|^faults\/target\.cpp|^tools\/run\/system_view\.cpp|\/machines\//
   if (folder == "protocols" && cpp && $0 !~ /^\/\/ ./)
     report("header-block", "a file of protocols/ opens with a comment: name, source, model, guarantees, cost")
 }
@@ -54,6 +59,14 @@ cpp && /^[ \t]*#[ \t]*include[ \t]*"/ {
     report("include-direction", folder " may not use " from)
   else if (folder == "protocols" && path ~ /^sim\/(engine|scenario)\//)
     report("include-direction", "a protocol knows its context, not the engine or the scenario")
+  else if (folder in rank && (path in moved || exists("compat/" path)))
+    report("include-compat", "\"" path "\" exists only for released programs: include its replacement")
+}
+
+# Released structs still declare such members, which may be copied or passed to describe_target().
+is_pipeline && !/^  bool has_(machines|real_programs)|describe_target\(/ &&
+  code_of($0) ~ /machine(s|_names)(\(\))?\.empty\(|has_(machines|real_programs)|runs_on_machine|if .*has_native_program/ {
+  report("system-kind", "add a field to TargetDescription or SystemView instead of testing the kind of system")
 }
 
 keeps_determinism {
