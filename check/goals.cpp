@@ -1,5 +1,7 @@
 #include "check/goals.hpp"
 
+#include "check/clients/availability.hpp"
+
 namespace faultline {
 
 std::string name(ProcessId p) { return "process " + std::to_string(index(p)); }
@@ -13,6 +15,11 @@ std::string show(const Payload& message) {
   // Do not cut inside a character of several bytes.
   while (cut > 0 && (static_cast<unsigned char>(out.out[cut]) & 0xc0) == 0x80) --cut;
   return out.out.substr(0, cut) + "...";
+}
+
+bool Goals::is_young(Time since) const {
+  const Duration waited = run_.end - since;
+  return !is_old(run_, since) && (waited <= default_response_bound || waited <= response_bound(run_));
 }
 
 void Goals::miss(Time since, std::optional<std::uint64_t> record, const Tally::MakeViolation& missed) {

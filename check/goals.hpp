@@ -22,9 +22,10 @@ std::string show(const Payload&);
 /// Judges one liveness property after the run. A goal is something that must happen because of an event: for example,
 /// all correct processes must deliver a message that was broadcast.
 ///
-/// A goal counts only if its event is old (is_old in assumptions.hpp). If it was not reached, the property is violated
-/// if the goal is overdue (is_missing), and inconclusive otherwise. If all events are young, the property holds only if
-/// all goals were reached. judged_run() then extends the run, so that a goal that is only late violates nothing.
+/// A goal counts if its event is old (is_old in assumptions.hpp), or if it has waited for longer than the availability
+/// rule allows, which in a long run comes first. If it was not reached, the property is violated if the goal is overdue
+/// (is_missing), and inconclusive otherwise. If all events are young, the property holds only if all goals were
+/// reached. judged_run() then extends the run, so that a goal that is only late violates nothing.
 class Goals {
  public:
   Goals(Tally& tally, const RunFacts& run, std::string_view check) : tally_(tally), run_(run), check_(check) {}
@@ -34,7 +35,7 @@ class Goals {
     if (reached) return this->reached(since);
     note_goal();
     tally_.missing(check_, since);
-    if (!is_old(run_, since)) return void(++young_);
+    if (is_young(since)) return void(++young_);
     ++judged_;
     miss(since, record, missed);
   }
@@ -53,6 +54,7 @@ class Goals {
     if (!has_goals_) tally_.entry(check_).has_unclosed_goals = true;
     has_goals_ = true;
   }
+  bool is_young(Time since) const;
   void miss(Time since, std::optional<std::uint64_t> record, const Tally::MakeViolation&);
   Tally& tally_;
   const RunFacts& run_;

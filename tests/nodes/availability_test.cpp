@@ -4,6 +4,7 @@
 #include <catch2/catch.hpp>
 
 #include "check/clients/history_line.hpp"
+#include "check/goals.hpp"
 #include "check/history/workloads/workloads.hpp"
 #include "check/progress.hpp"
 #include "nodes/answers.hpp"
@@ -193,6 +194,20 @@ TEST_CASE("a longer healthy prefix never improves a verdict", "[availability]") 
       worst = now;
     }
   }
+}
+
+TEST_CASE("a liveness goal that waits beyond the bound is not ok, however long the run", "[availability]") {
+  const RunFacts run = Story{GENERATE(10, 100, 10'000), Trouble::None, 0, 1s, false}.facts();
+  const auto verdict_after = [&](Duration wait) {
+    Tally tally;
+    Goals goals(tally, run, progress_property.check);
+    goals.reached(Time{});
+    goals.add(run.end - wait, false, 0, [] { return Violation{"undelivered", "nobody delivers", {}}; });
+    goals.close("no goal");
+    return verdict_on(progress_property.check, tally.findings("a port", {&progress_property, 1}, Needs::None, run));
+  };
+  CHECK(verdict_after(default_response_bound) == Verdict::Ok);
+  CHECK(verdict_after(2 * default_response_bound) == Verdict::Inconclusive);
 }
 
 TEST_CASE("compacting a log changes no stall", "[availability]") {
