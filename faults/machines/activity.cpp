@@ -75,7 +75,7 @@ void MachineActivityWatch::add(const Record& r) {
 void MachineActivityWatch::add_note(const Record& r) {
   const auto seen = machine_event_in(r.body);
   if (!seen && r.body.starts_with('[') && r.body.ends_with(']')) {  // it is ours, and no line of a program
-    has_thread_stalled_ = has_thread_stalled_ || r.body.starts_with("[a thread of ");
+    has_thread_stalled_ = has_thread_stalled_ || is_stall_note(r.body);
     return;
   }
   const TriggerEvent event = seen ? seen->event : TriggerEvent::Logs;

@@ -14,5 +14,7 @@ struct MachineEvent {
 std::string note_of(const MachineEvent&);
 /// Nothing if the note of a machine is something else, such as a line of its log. The result points into `note`.
 std::optional<MachineEvent> machine_event_in(std::string_view note);
+/// Whether a note records that a thread stalls. Notes enter the digest, so their text is part of the trace format.
+inline bool is_stall_note(std::string_view note) { return note.starts_with("[a thread of "); }
 
 }  // namespace faultline

@@ -148,7 +148,7 @@ static MachineRemark remark_on_stall(const std::string& text) {
 }
 
 std::optional<MachineRemark> remark_for_story(std::string_view note) {
-  const bool is_stall = note.starts_with("[a thread of ");
+  const bool is_stall = is_stall_note(note);
   if (!note.ends_with(']') ||
       !(is_stall || note.starts_with("[the disk lost ") || note.starts_with("[the commands of upgrade ")))
     return {};
