@@ -60,6 +60,25 @@ COMPARED(time_clocks) {
   SHOW(syscall(SYS_clock_adjtime, CLOCK_MONOTONIC, &state));
 }
 
+COMPARED(time_vdso) {
+  timespec now{};
+  for (const int clock : {0, 1, 2, 3, 4, 5, 6, 7, 12, 32, 33, -1}) SHOW(clock_gettime(clock, &now));
+  bool agrees = true;
+  timeval before{}, day{}, after{};
+  for (int reads = 0; reads < 120; ++reads) {  // each function is once the one that falls back to a syscall
+    syscall(SYS_gettimeofday, &before, nullptr);
+    for (int i = 0; i <= reads; ++i) clock_gettime(CLOCK_REALTIME, &now);
+    gettimeofday(&day, nullptr);
+    time_t stored = 0;
+    const time_t seconds = time(&stored);
+    syscall(SYS_gettimeofday, &after, nullptr);
+    const timeval precise{now.tv_sec, now.tv_nsec / 1000};
+    agrees = agrees && !timercmp(&precise, &before, <) && !timercmp(&day, &precise, <) && !timercmp(&after, &day, <);
+    agrees = agrees && seconds == stored && seconds >= before.tv_sec - 1 && seconds <= after.tv_sec;
+  }
+  SHOW(agrees);
+}
+
 COMPARED(time_sleeps) {
   const long before = microseconds(CLOCK_MONOTONIC);
   timespec time{0, 2'000'000}, left{};
