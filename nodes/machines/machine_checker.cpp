@@ -170,12 +170,19 @@ template <class Port> class MachineChecker final : public Checker {
     return machine.unfinished_finals > 0 ? " had not finished its final commands" : "";
   }
 
+  static std::string advice_for(const Seen& machine) {
+    if (!machine.awaited.empty()) return "";  // the cause is at another machine
+    return machine.missing_text.empty() ? R"(; a slow system needs a later "until")"
+                                        : R"(; compare "ready" with the log)";
+  }
+
   void judge_end_of_run(const Seen& machine, const RunFacts& run) {
     if (machine.retried && !has_recovered(machine, run))
       tally_.open(check, Reason::NoProgress,
                   [&] { return machine.retried->sentence() + ", and it still failed when the run ended"; });
     else if (const std::string undone = what_is_undone(machine); !undone.empty())
-      tally_.open(check, Reason::NoProgress, [&] { return machine.name + undone + " when the run ended"; });
+      tally_.open(check, Reason::NoProgress,
+                  [&] { return machine.name + undone + " when the run ended" + advice_for(machine); });
   }
 
   MachineHistoryChecker history_;  // of clients only

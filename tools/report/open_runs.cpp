@@ -40,7 +40,7 @@ void print_below_warning(const std::string& text, const Console& console) {
 /// The first run of a campaign has no random faults.
 std::string advice_for_no_progress(const OpenRuns& open) {
   if (open.first > 1) return R"(the system may never recover; in case it is only slow, try a later "until")";
-  return R"(this run has no random faults, so compare "ready" with the log or try a later "until")";
+  return "this run has no random faults, so check the scenario with this command";
 }
 
 std::uint64_t count_failed_runs(const FuzzReport& report) {
