@@ -180,12 +180,11 @@ class ServiceChecker final : public Checker {
       };
       if (r.fate != Fate::GivenUp) answered.add(r.at, r.fate == Fate::Answered, r.record, missed);
       else if (r.at <= last_answered || r.at - run.last_disturbance < response_bound(run)) continue;
-      else if (!is_dead) doubtful = &r;
-      else {
+      else if (is_dead) {
         tally_.judged("RESP");
         tally_.missing("RESP", r.at);
         tally_.broken("RESP", r.record, missed);
-      }
+      } else if (run.quiescent || run.end - r.at >= response_bound(run)) doubtful = &r;
     }
     const bool may_be_answered = is_waiting && run.extension == Duration{};
     if (doubtful)

@@ -56,8 +56,9 @@ class StallFinder {
     for (const ClientAttempt& o : log.operations()) {
       const ClientAttempt* success = streams_[o.kind].last_success;
       if (o.invoked >= terms.healed && o.outcome != Outcome::Pending && success && o.ended <= success->ended)
-        bound_ = std::max(bound_, margin * (o.ended - o.invoked));
+        bound_ = std::max(bound_, (o.has_succeeded() ? margin : 1) * (o.ended - o.invoked));  // a timeout does not vary
     }
+    if (terms.deadline > Duration{}) bound_ = std::min(bound_, std::max(terms.bound, terms.deadline));
   }
 
   std::vector<Stall> find() const {
@@ -86,6 +87,12 @@ class StallFinder {
     Duration longest_outage{};  // of those that have ended
   };
 
+  /// The worst series of failures that a success has ended, not counting startup and the recovery from faults.
+  struct Overcome {
+    std::size_t failures = 0;
+    Duration length{};
+  };
+
   Scope scope_of(StreamId id) const { return log_.streams()[id].scope; }
   const std::string& name_of(StreamId id) const { return log_.streams()[id].name; }
   bool is_wide(StreamId id) const { return scope_of(id) <= Scope::Kind; }
@@ -102,13 +109,12 @@ class StallFinder {
     if (!s.last_success || s.last_success->ended <= o.ended) s.last_success = &o;
     if (id == o.kind && previous && previous->has_failed()) before_success_.insert(previous->number);
     if (s.series > 0) s.longest_outage = std::max(s.longest_outage, o.ended - s.series_began);
-    if (s.series > 0 && follows_recovery(o.kind, s.series_began))
-      longest_series_[scope_of(id)] = std::max(longest_series_[scope_of(id)], s.series);
+    if (s.series > 0 && s.series_began >= streams_[o.kind].recovered) {
+      Overcome& worst = overcome_[scope_of(id)];
+      worst = {std::max(worst.failures, s.series), std::max(worst.length, o.ended - s.series_began)};
+    }
     if (o.invoked >= terms_.healed) s.recovered = std::min(s.recovered, o.ended);
     s.series = 0;
-  }
-  bool follows_recovery(StreamId kind, Time at) const {
-    return terms_.healed == Time{} || at >= streams_[kind].recovered;
   }
 
   /// The attempts since the last success. A part or a client is not blamed for what a past fault did to everyone.
@@ -116,7 +122,7 @@ class StallFinder {
     const ClientAttempt* success = streams_[id].last_success;
     ClientAttempts outage = attempts_where(streams_[id].unsuccessful, [&](const ClientAttempt& o) {
       if (success && std::pair(o.invoked, o.number) < std::pair(success->ended, success->number)) return false;
-      if (is_wide(id) || follows_recovery(o.kind, o.invoked)) return true;
+      if (is_wide(id) || terms_.healed == Time{} || o.invoked >= streams_[o.kind].recovered) return true;
       return scope_of(id) == Scope::Part && (terms_.has_lasting_fault || before_success_.contains(o.number));
     });
     std::ranges::stable_sort(outage, {}, &ClientAttempt::invoked);
@@ -129,12 +135,11 @@ class StallFinder {
     const ClientAttempt* success = streams_[id].last_success;
     if (is_wide(id) && !success) return failures >= (terms_.needs_every_kind ? 1 : terms_.least_failures);
     if (is_wide(id) && failures >= many_failures) return true;
-    const auto overcome = longest_series_.find(scope_of(id));
-    const std::size_t usual = overcome == longest_series_.end() ? 0 : std::min(overcome->second, many_failures);
-    if (failures < terms_.least_failures + margin * usual) return false;
-    if (failures >= many_failures) return true;
-    if (!success || success->ended < terms_.healed) return terms_.has_lasting_fault || !recent.empty();
-    return outage.back()->invoked - outage.front()->invoked > std::max(bound_, default_response_bound);
+    const bool may_have_recovered = recent.empty() && !terms_.has_lasting_fault;
+    if (failures < (may_have_recovered ? many_failures : terms_.least_failures)) return false;
+    const Overcome usual = overcome_.contains(scope_of(id)) ? overcome_.at(scope_of(id)) : Overcome{};
+    return failures >= terms_.least_failures + margin * std::min(usual.failures, many_failures) ||
+           outage.back()->invoked - outage.front()->invoked > std::max(bound_, margin * usual.length);
   }
 
   const ClientAttempt* find_missed_deadline(StreamId id, const ClientAttempts& recent) const {
@@ -152,7 +157,9 @@ class StallFinder {
     if (outage.empty()) return;
     const auto recent = attempts_where(outage, [&](const auto& o) { return o.invoked >= terms_.healed; });
     const ClientAttempt* overdue = find_missed_deadline(id, recent);
-    const bool has_waited = is_wide(id) && (overdue || (terms_.is_lossless && time_in_flight(recent) > bound_));
+    const Duration waited = terms_.is_lossless ? time_in_flight(recent) : Duration{};
+    const bool has_waited =
+        is_wide(id) ? overdue || waited > bound_ : terms_.deadline > Duration{} && waited > terms_.deadline;
     if (!has_waited && !keeps_failing(id, outage, recent)) return;
     const Time until = std::ranges::max(outage, {}, &ClientAttempt::ended)->ended;
     stalls.push_back({id, outage, until,
@@ -202,8 +209,8 @@ class StallFinder {
   const AvailabilityTerms& terms_;
   std::vector<Stream> streams_;
   Duration bound_;
-  std::map<Scope, std::size_t> longest_series_;  // of failures that a success has ended
-  std::set<std::uint64_t> before_success_;       // failures after which the next operation of their kind succeeded
+  std::map<Scope, Overcome> overcome_;
+  std::set<std::uint64_t> before_success_;  // failures after which the next operation of their kind succeeded
 };
 
 }  // namespace

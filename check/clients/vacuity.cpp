@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "check/clients/availability.hpp"
 #include "check/history/history_verdict.hpp"
@@ -75,6 +76,8 @@ std::string why_reads_miss(const ObservedHistory& h, const AcknowledgedWrites& w
   const std::string why = "no read succeeded after " + text_of(last_read);
   if (last_read < h.healed && h.healed <= last_write)
     return fmt::format("{}, so none shows what the last fault at {} has left", why, text_of(h.healed));
+  const auto unread = std::ranges::count_if(writes, [&](const auto* o) { return o->invoked.at >= last_read; });
+  if (std::cmp_less(unread, std::min(many_failures, writes.size() / 2))) return "";  // a run may end with a few writes
   return has_ceased(reads, last_write) ? why + ", although writes went on until " + text_of(last_write) : "";
 }
 
@@ -101,9 +104,9 @@ std::string why_vacuous(const ObservedHistory& h) {
 
 bool has_ceased(std::vector<Time> events, Time end) {
   std::ranges::sort(events);
-  Duration bound = default_response_bound;
-  for (std::size_t i = 1; i < events.size(); ++i) bound = std::max(bound, 2 * (events[i] - events[i - 1]));
-  return !events.empty() && end - events.back() > bound;
+  Duration pause{};
+  for (std::size_t i = 1; i < events.size(); ++i) pause = std::max(pause, events[i] - events[i - 1]);
+  return !events.empty() && end - events.back() > pause + default_response_bound;
 }
 
 }  // namespace faultline

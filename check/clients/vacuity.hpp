@@ -27,7 +27,7 @@ struct ObservedHistory {
 };
 std::string why_vacuous(const ObservedHistory&);
 
-/// Have events at these times ceased by `end`? The silence must exceed the default bound and twice each earlier pause.
+/// Have events at these times ceased by `end`? The silence must exceed each earlier pause by the default bound.
 bool has_ceased(std::vector<Time> events, Time end);
 
 }  // namespace faultline

@@ -210,6 +210,38 @@ TEST_CASE("a liveness goal that waits beyond the bound is not ok, however long t
   CHECK(verdict_after(2 * default_response_bound) == Verdict::Inconclusive);
 }
 
+TEST_CASE("earlier trouble hides no final outage", "[availability]") {
+  OperationLog log;
+  const StreamId kind = log.add_stream(OperationStream::Scope::Kind, "write");
+  const StreamId key = log.add_stream(OperationStream::Scope::Part, "write of k");
+  Time now{};
+  const auto add = [&](int count, Outcome outcome, Duration takes, StreamId part = whole_service) {
+    for (int i = 0; i < count; ++i, now += takes)
+      log.add({.outcome = outcome, .kind = kind, .part = part, .invoked = now, .ended = now + takes});
+  };
+  AvailabilityTerms terms;
+  add(GENERATE(0, 4), Outcome::Failed, 10ms, key);  // the server is starting
+  add(20, Outcome::Succeeded, 10ms, key);
+  REQUIRE(find_stalls(log, terms).empty());
+  SECTION("a few quick failures") { add(3, Outcome::Failed, 10ms); }
+  SECTION("rare attempts after a brief outage") {
+    add(8, Outcome::Failed, 10ms);
+    add(20, Outcome::Succeeded, 10ms);
+    for (int i = 0; i < 3; ++i, now += 10s) add(1, Outcome::Failed, 10ms);
+  }
+  SECTION("a hang after a timeout") {
+    add(1, Outcome::TimedOut, 30s);
+    add(20, Outcome::Succeeded, 10ms);
+    add(1, Outcome::Pending, 55s);
+  }
+  SECTION("one key waits beyond the deadline") {
+    terms.deadline = 5s;
+    add(2, Outcome::TimedOut, 45s, key);
+    add(20, Outcome::Succeeded, 10ms);
+  }
+  CHECK_FALSE(find_stalls(log, terms).empty());
+}
+
 TEST_CASE("compacting a log changes no stall", "[availability]") {
   const int period = GENERATE(7, 50, 200), outage = GENERATE(0, 25, 150);
   const bool has_lasting_fault = GENERATE(false, true);
