@@ -58,7 +58,6 @@ class StallFinder {
       if (o.invoked >= terms.healed && o.outcome != Outcome::Pending && success && o.ended <= success->ended)
         bound_ = std::max(bound_, (o.has_succeeded() ? margin : 1) * (o.ended - o.invoked));  // a timeout does not vary
     }
-    if (terms.deadline > Duration{}) bound_ = std::min(bound_, std::max(terms.bound, terms.deadline));
   }
 
   std::vector<Stall> find() const {
@@ -157,9 +156,8 @@ class StallFinder {
     if (outage.empty()) return;
     const auto recent = attempts_where(outage, [&](const auto& o) { return o.invoked >= terms_.healed; });
     const ClientAttempt* overdue = find_missed_deadline(id, recent);
-    const Duration waited = terms_.is_lossless ? time_in_flight(recent) : Duration{};
-    const bool has_waited =
-        is_wide(id) ? overdue || waited > bound_ : terms_.deadline > Duration{} && waited > terms_.deadline;
+    const bool counts_waits = terms_.is_lossless && (is_wide(id) || terms_.deadline > Duration{});
+    const bool has_waited = (is_wide(id) && overdue) || (counts_waits && time_in_flight(recent) > bound_);
     if (!has_waited && !keeps_failing(id, outage, recent)) return;
     const Time until = std::ranges::max(outage, {}, &ClientAttempt::ended)->ended;
     stalls.push_back({id, outage, until,
