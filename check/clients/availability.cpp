@@ -134,7 +134,8 @@ class StallFinder {
     const ClientAttempt* success = streams_[id].last_success;
     if (is_wide(id) && !success) return failures >= (terms_.needs_every_kind ? 1 : terms_.least_failures);
     if (is_wide(id) && failures >= many_failures) return true;
-    const bool may_have_recovered = recent.empty() && !terms_.has_lasting_fault;
+    const bool may_have_recovered =
+        std::ranges::none_of(recent, &ClientAttempt::has_failed) && !terms_.has_lasting_fault;
     if (failures < (may_have_recovered ? many_failures : terms_.least_failures)) return false;
     const Overcome usual = overcome_.contains(scope_of(id)) ? overcome_.at(scope_of(id)) : Overcome{};
     return failures >= terms_.least_failures + margin * std::min(usual.failures, many_failures) ||

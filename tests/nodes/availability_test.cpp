@@ -242,6 +242,16 @@ TEST_CASE("earlier trouble hides no final outage", "[availability]") {
   CHECK_FALSE(find_stalls(log, terms).empty());
 }
 
+TEST_CASE("a request that has just begun does not prolong the outage of a fault", "[availability]") {
+  OperationLog log;
+  log.add({.outcome = Outcome::Succeeded});
+  for (const Time at : {Time(1s), Time(2s), Time(3s)})
+    log.add({.outcome = Outcome::Failed, .invoked = at, .ended = at});
+  const Outcome last = GENERATE(Outcome::Pending, Outcome::Failed);
+  log.add({.outcome = last, .invoked = Time(5s), .ended = Time(5s)});
+  CHECK(find_stalls(log, {.healed = Time(4s)}).empty() == (last == Outcome::Pending));
+}
+
 TEST_CASE("compacting a log changes no stall", "[availability]") {
   const int period = GENERATE(7, 50, 200), outage = GENERATE(0, 25, 150);
   const bool has_lasting_fault = GENERATE(false, true);
