@@ -6,7 +6,7 @@ namespace faultline::nodes {
 namespace {
 
 /// Shutting down takes a few lines. A program that logs more than this after an error has probably survived the error.
-constexpr std::uint32_t most_lines_after_cause = 8;
+constexpr std::uint32_t most_lines_after_cause = 16;
 
 bool line_has_any(std::string_view line, std::initializer_list<std::string_view> texts) {
   return std::ranges::any_of(texts, [&](std::string_view text) { return line.find(text) != line.npos; });
@@ -18,9 +18,10 @@ bool has_error_level(std::string_view line) {
                              R"("level":"fatal")"});
 }
 
-/// Of Go, Rust or a sanitizer.
+/// Of Go, Rust, Redis or a sanitizer.
 bool begins_panic(std::string_view line) {
-  return line.starts_with("panic") || line.starts_with("fatal error") || line_has_any(line, {"panicked at"}) ||
+  return line.starts_with("panic") || line.starts_with("fatal error") ||
+         line_has_any(line, {"panicked at", " # ==> ", " # Guru Meditation: "}) ||
          (line.starts_with("SUMMARY: ") && line_has_any(line, {"Sanitizer: "}));
 }
 
@@ -41,28 +42,38 @@ bool LastWords::follows_exception(std::string_view line) {
 }
 
 void LastWords::see_outside_panic(std::string_view line) {
+  const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
+  if (line.substr(indent).starts_with("| ")) line.remove_prefix(indent + 2);  // in an exception group of Python
   if (line.empty() || follows_exception(line)) return;
   const bool is_indented = line.starts_with(' ') || line.starts_with('\t');
   const auto track = [&](std::string& kept, std::uint32_t& age, bool is_new) {
     age = is_new ? 0 : age + !is_indented;
     if (is_new) kept = line;
-    if (age > most_lines_after_cause || line.ends_with('^')) kept.clear();  // "^" marks the place of a new error
+    if (age > most_lines_after_cause) kept.clear();
   };
   track(error, error_age, names_exception(line) || (is_in_traceback && !is_indented));
   track(logged_error, logged_error_age, has_error_level(line));
   if (!is_indented) is_in_traceback = line.starts_with("Traceback (most recent call last)");
   if (!error.empty()) words = error;
   else words = logged_error.empty() ? line : logged_error;
+  if (line == words) later.clear();
+  else if (!is_indented && line != "}") later = line;
 }
 
 void LastWords::see(std::string_view line) {
-  if (is_panic) {
+  // A Rust program can survive the panic of a thread.
+  if (is_panic && (++error_age <= most_lines_after_cause || !line_has_any(line, {"panicked at"}))) {
     if (words.ends_with(':')) words.append(" ").append(line);  // Rust prints the place, and then the message
     return;
   }
   is_panic = begins_panic(line);
-  if (is_panic) words = line;
+  if (is_panic) *this = {.words = std::string(line), .is_panic = true};
   else see_outside_panic(line);
+}
+
+std::string LastWords::clause() const {
+  if (words.empty()) return "";
+  return ", after it wrote \"" + shortened(words) + (later.empty() ? "" : "\" and later \"" + shortened(later)) + '"';
 }
 
 }  // namespace faultline::nodes

@@ -18,11 +18,12 @@ inline std::string shortened(std::string_view text) {
 
 struct LastWords {
   std::string words{};
-  bool is_panic = false;       ///< `words` is a panic or sanitizer report, which nothing replaces
-  std::string error{};         ///< the last recent exception or failed assertion
-  std::string logged_error{};  ///< the last recent line with the log level ERROR or above
+  bool is_panic = false;                              ///< `words` is a panic or sanitizer report
+  std::string error{};                                ///< the last recent exception or failed assertion
+  std::string logged_error{};                         ///< the last recent line with the log level ERROR or above
   std::uint32_t error_age = 0, logged_error_age = 0;  ///< in lines, without stack frames
   bool is_in_traceback = false;                       ///< Python names the exception after its stack
+  std::string later{};  ///< the last line after `words`, which is the cause if the program survived that error
 
   /// Such as "TypeError: x is null", "Caused by: java.io.IOException", or "a.c:3: main: Assertion `x' failed."
   static bool names_exception(std::string_view line);
@@ -32,7 +33,7 @@ struct LastWords {
 
   void see(std::string_view line);
   /// Such as: , after it wrote "out of memory"
-  std::string clause() const { return words.empty() ? "" : ", after it wrote \"" + shortened(words) + "\""; }
+  std::string clause() const;
 };
 
 }  // namespace faultline::nodes

@@ -7,12 +7,13 @@
 namespace faultline::nodes {
 namespace {
 
-std::string quote_from(const std::string& log) {
+LastWords after_log(const std::string& log) {
   LastWords last;
   std::istringstream lines(log);
   for (std::string line; std::getline(lines, line);) last.see(line);
-  return last.words;
+  return last;
 }
+std::string quote_from(const std::string& log) { return after_log(log).words; }
 
 TEST_CASE("a crash quotes its cause, and not its stack or its shutdown messages", "[last_words]") {
   struct Log {
@@ -26,6 +27,9 @@ TEST_CASE("a crash quotes its cause, and not its stack or its shutdown messages"
        "Caused by: java.io.IOException: No snapshot found", "\tat A.main(A.java:1)\nERROR Exiting JVM with code 1"},
       {"node:fs:573\n  return binding.open(\n                 ^\n", "Error: ENOENT: no such file or directory",
        "    at Object.openSync (node:fs:573:18) {\n  errno: -2\n}\n\nNode.js v20.20.2"},
+      {"", "RuntimeError: no column x", "LINE 1: select x\n               ^"},
+      {"7:M 00:00:01 # === ASSERTION FAILED ===", "7:M 00:00:01 # ==> debug.c:4 '1 == 2' is not true",
+       "errorstat_ERROR"},
       {"", "panic: assignment to entry in nil map", "\ngoroutine 1 [running]:\nmain.main()\n\ta.go:2 +0x25"},
       {"", "c: a.c:3: main: Assertion `c==2' failed.", "Aborted"},
       {"terminate called after throwing an instance of 'std::runtime_error'", "  what():  bad term", "Aborted"},
@@ -42,6 +46,15 @@ TEST_CASE("an error that the program survived is not quoted", "[last_words]") {
   std::string log = "ERROR retrying\nConnectionError: refused\n";
   for (int i = 0; i < 20; ++i) log += "served a request\n";
   CHECK(quote_from(log + "the state is torn") == "the state is torn");
+  CHECK(quote_from("thread 'a' panicked at a.rs:1:\n" + log + "thread 'main' panicked at a.rs:2:\ntorn") ==
+        "thread 'main' panicked at a.rs:2: torn");
+}
+
+TEST_CASE("a recent error does not hide the last line", "[last_words]") {
+  CHECK(after_log("ERROR retrying\nconnected\ntorn").clause() ==
+        R"(, after it wrote "ERROR retrying" and later "torn")");
+  CHECK(after_log("  | ExceptionGroup: errors\n    | ValueError: torn\n    +-----").clause() ==
+        R"(, after it wrote "ValueError: torn")");
 }
 
 }  // namespace
