@@ -1,5 +1,6 @@
 #include "tools/command_line/interrupt.hpp"
 
+#include <chrono>
 #include <csignal>
 
 namespace faultline::tools {
@@ -10,15 +11,25 @@ static_assert(std::atomic<bool>::is_always_lock_free, "a signal handler may set 
 
 constexpr int signals[] = {SIGINT, SIGTERM, SIGHUP};  // SIGHUP: the terminal was closed
 
+using SignalClock = std::chrono::steady_clock;
+std::atomic<SignalClock::time_point> first_arrivals[NSIG];
+
+/// A repeated signal is fatal, unless it follows at once: timeout(1) signals the command and then its process group.
 void on_signal(int signal) {
+  constexpr std::chrono::milliseconds at_once{100};
   wish = true;
+  const auto now = SignalClock::now();
+  SignalClock::time_point first{};
+  if (first_arrivals[signal].compare_exchange_strong(first, now) || now - first < at_once) return;
   std::signal(signal, SIG_DFL);
+  std::raise(signal);
 }
 
 }  // namespace
 
 Interrupt::Interrupt() {
   wish = false;
+  for (int polite : signals) first_arrivals[polite] = SignalClock::time_point{};
   for (int polite : signals) std::signal(polite, on_signal);
 }
 
