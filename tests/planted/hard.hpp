@@ -18,7 +18,7 @@ inline bool breaks(const Bug& bug, const std::string& check) {
   return (" " + std::string(bug.breaks) + " ").find(" " + check + " ") != std::string::npos;
 }
 
-inline constexpr std::array<std::string_view, 19> hard{"AbdicatingRaft",
+inline constexpr std::array<std::string_view, 20> hard{"AbdicatingRaft",
                                                        "FigureEightRaft",
                                                        "FirstAnswerService",
                                                        "ForgetfulHintStore",
@@ -30,6 +30,7 @@ inline constexpr std::array<std::string_view, 19> hard{"AbdicatingRaft",
                                                        "LazyBroadcastWithoutLatecomers",
                                                        "LowestPromiseMultiPaxos",
                                                        "OldVotesRaft",
+                                                       "OldestCertificatePbft",
                                                        "OvercountingRaft",
                                                        "RecountingDoubleEcho",
                                                        "RepeatedChangeRaft",
@@ -44,8 +45,9 @@ inline constexpr std::array<std::string_view, 6> beyond_search{"FirstAnswerServi
                                                                "StalePromiseMultiPaxos", "StaleRoundRaft"};
 
 /// The same two lists for the strategy aimed.
-inline constexpr std::array<std::string_view, 5> hard_for_aimed{
-    "FirstAnswerService", "ForgetfulHintStore", "HandedOverLeaseRaft", "HastyMembersRaft", "RepeatedChangeRaft"};
+inline constexpr std::array<std::string_view, 6> hard_for_aimed{"FirstAnswerService",    "ForgetfulHintStore",
+                                                                "HandedOverLeaseRaft",   "HastyMembersRaft",
+                                                                "OldestCertificatePbft", "RepeatedChangeRaft"};
 inline constexpr std::array<std::string_view, 1> beyond_aimed{"FirstAnswerService"};
 
 /// No random run shows this bug, because it needs an adversary that sees the coin (coin_attack_test.cpp).
