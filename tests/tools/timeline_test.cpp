@@ -30,6 +30,7 @@ TEST_CASE("JUnit, the HTML report and a saved failure use the same words for an 
        {read(folder / "run.xml"), data_of(read(folder / "run.html")).at("story").dump(), read(folder / "small.json")})
     CHECK_THAT(text, Catch::Contains("0 crashes when process 0 answers its client") &&
                          Catch::Contains("0 is elected leader for term 1"));
+  CHECK_THAT(read(folder / "run.xml"), Catch::Contains(" is violated: "));
 }
 
 TEST_CASE("an outline has the faults of the full log, and none of its messages", "[timeline]") {
@@ -67,7 +68,8 @@ TEST_CASE("the released explainers of machines return entries of the timeline", 
     log.add({.at = now, .kind = Kind::Note, .body = note});
   }
   CHECK(teller.lines(3, {}) == std::vector<std::string>{"1s: db: I lead", "1s: db becomes the leader",
-                                                        "2s: on db, the commands of upgrade 1 start"});
+                                                        "2s: on db, the commands of upgrade 1 start",
+                                                        "3s: db: at A.main(A.java:1)"});
   JudgedRun run;
   run.findings.push_back({.check = "RUNS", .verdict = Verdict::Violated, .record = 0});
   CHECK_THAT(tools::printed([&](const tools::Console& console) { print_machine_story(teller, run, console); }),

@@ -39,6 +39,10 @@ std::vector<std::string> text_lines(const Run& run) {
   return lines;
 }
 
+std::string conclusion(const std::string& property, const std::string& violation) {
+  return fmt::format("so {} is violated: {}", property, readable(violation));
+}
+
 std::vector<std::string> numbered(std::vector<std::string> lines) {
   for (std::size_t i = 0; i < lines.size(); ++i) lines[i] = fmt::format("{}. {}", i + 1, lines[i]);
   return lines;

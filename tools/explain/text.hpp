@@ -10,6 +10,8 @@ std::optional<Focus> first_violation(const JudgedRun&, const RunLog&);
 
 /// The last entries before the run's focus, each with its time. Empty without a focus.
 std::vector<std::string> text_lines(const Run&);
+/// The last line of a timeline that stands alone.
+std::string conclusion(const std::string& property, const std::string& violation);
 std::vector<std::string> numbered(std::vector<std::string> lines);
 
 /// Prints the lines of text_lines() under a heading, unless there are none.

@@ -39,6 +39,13 @@ std::string with_harmless_assertions(std::string note, const std::vector<MarkCou
   return note;
 }
 
+/// The first of consecutive frames shows the place of a crash. More would displace its cause.
+bool is_stack_frame(const RunLog& log, std::size_t event) {
+  if (log.events[event].kind != Kind::Note) return false;
+  const std::string line = log.text_of(event);
+  return line.starts_with('\t') || line.starts_with("    ");
+}
+
 /// A violation has the event that begins its step, so the lines written in that step count as before the violation.
 void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
   constexpr std::size_t lines_per_machine = 5, longest_line = 160;  // a few machines then fit on a screen
@@ -49,8 +56,9 @@ void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
     const RunLog::Event& e = log.events[event];
     if (e.kind != Kind::Note || e.at > log.events[focus].at || counts[e.process] == lines_per_machine) continue;
     if (!log.types.texts()[e.type].empty() || log.remarks.contains(event)) continue;
-    const std::string line = log.text_of(event);
-    if (line.empty() || line.starts_with('\t') || line.starts_with("    ")) continue;  // a stack frame
+    std::string line = log.text_of(event);
+    line.erase(0, line.find_first_not_of('\t'));
+    if (line.empty() || (event > 0 && is_stack_frame(log, event) && is_stack_frame(log, event - 1))) continue;
     ++counts[e.process];
     const std::string text = with_harmless_assertions(printable(shortened(line, longest_line)), run.result.marks.all());
     lines.push_back({Topic::Log, std::min(event, focus), e.at, e.process, run.name(e.process) + ": " + text});

@@ -142,7 +142,7 @@ std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode 
   std::vector<TestCase> tests;
   tests.reserve(campaign.kept.size());
   for (const KeptBug& k : campaign.kept) {
-    tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, k.shrunk.failure.text,
+    tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, readable(k.shrunk.failure.text),
                      k.file.empty() ? "" : console.command_for(k.file)});
     tests.back().timeline = k.notes.empty() ? k.story : k.story + '\n' + k.notes;
   }

@@ -108,8 +108,10 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (arguments.json) console.out << with_regression_json(report_json(loaded, result), regression);
   if (text && !arguments.brief) print_details(loaded, result, console);
   if (const auto focus = explain::first_violation(result, outline)) {
-    const std::vector<std::string> lines = explain::text_lines({loaded.scenario, result, outline, focus});
+    std::vector<std::string> lines = explain::text_lines({loaded.scenario, result, outline, focus});
     if (prints_timeline) explain::print_timeline(lines, *focus, console);
+    for (const Finding& f : result.findings)
+      if (f.verdict == Verdict::Violated) lines.push_back(explain::conclusion(f.check, f.text));
     for (const std::string& line : explain::numbered(lines)) test.timeline += line + '\n';
   }
   if (text && arguments.brief) {
