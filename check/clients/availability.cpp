@@ -56,7 +56,7 @@ class StallFinder {
     for (const ClientAttempt& o : log.operations()) {
       const ClientAttempt* success = streams_[o.kind].last_success;
       if (o.invoked >= terms.healed && o.outcome != Outcome::Pending && success && o.ended <= success->ended)
-        bound_ = std::max(bound_, (o.has_succeeded() ? margin : 1) * (o.ended - o.invoked));  // a timeout does not vary
+        bound_ = std::max(bound_, wait_excused_by(o));
     }
   }
 
@@ -95,6 +95,13 @@ class StallFinder {
   Scope scope_of(StreamId id) const { return log_.streams()[id].scope; }
   const std::string& name_of(StreamId id) const { return log_.streams()[id].name; }
   bool is_wide(StreamId id) const { return scope_of(id) <= Scope::Kind; }
+
+  /// A latency varies, but a client's timeout does not, and it must not override the deadline.
+  Duration wait_excused_by(const ClientAttempt& o) const {
+    const Duration wait = o.ended - o.invoked;
+    if (o.has_succeeded()) return margin * wait;
+    return terms_.deadline > Duration{} ? std::min(wait, terms_.deadline) : wait;
+  }
 
   void follow(StreamId id, const ClientAttempt& o) {
     Stream& s = streams_[id];

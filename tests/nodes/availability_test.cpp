@@ -232,7 +232,8 @@ TEST_CASE("earlier trouble hides no final outage", "[availability]") {
   SECTION("a hang after a timeout") {
     add(1, Outcome::TimedOut, 30s);
     add(20, Outcome::Succeeded, 10ms);
-    add(1, Outcome::Pending, 55s);
+    terms.deadline = GENERATE(0s, 5s);
+    add(1, Outcome::Pending, terms.deadline > 0s ? 25s : 55s);
   }
   SECTION("one key waits beyond the deadline") {
     terms.deadline = 5s;
