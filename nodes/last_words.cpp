@@ -43,7 +43,8 @@ bool LastWords::follows_exception(std::string_view line) {
 
 void LastWords::see_outside_panic(std::string_view line) {
   const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
-  if (line.substr(indent).starts_with("| ")) line.remove_prefix(indent + 2);  // in an exception group of Python
+  if (line.substr(indent).starts_with("+-")) return;  // Python draws a border around an exception group
+  if (line.substr(indent).starts_with("| ")) line.remove_prefix(indent + 2);
   if (line.empty() || follows_exception(line)) return;
   const bool is_indented = line.starts_with(' ') || line.starts_with('\t');
   const auto track = [&](std::string& kept, std::uint32_t& age, bool is_new) {
@@ -57,13 +58,14 @@ void LastWords::see_outside_panic(std::string_view line) {
   if (!error.empty()) words = error;
   else words = logged_error.empty() ? line : logged_error;
   if (line == words) later.clear();
-  else if (!is_indented && line != "}") later = line;
+  else if (!is_indented && line != "}" && (has_error_level(line) || !has_error_level(later))) later = line;
 }
 
 void LastWords::see(std::string_view line) {
-  // A Rust program can survive the panic of a thread.
-  if (is_panic && (++error_age <= most_lines_after_cause || !line_has_any(line, {"panicked at"}))) {
-    if (words.ends_with(':')) words.append(" ").append(line);  // Rust prints the place, and then the message
+  if (is_panic) {
+    std::string& panic = later.empty() ? words : later;
+    if (panic.ends_with(':')) panic.append(" ").append(line);    // Rust prints the place, and then the message
+    else if (line_has_any(line, {"panicked at"})) later = line;  // it can survive the panic of a thread
     return;
   }
   is_panic = begins_panic(line);

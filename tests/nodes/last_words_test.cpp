@@ -46,13 +46,14 @@ TEST_CASE("an error that the program survived is not quoted", "[last_words]") {
   std::string log = "ERROR retrying\nConnectionError: refused\n";
   for (int i = 0; i < 20; ++i) log += "served a request\n";
   CHECK(quote_from(log + "the state is torn") == "the state is torn");
-  CHECK(quote_from("thread 'a' panicked at a.rs:1:\n" + log + "thread 'main' panicked at a.rs:2:\ntorn") ==
+  CHECK(after_log("thread 'a' panicked at a.rs:1:\nharmless\nthread 'main' panicked at a.rs:2:\ntorn").later ==
         "thread 'main' panicked at a.rs:2: torn");
 }
 
 TEST_CASE("a recent error does not hide the last line", "[last_words]") {
   CHECK(after_log("ERROR retrying\nconnected\ntorn").clause() ==
         R"(, after it wrote "ERROR retrying" and later "torn")");
+  CHECK(after_log("KeyError: caught\nCRITICAL torn\nbye").later == "CRITICAL torn");
   CHECK(after_log("  | ExceptionGroup: errors\n    | ValueError: torn\n    +-----").clause() ==
         R"(, after it wrote "ValueError: torn")");
 }
