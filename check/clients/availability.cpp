@@ -66,6 +66,7 @@ class StallFinder {
     for (const Scope scope : {Scope::Service, Scope::Kind, Scope::Part, Scope::Client})
       for (StreamId id = 0; id < streams_.size(); ++id)
         if (scope_of(id) == scope && !terms_.excused.contains(id)) add_outage(id, stalls);
+    prefer_stalled_kind(stalls);
     if (terms_.has_lasting_fault) add_recurring_failures(stalls);
     std::ranges::stable_partition(
         stalls, [](const Stall& s) { return std::ranges::any_of(s.attempts, &ClientAttempt::has_failed); });
@@ -175,6 +176,17 @@ class StallFinder {
                       overdue});
   }
   static std::string end_text(Time end) { return end == Time::max() ? "the end" : text_of(end); }
+
+  /// If clients end with only one kind of operation, such as final reads, its older outage explains that of the
+  /// service.
+  static void prefer_stalled_kind(std::vector<Stall>& stalls) {
+    const auto service = std::ranges::find(stalls, whole_service, &Stall::stream);
+    const auto kind = std::find_if(service, stalls.end(), [&](const Stall& s) {
+      return s.attempts.size() > service->attempts.size() &&
+             std::ranges::all_of(service->attempts, [&](const auto* o) { return o->kind == s.stream; });
+    });
+    if (kind != stalls.end()) std::iter_swap(service, kind);
+  }
 
   /// The successes of others do not help an operation that is still pending.
   void add_hang(std::vector<Stall>& stalls) const {
