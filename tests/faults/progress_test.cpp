@@ -86,8 +86,7 @@ std::string lack_of_progress(const std::string& text) {
 }  // namespace
 
 TEST_CASE("a service makes progress if it refuses only now and then, or only during faults") {
-  for (const char* story :
-       {"", "s", "rrrs", "srrrrrrrrrrrr|s", "srrrrrrrrr|", "s|rr", "s|srrrrrrrrr", "sRR|", "s1smx"}) {
+  for (const char* story : {"", "s", "rrrs", "srrrrrrrrrrrr|s", "srrrrrrrrr|", "s|rr", "s|srr", "sRR|", "s1smx"}) {
     INFO(story);
     CHECK(makes_progress(story));
   }
@@ -96,8 +95,8 @@ TEST_CASE("a service makes progress if it refuses only now and then, or only dur
 }
 
 TEST_CASE("a service makes no progress if it never serves, or stops to serve a kind of request or a client") {
-  for (const char* story : {"m", "r", "s|rrr", "srr|r", "s|srrrrrrrrrr", "RRR|s", "sS|RsRsRs", "sm",
-                            "s1rrrrr0s1rrrrr0s", "s|rrrm+", "sR", "srrrrrrrrrr|", "srrr1x", "sx"}) {
+  for (const char* story : {"m", "r", "s|rrr", "srr|r", "s|srrr", "s|srrrrrrrrr", "s|srrrrrrrrrr", "RRR|s", "sS|RsRsRs",
+                            "sm", "s1rrrrr0s1rrrrr0s", "s|rrrm+", "sR", "srrrrrrrrrr|", "srrr1x", "sx"}) {
     INFO(story);
     CHECK_FALSE(makes_progress(story));
   }
