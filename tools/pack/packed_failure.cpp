@@ -123,6 +123,7 @@ std::map<std::string, TarMember> snapshot_members(const RunWithLookups& run, Pac
     if (path == "/") continue;
     TarMember& member = members[packed_snapshot_name + path];
     member.entry = entry;
+    if (S_ISDIR(entry.mode)) member.entry.modified = 0;  // or any use of /tmp would change the archive
     if (S_ISREG(entry.mode) && std::ranges::binary_search(run.result.facts.host_files, path)) {
       note_input(path);
       member.source = path;
