@@ -32,7 +32,7 @@ void ProgramAnswers::see(const Observation& o) {
   nodes_.see(o);
   if (const auto* asked = o.as<NodeReport::Asked>()) {
     open_[{o.process, asked->request}] = requests_.size();
-    requests_.push_back({o.process, asked->type, asked->purpose, o.at, o.record});
+    requests_.push_back({o.process, asked->type, asked->purpose, asked->keys, o.at, o.record});
     has_probes_ = has_probes_ || asked->purpose == Purpose::Probe;
   } else if (const auto* answered = o.as<NodeReport::Answered>()) {
     const auto place = open_.extract({o.process, answered->request});
@@ -92,7 +92,7 @@ void ProgramAnswers::judge_service(Tally& tally, const RunFacts& run) const {
   using Scope = OperationStream::Scope;
   OperationLog log;
   std::vector<const Request*> origins;
-  std::map<std::string, StreamId> kinds, probes;
+  std::map<std::string, StreamId> kinds, probes, keys;
   std::map<ProcessId, StreamId> clients;
   std::set<std::string> served;
   const bool is_promised = run.lossless_since_disturbance && run.fair && !has_any_crash(run);
@@ -100,8 +100,12 @@ void ProgramAnswers::judge_service(Tally& tally, const RunFacts& run) const {
     auto o = operation_of(r, run);
     if (!o) continue;
     o->kind = log.stream_for(r.purpose == Purpose::Probe ? probes : kinds, r.type, Scope::Kind, [&] { return r.type; });
-    if (is_promised && r.purpose == Purpose::Work)
+    if (is_promised && r.purpose == Purpose::Work) {
       o->client = log.stream_for(clients, r.process, Scope::Client, [&] { return name(r.process); });
+      for (const std::string& key : r.keys)
+        o->more_parts.push_back(
+            log.stream_for(keys, key, Scope::Part, [&] { return r.type + " with the key " + key; }));
+    }
     if (o->has_succeeded() && r.purpose == Purpose::Work) {
       served.insert(r.type);
       o->part = log.stream_for(probes, r.type, Scope::Kind, [&] { return r.type; });

@@ -37,6 +37,7 @@ class ProgramAnswers {
     ProcessId process;
     std::string type;
     Purpose purpose;
+    std::vector<std::string> keys;
     Time asked;
     std::uint64_t record;
     std::optional<Outcome> outcome{};  ///< nothing: the client still waits

@@ -24,6 +24,7 @@ struct KafkaWorkload {
   Port::Offsets sent;            // the highest offset of its own messages
 
   static std::string key_of(const Port::Send& e) { return std::to_string(e.key % 3); }
+  static std::vector<std::string> keys_of(const Port::Send& e) { return {key_of(e)}; }
   static std::string with_offsets(const std::string& type, const Port::Offsets& offsets) {
     json::Object members;
     for (const auto& [key, offset] : offsets) members[key] = {offset};

@@ -248,13 +248,16 @@ template <class Workload> struct MaelstromNode {
     ask(ctx, request.as<Request>().value());
   }
   template <class Request> void ask(Context& ctx, const Request& e) {
-    begin(ctx, workload.body_of(e), std::is_same_v<Request, NodeProbe> ? Purpose::Probe : Purpose::Work);
+    std::vector<std::string> keys;
+    if constexpr (requires { Workload::keys_of(e); }) keys = Workload::keys_of(e);
+    begin(ctx, workload.body_of(e), std::is_same_v<Request, NodeProbe> ? Purpose::Probe : Purpose::Work,
+          std::move(keys));
     open.emplace(requests, e);
   }
   /// Makes a request whose answer ANSWERS judges.
-  void begin(Context& ctx, const std::string& body, Purpose purpose) {
+  void begin(Context& ctx, const std::string& body, Purpose purpose, std::vector<std::string> keys = {}) {
     tell(ctx, body);
-    lines.begin(ctx, requests, body, purpose);
+    lines.begin(ctx, requests, body, purpose, std::move(keys));
   }
   /// Writes a message of the client to the program. `body` has the members of its body.
   void tell(Context&, const std::string& body) { unsent[++requests] = body; }

@@ -66,9 +66,9 @@ bool NodeClients::relay(Context& ctx, const std::string& line) const {
 }
 
 void NodeClients::begin(Context& ctx, std::uint64_t request, const std::string& body,
-                        NodeReport::Asked::Purpose purpose) {
+                        NodeReport::Asked::Purpose purpose, std::vector<std::string> keys) {
   types[request] = type_in_body(body);
-  ctx.report(NodeReport::Asked{request, types[request], purpose});
+  ctx.report(NodeReport::Asked{request, types[request], purpose, std::move(keys)});
 }
 
 std::optional<std::string> NodeClients::take_line(const Context& ctx, std::map<std::uint64_t, std::string>& unsent,

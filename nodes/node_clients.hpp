@@ -20,7 +20,8 @@ struct NodeClients {
   std::vector<Client> clients;
 
   /// Reports a new request. `body` has the members of its body.
-  void begin(Context&, std::uint64_t request, const std::string& body, NodeReport::Asked::Purpose);
+  void begin(Context&, std::uint64_t request, const std::string& body, NodeReport::Asked::Purpose,
+             std::vector<std::string> keys = {});
   /// Takes the first of the `unsent` bodies, and returns its line. Nothing if `most_clients` clients wait for answers.
   std::optional<std::string> take_line(const Context&, std::map<std::uint64_t, std::string>& unsent, Time now,
                                        Duration timeout, std::uint32_t most_clients);

@@ -52,6 +52,7 @@ struct NodeReport {
     std::uint64_t request;
     std::string type;  ///< such as "read"
     Purpose purpose;
+    std::vector<std::string> keys{};  ///< those that it needs, each once
   };
   struct Answered {
     enum class Outcome : std::uint8_t { Served, Refused, TimedOut };

@@ -50,6 +50,11 @@ template <bool has_lists> struct TransactionWorkload {
     return {has_lists ? "list-append" : "rw-register", level};
   }
 
+  static std::vector<std::string> keys_of(const Port::Transact& e) {
+    std::set<std::string> keys;
+    for (const Port::Step& step : e.steps) keys.insert(std::to_string(step.key));
+    return {keys.begin(), keys.end()};
+  }
   static std::string body_of(const Port::Transact& e) {
     std::string steps;
     for (std::size_t i = 0; i < e.steps.size(); ++i) {

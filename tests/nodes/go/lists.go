@@ -8,11 +8,24 @@ import (
 )
 
 // The last argument can name a mistake: "blind" writes without comparing, "skip" leaves a message out of a poll, "hang"
-// answers no poll, and "forget" shows a broadcast value only once.
+// answers no poll, "forget" shows a broadcast value only once, and "dead-key" rejects every request for the key 1.
 var mistake = os.Args[len(os.Args)-1]
+
+func needsKey(request Body, key string) bool {
+	steps, _ := request["txn"].([]any)
+	for _, step := range steps {
+		if fmt.Sprint(step.([]any)[1]) == key {
+			return true
+		}
+	}
+	return request["key"] == key
+}
 
 // onLists lets `change` work on a copy of the lists, and stores the copy if no other node was faster.
 func onLists(request Body, change func(request, lists Body) Body) Body {
+	if mistake == "dead-key" && needsKey(request, "1") {
+		return Body{"type": "error", "code": 11}
+	}
 	read := ask("lin-kv", Body{"type": "read", "key": "lists"})
 	if read == nil {
 		return nil
