@@ -34,6 +34,10 @@ struct ModelDisk {
     disk.change_names({{from.folder, from.name, from.inode, nullptr}, {to.folder, to.name, to.inode, from.inode}});
   }
   void fsync(const std::string& path) { disk.sync_at_once({.inode = at(path).inode}); }
+  void fill_first_block() {
+    append("a", "o");
+    fsync("a");
+  }
 
   /// Such as "a=xy d=(b=?)", where "?" is a file with zeros or with a partial letter.
   static std::string show(const InodePtr& directory) {
@@ -81,7 +85,16 @@ void check_states(const std::function<void(ModelDisk&)>& script, const States& e
 }
 
 TEST_CASE("ext4 keeps a prefix of appends, which ends with a write or a block", "[disk models]") {
-  check_states([](ModelDisk& d) { d.append("a", "xyz"); }, {"a=o", "a=ox", "a=oxyz"}, {"a=?", "a=oxy"}, {});
+  const auto script = [](ModelDisk& d) {
+    d.fill_first_block();
+    d.append("a", "xyz");
+  };
+  check_states(script, {"a=oo", "a=ooxy", "a=ooxyz"}, {"a=?", "a=oox"}, {});
+}
+
+TEST_CASE("ext4 can leave zeros where an append needed no new block", "[disk models]") {
+  // The other models can also end the file inside the write, which ext4 objects to.
+  check_states([](ModelDisk& d) { d.append("a", "x"); }, {"a=o", "a=ox", "a=?"}, {"a=?"}, {});
 }
 
 TEST_CASE("ext4 writes a file before a rename only if that replaces another file", "[disk models]") {
@@ -113,13 +126,14 @@ TEST_CASE("ext4 commits a truncation after 5 s, and the new data too if the file
 TEST_CASE("ext4 orders a directory change before a later append to any file", "[disk models]") {
   const auto script = [](bool syncs) {
     return [=](ModelDisk& d) {
+      d.fill_first_block();
       d.append("b", "");
       d.append("a", "x");
       if (syncs) d.fsync("a");
     };
   };
-  check_states(script(false), {"a=o", "a=o b=", "a=ox b="}, {"a=ox", "a=?", "a=? b="}, {});
-  check_states(script(true), {"a=ox b="}, {"a=ox"}, {});
+  check_states(script(false), {"a=oo", "a=oo b=", "a=oox b="}, {"a=oox", "a=?", "a=? b="}, {});
+  check_states(script(true), {"a=oox b="}, {"a=oox"}, {});
 }
 
 TEST_CASE("POSIX needs a sync of every directory on the path of a new file", "[disk models]") {
@@ -146,15 +160,17 @@ TEST_CASE("POSIX reorders independent directory changes, but keeps renames atomi
 }
 
 TEST_CASE("a power loss without an objection has the same outcome on ext4", "[disk models]") {
+  const bool has_whole_blocks = GENERATE(false, true);
   int compared = 0;
   ModelDisk journal(DiskModel::Journal), ext4(DiskModel::Ext4);
   for (std::uint64_t seed = 0; seed < 1000; ++seed) {
-    const auto script = [seed](ModelDisk& d) {
+    const auto script = [=](ModelDisk& d) {
+      if (has_whole_blocks) d.fill_first_block();
       Draws draws(Key(seed, stream("script")));
       d.kernel.draws(stream("disk of a machine")) = Draws(Key(seed, stream("loss")));
       for (int step = 0; step < 6; ++step) {
         const std::string name(1, "abc"[draws.below(3)]);
-        d.append(name, std::string(draws.below(4), static_cast<char>('p' + step)));
+        d.append(name, std::string(draws.below(4) * (has_whole_blocks ? 2 : 1), static_cast<char>('p' + step)));
         const std::uint64_t action = draws.below(8);
         if (action == 0) d.fsync(name);
         if (action == 1) d.disk.resize(d.at(name).inode, 0);
@@ -164,7 +180,7 @@ TEST_CASE("a power loss without an objection has the same outcome on ext4", "[di
     };
     const std::string drawn = journal.crash_after(script), on_ext4 = ext4.crash_after(script);
     CAPTURE(seed, drawn, on_ext4);
-    REQUIRE(on_ext4.find('?') == std::string::npos);
+    if (has_whole_blocks) REQUIRE(on_ext4.find('?') == std::string::npos);
     if (!journal.disk.ext4_objection.empty()) continue;
     REQUIRE(drawn == on_ext4);
     ++compared;

@@ -68,6 +68,7 @@ bool keep_flushed_data(SurvivingFile& file, std::uint64_t committed) {
 
 /// A truncation sets the size whether or not earlier appends were written, so only later appends count.
 bool end_at_first_missing_block(SurvivingFile& file) {
+  constexpr std::uint64_t block = FileBytes::block;
   const std::deque<DataChange>& changes = *file.inode->unsynced;
   Survivors& kept = file.survivors;
   std::size_t first = kept.in_journal;
@@ -76,9 +77,11 @@ bool end_at_first_missing_block(SurvivingFile& file) {
     const DataChange& append = changes[i];
     if (!has_size_of_change(file, i)) continue;
     const std::uint64_t begin = std::max(append.old_size, append.range.begin);
-    const std::uint64_t end = end_of_surviving_data(kept, i, {begin, std::min(append.new_size, kept.size)});
+    const std::uint64_t allocated = (changes[first].old_size + block - 1) / block * block;
+    const std::uint64_t end =
+        end_of_surviving_data(kept, i, {std::max(begin, allocated), std::min(append.new_size, kept.size)});
     if (end == append.new_size) continue;
-    const std::uint64_t boundary = end - end % FileBytes::block;
+    const std::uint64_t boundary = end - end % block;
     if (boundary == kept.size) return false;
     kept.size = boundary > begin ? boundary : append.old_size;
     kept.in_journal = i;

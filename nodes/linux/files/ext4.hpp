@@ -6,7 +6,8 @@
 // 1. One journal orders all directory changes and truncations. It is committed by a sync of changed metadata, and after
 //    5 s. Appends enter it only when they are written back (delayed allocation), and overwrites never.
 // 2. A file that replaces another, by a rename or by truncation and close, is written back before the next commit.
-// 3. A file grows only after its data is written, so appends survive as a prefix that ends with a write or a block.
+// 3. A file gets a new block only after its data is written, so appends survive as a prefix that ends with a write or a
+//    block. The rest of the previous last block may be zeros, because ext4_da_write_end() journals that size at once.
 //
 // Every power loss first draws an outcome without these rules, and then computes a nearby one that obeys them. The ext4
 // model uses the second outcome. Other models only note whether the two differ, so a single run shows whether its
