@@ -172,8 +172,10 @@ constexpr std::size_t size_of_syscall = 2, size_of_jump = 5;
 std::string movable_code_before_syscall(std::string_view code, std::int32_t number) {
   std::vector<std::string> known{"\x4c\x8b\x4c\x24\x08",       // mov 8(%rsp), %r9: syscall() of the C library
                                  "\x48\x89\xce\x48\x89\xdf"};  // mov %rcx, %rsi; mov %rbx, %rdi: Go's Syscall6
-  // mov $number, %eax. With 0, these bytes also end common longer instructions.
-  if (number != 0) known.emplace_back("\xb8").append(bytes_of(number));
+  // mov $number, %eax. With 0, these bytes also end common longer instructions. After a REX.B prefix, they
+  // set %r8d.
+  const bool may_have_prefix = (code[code.size() - size_of_jump - 1] & 0xf1) == 0x41;
+  if (number != 0 && !may_have_prefix) known.emplace_back("\xb8").append(bytes_of(number));
   const auto found = std::ranges::find_if(known, [&](const std::string& one) { return code.ends_with(one); });
   return found == known.end() ? std::string() : *found;
 }
