@@ -35,6 +35,9 @@ int Machine::connect(std::uint32_t, std::uint16_t) { refuse_platform(); }
 void Machine::send(int, std::string_view) { refuse_platform(); }
 void Machine::close(int) { refuse_platform(); }
 bool Machine::is_listening() const { refuse_platform(); }
+// NOLINTNEXTLINE(performance-unnecessary-value-param)
+void Machine::watch_file_changes(std::function<bool(const MachineOutput::Event&)>) { refuse_platform(); }
+std::string Machine::ext4_objection() const { refuse_platform(); }
 void Machine::set_disk(const DiskCondition&) { refuse_platform(); }
 std::uint32_t Machine::flip_disk_bits(std::uint32_t, Draws) { refuse_platform(); }
 bool Machine::wipe_disk() { refuse_platform(); }
@@ -45,6 +48,7 @@ void Machine::finish_late_syncs() { refuse_platform(); }
 void Machine::sync_disk() { refuse_platform(); }
 void Machine::save_files(const std::string&) const { refuse_platform(); }
 std::uint64_t Machine::digest() const { refuse_platform(); }
+std::uint64_t Machine::recorded_stops() const { refuse_platform(); }
 const std::vector<std::string>& Machine::gaps() const { refuse_platform(); }
 std::vector<std::string> Machine::absent_calls() const { refuse_platform(); }
 std::vector<std::string> Machine::host_files() const { refuse_platform(); }
