@@ -140,10 +140,12 @@ void ShrinkDriver::confirm_result() {
   else if (second_run_ == SecondRun::NotTried) second_run_ = SecondRun::Exactly;
 }
 
-/// A reseed keeps the prefix that the candidate shares with the best run, or at least the boot.
+/// A reseed keeps the prefix that the candidate shares with the best run, or at least the boot. Its seed differs
+/// between candidates, because the same few seeds would always draw the same disk loss.
 Scenario ShrinkDriver::with_other_seed(Scenario candidate, std::uint64_t number) const {
   Time at = target_.can_branch ? divergence_time(best(), candidate) : Time{};
   at = std::chrono::floor<std::chrono::milliseconds>(at > Time{} ? at : course().clients_begin);
+  if (at > Time{}) number = 1 + rejected_.size();
   const std::uint64_t own = candidate.reseeds.empty() ? candidate.seed : candidate.reseeds.back().seed;
   const std::uint64_t seed = number < own ? number : number + 1;
   std::erase_if(candidate.reseeds, [&](const Reseed& reseed) { return reseed.at >= at; });
@@ -222,6 +224,7 @@ std::optional<RealTrial> ShrinkDriver::execute(const Scenario& scenario, Start s
 void ShrinkDriver::keep(ObservedFailure run) {
   best_ = std::move(run);
   rejections_in_a_row_ = 0;
+  rejection_budget_ = rejection_limit_;
   if (options_.progress) options_.progress(best(), trials_);
 }
 

@@ -74,8 +74,8 @@ class ShrinkDriver {
   /// Returns to an earlier value of best_run().
   void restore(ObservedFailure earlier) { best_ = std::move(earlier); }
   bool is_over() const;
-  /// Makes is_over() true once further rejected candidates have cost so much. std::nullopt lifts the limit.
-  void limit_rejections(std::optional<std::uint64_t> cost) { rejection_budget_ = cost; }
+  /// Makes is_over() true once consecutive rejected candidates have cost so much. std::nullopt lifts the limit.
+  void limit_rejections(std::optional<std::uint64_t> cost) { rejection_budget_ = rejection_limit_ = cost; }
   /// A deterministic estimate of the CPU time of the best run, in events and syscalls.
   std::uint64_t cost_of_run() const;
   std::chrono::milliseconds time_limit() const { return options_.time; }
@@ -133,7 +133,7 @@ class ShrinkDriver {
   std::uint64_t trials_ = 0, seeds_if_stuck_ = 0, rejections_in_a_row_ = 0, events_of_all_runs_ = 0;
   SecondRun second_run_ = SecondRun::NotTried;
   bool ignores_limits_ = false, is_finished_ = false, has_given_up_ = false, accepts_suspected_ = false;
-  std::optional<std::uint64_t> rejection_budget_;
+  std::optional<std::uint64_t> rejection_limit_, rejection_budget_;
   std::shared_ptr<snapshots::TrialRunner> runner_;  // null without snapshots
   std::uint64_t mismatches_ = 0;
 };
