@@ -1,7 +1,6 @@
 #include "faults/snapshots/trial_runner.hpp"
 
 #include "faults/snapshots/cache.hpp"
-#include "faults/target.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
@@ -14,11 +13,6 @@ struct TrialTask {
   std::set<Time> branch_points;
 };
 
-struct TrialResponse {
-  std::string trial;
-  SnapshotUsage usage;
-};
-
 PreparedRun prepare_trial(std::string_view bytes) {
   const auto task = codec::decode<TrialTask>(bytes).value();
   return {std::get<Scenario>(read_scenario(task.scenario, "")), task.branch_points};
@@ -26,14 +20,14 @@ PreparedRun prepare_trial(std::string_view bytes) {
 
 Workers::Work trial_work(const TrialOptions& wanted, std::uint64_t memory) {
   const auto execute = [wanted](ActiveRun& run) {
-    TrialOptions options = trial_options_for(describe_target(run.scenario, true));
-    options.properties = wanted.properties;
-    options.liveness = wanted.liveness;
+    TrialOptions options = options_for_real_programs(run.scenario, wanted);
     options.between_events = run.between_events;
     return codec::encode(try_with_course(run.scenario, options));
   };
   return [cache = std::make_shared<Cache>(Job{prepare_trial, execute}, memory)](std::string_view task) {
-    return codec::encode(TrialResponse{cache->run(task), cache->take_usage()});
+    RealTrial trial = codec::decode<RealTrial>(cache->run(task)).value();
+    trial.snapshots = cache->take_usage();
+    return codec::encode(trial);
   };
 }
 
@@ -49,19 +43,10 @@ std::optional<RealTrial> TrialRunner::run(const Scenario& scenario, const std::s
   if (!std::holds_alternative<Scenario>(read_scenario(task.scenario, "")))  // a program may have built it
     return try_real_programs(scenario, options_, goes_on);
   if (!worker_) worker_.emplace(1, trial_work(options_, memory_), limits_for_real_programs());
-  worker_->give(0, codec::encode(task));
-  while (goes_on()) {
-    const std::vector<Answer> answers = worker_->wait(std::chrono::milliseconds(100));
-    if (answers.empty()) continue;
-    if (answers.front().how != Answer::How::Done) return RealTrial{.open = open_result_of(answers.front())};
-    const auto response = codec::decode<TrialResponse>(answers.front().text).value();
-    usage_.add(response.usage);
-    auto trial = codec::decode<RealTrial>(response.trial);
-    if (!trial) throw std::logic_error("a worker sent an invalid result");
-    return trial;
-  }
-  worker_.reset();
-  return {};
+  std::optional<RealTrial> trial = real_trial_in(ask_worker(*worker_, codec::encode(task), goes_on));
+  if (trial) usage_.add(trial->snapshots);
+  else worker_.reset();
+  return trial;
 }
 
 }  // namespace faultline::snapshots

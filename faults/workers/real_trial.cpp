@@ -13,8 +13,7 @@ RealTrial try_with_course(const Scenario& scenario, TrialOptions options) {
   std::uint64_t work = 0;
   if (describe_trial(scenario, options).uses_host_processes)
     options.after_event = [&work, next = options.after_event](const Simulator& run) {
-      work = 0;
-      for (const auto& [_, equipment] : run.equipment().all()) work += equipment->work();
+      work = run.equipment().work();
       if (next) next(run);
     };
   const Trial trial = try_scenario(scenario, options);
@@ -42,25 +41,37 @@ OpenResult open_result_of(const Answer& answer) {
           "the simulator needed more than " + std::to_string(seconds) + " s of CPU time; shorten \"until\"", "time"};
 }
 
+std::optional<Answer> ask_worker(Workers& worker, const std::string& task, const std::function<bool()>& goes_on) {
+  worker.give(0, task);
+  while (goes_on())
+    if (auto answers = worker.wait(std::chrono::milliseconds(100)); !answers.empty()) return std::move(answers.front());
+  return {};
+}
+
 std::optional<Answer> answer_of_worker(const std::function<std::string()>& work, const std::function<bool()>& goes_on) {
   Workers one(1, [&](std::string_view) { return work(); }, limits_for_real_programs());
-  one.give(0, {});
-  while (goes_on())
-    if (auto answers = one.wait(std::chrono::milliseconds(100)); !answers.empty()) return std::move(answers.front());
-  return {};
+  return ask_worker(one, {}, goes_on);
+}
+
+TrialOptions options_for_real_programs(const Scenario& scenario, const TrialOptions& given) {
+  TrialOptions options = trial_options_for(describe_target(scenario, true));
+  options.properties = given.properties;
+  options.liveness = given.liveness;
+  return options;
+}
+
+std::optional<RealTrial> real_trial_in(const std::optional<Answer>& answer) {
+  if (!answer) return {};
+  if (answer->how != Answer::How::Done) return RealTrial{.open = open_result_of(*answer)};
+  auto trial = codec::decode<RealTrial>(answer->text);
+  if (!trial) throw std::logic_error("a worker sent an invalid result");
+  return trial;
 }
 
 std::optional<RealTrial> try_real_programs(const Scenario& scenario, const TrialOptions& options,
                                            const std::function<bool()>& goes_on) {
-  TrialOptions wanted = trial_options_for(describe_target(scenario, true));
-  wanted.properties = options.properties;
-  wanted.liveness = options.liveness;
-  const auto answer = answer_of_worker([&] { return codec::encode(try_with_course(scenario, wanted)); }, goes_on);
-  if (!answer) return {};
-  if (answer->how != Answer::How::Done) return RealTrial{.open = open_result_of(*answer)};
-  auto trial = codec::decode<RealTrial>(answer->text);
-  if (!trial) throw std::logic_error("a worker has sent what is no result of a run");
-  return trial;
+  const TrialOptions wanted = options_for_real_programs(scenario, options);
+  return real_trial_in(answer_of_worker([&] { return codec::encode(try_with_course(scenario, wanted)); }, goes_on));
 }
 
 }  // namespace faultline

@@ -1,6 +1,7 @@
 // real_trial.hpp: one run of real programs in a worker. It takes seconds, so it can be given up.
 #pragma once
 #include "faults/shrinking/real_course.hpp"
+#include "faults/snapshots/usage.hpp"
 #include "faults/trial.hpp"
 #include "faults/workers.hpp"
 
@@ -12,7 +13,9 @@ WorkLimits limits_for_real_programs();
 /// Why a run of real programs has no verdict, if it has ended its worker. The programs are not to blame for that.
 OpenResult open_result_of(const Answer&);
 
-/// Does the work in a new worker. Calls `goes_on` ten times a second, and returns nothing if that returns false.
+/// Gives the task to an idle worker. Calls `goes_on` ten times a second, and returns nothing if that returns false.
+std::optional<Answer> ask_worker(Workers&, const std::string& task, const std::function<bool()>& goes_on);
+/// Does the same with a new worker.
 std::optional<Answer> answer_of_worker(const std::function<std::string()>& work, const std::function<bool()>& goes_on);
 
 struct RealTrial {
@@ -26,12 +29,18 @@ struct RealTrial {
   std::vector<Failure> suspected{};
   bool is_beyond_ext4 = false;
   std::uint64_t work = 0;  ///< the sum of Equipment::work(); only with host processes
+  SnapshotUsage snapshots{};
 };
 
 /// Runs the scenario in this process. Overrides the options `plan` and `sink`.
 RealTrial try_with_course(const Scenario&, TrialOptions);
 
-/// Tries the scenario with answer_of_worker(). Of the options, only `properties` and `liveness` count.
+/// Of the given options, only `properties` and `liveness` count.
+TrialOptions options_for_real_programs(const Scenario&, const TrialOptions& given);
+/// Decodes a worker's answer. A worker that has failed yields an open result.
+std::optional<RealTrial> real_trial_in(const std::optional<Answer>&);
+
+/// Tries the scenario in a new worker, with options_for_real_programs().
 std::optional<RealTrial> try_real_programs(const Scenario&, const TrialOptions&, const std::function<bool()>& goes_on);
 
 }  // namespace faultline

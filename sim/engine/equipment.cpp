@@ -37,6 +37,12 @@ std::uint64_t EquipmentOfRun::memory_bytes() const {
   return all_.empty() ? 0 : all_.begin()->second->memory_bytes_of_run();
 }
 
+std::uint64_t EquipmentOfRun::work() const {
+  std::uint64_t sum = 0;
+  for (const auto& [_, equipment] : all()) sum += equipment->work();
+  return sum;
+}
+
 std::string EquipmentOfRun::why_inexact() const {
   for (const auto& [_, equipment] : all_)
     if (std::string reason = equipment->why_inexact(); !reason.empty()) return reason;

@@ -71,6 +71,7 @@ class EquipmentOfRun {
   std::uint64_t memory_bytes() const;
   /// If this is not empty, the branch may differ from a run from the start, and its result must be discarded.
   std::string why_inexact() const;
+  std::uint64_t work() const;  ///< the sum of Equipment::work()
 
   /// Null if the process has none.
   Equipment* find(ProcessId p) const {
