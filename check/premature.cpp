@@ -21,10 +21,6 @@ bool has_special_final_reads(const MachineGroup& group) {
   return !is_endless(workload) || (!workload.mix.empty() && std::ranges::none_of(workload.mix, is_read));
 }
 
-bool may_run_final_check(const MachineGroup& group) {
-  return !group.final_commands.empty() || (group.is_client && !group.workload);
-}
-
 }  // namespace
 
 bool requires_only_convergence(const Scenario& scenario) {

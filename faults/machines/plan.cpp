@@ -1,5 +1,6 @@
 #include "faults/machines/plan.hpp"
 
+#include "check/premature.hpp"
 #include "faults/machines/activity.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/machines.hpp"
@@ -97,11 +98,11 @@ void MachinePlan::set_boot_end(Time at) {
 
 /// Only a history shows that the system has recovered, and the run waits for the end of all stalls.
 bool MachinePlan::can_end_early() const {
-  const auto has_history = [](const MachineGroup& group) { return group.workload || !group.history.model.empty(); };
+  const auto is_witness = [](const MachineGroup& group) { return has_history(group) && has_final_phase(group); };
   const auto keeps_stalling = [&](const MachineGroup& group) {
     return group.stalls.any() && group.stalls.to >= *deadline;
   };
-  return std::ranges::any_of(scenario.machines, has_history) && std::ranges::none_of(scenario.machines, keeps_stalling);
+  return std::ranges::any_of(scenario.machines, is_witness) && std::ranges::none_of(scenario.machines, keeps_stalling);
 }
 
 void MachinePlan::begin_episode(Time at) {

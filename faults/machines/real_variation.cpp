@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "check/premature.hpp"
 #include "faults/machines/activity.hpp"
 #include "faults/machines/smaller_machines.hpp"
+#include "faults/machines/stalls.hpp"
 #include "faults/shrink.hpp"
 #include "faults/shrinking/scenario_parts.hpp"
 #include "sim/core/random.hpp"
@@ -137,11 +139,7 @@ class RealVariation {
 
   /// A final command or a client program may check the effects of exactly the saved requests.
   bool may_prolong_stalls() const {
-    const auto stalls = [](const MachineGroup& group) { return group.stalls.any(); };
-    const auto checks = [](const MachineGroup& group) {
-      return !group.final_commands.empty() || (group.is_client && !group.workload);
-    };
-    return std::ranges::any_of(scenario_.machines, stalls) && std::ranges::none_of(scenario_.machines, checks);
+    return has_stalls(scenario_) && std::ranges::none_of(scenario_.machines, may_run_final_check);
   }
   /// Shrinking leaves a race only one opportunity, which a random stall rarely hits. This restores random requests of
   /// the same functions, and stalls threads for as long as they last.

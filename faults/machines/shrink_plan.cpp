@@ -18,16 +18,12 @@ using namespace std::chrono_literals;
 
 bool has_final_commands(const MachineGroup& group) { return !group.final_commands.empty(); }
 
-bool has_final_phase(const Scenario& s) {
-  return std::ranges::any_of(s.machines, [](const auto& group) { return group.workload || has_final_commands(group); });
-}
+bool has_final_phase(const Scenario& s) { return std::ranges::any_of(s.machines, faultline::has_final_phase); }
 
 /// A command that checks what clients did may also fail just because they did less. A history cannot.
 bool needs_all_requests(const ObservedFailure& run) {
-  const auto may_check = [](const MachineGroup& group) {
-    return has_final_commands(group) || (group.is_client && !group.workload);
-  };
-  return run.failure.check != check_of_client_history && std::ranges::any_of(run.scenario.machines, may_check);
+  return run.failure.check != check_of_client_history &&
+         std::ranges::any_of(run.scenario.machines, may_run_final_check);
 }
 
 /// An earlier end leaves less time for requests, and turns a permanent outage into one that might still end.
@@ -39,7 +35,6 @@ bool ends_too_early(const ShrinkDriver& driver, const Scenario& candidate) {
 
 /// No run is needed to see that a history without clients is correct.
 bool is_pointless(const ShrinkDriver& driver, const Scenario& candidate) {
-  const auto has_history = [](const MachineGroup& group) { return group.workload || !group.history.model.empty(); };
   const bool needs_history = driver.best_run().failure.check == check_of_client_history;
   return (needs_history && std::ranges::none_of(candidate.machines, has_history)) || ends_too_early(driver, candidate);
 }
@@ -159,7 +154,7 @@ void reduce_workloads(ShrinkDriver& driver) {
 
 // ---- saving runs
 
-/// What the rejected candidates of one stage may cost. A unit of work takes about 50 µs, so this is a twentieth of the
+/// What consecutive rejections in one stage may cost. A unit of work takes about 50 µs, so this is a twentieth of the
 /// time limit. Counting work makes the result independent of the host's speed and of snapshots.
 std::uint64_t stage_budget(const ShrinkDriver& driver) { return static_cast<std::uint64_t>(driver.time_limit() / 1ms); }
 /// A stage with fewer rejections than this rarely achieves anything.

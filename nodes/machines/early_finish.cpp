@@ -46,11 +46,6 @@ bool has_server_settled(const MachineGroup& group, ComputerOfGroup& server, Time
   return progress.heard_server.value_or(calm) >= calm || now - calm >= default_response_bound;
 }
 
-/// Where reads may be stale, only final reads show a loss. A program without final commands makes them before it exits.
-bool may_stop_client(const MachineGroup& group, const Scenario& scenario) {
-  return group.workload || !group.final_commands.empty() || !requires_only_convergence(scenario);
-}
-
 /// A workload without further requests is a witness too, because it repeats its final reads until they succeed.
 bool have_clients_been_served(const EquipmentOfRun& run, Time settled) {
   bool has_witness = false;
@@ -63,8 +58,7 @@ bool have_clients_been_served(const EquipmentOfRun& run, Time settled) {
       return true;
     }
     has_witness = true;
-    return progress.stage == FinishStage::Running && progress.served_since == settled &&
-           may_stop_client(group, run.scenario());
+    return progress.stage == FinishStage::Running && progress.served_since == settled && has_final_phase(group);
   });
   return are_served && has_witness;
 }

@@ -5,7 +5,8 @@
 //
 // 1. The servers have settled: no fault is active or pending, and each server is ready and hears its peers again.
 // 2. Every client has been served since. A workload probes each key with each function (recovery_probes.hpp), and a
-//    program shows it in its history (program_witness.hpp) or by exiting. Then the final-read phase begins.
+//    program shows it in its history (program_witness.hpp) or by exiting. A program without final commands must exit,
+//    because it may check its work at its own end. Then the final-read phase begins.
 // 3. All final reads and final commands are complete. Then the run ends.
 //
 // Without step 2 the phase begins at its usual time, and without step 3 the run lasts until Scenario::until.

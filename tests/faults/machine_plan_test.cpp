@@ -6,15 +6,15 @@
 
 #include "faults/machine_drawer.hpp"
 #include "faults/machines/activity.hpp"
+#include "faults/machines/plan.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
+#include "tests/faults/machine_targets.hpp"
 
 using namespace faultline;
 using namespace std::chrono_literals;
 
 namespace {
-
-constexpr ProcessId client_of_machines{3};
 
 Scenario three_machines_and_client() {
   return std::get<Scenario>(read_scenario(R"({
@@ -38,13 +38,6 @@ std::vector<Fault> drawn_machine_faults(std::uint64_t seed, const MachinePlanOpt
   static const Scenario base = three_machines_and_client();
   const Scenario drawn = with_machine_faults(base, seed, options);
   return {drawn.faults.begin() + 1, drawn.faults.end()};
-}
-
-bool may_name_client(const Target& target, const Fault& fault) {
-  if (event_role_of(target) == EventRole::Process) return may_name_client(fault.when->process, fault);
-  const auto* list = std::get_if<std::vector<ProcessId>>(&target);
-  if (!list) return target != Target{RoleTarget{"leader"}};
-  return list->empty() || std::ranges::count(*list, client_of_machines) > 0;
 }
 
 }  // namespace
@@ -73,6 +66,33 @@ TEST_CASE("the released MachineFaultDrawer draws the plan of the scenario's seed
   Scenario s = three_machines_and_client();
   MachineFaultDrawer(s, options).draw();
   CHECK(s == with_machine_faults(three_machines_and_client(), s.seed, options));
+}
+
+TEST_CASE("an immediate fault is one temporary fault just after its moment, and stops only that server") {
+  const bool restarts = GENERATE(false, true);
+  const MachinePlanOptions options{answers_from_two_seconds(),
+                                   CustomModel{.crashes = 1, .restarts = restarts, .late = true}};
+  for (std::uint32_t seed = 1; seed <= 60; ++seed) {
+    const Scenario parent = with_machine_faults(three_machines_and_client(), seed, options);
+    const bool is_too_late = seed % 3 == 0;
+    const Time at{is_too_late ? 21s : 5s};
+    const ProcessId process{seed % 4};
+    Scenario child = parent;
+    patterns::MachinePlan plan(child, seed, options);
+    plan.begin_episode(at);
+    patterns::add_immediate_fault(plan, process);
+    const Fault fault = child.faults.back();
+    if (!is_too_late) child.faults.pop_back();
+    REQUIRE(child == parent);
+    if (is_too_late) continue;
+    CHECK(fault.at + fault.lasts.value() <= Time{16s});
+    CHECK((fault.at >= at && fault.at <= at + 20ms));
+    if (const auto* stop = std::get_if<CrashFault>(&fault.what)) {
+      CHECK(restarts);
+      CHECK_FALSE(may_name_client(stop->target, fault));
+      if (process != client_of_machines) CHECK(stop->target == Target{std::vector{process}});
+    }
+  }
 }
 
 TEST_CASE("faults of machines spare the clients, the boot and the recovery") {

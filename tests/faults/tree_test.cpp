@@ -6,6 +6,7 @@
 #include "sim/scenario/divergence.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
+#include "tests/faults/machine_targets.hpp"
 
 namespace faultline {
 namespace {
@@ -16,7 +17,7 @@ constexpr Time tree_boot_end{2s}, tree_deadline{13s};
 FuzzTarget tree_target(const std::string& more_machines = "") {
   const std::string text =
       R"({"until": "22s", "machines": {"server": {"count": 3, "command": "true", "leader": "leads"},
-                               "client": {"command": "true", "history": "set-full"})" +
+                               "client": {"command": "true", "history": "set-full", "finally": "true"})" +
       more_machines + "}}";
   return {.scenario = std::get<Scenario>(read_scenario(text, "tree.json"))};
 }
@@ -56,6 +57,12 @@ bool has_fault_in_boot(const TreeRun& run) {
   return std::ranges::any_of(run.scenario.faults, [](const Fault& fault) { return fault.at < tree_boot_end; });
 }
 
+void check_spares_client_and_recovery(const Fault& fault, const Scenario& s) {
+  CHECK(latest_beginning(fault, s.until) + fault.lasts.value() <= tree_deadline);
+  if (const auto* stop = std::get_if<CrashFault>(&fault.what)) CHECK_FALSE(may_name_client(stop->target, fault));
+  if (const auto* pause = std::get_if<PauseFault>(&fault.what)) CHECK_FALSE(may_name_client(pause->target, fault));
+}
+
 TEST_CASE("most runs of machines are episodes that share a few prefixes", "[tree]") {
   const auto runs = runs_of_tree(tree_target());
   std::map<std::uint64_t, std::map<Time, Scenario>> first_branches;  // by trunk and branch point
@@ -63,7 +70,7 @@ TEST_CASE("most runs of machines are episodes that share a few prefixes", "[tree
   for (const auto& [recipe, s] : runs) {
     INFO(to_json(s));
     REQUIRE(std::holds_alternative<Scenario>(read_scenario(to_json(s), "tree.json")));
-    for (const Fault& fault : s.faults) CHECK(latest_beginning(fault, s.until) + fault.lasts.value() <= tree_deadline);
+    for (const Fault& fault : s.faults) check_spares_client_and_recovery(fault, s);
     if (s.reseeds.size() != 1 || !s.finish_from) continue;
     ++episodes;
     const Time branch = s.reseeds.front().at;
@@ -101,9 +108,10 @@ TEST_CASE("a branch at a feature equals its parent until then, and mostly hits t
     for (const Fault& fault : child.faults) {
       if (fault.at <= moment.at) continue;
       const auto* stop = std::get_if<CrashFault>(&fault.what);
-      CHECK(fault.lasts);
-      CHECK((!stop || (restarts && stop->target != Target{std::vector{ProcessId{3}}})));
-      const bool hits = !stop || moment.process == ProcessId{3} || stop->target == Target{std::vector{moment.process}};
+      check_spares_client_and_recovery(fault, child);
+      CHECK((!stop || restarts));
+      const bool hits =
+          !stop || moment.process == client_of_machines || stop->target == Target{std::vector{moment.process}};
       is_immediate = is_immediate || (hits && fault.at <= moment.at + 21ms);
     }
     immediate += is_immediate ? 1 : 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/clients/history_line.hpp"
+#include "check/premature.hpp"
 #include "nodes/machines/history_lines.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
@@ -32,8 +33,7 @@ bool is_only_acknowledged(const history::Operation& o) { return o.result.nil() &
 }  // namespace
 
 MachineOperations::MachineOperations(const Scenario& scenario) : names_(scenario) {
-  for (const PlacedMachine& machine : placed_machines(scenario))
-    has_history_.push_back(machine.group->workload || !machine.group->history.model.empty());
+  for (const PlacedMachine& machine : placed_machines(scenario)) has_history_.push_back(has_history(*machine.group));
 }
 
 bool MachineOperations::is_event(const Record& r) const {

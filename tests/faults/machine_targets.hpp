@@ -1,0 +1,18 @@
+// machine_targets.hpp: for tests of fault plans with three servers and one client.
+#pragma once
+#include <algorithm>
+
+#include "sim/scenario/scenario.hpp"
+
+namespace faultline {
+
+inline constexpr ProcessId client_of_machines{3};
+
+inline bool may_name_client(const Target& target, const Fault& fault) {
+  if (event_role_of(target) == EventRole::Process) return may_name_client(fault.when->process, fault);
+  const auto* list = std::get_if<std::vector<ProcessId>>(&target);
+  if (!list) return target != Target{RoleTarget{"leader"}};
+  return list->empty() || std::ranges::count(*list, client_of_machines) > 0;
+}
+
+}  // namespace faultline
