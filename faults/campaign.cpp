@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "check/program_lacks_memory.hpp"
+#include "faults/machines/stalls.hpp"
 #include "faults/patterns/spared.hpp"
 #include "faults/search/planner.hpp"
 #include "faults/snapshots/cache.hpp"
@@ -84,6 +85,12 @@ snapshots::Job campaign_job(const FuzzTarget& target, const std::vector<std::str
     return work(target, planned, run.scenario, std::move(options));
   };
   return {prepare, execute};
+}
+
+bool has_kill_or_crash(const TriedByRun& run) {
+  return std::ranges::any_of(run.plan, [](const TriedByRun::LineOfPlan& line) {
+    return line.had_effect && (line.kind == tried_kind_of_kills || line.kind == AnyFault{CrashFault{}}.index());
+  });
 }
 
 std::string check_for(Answer::How how) {
@@ -217,11 +224,16 @@ class Campaign {
     planner_.learn(outcome.feedback);
     report_.features = planner_.count_features();
   }
+  /// Data loss at a restart is common, and must not hide a race with the same symptom.
   void add(const RunOutcome& outcome, std::uint64_t run) {
     const Failure& failure = outcome.failures.front();
     auto& bugs = report_.bugs;
-    auto same = std::ranges::find_if(bugs, [&](const Bug& bug) { return bug.failure.is_like(failure); });
+    const bool has_stop = target_.has_page_cache && has_kill_or_crash(outcome.tried);
+    const auto same = std::ranges::find_if(bugs, [&](const Bug& bug) {
+      return bug.failure.is_like(failure) && first_runs_with_stop_.contains(bug.first) == has_stop;
+    });
     if (same != bugs.end()) return void(++same->times);
+    if (has_stop) first_runs_with_stop_.insert(run + 1);
     bugs.push_back({failure, planned(run).recipe, run + 1, 1, elapsed(), outcome.digest, outcome.host_files});
   }
   void add_open(const RunOutcome& outcome, std::uint64_t run) {
@@ -254,6 +266,7 @@ class Campaign {
   std::set<std::uint64_t> in_full_;          // the uncounted runs that were repeated
   std::map<std::uint64_t, Result> answers_;  // by run; they wait for the answer of an earlier run
   FuzzReport report_;
+  std::set<std::uint64_t> first_runs_with_stop_;  // values of Bug::first
   ServersInRun first_servers_;
   bool was_server_hit_ = false;
 };

@@ -13,9 +13,7 @@ class WorkMeter {
  public:
   void see(const Simulator& run) {
     if (run.now() - samples_.back().at < std::chrono::milliseconds(1)) return;
-    std::uint64_t work = run.counts().events;
-    for (const auto& [_, equipment] : run.equipment().all()) work += equipment->work();
-    samples_.push_back({run.now(), work});
+    samples_.push_back({run.now(), run.counts().events + run.equipment().work()});
   }
   std::uint64_t until(Time at) const {
     return std::prev(std::ranges::upper_bound(samples_, at, {}, &Sample::at))->work;
@@ -57,7 +55,7 @@ RunFeedback feedback_of_machines(const Scenario& given, const Recipe& recipe, Sc
                        .branch = {.ready = plan.ready,
                                   .can_be_trunk = has_passed && plan.ready < first_random_fault(scenario, given),
                                   .boot_work = meter.until(plan.ready),
-                                  .own_work = meter.since(branch)}};
+                                  .own_work = meter.since(scenario.seed == recipe.seed ? branch : Time{})}};
   const Time first = std::max(branch, plan.ready);
   const Time last = std::min(*plan.deadline - plan.tenth() / 2, trial.final_phase);
   feedback.survey.sightings = watch.take_sightings();
@@ -86,10 +84,9 @@ ObservedRun observe_machine_run(const FuzzTarget& target, const PlannedRun& plan
     if (next) next(run);
   };
   Trial trial = try_scenario(scenario, options);
-  if (scenario.machines != target.scenario->machines) {  // stalls are a key of a group, and not in the fault list
+  if (has_stalls(scenario))  // they are a key of a group, and not in the fault list
     trial.tried.plan.push_back({tried_kind_of_stalls, watch.has_thread_stalled()});
-    trial.servers.were_hit = trial.servers.were_hit || watch.has_thread_stalled();
-  }
+  if (scenario.machines != target.scenario->machines && watch.has_thread_stalled()) trial.servers.were_hit = true;
   RunFeedback feedback = feedback_of_machines(*target.scenario, planned.recipe, scenario, trial, watch, meter);
   return {std::move(trial), std::move(feedback)};
 }

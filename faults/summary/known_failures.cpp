@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "faults/machines/stalls.hpp"
 #include "faults/shrinking/driver.hpp"
 #include "faults/target.hpp"
 
@@ -26,6 +27,7 @@ KnownFailure reproduce_known_failure(const std::string& file, const Scenario& sc
   KnownFailure known{file, trial->failures};
   for (std::size_t line = 0; line < trial->had_effect.size(); ++line)
     if (trial->had_effect[line]) known.fault_kinds.push_back(tried_kind_of(scenario.faults[line], scenario));
+  if (has_stalls(scenario)) known.fault_kinds.push_back(tried_kind_of_stalls);
   return known;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 #include <cstring>
+#include <regex>
 #include <sstream>
 
 #include "check/assumptions.hpp"
@@ -23,10 +24,13 @@ std::string words_for_status(std::int32_t status) {
 namespace {
 
 /// A Violation::cause: the machine's group, what happened, and what the program wrote. Words with digits are omitted,
-/// because they are mostly times, ids and addresses.
+/// because they are mostly times, ids and addresses. Source locations such as wal.c:12 remain.
 std::string cause_on_machine(const std::string& machine, const std::string& what, std::string output) {
   constexpr const char* digits = "0123456789";
   std::string cause = machine.substr(0, machine.find_last_not_of(digits) + 1) + " " + what;
+  static const std::regex source_line(R"(\.[a-z]{1,5}:\d{1,5}\b)");
+  for (std::sregex_iterator line(output.begin(), output.end(), source_line), end; line != end; ++line)
+    cause += line->str();
   std::ranges::replace_if(output, [](unsigned char c) { return std::ispunct(c) != 0; }, ' ');
   std::istringstream words(output);
   for (std::string word; words >> word;)

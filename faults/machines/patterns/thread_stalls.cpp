@@ -15,6 +15,12 @@ ThreadStalls draw_stalls(MachinePlan& plan) {
           .to = in_whole_milliseconds(plan.end_of_wait(plan.ready))};
 }
 
+/// With a setup, preemption from the start would spend its steps there.
+bool may_work_only_at_start(const MachinePlan& plan) {
+  const auto has_setup = [](const MachineGroup& group) { return !group.setup.empty(); };
+  return plan.clients.empty() && std::ranges::none_of(plan.scenario.machines, has_setup);
+}
+
 }  // namespace
 
 bool add_stalls(MachinePlan& plan) {
@@ -41,7 +47,7 @@ bool add_thread_races(MachinePlan& plan) {
   stalls.longest =
       std::min(plan.one_of(std::vector<Duration>{10ms, 30ms, 30ms, 100ms}), with_two_digits(plan.longest / 4));
   if (plan.half()) stalls.one_in = 0;
-  if (plan.clients.empty()) {  // such a program may do all its work at once, so the run leaves the trunk at its start
+  if (may_work_only_at_start(plan)) {  // the run leaves the trunk there
     stalls.from = {};
     plan.scenario.seed = plan.any_seed();
   }
