@@ -128,8 +128,7 @@ class FuzzRun {
       console_.out << "found " << name_of(failure) << ": " << readable(failure.text) << '\n';
       if (!drafts_[i].file.empty()) console_.out << "  saved as " << printable(drafts_[i].file) << '\n';
     }
-    console_.out << "making a failure smaller takes up to " << FuzzBudget::shrinking_time(campaign_.report)
-                 << std::endl;
+    console_.out << "shrinking a failure takes up to " << FuzzBudget::shrinking_time(campaign_.report) << std::endl;
   }
   void draw(const FuzzReport& all) {
     std::string line = grouped(all.runs) + " runs, " + rate_text(campaign_, all, "");
@@ -172,7 +171,7 @@ class FuzzRun {
   /// Makes the scenario smaller, and writes it in the place of its draft. Returns false if it could not be written.
   bool keep(const Bug& bug, const SavedScenario& draft) {
     if (arguments_.between) arguments_.between();
-    console_.show_progress("makes " + name_of(bug.failure) + " smaller");
+    console_.show_progress("shrinking " + name_of(bug.failure));
     ShrinkOptions how;
     how.stop = &Interrupt::asked();
     if (target_.custom) how.spared = target_.custom->spared;
@@ -184,6 +183,7 @@ class FuzzRun {
     how.host_files = bug.host_files;
     how.waiting = arguments_.between;
     const ShrunkFailure small = shrink_and_explain(target_.make(bug.recipe), bug.failure, title_, how);
+    campaign_.baseline_seconds += small.baseline_seconds;
     campaign_.report.snapshots.add(small.shrunk.snapshots);
     KeptBug& kept = campaign_.kept.emplace_back(KeptBug{bug, small.shrunk, {}, small.steps, small.notes});
     console_.show_progress("");

@@ -72,10 +72,12 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   console.out << '\n'
               << counted(report.runs, "run") << ", " << grouped(report.messages) << " messages, "
               << grouped(report.events) << " events" << (report.interrupted ? ", then interrupted" : "") << '\n';
-  console.out << "took " << approximate(report.seconds) << ", " << rate_text(campaign, report, "run")
-              << (campaign.kept.empty() ? ""
-                                        : "; making failures smaller took " + approximate(campaign.shrinking_seconds))
-              << '\n';
+  console.out << "took " << approximate(report.seconds) << ", " << rate_text(campaign, report, "run");
+  if (!campaign.kept.empty())
+    console.out << "; shrinking took " << approximate(campaign.shrinking_seconds - campaign.baseline_seconds);
+  if (campaign.baseline_seconds > 0)
+    console.out << ", and the baseline for --regression " << approximate(campaign.baseline_seconds);
+  console.out << '\n';
   if (campaign.kept.empty() && report.tried.runs > 0) print_tried(campaign.tried, console);
   if (report.idle > 0)
     console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.idle, "run")
@@ -147,6 +149,7 @@ std::string campaign_json(const FinishedCampaign& campaign) {
                         {"peak_bytes", usage.peak_bytes},
                         {"fallback", usage.fallback.empty() ? ordered_json() : ordered_json(usage.fallback)},
                         {"mismatches", usage.mismatches}};
+  if (campaign.baseline_seconds > 0) all["baseline_seconds"] = campaign.baseline_seconds;
   all["real_seconds"] = report.seconds;
   return json_document(all);
 }

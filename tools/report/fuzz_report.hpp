@@ -29,6 +29,7 @@ struct FinishedCampaign {
   std::vector<std::string> files_of_open_runs{};  ///< by FuzzReport::open; empty: it could not be written
   bool has_real_programs = false;                 ///< only used without a `description`
   const TargetDescription* description = nullptr;
+  double baseline_seconds = 0;  ///< the part of `shrinking_seconds` that prepared regression tests
 
   const TargetDescription& system() const {
     return description ? *description : describe_target(Scenario{}, has_real_programs);

@@ -51,8 +51,10 @@ ShrunkFailure shrink_and_explain(const Scenario& found, const Failure& failure, 
   };
   const Shrunk shrunk = shrink(found, failure, options);
   ShrunkFailure result = text.digest ? with_explanation(shrunk, title, text) : explain_shrunk(shrunk, title, goes_on);
-  if (options.target->uses_host_processes)
-    result.file = with_regression_baseline(with_host(result.file, result.shrunk.host_files), options.time, goes_on);
+  if (!options.target->uses_host_processes) return result;
+  const auto began = std::chrono::steady_clock::now();
+  result.file = with_regression_baseline(with_host(result.file, result.shrunk.host_files), options.time, goes_on);
+  result.baseline_seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
   return result;
 }
 

@@ -10,6 +10,7 @@ struct ShrunkFailure {
   /// inputs and the baseline of a regression test.
   Scenario file;
   std::string steps{}, notes{};  ///< the lines of `about`, without a warning
+  double baseline_seconds = 0;
 };
 
 /// Sets ShrinkOptions::target itself. The file is named "TITLE violates PROPERTY".
