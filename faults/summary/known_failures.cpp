@@ -14,7 +14,9 @@ bool matches_known_failure(const Failure& failure, const TriedByRun& run, const 
   if (std::ranges::none_of(known.failures, is_same)) return false;
   if (!failure.cause.empty() || ends_process(failure)) return true;  // a worker that dies reports no faults
   return std::ranges::all_of(known.fault_kinds, [&](std::uint8_t kind) {
-    return std::ranges::any_of(run.plan, [&](const auto& line) { return line.kind == kind && line.had_effect; });
+    const bool needs_effect = kind != tried_kind_of_stalls;  // the known run may not have stalled either
+    return std::ranges::any_of(
+        run.plan, [&](const auto& line) { return line.kind == kind && (line.had_effect || !needs_effect); });
   });
 }
 

@@ -28,7 +28,8 @@ namespace {
 std::string cause_on_machine(const std::string& machine, const std::string& what, std::string output) {
   constexpr const char* digits = "0123456789";
   std::string cause = machine.substr(0, machine.find_last_not_of(digits) + 1) + " " + what;
-  static const std::regex source_line(R"(\.[a-z]{1,5}:\d{1,5}\b)");
+  static const std::regex source_line(
+      R"(\.(c|cc|cpp|h|hpp|go|rs|java|scala|kt|js|ts|py|rb|erl)(:|\\?"?, line )\d{1,6})");
   for (std::sregex_iterator line(output.begin(), output.end(), source_line), end; line != end; ++line)
     cause += line->str();
   std::ranges::replace_if(output, [](unsigned char c) { return std::ispunct(c) != 0; }, ' ');
