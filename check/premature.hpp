@@ -7,17 +7,6 @@
 
 namespace faultline {
 
-/// Whether it sends random requests until the final-read phase.
-inline bool is_endless(const MachineWorkload& workload) { return !workload.requests && !workload.most_requests; }
-
-inline bool has_history(const MachineGroup& group) { return group.workload || !group.history.model.empty(); }
-/// Whether the group makes final reads or runs final commands.
-inline bool has_final_phase(const MachineGroup& group) { return group.workload || !group.final_commands.empty(); }
-/// Whether a command of the group may check the work of the clients.
-inline bool may_run_final_check(const MachineGroup& group) {
-  return !group.final_commands.empty() || (group.is_client && !group.workload);
-}
-
 /// Whether the consistency model of the run's history allows stale reads.
 bool requires_only_convergence(const Scenario&);
 

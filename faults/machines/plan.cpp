@@ -1,6 +1,5 @@
 #include "faults/machines/plan.hpp"
 
-#include "check/premature.hpp"
 #include "faults/machines/activity.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/machines.hpp"

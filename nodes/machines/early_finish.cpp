@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "check/clients/availability.hpp"
-#include "check/premature.hpp"
 #include "nodes/machines/computer_of_group.hpp"
 #include "nodes/machines/program_witness.hpp"
 #include "sim/scenario/machines.hpp"

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "check/clients/availability.hpp"
-#include "check/premature.hpp"
 
 namespace faultline::workloads {
 namespace {

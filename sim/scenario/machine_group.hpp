@@ -104,6 +104,17 @@ struct MachineGroup {
   bool operator==(const MachineGroup&) const = default;
 };
 
+/// Whether it sends random requests until the final-read phase.
+inline bool is_endless(const MachineWorkload& workload) { return !workload.requests && !workload.most_requests; }
+
+inline bool has_history(const MachineGroup& group) { return group.workload || !group.history.model.empty(); }
+/// Whether the group makes final reads or runs final commands.
+inline bool has_final_phase(const MachineGroup& group) { return group.workload || !group.final_commands.empty(); }
+/// Whether a command of the group may check the work of the clients.
+inline bool may_run_final_check(const MachineGroup& group) {
+  return !group.final_commands.empty() || (group.is_client && !group.workload);
+}
+
 /// What a saved run of real programs depends on, beside its scenario.
 struct HostFacts {
   std::string processor{};                         ///< its model

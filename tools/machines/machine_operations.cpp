@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "check/clients/history_line.hpp"
-#include "check/premature.hpp"
 #include "nodes/machines/history_lines.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
