@@ -229,12 +229,10 @@ class Campaign {
     const Failure& failure = outcome.failures.front();
     auto& bugs = report_.bugs;
     const bool has_stop = target_.has_page_cache && has_kill_or_crash(outcome.tried);
-    const auto same = std::ranges::find_if(bugs, [&](const Bug& bug) {
-      return bug.failure.is_like(failure) && first_runs_with_stop_.contains(bug.first) == has_stop;
-    });
+    const auto same = std::ranges::find_if(
+        bugs, [&](const Bug& bug) { return bug.failure.is_like(failure) && bug.has_stop == has_stop; });
     if (same != bugs.end()) return void(++same->times);
-    if (has_stop) first_runs_with_stop_.insert(run + 1);
-    bugs.push_back({failure, planned(run).recipe, run + 1, 1, elapsed(), outcome.digest, outcome.host_files});
+    bugs.push_back({failure, planned(run).recipe, run + 1, 1, elapsed(), outcome.digest, outcome.host_files, has_stop});
   }
   void add_open(const RunOutcome& outcome, std::uint64_t run) {
     OpenResult result = *outcome.open;
@@ -266,7 +264,6 @@ class Campaign {
   std::set<std::uint64_t> in_full_;          // the uncounted runs that were repeated
   std::map<std::uint64_t, Result> answers_;  // by run; they wait for the answer of an earlier run
   FuzzReport report_;
-  std::set<std::uint64_t> first_runs_with_stop_;  // values of Bug::first
   ServersInRun first_servers_;
   bool was_server_hit_ = false;
 };

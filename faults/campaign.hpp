@@ -57,6 +57,7 @@ struct Bug {
   double seconds = 0;                     ///< the real time until it was found
   std::uint64_t digest = 0;               ///< of the first run
   std::vector<std::string> host_files{};  ///< that real programs have read in it
+  bool has_stop = false;                  ///< a machine was killed or crashed in it
 };
 
 /// A failure that the user already knows (faults/summary/known_failures.hpp).
