@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "check/premature.hpp"
 #include "faults/machines/activity.hpp"
 #include "faults/machines/smaller_machines.hpp"
 #include "faults/machines/stalls.hpp"
@@ -166,11 +165,14 @@ class RealVariation {
   static bool follows_other_fault(const FaultTrigger& trigger) {
     return trigger.event == TriggerEvent::Begins || trigger.event == TriggerEvent::Ends;
   }
+  /// A fix may remove the awaited event, such as a truncation, but the program still sends packets and writes files.
   void broaden(FaultTrigger& trigger) {
     if (follows_other_fault(trigger)) return;
     trigger.text.clear();
     trigger.nth = 1 + draws_.below(trigger.nth);
+    if (trigger.latest) *trigger.latest += longest_wait();
     if (one_in(2)) wait_for_packet(trigger);
+    else if (is_file_change(trigger.event) && !one_in(4)) trigger.event = TriggerEvent::Writes;
   }
 
   /// A fault with a fixed time waits for a packet of its target instead. A random time would rarely fall between two
