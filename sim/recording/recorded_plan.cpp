@@ -78,11 +78,31 @@ void apply_heals(std::vector<RecordedFault>& plan) {
   }
 }
 
+bool batch_fits(const Batch& batch, const Scenario& scenario) {
+  const auto exists = [&](ProcessId p) { return index(p) < scenario.processes.count; };
+  for (const ResolvedTargets& recorded : batch.resolved_targets) {
+    if (recorded.line >= scenario.faults.size()) return false;
+    Fault fault = scenario.faults[recorded.line];
+    if (recorded.hits && !set_recorded_targets(fault, recorded)) return false;
+    for (const auto& target : recorded.targets)
+      if (!std::ranges::all_of(target, exists)) return false;
+  }
+  return std::ranges::all_of(batch.envelopes, [&](const Envelope& e) { return exists(e.from) && exists(e.to); });
+}
+
 }  // namespace
+
+bool fits_scenario(const Recording& recording, const Scenario& scenario) {
+  return std::ranges::all_of(recording.entries, [&](const Entry& entry) {
+    const auto* batch = std::get_if<Batch>(&entry);
+    return !batch || batch_fits(*batch, scenario);
+  });
+}
 
 std::optional<std::vector<RecordedFault>> recorded_plan(std::span<const Recording> recordings, Time end) {
   const auto scenario = scenario_with_plan(recordings.front().head);
-  if (!scenario) return {};
+  if (!scenario || !std::ranges::all_of(recordings, [&](const Recording& r) { return fits_scenario(r, *scenario); }))
+    return {};
   const auto resolutions = first_resolutions(recordings);
   std::vector<RecordedFault> plan;
   for (const Fault& planned : scenario->faults) {
@@ -94,7 +114,7 @@ std::optional<std::vector<RecordedFault>> recorded_plan(std::span<const Recordin
       continue;
     }
     if (line.was_resolved && resolution->second.targets->hits) {
-      if (!set_recorded_targets(line.fault, *resolution->second.targets)) return {};
+      set_recorded_targets(line.fault, *resolution->second.targets);
       line.began = resolution->second.at;
     } else if (!line.was_resolved && planned.at <= end && set_named_targets(line.fault, *scenario)) {
       line.began = planned.at;

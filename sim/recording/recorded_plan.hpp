@@ -20,6 +20,9 @@ struct RecordedFault {
   ProcessId services = nobody;  ///< the process that runs Maelstrom's services; only a cut that names links hits it
 };
 
+/// Whether the scenario has every process and fault that the recording names.
+bool fits_scenario(const Recording&, const Scenario&);
+
 /// Returns all lines of the plan. `end` is the time of the last batch. Returns nothing if this program cannot read the
 /// plan in the scenario of the recordings. Other parts of the scenario may be wrong.
 std::optional<std::vector<RecordedFault>> recorded_plan(std::span<const Recording>, Time end);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/engine/names.hpp"
+#include "sim/recording/recorded_plan.hpp"
 
 namespace faultline {
 
@@ -54,7 +55,9 @@ Replay::Replay(const Scenario& s, Deployment deployment, std::vector<Recording> 
     : MergedRun(s, options) {
   schedule_.processes.resize(recordings.size());
   for (std::uint32_t p = 0; p < recordings.size(); ++p) {
+    const bool fits = fits_scenario(recordings[p], s);
     auto process = std::make_unique<RecordedProcess>(*this, ProcessId{p}, std::move(recordings[p]), deployment);
+    if (!fits) diverge(*process, "its recording names a process or fault that the scenario does not have");
     processes_.push_back(process.get());
     add(std::move(process));
   }

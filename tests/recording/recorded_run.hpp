@@ -3,6 +3,7 @@
 #pragma once
 #include "sim/core/random.hpp"
 #include "sim/recording/replay.hpp"
+#include "sim/scenario/write.hpp"
 #include "tests/scenarios/runs.hpp"
 
 namespace faultline::testing {
@@ -39,7 +40,7 @@ class RecordedRun {
     Part(RecordedRun& run, ProcessId p)
         : run(run),
           id(p),
-          head{"", run.scenario.seed, index(p), run.scenario.processes.count, "test", 0},
+          head{to_json(run.scenario), run.scenario.seed, index(p), run.scenario.processes.count, "test", 0},
           simulator(run.scenario, run.deployment, {.environment = this, .only = p}) {}
 
     // ---- Environment

@@ -1,6 +1,7 @@
 // Tests of replays. A replay repeats the recordings of ranks exactly, or reports why it cannot.
 #include <catch2/catch.hpp>
 
+#include "sim/recording/recorded_plan.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/recording/recorded_run.hpp"
 
@@ -172,6 +173,23 @@ TEST_CASE("a replay is the same run each time") {
   const Outcome first = replayed(recorded, recorded.recordings());
   CHECK_FALSE(first.divergence);
   CHECK(first.digest == replayed(recorded, recorded.recordings()).digest);
+}
+
+TEST_CASE("a recording that names an unknown process or fault has no replay and no fault plan") {
+  const RecordedRun recorded(scenarios().at("first.json"));
+  const Time end = recorded.scenario.until;
+  REQUIRE(recorded_plan(recorded.recordings(), end));
+  std::vector<Batch> wrong(3);
+  wrong[0].resolved_targets = {{0, true, {{ProcessId{99}}}}};
+  wrong[1].resolved_targets = {{99, true, {{ProcessId{0}}}}};
+  wrong[2].envelopes.emplace_back().from = ProcessId{99};
+  for (const Batch& batch : wrong) {
+    auto recordings = recorded.recordings();
+    recordings[1].entries.front() = batch;
+    CHECK_FALSE(recorded_plan(recordings, end));
+    CHECK(replayed(recorded, recordings).divergence.value().what ==
+          "its recording names a process or fault that the scenario does not have");
+  }
 }
 
 TEST_CASE("a message that is not the one that was sent is named") {
