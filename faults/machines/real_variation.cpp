@@ -37,7 +37,7 @@ class RealVariation {
       if (fault.when && missed.contains(line) && !one_in(4)) broaden(*fault.when);
       if (moves_triggers && !one_in(4)) move_to_other_event(fault);
     }
-    if (moves_triggers && !scenario_.faults.empty()) postpone_finale(longest_wait());
+    if (!scenario_.faults.empty() && (moves_triggers || !missed.empty())) prolong_waits(length_ / 4);
     for (MachineGroup& group : scenario_.machines)
       if (group.stalls.one_in > 0) group.stalls.one_in = std::max(group.stalls.one_in >> draws_.below(3), 1U);
     if (one_in(4)) scenario_.until += length_;
@@ -79,8 +79,12 @@ class RealVariation {
     while (scales.back() / 4 >= finest_scale) scales.push_back(scales.back() / 4);
     return up_to(scales[draws_.below(scales.size())]);
   }
-  /// How much longer a fault may wait for its new event.
-  Duration longest_wait() const { return length_ / 4; }
+  /// A changed trigger may have to wait longer for its event.
+  void prolong_waits(Duration extra) {
+    for (Fault& fault : scenario_.faults)
+      if (fault.when && fault.when->latest) *fault.when->latest += extra;
+    postpone_finale(extra);
+  }
   /// The final-read phase is the last fifth of a run.
   void postpone_finale(Duration delay) { scenario_.until += delay + delay / 4; }
 
@@ -170,7 +174,6 @@ class RealVariation {
     if (follows_other_fault(trigger)) return;
     trigger.text.clear();
     trigger.nth = 1 + draws_.below(trigger.nth);
-    if (trigger.latest) *trigger.latest += longest_wait();
     if (one_in(2)) wait_for_packet(trigger);
     else if (is_file_change(trigger.event) && !one_in(4)) trigger.event = TriggerEvent::Writes;
   }
@@ -189,7 +192,6 @@ class RealVariation {
     const std::uint64_t skipped = draws_.below(1 + draws_.below(most_events));
     trigger.nth = trigger.nth > skipped && one_in(2) ? trigger.nth - skipped : trigger.nth + skipped;
     if (one_in(2)) trigger.delay = trigger.delay / 2 + up_to(trigger.delay);
-    if (trigger.latest) *trigger.latest += longest_wait();
   }
 
   Scenario scenario_;
