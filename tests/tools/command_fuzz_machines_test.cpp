@@ -157,10 +157,11 @@ TEST_CASE("one run without progress among many good ones has no verdict") {
 TEST_CASE("a campaign counts its runs by verdict, and saves a scenario for each cause", "[.machines]") {
   const Folder folder;
   // The clients act by chance, so the runs are ok, or one of two commands has not ended. Each outcome has a probability
-  // of at least 9/32, so 64 runs miss one of them for about two seeds in a billion.
+  // of at least 9/32, so 64 runs miss one of them for about two seeds in a billion. The clients draw late, because
+  // branches share the random numbers of their trunk.
   const std::string scenario = folder.write("two.json", R"json({"until": "1s", "machines": {
       "server": {"command": "sleep 9"},
-      "user": {"client": true, "count": 2, "command": ["bash", "-c", "((SRANDOM % 4)) || sleep 9"]},
+      "user": {"client": true, "count": 2, "command": ["bash", "-c", "sleep 0.7; ((SRANDOM % 4)) || sleep 9"]},
       "last": {"client": true, "command": "true", "finally": [["bash", "-c", "((SRANDOM % 2)) || sleep 9"]]}}})json");
   const Ran ran = fuzz_machines(folder, scenario, "--runs 64 --json");
   CHECK(ran.code == 3);
