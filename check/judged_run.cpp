@@ -44,6 +44,11 @@ template <class Run> void interrupt_if(const std::atomic<bool>* stop, Run& run) 
   if (stop && stop->load(std::memory_order_relaxed)) run.interrupt();
 }
 
+template <class Run> void finish_event(Run& run, std::uint64_t events, const JudgedRunOptions& options) {
+  if (options.heartbeat && events % events_per_heartbeat == 0) options.heartbeat();
+  interrupt_if(options.stop, run);
+}
+
 /// Does a second run do the same as the first? A program of another language may not, and a watch of the handlers knows
 /// only the crashes of the first run.
 bool is_repeatable(const Deployment& deployment) {
@@ -154,7 +159,7 @@ class Extension {
                          .extension = beyond,
                          .clocks_run = options_.clocks_run};
     return with_run(scenario_, deployment_, how, [&](auto& run) {
-      while (run.step()) interrupt_if(options_.stop, run);
+      for (std::uint64_t done = 1; run.step(); ++done) finish_event(run, done, options_);
       return judge_ended(run, judge, false);
     });
   }
@@ -296,12 +301,12 @@ JudgedRun run_to_its_end(const Scenario& scenario, const Deployment& deployment,
   JudgedRun result = with_run(scenario, deployment, how, [&](auto& run) {
     if (options.before)
       for (const Simulator* part : parts_of(run)) options.before(*part);
-    while (run.step()) {
+    for (std::uint64_t done = 1; run.step(); ++done) {
       if constexpr (std::is_same_v<decltype(run), Simulator&>) {
         if (options.after_event) options.after_event(run);
         if (options.between_events) options.between_events(run);
       }
-      interrupt_if(options.stop, run);
+      finish_event(run, done, options);
     }
     return judge_ended(run, judge, options.plan);
   });

@@ -20,6 +20,9 @@ enum class GoOn : std::uint8_t {
   IfOpen,      ///< also those that are Inconclusive because the run was too short
 };
 
+/// Actors take well under a second for this many events, and a few seconds in a sanitizer build.
+inline constexpr std::uint64_t events_per_heartbeat = 100'000;
+
 struct JudgedRunOptions {
   GoOn go_on = GoOn::IfOpen;
   Judge::Depth depth = Judge::Depth::All;
@@ -36,6 +39,7 @@ struct JudgedRunOptions {
   SentTypes* sent_types = nullptr;                      ///< see RunOptions
   /// Called after `after_event`. It may call Simulator::amend(), and the result is then that of the other scenario.
   std::function<void(Simulator&)> between_events{};
+  void (*heartbeat)() = nullptr;  ///< called after every `events_per_heartbeat` events, also in extensions
 };
 
 struct JudgedRun {

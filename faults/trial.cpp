@@ -58,7 +58,8 @@ bool is_only_too_long(const JudgedRun& run, const Scenario& s) {
 Duration time_of_second_half(const JudgedRun& run, const Scenario& s) {
   const RunOptions how{.digest = false, .most_events = run.counts.events / 2};
   return with_run(s, deploy(s), how, [&](auto& half) {
-    while (half.step()) continue;
+    for (std::uint64_t done = 1; half.step(); ++done)
+      if (done % events_per_heartbeat == 0) send_heartbeat();
     return run.facts.end - half.facts().end;
   });
 }
@@ -202,6 +203,9 @@ Trial try_scenario(const Scenario& scenario, const TrialOptions& options) {
   const TargetDescription target = describe_trial(scenario, options);
   const Deployment deployment = deploy(scenario);
   SentTypes sent;
+  // A long run on a slow host is no hang, and the event limit bounds it. An adaptive time limit already allows for
+  // that.
+  const auto heartbeat = target.cost.limits.adapts_time ? nullptr : send_heartbeat;
   const JudgedRun run = judged_run(scenario, deployment,
                                    {.go_on = options.liveness ? GoOn::IfViolated : GoOn::Never,
                                     .most_search = target.cost.checker_steps,
@@ -211,7 +215,8 @@ Trial try_scenario(const Scenario& scenario, const TrialOptions& options) {
                                     .stop = options.stop,
                                     .after_event = options.after_event,
                                     .sent_types = options.tried ? &sent : nullptr,
-                                    .between_events = options.between_events});
+                                    .between_events = options.between_events,
+                                    .heartbeat = heartbeat});
   Trial trial = trial_of(run, scenario, target, options);
   if (options.tried) trial.tried = tried_by(scenario, options.own_plan, deployment, run, sent);
   return trial;

@@ -33,6 +33,8 @@ constexpr int exit_refused_memory = 78;   // of one that got less than this limi
 constexpr int exit_program_limit = 79;    // of one in which a program has reached a limit of ours
 constexpr char worked = 0, threw = 1;     // first byte of an answer
 
+int socket_to_parent = -1;  // set only in a worker
+
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 constexpr bool can_limit_memory = false;  // sanitizers reserve much more memory than they use
 #elif defined(__has_feature)
@@ -106,6 +108,11 @@ void keep_memory() {
 #endif
 }
 
+void send_heartbeat() {
+  const std::string frame = framed({});
+  if (socket_to_parent >= 0) write_all(socket_to_parent, frame.data(), frame.size());
+}
+
 Workers::Workers(unsigned count, Work work, WorkLimits limits) : work_(std::move(work)), limits_(limits) {
   workers_.resize(count);
   for (Worker& w : workers_) start(w);
@@ -151,6 +158,7 @@ void Workers::serve(int socket, int errors) {
   dup2(errors, STDOUT_FILENO);
   dup2(errors, STDERR_FILENO);
   begin_watched_fork();
+  socket_to_parent = socket;
   const bool is_own_limit = limit_memory(limits_.memory);
   keep_memory();
   std::string task;
@@ -239,6 +247,7 @@ void Workers::take_answers(Worker& w, std::vector<Answer>& answers) {
     if (w.answers.size() - at - sizeof size < size) break;
     const std::string text = w.answers.substr(at + sizeof size, size);
     at += sizeof size + size;
+    if (text.empty()) continue;  // from send_heartbeat()
     if (text.front() == threw) codec::decode<TaskError>(text.substr(1)).value().rethrow();
     answers.push_back({w.tasks.front().id, Answer::How::Done, text.substr(1)});
     w.tasks.pop_front();

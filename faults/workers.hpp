@@ -29,7 +29,7 @@ struct Answer {
 };
 
 struct WorkLimits {
-  /// CPU time for one task. Real time is limited to ten times as much.
+  /// CPU time for one task, or since its last send_heartbeat(). Real time is limited to ten times as much.
   std::chrono::milliseconds time{20'000};
   std::uint64_t memory = std::uint64_t{2} << 30;  ///< bytes, besides those that a worker has at its start
   /// The time limit becomes ten times what the first task took, but between one and ten times `time`.
@@ -39,6 +39,9 @@ struct WorkLimits {
 /// Makes this process keep the memory that it frees, because its next run needs as much again. Otherwise, a short run
 /// spends a fifth of its time on getting memory from the kernel.
 void keep_memory();
+
+/// Restarts the time limit of the current task. Does nothing outside a worker.
+void send_heartbeat();
 
 /// Runs tasks in parallel. Answers may come in any order.
 class WorkerPool {

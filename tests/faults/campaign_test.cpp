@@ -1,10 +1,14 @@
 // Tests of campaigns. Their results do not depend on the workers, and they do not end early.
 #include "faults/campaign.hpp"
 
+#include <unistd.h>
+
 #include <ctime>
 
 #include "check/check.hpp"
 #include "faults/shrink.hpp"
+#include "faults/workers/process_end.hpp"
+#include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/faults/conformance.hpp"
 #include "tests/faults/traps.hpp"
@@ -138,6 +142,27 @@ TEST_CASE("so is one that never ends, one that wants all memory, and a handler t
   const Failure thrown = the_one(trapped<Trap::Throw>({.runs = 2, .jobs = 1}));
   CHECK(thrown.check == "FAILURE");
   CHECK(thrown.code.starts_with("exception-std::"));
+}
+
+TEST_CASE("a run that outlasts the time limit is no hang while its events advance", "[slow]") {
+  our_algorithms();
+  know_checkers();
+  const auto scenario =
+      std::get<Scenario>(read_scenario(R"({"processes": 2, "until": "1000s", "protocol": "BasicBroadcast",
+      "workload": [{"by": 0, "every": "1ms"}]})",
+                                       "long.json"));
+  constexpr auto limit = 5s;
+  const auto work = [&](std::string_view) {
+    TrialOptions options;
+    options.most_events = 150'000;
+    while (cpu_time(getpid()) < limit + 1s) try_scenario(scenario, options);
+    return std::string();
+  };
+  Workers workers(1, work, {.time = limit});
+  workers.give(1, "");
+  std::vector<Answer> answers;
+  while (answers.empty()) answers = workers.wait(100ms);
+  CHECK(answers.front().how == Answer::How::Done);
 }
 
 TEST_CASE("one that wants all memory is ended by a limit", "[no_sanitize]") {
