@@ -8,6 +8,9 @@
 
 #include "tests/support/folder.hpp"
 
+/// The absolute path of the built program, from tests.cmake.
+extern const char* const faultline_binary;
+
 namespace faultline::command {
 
 using testing::Folder;
@@ -21,7 +24,7 @@ struct Ran {
 /// The program under test, quoted for the shell. tests/machines/elsewhere substitutes a wrapper that shifts the seed.
 inline std::string quoted_program() {
   const char* const wrapper = std::getenv("FAULTLINE_WRAPPER");
-  return "'" + std::string(wrapper ? wrapper : FAULTLINE_BINARY) + "'";
+  return "'" + std::string(wrapper ? wrapper : faultline_binary) + "'";
 }
 
 /// `arguments` go through a shell, from the repository's root.

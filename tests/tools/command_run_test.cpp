@@ -82,7 +82,8 @@ TEST_CASE("a violation that the file does not expect ends with 1, and one that i
     const Ran many = call("run " + file + " --seeds 5..9");
     CHECK(many.code == 1);
     CHECK_THAT(many.out, Contains("ExcludeOnTimeout: PFD2 FD-ACC in 5 of 5 runs, first with seed 5"));
-    CHECK_THAT(many.out, Contains("    " FAULTLINE_BINARY " run " + file + " --seed 5\n"));  // as it was called
+    const std::string as_called = faultline_binary;
+    CHECK_THAT(many.out, Contains("    " + as_called + " run " + file + " --seed 5\n"));
   }
   SECTION("not the verdict that is expected") {
     const Ran ran = call("run scenarios/first.json --set expect=violated");
@@ -220,7 +221,7 @@ std::string interrupt_after(std::chrono::milliseconds pause, const std::vector<c
   posix_spawn_file_actions_init(&files);
   posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, out.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0600);
   pid_t child = 0;
-  const int error = posix_spawn(&child, FAULTLINE_BINARY, &files, nullptr, const_cast<char**>(all.data()), environ);
+  const int error = posix_spawn(&child, faultline_binary, &files, nullptr, const_cast<char**>(all.data()), environ);
   posix_spawn_file_actions_destroy(&files);
   REQUIRE(error == 0);
   int status = 0;

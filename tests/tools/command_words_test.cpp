@@ -80,7 +80,7 @@ TEST_CASE("what is listed can be described", "[slow]") {
     all += "faultline describe '" + name + "' >/dev/null || echo " + name + "; ";
   CHECK(count > 50);
   const Folder folder;
-  const std::string script = "faultline() { " + std::string(FAULTLINE_BINARY) + " \"$@\"; }; " + all;
+  const std::string script = "faultline() { " + std::string(faultline_binary) + " \"$@\"; }; " + all;
   const std::string file = folder.write("all.sh", script);
   CHECK(std::system(("bash " + file + " >" + (folder / "out")).c_str()) == 0);
   CHECK(read(folder / "out").empty());

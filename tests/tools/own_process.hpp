@@ -49,7 +49,7 @@ inline Ran call_within(std::uint64_t mebibytes, const std::string& arguments, rl
     const rlimit memory{mebibytes << 20, mebibytes << 20}, seconds{cpu_seconds, cpu_seconds};
     setrlimit(RLIMIT_AS, &memory);
     setrlimit(RLIMIT_CPU, &seconds);
-    const std::string line = std::string("exec " FAULTLINE_BINARY " ") + arguments;
+    const std::string line = "exec " + std::string(faultline_binary) + " " + arguments;
     return execl("/bin/sh", "sh", "-c", line.c_str(), nullptr);
   });
 }

@@ -226,7 +226,7 @@ TEST_CASE("report shows on a terminal how far a long run has come") {
   const int terminal = posix_openpt(O_RDWR | O_NOCTTY);
   REQUIRE((terminal >= 0 && grantpt(terminal) == 0 && unlockpt(terminal) == 0));
   const Folder folder;
-  const std::string line = "echo $$; TERM=xterm exec " + std::string(FAULTLINE_BINARY) +
+  const std::string line = "echo $$; TERM=xterm exec " + std::string(faultline_binary) +
                            " report scenarios/questions/leader-cut-off.json --set until=600s --out " +
                            (folder / "page.html") + " >/dev/null 2>" + ptsname(terminal);
   FILE* const child = popen(line.c_str(), "r");

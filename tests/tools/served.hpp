@@ -26,7 +26,7 @@ class Served {
       dup2(out[1], STDOUT_FILENO);
       const rlimit limit{descriptors, descriptors};
       if (descriptors > 0) setrlimit(RLIMIT_NOFILE, &limit);
-      execl(FAULTLINE_BINARY, "faultline", "serve", folder.c_str(), nullptr);
+      execl(faultline_binary, "faultline", "serve", folder.c_str(), nullptr);
       _exit(99);
     }
     close(out[1]);

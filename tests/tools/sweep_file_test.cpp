@@ -145,7 +145,7 @@ TEST_CASE_METHOD(WithSweepFile, "the file of a sweep may be larger than 64 MiB")
 
 TEST_CASE_METHOD(WithSweepFile, "the lines of another build are no results, and stay in the file") {
   const std::string other = folder / "other";
-  std::filesystem::copy_file(FAULTLINE_BINARY, other);
+  std::filesystem::copy_file(faultline_binary, other);
   std::ofstream(other, std::ios::app) << "another build";
   const std::string command = other + " " + small_sweep + " --seeds 1..3 --out " + out + " >" + (folder / "printed");
   REQUIRE(std::system(command.c_str()) == 0);

@@ -4,8 +4,11 @@ set_tests_properties(tools PROPERTIES COST 400)  # ctest starts the most expensi
 
 # The command line is tested from outside, on the built binary.
 add_dependencies(test_tools faultline)
-target_compile_definitions(test_tools PRIVATE FAULTLINE_BINARY="$<TARGET_FILE:faultline>")
-target_link_libraries(test_tools PRIVATE faultline_simulator ZLIB::ZLIB)
+# Only this small file contains its path, so that a clone in another directory finds the others in the compiler cache.
+file(GENERATE OUTPUT faultline_binary.cpp
+  CONTENT "extern const char* const faultline_binary = \"$<TARGET_FILE:faultline>\";\n")
+add_library(test_binary_path OBJECT ${CMAKE_CURRENT_BINARY_DIR}/faultline_binary.cpp)
+target_link_libraries(test_tools PRIVATE test_binary_path faultline_simulator ZLIB::ZLIB)
 
 # The page of a run, in a browser.
 add_test(NAME page_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/page_in_browser $<TARGET_FILE:faultline>
