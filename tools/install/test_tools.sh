@@ -12,6 +12,8 @@ test_packages=(
   chromium zsh fish                                                      # the page, and completion
   clang-format-19                                                        # tools/format
   clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libclang-rt-19-dev-wasm32     # programs in WebAssembly
+  # For the parts clang and parsers. It can upgrade the C library, which after a build invalidates the compiler cache.
+  libclang-rt-19-dev
   python3-mpi4py                                                         # tests/libmpi
   libsqlite3-dev                                                         # tests/machines/disk_campaigns
   valgrind time                                                          # bench/instructions, bench/peers
