@@ -56,7 +56,7 @@ page_test(readme quick README.md)
 page_test(models "quick;one_build" docs/guide/models.md)
 page_test(verdicts quick docs/reference/verdicts.md docs/reference/checks.md docs/guide/fuzzing.md)
 page_test(tutorial "quick;one_build" docs/tutorial.md docs/studies/gossip.md docs/guide/histories.md
-  docs/reference/history-formats.md docs/guide/byzantine.md)
+  docs/reference/consistency.md docs/reference/history-formats.md docs/guide/byzantine.md)
 page_test(questions "quick;one_build" docs/studies/questions.md docs/studies/consensus.md)
 page_test(stores "quick;one_build" docs/studies/availability.md docs/studies/coding.md)
 page_test(clients "quick;one_build" docs/guide/clients.md docs/studies/detectors.md)
