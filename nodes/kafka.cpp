@@ -5,6 +5,7 @@
 // As in Maelstrom, offsets may have gaps, and a poll may miss the newest messages. Difference from Maelstrom: there are
 // three keys, and each client polls all of them.
 #include "check/goals.hpp"
+#include "check/history/workloads/offset_log.hpp"
 #include "nodes/answers.hpp"
 #include "nodes/node.hpp"
 
@@ -133,7 +134,7 @@ class MessageLogsChecker final : public Checker {
     else if (auto* e = o.as<Port::Polled>())
       for (const auto& [polled, entries] : e->logs) {
         for (const Port::Entry& entry : entries) {
-          place(now, polled, entry);
+          logs_[polled].place(entry.offset, entry.message, reporter(now, polled));
           polled_.insert(entry.message);
         }
         polls_.push_back({now, polled, e->from.at(polled), entries});
@@ -151,11 +152,6 @@ class MessageLogsChecker final : public Checker {
     ProcessId by;
     Time at;
     std::uint64_t record;
-  };
-  struct Log {
-    std::set<std::int64_t> sent;                                 // without messages that were certainly refused
-    std::map<std::int64_t, std::int64_t> message_at, offset_of;  // as first seen
-    std::map<ProcessId, std::int64_t> last_sent;                 // the offset
   };
   struct Poll {
     Seen seen;
@@ -185,64 +181,37 @@ class MessageLogsChecker final : public Checker {
     }
     goals.close(may_lose ? "no message was polled, and a crash may have lost them" : "no message was acknowledged");
   }
-  /// `text` has places for the process, the time, the key and the numbers.
-  void require(bool holds, const char* check, const char* code, const char* text, const Seen& seen,
-               const std::string& key, std::initializer_list<std::int64_t> numbers) {
-    tally_.judged(check);
-    if (holds) return;
-    Violation violation{code, text, {seen.by, seen.at, key}};
-    for (std::int64_t number : numbers) violation.values.emplace_back(std::to_string(number));
-    tally_.broken(check, seen.record, [&] { return violation; });
-  }
-  void place(const Seen& seen, const std::string& key, const Port::Entry& e) {
-    const std::int64_t message = logs_[key].message_at.try_emplace(e.offset, e.message).first->second;
-    const std::int64_t offset = logs_[key].offset_of.try_emplace(e.message, e.offset).first->second;
-    require(message == e.message, "OFFSET", "two-messages",
-            "{} was told at {} that log {} has message {} at offset {}, where it had message {}", seen, key,
-            {e.message, e.offset, message});
-    require(offset == e.offset, "OFFSET", "two-offsets",
-            "{} was told at {} that log {} has message {} at offset {}, which it also has at offset {}", seen, key,
-            {e.message, e.offset, offset});
+  /// The arguments must outlive the result.
+  history::OffsetLog::Report reporter(const Seen& seen, const std::string& key) {
+    return [this, &seen, &key](const history::LogFinding& found) {
+      tally_.judged(found.property);
+      if (!found.holds)
+        tally_.broken(found.property, seen.record, [&] { return found.violation(seen.by, seen.at, key); });
+    };
   }
   void sent(const Seen& seen, const std::string& key, const Port::Entry& e) {
-    place(seen, key, e);
+    logs_[key].acknowledge(index(seen.by), e.offset, e.message, reporter(seen, key));
     acknowledged_.push_back({seen, key, e});
-    auto& last = logs_[key].last_sent;
-    if (last.contains(seen.by))
-      require(last[seen.by] < e.offset, "MONOTONIC", "send-went-back",
-              "{} was told at {} that its message is in log {} at offset {}, after one at offset {}", seen, key,
-              {e.offset, last[seen.by]});
-    last[seen.by] = e.offset;
   }
   /// Programs differ in whether they keep the last offset that was read, or the next one.
   void committed(const Seen& seen, const Port::Offsets& offsets) {
-    for (const auto& [key, offset] : offsets) {
-      const auto& known = logs_[key].message_at;
-      require(
-          offset <= 1 || (!known.empty() && offset - 1 <= known.rbegin()->first), "NOCREATE", "committed-but-not-read",
-          "{} was told at {} that log {} is committed up to offset {}, which no client has seen", seen, key, {offset});
-    }
+    for (const auto& [key, offset] : offsets)
+      reporter(seen, key)({offset <= 1 || logs_[key].reaches(offset - 1),
+                           "NOCREATE",
+                           "committed-but-not-read",
+                           "{} was told at {} that log {} is committed up to offset {}, which no client has seen",
+                           {offset}});
   }
   void judge(const Poll& poll) {
-    const Log& log = logs_[poll.key];
     std::int64_t from = poll.from;
     for (const Port::Entry& e : poll.entries) {
-      require(log.sent.contains(e.message), "NOCREATE", "polled-but-not-sent",
-              "{} polled at {}, and log {} returned message {}, which no client had sent there, or which was rejected",
-              poll.seen, poll.key, {e.message});
-      require(e.offset >= from, "MONOTONIC", "poll-went-back",
-              "{} polled at {}, and log {} returned offset {}, expected at least {}", poll.seen, poll.key,
-              {e.offset, from});
-      const auto& [offset, message] = *log.message_at.lower_bound(std::min(from, e.offset));
-      require(offset == e.offset, "NOSKIP", "skipped",
-              "{} polled at {}, and log {} returned offset {} but skipped message {} at offset {}", poll.seen, poll.key,
-              {e.offset, message, offset});
+      logs_[poll.key].check_polled(from, e.offset, e.message, reporter(poll.seen, poll.key));
       from = e.offset + 1;
     }
   }
 
   std::vector<std::pair<std::string, std::int64_t>> sending_;  // by process; an empty key: it sends nothing
-  std::map<std::string, Log> logs_;
+  std::map<std::string, history::OffsetLog> logs_;
   std::vector<Poll> polls_;
   std::vector<Acknowledged> acknowledged_;
   std::set<std::int64_t> polled_;  // the messages that a poll or a probe has returned

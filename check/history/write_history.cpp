@@ -33,7 +33,8 @@ std::vector<Line> lines_of(const History& history, Format format) {
     const Function* f = find_function(o.function);
     const bool refused = f && f->returns == Returns::Success && o.result == Value(false);
     const bool failed = o.outcome == Outcome::Failed || (refused && usual_fail(format) == Fail::Refused);
-    const bool echo = failed || (f && f->returns != Returns::Value && !refused);
+    const bool is_plain_success = o.result.nil() || o.result == Value(true);
+    const bool echo = failed || (f && f->returns != Returns::Value && is_plain_success);
     lines.push_back({&o, failed ? Type::Fail : Type::Ok, o.returned, echo ? o.argument : o.result});
   }
   std::stable_sort(lines.begin(), lines.end(), [](auto& a, auto& b) { return a.when.order < b.when.order; });

@@ -1,5 +1,7 @@
 // Jepsen's bank: transfers move money between accounts, so each read of all accounts has the same total. As in Jepsen,
 // a read may leave out an account, and nothing says which transfers a read must show.
+//
+// In bank-full, all accounts have a known opening balance, so final reads must also show the acknowledged transfers.
 #include <algorithm>
 
 #include "check/history/collections/collections.hpp"
@@ -147,7 +149,71 @@ class Books {
   std::set<Value> accounts_;
 };
 
+/// Gives each read a balance for each account, because stores create an account at its first transfer. Returns the
+/// number of accounts.
+std::int64_t fill_in_accounts(History& history, const std::vector<std::size_t>& operations, std::int64_t opening) {
+  std::set<Value> accounts;
+  for (const std::size_t i : operations) {
+    const Operation& o = history.operations[i];
+    if (const auto order = transfer_order(o.argument)) accounts.insert({unquoted(order->from), unquoted(order->to)});
+    each_balance(o.result, [&](const Value& account, const Value&) { accounts.insert(account); });
+  }
+  for (const std::size_t i : operations) {
+    Value& answer = history.operations[i].result;
+    if (!answer.entries() && !answer.as<Value::List>()) continue;
+    std::map<Value, Value> balances;
+    each_balance(answer, [&](const Value& account, const Value& balance) { balances[account] = balance; });
+    for (const Value& account : accounts) balances.try_emplace(account, opening);
+    answer = map_value({balances.begin(), balances.end()});
+  }
+  return std::ssize(accounts);
+}
+
+/// A transfer that is indeterminate or overlaps the read may or may not count.
+void check_final_balances(const History& history, const std::vector<std::size_t>& operations, std::size_t read,
+                          std::int64_t opening, WorkloadVerdict& result) {
+  const Operation& final_read = history.operations[read];
+  std::map<Value, std::int64_t> least, most;  // the change of each account
+  for (const std::size_t i : operations) {
+    const Operation& o = history.operations[i];
+    const auto order = transfer_order(o.argument);
+    if (!order || o.outcome == Outcome::Failed || o.result == Value(false) || final_read.precedes(o)) continue;
+    least[unquoted(order->from)] -= order->amount;
+    most[unquoted(order->to)] += order->amount;
+    if (!o.precedes(final_read)) continue;
+    most[unquoted(order->from)] -= order->amount;
+    least[unquoted(order->to)] += order->amount;
+  }
+  std::string error;
+  each_balance(final_read.result, [&](const Value& account, const Value& balance) {
+    const std::int64_t low = opening + least[account], high = opening + most[account];
+    const auto* amount = balance.as<std::int64_t>();
+    if (!error.empty() || !amount || (low <= *amount && *amount <= high)) return;
+    error = " has " + to_text(balance) + " in the account " + brief_text(account) + ", but its transfers leave " +
+            std::to_string(low) + (low == high ? "" : " to " + std::to_string(high));
+  });
+  if (!error.empty()) result.blame("impossible-sum", read, [&] { return call_text(final_read) + error; });
+}
+
 }  // namespace bank_workload
+
+void check_full_bank(const History& history, const OperationsByKey& by_key, const BankRules& rules,
+                     WorkloadVerdict& result) {
+  const std::int64_t opening = history.initial ? *history.initial->as<std::int64_t>() : default_opening_balance;
+  History filled = history;
+  for (const auto& [_, operations] : by_key) {
+    BankRules known = rules;
+    known.total = opening * bank_workload::fill_in_accounts(filled, operations, opening);
+    bank_workload::Books(filled, operations, known, result).judge();
+    const auto is_final_read = [&](std::size_t i) {
+      const Operation& o = history.operations[i];
+      return o.is_final && o.function == "read" && o.outcome == Outcome::Returned;
+    };
+    for (const std::size_t i : operations)
+      if (is_final_read(i)) bank_workload::check_final_balances(filled, operations, i, opening, result);
+    if (std::ranges::none_of(operations, is_final_read)) result.why = "undecided: no read with :final? true returned";
+  }
+}
 
 void judge_bank(const History& history, const OperationsByKey& by_key, const BankRules& rules,
                 WorkloadVerdict& result) {

@@ -4,6 +4,7 @@
 
 #include "check/history/collections/collections.hpp"
 #include "check/history/models.hpp"
+#include "check/history/workloads/transfer.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {
@@ -15,10 +16,13 @@ constexpr Function of_set_full[] = {{"add", Takes::Value}, read}, of_broadcast[]
                    of_bank[] = {transfer, read};
 constexpr Function of_total_queue[] = {
     Queue::functions[0], Queue::functions[1], {"drain", Takes::Nothing, Returns::Value}};
+constexpr Function of_log[] = {{"send", Takes::Number, Returns::Value}, {"poll", Takes::Number, Returns::Value, true}};
+constexpr Function of_fenced_lock[] = {{"acquire", Takes::Nothing, Returns::Value},
+                                       {"release", Takes::Nothing, Returns::Success}};
 
 struct Row {
   std::string_view name;
-  std::string_view object;  ///< the model that knows its arguments and initial values
+  std::string_view object;  ///< the model that knows its arguments and initial values, if there is one
   std::span<const Function> functions;
   std::string_view promise, unexercised;
 };
@@ -33,7 +37,36 @@ constexpr Row counter_bounds{"counter-bounds", Counter::name, Counter::functions
 constexpr Row pn_counter{"pn-counter", Counter::name, Counter::functions, "each final read is a possible sum",
                          "no read with :final? true returned, or no add took effect"};
 constexpr Row total_queue{"total-queue", Queue::name, of_total_queue, none_lost, "no enqueue was acknowledged"};
-constexpr const Row* with_own_name[] = {&set_full, &broadcasts, &counter_bounds, &pn_counter, &total_queue};
+constexpr Row bank_full{"bank-full", "", of_bank, bank.promise, bank.unexercised};
+constexpr Row offset_log{"log", "", of_log, "no message is lost, duplicated or reordered", "no send was acknowledged"};
+constexpr Row fenced_lock{"fenced-lock", "", of_fenced_lock, "fencing tokens grow", "no lock was granted twice"};
+constexpr const Row* with_own_name[] = {&set_full,    &broadcasts, &counter_bounds, &pn_counter,
+                                        &total_queue, &bank_full,  &offset_log,     &fenced_lock};
+
+/// The limit keeps the sums of bank-full within 64 bits.
+bool is_amount(const Value& value) {
+  const auto* amount = value.as<std::int64_t>();
+  return amount && *amount >= 0 && *amount <= INT32_MAX;
+}
+
+std::string_view wanted_by_bank(std::string_view function, const Value& argument) {
+  const auto order = transfer_order(argument);
+  return function == read.name || (order && is_amount(order->amount)) ? ""
+                                                                      : "[from to amount], with 0 <= amount < 2^31";
+}
+
+/// A workload without a sequential object needs only the parts of a model that reading a history uses.
+Model model_of_row(const Row& row) {
+  Model model = *find_model(row.object.empty() ? Register::name : row.object);
+  model.name = row.name;
+  model.functions = row.functions;
+  if (!row.object.empty()) return model;
+  model.observes = [](const Operation& o) { return o.argument.nil() || o.function == "poll"; };
+  model.initial = &row == &bank_full ? "the opening balance of each account, from 0 to 2^31 - 1" : "";
+  model.starts_with = is_amount;
+  model.wanted = &row == &bank_full ? wanted_by_bank : nullptr;
+  return model;
+}
 
 const Row* named(std::string_view name) {
   if (find_model(name)) return nullptr;  // a program has made a model of its own known by this name
@@ -60,7 +93,7 @@ const Row* of_history(const History& history, const Model& model, const BankRule
 }
 
 WorkloadVerdict judge(const Row& row, const History& history, const BankRules& rules) {
-  const bool has_elements = row.object == Set::name || row.object == Queue::name;
+  const bool has_elements = row.object == Set::name || row.object == Queue::name || &row == &offset_log;
   WorkloadVerdict result{.workload = row.name, .unit = has_elements ? "element" : "read"};
   OperationsByKey by_key;
   for (std::size_t i = 0; i < history.operations.size(); ++i) {
@@ -75,6 +108,9 @@ WorkloadVerdict judge(const Row& row, const History& history, const BankRules& r
   else if (&row == &counter_bounds) judge_counter_bounds(history, by_key, result);
   else if (&row == &pn_counter) judge_final_counts(history, by_key, result);
   else if (&row == &total_queue) check_total_queue(history, by_key, result);
+  else if (&row == &bank_full) check_full_bank(history, by_key, rules, result);
+  else if (&row == &offset_log) check_log(history, by_key, result);
+  else if (&row == &fenced_lock) check_fenced_lock(history, by_key, result);
   else judge_converging_set(history, by_key, result);
   std::ranges::stable_sort(result.breaches, {}, &Breach::read);
   if (!result.breaches.empty()) {
@@ -101,13 +137,10 @@ std::vector<std::string> names_of_file_models() {
 
 std::optional<Model> file_model(std::string_view name) {
   const Model* own = find_model(name);
-  const auto* row = workload_table::named(name);
-  if (!own && !row) return std::nullopt;
-  Model model = own ? *own : *find_model(row->object);
-  if (row) {
-    model.name = row->name;
-    model.functions = row->functions;
-  } else if (name == Set::name) {
+  if (const auto* row = workload_table::named(name)) return workload_table::model_of_row(*row);
+  if (!own) return std::nullopt;
+  Model model = *own;
+  if (name == Set::name) {
     static const auto of_set = workload_table::functions_and(model, workload_table::broadcast);
     model.functions = of_set;
   } else if (name == workload_table::bank.name) {

@@ -5,6 +5,9 @@
 //     counter-bounds        a read lies between the sum of the adds that are done and of those that have begun
 //     pn-counter            a final read has all adds that are done, and some of those without answer
 //     total-queue           each enqueued element is delivered at least once, in any order
+//     bank-full             as bank, and final reads show the acknowledged transfers
+//     log                   no message is lost, duplicated, reordered, or visible after its send has failed
+//     fenced-lock           fencing tokens grow, and a holder that was replaced cannot release the lock
 //
 // These guarantees are invariants over the reads, so no checker searches for an order. judge_workload() splits the
 // history by key, and calls the checker in NAME_workload.cpp, which reports each Breach with its kind and its read. An
@@ -20,6 +23,9 @@
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline::history {
+
+/// Of each account in bank-full, unless the history has an initial value.
+inline constexpr std::int64_t default_opening_balance = 100;
 
 /// What the history of a bank does not say.
 struct BankRules {
@@ -91,6 +97,9 @@ void judge_bank(const History&, const OperationsByKey&, const BankRules&, Worklo
 void judge_converging_set(const History&, const OperationsByKey&, WorkloadVerdict&);
 void judge_counter_bounds(const History&, const OperationsByKey&, WorkloadVerdict&);
 void judge_final_counts(const History&, const OperationsByKey&, WorkloadVerdict&);
+void check_full_bank(const History&, const OperationsByKey&, const BankRules&, WorkloadVerdict&);
+void check_log(const History&, const OperationsByKey&, WorkloadVerdict&);
+void check_fenced_lock(const History&, const OperationsByKey&, WorkloadVerdict&);
 void check_total_queue(const History&, const OperationsByKey&, WorkloadVerdict&);
 
 }  // namespace faultline::history
