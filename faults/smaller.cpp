@@ -19,6 +19,7 @@ bool remove_from(std::vector<ProcessId>& list, ProcessId gone) {
 }
 
 bool remove_from(Target& target, ProcessId gone) {
+  if (auto* role = std::get_if<RoleTarget>(&target)) remove_from(role->companions, gone);
   auto* named = std::get_if<std::vector<ProcessId>>(&target);
   return !named || remove_from(*named, gone);
 }

@@ -18,6 +18,12 @@ std::string_view model_of_workload(MachineWorkload::Kind kind) {
       return Counter::name;
     case MachineWorkload::Kind::Queue:
       return Queue::name;
+    case MachineWorkload::Kind::Log:
+      return "log";
+    case MachineWorkload::Kind::Bank:
+      return "bank-full";
+    case MachineWorkload::Kind::Lock:
+      return "fenced-lock";
     case MachineWorkload::Kind::ListAppend:
       break;
   }

@@ -76,6 +76,8 @@ MachinePlan::MachinePlan(Scenario& s, std::uint64_t seed, const MachinePlanOptio
     if (!group.leader.empty()) (group.is_client ? does_client_lead : has_leader) = true;
   }
   has_leader = has_leader && !does_client_lead;
+  if (has_leader) roles.push_back(current_leader());
+  for (const std::string& role : machine_roles_of(s)) roles.emplace_back(RoleTarget{role});
   if (working_clients.empty()) working_clients = clients;
 
   const Time booted = activity.clients_begin.value_or(Time{s.until.time_since_epoch() / 10});

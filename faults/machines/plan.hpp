@@ -55,12 +55,14 @@ class MachinePlan : public Plan {
 
   Nodes machines_of(const MachineGroup&) const;
   Nodes few_servers();
-  Target victim() { return has_leader && half() ? current_leader() : Target{few_servers()}; }
+  Target any_role() { return roles.size() == 1 ? roles.front() : one_of(roles); }
+  Target victim() { return !roles.empty() && half() ? any_role() : Target{few_servers()}; }
   Target side_of(const Target&);
 
   const MachineActivity& activity;
   const std::vector<std::string> kinds;  ///< see kinds_of_machine_faults()
   std::vector<std::string> stops;        ///< the kinds of stop that the model allows with a restart
+  std::vector<Target> roles;             ///< the leader, if there is one, and the other roles of the servers
   Nodes clients, working_clients;        ///< the latter excludes those that set up the system for other groups
   Time ready, last_beginning;            ///< faults begin in this interval
   Duration longest{};                    ///< of a fault

@@ -47,8 +47,18 @@ void ComputerOfGroup::end_span(bool was_stopped) {
   spans_.back().was_stopped = was_stopped;
 }
 
-std::string ComputerOfGroup::lose_power(Time monotonic) {
+void ComputerOfGroup::lose_roles() {
   leads_since.reset();
+  roles_since.clear();
+}
+
+std::optional<Time> ComputerOfGroup::has_role_since(const std::string& role) const {
+  const auto found = roles_since.find(role);
+  return found == roles_since.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::string ComputerOfGroup::lose_power(Time monotonic) {
+  lose_roles();
   end_span(true);
   std::string lost = Computer::lose_power(monotonic);
   if (!lost.empty()) disk_losses_.push_back({run().current_record(), machine().ext4_objection()});
@@ -56,7 +66,7 @@ std::string ComputerOfGroup::lose_power(Time monotonic) {
 }
 
 bool ComputerOfGroup::kill(Context& ctx) {
-  leads_since.reset();
+  lose_roles();
   end_span(true);
   has_lost_programs = true;
   Computer::kill(ctx);

@@ -26,6 +26,8 @@ class ComputerOfGroup final : public Computer {
   void note_idle() { end_span(false); }
   /// An upgrade begins or ends now. That is a disturbance of the run.
   void note_upgrade() { last_upgrade_ = run().now(); }
+  /// Ends its leadership and its other roles, because its programs have ended.
+  void lose_roles();
 
   std::string lose_power(Time monotonic) override;
   /// It still answers packets afterwards.
@@ -33,6 +35,7 @@ class ComputerOfGroup final : public Computer {
   bool wipe_disk() override;
   void add_facts(RunFacts&) const override;
   std::optional<Duration> handle_loss(ProcessId from, std::string_view bytes) override;
+  std::optional<Time> has_role_since(const std::string& role) const override;
   void reseed(Key) override;
   bool can_amend(const Scenario&) const override;
   void amend() override;
@@ -58,6 +61,7 @@ class ComputerOfGroup final : public Computer {
   };
   std::map<std::uint32_t, Restart> restarts{};  ///< by command: the latest one since the machine booted
   MpiEndpoint mpi{};
+  std::map<std::string, Time> roles_since{};  ///< as `leads_since`, for the other roles
 
  private:
   void set_timer(Context&, Duration after, const MachineWake&) const override;

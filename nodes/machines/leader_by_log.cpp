@@ -7,8 +7,9 @@ namespace faultline {
 
 LeaderByLog::LeaderByLog(const EquipmentOfRun& all, ProcessId self) : all_(&all), self_(self) {
   const MachineGroup& group = group_of_process(all.scenario(), self);
-  if (group.leader.empty()) return;
   const std::vector<PlacedMachine> machines = placed_machines(all.scenario());
+  for (const auto& [name, role] : group.roles) other_roles_.try_emplace(name, role, machines[index(self)], machines);
+  if (group.leader.empty()) return;
   texts_ = LeaderTexts(machines[index(self)], machines);
   for (const PlacedMachine& machine : machines)  // a system may have groups of several roles, which all can lead
     if (!machine.group->leader.empty()) rivals_.push_back(machine.process);
@@ -17,6 +18,10 @@ LeaderByLog::LeaderByLog(const EquipmentOfRun& all, ProcessId self) : all_(&all)
 void LeaderByLog::see(std::string_view line) const {
   if (texts_.begins_leadership(line)) ComputerOfGroup::find(*all_, self_)->leads_since = all_->now();
   else if (texts_.ends_leadership(line)) ComputerOfGroup::find(*all_, self_)->leads_since.reset();
+  for (const auto& [role, texts] : other_roles_) {
+    if (texts.begins_leadership(line)) ComputerOfGroup::find(*all_, self_)->roles_since[role] = all_->now();
+    else if (texts.ends_leadership(line)) ComputerOfGroup::find(*all_, self_)->roles_since.erase(role);
+  }
 }
 
 std::optional<ProcessId> LeaderByLog::leader() const {

@@ -12,7 +12,7 @@ class LeaderByLog {
   LeaderByLog() {}
   LeaderByLog(const EquipmentOfRun&, ProcessId self);
 
-  /// Takes a line of the log of this machine.
+  /// Takes a line of the log of this machine, which may also begin or end its other roles.
   void see(std::string_view line) const;
   /// The machine whose log has named it the leader last. If logs also say when a leadership ends, a machine holds
   /// itself for the leader until then.
@@ -29,6 +29,7 @@ class LeaderByLog {
   ProcessId self_{};
   std::vector<ProcessId> rivals_;
   LeaderTexts texts_;
+  std::map<std::string, LeaderTexts> other_roles_;
 };
 
 }  // namespace faultline

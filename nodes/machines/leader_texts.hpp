@@ -14,8 +14,11 @@ class LeaderTexts {
   LeaderTexts() = default;
   /// Throws std::runtime_error if it cannot fill their placeholders.
   LeaderTexts(const PlacedMachine& machine, std::span<const PlacedMachine> all)
-      : leader_(fill_placeholders_on_machine(machine.group->leader, machine, all)),
-        follower_(fill_placeholders_on_machine(machine.group->follower, machine, all)) {}
+      : LeaderTexts({machine.group->leader, machine.group->follower}, machine, all) {}
+  /// The same for another role.
+  LeaderTexts(const MachineRole& role, const PlacedMachine& machine, std::span<const PlacedMachine> all)
+      : leader_(fill_placeholders_on_machine(role.begins, machine, all)),
+        follower_(fill_placeholders_on_machine(role.ends, machine, all)) {}
 
   bool tell_of_ends() const { return !follower_.empty(); }
   /// "leader" does not count in a line with a "follower" that contains it, such as "no longer leader".

@@ -231,7 +231,7 @@ void MachineStep::note_if_nothing_runs() {
     return role_of_command(group_, one.second.command) == CommandRole::Final;
   };
   if (!std::ranges::all_of(state_.running, is_final) || !state_.daemons.empty()) return;
-  computer_.leads_since.reset();
+  computer_.lose_roles();
   if (state_.restarting.empty() && !state_.stop) computer_.note_idle();
 }
 

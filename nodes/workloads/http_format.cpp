@@ -7,6 +7,7 @@
 #include "nodes/foreign_json.hpp"
 #include "nodes/workloads/http_response.hpp"
 #include "nodes/workloads/wire_values.hpp"
+#include "sim/scenario/template_reader.hpp"
 
 namespace faultline::workloads {
 namespace {
@@ -21,15 +22,6 @@ bool has_http_header(const HttpTemplate& request, std::string_view in_lower_case
   const auto is_same = [](char a, char b) { return (a >= 'A' && a <= 'Z' ? a - 'A' + 'a' : a) == b; };
   return std::ranges::any_of(
       request.headers, [&](const auto& header) { return std::ranges::equal(header.first, in_lower_case, is_same); });
-}
-
-/// A string, a number or an object is one value. Nothing is lost, so a wrong value stays visible.
-StoredValue stored_value_of_json(json_text::Value v) {
-  if (v.is(JsonType::Null)) return {};
-  if (!v.is(JsonType::Array)) return {StoredValue::Kind::Text, request_text::stored_text(v)};
-  StoredValue list{StoredValue::Kind::List};
-  for (const json_text::Value item : v.children()) list.items.push_back(stored_value_of_json(item));
-  return list;
 }
 
 /// Missing if a member or an item on the way is absent or null. Nothing if the answer has another shape.
@@ -102,6 +94,37 @@ WireAnswer with_lack_of_value(WireAnswer answer, const std::string& shown) {
   return answer;
 }
 
+/// 302 and 303 may follow a request that has taken effect (RFC 9110, section 15.4), so only a read is repeated then.
+std::optional<WireFollowUp> http_redirect(WireOperation operation, const HttpResponse& response, bool is_plain_read) {
+  constexpr std::string_view scheme = "http:";
+  const std::uint32_t status = response.status;
+  const std::string* const location = response.find_header("Location");
+  const bool may_repeat =
+      status == 301 || status == 307 || status == 308 || (is_plain_read && (status == 302 || status == 303));
+  if (!may_repeat || !location) return {};
+  std::string url = location->substr(0, location->find('#'));
+  if (url.starts_with(scheme)) url.erase(0, scheme.size());
+  if (!url.starts_with('/')) return {};
+  const std::size_t path = url.starts_with("//") ? std::min(url.find_first_of("/?", 2), url.size()) : 0;
+  operation.redirected_path = (url[path] == '/' ? "" : "/") + url.substr(path);
+  if (path == 0) return WireFollowUp{std::move(operation)};
+  const std::string authority = url.substr(2, path - 2);
+  return follow_up_at(std::move(operation), authority.find(':') == authority.npos ? authority + ":80" : authority);
+}
+
+/// The JSON text at a source of HttpTemplate::from_read.
+std::optional<std::string> value_in_response(const HttpResponse& response, const std::string& source) {
+  if (!source.starts_with('/')) {
+    const std::string* const header = response.find_header(source);
+    return header ? std::optional(nodes::readable_json(json_text::quote(*header))) : std::nullopt;
+  }
+  const std::string json = nodes::readable_json(response.body);
+  const auto document = request_text::document_of(json);
+  if (!document) return {};
+  const json_text::Found found = json_text::resolve(*document, source);
+  return found.exact ? std::optional(json_text::compact(found.value)) : std::nullopt;
+}
+
 class HttpFormat final : public WireFormat {
  public:
   HttpFormat(MachineWorkload::Kind kind, HttpTemplates templates) : kind_(kind), templates_(std::move(templates)) {}
@@ -109,7 +132,7 @@ class HttpFormat final : public WireFormat {
   std::string request(const WireOperation& operation, std::string_view host) const override {
     constexpr std::string_view kept_in_path = "-._~!$&'()*+,;=:@/?%[]";
     constexpr std::string_view kept_in_header = " !\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~";
-    const HttpTemplate& t = templates_.at(operation.function);
+    const HttpTemplate& t = templates_.at(current_step(operation).function);
     const request_text::Values values = placeholders(t, operation);
     const auto filled = [&](const std::string& text, std::string_view kept) {
       return request_text::percent_encoded(request_text::fill(text, values), kept);
@@ -118,7 +141,9 @@ class HttpFormat final : public WireFormat {
     if (t.text) body = request_text::fill(*t.text, values);
     else if (!t.body.empty()) body = filled_json_template(t.body, values);
 
-    std::string head = t.method + ' ' + filled(t.path, kept_in_path) + " HTTP/1.1\r\n";
+    const std::string path =
+        operation.redirected_path.empty() ? request_text::fill(t.path, values) : operation.redirected_path;
+    std::string head = t.method + ' ' + request_text::percent_encoded(path, kept_in_path) + " HTTP/1.1\r\n";
     if (!has_http_header(t, "host")) head += "Host: " + std::string(host) + "\r\n";
     // Without this header, the server may choose any coding (RFC 9110, section 12.5.3).
     if (!has_http_header(t, "accept-encoding")) head += "Accept-Encoding: identity\r\n";
@@ -139,7 +164,12 @@ class HttpFormat final : public WireFormat {
       answer.wants_other_server = true;
       return answer;
     }
-    WireAnswer answer = answer_of_response(templates_.at(operation.function), operation, response);
+    const WireOperation step = current_step(operation);
+    const HttpTemplate& t = templates_.at(step.function);
+    WireAnswer answer = answer_of_response(t, step, response);
+    if (answer.kind == WireAnswer::Kind::Unknown)
+      answer.follow_up = http_redirect(operation, response, t.method == "GET" && !is_writing_operation(step));
+    if (step.function != operation.function) answer = after_preceding_read(operation, std::move(answer), response);
     const std::uint32_t status = response.status;
     const bool is_not_serving = status / 100 == 3 || status == 421 || status == 429 || status >= 500;
     answer.wants_other_server = answer.kind != WireAnswer::Kind::Ok && is_not_serving;
@@ -149,6 +179,26 @@ class HttpFormat final : public WireFormat {
   }
 
  private:
+  /// The operation itself, or the read that must precede it.
+  WireOperation current_step(const WireOperation& operation) const {
+    const bool needs_read = operation.from_read.size() < templates_.at(operation.function).from_read.size();
+    return needs_read ? WireOperation{request_text::reading_function(kind_), operation.key} : operation;
+  }
+
+  /// Written values are unique, so a version that has changed since this read also means another value than {old}.
+  WireAnswer after_preceding_read(WireOperation cas, WireAnswer read, const HttpResponse& response) const {
+    if (read.kind != WireAnswer::Kind::Ok) return read;
+    if (read.result != placeholders_of_operation(kind_, cas).at("old")) return answer_with_value(kind_, cas, {});
+    cas.redirected_path.clear();
+    for (const auto& [name, source] : templates_.at(cas.function).from_read) {
+      const auto value = value_in_response(response, source);
+      if (!value) return failed_answer("the response to the read has no " + source + R"(, which "from_read" names)");
+      cas.from_read[name] = *value;
+    }
+    return {
+        .kind = WireAnswer::Kind::Unknown, .error = "too many redirects", .follow_up = WireFollowUp{std::move(cas)}};
+  }
+
   request_text::Values placeholders(const HttpTemplate& t, const WireOperation& operation) const {
     if (operation.function != "txn") return placeholders_of_operation(kind_, operation);
     std::string steps;

@@ -29,8 +29,9 @@ class ResponseCollector final : public boost::beast::http::basic_parser<false> {
     return on_body_impl(bytes, error);
   }
   void on_request_impl(boost::beast::http::verb, Text, Text, int, Error&) override {}
-  void on_field_impl(boost::beast::http::field name, Text, Text value, Error&) override {
+  void on_field_impl(boost::beast::http::field name, Text spelling, Text value, Error&) override {
     using boost::beast::http::field;
+    if (!is_header_done()) response.headers.emplace_back(spelling, value);
     if (is_header_done() || (name != field::content_encoding && name != field::transfer_encoding)) return;
     (name == field::content_encoding ? content_codings : transfer_codings).append(value.data(), value.size()) += ',';
   }
@@ -123,6 +124,12 @@ HttpResponse take_http_response(std::string_view& bytes, bool is_closed) {
 }
 
 }  // namespace
+
+const std::string* HttpResponse::find_header(const std::string& name) const {
+  for (const auto& [spelling, value] : headers)
+    if (boost::beast::iequals(spelling, name)) return &value;
+  return nullptr;
+}
 
 HttpResponse parse_http_response(std::string_view bytes, bool is_closed) {
   while (true) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace faultline::workloads {
 
@@ -13,6 +14,10 @@ struct HttpResponse {
   std::string body{};       ///< decompressed; if Malformed or Undecodable: why
   bool has_length = false;  ///< otherwise the body ends with the connection, so a crash may have cut it
   bool is_reusable = false;
+  std::vector<std::pair<std::string, std::string>> headers{};
+
+  /// The value of the first header with this name, in any case. Null if there is none.
+  const std::string* find_header(const std::string& name) const;
 };
 
 /// Reads the first response with a status of 200 or more. Takes any bytes.

@@ -2,8 +2,10 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include "check/history/workloads/workloads.hpp"
 #include "nodes/workloads/workload_events.hpp"
 #include "sim/core/json.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/request_templates.hpp"
 
 namespace faultline::workloads {
@@ -50,13 +52,25 @@ std::string swap_expecting(const WorkloadPlan& plan, std::uint64_t i, const std:
   return expecting(value_of_request(plan, i));
 }
 
-bool has_keyed_requests(const WorkloadPlan& plan) {
-  return plan.workload.kind == MachineWorkload::Kind::Register || plan.workload.kind == MachineWorkload::Kind::KeyValue;
+/// Amounts of up to half the opening balance often drain an account, which tests the check for sufficient funds.
+std::string draw_transfer(const WorkloadPlan& plan, std::uint64_t i) {
+  Draws draws(plan.key.of(i, 2));
+  const std::uint64_t accounts = std::max(plan.workload.keys, 2U);
+  const std::uint64_t from = draws.below(accounts);
+  const std::uint64_t to = (from + 1 + draws.below(accounts - 1)) % accounts;
+  const std::uint64_t amount = 1 + draws.below(history::default_opening_balance / 2);
+  return fmt::format(R"(["{}","{}",{}])", name_of_key(from), name_of_key(to), amount);
+}
+
+void remember_offset(std::string& next, const std::string& polled) {
+  const json::Value records = json::parse(polled).value();
+  for (const json::Value& record : std::get<json::Array>(records.is))
+    next = std::to_string(std::stoll(text_of_argument(std::get<json::Array>(record.is).front())) + 1);
 }
 
 WireOperation draw_operation(const WorkloadPlan& plan, std::uint64_t i, const SeenValues& seen, Draws& draws) {
   const std::string function = draw_function(plan, draws);
-  const std::uint64_t key = has_keyed_requests(plan) ? draws.below(plan.workload.keys) : 0;
+  const std::uint64_t key = has_keyed_requests(plan.workload.kind) ? draws.below(plan.workload.keys) : 0;
   if (function == "txn") return {function, {}, draw_steps(plan, i, draws)};
   if (function == "cas" && draws.below(5) == 0) return operation_on_key(plan, i, {}, function, key);
   if (plan.workload.kind == MachineWorkload::Kind::Counter && function != "read")
@@ -68,13 +82,15 @@ WireOperation draw_operation(const WorkloadPlan& plan, std::uint64_t i, const Se
 
 WireOperation operation_on_key(const WorkloadPlan& plan, std::uint64_t i, const SeenValues& seen,
                                const std::string& function, std::uint64_t key) {
-  WireOperation operation{function, has_keyed_requests(plan) ? name_of_key(key) : ""};
-  if (function == "read" || function == "get" || function == "dequeue") return operation;
+  WireOperation operation{function, has_keyed_requests(plan.workload.kind) ? name_of_key(key) : ""};
+  if (!takes_argument(function)) return operation;
   const auto last = seen.find(operation.key);
   if (function == "txn")
     operation.value =
         fmt::format(R"([["r","{0}",null],["append","{0}",{1}0]])", name_of_key(key), number_of_request(plan, i + 1));
   else if (function == "cas") operation.value = swap_expecting(plan, i, last == seen.end() ? nullptr : &last->second);
+  else if (function == "poll") operation.value = last == seen.end() ? "0" : last->second;
+  else if (function == "transfer") operation.value = draw_transfer(plan, i);
   else if (plan.workload.kind == MachineWorkload::Kind::Counter) operation.value = "1";
   else operation.value = value_of_request(plan, i + 1);
   return operation;
@@ -93,8 +109,9 @@ RandomRequest draw_request(const WorkloadPlan& plan, std::uint64_t i, const Seen
 }
 
 void remember_value(SeenValues& seen, const WireOperation& operation, const std::string& result) {
-  if (operation.key.empty() || operation.function == "append") return;
-  if (operation.function != "cas") seen[operation.key] = result;
+  if (operation.key.empty() || operation.function == "append" || operation.function == "send") return;
+  if (operation.function == "poll") remember_offset(seen.try_emplace(operation.key, "0").first->second, result);
+  else if (operation.function != "cas") seen[operation.key] = result;
   else if (result == "true")
     seen[operation.key] = text_of_argument(std::get<json::Array>(json::parse(operation.value).value().is).at(1));
 }

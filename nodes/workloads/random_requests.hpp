@@ -5,7 +5,7 @@
 
 namespace faultline::workloads {
 
-/// The last value that a client has read or written at each key, as JSON text.
+/// The last value that a client has read or written at each key, as JSON text. For a log, the next offset to poll.
 using SeenValues = std::map<std::string, std::string>;
 
 struct RandomRequest {
@@ -14,7 +14,7 @@ struct RandomRequest {
   WireOperation operation{};
 };
 
-/// Request `i` of the client, counted from 0. Only the value that a cas expects depends on `seen`.
+/// Request `i` of the client, counted from 0. Only the arguments of a cas and a poll depend on `seen`.
 RandomRequest draw_request(const WorkloadPlan&, std::uint64_t i, const SeenValues& seen);
 
 /// Request `i` with this function and key. A cas expects the value last seen, and a transaction reads and appends.

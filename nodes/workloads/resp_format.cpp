@@ -17,6 +17,13 @@ bool is_refusal_of_redis(std::string_view error) {
   return std::find(std::begin(codes), std::end(codes), error.substr(0, error.find(' '))) != std::end(codes);
 }
 
+/// Reads an error such as "MOVED 3999 10.0.0.2:6379". An empty host means the same machine.
+std::optional<WireFollowUp> cluster_redirect(WireOperation operation, const std::string& error) {
+  operation.is_asking = error.starts_with("ASK ");
+  if (!operation.is_asking && !error.starts_with("MOVED ")) return {};
+  return follow_up_at(std::move(operation), error.substr(error.rfind(' ') + 1));
+}
+
 /// The first error in the reply, at any depth.
 const RespReply* find_resp_error(const RespReply& reply) {
   if (reply.kind == RespReply::Kind::Error) return &reply;
@@ -68,15 +75,15 @@ class RespFormat final : public WireFormat {
   RespFormat(MachineWorkload::Kind kind, RespTemplates templates) : kind_(kind), templates_(std::move(templates)) {}
 
   std::string request(const WireOperation& operation, std::string_view /*host*/) const override {
-    std::string bytes;
+    std::string bytes = operation.is_asking ? encode_resp_command({"ASKING"}) : "";
     if (operation.function == "txn") {
-      bytes = encode_resp_command({"MULTI"});
+      bytes += encode_resp_command({"MULTI"});
       for (const TransactionStep& step : steps_of_transaction(operation))
         bytes += filled_resp_command(step.is_append ? templates_.append_step : templates_.read_step, step.values);
       bytes += encode_resp_command({"EXEC"});
     } else {
       const RespCommand& command = templates_.functions.at(operation.function);
-      bytes = filled_resp_command(command, placeholders_of_operation(kind_, operation));
+      bytes += filled_resp_command(command, placeholders_of_operation(kind_, operation));
     }
     if (is_writing_operation(operation))
       for (const RespCommand& command : templates_.confirmations) bytes += encode_resp_command(command);
@@ -87,8 +94,9 @@ class RespFormat final : public WireFormat {
     const bool is_transaction = operation.function == "txn";
     const std::size_t own = is_transaction ? steps_of_transaction(operation).size() + 2 : 1;
     const std::size_t all = own + (is_writing_operation(operation) ? templates_.confirmations.size() : 0);
-    const RespReplies replies = parse_resp_replies(received, all);
-    const std::vector<RespReply>& complete = replies.complete;
+    RespReplies replies = parse_resp_replies(received, all + (operation.is_asking ? 1 : 0));
+    std::vector<RespReply>& complete = replies.complete;
+    if (operation.is_asking && !complete.empty()) complete.erase(complete.begin());
     if (complete.size() < own) return answer_of_too_few_replies(replies, received, is_closed);
 
     WireAnswer answer =
@@ -99,6 +107,7 @@ class RespFormat final : public WireFormat {
         answer = with_other_server(std::move(*lack));
     }
     answer.is_reusable = complete.size() == all && !replies.has_more && !is_closed && !answer.wants_other_server;
+    if (answer.kind == WireAnswer::Kind::Failed) answer.follow_up = cluster_redirect(operation, answer.error);
     return answer;
   }
 

@@ -27,6 +27,8 @@ void ServerExchange::begin(nodes::Machine& machine, const WorkloadPlan& plan, st
   operation = std::move(next);
   is_server_alive = false;
   has_missed_server = false;
+  follow_ups = 0;
+  if (std::exchange(has_left_server, false)) close(machine);
   is_connection_old = std::exchange(server, to_server) == to_server && stage == Stage::Idle;
   if (is_connection_old) return send_operation(machine, plan);
   const bool is_sentinel = !plan.wire->question_for_master().empty();
@@ -86,6 +88,7 @@ std::optional<WireAnswer> ServerExchange::read(nodes::Machine& machine, const Wo
     stage = Stage::Idle;
     received.clear();
     if (is_closed || !answer.is_reusable) close(machine);
+    if (answer.follow_up && follow(machine, plan, *answer.follow_up)) return std::nullopt;
     return answer;
   }
   if (answer.kind != WireAnswer::Kind::Ok) return give_up(machine, std::move(answer.error));
@@ -98,6 +101,18 @@ std::optional<WireAnswer> ServerExchange::read(nodes::Machine& machine, const Wo
   if (!master) return give_up(machine, "the Sentinel named " + answer.master_host + ", which is no other machine");
   connect(machine, *master, Stage::Connecting);
   return std::nullopt;
+}
+
+bool ServerExchange::follow(nodes::Machine& machine, const WorkloadPlan& plan, const WireFollowUp& next) {
+  constexpr std::uint32_t most_follow_ups = 5;  // servers with stale views can redirect in a circle
+  const auto to = plan.find_server(next.host.empty() ? peer.name : next.host, next.port == 0 ? peer.port : next.port);
+  if (!to || ++follow_ups > most_follow_ups) return false;
+  operation = next.operation;
+  const bool is_same_peer = to->address == peer.address && to->port == peer.port;
+  has_left_server = has_left_server || !is_same_peer;
+  if (is_same_peer && stage == Stage::Idle) send_operation(machine, plan);
+  else connect(machine, *to, Stage::Connecting);
+  return true;
 }
 
 void ServerExchange::connect(nodes::Machine& machine, const WorkloadServer& to, Stage next) {

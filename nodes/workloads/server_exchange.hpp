@@ -1,4 +1,5 @@
-// server_exchange.hpp: carries one operation at a time to a server. It connects, asks a Sentinel and greets if needed.
+// server_exchange.hpp: carries one operation at a time to a server. It connects, asks a Sentinel, greets and
+// follows redirects as needed.
 #pragma once
 #include "nodes/linux/machine.hpp"
 #include "nodes/workloads/workload_plan.hpp"
@@ -19,6 +20,8 @@ struct ServerExchange {
   bool is_connection_old = false;  ///< an earlier operation has made it
   bool is_server_alive = false;    ///< `server` has served or refused
   bool has_missed_server = false;  ///< there was no connection, or an old one was reset before any answer
+  std::uint32_t follow_ups = 0;
+  bool has_left_server = false;  ///< a redirect has led to another `peer`
 
   /// The last operation must have ended. Its connection is used again if it leads to the same server.
   void begin(nodes::Machine&, const WorkloadPlan&, std::uint32_t to_server, WireOperation);
@@ -30,6 +33,8 @@ struct ServerExchange {
   void close(nodes::Machine&);
 
  private:
+  /// Returns false if the follow-up names no known machine, or is one too many.
+  bool follow(nodes::Machine&, const WorkloadPlan&, const WireFollowUp&);
   WireAnswer give_up(nodes::Machine&, std::string why);
   void connect(nodes::Machine&, const WorkloadServer&, Stage);
   void send(nodes::Machine&, const std::string& bytes, Stage);

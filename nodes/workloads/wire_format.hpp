@@ -2,7 +2,9 @@
 // These are pure functions. A connection carries one request at a time.
 #pragma once
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -14,6 +16,17 @@ struct WireOperation {
   std::string function{};  ///< one of functions_with_template()
   std::string key{};       ///< empty if the workload has one object: "{key}" is then "set", "counter" or "queue"
   std::string value{};     ///< the argument as JSON text, which check_request_value() accepts; empty if there is none
+  // An operation may take several requests. These come from the responses so far.
+  std::string redirected_path{};                   ///< of HTTP
+  bool is_asking = false;                          ///< Redis has responded with ASK
+  std::map<std::string, std::string> from_read{};  ///< the placeholders of HttpTemplate::from_read, as JSON text
+};
+
+/// The next request of an operation that has had no effect so far.
+struct WireFollowUp {
+  WireOperation operation{};
+  std::string host{};      ///< empty: the same machine
+  std::uint16_t port = 0;  ///< 0: the same port
 };
 
 struct WireAnswer {
@@ -35,6 +48,7 @@ struct WireAnswer {
   bool is_refusal = false;  ///< an HTTP status says that the server works, but does not serve this request
   /// If Ok, and the answer has nothing where the template looks for a value: its beginning, as one line of ASCII.
   std::string answer_without_value{};
+  std::optional<WireFollowUp> follow_up{};  ///< the other fields count only if it cannot be sent
 };
 
 /// Each read function takes all bytes that have arrived since the request was sent. `is_closed` says that the server

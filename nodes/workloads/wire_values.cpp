@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "nodes/foreign_json.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/template_reader.hpp"
 
 namespace faultline::workloads {
@@ -85,9 +86,18 @@ WireAnswer answer_with_error(WireAnswer::Kind kind, std::string_view error) {
 
 }  // namespace
 
+StoredValue stored_value_of_json(json_text::Value v) {
+  if (v.is(json_text::JsonType::Null)) return {};
+  if (!v.is(json_text::JsonType::Array)) return {StoredValue::Kind::Text, request_text::stored_text(v)};
+  StoredValue list{StoredValue::Kind::List};
+  for (const json_text::Value item : v.children()) list.items.push_back(stored_value_of_json(item));
+  return list;
+}
+
 request_text::Values placeholders_of_operation(MachineWorkload::Kind kind, const WireOperation& operation) {
   const std::string_view key = operation.key.empty() ? request_text::only_key(kind) : operation.key;
   request_text::Values values = {{"key", json_text::quote(key)}};
+  values.insert(operation.from_read.begin(), operation.from_read.end());
   if (operation.function == "cas") {
     const std::vector<std::string> pair = items_of_argument(operation.value, 2);
     values["old"] = pair[0];
@@ -109,7 +119,8 @@ std::vector<TransactionStep> steps_of_transaction(const WireOperation& operation
 }
 
 bool is_writing_operation(const WireOperation& operation) {
-  if (operation.function != "txn") return operation.function != "read" && operation.function != "get";
+  if (operation.function != "txn")
+    return operation.function != "read" && operation.function != "get" && operation.function != "poll";
   const std::vector<TransactionStep> steps = steps_of_transaction(operation);
   return std::any_of(steps.begin(), steps.end(), [](const TransactionStep& step) { return step.is_append; });
 }
@@ -149,6 +160,13 @@ WireAnswer partial_answer(std::string_view received, bool is_closed) {
                                                       : "the server has closed the connection within its answer");
   answer.wants_other_server = true;
   return answer;
+}
+
+std::optional<WireFollowUp> follow_up_at(WireOperation operation, const std::string& authority) {
+  const bool has_host = !authority.starts_with(':');
+  const auto to = split_name_and_port(has_host ? authority : "same" + authority);
+  if (!to) return {};
+  return WireFollowUp{std::move(operation), has_host ? to->name : "", to->port};
 }
 
 bool has_one_of_texts(std::string_view text, const std::vector<std::string>& parts) {

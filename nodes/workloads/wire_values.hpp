@@ -1,4 +1,4 @@
-// wire_values.hpp: what RESP and HTTP share: the arguments of an operation, and the result that a stored value means.
+// wire_values.hpp: what all clients share: the arguments of an operation, and the result that a stored value means.
 #pragma once
 #include <cstddef>
 #include <cstdint>
@@ -21,6 +21,9 @@ struct StoredValue {
   std::string text{};
   std::vector<StoredValue> items{};
 };
+
+/// A string, a number or an object is one value. Nothing is lost, so a wrong value stays visible.
+StoredValue stored_value_of_json(json_text::Value);
 
 struct TransactionStep {
   bool is_append = false;
@@ -46,6 +49,9 @@ WireAnswer unknown_answer(std::string_view error);
 WireAnswer too_long_answer();
 /// For bytes that are only the beginning of an answer: Incomplete, or Unknown if no more can be taken.
 WireAnswer partial_answer(std::string_view received, bool is_closed);
+
+/// `authority` is such as "db0:80" or ":80". Returns nothing if it has no valid port.
+std::optional<WireFollowUp> follow_up_at(WireOperation, const std::string& authority);
 
 bool has_one_of_texts(std::string_view text, const std::vector<std::string>& parts);
 

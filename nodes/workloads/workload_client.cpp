@@ -1,4 +1,4 @@
-// Workload Client: a machine without programs that makes the requests of a workload (docs/guide/real_clients.md).
+// Workload Client: a machine that makes the requests of a workload (docs/guide/real_clients.md).
 //
 // Model: fail-recovery. It has one open request at a time. After a crash or a kill it goes on with its next request.
 // Guarantees: none of its own. Its history says "fail" only of a request that has certainly had no effect.
@@ -9,9 +9,12 @@
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
 #include "nodes/machines/readiness.hpp"
+#include "nodes/workloads/adapter_process.hpp"
+#include "nodes/workloads/final_reads.hpp"
 #include "nodes/workloads/random_requests.hpp"
 #include "nodes/workloads/recovery_probes.hpp"
 #include "nodes/workloads/server_exchange.hpp"
+#include "nodes/workloads/wire_values.hpp"
 #include "nodes/workloads/workload_events.hpp"
 #include "sim/process/algorithm.hpp"
 
@@ -35,10 +38,11 @@ struct WorkloadProgress {
   std::uint32_t failures = 0;        ///< since the last success
   bool is_hurried = false;           ///< the open request has less than the "timeout" of the workload
   workloads::SeenValues seen;
-  std::vector<std::uint32_t> final_reads_done;  ///< by server; empty before the first final read
-  std::optional<Time> idle_from;                ///< between its last request and its first final read
+  std::vector<workloads::FinalReads> final_reads;  ///< by server; empty before the first final read
+  std::optional<Time> idle_from;                   ///< between its last request and its first final read
   workloads::RecoveryProbes probes;
-  workloads::ServerExchange exchange;
+  workloads::ServerExchange exchange;  ///< with an adapter, it only describes the operation
+  workloads::AdapterProcess adapter;
   PacketSender sender;
 };
 
@@ -63,6 +67,7 @@ class WorkloadStep {
     declare_history(ctx_, std::move(servers));
     ctx_.report(MachineReport::Waits{"the time of its \"start\""});
     state_.server = plan_.number % count_servers();
+    if (uses_adapter(plan_.workload)) state_.adapter.start(ctx_, computer_, plan_);
     wait(Next::Start, Time{plan_.self.group->start});
     go_on(computer_.go_on(ctx_));
   }
@@ -72,10 +77,11 @@ class WorkloadStep {
     else if (state_.next == Next::Nothing) return;
     if (state_.idle_from) state_.due = std::max(*state_.idle_from, time_of_final_reads());
     if (now_ < state_.due) return wait(state_.next, state_.due);
-    if (state_.next == Next::Start) start();
+    if (state_.adapter.stage == AdapterProcess::Stage::Starting) wait_for_adapter();
+    else if (state_.next == Next::Start) start();
     else if (state_.next == Next::Request) make_request();
     else if (state_.next == Next::FinalRead) make_final_read();
-    else complete(state_.exchange.time_out(computer_.at(ctx_)), state_.is_hurried);
+    else complete(time_out(), state_.is_hurried);
     go_on(computer_.go_on(ctx_));
   }
   void receive(const nodes::Packet& packet) {
@@ -104,6 +110,8 @@ class WorkloadStep {
   void go_on(nodes::MachineOutput output) {
     for (;;) {
       for (nodes::Packet& packet : output.packets) state_.sender.send(ctx_, computer_, std::move(packet));
+      if (const auto answer = state_.adapter.see(ctx_, plan_, state_.exchange.operation, output))
+        take_from_adapter(*answer);
       if (output.transfers.empty()) return;
       for (const auto& transfer : output.transfers)
         if (const auto answer = state_.exchange.see(computer_.at(ctx_), plan_, transfer)) complete(*answer);
@@ -120,6 +128,29 @@ class WorkloadStep {
     if (!state_.alarms.empty() && *state_.alarms.begin() <= at) return;
     state_.alarms.insert(at);
     ctx_.set_timer(at - now_, WorkloadAlarm{at});
+  }
+
+  /// The startup of an adapter does not count toward the timeout of a request.
+  void wait_for_adapter() {
+    if (!computer_.has_planned_requests && now_ >= plan_.finale)
+      AdapterProcess::fail(
+          ctx_, plan_,
+          R"(has not printed {"type": "ready"}; it must print and flush that line before it reads requests)");
+    wait(state_.next, now_ + between_looks_at_readiness);
+  }
+
+  /// Only the adapter knows whether its request has reached a server.
+  void take_from_adapter(const WireAnswer& answer) {
+    state_.exchange.is_server_alive = answer.kind == WireAnswer::Kind::Ok || answer.is_refusal;
+    state_.exchange.has_missed_server = !state_.exchange.is_server_alive;
+    complete(answer);
+  }
+
+  WireAnswer time_out() {
+    if (!uses_adapter(plan_.workload)) return state_.exchange.time_out(computer_.at(ctx_));
+    state_.adapter.start(ctx_, computer_, plan_);
+    constexpr std::string_view why = "no response from the adapter in time";
+    return is_writing_operation(state_.exchange.operation) ? unknown_answer(why) : failed_answer(why);
   }
 
   void start() {
@@ -163,7 +194,7 @@ class WorkloadStep {
     state_.idle_from = earliest;
     // On a connection that has died unseen, the first dequeue would be unknown, and would excuse a lost element.
     state_.exchange.close(computer_.at(ctx_));
-    state_.final_reads_done.assign(count_servers(), 0);
+    state_.final_reads.assign(count_servers(), {static_cast<std::uint32_t>(plan_.final_reads.size())});
     state_.failures = 0;
     wait(Next::FinalRead, std::max(earliest, time_of_final_reads()));
   }
@@ -210,23 +241,26 @@ class WorkloadStep {
     invoke({request.function, request.key, request.value}, timeout_of_request());
   }
 
-  bool is_read_out(std::uint32_t done) const { return done == plan_.final_reads.size(); }
-  std::int64_t count_unread_servers() const {
-    return std::ranges::count_if(state_.final_reads_done, [&](std::uint32_t done) { return !is_read_out(done); });
-  }
+  std::int64_t count_unread_servers() const { return std::ranges::count_if(state_.final_reads, &FinalReads::has_next); }
 
   /// A server that is silent must leave time for the others.
   void make_final_read() {
     state_.idle_from.reset();
-    while (is_read_out(state_.final_reads_done[state_.server])) move_on(1);
+    while (!state_.final_reads[state_.server].has_next()) move_on(1);
     const Duration share = (plan_.end - now_) / count_unread_servers();
     const Duration timeout = std::min(plan_.workload.timeout, std::max(share, plan_.workload.timeout / 10));
-    invoke(plan_.final_reads[state_.final_reads_done[state_.server]], timeout);
+    invoke(plan_.final_reads[state_.final_reads[state_.server].next()], timeout);
   }
 
   void plan_final_read(const WireAnswer& answer) {
     const bool leaves_more = state_.exchange.operation.function == "dequeue" && answer.result != "null";
-    if (answer.kind == WireAnswer::Kind::Ok && !leaves_more) ++state_.final_reads_done[state_.exchange.server];
+    FinalReads& reads = state_.final_reads[state_.exchange.server];
+    if (answer.kind == WireAnswer::Kind::Ok) {
+      if (!leaves_more) reads.complete_next();
+    } else if (state_.exchange.is_server_alive || uses_adapter(plan_.workload)) {
+      reads.postpone_next();
+      if (reads.has_untried()) state_.failures = 0;  // the server may serve the next key at once
+    }
     if (count_unread_servers() > 0) return wait(Next::FinalRead, now_ + least_pause + back_off());
     state_.next = Next::Nothing;
     state_.due = Time::max();
@@ -235,7 +269,13 @@ class WorkloadStep {
 
   void invoke(WireOperation operation, Duration timeout) {
     report("invoke", operation, plan_.servers[state_.server].name, {}, {.server = server_with_port(state_.server)});
-    state_.exchange.begin(computer_.at(ctx_), plan_, state_.server, std::move(operation));
+    if (uses_adapter(plan_.workload)) {
+      state_.exchange = {
+          .server = state_.server, .peer = plan_.servers[state_.server], .operation = std::move(operation)};
+      state_.adapter.send(computer_.at(ctx_), state_.exchange.operation, state_.exchange.peer, timeout);
+    } else {
+      state_.exchange.begin(computer_.at(ctx_), plan_, state_.server, std::move(operation));
+    }
     state_.is_hurried = timeout < plan_.workload.timeout;
     wait(Next::TimeOut, now_ + std::min(timeout, plan_.end - now_ + least_pause));
   }
@@ -267,7 +307,7 @@ class WorkloadStep {
   std::string server_with_port(std::uint32_t server) const {
     return plan_.servers[server].name + ":" + std::to_string(plan_.servers[server].port);
   }
-  bool has_only_final_reads() const { return !state_.final_reads_done.empty(); }
+  bool has_only_final_reads() const { return !state_.final_reads.empty(); }
   void report(std::string_view type, const WireOperation& operation, const std::string& node, const std::string& error,
               const OperationContact& contact) {
     report_history_line(ctx_, history_line_of({plan_.number, type, operation, node, has_only_final_reads(), error}), 0,

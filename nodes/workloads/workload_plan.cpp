@@ -5,8 +5,9 @@
 #include "check/history/workload_notes.hpp"
 #include "nodes/workloads/wire_values.hpp"
 #include "sim/core/json.hpp"
-#include "sim/scenario/request_templates.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/reseed.hpp"
+#include "sim/scenario/template_reader.hpp"
 
 namespace faultline::workloads {
 namespace {
@@ -40,12 +41,12 @@ std::set<std::string> keys_to_read(const MachineWorkload& workload) {
 
 std::vector<WireOperation> reads_of_everything(const MachineWorkload& workload) {
   using Kind = MachineWorkload::Kind;
-  if (workload.kind == Kind::Set || workload.kind == Kind::Counter) return {{"read"}};
-  if (workload.kind == Kind::Queue) return {{"dequeue"}};
+  const std::string function = request_text::reading_function(workload.kind);
+  if (!has_keyed_requests(workload.kind) && workload.kind != Kind::ListAppend) return {{function}};
   std::vector<WireOperation> reads;
   for (const std::string& key : keys_to_read(workload)) {
     if (workload.kind == Kind::ListAppend) reads.push_back({"txn", {}, "[[\"r\"," + key + ",null]]"});
-    else reads.push_back({workload.kind == Kind::KeyValue ? "get" : "read", key});
+    else reads.push_back({function, key, workload.kind == Kind::Log ? "0" : ""});
   }
   return reads;
 }
@@ -58,7 +59,7 @@ WorkloadPlan::WorkloadPlan(const Scenario& scenario, ProcessId p, Time now)
     : machines(placed_machines(scenario)),
       self(machines.at(index(p))),
       workload(self.group->workload.value()),
-      wire(make_wire_format(workload)),
+      wire(uses_adapter(workload) ? nullptr : make_wire_format(workload)),
       key(Key(seed_at(scenario, now), stream("workload of machines"))
               .of(self.group - scenario.machines.data(), self.index)),
       servers(servers_of_workload(workload, machines)),

@@ -21,9 +21,9 @@ struct WorkloadPlan {
   std::vector<PlacedMachine> machines;
   PlacedMachine self;
   const MachineWorkload& workload;
-  std::shared_ptr<const WireFormat> wire;
-  std::uint32_t number = 0;  ///< among the clients of all workloads
-  Key key;                   ///< of its random numbers
+  std::shared_ptr<const WireFormat> wire;  ///< null with an adapter
+  std::uint32_t number = 0;                ///< among the clients of all workloads
+  Key key;                                 ///< of its random numbers
   std::vector<WorkloadServer> servers;
   std::vector<std::pair<std::string, std::uint32_t>> mix;  ///< functions with their weights, none of which is 0
   std::vector<MachineWorkload::Request> written;           ///< of this client, by time, without those after the run

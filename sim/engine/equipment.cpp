@@ -49,4 +49,14 @@ std::string EquipmentOfRun::why_inexact() const {
   return {};
 }
 
+bool EquipmentOfRun::knows_role(const std::string& role) const {
+  return std::ranges::any_of(scenario_.machines, [&](const MachineGroup& group) { return group.roles.contains(role); });
+}
+
+std::optional<ProcessId> EquipmentOfRun::holder_of(const std::string& role) const {
+  const auto since = [&](const auto& entry) { return entry.second->has_role_since(role); };
+  const auto last = std::ranges::max_element(all_, {}, since);
+  return last != all_.end() && since(*last) ? std::optional(last->first) : std::nullopt;
+}
+
 }  // namespace faultline

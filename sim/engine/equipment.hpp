@@ -43,6 +43,8 @@ class Equipment {
   /// The network is about to lose these bytes of a message to its process. A transport that would retransmit them
   /// returns the delay, after which they arrive instead.
   virtual std::optional<Duration> handle_loss(ProcessId /*from*/, std::string_view /*bytes*/) { return {}; }
+  /// When it took this one of MachineGroup::roles, if it has the role now.
+  virtual std::optional<Time> has_role_since(const std::string& /*role*/) const { return {}; }
   /// Its later random numbers must come from this key.
   virtual void reseed(Key) {}
   /// Whether it would have behaved the same so far under this scenario, which the engine has already accepted.
@@ -75,6 +77,11 @@ class EquipmentOfRun {
   /// If this is not empty, the branch may differ from a run from the start, and its result must be discarded.
   std::string why_inexact() const;
   std::uint64_t work() const;  ///< the sum of Equipment::work()
+
+  /// Whether a group of machines declares this role.
+  bool knows_role(const std::string& role) const;
+  /// Of the processes that have such a role, the one that took it last.
+  std::optional<ProcessId> holder_of(const std::string& role) const;
 
   /// Null if the process has none.
   Equipment* find(ProcessId p) const {

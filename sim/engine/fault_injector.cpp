@@ -129,9 +129,10 @@ std::vector<ProcessId> FaultInjector::resolve_target(std::size_t line, std::size
   if (auto named = named_processes(s, target)) return std::move(*named);
   if (const auto role = event_role_of(target))
     return engine_.triggers ? engine_.triggers->processes_of(line, *role) : std::vector<ProcessId>{};
-  if (std::holds_alternative<RoleTarget>(target) && !is_follower(target)) {
-    const auto leader = find_leader(statuses);
-    return leader ? std::vector{*leader} : std::vector<ProcessId>{};
+  if (const auto* named = std::get_if<RoleTarget>(&target); named && !is_follower(target)) {
+    const EquipmentOfRun& machines = engine_.processes.equipment();
+    const auto holder = machines.knows_role(named->role) ? machines.holder_of(named->role) : find_leader(statuses);
+    return holder ? std::vector{*holder} : std::vector<ProcessId>{};
   }
   const Among among = about(s.faults[line]).among;
   std::vector<ProcessId> able;
@@ -163,6 +164,8 @@ ResolvedTargets FaultInjector::resolve(std::size_t line, std::span<const Process
       auto processes = resolve_target(line, number, *targets[number], statuses, of_others);
       all.hits = all.hits && !processes.empty();
       if (list && list->empty()) continue;  // all processes
+      for (const ProcessId p : companions_of(*targets[number]))
+        if (std::ranges::count(processes, p) == 0) processes.push_back(p);
       if (has_follower) of_others.insert(processes.begin(), processes.end());
       all.targets[number] = std::move(processes);
     }

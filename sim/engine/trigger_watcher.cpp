@@ -260,6 +260,11 @@ bool TriggerWatcher::is_among(const Watch& watched, const Target& target, Proces
     if (role == EventRole::Others) return p != base.process && engine_.deployment.takes_part(p);
     return p == (role == EventRole::Process ? base.process : base.peer);
   }
+  if (const auto* named = std::get_if<RoleTarget>(&target)) {
+    const EquipmentOfRun& machines = engine_.processes.equipment();
+    if (std::ranges::count(named->companions, p) > 0) return true;
+    if (machines.knows_role(named->role)) return machines.holder_of(named->role) == p;
+  }
   return engine_.deployment.takes_part(p) && holds_itself_for_leader(p) != is_follower(target);
 }
 

@@ -8,7 +8,9 @@ std::string in_words(const Target& target) {
   if (const auto role = event_role_of(target))
     return role == EventRole::Process ? "that process" : role == EventRole::Peer ? "its peer" : "the other processes";
   if (auto* random = std::get_if<RandomTarget>(&target)) return std::to_string(random->count) + " of the processes";
-  if (auto* role = std::get_if<RoleTarget>(&target)) return (is_follower(target) ? "a " : "the ") + role->role;
+  if (auto* role = std::get_if<RoleTarget>(&target))
+    return (is_follower(target) ? "a " : "the ") + role->role +
+           (role->companions.empty() ? "" : " with " + in_words(role->companions));
   if (auto* group = std::get_if<GroupTarget>(&target)) return "the processes of " + group->group;
   const auto& list = std::get<std::vector<ProcessId>>(target);
   if (list.empty()) return "all processes";

@@ -18,9 +18,11 @@ struct RandomTarget {
 };
 /// The process that has a role when the fault begins. The "leader" is the one that most processes hold for the leader.
 /// A "follower" is drawn among the other members that are up. If there is no leader, each of them is a follower.
+/// Any other role is one of MachineGroup::roles, and means the machine that took it last and still has it.
 struct RoleTarget {
   static constexpr std::string_view follower = "follower";
   std::string role;
+  std::vector<ProcessId> companions{};  ///< also part of the target, such as the clients on the leader's side
   bool operator==(const RoleTarget&) const = default;
 };
 /// The processes of a group or of a region of the scenario.
@@ -35,6 +37,11 @@ using Target = CompiledOnce<std::variant<std::vector<ProcessId>, RandomTarget, R
 inline bool is_follower(const Target& target) {
   const auto* named = std::get_if<RoleTarget>(&target);
   return named != nullptr && named->role == RoleTarget::follower;
+}
+
+inline std::vector<ProcessId> companions_of(const Target& target) {
+  const auto* named = std::get_if<RoleTarget>(&target);
+  return named != nullptr ? named->companions : std::vector<ProcessId>{};
 }
 
 /// The processes of a target that has been resolved; an empty list means every process.

@@ -20,9 +20,9 @@ struct MachineFile {
   bool operator==(const MachineFile&) const = default;
 };
 
-/// Requests that the machines of a group make without a program. Each machine is one client.
+/// Requests that Faultline chooses for the machines of a group. Each machine is one client.
 struct MachineWorkload {
-  enum class Kind : std::uint8_t { Register, KeyValue, Set, Counter, Queue, ListAppend };
+  enum class Kind : std::uint8_t { Register, KeyValue, Set, Counter, Queue, ListAppend, Log, Bank, Lock };
   /// A request that is written out. It is made at its time, or as soon as its client is free.
   struct Request {
     Time at{};
@@ -35,7 +35,7 @@ struct MachineWorkload {
   };
   Kind kind{};
   std::vector<std::string> to{};               ///< each is a group or a machine with a port, such as "db:6379"
-  std::string resp{}, http{};                  ///< one of them, as JSON text (request_templates.hpp)
+  std::string resp{}, http{};                  ///< at most one, as JSON text (request_templates.hpp)
   std::map<std::string, std::uint32_t> mix{};  ///< function -> weight; empty: all that have a template, alike
   std::uint32_t keys = 3;
   Duration think = std::chrono::milliseconds(50);  ///< the mean time between an answer and the next request
@@ -79,6 +79,12 @@ struct MpiSettings {
   bool operator==(const MpiSettings&) const = default;
 };
 
+/// The log strings with which a machine takes a role and gives it up.
+struct MachineRole {
+  std::string begins{}, ends{};
+  bool operator==(const MachineRole&) const = default;
+};
+
 /// Machines that run the same commands. Each is one process of the scenario. The groups take the ids in their order.
 struct MachineGroup {
   enum class Restart : std::uint8_t { No, OnFailure, Always };
@@ -102,16 +108,20 @@ struct MachineGroup {
   std::vector<MachineUpgrade> upgrades{};        ///< in the order of their times
   std::vector<std::string> tolerated{};          ///< these faults of its disks excuse nothing, such as "rot"
   ThreadStalls stalls{};
-  std::optional<MachineWorkload> workload{};  ///< in place of `commands`; the group is then a client
+  std::optional<MachineWorkload> workload{};  ///< the group is then a client, and its command is the adapter
   HistoryRules history{};
   std::vector<std::string> accepted_syscalls{};  ///< unsupported uses of these do not make a violation inconclusive
   std::map<std::string, std::vector<std::uint64_t>> preemption_points{};  ///< code addresses, by program name
   std::string root{};  ///< the directory that is the root file system, with placeholders; empty: that of the host
   std::optional<MpiSettings> mpi{};
-  bool must_finish = false;           ///< a command that can never exit is a violation
-  std::vector<std::string> agreed{};  ///< all log lines that contain one of these texts must continue alike
+  bool must_finish = false;                    ///< a command that can never exit is a violation
+  std::vector<std::string> agreed{};           ///< all log lines that contain one of these texts must continue alike
+  std::map<std::string, MachineRole> roles{};  ///< other than the leader
   bool operator==(const MachineGroup&) const = default;
 };
+
+/// Whether the command of the group performs the requests, instead of a built-in client.
+inline bool uses_adapter(const MachineWorkload& workload) { return workload.resp.empty() && workload.http.empty(); }
 
 /// Whether it sends random requests until the final-read phase.
 inline bool is_endless(const MachineWorkload& workload) { return !workload.requests && !workload.most_requests; }

@@ -22,13 +22,18 @@ inline constexpr std::string_view words_of_restart[] = {"no", "on-failure", "alw
 inline constexpr std::string_view words_of_tolerated_faults[] = {"rot", "wiped", "errors", "full", "forgets"};
 
 /// The words for MachineWorkload::Kind, in the order of its enumerators.
-inline constexpr std::string_view words_of_machine_workloads[] = {"register", "key-value", "set",
-                                                                  "counter",  "queue",     "list-append"};
+inline constexpr std::string_view words_of_machine_workloads[] = {
+    "register", "key-value", "set", "counter", "queue", "list-append", "log", "bank", "lock"};
+
+/// Whether each request has one key. Transactions and transfers name theirs in the value instead.
+inline bool has_keyed_requests(MachineWorkload::Kind kind) {
+  using Kind = MachineWorkload::Kind;
+  return kind == Kind::Register || kind == Kind::KeyValue || kind == Kind::Log || kind == Kind::Lock;
+}
 
 /// The other workloads have one object.
 inline bool uses_several_keys(MachineWorkload::Kind kind) {
-  using Kind = MachineWorkload::Kind;
-  return kind == Kind::Register || kind == Kind::KeyValue || kind == Kind::ListAppend;
+  return has_keyed_requests(kind) || kind == MachineWorkload::Kind::ListAppend || kind == MachineWorkload::Kind::Bank;
 }
 
 /// One entry of MachineWorkload::to.

@@ -18,6 +18,13 @@ std::vector<PlacedMachine> placed_machines(const Scenario& scenario) {
   return all;
 }
 
+std::set<std::string> machine_roles_of(const Scenario& scenario) {
+  std::set<std::string> names;
+  for (const MachineGroup& group : scenario.machines)
+    for (const auto& [name, _] : group.roles) names.insert(name);
+  return names;
+}
+
 bool has_mpi_job(const Scenario& scenario) {
   return std::ranges::any_of(scenario.machines, [](const MachineGroup& group) { return group.mpi.has_value(); });
 }

@@ -35,6 +35,9 @@ struct PlacedMachine {
 /// Returns the machines in the order of their ids. They point into the scenario.
 std::vector<PlacedMachine> placed_machines(const Scenario&);
 
+/// The names in the key "roles" of all groups.
+std::set<std::string> machine_roles_of(const Scenario&);
+
 bool has_mpi_job(const Scenario&);
 /// The processes of all groups with "mpi", in the order of their ranks.
 std::vector<ProcessId> mpi_ranks_of(const Scenario&);

@@ -200,7 +200,7 @@ void ScenarioReader::check_one_process(Value v, const Target& target, std::strin
   const auto* random = std::get_if<RandomTarget>(&target);
   const auto* group = std::get_if<GroupTarget>(&target);
   if ((list && list->size() != 1) || (random && random->count != 1) || (group && named(group->group)->size() != 1) ||
-      event_role_of(target) == EventRole::Others)
+      event_role_of(target) == EventRole::Others || !companions_of(target).empty())
     wrong(v, ", but a " + std::string(kind) + " is one process");
 }
 

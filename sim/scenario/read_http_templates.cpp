@@ -51,11 +51,14 @@ class HttpTemplateReader : request_text::TemplateReader {
     if (has_result) keys.emplace_back("result");
     if (has_result && name != "cas") keys.emplace_back("decode");
     if (has_result && name != "txn") keys.emplace_back("missing");
-    if (name == "cas") keys.emplace_back("mismatch");
+    if (name == "cas") keys.insert(keys.end(), {"mismatch", "from_read"});
     if (name == "txn") keys.insert(keys.end(), {"append", "read"});
     if (!is_object_with(v, R"(a request such as {"get": "/keys/{url key}", "result": "/value"})", keys)) return out;
 
-    allow_placeholders(placeholders_of(name));
+    std::vector<std::string> placeholders = placeholders_of(name);
+    if (const auto sources = v.find("from_read"); sources && name == "cas") from_read(*sources, placeholders, out);
+    allow_placeholders(placeholders);
+    if (!out.from_read.empty()) check_text(v, "{old}");  // the client compares it with the result of the read
     method_and_path(v, out);
     body(v, out);
     common_keys(v, out);
@@ -66,6 +69,18 @@ class HttpTemplateReader : request_text::TemplateReader {
       out.read_step = step(v.find("read"), {"key"}, R"(["r", "{json key}", null])");
     }
     return out;
+  }
+
+  void from_read(Value v, std::vector<std::string>& placeholders, HttpTemplate& out) {
+    if (!v.is(json_text::JsonType::Object)) return wrong(v, R"(a map such as {"version": "/version"})");
+    for (const Value source : v.children()) {
+      const std::string name = source.name();
+      const bool is_word = !name.empty() && std::ranges::all_of(name, [](char c) { return c >= 'a' && c <= 'z'; });
+      if (!is_word || std::ranges::count(placeholders, name) > 0)
+        problem(source, "a placeholder needs a name of lowercase letters, other than key, old and new");
+      placeholders.push_back(name);
+      out.from_read[name] = text(source, R"(a JSON pointer such as "/version", or a header name such as "ETag",)");
+    }
   }
 
   void method_and_path(Value v, HttpTemplate& out) {

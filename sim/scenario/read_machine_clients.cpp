@@ -20,6 +20,11 @@ std::string words_for_workload(const MachineWorkload& workload) {
   return "the workload " + std::string(words_of_machine_workloads[static_cast<std::size_t>(workload.kind)]);
 }
 
+bool needs_adapter(MachineWorkload::Kind kind) {
+  using enum MachineWorkload::Kind;
+  return kind == Log || kind == Bank || kind == Lock;
+}
+
 /// The value at the pointer, which begins at `at`, or else the last one on the way to it.
 json_text::Value innermost_value_at(json_text::Value at, std::string_view pointer) {
   for (const std::string& key : json_text::split_pointer(pointer)) {
@@ -106,8 +111,8 @@ void ScenarioReader::check_client(Value v, const MachineGroup& group) {
   MachineWorkload unused;
   for (const Member& member : keys_of_workload(unused))
     if (const auto found = v.find(member.key))
-      problem(found->key(), "found " + json_text::quote(member.key) +
-                                R"( without "workload"; only a workload uses it, instead of "command")");
+      problem(found->key(),
+              "found " + json_text::quote(member.key) + R"( without "workload"; only a workload uses it)");
   if (history && group.history.model.empty()) problem(*history, R"("history" needs the key "model", which is missing)");
   if (const auto limit = v.find("recovers_within"); limit && !history)
     problem(limit->key(), R"(found "recovers_within" without "workload" or "history", which record the responses)");
@@ -117,13 +122,19 @@ void ScenarioReader::check_workload(Value v, const MachineGroup& group) {
   const MachineWorkload& workload = *group.workload;
   if (workload.to.empty())
     problem(v.find("to").value_or(v), R"(a workload needs its servers, such as "to": "db:6379")");
-  if (workload.resp.empty() && workload.http.empty())
-    return problem(v, R"(a workload needs "resp": true for a server like Redis, or "http" with its requests)");
-  if (!workload.resp.empty() && !workload.http.empty())
-    return problem(v.find("http")->key(), R"(found "http" beside "resp"; keep one of them)");
+  std::vector<std::string> clients{"resp", "http", "command"};
+  std::erase_if(clients, [&](const std::string& key) { return !v.find(key); });
+  if (clients.size() > 1)
+    return problem(v.find(clients[1])->key(), "found " + json_text::quote(clients[1]) + " beside " +
+                                                  json_text::quote(clients[0]) + "; keep one of them");
+  if (group.commands.empty() && needs_adapter(workload.kind))
+    return problem(v, words_for_workload(workload) + R"( has no built-in client, so it needs an adapter in "command")");
+  if (clients.empty())
+    return problem(v, R"(a workload needs "resp": true for a server like Redis, "http" with its requests, or an )"
+                      R"(adapter in "command")");
   if (const auto keys = v.find("keys"); keys && !uses_several_keys(workload.kind))
     problem(keys->key(), R"(found "keys", but )" + words_for_workload(workload) + " has one object; remove this key");
-  if (!check_templates(*v.find(workload.http.empty() ? "resp" : "http"), workload)) return;
+  if (!uses_adapter(workload) && !check_templates(*v.find(clients[0]), workload)) return;
   const std::vector<std::string> offered = functions_with_template(workload);
   if (const auto mix = v.find("mix"))
     for (const Value entry : mix->children())
@@ -162,7 +173,7 @@ void ScenarioReader::check_request(Value v, const MachineWorkload::Request& requ
     wrong(*v.find("client"), ", but the last client of " + group.name + " is " + std::to_string(group.count - 1) +
                                  R"(; they are numbered from 0, and "count" sets how many there are)");
   const MachineWorkload& workload = *group.workload;
-  const bool needs_key = uses_several_keys(workload.kind) && workload.kind != MachineWorkload::Kind::ListAppend;
+  const bool needs_key = has_keyed_requests(workload.kind);
   if (needs_key && request.key.empty())
     problem(v, "a request of " + words_for_workload(workload) + R"( needs a key, such as "key": "k0")");
   if (!needs_key && !request.key.empty())

@@ -17,6 +17,8 @@ namespace {
 constexpr std::uint32_t most_cpus_of_machine = 64;
 constexpr std::size_t longest_name_of_group = 60;  // with its number, the name of a machine is a label of DNS
 constexpr std::size_t most_preemption_points = 4;  // the debug registers of x86-64
+constexpr std::string_view keys_of_adapter[] = {key_of_program, "environment",        "files",     "root",
+                                                "cpus",         "accept_unsupported", "preempt_at"};
 
 std::string quoted_name(std::string_view name) { return json_text::quote(json_text::shorten(name, 40)); }
 
@@ -79,6 +81,7 @@ void ScenarioReader::machines(Value v) {
   std::ranges::stable_partition(out_.machines, is_server);
   place_machines(v);
   check_names_of_groups(v);
+  check_names_of_roles(v);
 }
 
 void ScenarioReader::machines_of_protocol(Value processes, Value protocol) {
@@ -158,6 +161,7 @@ void ScenarioReader::named_group(Value v, MachineGroup& out) {
                   {"history", [&](Value x) { history_rules(x, out.history); }},
                   {"recovers_within", optional(out.history.recovers_within, &ScenarioReader::positive)},
                   {"workload", kind_of_workload(workload.kind)},
+                  {"roles", [&](Value x) { machine_roles(x, out.roles); }},
                   {"mpi", [&](Value x) { mpi_settings(x, out.mpi); }}};
   std::ranges::move(keys_of_workload(workload), std::back_inserter(members));
   machine_group(v, "a group of machines", out, std::move(members));
@@ -207,12 +211,13 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
   const std::size_t before = problems_.size() + more_;
   std::string here;
   Time start{};
+  const bool has_adapter = out.workload && v.find(key_of_program);
   for (Member& member : keys_of_programs(out)) {
-    if (out.workload)
-      member.read = [this](Value x) {
-        problem(x.key(),
-                "found " + quoted_name(x.name()) +
-                    R"( beside "workload", whose machines run no program; give the program a group of its own)");
+    if (out.workload && !(has_adapter && std::ranges::count(keys_of_adapter, member.key) > 0))
+      member.read = [this, has_adapter](Value x) {
+        problem(x.key(), "found " + quoted_name(x.name()) + R"( beside "workload", whose machines run )" +
+                             (has_adapter ? "only its adapter" : "no program") +
+                             "; give the program a group of its own");
       };
     members.push_back(std::move(member));
   }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "sim/scenario/machines.hpp"
 #include "sim/scenario/reader.hpp"
 
 namespace faultline {
@@ -170,6 +171,7 @@ void ScenarioReader::append(Value v, std::vector<ProcessId>& out) {
   } else if (!full() && (is_name(s) && s != "random" && s != "leader" && s != RoleTarget::follower && s != "all")) {
     auto all = names();
     for (const char* word : {"all", "leader", "random"}) all.emplace_back(word);
+    for (const std::string& role : machine_roles_of(out_)) all.push_back(role);
     wrong(v,
           "; there is no group or region of that name" + did_you_mean(s, all) + " (there are: " + enumerate(all) + ")");
   } else {
@@ -217,6 +219,7 @@ ScenarioReader::Read ScenarioReader::target(Target& out) {
       return wrong(role,
                    R"(, but no machine has the key "leader", which specifies the log line that announces a leader)");
     if (v.is(JsonType::Object)) return target_by_key(v, out);
+    if (role_with_companions(v, out)) return;
     if (v.is(JsonType::String)) {
       const std::string s = v.string();
       if (s == "random") return void(out = RandomTarget{});
@@ -224,7 +227,7 @@ ScenarioReader::Read ScenarioReader::target(Target& out) {
       const auto* group = named(s);
       if (group && group != &remote_clients_) return void(out = GroupTarget{s});
       if (s == RoleTarget::follower) return void(out = RoleTarget{s});  // a file may have a group of this name
-      if (event_role_of(RoleTarget{s})) return void(out = RoleTarget{s});
+      if (event_role_of(RoleTarget{s}) || machine_roles_of(out_).contains(s)) return void(out = RoleTarget{s});
       if (s.starts_with("event")) {
         const std::vector<std::string> roles{"event.process", "event.peer", "event.others"};
         return wrong(v, "; an event names " + enumerate(roles) + did_you_mean(s, roles));

@@ -26,8 +26,9 @@ RespTemplates templates_for_redis(MachineWorkload::Kind kind) {
       return {.functions = {{"enqueue", push}, {"dequeue", RespCommand{"LPOP", "{key}"}}}};
     case MachineWorkload::Kind::ListAppend:
       return {.functions = {{"txn", {}}}, .append_step = push, .read_step = {"LRANGE", "{key}", "0", "-1"}};
+    default:
+      return {};
   }
-  return {};
 }
 
 class RespTemplateReader : request_text::TemplateReader {

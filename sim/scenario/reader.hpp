@@ -167,6 +167,13 @@ class ScenarioReader {
   void check_server_of_workload(Value to);
   void refuse_cycle_of_groups(Value v);
 
+  // ---- read_machine_roles.cpp
+  void machine_roles(Value v, std::map<std::string, MachineRole>& out);
+  /// Needs all machines. `v` is the value of "machines".
+  void check_names_of_roles(Value v);
+  /// Reads a list such as ["leader", "client0"]. Returns false if `v` is no list with a role of machines.
+  bool role_with_companions(Value v, Target& out);
+
   // ---- read_machine_clients.cpp: workloads and histories
   /// The keys that need "workload".
   Members keys_of_workload(MachineWorkload& out);

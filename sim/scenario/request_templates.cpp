@@ -16,13 +16,13 @@ bool is_json_text_with_content(json_text::Value v) { return v.is(json_text::Json
 bool comes_back_from_server(MachineWorkload::Kind kind, json_text::Value v) {
   if (kind == MachineWorkload::Kind::KeyValue) return is_json_text_with_content(v);
   if (is_whole_json_number(v)) return true;
-  if (kind == MachineWorkload::Kind::Counter) return false;
+  if (kind == MachineWorkload::Kind::Counter || kind == MachineWorkload::Kind::Log) return false;
   return is_json_text_with_content(v) && !request_text::is_whole_number(v.string());
 }
 
 std::string values_that_come_back(MachineWorkload::Kind kind) {
   if (kind == MachineWorkload::Kind::KeyValue) return "a non-empty string";
-  if (kind == MachineWorkload::Kind::Counter) return "an integer";
+  if (kind == MachineWorkload::Kind::Counter || kind == MachineWorkload::Kind::Log) return "an integer";
   return "an integer, or a string that is neither empty nor a number";
 }
 
@@ -49,13 +49,25 @@ std::vector<std::string> functions_of_workload(MachineWorkload::Kind kind) {
       return {"enqueue", "dequeue"};
     case MachineWorkload::Kind::ListAppend:
       return {"txn"};
+    case MachineWorkload::Kind::Log:
+      return {"send", "poll"};
+    case MachineWorkload::Kind::Bank:
+      return {"transfer", "read"};
+    case MachineWorkload::Kind::Lock:
+      return {"acquire", "release"};
   }
   return {};
+}
+
+bool takes_argument(std::string_view function) {
+  constexpr std::string_view without[] = {"read", "get", "dequeue", "acquire", "release"};
+  return std::ranges::count(without, function) == 0;
 }
 
 std::vector<std::string> functions_with_template(const MachineWorkload& workload) {
   std::vector<TemplateProblem> problems;
   std::vector<std::string> functions = functions_of_workload(workload.kind);
+  if (uses_adapter(workload)) return functions;
   const auto keep_those_of = [&](const auto& templates) {
     std::erase_if(functions, [&](const std::string& name) { return !templates.contains(name); });
   };
@@ -89,8 +101,13 @@ std::string check_request_value(MachineWorkload::Kind kind, std::string_view fun
       return {};
     return refusal("a list of the old and the new value; each is " + values_that_come_back(kind));
   }
-  if (function == request_text::reading_function(kind))
-    return value.empty() || value == "null" ? "" : refusal("no value");
+  if (function == "transfer") {
+    const bool has_accounts =
+        items.size() == 3 && is_json_text_with_content(items[0]) && is_json_text_with_content(items[1]);
+    if (has_accounts && is_whole_json_number(items[2]) && !items[2].text().starts_with('-')) return {};
+    return refusal(R"(two accounts and an amount, such as ["k0", "k1", 5])");
+  }
+  if (!takes_argument(function)) return value.empty() || value == "null" ? "" : refusal("no value");
   return document && comes_back_from_server(kind, document->root()) ? "" : refusal(values_that_come_back(kind));
 }
 

@@ -20,7 +20,9 @@ struct TemplateProblem {
 
 /// All functions of a workload, such as "read", "write" and "cas".
 std::vector<std::string> functions_of_workload(MachineWorkload::Kind);
-/// The functions that have a template, in the same order. The templates must have no problems.
+/// Whether a request of this function has a value.
+bool takes_argument(std::string_view function);
+/// The functions that have a template, or all for an adapter, in the same order. The templates must have no problems.
 std::vector<std::string> functions_with_template(const MachineWorkload&);
 /// Checks `http`, or `resp` if `http` is empty.
 std::vector<TemplateProblem> check_request_templates(const MachineWorkload&);
@@ -57,6 +59,8 @@ struct HttpTemplate {
   bool is_base64 = false;                  ///< of the result
   std::optional<std::string> error{};      ///< a JSON pointer: an answer that has a value there is an error
   HttpAnswerPattern missing{}, mismatch{}, failed{};
+  /// Of "cas": placeholders that a preceding read supplies. Each has a JSON pointer or a header name.
+  std::map<std::string, std::string> from_read{};
 };
 
 /// By function.

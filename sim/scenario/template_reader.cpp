@@ -22,6 +22,8 @@ std::string reading_function(MachineWorkload::Kind kind) {
   using Kind = MachineWorkload::Kind;
   if (kind == Kind::KeyValue) return "get";
   if (kind == Kind::Queue) return "dequeue";
+  if (kind == Kind::Log) return "poll";
+  if (kind == Kind::Lock) return "acquire";
   return kind == Kind::ListAppend ? "txn" : "read";
 }
 

@@ -76,6 +76,11 @@ struct WriteTarget {
     return r.count == 1 ? "\"random\"" : Object().put("random", whole(r.count)).text();
   }
   std::string operator()(const RoleTarget& r) const {
+    if (!r.companions.empty()) {
+      std::string list = "[" + quote(r.role);
+      for (const ProcessId p : r.companions) list += "," + who({p});
+      return list + "]";
+    }
     return r.role == "leader" || event_role_of(r) ? quote(r.role) : Object().put("role", quote(r.role)).text();
   }
   std::string operator()(const GroupTarget& g) const { return quote(g.group); }

@@ -133,6 +133,13 @@ void put_history_rules(Object& o, const HistoryRules& history) {
   o.put("recovers_within", history.recovers_within, duration);
 }
 
+std::string machine_roles(const std::map<std::string, MachineRole>& roles) {
+  Object o;
+  for (const auto& [name, role] : roles)
+    o.put(name, Object().put("begins", quote(role.begins)).put("ends", role.ends, std::string{}, quote).text());
+  return o.text();
+}
+
 std::string mpi_settings(const MpiSettings& mpi) {
   return mpi == MpiSettings{} ? flag(true) : Object().put("eager_limit", whole(mpi.eager_limit)).text();
 }
@@ -147,7 +154,7 @@ std::string machine_group(const MachineGroup& group, bool is_batch_job) {
   o.put("mpi", group.mpi, mpi_settings).put("must_finish", group.must_finish, is_batch_job || group.mpi, flag);
   o.put("setup", group.setup, {}, machine_setup);
   if (group.workload) put_machine_workload(o, *group.workload);
-  else put_machine_commands(o, group.commands);
+  if (!group.workload || uses_adapter(*group.workload)) put_machine_commands(o, group.commands);
   put_history_rules(o, group.history);
   if (group.stalls.any()) o.put("stalls", machine_stalls(group.stalls));
   o.put("environment", group.environment, {}, texts_by_name)
@@ -166,6 +173,7 @@ std::string machine_group(const MachineGroup& group, bool is_batch_job) {
       .put("agree", group.agreed, {}, one_text_or_list)
       .put("leader", group.leader, std::string{}, quote)
       .put("follower", group.follower, std::string{}, quote)
+      .put("roles", group.roles, {}, machine_roles)
       .put("cpus", group.cpus, usual.cpus, whole<std::uint32_t>)
       .put("here", group.here, std::string{}, quote)
       .text();

@@ -15,6 +15,24 @@ std::string resp_bulk(const std::string& text) { return "$" + std::to_string(tex
 
 }  // namespace
 
+TEST_CASE("MOVED and ASK lead to a follow-up request", "[wire]") {
+  const auto format = resp_for(MachineWorkload::Kind::Register);
+  const WireOperation get{"read", "k0"};
+  const WireFollowUp asked = format->read_answer(get, "-ASK 7 10.0.0.2:7000\r\n", false).follow_up.value();
+  CHECK(asked.host == "10.0.0.2");
+  CHECK(asked.port == 7000);
+  CHECK(format->request(asked.operation, "") == encode_resp_command({"ASKING"}) + format->request(get, ""));
+  CHECK(format->read_answer(asked.operation, "+OK\r\n", false).kind == WireAnswer::Kind::Incomplete);
+  CHECK(format->read_answer(asked.operation, "+OK\r\n" + resp_bulk("3"), false).result == "3");
+
+  const WireFollowUp moved = format->read_answer(asked.operation, "+OK\r\n-MOVED 7 :7001\r\n", false).follow_up.value();
+  CHECK(moved.host.empty());
+  CHECK(moved.port == 7001);
+  CHECK(format->request(moved.operation, "") == format->request(get, ""));
+  for (const char* reply : {"-MOVED 7 db1\r\n", "-ERR MOVED 7 db1:1\r\n", "+MOVED 7 db1:1\r\n"})
+    CHECK_FALSE(format->read_answer(get, reply, false).follow_up.has_value());
+}
+
 TEST_CASE("each workload has commands for Redis", "[wire]") {
   using enum MachineWorkload::Kind;
   const auto sent = [](MachineWorkload::Kind kind, const WireOperation& operation) {

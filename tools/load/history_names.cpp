@@ -30,6 +30,12 @@ std::vector<std::string> models_that_fit(MachineWorkload::Kind kind) {
       return {"queue", "total-queue"};
     case MachineWorkload::Kind::ListAppend:
       return {"list-append"};
+    case MachineWorkload::Kind::Log:
+      return {"log"};
+    case MachineWorkload::Kind::Bank:
+      return {"bank-full"};
+    case MachineWorkload::Kind::Lock:
+      return {"fenced-lock"};
   }
   return {};
 }

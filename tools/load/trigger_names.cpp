@@ -5,6 +5,7 @@
 
 #include "sim/core/words.hpp"
 #include "sim/process/type_names.hpp"
+#include "sim/scenario/json_text.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -31,8 +32,8 @@ bool is_of_other_protocol(const FaultTrigger& trigger, const Deployment& deploym
   });
 }
 
-void add_unknown_names(const FaultTrigger& trigger, const Deployment& deployment, std::size_t line,
-                       const std::string& key, std::vector<TriggerProblem>& problems) {
+void add_unknown_names(const FaultTrigger& trigger, const Deployment& deployment, const std::set<std::string>& roles,
+                       std::size_t line, const std::string& key, std::vector<TriggerProblem>& problems) {
   if (has_type(trigger.event) && !trigger.what.empty() && types_named(trigger.what).empty())
     problems.push_back({line,
                         {key, "type"},
@@ -43,23 +44,32 @@ void add_unknown_names(const FaultTrigger& trigger, const Deployment& deployment
                         {key, "type"},
                         "found the type \"" + trigger.what + "\", which no " + owner_of_type(trigger.event) +
                             " of this protocol has"});
-  for (const auto& [inner, target] : {std::pair{"process", &trigger.process}, std::pair{"peer", &trigger.peer}}) {
-    const auto* named = std::get_if<RoleTarget>(target);
-    if (named == nullptr || named->role == "leader" || is_follower(*target) || event_role_of(*target)) continue;
-    problems.push_back(
-        {line,
-         {key, inner},
-         "found the role \"" + named->role + R"("; the roles of processes are "leader" and "follower")"});
-  }
+  for (const auto& [inner, target] : {std::pair{"process", &trigger.process}, std::pair{"peer", &trigger.peer}})
+    if (const auto why = why_unknown_role(*target, roles)) problems.push_back({line, {key, inner}, *why});
 }
 
 }  // namespace
 
+std::optional<std::string> why_unknown_role(const Target& target, const std::set<std::string>& machine_roles) {
+  const auto* named = std::get_if<RoleTarget>(&target);
+  std::vector<std::string> known{"leader", std::string(RoleTarget::follower)};
+  known.insert(known.end(), machine_roles.begin(), machine_roles.end());
+  if (named == nullptr || event_role_of(target) || std::ranges::count(known, named->role) > 0) return {};
+  for (std::string& role : known) role = json_text::quote(role);
+  return "found the role \"" + named->role + "\"; the roles of processes are " + enumerate(known);
+}
+
 std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment& deployment) {
+  return find_unknown_trigger_names(plan, deployment, {});
+}
+
+std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment& deployment,
+                                                       const std::set<std::string>& machine_roles) {
   std::vector<TriggerProblem> problems;
   for (std::size_t line = 0; line < plan.size(); ++line) {
-    if (const auto& when = plan[line].when) add_unknown_names(*when, deployment, line, "when", problems);
-    if (const auto& until = plan[line].until) add_unknown_names(*until, deployment, line, "until", problems);
+    const Fault& fault = plan[line];
+    if (fault.when) add_unknown_names(*fault.when, deployment, machine_roles, line, "when", problems);
+    if (fault.until) add_unknown_names(*fault.until, deployment, machine_roles, line, "until", problems);
   }
   return problems;
 }

@@ -1,5 +1,6 @@
 // trigger_names.hpp: finds the types and roles in the triggers of a plan that this program does not know.
 #pragma once
+#include <set>
 #include <span>
 
 #include "sim/process/deployment.hpp"
@@ -9,5 +10,11 @@ namespace faultline::tools {
 
 /// Also finds the messages and timers that no module of the deployment has, if it has a main stack.
 std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment&);
+/// The same in a scenario whose machines declare these roles.
+std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment&,
+                                                       const std::set<std::string>& machine_roles);
+
+/// An error message if the target names a role that does not exist.
+std::optional<std::string> why_unknown_role(const Target&, const std::set<std::string>& machine_roles);
 
 }  // namespace faultline::tools

@@ -13,12 +13,13 @@
 namespace faultline::tools::explain {
 namespace {
 
-/// Such as "312 on db0 and 4711 on db1". Workloads run no program, so they are left out.
+/// Such as "312 on db0 and 4711 on db1". Built-in clients run no program, so they are left out.
 template <class Value> std::string value_on_each_machine(const Scenario& scenario, Value value) {
   constexpr std::size_t most_listed = 6;  // as in list_processes()
   std::vector<std::string> values;
   for (const PlacedMachine& machine : placed_machines(scenario))
-    if (!machine.group->workload) values.push_back(fmt::format("{} on {}", value(machine.process), machine.name));
+    if (!machine.group->commands.empty())
+      values.push_back(fmt::format("{} on {}", value(machine.process), machine.name));
   if (values.size() > most_listed) {
     values.resize(most_listed);
     values.back() = "so on";

@@ -97,6 +97,7 @@ std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
     const MachineGroup& group = *machine.group;
     std::vector<std::string> texts = group.forbidden;
     texts.insert(texts.end(), {group.leader, group.follower, group.ready, group.root});
+    for (const auto& [name, role] : group.roles) texts.insert(texts.end(), {role.begins, role.ends});
     for (const MachineCommand& command : all_commands_of(group))
       texts.insert(texts.end(), command.begin(), command.end());
     for (const auto& [name, value] : group.environment) texts.emplace_back(value);

@@ -98,6 +98,11 @@ class MachineInputs {
     filled(group.leader);
     place_ = {"/follower"};
     filled(group.follower);
+    for (const auto& [name, role] : group.roles) {
+      place_ = {"/roles/" + as_key_of_pointer(name)};
+      filled(role.begins);
+      filled(role.ends);
+    }
     place_ = {"/ready"};
     filled(group.ready);
     for (std::size_t i = 0; i < group.forbidden.size(); ++i) {

@@ -20,6 +20,7 @@
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "sim/scenario/machines.hpp"
 #include "sim/scenario/project_paths.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
@@ -61,7 +62,8 @@ class NameCheck {
     history_rules();
     message_types();
     const auto plan = std::span(loaded_.scenario.faults).first(lines_);
-    for (const TriggerProblem& unknown : find_unknown_trigger_names(plan, deployment))
+    for (const TriggerProblem& unknown :
+         find_unknown_trigger_names(plan, deployment, machine_roles_of(loaded_.scenario)))
       problem(unknown.pointer(), unknown.message);
     stale_values(deployment);
     if (!deployment.main() || loaded_.scenario.processes.count == 0) return;
@@ -94,10 +96,8 @@ class NameCheck {
     }
   }
   void role(std::size_t fault, std::string_view member, const Target& target) {
-    const auto* named = std::get_if<RoleTarget>(&target);
-    if (!named || named->role == "leader" || is_follower(target) || event_role_of(target)) return;
-    problem("/faults/" + std::to_string(fault) + "/" + std::string(member),
-            "found the role \"" + named->role + "\"; the roles of processes are \"leader\" and \"follower\"");
+    if (const auto why = why_unknown_role(target, machine_roles_of(loaded_.scenario)))
+      problem("/faults/" + std::to_string(fault) + "/" + std::string(member), *why);
   }
 
   void history_rules() {

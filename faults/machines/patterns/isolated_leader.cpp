@@ -1,5 +1,6 @@
 // The leader is away for so long that the other servers elect a new one. Usually it is partitioned together with some
-// clients, which keep using it. If the scenario declares no leader, a server that responds to a client takes its place.
+// clients, which keep using it. Any role counts as a leader, and without roles, a server that responds to a client
+// does.
 #include "faults/machines/plan.hpp"
 
 namespace faultline::patterns {
@@ -9,8 +10,8 @@ bool add_isolated_leader(MachinePlan& plan) {
   if (plan.size() < 2 || plan.clients.empty()) return false;
   const Time at = plan.any_time();
   const Duration lasts = with_two_digits(plan.between(plan.longest / 2, plan.longest));
-  const Moment moment = plan.has_leader
-                            ? Moment{at, FaultTrigger{.event = TriggerEvent::Sends, .process = current_leader()}}
+  const Moment moment = !plan.roles.empty()
+                            ? Moment{at, FaultTrigger{.event = TriggerEvent::Sends, .process = plan.any_role()}}
                             : plan.response(at);
   const Target leader = moment.when ? event_target(EventRole::Process) : Target{plan.thinned(plan.nodes, 1)};
   std::vector<std::string> absences = plan.allowed_of({PauseFault::about.name});
