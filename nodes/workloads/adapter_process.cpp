@@ -22,7 +22,10 @@ void AdapterProcess::start(Context& ctx, Computer& computer, const WorkloadPlan&
   const auto started = computer.start(ctx, 0, program);
   if (const auto* why = std::get_if<std::string>(&started))
     fail(ctx, plan, "cannot restart, because its machine " + *why);
-  *this = {.stage = Stage::Starting, .command = std::get<int>(started)};
+  *this = {.stage = Stage::Starting,
+           .command = std::get<int>(started),
+           .started_at = ctx.step().equipment->now(),
+           .routes = routes};
 }
 
 void AdapterProcess::send(nodes::Machine& machine, const WireOperation& operation, const WorkloadServer& server,
@@ -61,7 +64,9 @@ std::optional<WireAnswer> AdapterProcess::see_line(const Context& ctx, const Wor
   const Stage before = std::exchange(stage, Stage::Idle);
   if (before == Stage::Idle) fail(ctx, plan, printed + " without a pending request; logs belong on stderr");
   if (before == Stage::Starting) {
-    if (!is_ready_line_of_adapter(line)) fail(ctx, plan, printed + R"( first, expected {"type": "ready"})");
+    const auto greeting = read_adapter_greeting(line);
+    if (!greeting) fail(ctx, plan, printed + R"( first, expected {"type": "ready"})");
+    routes = greeting->routes;
     return {};
   }
   try {

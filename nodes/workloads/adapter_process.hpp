@@ -26,6 +26,8 @@ struct AdapterProcess {
   std::int32_t command = 0;  ///< the number of Machine::start()
   std::string unread{};      ///< of stdout
   nodes::LastWords last_words{};
+  Time started_at{};
+  bool routes = false;  ///< as in AdapterGreeting
 
  private:
   std::optional<WireAnswer> see_line(const Context&, const WorkloadPlan&, const WireOperation&,

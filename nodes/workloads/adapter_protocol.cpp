@@ -7,6 +7,7 @@
 
 #include "nodes/foreign_json.hpp"
 #include "nodes/workloads/wire_values.hpp"
+#include "sim/scenario/template_reader.hpp"
 
 namespace faultline::workloads {
 namespace adapter_protocol {
@@ -32,12 +33,26 @@ bool is_offset(const StoredValue& value) {
   return offset >= 0 && offset < INT64_MAX;
 }
 
+/// Whether it consists of lists, numbers, strings and null, as all that a workload writes does.
+bool is_plain(Value value) {
+  if (!value.is(JsonType::Array)) return !value.is(JsonType::Object) && !value.is(JsonType::Boolean);
+  return std::ranges::all_of(request_text::TemplateReader::one_or_more(value), is_plain);
+}
+
+void expect_balances(Value value) {
+  const std::string expected = R"(the balances in "value", such as {"k0": 95, "k1": 105})";
+  expect(value.is(JsonType::Object), expected);
+  for (const Value balance : value.children())
+    expect(balance.name().starts_with('k') && is_plain(balance) && !balance.is(JsonType::Array), expected);
+}
+
 std::string polled_records(const StoredValue& records) {
   const std::string expected = R"(a "value" such as [[0, 1001], [1, 2001]], with the offset and value of each record)";
   expect(records.kind == StoredValue::Kind::List, expected);
   std::vector<std::string> pairs;
   for (const StoredValue& record : records.items) {
-    expect(record.items.size() == 2 && is_offset(record.items[0]), expected);
+    expect(record.items.size() == 2 && is_offset(record.items[0]) && record.items[1].kind != StoredValue::Kind::List,
+           expected);
     const std::string& message = record.items[1].text;
     pairs.push_back(fmt::format("[{},{}]", record.items[0].text,
                                 request_text::is_whole_number(message) ? message : json_text::quote(message)));
@@ -65,6 +80,7 @@ std::string result_of(Kind kind, const WireOperation& operation, const std::opti
   if (!is_conditional && f != "send" && !needs_stored_value(kind, operation)) return operation.value;
   if (!value) throw std::invalid_argument(R"(the result in "value")");
   const StoredValue stored = stored_value_of_json(*value);
+  expect(is_conditional || kind == Kind::Bank || is_plain(*value), R"(no object or boolean in "value")");
   if (f == "poll") return polled_records(stored);
   if (is_conditional) {
     expect(value->is(JsonType::Boolean), R"(true or false in "value")");
@@ -74,13 +90,13 @@ std::string result_of(Kind kind, const WireOperation& operation, const std::opti
     if (value->is(JsonType::Null)) return "null";
     expect(request_text::is_whole_number(stored.text), R"(an integer token or null in "value")");
   } else if (kind == Kind::Bank) {
-    expect(value->is(JsonType::Object), R"(the balances in "value", such as {"k0": 95, "k1": 105})");
+    expect_balances(*value);
   } else {
     const WireAnswer answer =
         answer_with_value(kind, operation, f == "txn" ? results_of_steps(operation, stored) : stored);
-    expect(answer.kind == WireAnswer::Kind::Ok && !value->is(JsonType::Object) && !value->is(JsonType::Boolean),
-           f == "txn" || kind == Kind::Set ? "a list of values as the result of a read"
-                                           : R"(a number, a string or null in "value")");
+    expect(answer.kind == WireAnswer::Kind::Ok, f == "txn" || kind == Kind::Set
+                                                    ? "a list of values as the result of a read"
+                                                    : R"(a number, a string or null in "value")");
     return answer.result;
   }
   return stored.text;
@@ -97,9 +113,10 @@ std::string adapter_request(const WireOperation& operation, const WorkloadServer
                      milliseconds % 1000);
 }
 
-bool is_ready_line_of_adapter(std::string_view line) {
+std::optional<AdapterGreeting> read_adapter_greeting(std::string_view line) {
   const auto document = request_text::document_of(line);
-  return document && adapter_protocol::field_of(document->root(), "type") == "ready";
+  if (!document || adapter_protocol::field_of(document->root(), "type") != "ready") return {};
+  return AdapterGreeting{.routes = adapter_protocol::field_of(document->root(), "routes") == "true"};
 }
 
 WireAnswer read_adapter_response(MachineWorkload::Kind kind, const WireOperation& operation, std::string_view line) {

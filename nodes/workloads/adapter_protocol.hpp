@@ -7,7 +7,11 @@ namespace faultline::workloads {
 
 std::string adapter_request(const WireOperation&, const WorkloadServer&, Duration timeout);
 
-bool is_ready_line_of_adapter(std::string_view line);
+struct AdapterGreeting {
+  bool routes = false;  ///< its library chooses the server
+};
+/// Returns nothing unless the line says that the adapter is ready.
+std::optional<AdapterGreeting> read_adapter_greeting(std::string_view line);
 
 /// Returns Ok, Failed or Unknown. Throws std::invalid_argument, whose text says what was expected, if the line is no
 /// response to this operation. A value of the wrong type must not reach the checker, which would blame the server.

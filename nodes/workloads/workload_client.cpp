@@ -132,7 +132,7 @@ class WorkloadStep {
 
   /// The startup of an adapter does not count toward the timeout of a request.
   void wait_for_adapter() {
-    if (!computer_.has_planned_requests && now_ >= plan_.finale)
+    if (now_ - state_.adapter.started_at >= plan_.finale.time_since_epoch())
       AdapterProcess::fail(
           ctx_, plan_,
           R"(has not printed {"type": "ready"}; it must print and flush that line before it reads requests)");
@@ -249,14 +249,18 @@ class WorkloadStep {
     while (!state_.final_reads[state_.server].has_next()) move_on(1);
     const Duration share = (plan_.end - now_) / count_unread_servers();
     const Duration timeout = std::min(plan_.workload.timeout, std::max(share, plan_.workload.timeout / 10));
-    invoke(plan_.final_reads[state_.final_reads[state_.server].next()], timeout);
+    const FinalReads& reads = state_.final_reads[state_.server];
+    WireOperation read = plan_.final_reads[reads.next()];
+    if (read.function == "poll") read.value = reads.offset;
+    invoke(std::move(read), timeout);
   }
 
   void plan_final_read(const WireAnswer& answer) {
-    const bool leaves_more = state_.exchange.operation.function == "dequeue" && answer.result != "null";
+    const WireOperation& read = state_.exchange.operation;
     FinalReads& reads = state_.final_reads[state_.exchange.server];
     if (answer.kind == WireAnswer::Kind::Ok) {
-      if (!leaves_more) reads.complete_next();
+      if (read.function == "poll" && answer.result != "[]") reads.offset = state_.seen.at(read.key);
+      else if (read.function != "dequeue" || answer.result == "null") reads.complete_next();
     } else if (state_.exchange.is_server_alive || uses_adapter(plan_.workload)) {
       reads.postpone_next();
       if (reads.has_untried()) state_.failures = 0;  // the server may serve the next key at once
@@ -310,8 +314,9 @@ class WorkloadStep {
   bool has_only_final_reads() const { return !state_.final_reads.empty(); }
   void report(std::string_view type, const WireOperation& operation, const std::string& node, const std::string& error,
               const OperationContact& contact) {
-    report_history_line(ctx_, history_line_of({plan_.number, type, operation, node, has_only_final_reads(), error}), 0,
-                        contact);
+    const std::string known_node = state_.adapter.routes ? "" : node;
+    report_history_line(
+        ctx_, history_line_of({plan_.number, type, operation, known_node, has_only_final_reads(), error}), 0, contact);
   }
 
   Context& ctx_;

@@ -9,7 +9,7 @@ std::string history_line_of(const WorkloadEvent& event) {
   add("f", json::encode(event.operation.function));
   if (!event.operation.key.empty()) add("key", json::encode(event.operation.key));
   if (!event.operation.value.empty()) add("value", event.operation.value);
-  add("node", json::encode(event.node));
+  if (!event.node.empty()) add("node", json::encode(event.node));
   if (event.is_final) add("final?", "true");
   if (!event.error.empty()) add("error", json::encode(event.error));
   return line + "}";

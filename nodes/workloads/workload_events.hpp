@@ -10,7 +10,7 @@ struct WorkloadEvent {
   std::uint32_t process = 0;
   std::string_view type{};  ///< "invoke", "ok", "fail" or "info"
   WireOperation operation{};
-  std::string node{};  ///< the machine of the server
+  std::string node{};  ///< the machine of the server, if it is known
   bool is_final = false;
   std::string error{};
 };

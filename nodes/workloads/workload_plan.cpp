@@ -46,7 +46,7 @@ std::vector<WireOperation> reads_of_everything(const MachineWorkload& workload) 
   std::vector<WireOperation> reads;
   for (const std::string& key : keys_to_read(workload)) {
     if (workload.kind == Kind::ListAppend) reads.push_back({"txn", {}, "[[\"r\"," + key + ",null]]"});
-    else reads.push_back({function, key, workload.kind == Kind::Log ? "0" : ""});
+    else reads.push_back({function, key});
   }
   return reads;
 }

@@ -102,10 +102,11 @@ std::string check_request_value(MachineWorkload::Kind kind, std::string_view fun
     return refusal("a list of the old and the new value; each is " + values_that_come_back(kind));
   }
   if (function == "transfer") {
-    const bool has_accounts =
-        items.size() == 3 && is_json_text_with_content(items[0]) && is_json_text_with_content(items[1]);
-    if (has_accounts && is_whole_json_number(items[2]) && !items[2].text().starts_with('-')) return {};
-    return refusal(R"(two accounts and an amount, such as ["k0", "k1", 5])");
+    const auto is_account = [](json_text::Value v) { return request_text::stored_text(v).starts_with('k'); };
+    const bool has_accounts = items.size() == 3 && is_account(items[0]) && is_account(items[1]);
+    const auto amount = has_accounts && is_whole_json_number(items[2]) ? std::stoll(std::string(items[2].text())) : -1;
+    if (amount >= 0 && amount <= INT32_MAX) return {};
+    return refusal(R"(two accounts and an amount below 2^31, such as ["k0", "k1", 5])");
   }
   if (!takes_argument(function)) return value.empty() || value == "null" ? "" : refusal("no value");
   return document && comes_back_from_server(kind, document->root()) ? "" : refusal(values_that_come_back(kind));

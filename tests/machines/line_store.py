@@ -23,7 +23,7 @@ def apply(f, key, value, client):
     elif f == "dequeue":
         return items.pop(0) if items else None
     elif f == "poll":
-        return list(enumerate(items))[value:-1 if BUG == "loses" else None]
+        return list(enumerate(items))[value:-1 if BUG == "loses" else None][:5]  # in batches
     elif f == "txn":
         return [[step, k, list(lists.get(k, [])) if step == "r" else apply("add", k, v, client)]
                 for step, k, v in value]

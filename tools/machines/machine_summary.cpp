@@ -26,6 +26,7 @@ MachineSummarizer::MachineSummarizer(const Scenario& scenario) {
     MachineSummary machine{
         .name = placed.name, .address = dotted_address(placed.address), .is_client = group.is_client};
     for (const MachineCommand& command : all_commands_of(group)) {
+      if (group.workload) break;  // an adapter runs for as long as its workload
       const auto number = static_cast<std::uint32_t>(machine.commands.size());
       const CommandRole role = role_of_command(group, number);
       machine.commands.push_back({.program = name_of_machine_program(command.front(), placed, all),

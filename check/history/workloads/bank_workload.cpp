@@ -3,6 +3,7 @@
 //
 // In bank-full, all accounts have a known opening balance, so final reads must also show the acknowledged transfers.
 #include <algorithm>
+#include <utility>
 
 #include "check/history/collections/collections.hpp"
 #include "check/history/workloads/transfer.hpp"
@@ -169,30 +170,55 @@ std::int64_t fill_in_accounts(History& history, const std::vector<std::size_t>& 
   return std::ssize(accounts);
 }
 
+/// How the transfers have changed an account.
+struct Change {
+  std::int64_t least = 0, most = 0;
+  bool is_acknowledged = false;  ///< by at least one transfer
+};
+
 /// A transfer that is indeterminate or overlaps the read may or may not count.
-void check_final_balances(const History& history, const std::vector<std::size_t>& operations, std::size_t read,
-                          std::int64_t opening, WorkloadVerdict& result) {
-  const Operation& final_read = history.operations[read];
-  std::map<Value, std::int64_t> least, most;  // the change of each account
+std::map<Value, Change> changes_before(const Operation& read, const History& history,
+                                       const std::vector<std::size_t>& operations) {
+  std::map<Value, Change> changes;
   for (const std::size_t i : operations) {
     const Operation& o = history.operations[i];
     const auto order = transfer_order(o.argument);
-    if (!order || o.outcome == Outcome::Failed || o.result == Value(false) || final_read.precedes(o)) continue;
-    least[unquoted(order->from)] -= order->amount;
-    most[unquoted(order->to)] += order->amount;
-    if (!o.precedes(final_read)) continue;
-    most[unquoted(order->from)] -= order->amount;
-    least[unquoted(order->to)] += order->amount;
+    if (!order || o.outcome == Outcome::Failed || o.result == Value(false) || read.precedes(o)) continue;
+    Change &from = changes[unquoted(order->from)], &to = changes[unquoted(order->to)];
+    from.least -= order->amount;
+    to.most += order->amount;
+    if (!o.precedes(read)) continue;
+    from.most -= order->amount;
+    to.least += order->amount;
+    from.is_acknowledged = to.is_acknowledged = true;
   }
-  std::string error;
+  return changes;
+}
+
+void check_final_balances(const History& history, const std::vector<std::size_t>& operations, std::size_t read,
+                          std::int64_t opening, WorkloadVerdict& result) {
+  const Operation& final_read = history.operations[read];
+  std::map<Value, Change> changes = changes_before(final_read, history, operations);
+  const std::int64_t total = opening * std::ssize(changes);
+  const auto is_uncertain = [&](const auto& account) { return account.second.most - account.second.least > total; };
+  if (std::ranges::any_of(changes, is_uncertain))
+    result.why = R"(undecided: indeterminate transfers could hide any loss; report those that had no effect as "fail")";
+  const auto blame = [&](std::string_view kind, const std::string& what) {
+    if (!what.empty()) result.blame(kind, read, [&] { return call_text(final_read) + what; });
+  };
+  std::string wrong, missing;
   each_balance(final_read.result, [&](const Value& account, const Value& balance) {
-    const std::int64_t low = opening + least[account], high = opening + most[account];
+    const Change change = std::exchange(changes[account], {});
+    const std::int64_t low = opening + change.least, high = opening + change.most;
     const auto* amount = balance.as<std::int64_t>();
-    if (!error.empty() || !amount || (low <= *amount && *amount <= high)) return;
-    error = " has " + to_text(balance) + " in the account " + brief_text(account) + ", but its transfers leave " +
+    if (!amount || (low <= *amount && *amount <= high)) return;
+    wrong = " has " + to_text(balance) + " in the account " + brief_text(account) + ", but its transfers leave " +
             std::to_string(low) + (low == high ? "" : " to " + std::to_string(high));
   });
-  if (!error.empty()) result.blame("impossible-sum", read, [&] { return call_text(final_read) + error; });
+  for (const auto& [account, change] : changes)
+    if (change.is_acknowledged) missing = " lacks the account " + brief_text(account) + " of an acknowledged transfer";
+  blame("lost", missing);
+  blame("impossible-sum", wrong);
 }
 
 }  // namespace bank_workload
@@ -210,9 +236,11 @@ void check_full_bank(const History& history, const OperationsByKey& by_key, cons
       return o.is_final && o.function == "read" && o.outcome == Outcome::Returned;
     };
     for (const std::size_t i : operations)
-      if (is_final_read(i)) bank_workload::check_final_balances(filled, operations, i, opening, result);
+      if (is_final_read(i)) bank_workload::check_final_balances(history, operations, i, opening, result);
     if (std::ranges::none_of(operations, is_final_read)) result.why = "undecided: no read with :final? true returned";
   }
+  if (!result.breaches.empty() && !history.initial)
+    result.notes.push_back("No initial value was given, so each account opens with " + std::to_string(opening) + ".");
 }
 
 void judge_bank(const History& history, const OperationsByKey& by_key, const BankRules& rules,

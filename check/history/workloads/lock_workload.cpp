@@ -21,17 +21,29 @@ class LockHistoryCheck {
       if (o.outcome == Outcome::Failed) continue;
       complete_grants_before(o);
       if (o.function == "release") release(i);
-      else if (o.outcome == Outcome::Unknown) held_.erase(o.client);  // it may have a newer token now
+      else if (o.outcome == Outcome::Unknown) clients_[o.client].may_have_other_grant = true;
       else if (o.result.nil()) is_busy_at_end = is_busy_at_end || o.is_final;
       else if (o.result.as<std::int64_t>()) grant(i);
       else blame("no-token", i, ", expected an integer or nil");
     }
-    const auto has_last_token = [&](const auto& holder) { return token(holder.second) == grants_.rbegin()->first; };
-    if (is_busy_at_end && std::ranges::none_of(held_, has_last_token))
+    if (is_busy_at_end && (grants_.empty() || !is_held(grants_.rbegin()->second)))
       result_.why = "undecided: a lock is busy at the end, although no client is known to hold it";
   }
+  /// Whether the lock was granted while another client held it.
+  bool has_takeover() const { return has_takeover_; }
 
  private:
+  struct Client {
+    std::optional<std::size_t> grant{};  ///< its last one
+    int depth = 0;                       ///< grants of that token, minus confirmed releases
+    bool has_given_up = false;           ///< a release since then was not confirmed
+    bool may_have_other_grant = false;   ///< an indeterminate acquire may take effect at any time
+  };
+
+  bool is_held(std::size_t grant) const {
+    const Client& holder = clients_.at(all_[grant].client);
+    return holder.depth > 0 && !holder.has_given_up;
+  }
   std::int64_t token(std::size_t grant) const { return *all_[grant].result.as<std::int64_t>(); }
 
   void complete_grants_before(const Operation& o) {
@@ -42,25 +54,29 @@ class LockHistoryCheck {
     });
   }
 
-  /// A reentrant lock returns the same token to its holder, until that has released it.
+  /// A reentrant lock returns the same token to its holder, until that has released each of its grants.
   void grant(std::size_t i) {
+    Client& client = clients_[all_[i].client];
     if (!grants_.empty()) ++result_.judged;
     const std::size_t first = grants_.try_emplace(token(i), i).first->second;
-    if (all_[first].client != all_[i].client || released_.contains(token(i)))
+    const bool may_reenter = all_[first].client == all_[i].client && (client.depth > 0 || client.may_have_other_grant);
+    if (first != i && !may_reenter)
       blame("token-reused", i, ", but that token was already granted to " + described(all_[first]));
     else if (highest_ && token(i) < token(*highest_))
       blame("token-went-back", i, ", expected a higher token than that of " + described(all_[*highest_]));
-    held_[all_[i].client] = i;
+    if (highest_ && all_[*highest_].client != all_[i].client && is_held(*highest_)) has_takeover_ = true;
+    client = {i, first == i ? 1 : client.depth + 1, false, client.may_have_other_grant};
     pending_.push_back(i);
   }
 
   void release(std::size_t i) {
-    const auto held = held_.extract(all_[i].client);
-    if (!held || all_[i].result != Value(true)) return;
-    released_.insert(token(held.mapped()));
-    if (highest_ && token(*highest_) > token(held.mapped()))
+    Client& client = clients_[all_[i].client];
+    client.has_given_up = all_[i].result != Value(true);
+    if (client.has_given_up || !client.grant) return;
+    --client.depth;
+    if (highest_ && token(*highest_) > token(*client.grant) && !client.may_have_other_grant)
       blame("two-holders", i,
-            " confirms that it still held token " + std::to_string(token(held.mapped())) + " after " +
+            " confirms that it still held token " + std::to_string(token(*client.grant)) + " after " +
                 described(all_[*highest_]));
   }
 
@@ -73,14 +89,23 @@ class LockHistoryCheck {
   std::vector<std::size_t> pending_;            // the grants that overlap the current operation
   std::optional<std::size_t> highest_;          // of the other earlier grants
   std::map<std::int64_t, std::size_t> grants_;  // the first one of each token
-  std::map<std::uint64_t, std::size_t> held_;   // by client: the grant that it has not tried to release
-  std::set<std::int64_t> released_;
+  std::map<std::uint64_t, Client> clients_;
+  bool has_takeover_ = false;
 };
 
 }  // namespace
 
 void check_fenced_lock(const History& history, const OperationsByKey& by_key, WorkloadVerdict& result) {
-  for (const auto& [_, operations] : by_key) LockHistoryCheck(history, result).check(operations);
+  const bool was_ever_busy = std::ranges::any_of(history.operations, [](const Operation& o) {
+    return o.function == "acquire" && o.outcome == Outcome::Returned && o.result.nil();
+  });
+  for (const auto& [_, operations] : by_key) {
+    LockHistoryCheck lock(history, result);
+    lock.check(operations);
+    if (lock.has_takeover() && !was_ever_busy)
+      result.why =
+          "undecided: no acquire found a lock busy, so either each lease had expired or the lock excludes nobody";
+  }
 }
 
 }  // namespace faultline::history

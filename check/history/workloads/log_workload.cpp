@@ -1,5 +1,6 @@
 // A log with offsets: send(message) returns an offset, and poll(offset) returns [offset message] pairs from there on.
-// Beyond the rules of OffsetLog, a final poll must return every message that was acknowledged or polled before it.
+// Beyond the rules of OffsetLog, final polls must return every message that was acknowledged or polled before.
+// They may come in batches, and an empty one marks the end of the log.
 #include <algorithm>
 #include <limits>
 
@@ -26,8 +27,8 @@ class LogHistoryCheck {
     std::erase_if(operations, [&](std::size_t i) { return is_send(i); });
     for (const std::size_t poll : operations) check_poll(poll);
     result_.judged += finally_read_.size();
-    if (!first_seen_.empty() && finally_read_.empty())
-      result_.why = "undecided: no poll with :final? true shows whether the messages are still there";
+    if (finally_read_.size() < first_seen_.size())
+      result_.why = "undecided: the polls with :final? true did not reach the end of the log";
   }
 
  private:
@@ -67,20 +68,18 @@ class LogHistoryCheck {
 
   void check_poll(std::size_t poll) {
     std::int64_t from = argument(poll);
-    std::set<std::int64_t> polled;
     for (const Entry& entry : entries_[poll]) {
       log_.check_polled(from, entry.offset, entry.message, reporter(poll));
-      polled.insert(entry.message);
+      if (all_[poll].is_final) finally_read_.insert(entry.message);
       from = entry.offset + 1;
     }
-    if (!all_[poll].is_final) return;
+    if (!all_[poll].is_final || all_[poll].result != Value(Value::List{})) return;
     for (const auto& [message, seen] : first_seen_) {
       if (seen.offset < argument(poll) || !all_[seen.operation].precedes(all_[poll])) continue;
       finally_read_.insert(message);
-      if (polled.contains(message)) continue;
       blame("lost", message, poll,
             " is lost: " + call_text(all_[seen.operation]) + " placed it at offset " + std::to_string(seen.offset) +
-                ", but it is missing from the final poll, " + call_text(all_[poll]));
+                ", but " + call_text(all_[poll]) + " found the end of the log");
     }
   }
 
@@ -112,7 +111,7 @@ class LogHistoryCheck {
   OffsetLog log_;
   std::map<std::size_t, std::vector<Entry>> entries_;  // by operation
   std::map<std::int64_t, Sighting> first_seen_;        // by message
-  std::set<std::int64_t> finally_read_;                // the messages that a final poll had to return
+  std::set<std::int64_t> finally_read_;                // the messages that final polls have returned or lost
   std::set<std::pair<std::string_view, std::int64_t>> blamed_;
 };
 

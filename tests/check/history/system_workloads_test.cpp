@@ -41,17 +41,19 @@ std::string code_for(const std::string& name, const History& h) {
 }  // namespace
 
 TEST_CASE("a log loses, duplicates and reorders no message", "[history]") {
-  const auto with = [](const std::string& offset_of_8, const std::string& final_poll) {
+  const auto with = [](const std::string& offset_of_8, const std::string& batch, const std::string& end = "9") {
     return code_for("log", in_sequence({{0, "send", "7", "1"},
                                         {0, "send", "8", offset_of_8},
                                         {1, "poll", "0", "[]"},
-                                        {1, "poll", "0", final_poll, true}}));
+                                        {1, "poll", "0", batch, true},
+                                        {1, "poll", end, "[]", true}}));
   };
   CHECK(with("5", "[[1 7] [5 8]]") == "ok");
   CHECK(with("?", "[[1 7] [5 8]]") == "ok");
   CHECK(with("?", "[[1 7]]") == "ok");
   CHECK(with("5", "?") == "inconclusive");
-  CHECK(with("5", "[[1 7]]") == "lost");
+  CHECK(with("5", "[[1 7]]", "2") == "lost");
+  CHECK(with("5", "[[1 7]]") == "inconclusive");
   CHECK(with("5", "[]") == "lost");
   CHECK(with("5", "[[5 8]]") == "skipped");
   CHECK(with("1", "[[1 8]]") == "two-messages");
@@ -75,16 +77,21 @@ TEST_CASE("the final balances of a bank follow from its transfers", "[history]")
   CHECK(with("?", "{0 70, 1 130}") == "ok");
   CHECK(with("?", "{}") == "ok");
   CHECK(with("true", "?") == "inconclusive");
-  CHECK(with("true", "{}") == "impossible-sum");
+  CHECK(with("true", "{}") == "lost");
+  CHECK(with("true", "{0 100, 1 100}") == "impossible-sum");
   CHECK(with("true", "{0 40, 1 160}") == "impossible-sum");
   CHECK(with("false", "{0 70, 1 130}") == "impossible-sum");
   CHECK(with("!", "{0 70, 1 130}") == "impossible-sum");
   CHECK(with("?", "{0 70}") == "wrong-total");
+
+  std::vector<Call> outage(9, Call{0, "transfer", "[0 1 30]", "?"});
+  outage.push_back({1, "read", "nil", "{0 100, 1 100}", true});
+  CHECK(code_for("bank-full", in_sequence(outage)) == "inconclusive");
 }
 
 TEST_CASE("fencing tokens grow, and a replaced holder cannot release the lock", "[history]") {
   const auto after_token_5 = [](std::vector<Call> calls) {
-    calls.insert(calls.begin(), Call{0, "acquire", "nil", "5"});
+    calls.insert(calls.begin(), {Call{0, "acquire", "nil", "5"}, Call{2, "acquire", "nil", "nil"}});
     return code_for("fenced-lock", in_sequence(calls));
   };
   const Call release{0, "release", "nil", "true"}, takeover{1, "acquire", "nil", "6"};
@@ -93,6 +100,11 @@ TEST_CASE("fencing tokens grow, and a replaced holder cannot release the lock", 
   CHECK(after_token_5({takeover, {0, "release", "nil", "false"}}) == "ok");
   CHECK(after_token_5({{0, "acquire", "nil", "5"}, release, takeover}) == "ok");
   CHECK(after_token_5({takeover, {0, "acquire", "nil", "?"}, release}) == "ok");
+  CHECK(after_token_5({{0, "acquire", "nil", "5"}, release, {0, "acquire", "nil", "5"}}) == "ok");
+  CHECK(after_token_5(
+            {{1, "acquire", "nil", "?"}, takeover, {0, "acquire", "nil", "7"}, {1, "release", "nil", "true"}}) == "ok");
+  CHECK(code_for("fenced-lock", in_sequence({{0, "acquire", "nil", "5"}, takeover})) == "inconclusive");
+  CHECK(after_token_5({takeover, {0, "release", "nil", "false"}, release}) == "two-holders");
   CHECK(after_token_5({takeover, release}) == "two-holders");
   CHECK(after_token_5({{1, "acquire", "nil", "5"}}) == "token-reused");
   CHECK(after_token_5({release, {0, "acquire", "nil", "5"}}) == "token-reused");
