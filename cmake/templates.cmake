@@ -1,9 +1,11 @@
-# faultline_templates(target): embeds the files that `faultline new` writes (examples/templates). They become one text,
-# in which each file is a line with its path, a line with its size, and its bytes.
+# faultline_templates(target): embeds the files that `faultline new` writes (examples/templates, examples/systems).
+# They become one text, in which each file is a line with its path, a line with its size, and its bytes.
 function(faultline_templates target)
-  set(folder ${PROJECT_SOURCE_DIR}/examples/templates)
-  file(GLOB paths RELATIVE ${folder} CONFIGURE_DEPENDS LIST_DIRECTORIES false ${folder}/*/*)
-  list(FILTER paths INCLUDE REGEX "/(\\.gitignore|[^.].*\\.(cpp|json|pl|sh|txt))$")  # no files of editors
+  set(folder ${PROJECT_SOURCE_DIR}/examples)
+  file(GLOB paths RELATIVE ${folder} CONFIGURE_DEPENDS LIST_DIRECTORIES false
+    ${folder}/templates/*/* ${folder}/systems/*/* ${folder}/systems/packages.sh)
+  set(endings "cfg|conf|cpp|hcl|json|pl|properties|py|sh|sql|txt|yaml|yml")  # no files of editors
+  list(FILTER paths INCLUDE REGEX "/(\\.gitignore|run|[^./][^/]*\\.(${endings}))$")
   set(all "")
   foreach(path IN LISTS paths)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${folder}/${path})

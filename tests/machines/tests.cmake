@@ -15,7 +15,7 @@ set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_B
 set(scripts aiming assertions clients dead_parts disks examples faults histories host_inputs lifetime lines packing
   regressions sanitizers shrinking snapshots
   story story_in_browser unsupported verdicts visible_files workloads
-  early_finish fast_mode known_failures)
+  early_finish fast_mode known_failures adapters redirects roles)
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
@@ -59,3 +59,11 @@ faultline_machine_test(campaigns machines ${CMAKE_CURRENT_LIST_DIR}/campaigns $<
 add_executable(broken_branches ${CMAKE_CURRENT_LIST_DIR}/broken_branches.cpp)
 target_link_libraries(broken_branches PRIVATE faultline_faults faultline_nodes spdlog::spdlog)
 faultline_machine_test(broken_branches "quick;one_build" $<TARGET_FILE:broken_branches>)
+
+set(systems ${CMAKE_CURRENT_LIST_DIR}/systems $<TARGET_FILE:faultline>)
+faultline_machine_test(system_packages "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/system_packages)
+faultline_machine_test(new_zookeeper "quick;one_build" ${systems} new)
+foreach(name consul kafka mongodb patroni redis-cluster zookeeper bugs)
+  faultline_machine_test(systems_${name} systems ${systems} ${name})
+  set_tests_properties(machines_systems_${name} PROPERTIES TIMEOUT 5400)
+endforeach()

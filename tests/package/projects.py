@@ -32,6 +32,16 @@ class Command(User):
                                     file.read_text().replace("NAME", f"NAME-{kind}") for file in template.iterdir()})
         self.assertEqual(len(list(self.top.iterdir())), 3)
 
+    def test_a_system_is_an_exact_copy_of_its_example(self):
+        systems = ROOT / "examples/systems"
+        for example in (script.parent for script in systems.glob("*/run")):
+            self.assertIn("./run run cluster.json", self.type(f"{NEW} {example.name} my-{example.name}"))
+            self.type(f"test -x my-{example.name}/run")
+            originals = [systems / "packages.sh", *(file for file in example.iterdir() if file.is_file())]
+            self.assertEqual({file.name: file.read_text() for file in (self.top / f"my-{example.name}").iterdir()},
+                             {file.name: file.read_text() for file in originals})
+        self.refuses(f"{NEW} kafak a", 'did you mean "kafka"')
+
     def test_no_step_of_the_script_hides_a_failure(self):
         self.new("scenario", "steps")
         self.type("""printf '#!/bin/sh\\ncase $1 in run) exit $RUN;; fuzz) exit $FUZZ;; esac' >fake; chmod +x fake""")

@@ -1,4 +1,4 @@
-// faultline new: makes a folder from one of examples/templates.
+// faultline new: creates a directory from one of examples/templates or examples/systems.
 #include <unistd.h>
 
 #include <algorithm>
@@ -21,11 +21,47 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const std::vector<std::string> template_kinds = {"scenario", "protocol", "server"};
-
 struct TemplateFile {
   std::string name, text;
 };
+
+/// Returns the embedded files below `directory`, such as "systems/", by their paths relative to it.
+std::map<std::string, std::string> embedded_files_below(const std::string& directory) {
+  std::map<std::string, std::string> texts;
+  std::istringstream all(project_templates);
+  for (std::string path, size; std::getline(all, path) && std::getline(all, size);) {
+    std::string text(std::stoul(size), '\0');
+    all.read(text.data(), static_cast<std::streamsize>(text.size()));
+    if (path.starts_with(directory)) texts[path.substr(directory.size())] = text;
+  }
+  return texts;
+}
+
+/// Returns the directories of examples/systems that contain a `run` script.
+std::vector<std::string> example_systems() {
+  std::vector<std::string> systems;
+  for (const auto& [path, text] : embedded_files_below("systems/"))
+    if (path.ends_with("/run")) systems.push_back(path.substr(0, path.find('/')));
+  return systems;
+}
+
+bool is_example_system(const std::string& kind) { return std::ranges::count(example_systems(), kind) != 0; }
+
+std::vector<std::string> project_kinds() {
+  std::vector<std::string> kinds = {"scenario", "protocol", "server"};
+  for (const std::string& system : example_systems()) kinds.push_back(system);
+  return kinds;
+}
+
+/// Returns a system's files unchanged, because NAME is no placeholder in them.
+std::vector<TemplateFile> files_of_example_system(const std::string& system) {
+  std::map<std::string, std::string> texts = embedded_files_below("systems/" + system + "/");
+  texts["packages.sh"] = embedded_files_below("systems/").at("packages.sh");
+  std::vector<TemplateFile> files;
+  files.reserve(texts.size());
+  for (const auto& [file, text] : texts) files.push_back({file, text});
+  return files;
+}
 
 std::string with_project_name(std::string text, const std::string& name) {
   constexpr std::string_view placeholder = "NAME";
@@ -47,14 +83,8 @@ std::string with_build_steps(std::string script, const std::string& kind) {
 }
 
 std::vector<TemplateFile> files_of_template(const std::string& kind, const std::string& name) {
-  std::map<std::string, std::string> texts;
-  std::istringstream all(project_templates);
-  for (std::string path, size; std::getline(all, path) && std::getline(all, size);) {
-    std::string text(std::stoul(size), '\0');
-    all.read(text.data(), static_cast<std::streamsize>(text.size()));
-    if (path == "common/ci.sh") texts["ci.sh"] = with_build_steps(text, kind);
-    if (path.starts_with(kind + "/")) texts[path.substr(kind.size() + 1)] = text;
-  }
+  std::map<std::string, std::string> texts = embedded_files_below("templates/" + kind + "/");
+  texts["ci.sh"] = with_build_steps(embedded_files_below("templates/common/").at("ci.sh"), kind);
   std::vector<TemplateFile> files;
   files.reserve(texts.size());
   for (const auto& [file, text] : texts)
@@ -132,6 +162,13 @@ void print_next_commands(const std::string& kind, const std::string& name, const
   std::string program = is_on_path ? console.program : faultline::quoted(path_of_this_program().string());
   std::string variable = program == "faultline" ? "" : "FAULTLINE=" + program + " ";
   console.out << "\nNext:\n  cd " << name << '\n';
+  if (is_example_system(kind)) {
+    console.out << "  " << variable << "./run run cluster.json\n"
+                << "  " << variable << "./run fuzz unsafe.json --property HISTORY --for 30min\n\n"
+                << "./run downloads the packages on first use, and passes its arguments to Faultline.\n"
+                << "Then put your version into run, and your configuration into cluster.json.\n";
+    return;
+  }
   if (kind == "protocol") {
     console.out << "  cmake -B build" << option_to_find_package() << "\n  cmake --build build\n";
     program = "build/" + name;
@@ -156,21 +193,24 @@ class NewProject final : public Command {
             .topic = Topic::Run,
             .summary = "Creates a project for a scenario, a protocol, or a test of a real server",
             .details =
-                "The project runs as generated, and includes the script ci.sh for CI. The command prints the next "
-                "steps, and never overwrites a file.",
+                "The project runs as generated. A scenario, protocol or server includes the script ci.sh for CI. A "
+                "system such as kafka includes the script run, which downloads its packages. The command prints the "
+                "next steps, and never overwrites a file.",
             .examples =
                 "  faultline new scenario failover\n"
                 "  faultline new protocol tickets\n"
-                "  faultline new server my-store\n",
+                "  faultline new server my-store\n"
+                "  faultline new kafka my-kafka\n",
             .exit_codes =
                 "  0  the project was created\n"
                 "  2  usage error, or the directory is not empty or cannot be created; nothing was changed\n"};
   }
 
   void declare(Options& options) override {
-    options.argument(Argument::word("KIND", [] { return template_kinds; }), kind_,
+    options.argument(Argument::word("KIND", [] { return project_kinds(); }), kind_,
                      "scenario: a JSON file for the built-in protocols; protocol: a CMake project with a protocol and "
-                     "its checker; server: a scenario that runs an unmodified Linux binary");
+                     "its checker; server: a scenario that runs an unmodified Linux binary; " +
+                         enumerate(example_systems(), "or") + ": a cluster of that system");
     options.argument(Argument::output("NAME", Writes::NewFolder), name_,
                      "The name of the directory, its scenario and its program, such as my-store");
   }
@@ -181,16 +221,17 @@ class NewProject final : public Command {
 };
 
 int NewProject::run(Console& console) {
-  require(!kind_.empty(), "new needs a KIND (" + enumerate(template_kinds, "or") + ") and a NAME");
-  require(std::ranges::find(template_kinds, kind_) != template_kinds.end(),
-          "unknown kind \"" + kind_ + "\"" + did_you_mean(kind_, template_kinds) +
-              " (kinds: " + enumerate(template_kinds) + ")");
+  const std::vector<std::string> kinds = project_kinds();
+  require(!kind_.empty(), "new needs a KIND (" + enumerate(kinds, "or") + ") and a NAME");
+  require(std::ranges::find(kinds, kind_) != kinds.end(),
+          "unknown kind \"" + kind_ + "\"" + did_you_mean(kind_, kinds) + " (kinds: " + enumerate(kinds) + ")");
   require(!name_.empty(), "new " + kind_ + " needs a NAME, such as my-" + kind_);
   check_project_name(kind_, name_);
   std::error_code none;
   require(!fs::is_symlink(name_, none), name_ + " is a symbolic link: give another NAME");
 
-  const std::vector<TemplateFile> files = files_of_template(kind_, name_);
+  const std::vector<TemplateFile> files =
+      is_example_system(kind_) ? files_of_example_system(kind_) : files_of_template(kind_, name_);
   if (const auto problem = make_project_folder(name_, files)) {
     complain(name_ + " cannot be created: " + *problem, console);
     return bad_input;

@@ -16,6 +16,7 @@ test_packages=(
   libclang-rt-19-dev
   python3-mpi4py                                                         # tests/libmpi
   libsqlite3-dev                                                         # tests/machines/disk_campaigns
+  default-jre-headless maven                                             # tests/machines/systems
   valgrind time                                                          # bench/instructions, bench/peers
   debootstrap dpkg-dev file                                              # the Debian packages
 )
