@@ -93,8 +93,12 @@ unpack_maven() {
 
 unpack_conda() {
   require_program micromamba 'see "Micromamba Installation" in the Mamba manual' || return
-  micromamba create --yes --quiet --root-prefix "$packages_cache/micromamba" --prefix "$1" \
-    --override-channels --channel conda-forge "${@:2}"
+  # With --quiet, micromamba would not say why it fails.
+  micromamba create --yes --root-prefix "$packages_cache/micromamba" --prefix "$1" \
+    --override-channels --channel conda-forge "${@:2}" >log 2>&1 && return
+  cat log
+  echo "$0: to list the available versions, run: micromamba search --channel conda-forge ${2%%=*}"
+  return 1
 }
 
 unpack_debian() {
