@@ -35,7 +35,7 @@ class TriggerChecker {
 
   std::vector<TriggerProblem> check_meaning() {
     for (line_ = 0; line_ < plan_.size(); ++line_) check_line(plan_[line_]);
-    if (problems_.empty()) check_circles();
+    if (problems_.empty() && !lines_.empty()) check_circles();  // a cycle needs named faults
     return std::move(problems_);
   }
 

@@ -17,6 +17,10 @@ class Parser {
   Parser(std::string_view text, std::vector<Trouble>& repeated) : text_(text), repeated_(repeated) {}
 
   std::variant<Document, std::vector<Trouble>> run() {
+    // Every node but the root follows one of these. A growing vector would leave as much memory behind as it uses.
+    std::size_t most = 1;
+    for (const char c : text_) most += c == ',' || c == ':' || c == '[' || c == '{' ? 1 : 0;
+    nodes_.reserve(std::min(most, max_nodes));
     if (text_.starts_with("\xef\xbb\xbf")) at_ = 3;
     space();
     if (value(0, 0)) {
