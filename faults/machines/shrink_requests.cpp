@@ -35,8 +35,11 @@ class RequestPasses {
         if (driver_.attempt([&](Scenario& s) { keep_clients(s, group, left); }, seeds_)) break;
     }
     driver_.attempt([](Scenario& s) {
-      for (MachineGroup& group : s.machines)
-        if (group.workload && !group.workload->requests) group.workload->keys = 1;
+      for (MachineGroup& group : s.machines) {
+        if (!group.workload || group.workload->requests) continue;
+        group.workload->keys = 1;
+        group.workload->active_keys = 0;
+      }
     });
     // The run stays the same up to that time, so these often succeed.
     const Time failed_at = driver_.failed_at();

@@ -2,6 +2,8 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include <algorithm>
+
 #include "check/history/workloads/workloads.hpp"
 #include "nodes/workloads/workload_events.hpp"
 #include "sim/core/json.hpp"
@@ -32,12 +34,23 @@ std::string draw_function(const WorkloadPlan& plan, Draws& draws) {
   throw std::logic_error("no function was drawn");
 }
 
-std::string draw_steps(const WorkloadPlan& plan, std::uint64_t i, Draws& draws) {
+/// The window follows the time instead of the client's request count, so that all clients contend for the same keys.
+std::uint64_t first_active_key(const MachineWorkload& workload, Time now) {
+  constexpr Duration shortest_step = std::chrono::milliseconds(10);  // a few round trips, if clients do not think
+  return static_cast<std::uint64_t>(now.time_since_epoch() / std::max(workload.think, shortest_step));
+}
+
+std::uint64_t draw_key(const MachineWorkload& workload, Time now, Draws& draws) {
+  if (workload.active_keys == 0) return draws.below(workload.keys);
+  return first_active_key(workload, now) + draws.below(workload.active_keys);
+}
+
+std::string draw_steps(const WorkloadPlan& plan, std::uint64_t i, Time now, Draws& draws) {
   constexpr std::uint64_t most_steps = 4;
   const std::uint64_t count = 1 + draws.below(most_steps);
   std::string steps;
   for (std::uint64_t step = 0; step < count; ++step) {
-    const std::string key = json::encode(name_of_key(draws.below(plan.workload.keys)));
+    const std::string key = json::encode(name_of_key(draw_key(plan.workload, now, draws)));
     steps += step == 0 ? "[" : ",";
     if (draws.below(2) == 0) steps += "[\"r\"," + key + ",null]";
     else steps += "[\"append\"," + key + "," + number_of_request(plan, i + 1) + std::to_string(step) + "]";
@@ -68,10 +81,11 @@ void remember_offset(std::string& next, const std::string& polled) {
     next = std::to_string(std::stoll(text_of_argument(std::get<json::Array>(record.is).front())) + 1);
 }
 
-WireOperation draw_operation(const WorkloadPlan& plan, std::uint64_t i, const SeenValues& seen, Draws& draws) {
+WireOperation draw_operation(const WorkloadPlan& plan, std::uint64_t i, const SeenValues& seen, Time now,
+                             Draws& draws) {
   const std::string function = draw_function(plan, draws);
-  const std::uint64_t key = has_keyed_requests(plan.workload.kind) ? draws.below(plan.workload.keys) : 0;
-  if (function == "txn") return {function, {}, draw_steps(plan, i, draws)};
+  const std::uint64_t key = has_keyed_requests(plan.workload.kind) ? draw_key(plan.workload, now, draws) : 0;
+  if (function == "txn") return {function, {}, draw_steps(plan, i, now, draws)};
   if (function == "cas" && draws.below(5) == 0) return operation_on_key(plan, i, {}, function, key);
   if (plan.workload.kind == MachineWorkload::Kind::Counter && function != "read")
     return {function, {}, std::to_string(1 + draws.below(3))};  // few amounts are judged fast
@@ -97,6 +111,10 @@ WireOperation operation_on_key(const WorkloadPlan& plan, std::uint64_t i, const 
 }
 
 RandomRequest draw_request(const WorkloadPlan& plan, std::uint64_t i, const SeenValues& seen) {
+  return draw_request(plan, i, seen, Time{});
+}
+
+RandomRequest draw_request(const WorkloadPlan& plan, std::uint64_t i, const SeenValues& seen, Time now) {
   constexpr std::uint64_t one_move_in = 16;
   RandomRequest request;
   Draws pace(plan.key.of(i, 0)), content(plan.key.of(i, 1));
@@ -104,8 +122,26 @@ RandomRequest draw_request(const WorkloadPlan& plan, std::uint64_t i, const Seen
   request.think = Duration(pace.below(2 * static_cast<std::uint64_t>(think.count()) + 1));
   if (pace.below(one_move_in) == 0 && i > 0 && plan.servers.size() > 1)
     request.skipped = 1 + static_cast<std::uint32_t>(pace.below(plan.servers.size() - 1));
-  request.operation = draw_operation(plan, i, seen, content);
+  request.operation = draw_operation(plan, i, seen, now, content);
   return request;
+}
+
+std::uint32_t count_final_reads(const WorkloadPlan& plan, Time last_request) {
+  std::uint64_t keys = plan.final_reads.size();
+  if (plan.workload.active_keys == 0) return static_cast<std::uint32_t>(keys);
+  if (!plan.workload.requests)
+    keys = std::max(keys, first_active_key(plan.workload, last_request) + plan.workload.active_keys);
+  const std::uint64_t clients = plan.self.group->count;
+  return static_cast<std::uint32_t>((keys + clients - 1) / clients);
+}
+
+WireOperation final_read(const WorkloadPlan& plan, std::uint32_t i) {
+  if (plan.workload.active_keys == 0) return plan.final_reads[i];
+  const std::uint64_t key = plan.self.index + std::uint64_t{i} * plan.self.group->count;
+  if (plan.workload.requests) return plan.final_reads[key % plan.final_reads.size()];
+  if (plan.workload.kind != MachineWorkload::Kind::ListAppend)
+    return {plan.final_reads.front().function, name_of_key(key)};
+  return {"txn", {}, fmt::format(R"([["r","{}",null]])", name_of_key(key))};
 }
 
 void remember_value(SeenValues& seen, const WireOperation& operation, const std::string& result) {

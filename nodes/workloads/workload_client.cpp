@@ -194,7 +194,7 @@ class WorkloadStep {
     state_.idle_from = earliest;
     // On a connection that has died unseen, the first dequeue would be unknown, and would excuse a lost element.
     state_.exchange.close(computer_.at(ctx_));
-    state_.final_reads.assign(count_servers(), {static_cast<std::uint32_t>(plan_.final_reads.size())});
+    state_.final_reads.assign(count_servers(), {});
     state_.failures = 0;
     wait(Next::FinalRead, std::max(earliest, time_of_final_reads()));
   }
@@ -230,7 +230,7 @@ class WorkloadStep {
       if (now_ >= run().phases().final_phase) return plan_request(now_);  // after a pause, or in an early finish
       if (is_probe_due())
         return invoke(state_.probes.begin(plan_, computer_.requests_made++, state_.seen), timeout_of_request());
-      RandomRequest request = draw_request(plan_, computer_.requests_made++, state_.seen);
+      RandomRequest request = draw_request(plan_, computer_.requests_made++, state_.seen, now_);
       move_on(request.skipped);
       return invoke(std::move(request.operation), timeout_of_request());
     }
@@ -245,12 +245,13 @@ class WorkloadStep {
 
   /// A server that is silent must leave time for the others.
   void make_final_read() {
-    state_.idle_from.reset();
+    if (std::exchange(state_.idle_from, {}))  // only now is it known which keys the other clients have used
+      state_.final_reads.assign(count_servers(), {count_final_reads(plan_, workloads_ended_at(run()).value_or(now_))});
     while (!state_.final_reads[state_.server].has_next()) move_on(1);
     const Duration share = (plan_.end - now_) / count_unread_servers();
     const Duration timeout = std::min(plan_.workload.timeout, std::max(share, plan_.workload.timeout / 10));
     const FinalReads& reads = state_.final_reads[state_.server];
-    WireOperation read = plan_.final_reads[reads.next()];
+    WireOperation read = final_read(plan_, reads.next());
     if (read.function == "poll") read.value = reads.offset;
     invoke(std::move(read), timeout);
   }

@@ -120,6 +120,7 @@ void copy_amendable(const Scenario& from, Scenario& to) {
     if (!group.workload || !source.workload) continue;
     group.workload->mix = source.workload->mix;
     group.workload->keys = source.workload->keys;
+    group.workload->active_keys = source.workload->active_keys;
     group.workload->think = source.workload->think;
     group.workload->most_requests = source.workload->most_requests;
     group.workload->requests = source.workload->requests;

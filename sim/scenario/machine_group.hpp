@@ -42,6 +42,7 @@ struct MachineWorkload {
   Duration timeout = std::chrono::seconds(1);
   std::optional<std::uint64_t> most_requests{};    ///< of each client, without the final reads
   std::optional<std::vector<Request>> requests{};  ///< in place of random ones
+  std::uint32_t active_keys = 0;                   ///< the width of a window that slides over the keys; 0: no window
   bool operator==(const MachineWorkload&) const = default;
 };
 

@@ -25,6 +25,11 @@ bool needs_adapter(MachineWorkload::Kind kind) {
   return kind == Log || kind == Bank || kind == Lock;
 }
 
+/// A bank's total covers all accounts, and the holder of a retired lock would never release it.
+bool can_retire_keys(MachineWorkload::Kind kind) {
+  return uses_several_keys(kind) && kind != MachineWorkload::Kind::Bank && kind != MachineWorkload::Kind::Lock;
+}
+
 /// The value at the pointer, which begins at `at`, or else the last one on the way to it.
 json_text::Value innermost_value_at(json_text::Value at, std::string_view pointer) {
   for (const std::string& key : json_text::split_pointer(pointer)) {
@@ -72,6 +77,7 @@ ScenarioReader::Members ScenarioReader::keys_of_workload(MachineWorkload& out) {
           {"http", json_text(out.http)},
           {"mix", weights},
           {"keys", whole(out.keys, 1, most_keys_of_workload)},
+          {"active_keys", whole(out.active_keys, 1, most_keys_of_workload)},
           {"think", duration(out.think)},
           {"timeout", positive(out.timeout)},
           {"requests", requests}};
@@ -134,6 +140,10 @@ void ScenarioReader::check_workload(Value v, const MachineGroup& group) {
                       R"(adapter in "command")");
   if (const auto keys = v.find("keys"); keys && !uses_several_keys(workload.kind))
     problem(keys->key(), R"(found "keys", but )" + words_for_workload(workload) + " has one object; remove this key");
+  if (const auto active = v.find("active_keys"); active && !can_retire_keys(workload.kind))
+    problem(active->key(),
+            R"(found "active_keys", but )" + words_for_workload(workload) + " cannot retire keys; remove this key");
+  else if (active && v.find("keys")) problem(active->key(), R"(found "active_keys" beside "keys"; keep one of them)");
   if (!uses_adapter(workload) && !check_templates(*v.find(clients[0]), workload)) return;
   const std::vector<std::string> offered = functions_with_template(workload);
   if (const auto mix = v.find("mix"))

@@ -117,6 +117,7 @@ void put_machine_workload(Object& o, const MachineWorkload& workload) {
       .put("http", workload.http, std::string{}, as_it_is)
       .put("mix", mix.text(), Object().text(), as_it_is)
       .put("keys", uses_several_keys(workload.kind) ? workload.keys : usual.keys, usual.keys, whole<std::uint32_t>)
+      .put("active_keys", workload.active_keys, usual.active_keys, whole<std::uint32_t>)
       .put("think", workload.think, usual.think, duration)
       .put("timeout", workload.timeout, usual.timeout, duration);
   if (workload.requests) o.put("requests", array(*workload.requests, workload_request));

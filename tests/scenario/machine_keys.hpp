@@ -14,7 +14,8 @@ inline constexpr const char* scenario_with_all_keys_of_machines = R"({
              "http": {"read": {"get": "/{key}", "result": ""}, "write": {"put": "/{key}/{value}"}}, "keys": 5,
              "think": "7ms", "timeout": "2s", "requests": 100, "history": {"initial": 0}, "recovers_within": "5s"},
     "own": {"command": "e", "history": {"model": "list-append", "level": "serializable"}},
-    "few": {"count": 2, "workload": "key-value", "to": "db:1", "resp": true, "start": "1s", "requests": [
+    "few": {"count": 2, "workload": "key-value", "to": "db:1", "resp": true, "start": "1s", "active_keys": 2,
+            "requests": [
             {"at": "1s", "client": 1, "f": "put", "key": "k0", "value": "x", "node": "db2"},
             {"at": 0, "f": "get", "key": "k1"}]}},
   "fast_from": "3s",

@@ -62,6 +62,7 @@ TEST_CASE("each key of servers and clients is read into its field") {
                                          .think = 7ms,
                                          .timeout = 2s,
                                          .most_requests = 100});
+  CHECK(s.machines.at(3).workload->active_keys == 2);
   CHECK(s.machines.at(2).history == HistoryRules{.model = "list-append", .level = "serializable"});
   CHECK(s.machines.at(3).workload->requests ==
         std::vector<MachineWorkload::Request>{{Time{1s}, 1, "put", "k0", R"("x")", "db2"}, {{}, 0, "get", "k1"}});
@@ -153,6 +154,9 @@ TEST_CASE("each mistake in a workload or a history has its place and its cause")
       {client(R"("workload": "log", "to": "db:1", "resp": true)"), "needs an adapter"},
       {client_of_redis(R"(, "client": false)"), "always a client"},
       {client_of_redis(R"(, "keys": 2)", "set"), "has one object"},
+      {client_of_redis(R"(, "keys": 2, "active_keys": 2)", "register"), "keep one of them"},
+      {client_of_redis(R"(, "active_keys": 2)", "set"), "cannot retire keys"},
+      {client(R"("workload": "lock", "to": "db:1", "command": "b", "active_keys": 2)"), "cannot retire keys"},
       {client(R"("command": "b", "think": "1ms")"), R"(/c/think: found "think" without "workload")"},
       {client(R"("command": "b", "recovers_within": "1s")"), R"(without "workload" or "history")"},
       {client(R"("command": "b", "history": {"initial": 0})"), R"(needs the key "model")"},
