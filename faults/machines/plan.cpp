@@ -48,6 +48,11 @@ template <class Predicate> const KindOfMoment* any_kind(MachinePlan& plan, Predi
   return plan.one_of(all);
 }
 
+/// Whether events of this kind belong to a boot or a recovery, and not to the steady state.
+bool is_of_recovery(const MachinePlan& plan, const KindOfMoment& kind) {
+  return kind.needs_fault || (!kind.times.empty() && kind.times.back() < plan.ready);
+}
+
 Moment data_sent(MachinePlan& plan, Time at, const Nodes& to) {
   const std::uint64_t nth = plan.half() ? 1 : plan.between(1, 4);
   return {at, FaultTrigger{.event = TriggerEvent::Sends,
@@ -206,11 +211,25 @@ Moment MachinePlan::or_during_stall(Moment moment) {
 
 /// Returns an event of a boot or a recovery, if one is known.
 std::optional<FaultTrigger> MachinePlan::recovery_event() {
-  const KindOfMoment* const kind = any_kind(
-      *this, [&](const KindOfMoment& k) { return k.needs_fault || (!k.times.empty() && k.times.back() < ready); });
+  const KindOfMoment* const kind = any_kind(*this, [&](const KindOfMoment& k) { return is_of_recovery(*this, k); });
   if (!kind) return std::nullopt;
   const std::uint64_t nth = half() ? 1 : between(1, std::clamp<std::uint64_t>(kind->count, 1, 3));
   return FaultTrigger{.event = kind->event, .process = nodes, .nth = nth, .text = kind->text};
+}
+
+/// Returns a step at which one of these servers changes its disk while it recovers, if one is known. Servers commit
+/// most changes of their metadata by a rename, after which the disk must be consistent without the following steps.
+std::optional<FaultTrigger> MachinePlan::recovery_step(const Nodes& recovering) {
+  constexpr Odds prefers_rename{1, 2}, second_time{1, 4};
+  const auto is_step = [&](const KindOfMoment& k) {
+    return is_of_recovery(*this, k) && is_event_of_machine(k.event) && k.event != TriggerEvent::Accepts;
+  };
+  const auto is_rename = [&](const KindOfMoment& k) { return is_step(k) && k.event == TriggerEvent::Renames; };
+  const KindOfMoment* kind = chance(prefers_rename) ? any_kind(*this, is_rename) : nullptr;
+  if (!kind) kind = any_kind(*this, is_step);
+  if (!kind) return std::nullopt;
+  const std::uint64_t nth = kind->count > size() && chance(second_time) ? 2 : 1;
+  return FaultTrigger{.event = kind->event, .process = recovering, .nth = nth, .text = kind->text};
 }
 
 /// Returns an event that the previous fault may cause, such as a step of the recovery.

@@ -48,6 +48,7 @@ class MachinePlan : public Plan {
   Moment usual_event(Time at);
   Moment or_during_stall(Moment);
   std::optional<FaultTrigger> recovery_event();
+  std::optional<FaultTrigger> recovery_step(const Nodes& recovering);
   Moment event_after_fault();
   Duration log_uniform(Duration low, Duration high);
   Duration length_from(Time);
@@ -76,7 +77,10 @@ class MachinePlan : public Plan {
 // The patterns of faults/machines/patterns/. A result of false means that the machines or the model rule it out.
 using MachinePattern = bool (*)(MachinePlan&);
 bool add_boot_fault(MachinePlan&);
+bool add_interrupted_catch_up(MachinePlan&);
+bool add_interrupted_recovery(MachinePlan&);
 bool add_isolated_leader(MachinePlan&);
+bool add_isolated_responder(MachinePlan&);
 bool add_majority_change(MachinePlan&);
 bool add_quick_stops(MachinePlan&);
 bool add_stop_of_all(MachinePlan&);

@@ -121,6 +121,27 @@ TEST_CASE("a branch at a feature equals its parent until then, and mostly hits t
   CHECK(immediate > children / 2);
 }
 
+TEST_CASE("episodes isolate a responding server, and interrupt a recovery or a catch-up at a disk change", "[tree]") {
+  int isolations = 0, recoveries = 0, catch_ups = 0;
+  for (const auto& [_, s] : runs_of_tree(tree_target())) {
+    if (s.faults.empty()) continue;
+    const Fault& first = s.faults.front();
+    const auto* cut = std::get_if<CutFault>(&first.what);
+    if (cut && first.when && first.when->peer == Target{std::vector{client_of_machines}})
+      isolations += cut->to == first.when->process ? 1 : 0;
+    const auto interrupts = [&](const Fault& fault) {
+      return fault.when && fault.when->text == "/snap" && resolved(fault.when->process).size() == 1 &&
+             fault.at == first.at + first.lasts.value();
+    };
+    const auto interruptions = std::ranges::count_if(s.faults, interrupts);
+    recoveries += interruptions == 1 && s.faults.size() == 2 ? 1 : 0;
+    catch_ups += interruptions == 2 && s.faults.size() == 4 ? 1 : 0;
+  }
+  CHECK(isolations > 10);
+  CHECK(recoveries > 10);
+  CHECK(catch_ups > 10);
+}
+
 TEST_CASE("trunks change often if a boot is cheap, and rarely if it is expensive", "[tree]") {
   const auto count_trunks = [](std::uint64_t boot_work) {
     std::set<std::uint64_t> seeds;

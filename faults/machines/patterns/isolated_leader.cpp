@@ -4,12 +4,17 @@
 #include "faults/machines/plan.hpp"
 
 namespace faultline::patterns {
+namespace {
+
+Duration failover_time(MachinePlan& plan) { return with_two_digits(plan.between(plan.longest / 2, plan.longest)); }
+
+}  // namespace
 
 bool add_isolated_leader(MachinePlan& plan) {
   constexpr Odds keeps_serving{3, 4};
   if (plan.size() < 2 || plan.clients.empty()) return false;
   const Time at = plan.any_time();
-  const Duration lasts = with_two_digits(plan.between(plan.longest / 2, plan.longest));
+  const Duration lasts = failover_time(plan);
   const Moment moment = !plan.roles.empty()
                             ? Moment{at, FaultTrigger{.event = TriggerEvent::Sends, .process = plan.any_role()}}
                             : plan.response(at);
@@ -28,6 +33,15 @@ bool add_isolated_leader(MachinePlan& plan) {
   } else {
     return false;
   }
+  return true;
+}
+
+/// The server that clients are using loses its peers, but keeps all clients. It may be a replica that serves reads, or
+/// lead a shard that no role names.
+bool add_isolated_responder(MachinePlan& plan) {
+  if (plan.size() < 2 || plan.activity.answers.empty() || !plan.has_kind(CutFault::about.name)) return false;
+  const Moment moment = plan.response(plan.any_time());
+  plan.add_at(moment, failover_time(plan), CutFault{event_target(EventRole::Process), plan.nodes, true});
   return true;
 }
 
