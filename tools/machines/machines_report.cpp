@@ -196,6 +196,20 @@ void print_ended_servers(const RunResult& result, const Console& console) {
   if (late > 0) print_wrapped(counted(late, "fault") + " began when all servers had ended", Style::Doubt, console);
 }
 
+/// Faults on a role that nobody takes have no effect, so a misspelled log string must be visible.
+void print_roles(const std::vector<MachineSummary>& machines, const Console& console) {
+  std::map<std::string, std::vector<std::string>> holders;
+  for (const MachineSummary& machine : machines)
+    for (const auto& [role, times] : machine.roles) {
+      std::vector<std::string>& names = holders[role];
+      if (!times.empty()) names.push_back(machine.name + " (first at " + rounded(times.front()) + ")");
+    }
+  for (const auto& [role, names] : holders) {
+    const std::string who = names.empty() ? "nobody, because no log line contained its string" : enumerate(names);
+    print_wrapped("role " + printable(role) + ": " + who, names.empty() ? Style::Doubt : Style::Plain, console);
+  }
+}
+
 /// Shows that the marks of the programs arrive, also if none is violated.
 void print_marks_of_machines(const RunResult& result, const Console& console) {
   constexpr std::size_t most = 20;
@@ -249,6 +263,7 @@ void print_machines(const RunResult& result, const Console& console) {
   console.heading("Machines");
   if (!result.machines.empty()) print_table_of_machines(result.machines, console);
   print_resolved_programs(result.facts, console);
+  print_roles(result.machines, console);
   print_ended_servers(result, console);
   if (!absent.empty()) print_wrapped("ENOSYS, as on an older kernel: " + enumerate(absent), Style::Plain, console);
   print_last_lines(result, console);
@@ -337,6 +352,10 @@ void add_machines_json(const RunResult& result, ordered_json& report) {
     ordered_json json{{"name", machine.name},    {"address", machine.address},  {"client", machine.is_client},
                       {"down", machine.is_down}, {"paused", machine.is_paused}, {"commands", ordered_json::array()}};
     for (const CommandSummary& command : machine.commands) json["commands"].push_back(json_of_command(command));
+    for (const auto& [role, times] : machine.roles) {
+      ordered_json& taken = json["roles"][role]["taken_ns"] = ordered_json::array();
+      for (const Time at : times) taken.push_back(at.time_since_epoch().count());
+    }
     report["machines"].push_back(std::move(json));
   }
 }
