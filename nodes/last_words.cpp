@@ -57,7 +57,7 @@ void LastWords::see_outside_panic(std::string_view line) {
   if (!is_indented) is_in_traceback = line.starts_with("Traceback (most recent call last)");
   if (!error.empty()) words = error;
   else words = logged_error.empty() ? line : logged_error;
-  if (line == words) later.clear();
+  if (line == words || later == words) later.clear();
   else if (!is_indented && line != "}" && (has_error_level(line) || !has_error_level(later))) later = line;
 }
 

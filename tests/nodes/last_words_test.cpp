@@ -15,6 +15,15 @@ LastWords after_log(const std::string& log) {
 }
 std::string quote_from(const std::string& log) { return after_log(log).words; }
 
+TEST_CASE("an error that outlives the exception before it is quoted only once", "[last_words]") {
+  std::string log = "java.io.IOException: malformed line\nINFO stopping\nINFO stopping\nERROR all directories failed\n";
+  for (int i = 0; i < 20; ++i) {
+    log += "INFO stopping\n";
+    const LastWords last = after_log(log);
+    CHECK(last.later != last.words);
+  }
+}
+
 TEST_CASE("a crash quotes its cause, and not its stack or its shutdown messages", "[last_words]") {
   struct Log {
     std::string before, cause, after;
