@@ -21,7 +21,7 @@ const std::vector<Target>& targets() {
       trace_target(), recording_target(),   search_target(),       old_search_target(),   sweep_target(),
       wasm_target(),  message_target(),     frames_target(),       model_target(),        patch_target(),
       mark_target(),  machines_target(),    command_target(),      placeholders_target(), templates_target(),
-      resp_target(),  http_target(),        elf_target(),          pickle_target()};
+      resp_target(),  http_target(),        adapter_target(),      elf_target(),          pickle_target()};
   return all;
 }
 

@@ -66,6 +66,7 @@ Target placeholders_target();
 Target templates_target();
 Target resp_target();
 Target http_target();
+Target adapter_target();
 Target elf_target();
 Target pickle_target();
 

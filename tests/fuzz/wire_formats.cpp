@@ -1,7 +1,10 @@
-// The targets for workloads that talk to real servers: their templates, and the answers in RESP and HTTP.
+// The targets for workloads that talk to real servers: their templates, and the responses in RESP, in HTTP and of
+// adapters.
 #include <algorithm>
+#include <stdexcept>
 
 #include "nodes/foreign_json.hpp"
+#include "nodes/workloads/adapter_protocol.hpp"
 #include "nodes/workloads/wire_format.hpp"
 #include "nodes/workloads/wire_values.hpp"
 #include "sim/scenario/request_templates.hpp"
@@ -100,6 +103,35 @@ Sample sample_http_answer(Draws& draws) {
   return {bytes, meaning_of_list(number, text)};
 }
 
+// ---- adapters -----------------------------------------------------------------------------------
+
+/// The first byte chooses the request.
+Meaning read_adapter_line(std::string_view bytes) {
+  using enum MachineWorkload::Kind;
+  static const std::vector<std::pair<MachineWorkload::Kind, WireOperation>> requests{
+      {ListAppend, fuzzed_transaction()}, {Log, {"poll", "k0", "0"}}, {Bank, {"read"}},
+      {Register, {"cas", "k0", "[1,2]"}}, {Log, {"send", "k0", "1"}}, {Set, {"read"}},
+      {Lock, {"acquire", "k0"}},          {Register, {"read", "k0"}}};
+  const auto& [kind, operation] = requests[take_choice(bytes, requests.size())];
+  try {
+    const WireAnswer answer = workloads::read_adapter_response(kind, operation, bytes);
+    expect_sound_answer(answer, true);
+    if (answer.kind != WireAnswer::Kind::Ok) return {};
+    expect(request_text::document_of(answer.result).has_value(), "a result is not JSON");
+    return answer.result;
+  } catch (const std::invalid_argument&) {
+    return {};
+  }
+}
+
+Sample sample_adapter_line(Draws& draws) {
+  const std::string number = "1" + random_digits(draws, 9);
+  const std::vector<std::string> values{R"([["append","a",1],["r","a",[)" + number + "]]]", "[[" + number + ",7]]",
+                                        R"({"k0":)" + number + "}", "true", number};
+  const std::size_t request = draws.below(values.size());
+  return {static_cast<char>(request) + (R"({"type": "ok", "value": )" + values[request] + "}"), values[request]};
+}
+
 // ---- templates ----------------------------------------------------------------------------------
 
 /// The first byte chooses the protocol. Templates without problems must make each request.
@@ -140,6 +172,7 @@ Sample sample_request_templates(Draws& draws) {
 
 Target resp_target() { return {"resp", read_resp_answer, sample_resp_answer}; }
 Target http_target() { return {"http", read_http_answer, sample_http_answer}; }
+Target adapter_target() { return {"adapter", read_adapter_line, sample_adapter_line}; }
 Target templates_target() { return {"templates", read_request_templates, sample_request_templates}; }
 
 }  // namespace faultline::fuzz
