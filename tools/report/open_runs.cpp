@@ -22,7 +22,7 @@ WordsForOpenRuns words_for(OpenResult::Why why) {
     case OpenResult::Why::BrokenAssumption:
       return {"broken-assumption", "a property did not hold after a disk fault", false};
     case OpenResult::Why::CannotStart:
-      return {"cannot-start", "a command could not start", true};
+      return {"cannot-start", "a command could not start, or a client adapter failed", true};
     case OpenResult::Why::NotJudged:
       return {"not-judged", "the run did not finish", true};
     case OpenResult::Why::Undecided:
