@@ -114,8 +114,11 @@ void remove_unused_keys(Scenario& s) {
       request.key = history::name_of_workload_key(
           static_cast<std::uint64_t>(std::distance(used.begin(), used.find(request.key))));
   });
-  for (MachineGroup& group : s.machines)
-    if (group.workload) group.workload->keys = std::max(static_cast<std::uint32_t>(used.size()), std::uint32_t{1});
+  for (MachineGroup& group : s.machines) {
+    if (!group.workload) continue;
+    group.workload->keys = std::max(static_cast<std::uint32_t>(used.size()), std::uint32_t{1});
+    group.workload->active_keys = 0;
+  }
 }
 
 }  // namespace faultline::smaller_machines

@@ -42,6 +42,14 @@ bool follows_write_to_its_server(const HistoryOfRun& all, const history::Model& 
   return false;
 }
 
+/// Whether the end of the run interrupted a series of successful final reads.
+bool ended_during_final_reads(const HistoryOfRun& all, const RunFacts& run) {
+  return !run.early_finish && std::ranges::any_of(all.history.operations, [&](const history::Operation& o) {
+    return o.is_final && o.outcome == history::Outcome::Returned &&
+           run.end - o.returned.at < 2 * (o.returned.at - o.invoked.at);
+  });
+}
+
 }  // namespace
 
 std::string what_history_lacks(const HistoryOfRun& all, const history::Model& model, const DeclaredClients& clients,
@@ -53,6 +61,8 @@ std::string what_history_lacks(const HistoryOfRun& all, const history::Model& mo
       all.history, model, run.last_disturbance, clients.has_workload,
       [&](const history::Operation& o) { return all.is_of_workload(static_cast<std::size_t>(&o - operations.data())); },
       std::bind_front(&HistoryOfRun::usual_error, &all)});
+  if (!why.empty() && clients.has_workload && ended_during_final_reads(all, run))
+    why += R"(; the final reads ran out of time, so raise "until", or with "active_keys" raise "think" or "count")";
   const std::map<ProcessId, std::string>& groups = clients.groups_of_programs;
   std::set<std::string> heard;
   for (const MachineHistory::Place& place : all.of_machines.places)

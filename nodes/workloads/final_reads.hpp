@@ -1,4 +1,4 @@
-// final_reads.hpp: which of WorkloadPlan::final_reads a client still has to make at one server.
+// final_reads.hpp: which of its final reads a client still has to make at one server.
 //
 // A shard rejects the keys of other shards forever, so a rejected read waits until all others have been tried.
 #pragma once

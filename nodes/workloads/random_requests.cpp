@@ -135,9 +135,9 @@ std::uint32_t count_final_reads(const WorkloadPlan& plan, Time last_request) {
   return static_cast<std::uint32_t>((keys + clients - 1) / clients);
 }
 
-WireOperation final_read(const WorkloadPlan& plan, std::uint32_t i) {
+WireOperation final_read(const WorkloadPlan& plan, std::uint32_t i, std::uint32_t count) {
   if (plan.workload.active_keys == 0) return plan.final_reads[i];
-  const std::uint64_t key = plan.self.index + std::uint64_t{i} * plan.self.group->count;
+  const std::uint64_t key = plan.self.index + std::uint64_t{count - 1 - i} * plan.self.group->count;
   if (plan.workload.requests) return plan.final_reads[key % plan.final_reads.size()];
   if (plan.workload.kind != MachineWorkload::Kind::ListAppend)
     return {plan.final_reads.front().function, name_of_key(key)};

@@ -27,8 +27,8 @@ WireOperation operation_on_key(const WorkloadPlan&, std::uint64_t i, const SeenV
 /// The number of final reads that the client sends to each server, if no client makes a request after that time.
 /// Active keys soon become too many for one client, so the clients of a group divide them.
 std::uint32_t count_final_reads(const WorkloadPlan&, Time last_request);
-/// Final read `i` of the client, counted from 0.
-WireOperation final_read(const WorkloadPlan&, std::uint32_t i);
+/// Final read `i` of `count`, counted from 0. The newest active keys come first, because nobody wrote during the boot.
+WireOperation final_read(const WorkloadPlan&, std::uint32_t i, std::uint32_t count);
 
 /// Call this for each operation that has succeeded, with WireAnswer::result.
 void remember_value(SeenValues&, const WireOperation&, const std::string& result);

@@ -251,7 +251,7 @@ class WorkloadStep {
     const Duration share = (plan_.end - now_) / count_unread_servers();
     const Duration timeout = std::min(plan_.workload.timeout, std::max(share, plan_.workload.timeout / 10));
     const FinalReads& reads = state_.final_reads[state_.server];
-    WireOperation read = final_read(plan_, reads.next());
+    WireOperation read = final_read(plan_, reads.next(), reads.count);
     if (read.function == "poll") read.value = reads.offset;
     invoke(std::move(read), timeout);
   }
@@ -262,6 +262,8 @@ class WorkloadStep {
     if (answer.kind == WireAnswer::Kind::Ok) {
       if (read.function == "poll" && answer.result != "[]") reads.offset = state_.seen.at(read.key);
       else if (read.function != "dequeue" || answer.result == "null") reads.complete_next();
+      // If time runs out, some key must remain unread at all servers, or the checker would not notice.
+      if (plan_.workload.active_keys > 0) move_on(1);
     } else if (state_.exchange.is_server_alive || uses_adapter(plan_.workload)) {
       reads.postpone_next();
       if (reads.has_untried()) state_.failures = 0;  // the server may serve the next key at once

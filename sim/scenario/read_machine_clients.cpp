@@ -142,7 +142,7 @@ void ScenarioReader::check_workload(Value v, const MachineGroup& group) {
     problem(keys->key(), R"(found "keys", but )" + words_for_workload(workload) + " has one object; remove this key");
   if (const auto active = v.find("active_keys"); active && !can_retire_keys(workload.kind))
     problem(active->key(),
-            R"(found "active_keys", but )" + words_for_workload(workload) + " cannot retire keys; remove this key");
+            R"(found "active_keys", but )" + words_for_workload(workload) + " needs fixed keys; remove this key");
   else if (active && v.find("keys")) problem(active->key(), R"(found "active_keys" beside "keys"; keep one of them)");
   if (!uses_adapter(workload) && !check_templates(*v.find(clients[0]), workload)) return;
   const std::vector<std::string> offered = functions_with_template(workload);
