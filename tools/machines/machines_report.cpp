@@ -198,14 +198,16 @@ void print_ended_servers(const RunResult& result, const Console& console) {
 
 /// Faults on a role that nobody takes have no effect, so a misspelled log string must be visible.
 void print_roles(const std::vector<MachineSummary>& machines, const Console& console) {
-  std::map<std::string, std::vector<std::string>> holders;
+  std::map<std::string, std::multimap<Time, std::string>> holders;
   for (const MachineSummary& machine : machines)
     for (const auto& [role, times] : machine.roles) {
-      std::vector<std::string>& names = holders[role];
-      if (!times.empty()) names.push_back(machine.name + " (first at " + rounded(times.front()) + ")");
+      auto& first_times = holders[role];
+      if (!times.empty()) first_times.emplace(times.front(), machine.name);
     }
-  for (const auto& [role, names] : holders) {
-    const std::string who = names.empty() ? "nobody, because no log line contained its string" : enumerate(names);
+  for (const auto& [role, first_times] : holders) {
+    std::vector<std::string> names;
+    for (const auto& [at, name] : first_times) names.push_back(name + " (first at " + rounded(at) + ")");
+    const std::string who = names.empty() ? R"(nobody took it; compare its "begins" with the logs)" : enumerate(names);
     print_wrapped("role " + printable(role) + ": " + who, names.empty() ? Style::Doubt : Style::Plain, console);
   }
 }
