@@ -53,6 +53,13 @@ std::string_view steady_part_of(std::string_view text) {
   return longest;
 }
 
+std::string_view steady_part_of_path(std::string_view path) {
+  constexpr std::size_t shortest_name = 4;  // as "/wal"; a shorter part would also match unrelated paths
+  const std::size_t slash = path.rfind('/');
+  const std::string_view name = slash == path.npos ? "" : steady_part_of(path.substr(slash));
+  return name.size() >= shortest_name ? name : steady_part_of(path);
+}
+
 MachineActivityWatch::MachineActivityWatch(const Scenario& scenario, std::uint64_t seed)
     : finale_(finale_of(scenario)),
       types_with_data_(types_named(packet_of_stream)),
@@ -89,7 +96,9 @@ void MachineActivityWatch::observe_file_change(const FileChange& change) {
 }
 
 void MachineActivityWatch::add_event(TriggerEvent event, std::string_view text, Time at, ProcessId process) {
-  std::pair kind{event, std::string(event == TriggerEvent::Accepts ? text : steady_part_of(text))};
+  if (event == TriggerEvent::Logs) text = steady_part_of(text);
+  else if (event != TriggerEvent::Accepts) text = steady_part_of_path(text);
+  std::pair kind{event, std::string(text)};
   if (has_fault_begun_ || has_thread_stalled_)
     see_feature(Aspect::Step, hash_of(kind.second) + static_cast<std::uint64_t>(event), at, process);
   const bool is_limited = event == TriggerEvent::Logs || is_file_change(event);

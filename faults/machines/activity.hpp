@@ -13,6 +13,8 @@ inline constexpr std::string_view packet_of_stream = "IpPacket::Data";
 /// The longest part of a line or a path that has no word with a digit, cut to 60 characters. Texts with the same part
 /// are of one kind.
 std::string_view steady_part_of(std::string_view text);
+/// The same for a path, but of its file name if possible, so that the files of one directory are of different kinds.
+std::string_view steady_part_of_path(std::string_view path);
 
 class MachineActivityWatch final : public Sink, public Observer {
  public:

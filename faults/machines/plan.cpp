@@ -217,15 +217,18 @@ std::optional<FaultTrigger> MachinePlan::recovery_event() {
   return FaultTrigger{.event = kind->event, .process = nodes, .nth = nth, .text = kind->text};
 }
 
-/// Returns a step at which one of these servers changes its disk while it recovers, if one is known. Servers commit
-/// most changes of their metadata by a rename, after which the disk must be consistent without the following steps.
+/// Returns a step at which one of these servers changes its disk while it recovers, if one is known. The riskiest steps
+/// leave a file empty, or commit it by a rename, because the disk must then be consistent without the following steps.
 std::optional<FaultTrigger> MachinePlan::recovery_step(const Nodes& recovering) {
-  constexpr Odds prefers_rename{1, 2}, second_time{1, 4};
+  constexpr Odds prefers_risky{2, 3}, second_time{1, 4};
   const auto is_step = [&](const KindOfMoment& k) {
     return is_of_recovery(*this, k) && is_event_of_machine(k.event) && k.event != TriggerEvent::Accepts;
   };
-  const auto is_rename = [&](const KindOfMoment& k) { return is_step(k) && k.event == TriggerEvent::Renames; };
-  const KindOfMoment* kind = chance(prefers_rename) ? any_kind(*this, is_rename) : nullptr;
+  const auto is_risky = [&](const KindOfMoment& k) {
+    using enum TriggerEvent;
+    return is_step(k) && (k.event == Renames || k.event == Creates || k.event == Truncates);
+  };
+  const KindOfMoment* kind = chance(prefers_risky) ? any_kind(*this, is_risky) : nullptr;
   if (!kind) kind = any_kind(*this, is_step);
   if (!kind) return std::nullopt;
   const std::uint64_t nth = kind->count > size() && chance(second_time) ? 2 : 1;

@@ -170,9 +170,9 @@ class BranchBuilder {
 
 /// These follow the episodes on the trunk. Long runs find what needs many faults, or shows long after a fault.
 constexpr std::array<BranchBuilder::Style, 4> other_styles{{
-    {&BranchBuilder::episode_at_feature, {.origin = RunStyle::Origin::Feature, .share = 10}},
-    {&BranchBuilder::long_run_on_trunk, {.origin = RunStyle::Origin::Trunk, .share = 3, .is_long = true}},
-    {&BranchBuilder::long_run_from_boot, {.origin = RunStyle::Origin::Boot, .share = 10, .is_long = true}},
+    {&BranchBuilder::episode_at_feature, {.origin = RunStyle::Origin::Feature, .share = 13}},
+    {&BranchBuilder::long_run_on_trunk, {.origin = RunStyle::Origin::Trunk, .share = 4, .is_long = true}},
+    {&BranchBuilder::long_run_from_boot, {.origin = RunStyle::Origin::Boot, .share = 13, .is_long = true}},
     {&BranchBuilder::episode_during_boot, {.origin = RunStyle::Origin::Boot, .share = 1}},
 }};
 

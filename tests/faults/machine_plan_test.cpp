@@ -154,6 +154,13 @@ TEST_CASE("lines and paths that differ only in words with digits are of one kind
   CHECK(steady_part_of(std::string(99, 'x')).size() == 60);
 }
 
+TEST_CASE("files of one directory are of different kinds, unless their names are only numbers") {
+  CHECK(steady_part_of_path("/data/version-2/log.100000002") == "/log.");
+  CHECK(steady_part_of_path("/data/version-2/snapshot.0") == "/snapshot.");
+  CHECK(steady_part_of_path("/data/a.tmp to /data/current") == "/current");
+  CHECK(steady_part_of_path("/data/member/wal/0000-00af.wal") == "/data/member/wal/");
+}
+
 TEST_CASE("only a minority of a group gets the faults of disks that it tolerates") {
   Scenario base = three_machines_and_client();
   base.machines[0].tolerated = {"rot"};
