@@ -22,7 +22,7 @@ part hard-bugs 'protocols check faults' 'the planted bugs that need over 1,000 r
 part explore 'protocols check explore' 'model checking of each algorithm and each planted bug'
 part large 'sim/engine protocols/consensus' 'a million processes, and 10,000 runs of each randomized consensus'
 part machines 'nodes faults examples' 'programs in five languages with 20 seeds each, and campaigns on real servers'
-part systems 'nodes faults check/history examples/systems' 'safe and unsafe campaigns on each of examples/systems'
+part systems 'nodes faults check/history examples/systems' 'campaigns on examples/systems, and on their published bugs'
 part portability 'nodes faults examples tests/machines' \
   'the tests of real programs with ten other seeds, and another directory, PATH and user'
 part parsers 'sim check/history nodes explore tools/run tools/load tools/sweep' 'libFuzzer on each parser that we wrote'
