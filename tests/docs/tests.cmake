@@ -3,7 +3,7 @@ if(FAULTLINE_PLANTED)
   area_needs(faultline-planted)
 endif()
 
-# The lock service of docs/tutorial.md.
+# The lock service of docs/guide/own_protocol.md.
 faultline_program(lock ${PROJECT_SOURCE_DIR}/examples/lock/lock.cpp)
 set_target_properties(lock PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 if(TARGET lock-mpi)
@@ -52,12 +52,15 @@ function(page_test name labels)
   set(tutorial_pages ${tutorial_pages} ${page_UNPARSED_ARGUMENTS} PARENT_SCOPE)
 endfunction()
 
+# The transcripts contain the full outputs that a page only summarizes.
+set(transcripts tests/docs/transcripts)
 page_test(readme quick README.md)
 page_test(models "quick;one_build" docs/guide/models.md)
-page_test(verdicts quick docs/reference/verdicts.md docs/reference/checks.md docs/guide/fuzzing.md)
+page_test(verdicts quick docs/reference/verdicts.md ${transcripts}/verdicts.md docs/guide/fuzzing.md)
 page_test(tutorial "quick;one_build" docs/tutorial.md docs/studies/gossip.md docs/guide/histories.md
-  docs/reference/consistency.md docs/reference/history-formats.md docs/guide/byzantine.md)
-page_test(questions "quick;one_build" docs/studies/questions.md docs/studies/consensus.md)
+  docs/reference/consistency.md docs/reference/history-formats.md docs/guide/byzantine.md ${transcripts}/histories.md)
+page_test(own_protocol "quick;one_build" docs/guide/own_protocol.md ${transcripts}/lock.md)
+page_test(questions "quick;one_build" docs/studies/questions.md docs/studies/consensus.md ${transcripts}/studies.md)
 page_test(stores "quick;one_build" docs/studies/availability.md docs/studies/coding.md)
 page_test(clients "quick;one_build" docs/guide/clients.md docs/studies/detectors.md)
 page_test(results "quick;one_build" docs/guide/results.md)
@@ -75,7 +78,7 @@ foreach(program chain reference_examples)
   target_compile_options(${program} PRIVATE ${FAULTLINE_COLD_FLAGS})
   set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 endforeach()
-page_test(authors "quick;one_build" docs/reference/api.md docs/reference/traits.md)
+page_test(authors "quick;one_build" docs/reference/api.md docs/reference/traits.md ${transcripts}/authors.md)
 add_test(NAME docs_entries COMMAND ${CMAKE_CURRENT_LIST_DIR}/entries)
 set_tests_properties(docs_entries PROPERTIES LABELS "quick;one_build")
 
