@@ -183,6 +183,7 @@ void MachineHistoryChecker::see(const Observation& o, Tally&) {
     s.rules = *declared;
     s.events.boot(o.process, declared->machine);
     s.servers.insert(declared->servers.begin(), declared->servers.end());
+    s.declared.servers[o.process] = declared->servers;
     if (declared->is_workload) s.declared.has_workload = true;
     else s.declared.groups_of_programs.emplace(o.process, declared->group);
   }

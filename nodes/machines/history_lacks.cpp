@@ -29,15 +29,17 @@ bool may_have_lost_data(const RunFacts& run) {
          std::ranges::count(run.crashed, true) > 0;
 }
 
+bool is_acknowledged_write(const history::Operation& o, const history::Model& model) {
+  return o.outcome == history::Outcome::Returned && is_write(o, model) && !was_refused(o, model);
+}
+
 /// Had the server of this read acknowledged a write before? Otherwise it may be a replica that is behind.
 bool follows_write_to_its_server(const HistoryOfRun& all, const history::Model& model, std::size_t read) {
   const std::vector<history::Operation>& operations = all.history.operations;
   for (std::size_t i = 0; i < read; ++i) {
     const history::Operation& o = operations[i];
-    const bool is_acknowledged =
-        o.outcome == history::Outcome::Returned && is_write(o, model) && !was_refused(o, model);
     const bool is_same_place = o.key == operations[read].key && all.contacts[i].server == all.contacts[read].server;
-    if (is_acknowledged && is_same_place && o.precedes(operations[read])) return true;
+    if (is_acknowledged_write(o, model) && is_same_place && o.precedes(operations[read])) return true;
   }
   return false;
 }
@@ -48,6 +50,42 @@ bool ended_during_final_reads(const HistoryOfRun& all, const RunFacts& run) {
     return o.is_final && o.outcome == history::Outcome::Returned &&
            run.end - o.returned.at < 2 * (o.returned.at - o.invoked.at);
   });
+}
+
+struct FinalReadsOfServer {
+  std::set<history::Value> keys;  // that were read to their end, or whose read has failed
+  bool is_silent = false;         // at its latest read
+};
+
+std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfRun& all, const history::Model& model) {
+  std::map<std::string, FinalReadsOfServer> servers;
+  for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
+    const history::Operation& o = all.history.operations[i];
+    const OperationContact& contact = all.contacts[i];
+    if (!o.is_final) continue;
+    FinalReadsOfServer& reads = servers.try_emplace(contact.server, FinalReadsOfServer{{}, true}).first->second;
+    if (!all.of_machines.places[i].ended || contact.was_cut) continue;
+    reads.is_silent = !contact.is_server_alive;
+    const bool is_batch = o.function == "poll" || o.function == "dequeue";
+    if (is_batch && !o.result.nil() && o.result != history::Value(history::Value::List{})) continue;
+    for (const history::Value& key : model.touches(o)) reads.keys.insert(key);
+  }
+  return servers;
+}
+
+/// A replica that has lost a write passes unless it is asked for that key. RECOVERS reports the silent servers.
+std::string why_server_is_unread(const HistoryOfRun& all, const history::Model& model, const DeclaredClients& clients) {
+  std::map<std::string, FinalReadsOfServer> reads = final_reads_by_server(all, model);
+  for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
+    const history::Operation& o = all.history.operations[i];
+    if (!is_acknowledged_write(o, model) || all.contacts[i].is_routed) continue;
+    for (const std::string& server : clients.servers.at(all.of_machines.places[i].machine))
+      for (const history::Value& key : model.touches(o))
+        if (!reads[server].is_silent && !reads[server].keys.contains(key))
+          return "no client completed a final read" + (key.nil() ? "" : " of the key " + history::brief_text(key)) +
+                 " at the server " + server;
+  }
+  return "";
 }
 
 }  // namespace
@@ -61,6 +99,7 @@ std::string what_history_lacks(const HistoryOfRun& all, const history::Model& mo
       all.history, model, run.last_disturbance, clients.has_workload,
       [&](const history::Operation& o) { return all.is_of_workload(static_cast<std::size_t>(&o - operations.data())); },
       std::bind_front(&HistoryOfRun::usual_error, &all)});
+  if (why.empty()) why = why_server_is_unread(all, model, clients);
   if (!why.empty() && clients.has_workload && ended_during_final_reads(all, run))
     why += R"(; the final reads ran out of time, so raise "until", or with "active_keys" raise "think" or "count")";
   const std::map<ProcessId, std::string>& groups = clients.groups_of_programs;

@@ -22,6 +22,7 @@ struct OperationContact {
   bool has_missed_server = false;
   std::string answer_without_value{};  ///< as in WireAnswer
   bool was_cut = false;                ///< the client gave up before its "timeout", because the run was near its end
+  bool is_routed = false;              ///< an adapter's library chose the server, so it need not be `server`
 };
 
 /// What a client tells the checker of the history. The algorithm of the client must list all three among its Reports.

@@ -262,7 +262,7 @@ class WorkloadStep {
     if (answer.kind == WireAnswer::Kind::Ok) {
       if (read.function == "poll" && answer.result != "[]") reads.offset = state_.seen.at(read.key);
       else if (read.function != "dequeue" || answer.result == "null") reads.complete_next();
-      // If time runs out, some key must remain unread at all servers, or the checker would not notice.
+      // The newest keys are the likeliest to be lost, so each server is asked for them before time can run out.
       if (plan_.workload.active_keys > 0) move_on(1);
     } else if (state_.exchange.is_server_alive || uses_adapter(plan_.workload)) {
       reads.postpone_next();
@@ -294,7 +294,8 @@ class WorkloadStep {
                                    .is_server_alive = state_.exchange.is_server_alive,
                                    .has_missed_server = plan_.workload.requests && state_.exchange.has_missed_server,
                                    .answer_without_value = answer.answer_without_value,
-                                   .was_cut = was_cut};
+                                   .was_cut = was_cut,
+                                   .is_routed = state_.adapter.routes};
     state_.probes.see(plan_, operation, answer);
     if (answer.kind == WireAnswer::Kind::Ok) {
       remember_value(state_.seen, operation, answer.result);
