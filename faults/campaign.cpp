@@ -221,6 +221,7 @@ class Campaign {
     if (!outcome.failures.empty()) add(outcome, run);
     if (outcome.open) add_open(outcome, run);
     for (const std::string& gap : outcome.gaps) ++report_.gaps[gap];
+    for (const auto& [role, was_taken] : outcome.servers.roles) report_.roles[role] += was_taken ? 1 : 0;
     if (run == 0) first_servers_ = outcome.servers;
     was_server_hit_ = was_server_hit_ || outcome.servers.were_hit;
     report_.repeated_in_full += in_full_.erase(run);

@@ -97,6 +97,7 @@ struct FuzzReport {
   std::uint64_t only_known = 0;                  ///< runs whose failures are all known
   std::uint64_t repeated_in_full = 0;            ///< runs whose early finish was inconclusive
   double first_run_seconds = 0;
+  std::map<std::string, std::uint64_t> roles{};  ///< the number of runs in which a machine took each declared role
 };
 
 struct FuzzOptions {

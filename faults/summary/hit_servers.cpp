@@ -15,8 +15,11 @@ ServersInRun servers_in_run(const JudgedRun& run, const Scenario& scenario, std:
     return span.to && !span.was_stopped && *span.to - span.from < scenario.until.time_since_epoch() / 10;
   };
   const auto random_faults = std::span(run.faults).subspan(std::min(own_faults, run.faults.size()));
-  return {.were_hit = std::ranges::any_of(random_faults, hits_server),
-          .end_at_once = !spans.empty() && std::ranges::all_of(spans, ends_at_once)};
+  ServersInRun servers{.were_hit = std::ranges::any_of(random_faults, hits_server),
+                       .end_at_once = !spans.empty() && std::ranges::all_of(spans, ends_at_once)};
+  for (const auto& [role, machines] : run.facts.roles)
+    servers.roles[role] = std::ranges::any_of(machines, [](const auto& times) { return !times.second.empty(); });
+  return servers;
 }
 
 std::string why_servers_were_missed(const ServersInRun& first, bool was_any_hit) {

@@ -5,8 +5,9 @@
 namespace faultline {
 
 struct ServersInRun {
-  bool were_hit = false;     ///< a random fault began while a server ran
-  bool end_at_once = false;  ///< each server ended by itself within a tenth of "until" after it had started
+  bool were_hit = false;                ///< a random fault began while a server ran
+  bool end_at_once = false;             ///< each server ended by itself within a tenth of "until" after it had started
+  std::map<std::string, bool> roles{};  ///< whether a machine took the role
 };
 
 /// The first `own_faults` lines of the plan are not random. The run needs JudgedRunOptions::plan.

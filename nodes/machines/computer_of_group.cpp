@@ -16,6 +16,8 @@ ComputerOfGroup::ComputerOfGroup(EquipmentOfRun& run, const nodes::MachineSetup&
       process_(process_at_address(setup.address)) {
   is_witness = group_.is_client || must_not_deadlock();
   report_file_changes(process_);
+  if (!group_.leader.empty()) roles_taken_.try_emplace("leader");
+  for (const auto& [role, _] : group_.roles) roles_taken_.try_emplace(role);
 }
 
 ComputerOfGroup* ComputerOfGroup::find(const EquipmentOfRun& all, ProcessId p) {
@@ -45,6 +47,12 @@ void ComputerOfGroup::end_span(bool was_stopped) {
   if (spans_.empty() || spans_.back().to) return;
   spans_.back().to = run().now();
   spans_.back().was_stopped = was_stopped;
+}
+
+void ComputerOfGroup::take_role(const std::string& role) {
+  roles_taken_[role].push_back(run().now());
+  if (role == "leader") leads_since = run().now();
+  else roles_since[role] = run().now();
 }
 
 void ComputerOfGroup::lose_roles() {
@@ -143,6 +151,7 @@ void ComputerOfGroup::add_facts(RunFacts& facts) const {
   facts.last_disturbance = std::max(facts.last_disturbance, last_upgrade_);
   facts.disk_losses.insert(facts.disk_losses.end(), disk_losses_.begin(), disk_losses_.end());
   facts.server_spans.insert(facts.server_spans.end(), spans_.begin(), spans_.end());
+  for (const auto& [role, times] : roles_taken_) facts.roles[role][process_] = times;
   if (!must_not_deadlock()) return;
   for (std::string& activity : machine().activities_of_threads())
     facts.unfinished.push_back({process_, std::move(activity)});

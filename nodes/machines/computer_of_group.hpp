@@ -26,6 +26,8 @@ class ComputerOfGroup final : public Computer {
   void note_idle() { end_span(false); }
   /// An upgrade begins or ends now. That is a disturbance of the run.
   void note_upgrade() { last_upgrade_ = run().now(); }
+  /// Its log has begun a role of its group, or "leader".
+  void take_role(const std::string& role);
   /// Ends its leadership and its other roles, because its programs have ended.
   void lose_roles();
 
@@ -77,6 +79,7 @@ class ComputerOfGroup final : public Computer {
   Time last_upgrade_{};
   std::vector<ServerSpan> spans_;
   std::vector<DiskLoss> disk_losses_;
+  std::map<std::string, std::vector<Time>> roles_taken_;
 };
 
 }  // namespace faultline

@@ -16,10 +16,10 @@ LeaderByLog::LeaderByLog(const EquipmentOfRun& all, ProcessId self) : all_(&all)
 }
 
 void LeaderByLog::see(std::string_view line) const {
-  if (texts_.begins_leadership(line)) ComputerOfGroup::find(*all_, self_)->leads_since = all_->now();
+  if (texts_.begins_leadership(line)) ComputerOfGroup::find(*all_, self_)->take_role("leader");
   else if (texts_.ends_leadership(line)) ComputerOfGroup::find(*all_, self_)->leads_since.reset();
   for (const auto& [role, texts] : other_roles_) {
-    if (texts.begins_leadership(line)) ComputerOfGroup::find(*all_, self_)->roles_since[role] = all_->now();
+    if (texts.begins_leadership(line)) ComputerOfGroup::find(*all_, self_)->take_role(role);
     else if (texts.ends_leadership(line)) ComputerOfGroup::find(*all_, self_)->roles_since.erase(role);
   }
 }

@@ -1,5 +1,6 @@
 // facts.hpp: the results of a run: whether it kept the assumptions of the system model, and how often things happened.
 #pragma once
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -130,6 +131,8 @@ struct RunFacts {
   std::optional<RunPhases> phases{};    ///< only for machines
   std::optional<EarlyFinish> early_finish{};
   std::vector<UnfinishedThread> unfinished{};
+  /// By role, including "leader", and by each machine whose group declares the role: when the machine took it.
+  std::map<std::string, std::map<ProcessId, std::vector<Time>>> roles{};
 };
 
 /// How often things happened.

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cctype>
 
-#include "nodes/machines/cannot_start.hpp"
 #include "nodes/machines/command_numbers.hpp"
 #include "nodes/machines/machine_setup.hpp"
 #include "nodes/machines/ports.hpp"
@@ -36,11 +35,6 @@ MachineSummarizer::MachineSummarizer(const Scenario& scenario) {
       for (std::size_t upgrade = 1; role == CommandRole::Main && upgrade <= group.upgrades.size(); ++upgrade)
         if (number >= numbers_of_version(group, upgrade).begin) machine.commands.back().upgrade = upgrade;
     }
-    auto& texts = role_texts_.emplace_back();
-    for (const auto& role : group.roles) {
-      texts[role.first] = starting_machine([&] { return LeaderTexts(role.second, placed, all); });
-      machine.roles.try_emplace(role.first);
-    }
     machines_.push_back(std::move(machine));
   }
 }
@@ -55,8 +49,6 @@ void MachineSummarizer::add(const Record& r) {
     if (lines.size() > most_lines) lines.pop_front();
     if (!machine.almost_ready && has_text_in_any_case(*line, machine.missing_ready))
       machine.almost_ready = lines.back();
-    for (const auto& [role, texts] : role_texts_[index(r.process)])
-      if (texts.begins_leadership(*line)) machine.roles[role].push_back(r.at);
   }
   if (r.kind == Kind::Pause || r.kind == Kind::Resume) machine.is_paused = r.kind == Kind::Pause;
   if (r.kind == Kind::Restart) machine.is_down = false;

@@ -1,12 +1,10 @@
 // machine_summary.hpp: what became of each machine of a run and of its commands, for the report.
 #pragma once
 #include <deque>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "nodes/machines/leader_texts.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/trace/machine_words.hpp"
@@ -45,7 +43,6 @@ struct MachineSummary {
   std::deque<MachineLogLine> last_lines{};
   std::string missing_ready{};                   ///< the text of "ready", if it has never logged it
   std::optional<MachineLogLine> almost_ready{};  ///< the first line that has this text, if capital letters do not count
-  std::map<std::string, std::vector<Time>> roles{};  ///< each role of its group, and when its log has begun that role
 };
 
 /// Needs the records of the run, and the reports of its machines.
@@ -58,7 +55,6 @@ class MachineSummarizer {
 
  private:
   std::vector<MachineSummary> machines_;
-  std::vector<std::map<std::string, LeaderTexts>> role_texts_;  // by machine
 };
 
 }  // namespace faultline::tools

@@ -197,17 +197,15 @@ void print_ended_servers(const RunResult& result, const Console& console) {
 }
 
 /// Faults on a role that nobody takes have no effect, so a misspelled log string must be visible.
-void print_roles(const std::vector<MachineSummary>& machines, const Console& console) {
-  std::map<std::string, std::multimap<Time, std::string>> holders;
-  for (const MachineSummary& machine : machines)
-    for (const auto& [role, times] : machine.roles) {
-      auto& first_times = holders[role];
-      if (!times.empty()) first_times.emplace(times.front(), machine.name);
-    }
-  for (const auto& [role, first_times] : holders) {
+void print_roles(const RunResult& result, const Console& console) {
+  for (const auto& [role, machines] : result.facts.roles) {
+    std::multimap<Time, std::string> first_times;
+    for (const auto& [machine, times] : machines)
+      if (!times.empty()) first_times.emplace(times.front(), result.machine_names.of(machine));
+    if (role == "leader" && !first_times.empty()) continue;  // leaders have a section of their own
     std::vector<std::string> names;
     for (const auto& [at, name] : first_times) names.push_back(name + " (first at " + rounded(at) + ")");
-    const std::string who = names.empty() ? R"(nobody took it; compare its "begins" with the logs)" : enumerate(names);
+    const std::string who = names.empty() ? "nobody took it; compare its string with the logs" : enumerate(names);
     print_wrapped("role " + printable(role) + ": " + who, names.empty() ? Style::Doubt : Style::Plain, console);
   }
 }
@@ -265,7 +263,7 @@ void print_machines(const RunResult& result, const Console& console) {
   console.heading("Machines");
   if (!result.machines.empty()) print_table_of_machines(result.machines, console);
   print_resolved_programs(result.facts, console);
-  print_roles(result.machines, console);
+  print_roles(result, console);
   print_ended_servers(result, console);
   if (!absent.empty()) print_wrapped("ENOSYS, as on an older kernel: " + enumerate(absent), Style::Plain, console);
   print_last_lines(result, console);
@@ -354,11 +352,13 @@ void add_machines_json(const RunResult& result, ordered_json& report) {
     ordered_json json{{"name", machine.name},    {"address", machine.address},  {"client", machine.is_client},
                       {"down", machine.is_down}, {"paused", machine.is_paused}, {"commands", ordered_json::array()}};
     for (const CommandSummary& command : machine.commands) json["commands"].push_back(json_of_command(command));
-    for (const auto& [role, times] : machine.roles) {
-      ordered_json& taken = json["roles"][role]["taken_ns"] = ordered_json::array();
+    report["machines"].push_back(std::move(json));
+  }
+  for (const auto& [role, machines] : result.facts.roles) {
+    for (const auto& [machine, times] : machines) {
+      ordered_json& taken = report["machines"][index(machine)]["roles"][role]["taken_ns"] = ordered_json::array();
       for (const Time at : times) taken.push_back(at.time_since_epoch().count());
     }
-    report["machines"].push_back(std::move(json));
   }
 }
 

@@ -101,9 +101,10 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   const std::uint64_t without_verdict = report.without_memory + count_runs_without_verdict(report);
   if (without_verdict > 0)
     console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(without_verdict, "run") << '\n';
+  const bool has_vacant_role = std::ranges::any_of(report.roles, [](const auto& runs) { return runs.second == 0; });
   if (!campaign.kept.empty())
     console.out << console.paint(Style::Bad, counted(campaign.kept.size(), "failure")) << '\n';
-  else if (without_verdict == 0 && (!report.open.empty() || !report.gaps.empty()))
+  else if (without_verdict == 0 && (!report.open.empty() || !report.gaps.empty() || has_vacant_role))
     console.out << console.paint(Style::Doubt, no_failure + ", but see the warnings") << '\n';
   else if (without_verdict == 0) console.out << console.paint(Style::Good, no_failure) << '\n';
 }

@@ -92,6 +92,11 @@ void print_open_runs(const FinishedCampaign& campaign, const Console& console) {
     console.out << warning << "this campaign says nothing about faults\n";
     print_below_warning(report.missed_servers, console);
   }
+  for (const auto& [role, runs] : report.roles) {
+    if (runs > 0) continue;
+    console.out << warning << "no machine took the role " << printable(role) << " in any run\n";
+    print_below_warning("faults on that role had no effect; compare its string with the logs of `run --logs`", console);
+  }
   if (!report.gaps.empty())
     console.out << warning << "programs used unsupported features, so they may behave differently on Linux\n";
   std::size_t printed = 0;
@@ -103,6 +108,7 @@ void print_open_runs(const FinishedCampaign& campaign, const Console& console) {
 void add_open_runs(const FinishedCampaign& campaign, nlohmann::ordered_json& all) {
   if (campaign.system().uses_host_processes) all["ok"] = count_ok_runs(campaign.report);
   if (!campaign.report.missed_servers.empty()) all["missed_servers"] = campaign.report.missed_servers;
+  for (const auto& [role, runs] : campaign.report.roles) all["roles"][role]["runs"] = runs;
   for (const auto& [gap, runs] : campaign.report.gaps) all["gaps"].push_back({{"text", gap}, {"runs", runs}});
   for (std::size_t i = 0; i < campaign.report.open.size(); ++i) {
     const OpenRuns& open = campaign.report.open[i];

@@ -16,7 +16,7 @@ std::uint64_t count_runs_without_verdict(const FuzzReport&);
 std::string verdicts_of_runs(const FuzzReport&);
 
 void print_open_runs(const FinishedCampaign&, const Console&);
-/// Adds the key "ok" for real programs, and "missed_servers", "gaps" and "inconclusive" if there are any.
+/// Adds the key "ok" for real programs, and "missed_servers", "roles", "gaps" and "inconclusive" if there are any.
 void add_open_runs(const FinishedCampaign&, nlohmann::ordered_json&);
 
 }  // namespace faultline::tools
