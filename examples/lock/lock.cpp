@@ -1,5 +1,5 @@
 // A lock service: one process at a time has the lock. This file has the port, its checker, two algorithms, a test, and
-// a program with every command of `faultline`. docs/tutorial.md explains it.
+// a program with every command of `faultline`. docs/guide/own_protocol.md explains it.
 #include <faultline/checker.hpp>
 #include <faultline/main.hpp>
 #include <faultline/protocol.hpp>

@@ -1,5 +1,5 @@
 # Installs the build into a folder of its own and builds examples/lock against it, as a user would who has nothing else
-# of Faultline. Then does what docs/tutorial.md and docs/guide/ci.md do with it. `ranks` goes on from there.
+# of Faultline. Then follows docs/guide/own_protocol.md and docs/guide/ci.md. `ranks` goes on from there.
 # Call: cmake -D build= -D compiler= -D version= -P.
 set(work ${build}/package)
 file(REMOVE_RECURSE ${work})
