@@ -106,7 +106,7 @@ class FuzzRun {
     options.stop = &Interrupt::asked();
     options.progress = [this](const FuzzReport& all) {
       write_down_new(all);
-      say_how_long(all);
+      if (all.runs > 0 && !std::exchange(has_described_first_run_, true)) describe_first_run(all);
       if (console_.progress) draw(all);
     };
     return options_for_target(options, target_);
@@ -136,14 +136,16 @@ class FuzzRun {
   void draw(const FuzzReport& all) {
     std::string line = grouped(all.runs) + " runs, " + rate_text(campaign_, all, "");
     if (all.features) line += ", " + grouped(all.features) + " features seen";
+    if (const auto open = count_runs_without_verdict(all); open > 0) line += ", " + grouped(open) + " inconclusive";
     console_.show_progress(line + ", " + counted(all.bugs.size(), "failure") + budget_.time_left(all));
   }
-  void say_how_long(const FuzzReport& all) {
-    if (all.runs == 0 || std::exchange(has_estimated_, true) || arguments_.json) return;
-    const std::string estimate = budget_.estimate(all);
-    if (estimate.empty()) return;
+  /// The first run shows whether a long campaign is worth waiting for.
+  void describe_first_run(const FuzzReport& all) const {
+    if (arguments_.json || !description_.cost.takes_seconds) return;
     console_.show_progress("");
-    console_.out << estimate << std::endl;
+    if (const std::string estimate = budget_.estimate(all); !estimate.empty()) console_.out << estimate << '\n';
+    warn_of_open_first_run(all, console_);
+    console_.out << std::flush;
   }
 
   SavedScenario save(const Bug& bug, const Scenario& scenario, const std::string& draft) const {
@@ -241,7 +243,7 @@ class FuzzRun {
   Console& console_;
   const std::string title_;
   const FuzzBudget budget_{arguments_.runs, arguments_.time, description_.cost};
-  bool has_estimated_ = false;
+  bool has_described_first_run_ = false;
   std::vector<KnownFailure> known_;
   FinishedCampaign campaign_;
   std::vector<SavedScenario> drafts_;  // by index of FuzzReport::bugs

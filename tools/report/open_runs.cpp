@@ -76,6 +76,15 @@ std::string verdicts_of_runs(const FuzzReport& report) {
          (rest > 0 ? ", " + grouped(rest) + " excused or idle" : "");
 }
 
+void warn_of_open_first_run(const FuzzReport& report, const Console& console) {
+  for (const OpenRuns& open : report.open) {
+    if (open.first != 1 || !words_for(open.result.why).may_hide_failure) continue;
+    console.out << console.paint(Style::Doubt, "warning: ")
+                << "even the first run, without random faults, is inconclusive; Ctrl-C ends the campaign\n";
+    print_below_warning(open.result.text, console);
+  }
+}
+
 void print_open_runs(const FinishedCampaign& campaign, const Console& console) {
   constexpr std::size_t most_gaps = 8;
   const FuzzReport& report = campaign.report;

@@ -15,6 +15,9 @@ std::uint64_t count_runs_without_verdict(const FuzzReport&);
 /// Such as "140 runs ok, 2 failed, 8 without a verdict". Each run counts once.
 std::string verdicts_of_runs(const FuzzReport&);
 
+/// Prints why the first run, which has no random faults, has no verdict. Prints nothing if it has one.
+void warn_of_open_first_run(const FuzzReport&, const Console&);
+
 void print_open_runs(const FinishedCampaign&, const Console&);
 /// Adds the key "ok" for real programs, and "missed_servers", "roles", "gaps" and "inconclusive" if there are any.
 void add_open_runs(const FinishedCampaign&, nlohmann::ordered_json&);
