@@ -54,7 +54,7 @@ bool ended_during_final_reads(const HistoryOfRun& all, const RunFacts& run) {
 
 struct FinalReadsOfServer {
   std::set<history::Value> keys;  // that were read to their end, or whose read has failed
-  bool is_silent = false;         // at its latest read
+  bool is_silent = false;         // it has ignored its latest read, or has not completed its first one
 };
 
 std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfRun& all, const history::Model& model) {
@@ -78,8 +78,9 @@ std::string why_server_is_unread(const HistoryOfRun& all, const history::Model& 
   std::map<std::string, FinalReadsOfServer> reads = final_reads_by_server(all, model);
   for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
     const history::Operation& o = all.history.operations[i];
-    if (!is_acknowledged_write(o, model) || all.contacts[i].is_routed) continue;
-    for (const std::string& server : clients.servers.at(all.of_machines.places[i].machine))
+    const auto servers = clients.servers.find(all.of_machines.places[i].machine);
+    if (servers == clients.servers.end() || all.contacts[i].is_routed || !is_acknowledged_write(o, model)) continue;
+    for (const std::string& server : servers->second)
       for (const history::Value& key : model.touches(o))
         if (!reads[server].is_silent && !reads[server].keys.contains(key))
           return "no client completed a final read" + (key.nil() ? "" : " of the key " + history::brief_text(key)) +
