@@ -93,13 +93,16 @@ std::string why_vacuous(const RequestCounts& counts) {
 std::string why_vacuous(const ObservedHistory& h) {
   AcknowledgedWrites writes;
   for (const history::Operation& o : h.history.operations)
-    if (o.outcome == history::Outcome::Returned && is_write(o, h.model) && !was_refused(o, h.model))
-      writes.push_back(&o);
+    if (is_acknowledged_write(o, h.model)) writes.push_back(&o);
   if (writes.empty()) return "no write succeeded" + h.usual_error([&](const auto& o) { return is_write(o, h.model); });
   std::ranges::sort(writes, {}, [](const history::Operation* o) { return o->returned.order; });
   for (const std::string& why : {why_final_reads_miss(h, writes), why_dequeues_miss(h), why_reads_miss(h, writes)})
     if (!why.empty()) return why;
   return "";
+}
+
+bool is_acknowledged_write(const history::Operation& o, const history::Model& model) {
+  return o.outcome == history::Outcome::Returned && is_write(o, model) && !was_refused(o, model);
 }
 
 bool has_ceased(std::vector<Time> events, Time end) {

@@ -27,6 +27,8 @@ struct ObservedHistory {
 };
 std::string why_vacuous(const ObservedHistory&);
 
+bool is_acknowledged_write(const history::Operation&, const history::Model&);
+
 /// Have events at these times ceased by `end`? The silence must exceed each earlier pause by the default bound.
 bool has_ceased(std::vector<Time> events, Time end);
 

@@ -29,10 +29,6 @@ bool may_have_lost_data(const RunFacts& run) {
          std::ranges::count(run.crashed, true) > 0;
 }
 
-bool is_acknowledged_write(const history::Operation& o, const history::Model& model) {
-  return o.outcome == history::Outcome::Returned && is_write(o, model) && !was_refused(o, model);
-}
-
 /// Had the server of this read acknowledged a write before? Otherwise it may be a replica that is behind.
 bool follows_write_to_its_server(const HistoryOfRun& all, const history::Model& model, std::size_t read) {
   const std::vector<history::Operation>& operations = all.history.operations;
@@ -44,26 +40,40 @@ bool follows_write_to_its_server(const HistoryOfRun& all, const history::Model& 
   return false;
 }
 
+/// A healthy server may need this many times as long for a read as another read took.
+constexpr int latency_margin = 2;
+
 /// Whether the end of the run interrupted a series of successful final reads.
 bool ended_during_final_reads(const HistoryOfRun& all, const RunFacts& run) {
   return !run.early_finish && std::ranges::any_of(all.history.operations, [&](const history::Operation& o) {
     return o.is_final && o.outcome == history::Outcome::Returned &&
-           run.end - o.returned.at < 2 * (o.returned.at - o.invoked.at);
+           run.end - o.returned.at < latency_margin * (o.returned.at - o.invoked.at);
   });
 }
 
 struct FinalReadsOfServer {
   std::set<history::Value> keys;  // that were read to their end, or whose read has failed
-  bool is_silent = false;         // it has ignored its latest read, or has not completed its first one
+  bool is_silent = false;         // it has ignored its latest read
 };
 
-std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfRun& all, const history::Model& model) {
+Duration slowest_final_read(const HistoryOfRun& all) {
+  Duration slowest{};
+  for (const history::Operation& o : all.history.operations)
+    if (o.is_final && o.outcome == history::Outcome::Returned)
+      slowest = std::max(slowest, o.returned.at - o.invoked.at);
+  return slowest;
+}
+
+std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfRun& all, const history::Model& model,
+                                                                Time end) {
+  const Duration time_to_respond = latency_margin * slowest_final_read(all);
   std::map<std::string, FinalReadsOfServer> servers;
   for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
     const history::Operation& o = all.history.operations[i];
     const OperationContact& contact = all.contacts[i];
     if (!o.is_final) continue;
-    FinalReadsOfServer& reads = servers.try_emplace(contact.server, FinalReadsOfServer{{}, true}).first->second;
+    const FinalReadsOfServer without_response{{}, end - o.invoked.at > time_to_respond};
+    FinalReadsOfServer& reads = servers.try_emplace(contact.server, without_response).first->second;
     if (!all.of_machines.places[i].ended || contact.was_cut) continue;
     reads.is_silent = !contact.is_server_alive;
     const bool is_batch = o.function == "poll" || o.function == "dequeue";
@@ -74,8 +84,9 @@ std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfR
 }
 
 /// A replica that has lost a write passes unless it is asked for that key. RECOVERS reports the silent servers.
-std::string why_server_is_unread(const HistoryOfRun& all, const history::Model& model, const DeclaredClients& clients) {
-  std::map<std::string, FinalReadsOfServer> reads = final_reads_by_server(all, model);
+std::string why_server_is_unread(const HistoryOfRun& all, const history::Model& model, const DeclaredClients& clients,
+                                 Time end) {
+  std::map<std::string, FinalReadsOfServer> reads = final_reads_by_server(all, model, end);
   for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
     const history::Operation& o = all.history.operations[i];
     const auto servers = clients.servers.find(all.of_machines.places[i].machine);
@@ -100,7 +111,7 @@ std::string what_history_lacks(const HistoryOfRun& all, const history::Model& mo
       all.history, model, run.last_disturbance, clients.has_workload,
       [&](const history::Operation& o) { return all.is_of_workload(static_cast<std::size_t>(&o - operations.data())); },
       std::bind_front(&HistoryOfRun::usual_error, &all)});
-  if (why.empty()) why = why_server_is_unread(all, model, clients);
+  if (why.empty()) why = why_server_is_unread(all, model, clients, run.end);
   if (!why.empty() && clients.has_workload && ended_during_final_reads(all, run))
     why += R"(; the final reads ran out of time, so raise "until", or with "active_keys" raise "think" or "count")";
   const std::map<ProcessId, std::string>& groups = clients.groups_of_programs;
