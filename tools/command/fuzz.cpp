@@ -107,7 +107,7 @@ class FuzzRun {
     options.progress = [this](const FuzzReport& all) {
       write_down_new(all);
       if (all.runs > 0 && !std::exchange(has_described_first_run_, true)) describe_first_run(all);
-      if (console_.progress) draw(all);
+      show_progress(all);
     };
     return options_for_target(options, target_);
   }
@@ -133,11 +133,18 @@ class FuzzRun {
     }
     console_.out << "shrinking a failure takes up to " << FuzzBudget::shrinking_time(campaign_.report) << std::endl;
   }
-  void draw(const FuzzReport& all) {
+  void show_progress(const FuzzReport& all) {
+    constexpr double seconds_between_lines = 300;  // some CI services cancel a job after ten silent minutes
+    if (console_.progress) return console_.show_progress(progress_line(all));
+    if (all.seconds < logged_at_ + seconds_between_lines) return;
+    logged_at_ = all.seconds;
+    console_.err << progress_line(all) << std::endl;
+  }
+  std::string progress_line(const FuzzReport& all) const {
     std::string line = grouped(all.runs) + " runs, " + rate_text(campaign_, all, "");
     if (all.features) line += ", " + grouped(all.features) + " features seen";
     if (const auto open = count_runs_without_verdict(all); open > 0) line += ", " + grouped(open) + " inconclusive";
-    console_.show_progress(line + ", " + counted(all.bugs.size(), "failure") + budget_.time_left(all));
+    return line + ", " + counted(all.bugs.size(), "failure") + budget_.time_left(all);
   }
   /// The first run shows whether a long campaign is worth waiting for.
   void describe_first_run(const FuzzReport& all) const {
@@ -244,6 +251,7 @@ class FuzzRun {
   const std::string title_;
   const FuzzBudget budget_{arguments_.runs, arguments_.time, description_.cost};
   bool has_described_first_run_ = false;
+  double logged_at_ = 0;  // seconds into the campaign
   std::vector<KnownFailure> known_;
   FinishedCampaign campaign_;
   std::vector<SavedScenario> drafts_;  // by index of FuzzReport::bugs
@@ -267,7 +275,8 @@ class Fuzz final : public Command {
                 "  0  no failure\n"
                 "  1  failures were found and saved in --out\n"
                 "  2  usage error or invalid file\n"
-                "  3  interrupted, a run has no verdict, or no run made progress and could have violated a property\n"};
+                "  3  interrupted, a run has no verdict, or no run made progress and could have violated a property\n"
+                "  4  a checker crashed or threw, or a bug in Faultline\n"};
   }
 
   void declare(Options& options) override { declare_fuzz(options, arguments_, "one per core"); }
