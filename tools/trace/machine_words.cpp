@@ -37,7 +37,7 @@ constexpr std::string_view before_losses = "the disk lost ";
 /// is lost if it begins with a name.
 std::string losses_by_weight(const std::string& list) {
   for (const std::string_view name : {"the new name ", "the removal of ", "the rename to "})
-    if (list.starts_with(name)) return "no bytes of the files that remain, but " + list;
+    if (list.starts_with(name)) return "only directory changes: " + list;
   static const std::regex comma(
       R"(, (?=\d+ (of \d+ )?changes? of |the (new name|removal of|rename to) |and \d+ more$))");
   static const std::regex size(R"(\((\d{1,18}) bytes? from offset )");
