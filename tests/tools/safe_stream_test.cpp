@@ -8,6 +8,16 @@
 
 namespace faultline::tools {
 
+TEST_CASE("without a terminal, progress is logged once per interval") {
+  std::ostringstream log;
+  const Console console{.out = log, .err = log};
+  console.show_progress("too early");
+  console.next_log = Console::Clock::now();
+  CHECK(console.wants_progress());
+  for (const char* text : {"", "3 runs", "4 runs"}) console.show_progress(text);
+  CHECK(log.str() == "3 runs\n");
+}
+
 TEST_CASE("a safe stream judges a character that comes byte by byte") {
   std::ostringstream target;
   SafeStream stream(target);

@@ -240,7 +240,7 @@ int Explore::search(const Loaded& scenario, Console& console) {
     options = search_options(scenario.scenario, faults_to_try(scenario.scenario));
   Interrupt interrupt;
   options.go_on = [&](const SearchResult& so_far) {
-    if (console.progress)
+    if (console.wants_progress())
       console.show_progress(grouped(so_far.states) + " states, depth " + std::to_string(so_far.depth));
     if (!options.file.empty()) check_programs(scenario.scenario, options.programs);
     return !Interrupt::asked();
@@ -262,8 +262,7 @@ int Explore::search(const Loaded& scenario, Console& console) {
 int Explore::search_near(const Loaded& scenario, Console& console) {
   Interrupt interrupt;
   const auto go_on = [&](std::uint64_t runs, std::uint32_t changes) {
-    if (console.progress && runs % 64 == 0)
-      console.show_progress(grouped(runs) + " runs, now with " + counted(changes, "change"));
+    if (runs % 64 == 0) console.show_progress(grouped(runs) + " runs, now with " + counted(changes, "change"));
     return !Interrupt::asked();
   };
   const auto number = [](std::optional<std::uint64_t> n) { return static_cast<std::uint32_t>(n.value_or(0)); };

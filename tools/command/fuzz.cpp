@@ -107,7 +107,7 @@ class FuzzRun {
     options.progress = [this](const FuzzReport& all) {
       write_down_new(all);
       if (all.runs > 0 && !std::exchange(has_described_first_run_, true)) describe_first_run(all);
-      show_progress(all);
+      if (console_.wants_progress()) console_.show_progress(progress_line(all));
     };
     return options_for_target(options, target_);
   }
@@ -132,13 +132,6 @@ class FuzzRun {
       if (!drafts_[i].file.empty()) console_.out << "  saved as " << printable(drafts_[i].file) << '\n';
     }
     console_.out << "shrinking a failure takes up to " << FuzzBudget::shrinking_time(campaign_.report) << std::endl;
-  }
-  void show_progress(const FuzzReport& all) {
-    constexpr double seconds_between_lines = 300;  // some CI services cancel a job after ten silent minutes
-    if (console_.progress) return console_.show_progress(progress_line(all));
-    if (all.seconds < logged_at_ + seconds_between_lines) return;
-    logged_at_ = all.seconds;
-    console_.err << progress_line(all) << std::endl;
   }
   std::string progress_line(const FuzzReport& all) const {
     std::string line = grouped(all.runs) + " runs, " + rate_text(campaign_, all, "");
@@ -251,7 +244,6 @@ class FuzzRun {
   const std::string title_;
   const FuzzBudget budget_{arguments_.runs, arguments_.time, description_.cost};
   bool has_described_first_run_ = false;
-  double logged_at_ = 0;  // seconds into the campaign
   std::vector<KnownFailure> known_;
   FinishedCampaign campaign_;
   std::vector<SavedScenario> drafts_;  // by index of FuzzReport::bugs

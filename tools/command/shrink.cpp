@@ -144,11 +144,10 @@ ShrinkOptions Shrink::limits(Console& console) const {
   how.stop = &Interrupt::asked();
   if (time_) how.time = std::chrono::duration_cast<std::chrono::milliseconds>(*time_);
   else how.least_trials = default_least_trials;
-  if (console.progress)
-    how.progress = [&](const Scenario& s, std::uint64_t trials) {
-      console.show_progress(grouped(trials) + " tries: " + count_of_processes_text(s) + ", " +
-                            counted(s.faults.size(), "fault") + ", " + counted(s.workload.size(), "request"));
-    };
+  how.progress = [&](const Scenario& s, std::uint64_t trials) {
+    console.show_progress(grouped(trials) + " tries: " + count_of_processes_text(s) + ", " +
+                          counted(s.faults.size(), "fault") + ", " + counted(s.workload.size(), "request"));
+  };
   return how;
 }
 

@@ -176,11 +176,10 @@ void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Co
   };
   const auto began = std::chrono::steady_clock::now();
   const RunSet done = results.runs();
-  if (console.progress)
-    options.progress = [&](std::uint64_t made) {
-      const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
-      console.show_progress(progress_text(made, sweep.runs() - done.size(), took.count()));
-    };
+  options.progress = [&](std::uint64_t made) {
+    const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
+    console.show_progress(progress_text(made, sweep.runs() - done.size(), took.count()));
+  };
   std::optional<LeftoversOfMachines> leftovers;
   if (view_of(sweep.combinations.front().loaded.scenario).depends_on_host) leftovers.emplace();
   try {

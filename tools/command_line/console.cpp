@@ -41,7 +41,12 @@ std::string Console::paint(Style style, std::string_view text) const {
 void Console::heading(std::string_view text) const { out << '\n' << paint(Style::Bold, text) << '\n'; }
 
 void Console::show_progress(std::string_view text) const {
-  if (progress) err << pass + "\r" << text << pass + "\033[K" << std::flush;
+  if (progress) {
+    err << pass + "\r" << text << pass + "\033[K" << std::flush;
+  } else if (!text.empty() && wants_progress()) {
+    err << text << std::endl;
+    next_log = Clock::now() + log_interval;
+  }
 }
 
 Console standard_console() {

@@ -1,5 +1,6 @@
 // console.hpp: the output and error streams of a command, with colours, numbers and tables for people.
 #pragma once
+#include <chrono>
 #include <cstdint>
 #include <iosfwd>
 #include <string>
@@ -11,6 +12,10 @@ namespace faultline::tools {
 enum class Style : std::uint8_t { Plain, Bold, Dim, Good, Bad, Doubt };
 
 struct Console {
+  using Clock = std::chrono::steady_clock;
+  /// Between progress lines without a terminal. Some CI services cancel a job after ten silent minutes.
+  static constexpr std::chrono::minutes log_interval{5};
+
   std::ostream& out;
   std::ostream& err;
   bool colours = false;               ///< a terminal reads `out`, and NO_COLOR is not set
@@ -18,6 +23,7 @@ struct Console {
   std::size_t width = 100;            ///< columns to write in
   std::string program = "faultline";  ///< how the user started the program
   std::string pass = {};              ///< the streams let a control character through if it follows this text
+  mutable Clock::time_point next_log = Clock::now() + log_interval;
 
   /// The command line that runs the scenario `file`.
   std::string command_for(const std::string& file) const;
@@ -25,7 +31,10 @@ struct Console {
   std::string paint(Style, std::string_view text) const;
   /// Prints an empty line and `text` in bold.
   void heading(std::string_view text) const;
-  /// Shows a line on `err` in the place of the previous one, if `progress` is true. An empty text removes the line.
+  /// Whether show_progress() would print a line now.
+  bool wants_progress() const { return progress || Clock::now() >= next_log; }
+  /// On a terminal, shows a line on `err` in the place of the previous one, and an empty text removes the line.
+  /// Otherwise it logs at most one line per `log_interval`.
   void show_progress(std::string_view text) const;
 };
 

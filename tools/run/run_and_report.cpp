@@ -182,7 +182,7 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again,
                 << ", seeds " << first << " to " << last << '\n'
                 << std::flush;
   std::function<void(const SeedRuns&)> progress;
-  if (console.progress && !arguments.quiet) progress = [&](const SeedRuns& all) { draw_progress(all, console); };
+  if (!arguments.quiet) progress = [&](const SeedRuns& all) { draw_progress(all, console); };
   const bool measure = arguments.json || !arguments.quiet;
   const auto all = arguments.ranks
                        ? run_seeds_on_ranks(*arguments.ranks, loaded, first, last, progress, measure)
