@@ -184,6 +184,8 @@ void MachineHistoryChecker::see(const Observation& o, Tally&) {
     s.events.boot(o.process, declared->machine);
     s.servers.insert(declared->servers.begin(), declared->servers.end());
     s.declared.servers[o.process] = declared->servers;
+    for (std::size_t i = 0; i < declared->server_machines.size(); ++i)
+      s.declared.server_machines[declared->servers.at(i)] = declared->server_machines[i];
     if (declared->is_workload) s.declared.has_workload = true;
     else s.declared.groups_of_programs.emplace(o.process, declared->group);
   }

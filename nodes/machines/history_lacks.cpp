@@ -53,28 +53,16 @@ bool ended_during_final_reads(const HistoryOfRun& all, const RunFacts& run) {
 
 struct FinalReadsOfServer {
   std::set<history::Value> keys;  // that were read to their end, or whose read has failed
-  bool is_silent = false;         // it has ignored its latest read
+  bool is_silent = false;         // its latest read found no listener, or waited for the full timeout
 };
 
-Duration slowest_final_read(const HistoryOfRun& all) {
-  Duration slowest{};
-  for (const history::Operation& o : all.history.operations)
-    if (o.is_final && o.outcome == history::Outcome::Returned)
-      slowest = std::max(slowest, o.returned.at - o.invoked.at);
-  return slowest;
-}
-
-std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfRun& all, const history::Model& model,
-                                                                Time end) {
-  const Duration time_to_respond = latency_margin * slowest_final_read(all);
+std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfRun& all, const history::Model& model) {
   std::map<std::string, FinalReadsOfServer> servers;
   for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
     const history::Operation& o = all.history.operations[i];
     const OperationContact& contact = all.contacts[i];
-    if (!o.is_final) continue;
-    const FinalReadsOfServer without_response{{}, end - o.invoked.at > time_to_respond};
-    FinalReadsOfServer& reads = servers.try_emplace(contact.server, without_response).first->second;
-    if (!all.of_machines.places[i].ended || contact.was_cut) continue;
+    if (!o.is_final || !all.of_machines.places[i].ended || contact.was_cut) continue;
+    FinalReadsOfServer& reads = servers[contact.server];
     reads.is_silent = !contact.is_server_alive;
     const bool is_batch = o.function == "poll" || o.function == "dequeue";
     if (is_batch && !o.result.nil() && o.result != history::Value(history::Value::List{})) continue;
@@ -83,17 +71,26 @@ std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfR
   return servers;
 }
 
-/// A replica that has lost a write passes unless it is asked for that key. RECOVERS reports the silent servers.
+/// Whether the server is down at the end, or disconnected from all of its clients.
+bool is_unreachable(const std::string& server, const DeclaredClients& clients, const RunFacts& run) {
+  const ProcessId machine = clients.server_machines.at(server);
+  return std::ranges::all_of(clients.servers, [&](const auto& client) {
+    return std::ranges::count(client.second, server) == 0 || run.disconnected.contains({client.first, machine});
+  });
+}
+
+/// A replica that has lost a write passes unless it is asked for that key. Only a server that is silent or unreachable
+/// is excused, and RECOVERS reports those. A slow server is not excused, because its response could have been wrong.
 std::string why_server_is_unread(const HistoryOfRun& all, const history::Model& model, const DeclaredClients& clients,
-                                 Time end) {
-  std::map<std::string, FinalReadsOfServer> reads = final_reads_by_server(all, model, end);
+                                 const RunFacts& run) {
+  std::map<std::string, FinalReadsOfServer> reads = final_reads_by_server(all, model);
   for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
     const history::Operation& o = all.history.operations[i];
     const auto servers = clients.servers.find(all.of_machines.places[i].machine);
     if (servers == clients.servers.end() || all.contacts[i].is_routed || !is_acknowledged_write(o, model)) continue;
     for (const std::string& server : servers->second)
       for (const history::Value& key : model.touches(o))
-        if (!reads[server].is_silent && !reads[server].keys.contains(key))
+        if (!reads[server].is_silent && !reads[server].keys.contains(key) && !is_unreachable(server, clients, run))
           return "no client completed a final read" + (key.nil() ? "" : " of the key " + history::brief_text(key)) +
                  " at the server " + server;
   }
@@ -111,7 +108,7 @@ std::string what_history_lacks(const HistoryOfRun& all, const history::Model& mo
       all.history, model, run.last_disturbance, clients.has_workload,
       [&](const history::Operation& o) { return all.is_of_workload(static_cast<std::size_t>(&o - operations.data())); },
       std::bind_front(&HistoryOfRun::usual_error, &all)});
-  if (why.empty()) why = why_server_is_unread(all, model, clients, run.end);
+  if (why.empty()) why = why_server_is_unread(all, model, clients, run);
   if (!why.empty() && clients.has_workload && ended_during_final_reads(all, run))
     why += R"(; the final reads ran out of time, so raise "until", or with "active_keys" raise "think" or "count")";
   const std::map<ProcessId, std::string>& groups = clients.groups_of_programs;

@@ -11,6 +11,7 @@ struct DeclaredClients {
   std::map<ProcessId, std::string> groups_of_programs{};  ///< of the machines that print their histories
   Duration time_to_catch_up{};  ///< the least that workloads mean to leave between a write and a final read
   std::map<ProcessId, std::vector<std::string>> servers{};  ///< of each client, as in OperationContact
+  std::map<std::string, ProcessId> server_machines{};
 };
 
 /// Why a history without a violation says too little. Empty if it does not.

@@ -34,7 +34,7 @@ bool has_member_in_any_syntax(const std::string& line, const std::string& name) 
 
 }  // namespace
 
-void declare_history(Context& ctx, std::vector<std::string> servers) {
+void declare_history(Context& ctx, std::vector<std::string> servers, std::vector<ProcessId> server_machines) {
   const Scenario& scenario = ctx.step().equipment->scenario();
   const MachineGroup& own = group_of_process(scenario, ctx.self());
   if (history::model_of_group(own).empty()) return;
@@ -43,7 +43,7 @@ void declare_history(Context& ctx, std::vector<std::string> servers) {
   ctx.report(HistoryReport::Declared{placed_machines(scenario).at(index(ctx.self())).name, rules.model, rules.level,
                                      rules.initial, rules.recovers_within.value_or(Duration{}),
                                      own.workload.has_value(), phases.stalls_end, phases.until, own.name,
-                                     phases.final_phase, std::move(servers)});
+                                     phases.final_phase, std::move(servers), std::move(server_machines)});
 }
 
 /// It does not parse the line, so that an event with a wrong syntax, or behind the prefix of a logger, is an error. A

@@ -37,7 +37,8 @@ struct HistoryReport {
     Time until;
     std::string group{};
     Time finale{};
-    std::vector<std::string> servers{};  ///< of a workload, as in OperationContact
+    std::vector<std::string> servers{};        ///< of a workload, as in OperationContact
+    std::vector<ProcessId> server_machines{};  ///< parallel to `servers`
   };
   struct Line {
     std::int32_t command;
@@ -52,7 +53,7 @@ struct HistoryReport {
 
 /// Must be called at each start of a client, before its first line. Does nothing if its group has neither a history nor
 /// a workload.
-void declare_history(Context&, std::vector<std::string> servers = {});
+void declare_history(Context&, std::vector<std::string> servers = {}, std::vector<ProcessId> server_machines = {});
 
 /// Is this line in the log of a group with "history" meant as an event? It may still be unreadable. A line that a kill
 /// has cut is no event, and the caller must not ask for it.

@@ -62,9 +62,13 @@ class WorkloadStep {
     computer_.forget_timers();
     computer_.finish = {};
     ctx_.report(MachineReport::Booted{.machine = computer_.name(), .commands = 0, .need_not_end = true});
-    std::vector<std::string> servers(count_servers());
-    for (std::uint32_t i = 0; i < count_servers(); ++i) servers[i] = server_with_port(i);
-    declare_history(ctx_, std::move(servers));
+    std::vector<std::string> servers;
+    std::vector<ProcessId> machines;
+    for (std::uint32_t i = 0; i < count_servers(); ++i) {
+      servers.push_back(server_with_port(i));
+      machines.push_back(process_at_address(plan_.servers[i].address));
+    }
+    declare_history(ctx_, std::move(servers), std::move(machines));
     ctx_.report(MachineReport::Waits{"the time of its \"start\""});
     state_.server = plan_.number % count_servers();
     if (uses_adapter(plan_.workload)) state_.adapter.start(ctx_, computer_, plan_);

@@ -202,6 +202,7 @@ RunFacts FactCollector::summarize(std::span<Engine* const> parts) {
   for (Engine* part : parts) {
     f.fair = f.fair && part->network.is_fair(f.correct);
     if (!f.lossless_since_disturbance) part->network.note_worst_links(f);
+    if (!part->scenario.machines.empty()) part->network.note_disconnected(f);
   }
   f.has_lasting_fault = !parts[0]->scenario.machines.empty() &&
                         (std::ranges::count(f.correct, false) > 0 || std::ranges::any_of(parts, has_lasting_fault));

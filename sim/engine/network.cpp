@@ -74,8 +74,17 @@ template <class Look> bool any_pair(const std::vector<bool>& correct, const Look
 bool SimulatedNetwork::is_fair(const std::vector<bool>& correct) {
   if (cuts_.empty() && !message_faults_.may_silence() && !links_.may_lose_everything()) return true;
   if (correct.size() > most_checked) return false;  // perhaps only links of crashed processes are silent
-  return !any_pair(correct, [&](ProcessId a, ProcessId b) {
-    return cut_between(a, b) || links_.between(a, b).loses_everything() || message_faults_.silences(a, b);
+  return !any_pair(correct, [&](ProcessId a, ProcessId b) { return is_silent(a, b); });
+}
+
+bool SimulatedNetwork::is_silent(ProcessId from, ProcessId to) {
+  return cut_between(from, to) || links_.between(from, to).loses_everything() || message_faults_.silences(from, to);
+}
+
+void SimulatedNetwork::note_disconnected(RunFacts& f) {
+  any_pair(std::vector(f.processes, true), [&](ProcessId a, ProcessId b) {
+    if (!f.correct[index(a)] || is_silent(a, b)) f.disconnected.insert({{a, b}, {b, a}});
+    return false;
   });
 }
 

@@ -70,6 +70,8 @@ class SimulatedNetwork {
   bool is_fair(const std::vector<bool>& correct);
   /// Raises `worst_loss` and `worst_burst` to those of the worst links between correct processes.
   void note_worst_links(RunFacts&);
+  /// Fills in RunFacts::disconnected.
+  void note_disconnected(RunFacts&);
 
  private:
   struct Cut {
@@ -77,6 +79,7 @@ class SimulatedNetwork {
     CutLinks links;
   };
   Fate send_disturbed(const Link&, const Message&, Key);
+  bool is_silent(ProcessId from, ProcessId to);
   void order_after_ties(const Message&, Fate::Copy&);
   bool spares(const Cut& cut, ProcessId from, ProcessId to) const {
     const bool names_links = cut.links.kind == CutLinks::Kind::OneWay || cut.links.kind == CutLinks::Kind::BothWays;
