@@ -48,7 +48,7 @@ std::vector<std::string> example_systems() {
 bool is_example_system(const std::string& kind) { return std::ranges::count(example_systems(), kind) != 0; }
 
 std::vector<std::string> project_kinds() {
-  std::vector<std::string> kinds = {"scenario", "protocol", "server"};
+  std::vector<std::string> kinds = {"scenario", "protocol", "server", "app"};
   for (const std::string& system : example_systems()) kinds.push_back(system);
   return kinds;
 }
@@ -84,7 +84,7 @@ std::string with_build_steps(std::string script, const std::string& kind) {
 
 std::vector<TemplateFile> files_of_template(const std::string& kind, const std::string& name) {
   std::map<std::string, std::string> texts = embedded_files_below("templates/" + kind + "/");
-  texts["ci.sh"] = with_build_steps(embedded_files_below("templates/common/").at("ci.sh"), kind);
+  if (kind != "app") texts["ci.sh"] = with_build_steps(embedded_files_below("templates/common/").at("ci.sh"), kind);
   std::vector<TemplateFile> files;
   files.reserve(texts.size());
   for (const auto& [file, text] : texts)
@@ -169,6 +169,14 @@ void print_next_commands(const std::string& kind, const std::string& name, const
                 << "Then put your version into run, and your configuration into cluster.json.\n";
     return;
   }
+  if (kind == "app") {
+    console.out << "  " << program << " run compose.yaml\n"
+                << "  " << program << " fuzz compose.yaml\n"
+                << "  pytest\n\n"
+                << "fuzz finds a double charge, and a comment in worker.py names the fix.\n"
+                << "pytest needs the plugin in Faultline's Python wheel, which tools/wheel builds.\n";
+    return;
+  }
   if (kind == "protocol") {
     console.out << "  cmake -B build" << option_to_find_package() << "\n  cmake --build build\n";
     program = "build/" + name;
@@ -191,15 +199,16 @@ class NewProject final : public Command {
   CommandHelp help() const override {
     return {.name = "new",
             .topic = Topic::Run,
-            .summary = "Creates a project for a scenario, a protocol, or a test of a real server",
+            .summary = "Creates a project for a scenario, a protocol, a real server or an application",
             .details =
-                "The project runs as generated. A scenario, protocol or server includes the script ci.sh for CI. A "
-                "system such as kafka includes the script run, which downloads its packages. The command prints the "
-                "next steps, and never overwrites a file.",
+                "The project runs as generated. A scenario, protocol or server includes the script ci.sh for CI, "
+                "and an app includes a pytest file. A system such as kafka includes the script run, which downloads "
+                "its packages. The command prints the next steps, and never overwrites a file.",
             .examples =
                 "  faultline new scenario failover\n"
                 "  faultline new protocol tickets\n"
                 "  faultline new server my-store\n"
+                "  faultline new app shop\n"
                 "  faultline new kafka my-kafka\n",
             .exit_codes =
                 "  0  the project was created\n"
@@ -209,7 +218,8 @@ class NewProject final : public Command {
   void declare(Options& options) override {
     options.argument(Argument::word("KIND", [] { return project_kinds(); }), kind_,
                      "scenario: a JSON file for the built-in protocols; protocol: a CMake project with a protocol and "
-                     "its checker; server: a scenario that runs an unmodified Linux binary; " +
+                     "its checker; server: a scenario that runs an unmodified Linux binary; app: a Compose file "
+                     "with an API, its database, a worker and an audit; " +
                          enumerate(example_systems(), "or") + ": a cluster of that system");
     options.argument(Argument::output("NAME", Writes::NewFolder), name_,
                      "The name of the directory, its scenario and its program, such as my-store");

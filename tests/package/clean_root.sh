@@ -1,0 +1,25 @@
+# shellcheck shell=bash
+# Creates a clean Debian 12 in $root, below the temporary directory $work. `inside SCRIPT` runs a script there.
+#
+# debootstrap fills the directory, so this needs root, debootstrap and a Debian mirror. Without them the test is
+# skipped. FAULTLINE_CLEAN_ROOT names such a directory that exists already; it is copied.
+skip() { echo "skipped: $1"; exit 77; }
+((EUID == 0)) || skip "only root can make a clean system"
+work=$(mktemp -d)
+root=$work/root
+clean_up() {
+  umount "$root/proc" "$root/sys" 2>/dev/null || true
+  rm -rf --one-file-system "$work"
+}
+trap clean_up EXIT
+
+if [[ ${FAULTLINE_CLEAN_ROOT:-} ]]; then cp -a "$FAULTLINE_CLEAN_ROOT" "$root"
+else
+  command -v debootstrap >/dev/null || skip "debootstrap is missing"
+  debootstrap --variant=minbase bookworm "$root" >"$work/log" 2>&1 || skip "no Debian mirror: $(tail -n 1 "$work/log")"
+fi
+mount -t proc proc "$root/proc"
+mount -t sysfs sysfs "$root/sys"  # Open MPI looks there for cores
+inside() {
+  chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive HOME=/root bash -euc "$1"
+}

@@ -1,0 +1,80 @@
+#!/usr/bin/env python3
+"""plugin.py FAULTLINE [TEST...]: the pytest fixture `faultline`."""
+import json
+import pathlib
+import sys
+import unittest
+
+sys.dont_write_bytecode = True
+from project import BUGGY_SERVER, FIXED_SERVER, RESTARTED, SERVER, UNFINISHED, Project, skip_without  # noqa: E402
+
+
+class Plugin(Project):
+    def test_a_failure_is_saved_then_replayed_first_and_passes_after_the_fix(self):
+        self.write("tests/server.sh", BUGGY_SERVER)
+        self.write("tests/s.json", SERVER)
+        self.write("tests/test_a.py", "def test_it(faultline): faultline.fuzz('s.json', runs=500)")
+        message = self.pytest()["test_it"]
+        saved, = pathlib.Path("tests/regressions/test_a/test_it").iterdir()
+        self.assertIn("\n".join(json.loads(saved.read_text())["about"]), message)
+
+        # The first run of a campaign has no faults, so only the saved failure can fail this test.
+        options = ("--faultline-runs=1", "--faultline-nearby=2")
+        message = self.pytest(*options)["test_it"]
+        self.assertRegex(message, r"(?s)^not fixed: RUNS.*\n *1\. .*stale lock")
+        self.assertIn(str(saved), message)
+        self.assertEqual(list(saved.parent.iterdir()), [saved])
+
+        self.write("tests/server.sh", FIXED_SERVER)
+        self.assertEqual(self.pytest("--faultline-runs=5", "--faultline-nearby=2"), {"test_it": None})
+        self.assertTrue(saved.exists())
+
+        # Without its faults the file proves nothing, because no input has changed.
+        self.write("tests/server.sh", BUGGY_SERVER)
+        self.write(saved, {**json.loads(saved.read_text()), "faults": []})
+        self.assertRegex(self.pytest(*options)["test_it"], "^inconclusive: ")
+
+    def test_nothing_but_ok_is_green(self):
+        self.write("server.sh", BUGGY_SERVER)
+        for name, scenario in [("ok", SERVER), ("violated", RESTARTED), ("open", UNFINISHED), ("bad", {"x": 1})]:
+            self.write(f"{name}.json", scenario)
+        self.write("regressions/test_a/test_damaged/saved.json", "{")
+        self.write("test_a.py", """
+def test_ok(faultline): assert faultline.run("ok.json", seed=3).json["seed"] == 3
+def test_violated(faultline): faultline.run("violated.json")
+def test_open_run(faultline): faultline.run("open.json")
+def test_open_campaign(faultline): faultline.fuzz("open.json", runs=2)
+def test_bad_run(faultline): faultline.run("bad.json")
+def test_bad_campaign(faultline): faultline.fuzz("bad.json")
+def test_damaged(faultline): faultline.fuzz("open.json", runs=2)
+""")
+        messages = self.pytest()
+        self.assertIsNone(messages.pop("test_ok"))
+        expected = {"test_violated": r"(?s)^violated: RUNS.*\n *1\. ", "test_open_run": "^inconclusive: CLIENTS",
+                    "test_open_campaign": "(?s)^inconclusive: .*CLIENTS", "test_bad_run": "^bad.json:1:",
+                    "test_bad_campaign": "^bad.json:1:", "test_damaged": "saved.json:1:"}
+        self.assertEqual(messages.keys(), expected.keys())
+        for test, pattern in expected.items():
+            self.assertRegex(messages[test], pattern)
+
+    def test_options_override_the_test_and_each_campaign_has_its_own_directory(self):
+        self.write("server.sh", FIXED_SERVER)
+        self.write("s.json", SERVER)
+        self.write("test_a.py", """
+import pytest
+directories = set()
+@pytest.mark.parametrize("name", ["a/b", "a b"])
+def test_it(faultline, name):
+    for _ in range(2):
+        campaign = faultline.fuzz("s.json", duration="1h", seed=1)
+        assert (campaign.runs, campaign.json["seed"]) == (3, 9)
+        directories.add(campaign.command.partition("--out kept/")[2])
+def test_all(): assert len(directories) == 4
+""")
+        messages = self.pytest("--faultline-runs=3", "--faultline-seed=9", "-o", "faultline_failures=kept")
+        self.assertEqual(list(messages.values()), [None] * 3)
+
+
+if __name__ == "__main__":
+    skip_without("pytest-3", "pytest")
+    unittest.main()

@@ -1,0 +1,89 @@
+"""Starts `faultline run` and `faultline fuzz`."""
+from __future__ import annotations
+
+import dataclasses
+import importlib.metadata
+import json
+import os
+import shlex
+import shutil
+import subprocess
+from collections.abc import Mapping, Sequence
+from typing import Any, Union
+
+from .results import Campaign, Run, campaign_of, run_of
+
+Path = Union[str, "os.PathLike[str]"]
+VERDICT_EXIT_CODES = (0, 1, 3)  # docs/reference/verdicts.md
+
+
+class Error(Exception):
+    """Faultline produced no result: it is missing, rejected its input, or crashed."""
+
+
+def find_program() -> str:
+    """Returns $FAULTLINE, or else the program that was installed with this package, or else the one in PATH."""
+    if os.environ.get("FAULTLINE"):
+        return os.environ["FAULTLINE"]
+    for distribution in importlib.metadata.distributions(name="faultline"):
+        for file in distribution.files or []:
+            if file.parts[-2:] == ("bin", "faultline") and os.path.isfile(file.locate()):
+                return os.path.normpath(file.locate())
+    program = shutil.which("faultline")
+    if not program:
+        raise Error("the program faultline is not in PATH; install the wheel, or set FAULTLINE to the program's path")
+    return program
+
+
+def _execute(subcommand: str, target: Path, options: Mapping[str, object], overrides: Mapping[str, object] | None,
+             args: Sequence[str], env: Mapping[str, str] | None) -> tuple[dict[str, Any], int, str]:
+    """Returns the JSON report, the exit code, and the shell command that prints the report as text."""
+    if isinstance(args, str):
+        raise TypeError(f"args must be a list of words, such as {args.split()}")
+    words = [subcommand, os.fspath(target)]
+    for option, value in options.items():
+        if value is not None:
+            words += [option, str(value)]
+    for path, value in (overrides or {}).items():
+        words += ["--set", f"{path}={value if isinstance(value, str) else json.dumps(value)}"]
+    words += args
+    variables = "".join(f"{name}={shlex.quote(value)} " for name, value in (env or {}).items())
+    command = f"{variables}faultline {shlex.join(words)}"
+    program = find_program()
+    try:
+        done = subprocess.run([program, *words, "--json"], env={**os.environ, **(env or {})}, stdin=subprocess.DEVNULL,
+                              capture_output=True, encoding="utf-8", errors="replace")
+    except OSError as error:
+        raise Error(f"cannot start {program}: {error.strerror}") from None
+    if done.returncode not in VERDICT_EXIT_CODES or not done.stdout:
+        raise Error(f"{done.stderr.strip()}\n`{command}` exited with {done.returncode}".lstrip())
+    report = json.loads(done.stdout)
+    if not isinstance(report, dict) or ("verdict" if subcommand == "run" else "failures") not in report:
+        raise Error(f"`{command}` did not report a single result; pass one scenario file and one seed")
+    return report, done.returncode, command
+
+
+def run(scenario: Path, *, seed: int | None = None, regression: bool = False, nearby: int | None = None,
+        overrides: Mapping[str, object] | None = None, env: Mapping[str, str] | None = None,
+        args: Sequence[str] = ()) -> Run:
+    """Runs a scenario or Compose file once. A violation is a result, and invalid input raises Error."""
+    if os.path.isdir(scenario):
+        raise Error(f"{os.fspath(scenario)} is a directory; pass one scenario file")
+    if regression and not isinstance(args, str):
+        args = ["--regression", *args]
+    result = run_of(*_execute("run", scenario, {"--seed": seed, "--nearby": nearby}, overrides, args, env))
+    other_run = shlex.split(result.json.get("regression", {}).get("command") or "")
+    if result.timeline or not other_run:
+        return result
+    # The saved run passed, and a longer or nearby run failed. Its command has the seed and all overrides.
+    failed = run(scenario, env=env, args=other_run[other_run.index("--seed"):])
+    return dataclasses.replace(result, timeline=failed.timeline)
+
+
+def fuzz(target: Path, *, runs: int | None = None, duration: str | None = None, seed: int | None = None,
+         jobs: int | None = None, model: Path | None = None, out: Path | None = None,
+         overrides: Mapping[str, object] | None = None, env: Mapping[str, str] | None = None,
+         args: Sequence[str] = ()) -> Campaign:
+    """Injects faults until a property is violated, and saves the shrunk failure in `out`. Raises Error like run()."""
+    options = {"--runs": runs, "--for": duration, "--seed": seed, "--jobs": jobs, "--model": model, "--out": out}
+    return campaign_of(*_execute("fuzz", target, options, overrides, args, env))

@@ -1,0 +1,101 @@
+"""The pytest fixture `faultline`. A test fails, with the timeline as its message, unless every result is ok."""
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from collections.abc import Callable, Mapping, Sequence
+from typing import TypeVar
+
+import pytest
+
+from . import commands
+from .results import Campaign, Run
+
+Result = TypeVar("Result", Run, Campaign)
+LONGEST_DIRECTORY_NAME = 100  # well below NAME_MAX
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    group = parser.getgroup("faultline")
+    group.addoption("--faultline-runs", type=int, metavar="N", help="runs of each campaign; overrides the test")
+    group.addoption("--faultline-for", metavar="TIME", help="time of each campaign, such as 10m; overrides the test")
+    group.addoption("--faultline-seed", type=int, metavar="N", help="seed of each campaign; overrides the test")
+    group.addoption("--faultline-jobs", type=int, metavar="N", help="worker processes; default: one per core")
+    group.addoption("--faultline-nearby", type=int, metavar="N",
+                    help="nearby runs that must pass before a saved failure counts as fixed")
+    parser.addini("faultline_failures", "directory of saved failures, relative to each test file",
+                  default="regressions")
+
+
+def _directory_name(test: str) -> str:
+    """A file name for the test. The hash separates tests that differ only in replaced characters."""
+    name = re.sub(r"[^\w.-]+", "_", test.replace("::", "."))[:LONGEST_DIRECTORY_NAME]
+    if name == test.replace("::", "."):
+        return name
+    return f"{name}{hashlib.sha256(test.encode()).hexdigest()[:8]}"
+
+
+def _require_pass(start: Callable[[], Result], note: str = "") -> Result:
+    try:
+        result = start()
+    except commands.Error as error:
+        message = str(error)
+    else:
+        if result.passed:
+            return result
+        message = str(result)
+    pytest.fail(message + note, pytrace=False)
+
+
+class Tester:
+    """The value of the fixture. Relative paths start at the directory of the test file."""
+
+    def __init__(self, request: pytest.FixtureRequest) -> None:
+        self._options = request.config.option
+        self._directory = request.path.parent
+        self._failures = (self._directory / str(request.config.getini("faultline_failures")) / request.path.stem /
+                          _directory_name(request.node.nodeid.partition("::")[2]))
+        self._campaigns = 0
+
+    def run(self, scenario: commands.Path, *, seed: int | None = None, overrides: Mapping[str, object] | None = None,
+            env: Mapping[str, str] | None = None, args: Sequence[str] = ()) -> Run:
+        """Runs the scenario once, and fails the test unless the run is ok."""
+        file = os.path.relpath(self._directory / scenario)
+        return _require_pass(lambda: commands.run(file, seed=seed, overrides=overrides, env=env, args=args))
+
+    def fuzz(self, scenario: commands.Path, *, runs: int | None = None, duration: str | None = None,
+             seed: int | None = None, model: commands.Path | None = None,
+             overrides: Mapping[str, object] | None = None, env: Mapping[str, str] | None = None,
+             args: Sequence[str] = ()) -> Campaign:
+        """Replays the saved failures of this test, and fuzzes once all are fixed. Fails the test unless all is ok."""
+        self._campaigns += 1
+        saved = self._failures if self._campaigns == 1 else self._failures / str(self._campaigns)
+        for failure in sorted(saved.glob("*.json")):
+            self._replay(os.path.relpath(failure), env)
+
+        options = self._options
+        if options.faultline_runs is not None or options.faultline_for is not None:
+            runs, duration = options.faultline_runs, options.faultline_for
+        if options.faultline_seed is not None:
+            seed = options.faultline_seed
+        if model is not None and (self._directory / model).is_file():  # otherwise it is a name, such as "outside"
+            model = os.path.relpath(self._directory / model)
+        return _require_pass(lambda: commands.fuzz(
+            os.path.relpath(self._directory / scenario), runs=runs, duration=duration, seed=seed,
+            jobs=options.faultline_jobs, model=model, out=os.path.relpath(saved), overrides=overrides, env=env,
+            args=args))
+
+    def _replay(self, file: str, env: Mapping[str, str] | None) -> None:
+        jobs = self._options.faultline_jobs
+        args = [] if jobs is None else ["--jobs", str(jobs)]
+        note = ("\nThis saved failure was replayed before fuzzing. It contains its own copy of the scenario,\n"
+                f"so if your fix changes the scenario, delete {file}")
+        _require_pass(lambda: commands.run(file, regression=True, nearby=self._options.faultline_nearby, env=env,
+                                           args=args), note)
+
+
+@pytest.fixture
+def faultline(request: pytest.FixtureRequest) -> Tester:
+    """Runs and fuzzes scenarios and Compose files: faultline.run(FILE), faultline.fuzz(FILE)."""
+    return Tester(request)
