@@ -271,6 +271,7 @@ class JudgeAndSink final : public Observer {
     sink_->observe_mark(o);
   }
   void observe_file_change(const FileChange& change) override { sink_->observe_file_change(change); }
+  void observe_call(const CallEvent& call) override { sink_->observe_call(call); }
   void crash(ProcessId p, Time at) override {
     judge_.crash(p, at);
     sink_->crash(p, at);

@@ -36,6 +36,10 @@ void Machine::signal_command(int, int) { refuse_platform(); }
 int Machine::connect(std::uint32_t, std::uint16_t) { refuse_platform(); }
 void Machine::send(int, std::string_view) { refuse_platform(); }
 void Machine::close(int) { refuse_platform(); }
+void Machine::watch_streams(StreamWatch) { refuse_platform(); }  // NOLINT(performance-unnecessary-value-param)
+void Machine::release_stream(int) { refuse_platform(); }
+void Machine::break_stream(int, std::string_view) { refuse_platform(); }
+std::size_t Machine::reset_connections(const std::vector<std::uint32_t>&) { refuse_platform(); }
 bool Machine::is_listening() const { refuse_platform(); }
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Machine::watch_file_changes(std::function<bool(const MachineOutput::Event&)>) { refuse_platform(); }

@@ -49,7 +49,9 @@ Machine::Machine(MachineSetup setup) {
   set_time({}, {});
 }
 
-Machine::~Machine() = default;
+Machine::~Machine() {
+  watch_streams([](const StreamData&) { return std::vector<MachineOutput::Event>(); });  // closing sockets calls it
+}
 
 void Machine::set_time(Time monotonic, Duration wall_ahead) {
   os::Clocks& clocks = parts_->kernel.clocks;
@@ -65,6 +67,7 @@ MachineOutput Machine::go_on() {
   parts_->connections.transfer();
   kernel.output.wakes = kernel.scheduler->run(parts_->given_time + std::chrono::microseconds(200));
   parts_->connections.transfer();  // a timer of TCP may have ended one
+  if (!kernel.output.events.empty()) kernel.output.wakes = kernel.clocks.now;
   return std::exchange(kernel.output, {});
 }
 
@@ -105,6 +108,25 @@ int Machine::connect(std::uint32_t address, std::uint16_t port) { return parts_-
 void Machine::send(int connection, std::string_view bytes) { parts_->connections.send(connection, bytes); }
 void Machine::close(int connection) { parts_->connections.close(connection); }
 
+void Machine::watch_streams(StreamWatch watch) { parts_->kernel.network->parts().stream_watch = std::move(watch); }
+
+void Machine::release_stream(int connection) {
+  if (const auto stream = parts_->kernel.network->parts().find_stream(connection)) stream->release();
+}
+
+void Machine::break_stream(int connection, std::string_view last_bytes) {
+  if (const auto stream = parts_->kernel.network->parts().find_stream(connection)) stream->break_with(last_bytes);
+}
+
+std::size_t Machine::reset_connections(const std::vector<std::uint32_t>& peers) {
+  std::vector<std::shared_ptr<os::Connection>> hit;
+  for (const auto& [key, connection] : parts_->kernel.network->parts().connections)
+    if (connection->state == os::Connection::State::Open && std::ranges::count(peers, key.peer_address) > 0)
+      hit.push_back(connection);
+  for (const auto& connection : hit) connection->abort(ECONNRESET);
+  return hit.size();
+}
+
 void Machine::kill_programs() {
   std::vector<MachineOutput::Text>& texts = parts_->kernel.output.texts;
   const std::size_t whole_lines = texts.size();
@@ -118,7 +140,7 @@ void Machine::signal_command(int command, int signal) {
   os::Kernel& kernel = parts_->kernel;
   kernel.signalled_commands.insert(command);
   for (os::Process& process : kernel.processes)
-    if (process.command == command) kernel.send_signal(process, os::signal_from(1, signal, SI_USER));
+    if (process.command == command) kernel.send_signal(process, os::signal_from(kernel.init, signal, SI_USER));
 }
 
 std::string Machine::lose_power() {

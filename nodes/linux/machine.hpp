@@ -82,6 +82,9 @@ struct MachineSetup {
   int first_pid = 100;
   Duration clock_offset{};   ///< added to the wall clock
   bool has_channel = false;  ///< the device of nodes/linux/channel.hpp
+  /// The names that only DNS resolves, even if they are among `hosts`. The lookup of one without addresses fails.
+  std::map<std::string, std::vector<std::uint32_t>> dns_names{};
+  std::optional<std::uint32_t> uid{}, gid{};  ///< of all programs; nothing: those of an ordinary user
 };
 
 struct Command {
@@ -141,7 +144,19 @@ struct MachineOutput {
     bool is_reset = false;  ///< it was closed by an error, and not by a Fin of the peer
   };
   struct Event {
-    enum class Kind : std::uint8_t { Syncs, Synced, Renames, Accepts, Stalls, Writes, Truncates, Creates, Unlinks };
+    enum class Kind : std::uint8_t {
+      Syncs,
+      Synced,
+      Renames,
+      Accepts,
+      Stalls,
+      Writes,
+      Truncates,
+      Creates,
+      Unlinks,
+      Calls,
+      Returns
+    };
     Kind kind;
     std::string text;  ///< as in sim/fault/machine_event.hpp; for a stall, a sentence
   };
@@ -166,6 +181,16 @@ struct MachineOutput {
   };
   std::vector<ChannelData> channel{};
 };
+
+/// News of a TCP connection that this machine has opened to another machine.
+struct StreamData {
+  enum class Kind : std::uint8_t { Sent, Received, Closed };
+  int connection;
+  std::uint32_t peer;  ///< its address
+  Kind kind;
+  std::string_view bytes;  ///< the next ones of the stream, valid only during the call
+};
+using StreamWatch = std::function<std::vector<MachineOutput::Event>(const StreamData&)>;
 
 /// One stop of a thread, for the search for a difference between two runs.
 struct CallRecord {
@@ -224,6 +249,17 @@ class Machine {
   void send(int connection, std::string_view bytes);
   /// As a program closes a socket: what TCP has taken may still arrive.
   void close(int connection);
+
+  // ---- faults of connections. Unknown numbers are ignored
+  /// If `watch` returns events, the machine stops with them and holds that direction of the connection: TCP does not
+  /// send, or the program cannot read, until release_stream() was called once for each such time.
+  void watch_streams(StreamWatch watch);
+  void release_stream(int connection);
+  /// Discards unsent and unread data, and resets the connection. The program reads `last_bytes` and the end of the
+  /// stream, or gets ECONNRESET if there are none.
+  void break_stream(int connection, std::string_view last_bytes);
+  /// Resets all open connections with these addresses, and returns their number.
+  std::size_t reset_connections(const std::vector<std::uint32_t>& peers);
 
   // ---- the disk
   /// `watch` is called for each write, truncation, creation and unlink on the disk. Only if it returns true does the

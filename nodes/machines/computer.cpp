@@ -19,7 +19,8 @@ std::optional<TriggerEvent> trigger_event_of(nodes::MachineOutput::Event::Kind k
       {Kind::Syncs, TriggerEvent::Syncs},     {Kind::Synced, TriggerEvent::Synced},
       {Kind::Renames, TriggerEvent::Renames}, {Kind::Accepts, TriggerEvent::Accepts},
       {Kind::Writes, TriggerEvent::Writes},   {Kind::Truncates, TriggerEvent::Truncates},
-      {Kind::Creates, TriggerEvent::Creates}, {Kind::Unlinks, TriggerEvent::Unlinks}};
+      {Kind::Creates, TriggerEvent::Creates}, {Kind::Unlinks, TriggerEvent::Unlinks},
+      {Kind::Calls, TriggerEvent::Calls},     {Kind::Returns, TriggerEvent::Returns}};
   for (const auto& [known, event] : events)
     if (known == kind) return event;
   return {};
@@ -100,8 +101,10 @@ std::variant<int, std::string> Computer::start(const Context& ctx, std::uint32_t
 }
 
 nodes::MachineOutput Computer::go_on(Context& ctx) {
+  at(ctx);
+  before_running();
   // A failure of the host, such as a full temporary directory, is no violation.
-  nodes::MachineOutput output = starting_machine([&] { return at(ctx).go_on(); });
+  nodes::MachineOutput output = starting_machine([&] { return machine_.go_on(); });
   note_excuses();
   for (const std::string& name : output.missing_features)
     missing_features_.push_back({name_, name, run_.current_record()});

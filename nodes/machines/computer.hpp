@@ -76,6 +76,8 @@ class Computer : public Equipment {
   static Computer& add(const Context&, std::unique_ptr<Computer>);
   /// Sets a timer whose handler calls wake().
   virtual void set_timer(Context&, Duration after, const MachineWake&) const = 0;
+  /// Called before the programs run.
+  virtual void before_running() {}
   /// If not, its gaps excuse no violation.
   virtual bool can_affect_verdict() const { return true; }
 

@@ -4,16 +4,40 @@
 #include <utility>
 
 #include "nodes/machines/machine_setup.hpp"
+#include "nodes/rpc/call_tap.hpp"
 #include "sim/process/context.hpp"
 #include "sim/scenario/divergence.hpp"
+#include "sim/scenario/host_names.hpp"
+#include "sim/scenario/link_rules.hpp"
 #include "sim/scenario/machine_waits.hpp"
+#include "sim/scenario/machines.hpp"
 
 namespace faultline {
+namespace {
+
+std::uint32_t address_of_process(ProcessId p) { return first_address_of_machines + index(p); }
+
+/// The scenario's names, of which faults have replaced those in `changed`.
+std::map<std::string, std::vector<std::uint32_t>> dns_addresses(const Scenario& scenario, HostNames changed) {
+  changed.merge(dns_host_names(scenario));
+  std::map<std::string, std::vector<std::uint32_t>> addresses;
+  for (const auto& [name, machines] : changed)
+    std::ranges::transform(machines, std::back_inserter(addresses[name]), address_of_process);
+  return addresses;
+}
+
+nodes::MachineSetup with_dns_names(nodes::MachineSetup setup, const Scenario& scenario) {
+  setup.dns_names = dns_addresses(scenario, {});
+  return setup;
+}
+
+}  // namespace
 
 ComputerOfGroup::ComputerOfGroup(EquipmentOfRun& run, const nodes::MachineSetup& setup)
-    : Computer(run, setup),
+    : Computer(run, with_dns_names(setup, run.scenario())),
       group_(group_of_process(run.scenario(), process_at_address(setup.address))),
-      process_(process_at_address(setup.address)) {
+      process_(process_at_address(setup.address)),
+      calls_(std::make_shared<rpc::CallTap>(machine(), run, process_)) {
   is_witness = group_.is_client || must_not_deadlock();
   report_file_changes(process_);
   if (!group_.leader.empty()) roles_taken_.try_emplace("leader");
@@ -68,7 +92,10 @@ std::optional<Time> ComputerOfGroup::has_role_since(const std::string& role) con
 std::string ComputerOfGroup::lose_power(Time monotonic) {
   lose_roles();
   end_span(true);
+  termination.reset();
+  is_terminating = false;
   std::string lost = Computer::lose_power(monotonic);
+  calls_->lose_power();
   if (!lost.empty()) disk_losses_.push_back({run().current_record(), machine().ext4_objection()});
   return lost;
 }
@@ -77,6 +104,10 @@ bool ComputerOfGroup::kill(Context& ctx) {
   lose_roles();
   end_span(true);
   has_lost_programs = true;
+  termination.reset();
+  is_terminating = false;
+  at(ctx);
+  calls_->kill();
   Computer::kill(ctx);
   wake_at(ctx, monotonic_time_of(ctx));
   return true;
@@ -88,6 +119,35 @@ bool ComputerOfGroup::wipe_disk() {
   if (had_content) note_failed_disk("wiped");
   return had_content;
 }
+
+void ComputerOfGroup::set_condition(const ProcessCondition& condition) {
+  Computer::set_condition(condition);
+  machine().amend(
+      [&](nodes::MachineSetup& setup) { setup.dns_names = dns_addresses(run().scenario(), condition.host_names); });
+}
+
+std::uint64_t ComputerOfGroup::disturb(Context& ctx, const Fault& fault, std::size_t line, bool begins) {
+  nodes::Machine& own = at(ctx);
+  wake_at(ctx, monotonic_time_of(ctx));
+  if (!begins) {
+    calls_->end_fault(line);
+    return 0;
+  }
+  if (const auto* call = std::get_if<CallFault>(&fault.what)) return calls_->begin_fault(*call, line) ? 1 : 0;
+  if (const auto* reset = std::get_if<ResetFault>(&fault.what)) {
+    std::vector<std::uint32_t> peers;
+    for (const PlacedMachine& peer : placed_machines(run().scenario()))
+      if (peer.process != process_ && covers(resolved(reset->peer), peer.process)) peers.push_back(peer.address);
+    return own.reset_connections(peers);
+  }
+  const bool has_commands =
+      finish.stage == FinishProgress::Stage::Running || finish.stage == FinishProgress::Stage::Unready;
+  if (group_.workload || has_lost_programs || !has_commands) return 0;
+  termination = std::get<TerminateFault>(fault.what).grace;
+  return 1;
+}
+
+void ComputerOfGroup::before_running() { calls_->begin_step(); }
 
 std::optional<Duration> ComputerOfGroup::handle_loss(ProcessId from, std::string_view bytes) {
   return group_.mpi ? mpi.handle_loss(from, bytes) : std::nullopt;

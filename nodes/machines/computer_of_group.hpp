@@ -6,6 +6,9 @@
 
 namespace faultline {
 
+namespace rpc {
+class CallTap;
+}
 namespace workloads {
 struct WorkloadPlan;
 }
@@ -35,6 +38,8 @@ class ComputerOfGroup final : public Computer {
   /// It still answers packets afterwards.
   bool kill(Context&) override;
   bool wipe_disk() override;
+  void set_condition(const ProcessCondition&) override;
+  std::uint64_t disturb(Context&, const Fault&, std::size_t line, bool begins) override;
   void add_facts(RunFacts&) const override;
   std::optional<Duration> handle_loss(ProcessId from, std::string_view bytes) override;
   std::optional<Time> has_role_since(const std::string& role) const override;
@@ -64,10 +69,13 @@ class ComputerOfGroup final : public Computer {
   std::map<std::uint32_t, Restart> restarts{};  ///< by command: the latest one since the machine booted
   MpiEndpoint mpi{};
   std::map<std::string, Time> roles_since{};  ///< as `leads_since`, for the other roles
+  std::optional<Duration> termination{};      ///< the grace period of a TerminateFault that its next step carries out
+  bool is_terminating = false;                ///< until its commands start again
 
  private:
   void set_timer(Context&, Duration after, const MachineWake&) const override;
   void note_excuses() override;
+  void before_running() override;
   void note_failed_disk(const std::string& fault);
   bool can_affect_verdict() const override;
   bool uses(const ComputerOfGroup&) const;
@@ -75,6 +83,7 @@ class ComputerOfGroup final : public Computer {
 
   const MachineGroup& group_;
   const ProcessId process_;
+  const std::shared_ptr<rpc::CallTap> calls_;
   bool has_failed_disk_ = false;
   Time last_upgrade_{};
   std::vector<ServerSpan> spans_;

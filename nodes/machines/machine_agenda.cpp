@@ -1,7 +1,8 @@
-// What a machine does at the times of its scenario: upgrades, and the final commands. These are times of the run, so no
-// fault of a clock moves them by much.
+// What a machine does at the times of its scenario: upgrades, terminations and the final commands. These are times of
+// the run, so no fault of a clock moves them by much.
 #include <algorithm>
 #include <csignal>
+#include <utility>
 
 #include "nodes/machines/early_finish.hpp"
 #include "nodes/machines/machine_setup.hpp"
@@ -34,7 +35,12 @@ void MachineStep::publish_stage() {
 
 void MachineStep::follow_agenda() {
   using namespace std::chrono_literals;
-  if (group_.upgrades.empty() && group_.final_commands.empty() && !group_.is_client) return;
+  if (const auto grace = std::exchange(computer_.termination, {})) {
+    computer_.is_terminating = true;
+    ctx_.report(MachineReport::BeganUpgrade{});
+    stop_main_commands("of a fault", *grace);
+  }
+  if (group_.upgrades.empty() && group_.final_commands.empty() && !group_.is_client && !state_.stop) return;
   if (has_only_finals_left()) {
     const Duration soon = std::min<Duration>(1s, (scenario().until - finale_of(scenario())) / 4);
     if (!state_.living.empty() || !state_.restarting.empty()) stop_main_commands("the final commands are due", soon);
@@ -105,6 +111,11 @@ void MachineStep::go_on_with_stop() {
   std::optional<Time>& kills_at = state_.stop->kills_at;
   if (state_.living.empty()) {
     state_.stop.reset();
+    if (std::exchange(computer_.is_terminating, false)) {  // for the checkers, it is an upgrade to the same commands
+      const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
+      computer_.note_upgrade();
+      ctx_.report(MachineReport::Upgraded{main.end - main.begin});
+    }
     start_main_commands();
   } else if (kills_at && *kills_at <= time_of_run()) {
     kills_at.reset();

@@ -206,7 +206,7 @@ class HttpFormat final : public WireFormat {
       if (!steps.empty()) steps += ',';
       steps += filled_json_template(step.is_append ? t.append_step : t.read_step, step.values);
     }
-    return {{"steps", '[' + steps + ']'}};
+    return {{"steps", '[' + steps + ']'}, {"id", json_text::quote(operation.id)}};
   }
 
   WireAnswer answer_of_response(const HttpTemplate& t, const WireOperation& operation,

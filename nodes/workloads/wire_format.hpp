@@ -20,6 +20,7 @@ struct WireOperation {
   std::string redirected_path{};                   ///< of HTTP
   bool is_asking = false;                          ///< Redis has responded with ASK
   std::map<std::string, std::string> from_read{};  ///< the placeholders of HttpTemplate::from_read, as JSON text
+  std::string id{};                                ///< "{id}": unique in the run, and the same in each retry
 };
 
 /// The next request of an operation that has had no effect so far.

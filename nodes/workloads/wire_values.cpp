@@ -96,7 +96,7 @@ StoredValue stored_value_of_json(json_text::Value v) {
 
 request_text::Values placeholders_of_operation(MachineWorkload::Kind kind, const WireOperation& operation) {
   const std::string_view key = operation.key.empty() ? request_text::only_key(kind) : operation.key;
-  request_text::Values values = {{"key", json_text::quote(key)}};
+  request_text::Values values = {{"key", json_text::quote(key)}, {"id", json_text::quote(operation.id)}};
   values.insert(operation.from_read.begin(), operation.from_read.end());
   if (operation.function == "cas") {
     const std::vector<std::string> pair = items_of_argument(operation.value, 2);
@@ -112,7 +112,7 @@ std::vector<TransactionStep> steps_of_transaction(const WireOperation& operation
   std::vector<TransactionStep> steps;
   for (const std::string& step : items_of_argument(operation.value)) {
     const std::vector<std::string> parts = items_of_argument(step, 3);
-    steps.push_back({parts[0] == "\"append\"", {{"key", parts[1]}}});
+    steps.push_back({parts[0] == "\"append\"", {{"key", parts[1]}, {"id", json_text::quote(operation.id)}}});
     if (steps.back().is_append) steps.back().values["value"] = parts[2];
   }
   return steps;

@@ -27,7 +27,7 @@ struct WorkloadAlarm {
 struct WorkloadProgress {
   static constexpr bool runs_program = true;  ///< see Algorithm::runs_program
   /// What the client does at `due`.
-  enum class Next : std::uint8_t { Start, Request, FinalRead, TimeOut, Nothing };
+  enum class Next : std::uint8_t { Start, Request, FinalRead, TimeOut, Nothing, Retry };
 
   Next next = Next::Start;
   Time due{};
@@ -37,6 +37,8 @@ struct WorkloadProgress {
   std::uint32_t server = 0;          ///< that gets the next request
   std::uint32_t failures = 0;        ///< since the last success
   bool is_hurried = false;           ///< the open request has less than the "timeout" of the workload
+  std::uint32_t retries = 0;         ///< of the open request
+  bool may_have_effect = false;      ///< an earlier attempt of the open request
   workloads::SeenValues seen;
   std::vector<workloads::FinalReads> final_reads;  ///< by server; empty before the first final read
   std::optional<Time> idle_from;                   ///< between its last request and its first final read
@@ -85,6 +87,7 @@ class WorkloadStep {
     else if (state_.next == Next::Start) start();
     else if (state_.next == Next::Request) make_request();
     else if (state_.next == Next::FinalRead) make_final_read();
+    else if (state_.next == Next::Retry) send(state_.exchange.operation, timeout_of_request());
     else complete(time_out(), state_.is_hurried);
     go_on(computer_.go_on(ctx_));
   }
@@ -280,6 +283,14 @@ class WorkloadStep {
 
   void invoke(WireOperation operation, Duration timeout) {
     report("invoke", operation, plan_.servers[state_.server].name, {}, {.server = server_with_port(state_.server)});
+    operation.id = "c" + std::to_string(plan_.number) + "-" +
+                   std::to_string(now_.time_since_epoch() / std::chrono::microseconds(1));
+    state_.retries = 0;
+    state_.may_have_effect = false;
+    send(std::move(operation), timeout);
+  }
+
+  void send(WireOperation operation, Duration timeout) {
     if (uses_adapter(plan_.workload)) {
       state_.exchange = {
           .server = state_.server, .peer = plan_.servers[state_.server], .operation = std::move(operation)};
@@ -291,7 +302,20 @@ class WorkloadStep {
     wait(Next::TimeOut, now_ + std::min(timeout, plan_.end - now_ + least_pause));
   }
 
-  void complete(const WireAnswer& answer, bool was_cut = false) {
+  /// An operation has failed only if each of its attempts has.
+  void complete(WireAnswer answer, bool was_cut = false) {
+    if (answer.kind == WireAnswer::Kind::Failed && state_.may_have_effect) answer.kind = WireAnswer::Kind::Unknown;
+    const bool may_retry =
+        state_.retries < plan_.workload.retries && !has_only_final_reads() && now_ < end_of_requests();
+    if (answer.kind == WireAnswer::Kind::Ok || !may_retry) return end_operation(answer, was_cut);
+    state_.may_have_effect = answer.kind == WireAnswer::Kind::Unknown;
+    ++state_.retries;
+    ++state_.failures;
+    move_on(1);
+    wait(Next::Retry, now_ + least_pause + back_off());
+  }
+
+  void end_operation(const WireAnswer& answer, bool was_cut) {
     WireOperation operation = state_.exchange.operation;
     const std::string& node = state_.exchange.peer.name;
     const OperationContact contact{.server = server_with_port(state_.exchange.server),

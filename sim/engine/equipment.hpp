@@ -19,6 +19,7 @@ namespace faultline {
 
 class Context;
 class Scheduler;
+struct CallEvent;
 struct Engine;
 struct FileChange;
 
@@ -43,6 +44,9 @@ class Equipment {
   /// The network is about to lose these bytes of a message to its process. A transport that would retransmit them
   /// returns the delay, after which they arrive instead.
   virtual std::optional<Duration> handle_loss(ProcessId /*from*/, std::string_view /*bytes*/) { return {}; }
+  /// A fault with FaultAbout::needs_machines begins or ends; its targets are resolved. Returns the number of its
+  /// effects. The function may set a timer, and must do nothing else with the context.
+  virtual std::uint64_t disturb(Context&, const Fault&, std::size_t /*line*/, bool /*begins*/) { return 0; }
   /// When it took this one of MachineGroup::roles, if it has the role now.
   virtual std::optional<Time> has_role_since(const std::string& /*role*/) const { return {}; }
   /// Its later random numbers must come from this key.
@@ -99,13 +103,15 @@ class EquipmentOfRun {
   }
   void set_condition(ProcessId p, const ProcessCondition& condition) {
     if (Equipment* equipment = find(p)) equipment->set_condition(condition);
-    else if (condition.disk_changed_by || condition.disk_forgets_by) conditions_[p] = condition;
+    else if (condition.disk_changed_by || condition.disk_forgets_by || !condition.host_names.empty())
+      conditions_[p] = condition;
     else conditions_.erase(p);
   }
   const std::map<ProcessId, std::unique_ptr<Equipment>>& all() const { return all_; }
 
   /// Passes a file change to the run's observer. Returns whether a trigger awaits it, so that the machine must stop.
   std::function<bool(const FileChange&)> on_file_change;
+  std::function<bool(const CallEvent&)> on_call;  ///< the same for a call
 
   // ---- for Scenario::finish_from (run_phases.cpp)
   void attach(Engine& engine) { engine_ = &engine; }

@@ -30,6 +30,20 @@ struct FileChange {
   std::string_view path{};
 };
 
+/// A machine has written a request to another machine, or has received its response (nodes/rpc/decoder.hpp). The texts
+/// are valid only during the call.
+struct CallEvent {
+  Time at{};
+  std::uint64_t record = 0;  ///< position in the trace of the event that began the caller's step
+  ProcessId caller{}, callee{};
+  std::uint64_t id = 0;  ///< unique among the calls of the caller; the same for a request and its response
+  bool is_response = false;
+  std::string_view request{};   ///< its summary, such as "POST /orders/17"
+  std::string_view pattern{};   ///< of its kind, such as "POST /orders/*" (sim/fault/call_pattern.hpp)
+  std::string_view response{};  ///< its summary, such as "500 oops"
+  bool is_error = false;        ///< of the response
+};
+
 class Observer {
  public:
   virtual ~Observer() = default;
@@ -40,6 +54,8 @@ class Observer {
   virtual void observe_mark(const MarkObservation&) {}
   /// Called for every file change, although the trace contains only those that a trigger awaits.
   virtual void observe_file_change(const FileChange&) {}
+  /// The same for every decoded request and response.
+  virtual void observe_call(const CallEvent&) {}
 };
 
 /// Gets the records of a run, in order. The memory that a record points to is valid only during the call.

@@ -36,14 +36,40 @@ void ProcessRunner::kill(ProcessId id, RecordId cause, std::string_view why) {
   if (!p.up) return;
   go_down(p, cause, why);
   if (p.extras) drop_waiting_work(p);
-  Equipment* const equipment = equipment_.find(id);
+  act_on_equipment(p, cause, [&](Equipment& equipment, Context& context) { p.is_listening = equipment.kill(context); });
+}
+
+std::uint64_t ProcessRunner::disturb(ProcessId id, RecordId cause, std::size_t line, bool begins) {
+  std::uint64_t effects = 0;
+  if (SimulatedProcess& p = at(id); p.up || p.is_listening)
+    act_on_equipment(p, cause, [&](Equipment& equipment, Context& context) {
+      effects = equipment.disturb(context, engine_.faults.resolved_line(line), line, begins);
+    });
+  return effects;
+}
+
+void ProcessRunner::connect_equipment() {
+  equipment_.on_file_change = [&engine = engine_](const FileChange& change) {
+    if (engine.options.observer) engine.options.observer->observe_file_change(change);
+    return engine.triggers && engine.triggers->awaits(change.event, change.process, change.path);
+  };
+  equipment_.on_call = [&engine = engine_](const CallEvent& call) {
+    if (engine.options.observer) engine.options.observer->observe_call(call);
+    const TriggerEvent event = call.is_response ? TriggerEvent::Returns : TriggerEvent::Calls;
+    return engine.triggers && engine.triggers->awaits(event, call.caller, call.request, call.callee);
+  };
+}
+
+void ProcessRunner::act_on_equipment(SimulatedProcess& p, RecordId cause,
+                                     const std::function<void(Equipment&, Context&)>& act) {
+  Equipment* const equipment = equipment_.find(p.id);
   if (!equipment) return;
   const auto step = make_step();  // a fault at an event may come while `step_` is in use
-  step->self = id;
+  step->self = p.id;
   step->now = p.read_clock(engine_.scheduler.now());
   step->clock_set_by = p.clock.was_set_by();
   Context context(*step, p.process.root());
-  p.is_listening = equipment->kill(context);
+  act(*equipment, context);
   for (const Effect& timer : step->effects) set_timer(p, *step, timer, cause);
 }
 

@@ -16,10 +16,7 @@ ProcessRunner::ProcessRunner(Engine& engine)
       members_(engine.deployment.members(engine.scenario.processes.count)),
       marks_(engine.scheduler, engine.options.observer),
       equipment_(engine.scenario, engine.scheduler) {
-  equipment_.on_file_change = [&engine](const FileChange& change) {
-    if (engine.options.observer) engine.options.observer->observe_file_change(change);
-    return engine.triggers && engine.triggers->awaits(change.event, change.process, change.path);
-  };
+  connect_equipment();
   const Scenario& s = engine.scenario;
   const Key random_key(s.seed, stream("process")), fate_key(s.seed, stream("message"));
   processes_.reserve(engine.ids.size());
@@ -32,11 +29,7 @@ ProcessRunner::ProcessRunner(Engine& engine)
   for (SimulatedProcess& p : processes_) p.sent_before = Repetitions(processes_.size() <= few_processes);
   const auto changes_disks = [](const Fault& fault) {
     ProcessCondition condition;
-    std::visit(
-        [&](const auto& f) {
-          if constexpr (requires { f.change(condition, 0); }) f.change(condition, 0);
-        },
-        fault.what);
+    if (const auto* disk = std::get_if<DiskFault>(&fault.what)) disk->change(condition, 0);
     return condition.disk_changed_by.has_value();
   };
   storage_takes_time_ = s.storage.write != Storage{}.write || s.storage.flush != Storage{}.flush ||

@@ -55,6 +55,8 @@ class ProcessRunner {
   void crash(ProcessId, RecordId cause, std::string_view why);
   /// A crash that leaves the cache of the disk, and the equipment, as they are.
   void kill(ProcessId, RecordId cause, std::string_view why);
+  /// Calls Equipment::disturb() if the process has equipment, and returns the number of effects.
+  std::uint64_t disturb(ProcessId, RecordId cause, std::size_t line, bool begins);
   void restart(ProcessId, RecordId cause);
   void set_condition(ProcessId, const ProcessCondition&, RecordId cause);
   void set_clock_forward(ProcessId, Duration by);
@@ -166,6 +168,9 @@ class ProcessRunner {
 
   // ---- steps
   std::unique_ptr<Step> make_step();
+  void connect_equipment();
+  /// Calls `act` outside of a step, and sets the timers that it asks for.
+  void act_on_equipment(SimulatedProcess&, RecordId cause, const std::function<void(Equipment&, Context&)>& act);
   void prepare(Step&, const SimulatedProcess&) const;
   template <class Action>
   void take_step(SimulatedProcess&, RecordId cause, const Action&, const Event* input = nullptr);

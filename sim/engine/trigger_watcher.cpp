@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/engine/engine.hpp"
+#include "sim/fault/call_pattern.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/check_triggers.hpp"
@@ -127,9 +128,7 @@ void TriggerWatcher::add(const Record& r) {
     case Kind::Indication:
       return see_indication(as(TriggerEvent::Answers));
     case Kind::Note:
-      if (const auto of_machine = engine_.scenario.machines.empty() ? std::nullopt : machine_event_in(r.body))
-        return see({of_machine->event, r.id(), r.process, r.peer, 0, of_machine->text});
-      return see(as(TriggerEvent::Logs));
+      return see_note(r);
     case Kind::Crash:
       last_store_ = no_cause;  // a real disk may have refused it
       if (!is_leading_.empty()) is_leading_[index(r.process)] = false;
@@ -144,6 +143,17 @@ void TriggerWatcher::add(const Record& r) {
     default:
       break;
   }
+}
+
+void TriggerWatcher::see_note(const Record& r) {
+  const auto of_machine = engine_.scenario.machines.empty() ? std::nullopt : machine_event_in(r.body);
+  if (!of_machine) return see({TriggerEvent::Logs, r.id(), r.process, r.peer, r.type, r.body});
+  if (!is_call_event(of_machine->event))
+    return see({of_machine->event, r.id(), r.process, r.peer, 0, of_machine->text});
+  const CallEventText call = parse_call_event(of_machine->text);
+  const auto& names = engine_.scenario.processes.groups;
+  if (const auto peer = names.find(std::string(call.peer)); peer != names.end() && !peer->second.empty())
+    see({of_machine->event, r.id(), r.process, peer->second.front(), 0, call.request});
 }
 
 void TriggerWatcher::see_input(const Event* input) {
@@ -213,9 +223,9 @@ void TriggerWatcher::see(const Seen& seen) {
 
 // ---- which events count -------------------------------------------------------------------------
 
-bool TriggerWatcher::awaits(TriggerEvent event, ProcessId p, std::string_view text) const {
+bool TriggerWatcher::awaits(TriggerEvent event, ProcessId p, std::string_view text, ProcessId peer) const {
   return std::ranges::any_of(waiting_[static_cast<std::size_t>(event)], [&](const Watch* watched) {
-    return !is_too_late(*watched) && counts(*watched, {event, no_cause, p, nobody, 0, text});
+    return !is_too_late(*watched) && counts(*watched, {event, no_cause, p, peer, 0, text});
   });
 }
 
@@ -237,6 +247,7 @@ bool TriggerWatcher::counts(const Watch& watched, const Seen& seen) const {
 
 /// A value may carry another value, with the id of its type before it. So this also searches the content for the id.
 bool TriggerWatcher::has_right_content(const Watch& watched, const Seen& seen) const {
+  if (is_call_event(seen.event)) return matches_call(watched.trigger->text, seen.content);
   if (!shows_text(seen.type, seen.content, watched.trigger->text)) return false;
   if (watched.trigger->what.empty()) return seen.event != TriggerEvent::Answers || seen.is_answer;
   return std::ranges::any_of(watched.types, [&](std::uint32_t type) {

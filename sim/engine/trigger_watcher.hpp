@@ -29,7 +29,7 @@ class TriggerWatcher final : public Sink {
   /// For each line, whether it begins at a trigger that has not fired.
   std::vector<bool> waiting_lines() const;
   /// Whether a trigger would count this event of a machine now.
-  bool awaits(TriggerEvent, ProcessId, std::string_view text) const;
+  bool awaits(TriggerEvent, ProcessId, std::string_view text, ProcessId peer = nobody) const;
 
   void add(const Record&) override;
 
@@ -84,6 +84,7 @@ class TriggerWatcher final : public Sink {
   void watch(Watch&, std::size_t line, const FaultTrigger&, bool is_end);
   bool is_too_late(const Watch&) const;
   std::vector<Watch*>& waiting_for(TriggerEvent event) { return waiting_[static_cast<std::size_t>(event)]; }
+  void see_note(const Record&);
   void see_indication(Seen);
   void see_fault(const Record&);
   void see(const Seen&);

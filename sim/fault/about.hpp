@@ -16,6 +16,7 @@ struct FaultAbout {
   std::string_view afterwards{};      ///< explains "for" to users
   std::uint32_t least_processes = 1;  ///< that the scenario must have
   Among among = Among::Up;
+  bool needs_machines = false;  ///< it applies only to Linux binaries
 };
 
 /// How tools/cluster carries out a fault at a process that runs for real: the command for each target when the fault

@@ -5,7 +5,10 @@
 // faults may be in force at one process at the same time; the condition combines them.
 #pragma once
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "sim/core/types.hpp"
 #include "sim/scenario/link_model.hpp"
@@ -14,6 +17,9 @@ namespace faultline {
 
 /// The line of the plan that is behind an effect, so that its effects can be counted.
 using FaultLine = std::optional<std::size_t>;
+
+/// The machines to which each host name resolves. The lookup of a name without machines fails.
+using HostNames = std::map<std::string, std::vector<ProcessId>>;
 
 /// The condition of a process, as all faults in force there make it. Each kind of fault adds its part in
 /// `change(condition, line)`, in the order in which the faults began.
@@ -29,6 +35,7 @@ struct ProcessCondition {
   FaultLine disk_changed_by;
   Duration disk_forgets{};  ///< a crash loses a store that is younger than this
   FaultLine disk_forgets_by;
+  HostNames host_names{};  ///< that resolve differently than usual
   bool operator==(const ProcessCondition&) const = default;
 };
 

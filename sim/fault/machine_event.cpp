@@ -7,10 +7,21 @@ namespace {
 
 constexpr auto first_machine_event = static_cast<std::size_t>(TriggerEvent::Syncs);
 constexpr std::array<std::string_view, number_of_trigger_events - first_machine_event> heads_of_machine_events{
-    "[begins a sync: ",    "[completes a sync: ", "[renames a file: ", "[accepts a connection: ",
-    "[writes to a file: ", "[truncates a file: ", "[creates a file: ", "[unlinks a file: "};
+    "[begins a sync: ",    "[completes a sync: ",   "[renames a file: ", "[accepts a connection: ",
+    "[writes to a file: ", "[truncates a file: ",   "[creates a file: ", "[unlinks a file: ",
+    "[sends a call to ",   "[gets a response from "};
 
 }  // namespace
+
+std::string text_of_call_event(const CallEventText& call) {
+  return std::string(call.peer).append(": ").append(call.request);
+}
+
+CallEventText parse_call_event(std::string_view text) {
+  const std::size_t colon = text.find(": ");
+  if (colon == std::string_view::npos) return {};
+  return {text.substr(0, colon), text.substr(colon + 2)};
+}
 
 std::string note_of(const MachineEvent& seen) {
   const std::string_view head = heads_of_machine_events.at(static_cast<std::size_t>(seen.event) - first_machine_event);

@@ -34,6 +34,8 @@ constexpr std::array<EventWords, number_of_trigger_events> event_words{{
     {"truncates", "truncates a file", ""},
     {"creates", "creates a file", ""},
     {"unlinks", "unlinks a file", ""},
+    {"calls", "is about to send a call", "is about to send "},
+    {"returns", "gets the response to a call", "gets the response to "},
 }};
 
 std::string as_ordinal(std::uint64_t n) {
@@ -57,10 +59,12 @@ std::string event_in_words(const FaultTrigger& trigger) {
   const EventWords& words = event_words[static_cast<std::size_t>(trigger.event)];
   if (is_event_of_fault(trigger.event)) return "the fault \"" + trigger.what + "\" " + std::string(words.without_what);
   std::string text = any_one_of(trigger.process) + " ";
-  text += trigger.what.empty() ? std::string(words.without_what) : std::string(words.before_what) + trigger.what;
-  if (!trigger.text.empty()) text += " with \"" + trigger.text + "\"";
-  if (!means_all_processes(trigger.peer))
-    text += (trigger.event == TriggerEvent::Sends ? " to " : " from ") + any_one_of(trigger.peer);
+  const std::string quoted = trigger.text.empty() ? "" : "\"" + trigger.text + "\"";
+  const std::string& what = is_call_event(trigger.event) ? quoted : trigger.what;
+  text += what.empty() ? std::string(words.without_what) : std::string(words.before_what) + what;
+  if (!quoted.empty() && !is_call_event(trigger.event)) text += " with " + quoted;
+  const bool is_outgoing = trigger.event == TriggerEvent::Sends || trigger.event == TriggerEvent::Calls;
+  if (!means_all_processes(trigger.peer)) text += (is_outgoing ? " to " : " from ") + any_one_of(trigger.peer);
   return text;
 }
 

@@ -38,6 +38,9 @@ enum class TriggerEvent : std::uint8_t {
   Truncates,  ///< a program has set another file size, such as with O_TRUNC
   Creates,    ///< a program has created a file, directory or link
   Unlinks,    ///< a program has removed one
+  // The same holds for calls to a peer (nodes/rpc/call_tap.hpp). Their `text` is a pattern (call_pattern.hpp).
+  Calls,    ///< a program has written a request, which has not left its machine yet
+  Returns,  ///< the response has arrived, and the program has not read it yet
 };
 
 struct FaultTrigger {
@@ -71,16 +74,18 @@ std::optional<EventRole> event_role_of(const Target&);
 
 /// The word of scenario files, such as "sends".
 std::string_view name_of(TriggerEvent);
-constexpr bool has_peer(TriggerEvent e) { return e == TriggerEvent::Sends || e == TriggerEvent::Receives; }
+constexpr bool is_message_event(TriggerEvent e) { return e == TriggerEvent::Sends || e == TriggerEvent::Receives; }
+constexpr bool is_call_event(TriggerEvent e) { return e == TriggerEvent::Calls || e == TriggerEvent::Returns; }
+constexpr bool has_peer(TriggerEvent e) { return is_message_event(e) || is_call_event(e); }
 constexpr bool is_event_of_fault(TriggerEvent e) { return e == TriggerEvent::Begins || e == TriggerEvent::Ends; }
 /// Is FaultTrigger::what the name of a type?
 constexpr bool has_type(TriggerEvent e) {
-  return has_peer(e) || e == TriggerEvent::Request || e == TriggerEvent::Answers || e == TriggerEvent::Timer;
+  return is_message_event(e) || e == TriggerEvent::Request || e == TriggerEvent::Answers || e == TriggerEvent::Timer;
 }
 constexpr bool is_event_of_machine(TriggerEvent e) { return e >= TriggerEvent::Syncs; }
-constexpr bool is_file_change(TriggerEvent e) { return e >= TriggerEvent::Writes; }
+constexpr bool is_file_change(TriggerEvent e) { return e >= TriggerEvent::Writes && e <= TriggerEvent::Unlinks; }
 constexpr bool has_content(TriggerEvent e) { return has_type(e) || e == TriggerEvent::Logs || is_event_of_machine(e); }
-inline constexpr std::size_t number_of_trigger_events = static_cast<std::size_t>(TriggerEvent::Unlinks) + 1;
+inline constexpr std::size_t number_of_trigger_events = static_cast<std::size_t>(TriggerEvent::Returns) + 1;
 
 /// "3ms after process 1 sends a Vote for the 2nd time", or "when ..." without a delay.
 std::string in_words(const FaultTrigger&);

@@ -116,7 +116,7 @@ class TriggerChecker {
     const TriggerEvent event = base.when->event;
     if (has_peer(event) || is_event_of_fault(event)) return;
     add(std::move(keys), "found \"event.peer\", but the event " + in_quotes_for_problem(name_of(event)) +
-                             R"( has no peer; only "sends" and "receives" have one)");
+                             R"( has no peer; only messages and calls have one)");
   }
 
   /// Begins each line whose references have begun. The first line that remains waits for a circle.

@@ -29,17 +29,20 @@ Time of_start_times(std::optional<Time> a, std::optional<Time> b) {
   return a == b ? never : std::min(a.value_or(never), b.value_or(never));
 }
 
-/// A replay collects messages from the start, and a Byzantine node is known from the start.
+/// A replay collects messages from the start, a Byzantine node is known from the start, and the name in a dns fault is
+/// absent from /etc/hosts.
 bool acts_from_start(const Fault& fault) {
-  return std::holds_alternative<ReplayFault>(fault.what) || std::holds_alternative<LieFault>(fault.what);
+  return std::holds_alternative<ReplayFault>(fault.what) || std::holds_alternative<LieFault>(fault.what) ||
+         std::holds_alternative<DnsFault>(fault.what);
 }
 
 Time first_effect(const Fault& fault) { return acts_from_start(fault) ? Time{} : fault.at; }
 
 /// Whether a fault has no effect until its trigger fires. Its presence changes the random targets of later faults with
-/// the same time (FaultInjector::key_of), and a machine stops at each file change that a trigger counts.
+/// the same time (FaultInjector::key_of), and a machine stops at each file change or call that a trigger counts.
 bool is_inert_while_waiting(std::span<const Fault> plan, std::size_t line) {
-  return !acts_from_start(plan[line]) && !is_file_change(plan[line].when->event) &&
+  const TriggerEvent event = plan[line].when->event;
+  return !acts_from_start(plan[line]) && !is_file_change(event) && !is_call_event(event) &&
          std::ranges::count(plan.subspan(line), plan[line].at, &Fault::at) == 1;
 }
 

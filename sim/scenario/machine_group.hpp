@@ -43,6 +43,8 @@ struct MachineWorkload {
   std::optional<std::uint64_t> most_requests{};    ///< of each client, without the final reads
   std::optional<std::vector<Request>> requests{};  ///< in place of random ones
   std::uint32_t active_keys = 0;                   ///< the width of a window that slides over the keys; 0: no window
+  std::uint32_t retries =
+      0;  ///< how often a request that has not succeeded is sent again, as part of the same operation
   bool operator==(const MachineWorkload&) const = default;
 };
 
@@ -86,6 +88,20 @@ struct MachineRole {
   bool operator==(const MachineRole&) const = default;
 };
 
+/// A command that runs on a machine until it succeeds. The machine is ready from then on.
+struct HealthCheck {
+  MachineCommand command{};
+  Duration every = std::chrono::milliseconds(500);  ///< between the end of one attempt and the next
+  Duration timeout = std::chrono::seconds(30);      ///< of one attempt
+  bool operator==(const HealthCheck&) const = default;
+};
+
+/// The identity of a machine's programs.
+struct MachineUser {
+  std::uint32_t uid = 0, gid = 0;
+  bool operator==(const MachineUser&) const = default;
+};
+
 /// Machines that run the same commands. Each is one process of the scenario. The groups take the ids in their order.
 struct MachineGroup {
   enum class Restart : std::uint8_t { No, OnFailure, Always };
@@ -118,8 +134,16 @@ struct MachineGroup {
   bool must_finish = false;                    ///< a command that can never exit is a violation
   std::vector<std::string> agreed{};           ///< all log lines that contain one of these texts must continue alike
   std::map<std::string, MachineRole> roles{};  ///< other than the leader
+  bool is_trusted = false;                     ///< a dependency: random faults hit only the calls and links to it
+  std::vector<std::string> aliases{};          ///< DNS names that resolve to all of its machines
+  std::string directory{};                     ///< the working directory of its commands; empty: the default
+  std::optional<MachineUser> user{};
+  std::optional<HealthCheck> health{};
   bool operator==(const MachineGroup&) const = default;
 };
+
+/// Whether random faults may hit the machines of the group.
+inline bool is_under_test(const MachineGroup& group) { return !group.is_client && !group.is_trusted; }
 
 /// Whether the command of the group performs the requests, instead of a built-in client.
 inline bool uses_adapter(const MachineWorkload& workload) { return workload.resp.empty() && workload.http.empty(); }

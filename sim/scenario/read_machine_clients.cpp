@@ -58,6 +58,7 @@ ScenarioReader::Read ScenarioReader::kind_of_workload(MachineWorkload::Kind& out
 }
 
 ScenarioReader::Members ScenarioReader::keys_of_workload(MachineWorkload& out) {
+  constexpr std::uint32_t most_retries = 100;
   const Read has_port = [this](Value v) {
     if (!split_name_and_port(v.string()))
       wrong(v, R"(, where a group or a machine with a port from 1 to 65535 is expected, such as "db:6379")");
@@ -80,6 +81,7 @@ ScenarioReader::Members ScenarioReader::keys_of_workload(MachineWorkload& out) {
           {"active_keys", whole(out.active_keys, 1, most_keys_of_workload)},
           {"think", duration(out.think)},
           {"timeout", positive(out.timeout)},
+          {"retries", whole(out.retries, 0, most_retries)},
           {"requests", requests}};
 }
 

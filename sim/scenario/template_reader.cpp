@@ -87,6 +87,7 @@ void TemplateReader::allow_placeholders(const std::vector<std::string>& names) {
   used_.clear();
   problems_before_ = problems_.size();
   for (const std::string& name : names) allowed_[name] = "0";
+  if (!names.empty()) allowed_["id"] = "0";
 }
 
 void TemplateReader::check_text(Value at, std::string_view text) {
@@ -111,7 +112,7 @@ void TemplateReader::require_placeholders(Value at) {
   if (problems_.size() > problems_before_) return;
   for (const auto& entry : allowed_) {
     const std::string& name = entry.first;
-    if (used_.contains(name) || (name == "key" && !has_several_keys(workload_))) continue;
+    if (used_.contains(name) || name == "id" || (name == "key" && !has_several_keys(workload_))) continue;
     const bool may_have_one_key = name == "key" && workload_.kind != MachineWorkload::Kind::ListAppend;
     problem(at, "this request does not send the server {" + name + "}" +
                     (may_have_one_key ? "; for a server with one value, set \"keys\" to 1" : ""));

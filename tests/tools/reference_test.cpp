@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "protocols/catalog.hpp"
+#include "sim/fault/fault.hpp"
 #include "tests/tools/command.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/name_search.hpp"
@@ -145,7 +146,12 @@ TEST_CASE("each kind of fault has an example in faults.md that a scenario accept
   for (std::size_t i = 0; i < blocks.size(); ++i) {
     const std::string protocol =
         blocks[i].find(R"("corrupt")") == std::string::npos ? "LogStateMachine" : "DijkstraRing";
-    const std::string head = R"({"processes": 5, "protocol": ")" + protocol + R"(", "until": "10s", "faults": [)";
+    std::string system = R"("processes": 5, "protocol": ")" + protocol + '"';
+    for_each_fault_kind([&]<class F>() {
+      if (F::about.needs_machines && blocks[i].find(R"("fault": ")" + std::string(F::about.name)) != std::string::npos)
+        system = R"("machines": {"api": {"command": "true"}, "db": {"count": 2, "command": "true"}})";
+    });
+    const std::string head = "{" + system + R"(, "until": "10s", "faults": [)";
     files += " " + folder.write(std::to_string(i) + ".json", head + blocks[i] + "]}");
   }
   const Ran checked = call("check" + files);

@@ -11,7 +11,7 @@ namespace faultline::tools {
 namespace {
 
 std::string owner_of_type(TriggerEvent event) {
-  if (has_peer(event)) return "message";
+  if (is_message_event(event)) return "message";
   if (event == TriggerEvent::Answers) return "indication";
   return std::string(name_of(event));
 }
@@ -20,7 +20,7 @@ std::string owner_of_type(TriggerEvent event) {
 /// be a value that a message carries.
 bool is_of_other_protocol(const FaultTrigger& trigger, const Deployment& deployment) {
   const bool is_timer = trigger.event == TriggerEvent::Timer;
-  if (!deployment.main() || (!is_timer && !has_peer(trigger.event))) return false;
+  if (!deployment.main() || (!is_timer && !is_message_event(trigger.event))) return false;
   std::set<std::uint32_t> own, messages;
   for (const auto& stack : deployment.stacks())
     for (const auto& [path, layer] : stack->layers())

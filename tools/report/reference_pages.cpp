@@ -219,11 +219,13 @@ const std::map<std::string, std::string>& examples_of_faults() {
   static const std::map<std::string, std::string> all = {
       {"away", R"("target": 2, "for": "3s")"},
       {"bridge", R"("target": 2, "for": "3s")"},
+      {"call", R"("effect": "lose", "when": {"event": "returns", "text": "POST /charge", "nth": 2})"},
       {"clock", R"("target": "leader", "step": "-500ms")"},
       {"corrupt", R"("target": "all")"},
       {"crash", R"("target": "leader", "for": "500ms", "every": "2s", "times": 3)"},
       {"cut", R"("from": 0, "to": [1, 2], "for": "3s")"},
       {"disk", R"("target": 1, "errors": "10%", "for": "3s")"},
+      {"dns", R"("host": "db0", "to": "db1", "for": "3s")"},
       {"drop", R"("to": 1, "type": "AppendEntries", "count": 3)"},
       {"hold", R"("from": 0, "for": "300ms")"},
       {"kill", R"("target": "random", "for": "1s")"},
@@ -233,10 +235,12 @@ const std::map<std::string, std::string>& examples_of_faults() {
       {"partition", R"("groups": [[0, 1], [2, 3, 4]], "for": "3s")"},
       {"pause", R"("target": "leader", "for": "400ms")"},
       {"replay", R"("from": 0, "count": 5)"},
+      {"reset", R"("target": "api", "peer": "db")"},
       {"restart", R"("target": 1)"},
       {"resume", R"("target": 1)"},
       {"slow", R"("target": "follower", "step": "5ms", "for": "3s")"},
-      {"star", R"("target": 0, "for": "3s")"}};
+      {"star", R"("target": 0, "for": "3s")"},
+      {"terminate", R"("target": "api", "grace": "2s")"}};
   return all;
 }
 

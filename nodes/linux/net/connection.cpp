@@ -28,6 +28,10 @@ Connection::Connection(Network::Parts& network, const ConnectionKey& key, std::s
 
 void Connection::connect() {
   network_.connections[key] = shared_from_this();
+  if (network_.stream_watch && !is_local_ && !backlog_) {
+    stream_ = ++network_.last_stream;
+    network_.streams[stream_] = weak_from_this();
+  }
   next_ = send_from(next_, end_);
   schedule();
 }
@@ -59,12 +63,14 @@ long Connection::write(std::string_view bytes) {
   bytes = bytes.substr(0, most_to_write());
   sending_.add(bytes);
   end_ += bytes.size();
+  tap(StreamData::Kind::Sent, bytes);
   transmit();
   schedule();
   return static_cast<long>(bytes.size());
 }
 
 long Connection::read(std::string& out, std::size_t most, bool peeks) {
+  if (is_input_held_) return -EAGAIN;
   if (received_.size() == 0) {
     if (has_fin_) return 0;
     if (error != 0) return -std::exchange(error, 0);
@@ -128,6 +134,7 @@ void Connection::finish(int error_for_socket) {
   is_read_shut_ = is_write_shut_ = true;
   sending_ = {};
   early_.clear();
+  tap(StreamData::Kind::Closed);
   schedule();
   network_.connections.erase(key);
 }
@@ -156,6 +163,7 @@ void Connection::push() {
 }
 
 unsigned Connection::events() const {
+  if (is_input_held_) return has_room() ? Socket::writable : 0;
   unsigned events = error != 0 ? POLLERR : 0;
   if (is_read_shut_ && is_write_shut_) events |= POLLHUP;
   if (is_read_shut_) events |= Socket::readable | POLLRDHUP;
@@ -253,7 +261,7 @@ void Connection::resume() {
 }
 
 void Connection::transmit() {
-  if (state != State::Open) return;
+  if (state != State::Open || is_output_held_) return;
   const std::uint64_t limit = std::min(peer_window_end_, unacknowledged_ + congestion_window_);
   const bool had_room = has_room();
   const bool was_waiting_for_cork = std::exchange(is_held_by_cork_, false) && highest_ == unacknowledged_;

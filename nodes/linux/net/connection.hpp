@@ -60,8 +60,12 @@ class Connection : public std::enable_shared_from_this<Connection> {
   bool is_opening() const { return state == State::SynSent || state == State::SynReceived; }
   bool is_over() const { return state == State::TimeWait || state == State::Closed; }
   bool is_fin_acknowledged() const { return unacknowledged_ > end_; }
-  std::size_t unread() const { return received_.size(); }
+  std::size_t unread() const { return is_input_held_ ? 0 : received_.size(); }
   std::size_t unacknowledged() const { return sending_.size(); }
+
+  // ---- for Machine::release_stream() and Machine::break_stream()
+  void release();
+  void break_with(std::string_view last_bytes);
 
   // ---- for the network
   void take(const Packet&);
@@ -120,12 +124,20 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void reassemble(std::uint64_t sequence, std::string_view bytes);
   void end_if_done();
 
+  // connection_tap.cpp
+  void tap(StreamData::Kind, std::string_view bytes = {});
+
   Network::Parts& network_;
   const bool is_local_;
   std::optional<std::weak_ptr<Backlog>> backlog_;  ///< of the listener, if the peer has begun
   bool is_orphan_ = false, is_read_shut_ = false, is_write_shut_ = false;
   bool has_fin_ = false;       ///< the Fin of the peer and all before it have arrived
   bool closes_first_ = false;  ///< so it ends in TimeWait
+
+  // ---- for Machine::watch_streams()
+  int stream_ = 0;  ///< its number; 0 if it is not watched
+  int holds_ = 0;
+  bool is_output_held_ = false, is_input_held_ = false;
 
   // ---- sending. The Syn has the first sequence number, and the Fin has `end_`
   ByteQueue sending_;  ///< from `unacknowledged_` to `end_`

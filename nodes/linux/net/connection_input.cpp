@@ -182,6 +182,7 @@ void Connection::reassemble(std::uint64_t sequence, std::string_view bytes) {
     part.remove_prefix(std::min(expected_ - start, part.size()));
     received_.add(part);
     expected_ += part.size();
+    if (!part.empty()) tap(StreamData::Kind::Received, part);
   };
   add(sequence, bytes);
   for (auto at = early_.begin(); at != early_.end() && at->first <= expected_; at = early_.erase(at))

@@ -110,6 +110,11 @@ void Network::Parts::deliver(const Packet& packet) {
   else deliver_segment(*this, packet);
 }
 
+std::shared_ptr<Connection> Network::Parts::find_stream(int number) const {
+  const auto found = streams.find(number);
+  return found == streams.end() ? nullptr : found->second.lock();
+}
+
 Network::Network(Kernel& kernel) : parts_(std::make_unique<Parts>(kernel)) {}
 
 Network::~Network() { drop_rights(*parts_); }
@@ -124,6 +129,7 @@ void Network::lose_power() {
   drop_rights(*parts_);
   if (parts_->timers) parts_->timers->waiting.clear();
   parts_->connections.clear();
+  parts_->streams.clear();
   parts_->local_packets.clear();
 }
 

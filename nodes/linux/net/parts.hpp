@@ -41,6 +41,8 @@ struct Network::Parts {
   void send(Packet);
   void deliver_local();
   void deliver(const Packet&);
+  /// Null if the number is not that of a stream, or if its connection is gone.
+  std::shared_ptr<Connection> find_stream(int number) const;
 
   Kernel& kernel;
   Draws& draws;  ///< of ports and sequence numbers
@@ -51,6 +53,9 @@ struct Network::Parts {
   std::map<std::string, LocalSocket*> local_names;
   std::deque<Packet> local_packets;
   std::uint64_t last_inode = 10000;
+  StreamWatch stream_watch;                          ///< of Machine::watch_streams()
+  std::map<int, std::weak_ptr<Connection>> streams;  ///< the connections that it sees
+  int last_stream = 0;
 };
 
 /// A packet back to the sender of this one.
