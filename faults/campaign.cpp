@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "check/program_lacks_memory.hpp"
+#include "faults/machines/call_faults.hpp"
 #include "faults/machines/stalls.hpp"
 #include "faults/patterns/spared.hpp"
 #include "faults/search/planner.hpp"
@@ -158,7 +159,10 @@ class Campaign {
   double elapsed() const { return std::chrono::duration<double>(RealClock::now() - began_).count(); }
   bool is_stopped() const { return options_.stop && *options_.stop; }
   bool is_late() const {
-    return options_.time && report_.runs >= options_.least_runs && RealClock::now() - began_ >= *options_.time;
+    const auto spent = RealClock::now() - began_;
+    const bool has_untried_calls = options_.least_runs > 0 && spent < longest_default_call_search &&
+                                   report_.runs < runs_to_try_all_pairs(report_.tried.calls);
+    return options_.time && report_.runs >= options_.least_runs && !has_untried_calls && spent >= *options_.time;
   }
   bool found_enough() const {
     const bool awaits_race = report_.runs < end_of_race_episodes_ && std::ranges::all_of(report_.bugs, &Bug::has_stop);

@@ -63,9 +63,10 @@ std::string_view steady_part_of_path(std::string_view path) {
 MachineActivityWatch::MachineActivityWatch(const Scenario& scenario, std::uint64_t seed)
     : finale_(finale_of(scenario)),
       types_with_data_(types_named(packet_of_stream)),
-      draws_(Key(seed, stream("survey"))) {
+      draws_(Key(seed, stream("survey"))),
+      calls_(scenario) {
   for (const PlacedMachine& machine : placed_machines(scenario))
-    groups_.push_back({machine.group->name, machine.group->is_client});
+    groups_.push_back({machine.group->name, machine.group->is_client, is_under_test(*machine.group)});
   for (const std::uint32_t type : types_named(packet_of_datagram)) types_with_data_.push_back(type);
 }
 
@@ -73,7 +74,7 @@ void MachineActivityWatch::add(const Record& r) {
   if (r.kind == Kind::Fault) has_fault_begun_ = true;
   if (r.process == nobody || r.at >= finale_) return;
   const Group& group = groups_.at(index(r.process));
-  if (r.kind == Kind::Note && !group.is_client) add_note(r);
+  if (r.kind == Kind::Note && group.is_under_test) add_note(r);
   if (r.kind != Kind::Send || r.peer == r.process) return;
   if (group.is_client) first_packets_.try_emplace(group.name, r.at);
   else if (std::ranges::count(types_with_data_, r.type) > 0)
@@ -91,7 +92,7 @@ void MachineActivityWatch::add_note(const Record& r) {
 }
 
 void MachineActivityWatch::observe_file_change(const FileChange& change) {
-  if (change.at < finale_ && !groups_.at(index(change.process)).is_client)
+  if (change.at < finale_ && groups_.at(index(change.process)).is_under_test)
     add_event(change.event, change.path, change.at, change.process);
 }
 
@@ -138,10 +139,12 @@ MachineActivity MachineActivityWatch::sample() const {
       activity.kinds.push_back(
           {kind.first, kind.second, sample_of_times(later, 8), is_of_boot ? times.size() : later.size(), is_of_boot});
     }
+  calls_.add_to(activity, activity.answers.empty() ? begin : activity.answers.front());
   return activity;
 }
 
 void add_new_kinds_of_moment(MachineActivity& known, const MachineActivity& later) {
+  add_new_kinds_of_call(known, later);
   for (const KindOfMoment& kind : later.kinds) {
     const auto is_same = [&](const KindOfMoment& old) { return old.event == kind.event && old.text == kind.text; };
     if (count_kinds_of(kind.event, known) >= most_kinds_of_event || std::ranges::any_of(known.kinds, is_same)) continue;

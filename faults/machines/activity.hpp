@@ -2,6 +2,7 @@
 #pragma once
 #include <map>
 
+#include "faults/machines/call_watch.hpp"
 #include "faults/machines/random_faults.hpp"
 #include "faults/search/aim_survey.hpp"
 #include "sim/engine/observer.hpp"
@@ -24,6 +25,7 @@ class MachineActivityWatch final : public Sink, public Observer {
   void observe(const Observation&) override {}
   void observe_mark(const MarkObservation&) override;
   void observe_file_change(const FileChange&) override;
+  void observe_call(const CallEvent& call) override { calls_.see(call); }
   MachineActivity sample() const;
   std::size_t count_started_client_groups() const { return first_packets_.size(); }
   /// The features: each `sometimes` assertion that held, and each kind of log line or event that followed a fault.
@@ -33,7 +35,7 @@ class MachineActivityWatch final : public Sink, public Observer {
  private:
   struct Group {
     std::string name;
-    bool is_client;
+    bool is_client, is_under_test;
   };
 
   void add_note(const Record&);
@@ -50,6 +52,7 @@ class MachineActivityWatch final : public Sink, public Observer {
   bool has_thread_stalled_ = false, has_fault_begun_ = false;
   Draws draws_;
   SightingSampler sampler_;
+  CallWatch calls_;
 };
 
 /// Appends the kinds of a run with faults that `known` lacks, up to a limit.

@@ -67,22 +67,28 @@ Moment data_sent(MachinePlan& plan, Time at, const Nodes& to) {
 MachinePlan::MachinePlan(Scenario& s, std::uint64_t seed, const MachinePlanOptions& options)
     : Plan(s, Key(seed, stream("faults of machines"))),
       activity(options.activity),
-      kinds(kinds_of_machine_faults(s, options.custom)) {
+      kinds(kinds_of_machine_faults(s, options.custom)),
+      lists_kinds_(options.custom && !options.custom->only.empty()) {
   model = options.custom.value_or(CustomModel{.restarts = true, .late = true, .lost = true});
   model.only = kinds;
   if (options.has_bad_disk) model.only.emplace_back(DiskFault::about.name);
   if (model.restarts) stops = allowed_of({CrashFault::about.name, about_kill.name});
-  bool does_client_lead = false;
+  bool does_other_lead = false;
   for (const PlacedMachine& machine : placed_machines(s)) {
     const MachineGroup& group = *machine.group;
+    if (!is_under_test(group) && !group.leader.empty()) does_other_lead = true;
+    if (group.is_trusted && !group.is_client) continue;
     (group.is_client ? clients : nodes).push_back(machine.process);
     const bool prepares = !group.workload && group.history.model.empty() && is_awaited_by_group(group, s);
     if (group.is_client && !prepares) working_clients.push_back(machine.process);
-    if (!group.leader.empty()) (group.is_client ? does_client_lead : has_leader) = true;
+    if (!group.leader.empty()) has_leader = true;
   }
-  has_leader = has_leader && !does_client_lead;
+  has_leader = has_leader && !does_other_lead;
   if (has_leader) roles.push_back(current_leader());
-  for (const std::string& role : machine_roles_of(s)) roles.emplace_back(RoleTarget{role});
+  for (const std::string& role : machine_roles_of(s)) {
+    const auto is_trusted = [&](const MachineGroup& group) { return group.is_trusted && group.roles.contains(role); };
+    if (std::ranges::none_of(s.machines, is_trusted)) roles.emplace_back(RoleTarget{role});
+  }
   if (working_clients.empty()) working_clients = clients;
 
   const Time booted = activity.clients_begin.value_or(Time{s.until.time_since_epoch() / 10});
@@ -100,6 +106,11 @@ void MachinePlan::divide_time(Time boot_end) {
 void MachinePlan::set_boot_end(Time at) {
   is_boot_measured = true;
   divide_time(at);
+}
+
+void MachinePlan::extend_run(Duration by) {
+  scenario.until = in_whole_milliseconds(scenario.until + by);
+  divide_time(ready);
 }
 
 /// Only a history shows that the system has recovered, and the run waits for the end of all stalls.

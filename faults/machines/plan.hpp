@@ -1,5 +1,5 @@
-// plan.hpp: a plan for Linux servers, whose faults aim at the activity of earlier runs. Plan::nodes are the servers.
-// A "stop" is a power loss ("crash") or a kill.
+// plan.hpp: a plan for Linux servers, whose faults aim at the activity of earlier runs. Plan::nodes are the servers
+// that are not trusted. A "stop" is a power loss ("crash") or a kill.
 //
 // A plan spreads its faults over the whole run, unless it is brief. Then the same patterns begin at once, repeat
 // less often and wait only briefly for their events, so that the run can end soon. Faults last equally long in both.
@@ -24,10 +24,14 @@ class MachinePlan : public Plan {
   MachinePlan(Scenario&, std::uint64_t seed, const MachinePlanOptions&);
   bool can_have_faults() const { return !kinds.empty() && longest >= 10ms; }
   bool has_kind(std::string_view kind) const { return std::ranges::count(kinds, kind) > 0; }
+  /// The same for "call" and "terminate", which `kinds` contains only if the fault model lists its kinds.
+  bool has_call_kind(std::string_view kind) const { return !lists_kinds_ || has_kind(kind); }
   std::vector<std::string> allowed_of(std::initializer_list<std::string_view>) const;
 
   /// Replaces the estimated end of the boot by the measured one.
   void set_boot_end(Time);
+  /// Makes the run longer, and with it the time for faults.
+  void extend_run(Duration);
   /// Moves `ready` to this time. The plan becomes brief if the run can end early; otherwise it uses the remaining time.
   void begin_episode(Time);
   /// A tenth of the time between the boot and the final-read phase. It is the unit of the plan's times.
@@ -72,6 +76,8 @@ class MachinePlan : public Plan {
  private:
   void divide_time(Time boot_end);
   bool can_end_early() const;
+
+  const bool lists_kinds_;
 };
 
 // The patterns of faults/machines/patterns/. A result of false means that the machines or the model rule it out.

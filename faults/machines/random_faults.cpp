@@ -109,16 +109,16 @@ void finish_machine_plan(MachinePlan& plan) {
 
 bool may_damage_disks_of(const MachineGroup& group, const Scenario& scenario) {
   const auto is_of_disk = [](const Fault& fault) { return std::holds_alternative<DiskFault>(fault.what); };
-  return !group.is_client && !group.tolerated.empty() && group.count >= 3 &&
+  return is_under_test(group) && !group.tolerated.empty() && group.count >= 3 &&
          std::ranges::none_of(scenario.faults, is_of_disk);
 }
 
 std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const std::optional<CustomModel>& custom) {
-  if (std::ranges::all_of(scenario.machines, &MachineGroup::is_client)) return {};
+  if (std::ranges::none_of(scenario.machines, is_under_test)) return {};
   const CustomModel model = custom.value_or(CustomModel{.restarts = true, .late = true, .lost = true});
   const bool has_links = scenario.processes.count > 1;
   const auto may_damage = [&](const MachineGroup& group) { return may_damage_disks_of(group, scenario); };
-  const auto may_stall = [](const MachineGroup& group) { return !group.is_client && !group.stalls.preempts; };
+  const auto may_stall = [](const MachineGroup& group) { return is_under_test(group) && !group.stalls.preempts; };
   std::vector<std::string> kinds;
   const auto add_if = [&](bool is_possible, std::string_view kind) {
     if (is_possible && (model.only.empty() || std::ranges::count(model.only, kind) > 0)) kinds.emplace_back(kind);
@@ -133,6 +133,10 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const
   add_if(model.late, PauseFault::about.name);
   add_if(model.late, SlowFault::about.name);
   add_if(model.late && std::ranges::any_of(scenario.machines, may_stall), name_of_stalls);
+  if (!model.only.empty()) {  // otherwise they depend on the calls that the first run shows
+    add_if(has_links && (model.lost || model.late), CallFault::about.name);
+    add_if(has_links && model.restarts, TerminateFault::about.name);
+  }
   return kinds;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 #include "faults/generate.hpp"
 #include "faults/search/aim.hpp"
+#include "faults/summary/tried_calls.hpp"
 
 namespace faultline {
 
@@ -15,6 +16,12 @@ struct KindOfMoment {
   std::vector<Time> times{};  ///< a sample, in their order
   std::uint64_t count = 0;    ///< at all servers, in the run that had it first
   bool needs_fault = false;   ///< the run without random faults had none after the clients began
+};
+
+struct KindOfCall {
+  CallName name{};
+  std::uint64_t count = 0;   ///< after the boot, in the run that had it first
+  bool needs_fault = false;  ///< the run without random faults had none
 };
 
 /// One message between the ranks of an MPI job.
@@ -33,7 +40,9 @@ struct MachineActivity {
   std::vector<KindOfMoment> kinds{};
   std::optional<Time> clients_begin{};  ///< when the last group of clients sent its first packet
   std::vector<RankMessage> messages{};
-  Time job_end{};  ///< of the last message or log line of an MPI job
+  Time job_end{};                   ///< of the last message or log line of an MPI job
+  std::vector<KindOfCall> calls{};  ///< those of is_searched_call(), in the order of their first occurrence
+  Duration longest_lease{};         ///< that one of them has set
 };
 
 struct MachinePlanOptions {

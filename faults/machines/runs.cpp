@@ -1,6 +1,7 @@
 #include "faults/machines/runs.hpp"
 
 #include "faults/machines/activity.hpp"
+#include "faults/machines/call_faults.hpp"
 #include "faults/machines/plan.hpp"
 #include "faults/machines/stalls.hpp"
 #include "sim/engine/equipment.hpp"
@@ -67,13 +68,29 @@ RunFeedback feedback_of_machines(const Scenario& given, const Recipe& recipe, Sc
                        .branch = {.ready = plan.ready,
                                   .can_be_trunk = has_passed && plan.ready < first_random_fault(scenario, given),
                                   .boot_work = meter.until(plan.ready),
-                                  .own_work = meter.since(scenario.seed == recipe.seed ? branch : Time{})}};
+                                  .own_work = meter.since(scenario.seed == recipe.seed ? branch : Time{}),
+                                  .has_calls = !options.activity.calls.empty()}};
   const Time first = std::max(branch, plan.ready);
   const Time last = std::min(*plan.deadline - plan.tenth() / 2, trial.final_phase);
   feedback.survey.sightings = watch.take_sightings();
   std::erase_if(feedback.survey.sightings,
                 [&](const Sighting& seen) { return seen.moment.at < first || seen.moment.at >= last; });
   return feedback;
+}
+
+TriedCalls tried_calls(const Scenario& run, const Scenario& given, const TriedByRun& tried,
+                       const MachineActivity& activity) {
+  TriedCalls calls{.longest_lease = activity.longest_lease};
+  for (const KindOfCall& kind : activity.calls) calls.faults.try_emplace(kind.name);
+  for (std::size_t line = given.faults.size(); line < std::min(run.faults.size(), tried.plan.size()); ++line) {
+    const Fault& fault = run.faults[line];
+    const auto pair = tried.plan[line].had_effect ? as_call_fault(fault, run) : std::nullopt;
+    if (!pair) continue;
+    ++calls.faults[pair->call][static_cast<std::uint8_t>(pair->action)];
+    if (std::holds_alternative<PauseFault>(fault.what))
+      calls.longest_pause = std::max(calls.longest_pause, fault.lasts.value_or(Duration{}));
+  }
+  return calls;
 }
 
 }  // namespace
@@ -100,6 +117,7 @@ ObservedRun observe_machine_run(const FuzzTarget& target, const PlannedRun& plan
     trial.tried.plan.push_back({tried_kind_of_stalls, watch.has_thread_stalled()});
   if (scenario.machines != target.scenario->machines && watch.has_thread_stalled()) trial.servers.were_hit = true;
   RunFeedback feedback = feedback_of_machines(*target.scenario, planned.recipe, scenario, trial, watch, meter);
+  trial.tried.calls = tried_calls(scenario, *target.scenario, trial.tried, *feedback.activity);
   feedback.restart_hides_races = planned.recipe.activity && restart_hides_races(target, *planned.recipe.activity);
   return {std::move(trial), std::move(feedback)};
 }

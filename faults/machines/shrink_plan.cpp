@@ -64,6 +64,10 @@ bool fails_during_fault(const ObservedFailure& run) {
 bool has_other_cause(const ShrinkDriver& driver, const ObservedFailure& candidate) {
   for (const Failure& failure : candidate.trial.failures)
     if (std::ranges::count(driver.best_run().trial.failures, failure.check, &Failure::check) == 0) return true;
+  if (needs_all_requests(candidate) && candidate.failure.cause != driver.best_run().failure.cause &&
+      !std::ranges::equal(candidate.scenario.machines, driver.best().machines, {}, &MachineGroup::workload,
+                          &MachineGroup::workload))
+    return true;
   if (fails_during_fault(candidate) && !fails_during_fault(driver.best_run())) return true;
   const ObservedFailure& original = driver.original();
   if (candidate.failed_at < finale_of(candidate.scenario) || !may_fail_by_being_slow(original)) return false;
@@ -140,8 +144,7 @@ void start_final_phase_at_failure(ShrinkDriver& driver) {
 }
 
 /// Also removes the time in which the clients wait or do unnecessary work.
-void reduce_workloads(ShrinkDriver& driver) {
-  if (driver.best_run().failure.check == check_of_recovery || needs_all_requests(driver.best_run())) return;
+void reduce_requests(ShrinkDriver& driver) {
   const auto has_written_requests = [&] { return smaller_machines::count_written_requests(driver.best()) > 0; };
   reduce_written_requests(driver);
   reduce_random_requests(driver);  // if the failure disappears when they are written out
@@ -152,6 +155,19 @@ void reduce_workloads(ShrinkDriver& driver) {
   if (!has_written_requests() && course.first_answer && !course.disturbances.empty())
     shorten_period(driver, *course.first_answer, course.disturbances.front().from);
   if (has_written_requests()) remove_idle_time(driver);
+}
+
+/// An audit may fail just because clients did less, so it must still pass without the faults.
+void reduce_workloads(ShrinkDriver& driver) {
+  if (driver.best_run().failure.check == check_of_recovery) return;
+  if (!needs_all_requests(driver.best_run())) return reduce_requests(driver);
+  const ObservedFailure before = driver.best_run();
+  if (before.scenario.faults.empty()) return;
+  reduce_requests(driver);
+  if (driver.best() == before.scenario) return;
+  Scenario control = driver.best();
+  control.faults.clear();
+  if (!driver.passes(control)) driver.restore(before);
 }
 
 // ---- saving runs
@@ -244,6 +260,19 @@ bool may_grow(const Scenario& s) {
          std::ranges::any_of(s.machines, [](const MachineGroup& group) { return group.stalls.preempts; });
 }
 
+/// A fault that waits only for its call still finds it after a rebuild has shifted all times.
+void untie_calls_from_time(ShrinkDriver& driver) {
+  driver.ignore_limits();
+  driver.attempt([](Scenario& s) {
+    for (Fault& fault : s.faults) {
+      if (!fault.when || !is_call_event(fault.when->event)) continue;
+      fault.at = {};
+      fault.when->latest.reset();
+    }
+  });
+  driver.ignore_limits(false);
+}
+
 void lift_budget(ShrinkDriver& driver) { driver.limit_rejections({}); }
 
 /// After the final reads the run is idle, so a failure that they reveal gains nothing from an earlier end.
@@ -275,7 +304,7 @@ ShrinkPlan machine_plan() {
           .each_round = {round},
           .when_stuck = {round},
           .last = {reset_triggers, remove_reseeds, remove_fast_mode, lift_budget, try_default_ext4,
-                   end_preemptions_early, trim_end},
+                   end_preemptions_early, trim_end, untie_calls_from_time},
           .forbids = is_pointless,
           .has_other_cause = has_other_cause,
           .may_grow = may_grow};

@@ -1,5 +1,6 @@
 #include "faults/machines/styles.hpp"
 
+#include "faults/machines/call_faults.hpp"
 #include "faults/machines/plan.hpp"
 #include "sim/scenario/reseed.hpp"
 
@@ -99,6 +100,13 @@ class BranchBuilder {
     else add_few_faults(plan_);
   }
 
+  /// The faults wait for their calls from the end of the boot on, so that the run can end soon.
+  void episode_at_calls() {
+    branch_at(plan_.ready);
+    plan_.begin_episode(plan_.ready);
+    if (!add_call_faults(plan_, aim_.step)) add_few_faults(plan_);
+  }
+
   void long_run_on_trunk() {
     branch_at(plan_.ready);
     add_machine_patterns(plan_, has_bad_disk_);
@@ -169,11 +177,13 @@ class BranchBuilder {
 };
 
 /// These follow the episodes on the trunk. Long runs find what needs many faults, or shows long after a fault.
-constexpr std::array<BranchBuilder::Style, 4> other_styles{{
+/// If an application makes calls, they get 70 % of the work.
+constexpr std::array<BranchBuilder::Style, 5> other_styles{{
     {&BranchBuilder::episode_at_feature, {.origin = RunStyle::Origin::Feature, .share = 13}},
     {&BranchBuilder::long_run_on_trunk, {.origin = RunStyle::Origin::Trunk, .share = 4, .is_long = true}},
     {&BranchBuilder::long_run_from_boot, {.origin = RunStyle::Origin::Boot, .share = 13, .is_long = true}},
     {&BranchBuilder::episode_during_boot, {.origin = RunStyle::Origin::Boot, .share = 1}},
+    {&BranchBuilder::episode_at_calls, {.origin = RunStyle::Origin::Trunk, .share = 300, .needs_calls = true}},
 }};
 
 BranchBuilder::Style machine_style(std::size_t index) {

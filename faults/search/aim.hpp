@@ -41,6 +41,7 @@ struct FaultAim {
   std::vector<EventClass> events{};  ///< further faults wait for these
   std::uint32_t style = 0;           ///< in a tree of runs (tree.hpp): the index of the run's style
   std::uint32_t turn = 0;            ///< in a tree of runs: the number of earlier branches of the trunk
+  std::uint32_t step = 0;            ///< in a tree of runs: the number of earlier turns of the style
 };
 
 /// A random scenario and its changes.

@@ -22,6 +22,7 @@ struct BranchFeedback {
   bool can_be_trunk = false;    ///< the run passed, and its random faults began after `ready`
   std::uint64_t boot_work = 0;  ///< until `ready`
   std::uint64_t own_work = 0;   ///< since the run's last branch point, or else since its start
+  bool has_calls = false;       ///< between services, at which faults can aim
 };
 
 struct RunFeedback {

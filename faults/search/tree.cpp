@@ -26,6 +26,7 @@ SearchTree::SearchTree(const std::vector<RunStyle>& styles, const Recipe& first_
     const std::uint64_t runs_per_turn = style.origin == RunStyle::Origin::Feature ? 1 + siblings_at_feature : 1;
     if (style.origin != RunStyle::Origin::Trunk || style.is_long)
       account.charge(runs_per_turn * account.work / first_interval_divisor);
+    if (style.needs_calls && !first.has_calls) account.pass = UINT64_MAX;
     accounts_.push_back(account);
   }
 }
@@ -57,7 +58,8 @@ void SearchTree::learn(const Recipe& recipe, const BranchFeedback& feedback) {
 void SearchTree::plan_next_style(std::uint64_t seed, SearchCorpus& corpus, Draws& draws) {
   const auto account = std::ranges::min_element(accounts_, {}, &Account::pass);
   account->charge(account->mean_work());
-  const FaultAim aim{.seed = draws.next(), .style = static_cast<std::uint32_t>(account - accounts_.begin())};
+  const FaultAim aim{
+      .seed = draws.next(), .style = static_cast<std::uint32_t>(account - accounts_.begin()), .step = account->turns++};
   switch (account->style.origin) {
     case RunStyle::Origin::Trunk:
       planned_.push_back(branch_from_trunk(aim));

@@ -37,6 +37,7 @@ class SearchTree {
     RunStyle style;
     std::uint64_t work = 0, runs = 1;  ///< observed so far, including an initial estimate
     std::uint64_t pass = 0;            ///< the planned work divided by the share; the lowest goes next
+    std::uint32_t turns = 0;
 
     std::uint64_t mean_work() const { return work / runs; }
     void charge(std::uint64_t planned_work) { pass += planned_work / style.share; }

@@ -28,6 +28,7 @@ struct RunStyle {
   std::uint64_t share = 0;   ///< of the campaign's work
   bool is_long = false;      ///< lasts as long as the scenario, instead of one episode
   bool finds_races = false;  ///< preempts threads on the trunk, and stops no machine
+  bool needs_calls = false;  ///< gets no turn unless the first run has calls between services
 };
 
 struct SearchWeights {

@@ -192,6 +192,11 @@ bool ShrinkDriver::attempt(const Change& change, std::uint64_t other_seeds, std:
   return false;
 }
 
+bool ShrinkDriver::passes(const Scenario& control) {
+  const std::optional<RealTrial> trial = execute(control, Start::Snapshot, true);
+  return trial && trial->failures.empty() && trial->suspected.empty();
+}
+
 /// Returns the run if it is an acceptable result of shrinking.
 std::optional<ObservedFailure> ShrinkDriver::run_candidate(const Scenario& candidate) {
   try {

@@ -76,6 +76,8 @@ class ShrinkDriver {
   /// Tries the changed scenario with its own seed, then with `other_seeds` more. Returns whether it became the best
   /// one, which invalidates references into best().
   bool attempt(const Change&, std::uint64_t other_seeds = 0, std::uint64_t most_events = ~std::uint64_t{0});
+  /// Runs a control, regardless of the limits. Returns whether it ended without a failure.
+  bool passes(const Scenario&);
   /// Returns to an earlier value of best_run().
   void restore(ObservedFailure earlier) { best_ = std::move(earlier); }
   bool is_over() const;

@@ -74,6 +74,7 @@ TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const 
 
 void TriedByCampaign::add(const TriedByRun& run) {
   ++runs;
+  calls.add(run.calls);
   for (const std::uint32_t id : run.algorithms) ++algorithms[id];
   for (const std::uint32_t id : run.sent) ++sent[id];
   for (const TriedByRun::MarkOfRun& mark : run.marks) {

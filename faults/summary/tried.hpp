@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "check/judged_run.hpp"
+#include "faults/summary/tried_calls.hpp"
 
 namespace faultline {
 
@@ -26,6 +27,7 @@ struct TriedByRun {
   std::vector<LineOfPlan> plan{};
   /// For each line of the plan of the user's scenario: did this run have the line, and did it have an effect?
   std::vector<bool> own_lines{};
+  TriedCalls calls{};
 };
 
 /// TriedByRun::LineOfPlan::kind for a fault of the scenario.
@@ -54,6 +56,7 @@ struct TriedByCampaign {
   std::map<std::pair<MarkKind, std::string>, Runs> marks_of_programs{};
   std::map<std::uint8_t, Runs> kinds_of_fault{};  ///< by the index in AnyFault
   std::vector<std::uint64_t> own_lines{};         ///< the runs in which the line had an effect
+  TriedCalls calls{};
 };
 
 /// For each position in known_marks(), the first position with the same kind, name and struct.

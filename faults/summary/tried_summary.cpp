@@ -65,15 +65,14 @@ std::vector<TriedSummary::MessageRow> summarize_messages(const TriedByCampaign& 
 }  // namespace
 
 TriedSummary summarize_tried(const TriedByCampaign& tried, std::span<const Fault> own_plan) {
-  TriedSummary summary{summarize_marks(tried), summarize_messages(tried), {}, {}};
+  TriedSummary summary{summarize_marks(tried), summarize_messages(tried), {}, {}, tried.calls};
+  std::uint8_t next_kind = 0;
   for_each_fault_kind([&]<class F>() {
-    const auto runs = value_or_zero(tried.kinds_of_fault, static_cast<std::uint8_t>(summary.faults.size()));
+    const auto runs = value_or_zero(tried.kinds_of_fault, next_kind++);
+    // Few systems accept these kinds, so a campaign without them has left nothing untried.
+    if (runs.with == 0 && (F::about.needs_machines || std::is_same_v<F, StateCorruptionFault>)) return;
     constexpr bool only_ends_others = requires { typename F::Ends; } || requires { F::ends_cuts; };
     summary.faults.push_back({std::string(F::about.name), runs.with, runs.effective, only_ends_others});
-  });
-  // Few algorithms accept a corruption, so a campaign without one has left nothing untried.
-  std::erase_if(summary.faults, [](const TriedSummary::FaultRow& row) {
-    return row.kind == StateCorruptionFault::about.name && row.planned == 0;
   });
   for (const auto& [kind, name] :
        {std::pair{tried_kind_of_kills, about_kill.name}, std::pair{tried_kind_of_stalls, name_of_stalls}})

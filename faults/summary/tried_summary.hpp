@@ -30,6 +30,7 @@ struct TriedSummary {
   std::vector<MessageRow> messages;  ///< all that these algorithms list
   std::vector<FaultRow> faults;      ///< all kinds
   std::vector<LineRow> plan;         ///< all lines of the plan that the user gave
+  TriedCalls calls{};
 };
 
 TriedSummary summarize_tried(const TriedByCampaign&, std::span<const Fault> own_plan);

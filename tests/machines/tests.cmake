@@ -15,7 +15,8 @@ set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_B
 set(scripts aiming assertions clients dead_parts disks examples faults histories host_inputs lifetime lines packing
   regressions sanitizers shrinking snapshots
   story story_in_browser unsupported verdicts visible_files workloads
-  early_finish fast_mode known_failures adapters redirects roles)
+  early_finish fast_mode known_failures adapters redirects roles
+  calls call_search decoded_calls explained_calls pcap compose images containers)
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()

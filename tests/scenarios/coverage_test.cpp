@@ -118,6 +118,11 @@ TEST_CASE("every kind of fault and target and every feature of the network is in
     if (!s.clocks.empty()) features.insert("clocks");
     if (s.network.uplink) features.insert("uplink");
   }
+  const std::string text = contents("examples/shop/faults.json");  // scenarios/ has only host-independent runs
+  for_each_fault_kind([&]<class F>() {
+    if (F::about.needs_machines && text.find(R"("fault": ")" + std::string(F::about.name) + '"') != std::string::npos)
+      features.emplace(F::about.name);
+  });
   for_each_fault_kind([&]<class F>() { CHECK(features.contains(std::string(F::about.name))); });
   for (const char* feature : {"clock freeze", "clock drift", "clock step", "random target", "role", "group", "clocks",
                               "latency", "loss", "bursty loss", "duplication", "reordering", "corruption", "bandwidth",

@@ -27,6 +27,7 @@ enum class Topic : std::uint8_t {
   Violation,
   Assumption,  ///< a behaviour of the platform that the run depends on
   Preemption,  ///< a thread stalls between syscalls
+  Call,        ///< a machine calls a service
 };
 
 struct Entry {

@@ -54,7 +54,8 @@ std::string why_faults_are_missing(const FuzzArguments& arguments, const FuzzTar
   const auto fault_kinds = describe_target(target).fault_kinds;
   const std::vector<std::string> kinds = fault_kinds(*target.scenario, target.custom);
   const std::vector<std::string> possible = fault_kinds(*target.scenario, {});
-  if (possible.empty()) return "all machines are clients, which get no random faults; `run --seeds` tries many seeds";
+  if (possible.empty())
+    return "all machines are clients or trusted, and get no random faults; `run --seeds` tries many seeds";
   std::string allowed = "; these machines can get " + enumerate(possible);
   if (target.custom && std::ranges::count(target.custom->only, DiskFault::about.name) > 0)
     allowed += R"( (disk needs a group of at least 3 with "tolerates", and no disk fault in the scenario))";
@@ -80,20 +81,21 @@ std::string why_not_spared(const CustomModel& model, const Scenario& s) {
 
 }  // namespace
 
+/// Returns false after it has printed the problems of the model file.
+static bool read_fault_model(const std::string& name, FuzzTarget& target, Console& console) {
+  if (name == "maelstrom") target.custom = maelstrom_model();
+  if (name.empty() || name == "maelstrom" || name == "inside" || target.outside) return true;
+  std::vector<Problem> warnings;
+  const auto model = read_model_file(name, warnings, target.scenario.value_or(Scenario{}));
+  const auto* wrong = std::get_if<std::vector<Problem>>(&model);
+  print_problems(wrong ? *wrong : warnings, console);
+  if (!wrong) target.custom = std::get<CustomModel>(model);
+  return wrong == nullptr;
+}
+
 static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Console& console) {
   FuzzTarget target;
   target.outside = arguments.model == "outside";
-  if (arguments.model == "maelstrom") target.custom = maelstrom_model();
-  else if (!arguments.model.empty() && arguments.model != "inside" && !target.outside) {
-    std::vector<Problem> warnings;
-    const auto model = read_model_file(arguments.model, warnings);
-    if (const auto* wrong = std::get_if<std::vector<Problem>>(&model)) {
-      print_problems(*wrong, console);
-      return std::nullopt;
-    }
-    print_problems(warnings, console);
-    target.custom = std::get<CustomModel>(model);
-  }
   MpiOptions job = arguments.mpi;
   std::vector<std::string> words = arguments.program_arguments;
   words.insert(words.begin(), arguments.target);
@@ -145,7 +147,7 @@ static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Con
 
 std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& console) {
   auto target = read_target(arguments, console);
-  if (!target) return target;
+  if (!target || !read_fault_model(arguments.model, *target, console)) return std::nullopt;
   std::string why;
   const TargetDescription& description = describe_target(*target);
   if (description.weights && arguments.strategy != FuzzArguments{}.strategy)
@@ -153,7 +155,8 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
   else if (description.fault_kinds) why = why_faults_are_missing(arguments, *target);
   else if (target->custom) {
     for (const std::string& kind : target->custom->only)
-      if (kind == about_kill.name || kind == name_of_stalls || kind == DiskFault::about.name)
+      if (kind == about_kill.name || kind == name_of_stalls || kind == DiskFault::about.name ||
+          kind == CallFault::about.name || kind == TerminateFault::about.name)
         why = "no run would inject the fault " + kind + " of the fault model, because it applies only to machines";
       else if (kind == StateCorruptionFault::about.name && !is_self_stabilizing(*target))
         why = "no run would inject the fault corrupt of the fault model, because the algorithm is not self-stabilizing";

@@ -46,6 +46,10 @@ std::optional<json_text::Trouble> check_kinds_of_model(json_text::Value list) {
 template <class F> std::string why_never_drawn(const CustomModel& model) {
   if constexpr (std::is_same_v<F, CrashFault>) {
     return model.crashes > 0 || model.restarts ? "" : R"(it needs "crashes" or "restarts")";
+  } else if constexpr (std::is_same_v<F, CallFault>) {
+    return model.lost || model.late ? "" : R"(it needs "lost": true or "late": true)";
+  } else if constexpr (std::is_same_v<F, TerminateFault>) {
+    return model.restarts ? "" : R"(it needs "restarts")";
   } else if constexpr (std::is_same_v<F, DiskFault> || std::is_same_v<F, StateCorruptionFault>) {
     return {};  // it depends on "tolerates" of the machines, or on the algorithm
   } else if constexpr (requires { F::breaks; }) {
@@ -77,8 +81,30 @@ void check_kinds_are_drawn(json_text::Value list, const CustomModel& model, std:
   }
 }
 
+/// Returns the list "spared" as JSON text, with the numbers of their processes in place of names.
+std::variant<std::string, json_text::Trouble> spared_by_number(json_text::Value list, const Scenario& scenario) {
+  const auto& groups = scenario.processes.groups;
+  std::string numbers;
+  for (const json_text::Value item : list.children()) {
+    const auto named = item.is(json_text::JsonType::String) ? groups.find(item.string()) : groups.end();
+    if (named != groups.end()) {
+      for (const ProcessId p : named->second) numbers += "," + std::to_string(index(p));
+    } else if (!item.is(json_text::JsonType::String) || groups.empty()) {
+      numbers += "," + json_text::compact(item);
+    } else {
+      std::vector<std::string> names;
+      for (const auto& [name, _] : groups) names.push_back(name);
+      return json_text::Trouble{
+          item.begin(), item.pointer(),
+          found_in_model(item) + ", which is no machine or group of the scenario" + did_you_mean(item.string(), names)};
+    }
+  }
+  return "[" + numbers.erase(0, 1) + "]";
+}
+
 /// Sets one field of the model. Returns why that is not possible, or nothing.
-std::optional<json_text::Trouble> read_model_member(json_text::Value member, CustomModel& model) {
+std::optional<json_text::Trouble> read_model_member(json_text::Value member, CustomModel& model,
+                                                    const Scenario& scenario) {
   const auto& fields = reflect::field_names<CustomModel>;
   const std::vector<std::string> keys(fields.begin(), fields.end());
   const std::string key = member.name();
@@ -86,7 +112,12 @@ std::optional<json_text::Trouble> read_model_member(json_text::Value member, Cus
     return json_text::Trouble{member.key().begin(), member.pointer(),
                               "a fault model has no key " + json_text::quote(json_text::shorten(key, 40)) +
                                   did_you_mean(key, keys) + " (keys: " + enumerate(keys) + ")"};
-  const std::string text = whole_digits(member.text()).value_or(json_text::compact(member));
+  std::string text = whole_digits(member.text()).value_or(json_text::compact(member));
+  if (key == "spared" && member.is(json_text::JsonType::Array)) {
+    const auto numbers = spared_by_number(member, scenario);
+    if (const auto* trouble = std::get_if<json_text::Trouble>(&numbers)) return *trouble;
+    text = std::get<std::string>(numbers);
+  }
   std::string allowed;
   if (json::get(json::Value{json::Object{{key, json::parse(text).value_or(json::Value{})}}}, model, allowed))
     return key == "only" ? check_kinds_of_model(member) : std::nullopt;
@@ -95,7 +126,7 @@ std::optional<json_text::Trouble> read_model_member(json_text::Value member, Cus
                             found_in_model(member) + ", where " + allowed + " is expected" + lookalike_hint(text)};
 }
 
-std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomModel& model,
+std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomModel& model, const Scenario& scenario,
                                                 std::vector<json_text::Trouble>& repeated) {
   const auto parsed = json_text::parse_with_repeats(text, repeated);
   if (const auto* troubles = std::get_if<std::vector<json_text::Trouble>>(&parsed)) return *troubles;
@@ -110,7 +141,7 @@ std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomMod
   for (const json_text::Value member : root.children()) {
     if (member.key().reads("version") || last[member.name()] != member.begin() || troubles.size() == most_problems)
       continue;
-    if (auto trouble = read_model_member(member, model)) troubles.push_back(*std::move(trouble));
+    if (auto trouble = read_model_member(member, model, scenario)) troubles.push_back(*std::move(trouble));
   }
   for (const json_text::Value member : root.children())
     if (troubles.empty() && member.key().reads("only") && last["only"] == member.begin())
@@ -122,6 +153,11 @@ std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomMod
 
 std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file,
                                                                 std::vector<Problem>& warnings) {
+  return read_model_file(file, warnings, Scenario{});
+}
+
+std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file, std::vector<Problem>& warnings,
+                                                                const Scenario& scenario) {
   const auto read = read_text_file(file);
   if (const auto* problem = std::get_if<Problem>(&read)) return std::vector{*problem};
   const auto& text = std::get<std::string>(read);
@@ -133,7 +169,7 @@ std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::strin
   CustomModel model;
   std::vector<json_text::Trouble> repeated;
   std::vector<Problem> problems;
-  for (const auto& trouble : read_model_text(text, model, repeated))
+  for (const auto& trouble : read_model_text(text, model, scenario, repeated))
     problems.push_back(placed(trouble, trouble.message));
   for (const auto& key : repeated)
     warnings.push_back(placed(key, "warning: " + key.message + " (the last one counts)"));

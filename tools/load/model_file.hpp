@@ -13,5 +13,8 @@ namespace faultline::tools {
 /// "version" may have a key twice, as earlier releases allowed. Then the last one counts, and `warnings` says so.
 std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file,
                                                                 std::vector<Problem>& warnings);
+/// The same for a campaign on this scenario, whose machines and groups "spared" may then name.
+std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file, std::vector<Problem>& warnings,
+                                                                const Scenario&);
 
 }  // namespace faultline::tools

@@ -29,7 +29,7 @@ class TextTable {
   std::unordered_multimap<std::size_t, std::uint32_t> numbers_;  // by the hash of the text
 };
 
-class RunLog final : public Sink {
+class RunLog final : public Sink, public Observer {
  public:
   /// An event of the trace.
   struct Event {
@@ -49,6 +49,18 @@ class RunLog final : public Sink {
     nodes::Packet::Kind kind{};
     std::uint16_t from_port = 0, to_port = 0;
     std::uint64_t sequence = 0, size = 0;
+  };
+
+  /// A decoded call from one machine to another (nodes/rpc/decoder.hpp).
+  struct Call {
+    ProcessId caller{}, callee{};
+    std::string request{}, pattern{};
+    Time sent{};
+    std::size_t event = 0;           ///< that began the step in which the caller wrote the request
+    std::optional<Time> returned{};  ///< when the response reached the caller's machine
+    std::size_t event_of_response = no_event;
+    std::string response{};
+    bool is_error = false;
   };
 
   /// The state of a process after the step that ended before event `events`, as JSON in ASCII. `text` is the whole
@@ -94,6 +106,8 @@ class RunLog final : public Sink {
   /// Must be called before the run, for each of its simulators. Without it, the log has no states and no roles.
   void watch(const Simulator& run);
   void add(const Record&) override;
+  void observe(const Observation&) override {}
+  void observe_call(const CallEvent&) override;
   /// Must be called after the run, to complete `operations`.
   void see(const Judge&);
 
@@ -118,6 +132,7 @@ class RunLog final : public Sink {
   std::optional<Window> window;                  ///< set it before the run; the log has no states outside of it
   std::map<std::size_t, MachineRemark> remarks;  ///< by event
   Scope scope = Scope::Events;
+  std::vector<Call> calls;  ///< in the order of their requests
 
  private:
   /// What the log knows of a process.
@@ -157,8 +172,9 @@ class RunLog final : public Sink {
   std::size_t last_send_ = no_event;
   bool has_states_ = true;
   std::uint64_t records_ = 0;
-  std::vector<std::uint64_t> positions_;                         // of an outline's events in the trace
-  std::vector<std::pair<std::uint32_t, std::string>> payloads_;  // by event
+  std::vector<std::uint64_t> positions_;                                   // of an outline's events in the trace
+  std::vector<std::pair<std::uint32_t, std::string>> payloads_;            // by event
+  std::map<std::pair<ProcessId, std::uint64_t>, std::size_t> open_calls_;  // in `calls`, by caller and CallEvent::id
 };
 
 }  // namespace faultline::tools

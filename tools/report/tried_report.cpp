@@ -4,6 +4,7 @@
 #include <ostream>
 
 #include "sim/core/words.hpp"
+#include "tools/report/tried_calls_report.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -81,6 +82,7 @@ void print_tried(const TriedSummary& tried, const Console& console) {
   if (!untried.unplanned_kinds.empty())
     table.row({{"never planned", Style::Dim}, {enumerate(untried.unplanned_kinds)}});
   table.print(console);
+  print_tried_calls(tried.calls, console);
 }
 
 nlohmann::ordered_json tried_json(const TriedSummary& tried) {
@@ -99,6 +101,7 @@ nlohmann::ordered_json tried_json(const TriedSummary& tried) {
     all["faults"].push_back({{"fault", fault.kind}, {"planned", fault.planned}, {"had_effect", fault.had_effect}});
   for (const TriedSummary::LineRow& line : tried.plan)
     all["plan"].push_back({{"text", line.sentence}, {"had_effect", line.had_effect}});
+  if (!tried.calls.faults.empty()) all["calls"] = tried_calls_json(tried.calls);
   return all;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "faults/machines/call_faults.hpp"
 #include "faults/shrink.hpp"
 #include "sim/core/words.hpp"
 #include "tools/report/report.hpp"
@@ -38,6 +39,11 @@ std::string FuzzBudget::in_words() const {
 }
 
 std::string FuzzBudget::estimate(const FuzzReport& report) const {
+  if (const std::size_t calls = report.tried.calls.faults.size(); calls > 0 && least_runs_ > 0)
+    return fmt::format(
+        "trying each fault at {} of call takes about {}, for at most {} minutes; --for or --runs sets a limit",
+        counted(calls, "kind"), counted(runs_to_try_all_pairs(report.tried.calls), "run"),
+        longest_default_call_search.count());
   const double total = report.first_run_seconds * static_cast<double>(least_runs_);
   if (total <= seconds()) return "";
   return fmt::format("the first run took {} with its boot, so {} runs may take {}; --for or --runs sets a limit",
@@ -48,6 +54,9 @@ std::string FuzzBudget::time_left(const FuzzReport& report) const {
   const std::uint64_t wanted = time_ ? least_runs_ : *runs_;
   if (report.runs == 0 && wanted > 0) return "";
   double total = seconds();
+  if (const auto runs = runs_to_try_all_pairs(report.tried.calls); least_runs_ > 0 && report.runs < runs)
+    total = std::clamp(report.seconds * static_cast<double>(runs) / static_cast<double>(report.runs), total,
+                       std::chrono::duration<double>(longest_default_call_search).count());
   if (report.runs < wanted)
     total = std::max(total, report.seconds * static_cast<double>(wanted) / static_cast<double>(report.runs));
   return ", " + approximate(std::max(0.0, total - report.seconds)) + " left";

@@ -14,7 +14,7 @@ std::optional<ClusterParts> divide_cluster(MachinePlan& plan) {
   constexpr Odds absent_by_stop{1, 4};
   std::vector<Nodes> groups;
   for (const MachineGroup& group : plan.scenario.machines)
-    if (!group.is_client && group.count >= 3) groups.push_back(plan.machines_of(group));
+    if (is_under_test(group) && group.count >= 3) groups.push_back(plan.machines_of(group));
   if (plan.stops.empty() || groups.empty()) return std::nullopt;
   const Nodes members = plan.one_of(groups);
   const Nodes minority = plan.thinned(members, (members.size() - 1) / 2);

@@ -28,7 +28,7 @@ bool add_stalls(MachinePlan& plan) {
   const ThreadStalls stalls = draw_stalls(plan);
   bool has_added = false;
   for (MachineGroup& group : plan.scenario.machines) {
-    if (group.is_client || group.stalls.any()) continue;
+    if (!is_under_test(group) || group.stalls.any()) continue;
     group.stalls = stalls;
     has_added = true;
   }
@@ -53,7 +53,7 @@ bool add_thread_races(MachinePlan& plan) {
   }
   const std::uint32_t steps = plan.power_of_two(fewest_steps, most_steps) / plan.size();
   for (MachineGroup& group : plan.scenario.machines) {
-    if (group.is_client || group.stalls.preempts) continue;
+    if (!is_under_test(group) || group.stalls.preempts) continue;
     if (!group.stalls.any()) group.stalls = stalls;
     group.stalls.preempts = true;
     group.stalls.steps = steps;

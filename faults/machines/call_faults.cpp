@@ -1,0 +1,200 @@
+#include "faults/machines/call_faults.hpp"
+
+#include <charconv>
+
+#include "faults/machines/plan.hpp"
+#include "sim/fault/call_pattern.hpp"
+#include "sim/scenario/machines.hpp"
+
+namespace faultline {
+namespace {
+using namespace std::chrono_literals;
+
+struct CallActionRule {
+  TriggerEvent event;
+  std::string_view kind;  ///< of fault
+  CallFault::Effect effect{};
+};
+/// By CallAction.
+constexpr std::array<CallActionRule, names_of_call_actions.size()> call_action_rules{{
+    {TriggerEvent::Returns, CallFault::about.name, CallFault::Effect::Lose},
+    {TriggerEvent::Calls, about_kill.name},
+    {TriggerEvent::Calls, PauseFault::about.name},
+    {TriggerEvent::Returns, about_kill.name},
+    {TriggerEvent::Returns, PauseFault::about.name},
+    {TriggerEvent::Calls, CallFault::about.name, CallFault::Effect::Fail},
+    {TriggerEvent::Calls, CallFault::about.name, CallFault::Effect::Delay},
+    {TriggerEvent::Calls, TerminateFault::about.name},
+}};
+
+const CallActionRule& rule_of(CallAction action) { return call_action_rules.at(static_cast<std::size_t>(action)); }
+
+std::string in_lower_case(std::string_view word) {
+  std::string lower(word);
+  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return lower;
+}
+
+/// A word that announces a duration, which follows after `distance` words.
+struct LeaseWord {
+  std::string_view word;
+  std::size_t distance;
+  Duration unit;  ///< unless the number names one
+};
+constexpr std::array<LeaseWord, 12> lease_words{{{"px", 1, 1ms},
+                                                 {"ex", 1, 1s},
+                                                 {"pexpire", 2, 1ms},
+                                                 {"expire", 2, 1s},
+                                                 {"psetex", 2, 1ms},
+                                                 {"setex", 2, 1s},
+                                                 {"ttl", 1, 1s},
+                                                 {"lease", 1, 1s},
+                                                 {"timeout", 1, 1s},
+                                                 {"visibility_timeout", 1, 1s},
+                                                 {"visibilitytimeout", 1, 1s},
+                                                 {"interval", 1, 1s}}};
+
+/// Reads "30", "30s", or "2" followed by "minutes". Returns 0 for anything else.
+Duration duration_in_words(std::span<const std::string_view> words, Duration unit) {
+  std::uint32_t number = 0;
+  const auto [rest, error] = std::from_chars(words[0].begin(), words[0].end(), number);
+  if (error != std::errc{}) return {};
+  const std::string suffix = in_lower_case(rest != words[0].end() ? std::string_view(rest, words[0].end())
+                                           : words.size() > 1     ? words[1]
+                                                                  : "");
+  if (suffix == "ms" || suffix.starts_with("milli")) unit = 1ms;
+  else if (suffix == "m" || suffix.starts_with("min")) unit = 1min;
+  else if (suffix == "h" || suffix.starts_with("hour") || suffix.starts_with("day")) return {};
+  return number <= 24h / unit ? number * unit : Duration{};
+}
+
+const MachineGroup* group_of_target(const Target& target, const Scenario& scenario) {
+  const auto* list = std::get_if<std::vector<ProcessId>>(&target);
+  return list != nullptr && !list->empty() ? placed_machines(scenario).at(index(list->front())).group : nullptr;
+}
+
+}  // namespace
+
+bool is_searched_call(const MachineGroup& caller, const MachineGroup& callee, const Scenario& scenario) {
+  const auto is_replicated = [](const MachineGroup& group) {
+    return is_under_test(group) && (!group.leader.empty() || !group.roles.empty());
+  };
+  if (&caller == &callee || callee.is_client || std::ranges::any_of(scenario.machines, is_replicated)) return false;
+  return is_under_test(caller) || (caller.workload && caller.workload->retries > 0);
+}
+
+Duration lease_in_call(std::string_view request) {
+  const std::vector<std::string_view> words = words_of_call(request);
+  Duration longest{};
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const auto* const known = std::ranges::find(lease_words, in_lower_case(words[i]), &LeaseWord::word);
+    if (known != lease_words.end() && i + known->distance < words.size())
+      longest = std::max(longest, duration_in_words(std::span(words).subspan(i + known->distance), known->unit));
+  }
+  return longest;
+}
+
+std::optional<CallFaultOfPlan> as_call_fault(const Fault& fault, const Scenario& scenario) {
+  if (!fault.when || !is_call_event(fault.when->event)) return {};
+  const MachineGroup* const caller = group_of_target(fault.when->process, scenario);
+  const MachineGroup* const callee = group_of_target(fault.when->peer, scenario);
+  const auto* const call = std::get_if<CallFault>(&fault.what);
+  const auto* const rule = std::ranges::find_if(call_action_rules, [&](const CallActionRule& each) {
+    return each.event == fault.when->event && each.kind == about(fault).name && (!call || call->effect == each.effect);
+  });
+  if (caller == nullptr || callee == nullptr || rule == call_action_rules.end()) return {};
+  return {{{caller->name, callee->name, fault.when->text}, static_cast<CallAction>(rule - call_action_rules.begin())}};
+}
+
+namespace patterns {
+namespace {
+
+struct CallPair {
+  const KindOfCall* kind;
+  CallAction action;
+};
+
+const MachineGroup& group_named(const MachinePlan& plan, const std::string& name) {
+  return *std::ranges::find(plan.scenario.machines, name, &MachineGroup::name);
+}
+
+bool is_allowed_at_call(const MachinePlan& plan, CallAction action, const KindOfCall& kind) {
+  const CallActionRule& rule = rule_of(action);
+  if (rule.kind == CallFault::about.name)
+    return plan.has_call_kind(rule.kind) && (action == CallAction::Delay ? plan.model.late : plan.model.lost);
+  const MachineGroup& caller = group_named(plan, kind.name.caller);
+  if (caller.is_client) return false;
+  if (action == CallAction::Terminate) return plan.has_call_kind(rule.kind) && plan.model.restarts;
+  const bool is_spared = without(plan.machines_of(caller), plan.model.spared).empty();
+  return plan.has_kind(rule.kind) && (rule.kind != about_kill.name || (plan.model.restarts && !is_spared));
+}
+
+/// Calls that only follow a fault come last, so that the order of the others stays the same during a campaign.
+std::vector<CallPair> allowed_pairs(const MachinePlan& plan, bool needs_fault) {
+  std::vector<CallPair> pairs;
+  for (std::size_t i = 0; i < call_action_rules.size(); ++i)
+    for (const KindOfCall& kind : plan.activity.calls)
+      if (kind.needs_fault == needs_fault && is_allowed_at_call(plan, static_cast<CallAction>(i), kind))
+        pairs.push_back({&kind, static_cast<CallAction>(i)});
+  return pairs;
+}
+
+bool waits(const CallPair& pair) {
+  return pair.action == CallAction::Delay || rule_of(pair.action).kind == PauseFault::about.name;
+}
+
+/// Returns how long a pause or delay lasts, and extends the run if that is longer than its usual faults.
+Duration plan_wait(MachinePlan& plan, Duration timeout) {
+  const Duration wait = in_whole_milliseconds(Time{timeout / 2 * 3}).time_since_epoch();  // others must act meanwhile
+  if (wait <= plan.longest) return with_two_digits(plan.longest);
+  plan.extend_run(wait / 2 * 5);  // faults end within the first 56 % of the added time, and use 3/4 of that
+  return wait;
+}
+
+void add_pair(MachinePlan& plan, const CallPair& pair, std::uint64_t nth, Duration wait) {
+  const CallActionRule& rule = rule_of(pair.action);
+  const Target caller = event_target(EventRole::Process);
+  Fault fault{.at = plan.ready, .lasts = {}, .what = CallFault{rule.effect}};
+  if (rule.kind == about_kill.name) fault = {plan.ready, plan.short_downtime(), CrashFault{caller, true}};
+  if (rule.kind == PauseFault::about.name) fault.what = PauseFault{caller};
+  if (pair.action == CallAction::Terminate) fault.what = TerminateFault{caller, with_two_digits(plan.tenth())};
+  if (waits(pair)) fault.lasts = wait;
+  fault.when = {.event = rule.event,
+                .process = plan.machines_of(group_named(plan, pair.kind->name.caller)),
+                .peer = plan.machines_of(group_named(plan, pair.kind->name.callee)),
+                .nth = nth,
+                .text = pair.kind->name.pattern};
+  plan.model.only.emplace_back(rule.kind);
+  plan.add(std::move(fault));
+}
+
+/// Two or three faults, which often hit the same kind of call, as a retry of it would.
+void add_combination(MachinePlan& plan, std::vector<CallPair> pairs) {
+  constexpr Odds third_fault{1, 4}, same_call{1, 3}, long_wait{1, 16};
+  constexpr Duration usual_timeout = 30s;  // of HTTP clients, job queues and locks, which no call may show
+  constexpr std::uint64_t most_skipped = 8;
+  std::ranges::copy(allowed_pairs(plan, true), std::back_inserter(pairs));
+  std::vector<CallPair> chosen{plan.one_of(pairs)};
+  for (int more = plan.chance(third_fault) ? 2 : 1; more > 0; --more) {
+    std::vector<CallPair> next = pairs;
+    if (plan.chance(same_call)) std::erase_if(next, [&](const CallPair& pair) { return pair.kind != chosen[0].kind; });
+    chosen.push_back(plan.one_of(next));
+  }
+  const Duration timeout = std::max(plan.activity.longest_lease, plan.chance(long_wait) ? usual_timeout : 0s);
+  const Duration wait = std::ranges::any_of(chosen, waits) ? plan_wait(plan, timeout) : Duration{};
+  for (const CallPair& pair : chosen)
+    add_pair(plan, pair, plan.between(1, std::clamp<std::uint64_t>(pair.kind->count / 2, 1, most_skipped)), wait);
+}
+
+}  // namespace
+
+bool add_call_faults(MachinePlan& plan, std::uint32_t step) {
+  const std::vector<CallPair> pairs = allowed_pairs(plan, false);
+  if (pairs.empty()) return false;
+  if (step >= pairs.size()) add_combination(plan, pairs);
+  else add_pair(plan, pairs[step], 1, waits(pairs[step]) ? plan_wait(plan, plan.activity.longest_lease) : Duration{});
+  return true;
+}
+
+}  // namespace patterns
+}  // namespace faultline

@@ -1,0 +1,14 @@
+// tried_calls_report.hpp: the part of a campaign's summary that shows which faults were injected at which calls.
+#pragma once
+#include <nlohmann/json_fwd.hpp>
+
+#include "faults/summary/tried_calls.hpp"
+#include "tools/command_line/console.hpp"
+
+namespace faultline::tools {
+
+/// Prints nothing if the campaign has searched no calls.
+void print_tried_calls(const TriedCalls&, const Console&);
+nlohmann::ordered_json tried_calls_json(const TriedCalls&);
+
+}  // namespace faultline::tools
