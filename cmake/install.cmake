@@ -91,6 +91,12 @@ if(FAULTLINE_LIBARCHIVE)
   set(CPACK_DEBIAN_FAULTLINE_PACKAGE_DEPENDS libarchive13)  # loaded on demand, so dpkg-shlibdeps misses it
 endif()
 set(CPACK_DEBIAN_FAULTLINE_PACKAGE_RECOMMENDS libdw1)  # for source lines
+if(FAULTLINE_NGHTTP2)
+  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libnghttp2-dev")
+endif()
+if(FAULTLINE_YAML)
+  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libyaml-cpp-dev")
+endif()
 if(FAULTLINE_ISAL)
   string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libisal-dev")
 endif()

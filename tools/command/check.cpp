@@ -24,7 +24,8 @@ class Check final : public Command {
             .summary = "Validates scenario files",
             .details =
                 "Reports every error in a file with its line, column and JSON pointer. A directory stands for all "
-                "scenarios in it. For machines, it reports missing programs and files without starting anything.",
+                "scenarios in it. For machines, it reports missing programs and files without starting anything. "
+                "A Compose file is translated first, which obtains its images.",
             .examples =
                 "  faultline check scenarios\n"
                 "  faultline check my.json --set network.loss=5%\n"};
@@ -35,19 +36,23 @@ class Check final : public Command {
     add_set_option(options, sets_);
     add_json_flag(options, json_);
     options.flag("--quiet", quiet_, "Print only errors and warnings");
+    options.flag("--print", print_,
+                 "Print the scenario as JSON, after \"extends\", --set and translation from Compose");
   }
 
   int run(Console& console) override;
 
   std::vector<std::string> paths_, sets_;
-  bool json_ = false, quiet_ = false;
+  bool json_ = false, quiet_ = false, print_ = false;
 };
 
 int Check::run(Console& console) {
   require(!paths_.empty(), "check needs at least one scenario FILE or directory");
   ExitCode worst = as_expected;
   ordered_json all = ordered_json::array();
-  for (const std::string& file : scenario_files(paths_, console)) {
+  const std::vector<std::string> files = scenario_files(paths_, console);
+  require(!print_ || (files.size() == 1 && !json_), "--print needs exactly one FILE, and no --json");
+  for (const std::string& file : files) {
     const auto read = try_to_load(file, [&] { return load_without_running(file, sets_); });
     const auto* why = std::get_if<NotLoaded>(&read);
     const auto* problems = why ? &why->problems : nullptr;
@@ -68,6 +73,8 @@ int Check::run(Console& console) {
                      {"problems", std::move(found)}});
     } else if (problems) {
       print_problems(*problems, console);
+    } else if (print_) {
+      console.out << std::get<Loaded>(read).text;
     } else if (!quiet_) {
       console.out << file_name(file) << ": " << console.paint(Style::Good, "ok") << '\n';
     }

@@ -24,9 +24,11 @@
 #include "sim/scenario/project_paths.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
+#include "tools/compose/compose.hpp"
 #include "tools/guard/checker_guard.hpp"
 #include "tools/guard/output_guard.hpp"
 #include "tools/load/history_names.hpp"
+#include "tools/load/machine_faults.hpp"
 #include "tools/load/programs.hpp"
 #include "tools/load/rate_limits.hpp"
 #include "tools/load/read_text.hpp"
@@ -67,7 +69,7 @@ class NameCheck {
       problem(unknown.pointer(), unknown.message);
     stale_values(deployment);
     if (!deployment.main() || loaded_.scenario.processes.count == 0) return;
-    corruptions(deployment);
+    faults_that_need_support(deployment);
     causes_ = problems_.size();
     if (workload(deployment)) limits(deployment);
     expectations(deployment);
@@ -147,9 +149,10 @@ class NameCheck {
                                     allowed);
   }
 
-  void corruptions(const Deployment& deployment) {
+  void faults_that_need_support(const Deployment& deployment) {
     const Scenario& s = loaded_.scenario;
     for (std::size_t i = 0; i < lines_; ++i) {
+      if (const auto wrong = check_machine_fault(s, i)) problem(wrong->pointer(), wrong->message);
       const auto* fault = std::get_if<StateCorruptionFault>(&s.faults[i].what);
       if (!fault) continue;
       const std::string place = "/faults/" + std::to_string(i);
@@ -350,6 +353,16 @@ static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text,
   return loaded;
 }
 
+/// Loads a scenario or a Compose file.
+static std::variant<Loaded, std::vector<Problem>> load_any_format(std::string text, const std::string& file,
+                                                                  const std::vector<std::string>& sets,
+                                                                  HostNeeds needs) {
+  if (!compose::is_compose_file(text, file)) return load_sources(std::move(text), file, sets, needs);
+  needs.inputs = true;  // a later check would not know the lines of the Compose file
+  const auto load_translation = [&](std::string json) { return load_sources(std::move(json), file, sets, needs); };
+  return compose::load_compose_file(text, file, load_translation);
+}
+
 static std::variant<Loaded, std::vector<Problem>> load_scenario_file(const std::string& file,
                                                                      const std::vector<std::string>& sets,
                                                                      HostNeeds needs) {
@@ -359,12 +372,12 @@ static std::variant<Loaded, std::vector<Problem>> load_scenario_file(const std::
     if (file != "-" && !std::filesystem::exists(file, none)) problem->message += where_scenarios_are(file);
     return std::vector<Problem>{std::move(*problem)};
   }
-  return load_sources(std::get<std::string>(std::move(text)), file_name(file), sets, needs);
+  return load_any_format(std::get<std::string>(std::move(text)), file_name(file), sets, needs);
 }
 
 std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std::string& file,
                                                      const std::vector<std::string>& sets) {
-  return load_sources(std::move(text), file, sets, {});
+  return load_any_format(std::move(text), file, sets, {});
 }
 
 std::variant<Loaded, std::vector<Problem>> load(const std::string& file, const std::vector<std::string>& sets) {
