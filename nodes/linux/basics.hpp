@@ -23,7 +23,7 @@ struct Errno {
 };
 
 constexpr std::chrono::seconds first_boot{1'700'000'000};  ///< on the wall clock: 14 November 2023
-constexpr int user_id = 1000;                              ///< of the one user, and of its group
+constexpr int user_id = 1000;                              ///< the default of MachineSetup::uid and gid
 
 template <class T> std::string_view bytes_of(const T& value) {
   return {reinterpret_cast<const char*>(&value), sizeof value};

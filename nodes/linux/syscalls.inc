@@ -115,7 +115,7 @@
 {113, "setreuid", Full},
 {114, "setregid", Full},
 {115, "getgroups", Full},
-{116, "setgroups", Denied},
+{116, "setgroups", Full},
 {117, "setresuid", Full},
 {118, "getresuid", Full},
 {119, "setresgid", Full},

@@ -21,7 +21,8 @@ template <class P> struct MachineOfPort {
                                .summary = is_client ? "Runs unmodified Linux binaries that use the other machines."
                                                     : "Runs unmodified Linux binaries in simulated time."};
   using Messages = IpPacket::All;
-  using Timers = types<MachineWake, MachineTimer::Begin, MachineTimer::Again, MachineTimer::Agenda>;
+  using Timers =
+      types<MachineWake, MachineTimer::Begin, MachineTimer::Again, MachineTimer::Agenda, MachineTimer::Health>;
   using Reports =
       types<MachineReport::Booted, MachineReport::Started, MachineReport::Ended, MachineReport::WroteWrongMark,
             MachineReport::WasGivenUp, MachineReport::DaemonEnded, MachineReport::ChildCrashed, MachineReport::Waits,
@@ -53,6 +54,11 @@ template <class P> struct MachineOfPort {
   void on(Context& ctx, const MachineTimer::Agenda& timer) {
     MachineStep step(ctx, programs);
     step.look(timer);
+    step.go_on();
+  }
+  void on(Context& ctx, const MachineTimer::Health& timer) {
+    MachineStep step(ctx, programs);
+    step.check_health(timer);
     step.go_on();
   }
   template <class Message>

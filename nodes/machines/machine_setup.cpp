@@ -88,6 +88,12 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
     if (file.from.empty()) setup.files.push_back({path, {}, fill_placeholders_on_machine(file.text, machine, all)});
     else setup.files.push_back({path, on_host(file.from)});
   }
+  if (!group.directory.empty())
+    setup.files.push_back({fill_placeholders_on_machine(group.directory, machine, all) + "/"});
+  if (group.user) {
+    setup.uid = group.user->uid;
+    setup.gid = group.user->gid;
+  }
   if (group.mpi) add_libmpi(setup);
   set_timed_settings(setup, group);
   setup.stops_at_events = true;
@@ -101,6 +107,7 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   setup.preemption_points = group.preemption_points;
   std::vector<std::vector<std::string>> commands;
   for (const MachineCommand& written : all_commands_of(group)) commands.push_back(arguments_of(written, machine, all));
+  if (group.health) commands.push_back(arguments_of(group.health->command, machine, all));
   if (group.root.empty()) add_host_paths(setup, scenario.host, commands, environment_of(machine, all));
   else setup.root = on_host(group.root);
   return setup;
@@ -112,6 +119,8 @@ nodes::Command command_of_machine(const Scenario& scenario, ProcessId p, const M
   nodes::Command command;
   command.arguments = arguments_of(written, machine, all);
   if (machine.group->mpi) command.folder = here_on_machines;  // as under mpirun
+  if (!machine.group->directory.empty())
+    command.folder = fill_placeholders_on_machine(machine.group->directory, machine, all);
   command.environment = assignments_of_variables(environment_of(machine, all));
   return command;
 }

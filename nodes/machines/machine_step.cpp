@@ -115,6 +115,7 @@ void MachineStep::start_main_commands() {
   state_.log.has_said_ready = false;
   const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
   for (std::uint32_t command = main.begin; command < main.end; ++command) start(command);
+  begin_health_checks();
 }
 
 void MachineStep::start(std::uint32_t command) {
@@ -167,6 +168,7 @@ MachineLog::Writer MachineStep::writer_of(const nodes::MachineOutput::Text& line
 /// Lines come before packets, because a program usually logs what it is going to tell others.
 void MachineStep::carry_out(nodes::MachineOutput output) {
   has_new_input_ = false;
+  take_health_output(output);
   for (const auto& line : output.texts) state_.log.see(ctx_, line, writer_of(line));
   for (const auto& line : output.unfinished) state_.log.see_unfinished(ctx_, line, writer_of(line));
   for (nodes::Packet& packet : output.packets) state_.sender.send(ctx_, computer_, std::move(packet));
@@ -182,7 +184,8 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
     note_if_ready();
     follow_agenda();
   }
-  publish_stage();
+  if (awaits_health()) computer_.finish.enter(FinishProgress::Stage::Starting, time_of_run());
+  else publish_stage();
   if (has_new_input_) go_on();
 }
 
@@ -192,7 +195,8 @@ void MachineStep::note_if_ready() {
   const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
   const bool is_done = state_.succeeded.size() == main.end - main.begin && state_.daemons.empty();
   const bool seems_ready = is_done || (!group_.is_client && computer_.has_listened);
-  computer_.was_ready = state_.log.has_said_ready || (group_.ready.empty() && seems_ready);
+  if (group_.health) computer_.was_ready = state_.health.has_passed;
+  else computer_.was_ready = state_.log.has_said_ready || (group_.ready.empty() && seems_ready);
   if (computer_.was_ready && !group_.ready.empty()) ctx_.report(MachineReport::BecameReady{});
   if (computer_.was_ready && !group_.is_client && scenario().sync_when_ready) sync_all_disks(ctx_);
 }

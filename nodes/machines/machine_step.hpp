@@ -18,6 +18,10 @@ struct MachineTimer {
   struct Agenda {
     Time at;
   };
+  /// An attempt of the health check starts or times out. Only the latest timer counts.
+  struct Health {
+    std::uint32_t number;
+  };
 };
 
 /// The commands of a machine.
@@ -31,6 +35,13 @@ struct MachinePrograms {
   struct Stop {
     std::optional<Time> kills_at;  ///< nothing: they have got SIGKILL
   };
+  struct Health {
+    std::uint32_t timers = 0;             ///< that were set
+    std::optional<std::int32_t> attempt;  ///< the latest one, by the number of Machine::start()
+    bool is_running = false, has_passed = false;
+    nodes::LastWords last;
+    std::string failure;  ///< the latest one that was logged
+  };
   std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()
   std::map<std::int32_t, Running> daemons;  ///< the same, of those with MachineReport::Ended::leaves_daemon
   std::set<std::int32_t> living;            ///< the same numbers, of the main commands that still have a process
@@ -41,6 +52,7 @@ struct MachinePrograms {
   bool has_come_to_finals = false;
   std::optional<Stop> stop;
   std::optional<Time> looks_at;  ///< the earliest MachineTimer::Agenda
+  Health health;
   MachineLog log;
   PacketSender sender;
 };
@@ -56,6 +68,7 @@ class MachineStep {
   void start_again(std::uint32_t command);
   void receive(const nodes::Packet&);
   void look(const MachineTimer::Agenda&);
+  void check_health(const MachineTimer::Health&);
   void receive(ProcessId from, const MpiFrame&);
   /// Kills the programs, because their MPI job was aborted.
   void leave_job();
@@ -96,6 +109,16 @@ class MachineStep {
   void set_agenda_timer();
   Time final_phase() const;
   void publish_stage();
+
+  // ---- health_check.cpp defines these
+  bool awaits_health() const;
+  void begin_health_checks();
+  void set_health_timer(Duration after);
+  /// Kills what is left of the attempt.
+  void stop_health_check();
+  void fail_health_check(const std::string& how);
+  /// Removes what belongs to the attempt.
+  void take_health_output(nodes::MachineOutput&);
 
   // ---- the ranks of an MPI job. nodes/mpi/rank_step.cpp defines these
   void take_frame(const nodes::MachineOutput::ChannelData&);

@@ -27,6 +27,7 @@ ProcessId first_awaited_machine(const EquipmentOfRun& run, ProcessId self) {
 
 std::string what_makes_ready(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
   const MachineGroup& group = *machine.group;
+  if (group.health) return "to pass its health check";
   if (!group.ready.empty()) return "to log \"" + fill_placeholders_on_machine(group.ready, machine, all) + "\"";
   if (group.workload) return "to finish its requests";
   return group.is_client ? "to exit with code 0" : "to listen on a TCP port";

@@ -17,8 +17,8 @@ namespace {
 constexpr std::uint32_t most_cpus_of_machine = 64;
 constexpr std::size_t longest_name_of_group = 60;  // with its number, the name of a machine is a label of DNS
 constexpr std::size_t most_preemption_points = 4;  // the debug registers of x86-64
-constexpr std::string_view keys_of_adapter[] = {key_of_program, "environment",        "files",     "root",
-                                                "cpus",         "accept_unsupported", "preempt_at"};
+constexpr std::string_view keys_of_adapter[] = {
+    key_of_program, "environment", "files", "root", "directory", "user", "cpus", "accept_unsupported", "preempt_at"};
 
 std::string quoted_name(std::string_view name) { return json_text::quote(json_text::shorten(name, 40)); }
 
@@ -33,6 +33,13 @@ std::string why_no_name_of_group(const std::string& name) {
   if (name == "all" || name == "random" || name == "leader" || name == RoleTarget::follower)
     return "it already means something as a target, choose another";
   return {};
+}
+
+bool is_host_name(std::string_view name) {
+  constexpr std::size_t longest_name = 253;  // RFC 1035
+  constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+  return name.size() <= longest_name && name.find_first_not_of(allowed) == std::string_view::npos &&
+         ("." + std::string(name) + ".").find("..") == std::string::npos && name != "localhost";
 }
 
 std::string path_on_machine(const std::string& path) {
@@ -182,6 +189,9 @@ ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
     addresses.push_back(point->second);
     if (addresses.size() > most_preemption_points) wrong(x, ", but a program can have at most 4 preemption points");
   };
+  const Read alias = [this](Value x) {
+    if (!is_host_name(x.string())) wrong(x, R"(, where a host name is expected, such as "db.internal")");
+  };
   Members keys{{key_of_program, [this, &out](Value x) { out.commands.push_back(machine_command(x)); }},
                {"commands", [this, &out](Value x) { machine_commands(x, out.commands); }},
                {"setup", [this, &out](Value x) { machine_setup(x, out.setup); }},
@@ -189,6 +199,8 @@ ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
                {"files", [this, &out](Value x) { machine_files(x, out.files); }},
                {"root", [this, &out](Value x) { out.root = machine_text(x); }},
                {"restart", restart},
+               {"trusted", flag(out.is_trusted)},
+               {"aliases", distinct_texts(out.aliases, "a host name", alias)},
                {"must_finish", flag(out.must_finish)},
                {"cpus", whole(out.cpus, 1, most_cpus_of_machine)},
                {"finally", [this, &out](Value x) { machine_setup(x, out.final_commands); }},
@@ -203,6 +215,7 @@ ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
                        {"leader", line_of_log(out.leader)},
                        {"follower", line_of_log(out.follower)}};
   keys.insert(keys.end(), of_log.begin(), of_log.end());
+  std::ranges::move(keys_of_containers(out), std::back_inserter(keys));
   return keys;
 }
 
@@ -229,7 +242,7 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
   for (std::size_t i = first_text; i < machine_texts_.size(); ++i) machine_texts_[i].group = out.name;
   if (problems_.size() + more_ > before || out.workload) return;
   const bool has_requests = v.find("to") || v.find("resp") || v.find("http");
-  if (out.commands.empty())
+  if (out.commands.empty() && (!out.is_client || out.final_commands.empty()))
     problem(v, std::string(what) + " needs the key " + (has_requests ? R"("workload")" : R"("command")") +
                    ", which is missing");
   if (v.find(key_of_program) && v.find("commands"))

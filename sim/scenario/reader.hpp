@@ -131,6 +131,8 @@ class ScenarioReader {
   Read not_with_machines(std::string_view why);
   void refuse_lies_of_machines(Value root);
   void place_machines(Value v);
+  // read_machine_containers.cpp
+  Members keys_of_containers(MachineGroup& out);
   // read_machine_jobs.cpp
   void read_as_batch_job(Value machines);
   void mpi_settings(Value, std::optional<MpiSettings>& out);

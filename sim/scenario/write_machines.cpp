@@ -119,7 +119,8 @@ void put_machine_workload(Object& o, const MachineWorkload& workload) {
       .put("keys", uses_several_keys(workload.kind) ? workload.keys : usual.keys, usual.keys, whole<std::uint32_t>)
       .put("active_keys", workload.active_keys, usual.active_keys, whole<std::uint32_t>)
       .put("think", workload.think, usual.think, duration)
-      .put("timeout", workload.timeout, usual.timeout, duration);
+      .put("timeout", workload.timeout, usual.timeout, duration)
+      .put("retries", workload.retries, usual.retries, whole<std::uint32_t>);
   if (workload.requests) o.put("requests", array(*workload.requests, workload_request));
   else o.put("requests", workload.most_requests, whole<std::uint64_t>);
 }
@@ -145,6 +146,19 @@ std::string mpi_settings(const MpiSettings& mpi) {
   return mpi == MpiSettings{} ? flag(true) : Object().put("eager_limit", whole(mpi.eager_limit)).text();
 }
 
+std::string machine_user(const MachineUser& user) {
+  return quote(std::to_string(user.uid) + ":" + std::to_string(user.gid));
+}
+
+std::string health_check(const HealthCheck& check) {
+  const HealthCheck usual;
+  Object o;
+  o.put(key_of_program, machine_command(check.command));
+  return o.put("every", check.every, usual.every, duration)
+      .put("timeout", check.timeout, usual.timeout, duration)
+      .text();
+}
+
 std::string machine_group(const MachineGroup& group, bool is_batch_job) {
   const MachineGroup usual;
   const auto restart = [](MachineGroup::Restart r) { return quote(words_of_restart[static_cast<std::size_t>(r)]); };
@@ -153,14 +167,17 @@ std::string machine_group(const MachineGroup& group, bool is_batch_job) {
   if (group.is_numbered || group.count != 1) o.put("count", whole(group.count));
   if (group.is_client && !is_client_anyway) o.put("client", flag(true));
   o.put("mpi", group.mpi, mpi_settings).put("must_finish", group.must_finish, is_batch_job || group.mpi, flag);
+  o.put("trusted", group.is_trusted, false, flag).put("aliases", group.aliases, {}, one_text_or_list);
   o.put("setup", group.setup, {}, machine_setup);
   if (group.workload) put_machine_workload(o, *group.workload);
-  if (!group.workload || uses_adapter(*group.workload)) put_machine_commands(o, group.commands);
+  if (!group.commands.empty()) put_machine_commands(o, group.commands);
   put_history_rules(o, group.history);
   if (group.stalls.any()) o.put("stalls", machine_stalls(group.stalls));
   o.put("environment", group.environment, {}, texts_by_name)
       .put("files", group.files, {}, machine_files)
       .put("root", group.root, std::string{}, quote)
+      .put("directory", group.directory, std::string{}, quote)
+      .put("user", group.user, machine_user)
       .put("start", group.start, Duration{}, duration)
       .put("after", group.after, {}, one_text_or_list)
       .put("restart", group.restart, usual.restart, restart)
@@ -170,6 +187,7 @@ std::string machine_group(const MachineGroup& group, bool is_batch_job) {
       .put("preempt_at", group.preemption_points, {}, preemption_points)
       .put("tolerates", group.tolerated, {}, one_text_or_list);
   return o.put("ready", group.ready, std::string{}, quote)
+      .put("health", group.health, health_check)
       .put("forbid", group.forbidden, {}, one_text_or_list)
       .put("agree", group.agreed, {}, one_text_or_list)
       .put("leader", group.leader, std::string{}, quote)

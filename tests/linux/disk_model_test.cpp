@@ -22,9 +22,9 @@ struct ModelDisk {
   InodePtr top{};
 
   nodes::os::PathEnd at(const std::string& path) { return files.tree.search(top, path, {}, nullptr); }
-  void mkdir(const std::string& path) { files.create(at(path), S_IFDIR | 0700); }
+  void mkdir(const std::string& path) { files.create(files.kernel.init, at(path), S_IFDIR | 0700); }
   void append(const std::string& path, const std::string& letters) {
-    const InodePtr file = at(path).inode ? at(path).inode : files.create(at(path), S_IFREG | 0600);
+    const InodePtr file = at(path).inode ? at(path).inode : files.create(files.kernel.init, at(path), S_IFREG | 0600);
     std::string bytes;
     for (const char letter : letters) bytes.append(letter_size, letter);
     if (!bytes.empty()) disk.write(file, file->bytes->size(), bytes);

@@ -19,7 +19,7 @@ struct BareDisk {
   nodes::os::Kernel kernel{MachineSetup{}};
   nodes::os::FileSystem::Parts& files = kernel.files->parts();
   nodes::os::SimulatedDisk& disk = files.disk;
-  InodePtr file = files.create(files.tree.search(files.tree.root, "/data/a", {}, nullptr), S_IFREG | 0600);
+  InodePtr file = files.create(kernel.init, files.tree.search(files.tree.root, "/data/a", {}, nullptr), S_IFREG | 0600);
 
   std::string bytes() const { return file->bytes->read(0, SIZE_MAX); }
   /// Each letter stands for a sector.
@@ -112,8 +112,8 @@ TEST_CASE("the sentence about a loss of power counts the losses that it does not
   BareDisk bare;
   std::vector<InodePtr> files;
   for (const std::string name : {"b", "c", "d", "e", "f", "g", "h"})
-    files.push_back(
-        bare.files.create(bare.files.tree.search(bare.files.tree.root, "/data/" + name, {}, nullptr), S_IFREG));
+    files.push_back(bare.files.create(
+        bare.kernel.init, bare.files.tree.search(bare.files.tree.root, "/data/" + name, {}, nullptr), S_IFREG));
   for (int round = 0; round < 20; ++round) {
     bare.disk.sync_at_once();
     for (const InodePtr& file : files) bare.disk.write(file, 0, std::string(1, static_cast<char>('a' + round)));
@@ -205,8 +205,8 @@ TEST_CASE("after a failed fsync the next one succeeds, and a loss of power still
 
 TEST_CASE("the disk writes back early when undoing would take much memory") {
   BareDisk bare;
-  const InodePtr other =
-      bare.files.create(bare.files.tree.search(bare.files.tree.root, "/data/b", {}, nullptr), S_IFREG);
+  const InodePtr other = bare.files.create(
+      bare.kernel.init, bare.files.tree.search(bare.files.tree.root, "/data/b", {}, nullptr), S_IFREG);
   bare.disk.write(other, 0, "x");
   for (char letter = 'a'; letter <= 'l'; ++letter) bare.disk.write(bare.file, 0, std::string(4 << 20, letter));
   CHECK(bare.file->unsynced->size() <= 9);

@@ -49,6 +49,11 @@ TEST_CASE("each key of servers and clients is read into its field") {
   CHECK(db.final_commands == std::vector<MachineCommand>{{"audit", "all"}});
   CHECK(db.upgrades == std::vector<MachineUpgrade>{{Time{2s}, 2s, {{"b", "1"}}}, {Time{7s}, 1s, {{"c"}, {"d", "2"}}}});
   CHECK(db.stalls == ThreadStalls{500, 100ms, Time{2s}, Time{9s}, true, 900});
+  CHECK(db.is_trusted);
+  CHECK(db.aliases == std::vector<std::string>{"db.internal", "store"});
+  CHECK(db.directory == "/app");
+  CHECK(db.user == MachineUser{999, 50});
+  CHECK(db.health == HealthCheck{{"probe", "{name}"}, 1s, 3s});
 
   const MachineGroup& load = s.machines.at(1);
   CHECK(load.after == std::vector<std::string>{"db", "own"});
@@ -61,7 +66,8 @@ TEST_CASE("each key of servers and clients is read into its field") {
                                          .keys = 5,
                                          .think = 7ms,
                                          .timeout = 2s,
-                                         .most_requests = 100});
+                                         .most_requests = 100,
+                                         .retries = 2});
   CHECK(s.machines.at(3).workload->active_keys == 2);
   CHECK(s.machines.at(2).history == HistoryRules{.model = "list-append", .level = "serializable"});
   CHECK(s.machines.at(3).workload->requests ==

@@ -122,7 +122,7 @@ long truncate_by_path(Call& call) {
   const InodePtr& file = end.inode;
   if (file && file->is_folder()) return -EISDIR;
   if (!file || !file->is_regular()) return -EINVAL;
-  file->require(W_OK);
+  file->require(W_OK, &call.process);
   files_of(call).prepare_for_writing(*file);
   return resize_file(call, end, size);
 }

@@ -67,7 +67,7 @@ long read_folder(Call& call) {
 
 long enter_folder(Call& call, const PathEnd& end) {
   if (!end.inode || !end.inode->is_folder()) return -ENOTDIR;
-  end.inode->require(X_OK);
+  end.inode->require(X_OK, &call.process);
   call.process.folder = end.inode;
   return 0;
 }

@@ -24,7 +24,7 @@ long sys_inotify_add_watch(Call& call) {
   if ((mask & IN_ONLYDIR) != 0 && !(inode && inode->is_folder())) return -ENOTDIR;
   if (!inode || S_ISFIFO(inode->mode) || inode->device == Device::Pts)
     return call.lacks("for a pipe, socket or terminal", EINVAL);
-  inode->require(R_OK);
+  inode->require(R_OK, &call.process);
   return inotify->add_watch(inode, mask);
 }
 

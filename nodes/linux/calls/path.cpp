@@ -46,7 +46,7 @@ long make_memory_file(Call& call) {
 }
 
 long make_folder_at(Call& call, int folder, Address path, mode_t mode) {
-  files_of(call).create(name_at(call, folder, path), S_IFDIR | (mode & 01777 & ~call.process.umask));
+  files_of(call).create(call.process, name_at(call, folder, path), S_IFDIR | (mode & 01777 & ~call.process.umask));
   return 0;
 }
 
@@ -54,7 +54,7 @@ long make_node_at(Call& call, int folder, Address path, mode_t mode) {
   const mode_t type = (mode & S_IFMT) == 0 ? S_IFREG : mode & S_IFMT;
   if (type == S_IFCHR || type == S_IFBLK || type == S_IFDIR) return -EPERM;
   if (type != S_IFREG && type != S_IFIFO && type != S_IFSOCK) return -EINVAL;
-  files_of(call).create(name_at(call, folder, path), type | (mode & 07777 & ~call.process.umask));
+  files_of(call).create(call.process, name_at(call, folder, path), type | (mode & 07777 & ~call.process.umask));
   return 0;
 }
 
@@ -62,7 +62,7 @@ long make_symbolic_link_at(Call& call, int folder, Address path) {
   std::string target = call.tracee.read_text(call.args[0]);
   if (target.empty()) return -ENOENT;
   if (target.size() >= PATH_MAX) return -ENAMETOOLONG;
-  files_of(call).create(name_at(call, folder, path), S_IFLNK | 0777)->target = std::move(target);
+  files_of(call).create(call.process, name_at(call, folder, path), S_IFLNK | 0777)->target = std::move(target);
   return 0;
 }
 
@@ -71,7 +71,7 @@ long make_hard_link_at(Call& call, int old_folder, Address old_path, int folder,
   const int keeps_link = (flags & AT_SYMLINK_FOLLOW) != 0 ? 0 : AT_SYMLINK_NOFOLLOW;
   const InodePtr inode = existing_at(call, old_folder, old_path, flags | keeps_link).inode;
   const PathEnd end = name_at(call, folder, path);
-  files_of(call).require_free(end, false);
+  files_of(call).require_free(call.process, end, false);
   if (!inode || inode->volume != end.folder->volume) return -EXDEV;
   if (inode->is_folder()) return -EPERM;
   if (inode->links == 0 && !inode->is_linkable) return -ENOENT;
@@ -83,7 +83,7 @@ long make_hard_link_at(Call& call, int old_folder, Address old_path, int folder,
 
 /// Checks that a call for a folder, or for something else, can remove or replace this name.
 void require_removable(Call& call, const PathEnd& end, bool is_for_folder) {
-  FileSystem::Parts::require_changeable(*end.folder);
+  FileSystem::Parts::require_changeable(call.process, *end.folder);
   if (is_for_folder != end.inode->is_folder()) throw Errno{is_for_folder ? ENOTDIR : EISDIR};
   if (end.inode->volume != end.folder->volume) throw Errno{EBUSY};
   if (is_for_folder && !files_of(call).tree.list(end.inode, &call.process).empty()) throw Errno{ENOTEMPTY};
@@ -133,7 +133,7 @@ long rename_at(Call& call, int old_folder, Address old_path, int folder, Address
   if (lies_in_folder(from.folder, to.inode)) return exchanges ? -EINVAL : -ENOTEMPTY;
   if (from.inode == to.inode) return 0;
   for (const PathEnd* const end : {&from, &to}) {
-    FileSystem::Parts::require_changeable(*end->folder);
+    FileSystem::Parts::require_changeable(call.process, *end->folder);
     if (end->inode && end->inode->volume != end->folder->volume) return -EBUSY;
     if (is_sdk_link(*end) || contains_sdk_link(*end)) return call.lacks("on sdk.jsonl", EBUSY);
   }

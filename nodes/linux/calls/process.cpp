@@ -31,6 +31,7 @@ Process& add_child_process(Call& call, std::uint32_t flags, pid_t real_id) {
   child.terminal = parent.terminal;
   child.folder = parent.folder;
   child.umask = parent.umask;
+  child.credentials = parent.credentials;
   child.descriptors = parent.descriptors;
   child.settings = parent.settings;
   child.signals->actions = parent.signals->actions;

@@ -40,9 +40,10 @@ long begin_session(Call& call) {
   return process.id;
 }
 
-/// The options of prctl that change nothing on a machine.
+/// The options of prctl that change little or nothing on a machine.
 long control_inert_option(Call& call) {
   const std::uint64_t value = call.args[1];
+  Credentials& credentials = call.process.credentials;
   const auto set_flag = [&](bool ProcessSettings::* flag) {
     change_settings(call.process).*flag = value != 0;
     return 0;
@@ -76,10 +77,14 @@ long control_inert_option(Call& call) {
     case PR_GET_NO_NEW_PRIVS:
       return 1;
     case PR_CAPBSET_READ:
-      return value <= 40 ? 1 : -EINVAL;
+      return value <= Credentials::last_capability ? static_cast<long>(credentials.bounding >> value & 1) : -EINVAL;
+    case PR_CAPBSET_DROP:
+      if (!credentials.has(CAP_SETPCAP)) return -EPERM;
+      if (value > Credentials::last_capability) return -EINVAL;
+      credentials.bounding &= ~(std::uint64_t{1} << value);
+      return 0;
     case PR_CAP_AMBIENT:
       return value == PR_CAP_AMBIENT_RAISE ? -EPERM : 0;
-    case PR_CAPBSET_DROP:
     case PR_SET_SECUREBITS:
     case PR_SET_MM:
     case PR_SET_IO_FLUSHER:

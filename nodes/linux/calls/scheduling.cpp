@@ -123,10 +123,12 @@ long get_time_slice(Call& call) {
 std::vector<ScheduledThread> prioritized_threads(const Call& call, int kind, int id) {
   if (kind == PRIO_PROCESS) return {scheduled_thread(call, id)};
   if (kind != PRIO_PGRP && kind != PRIO_USER) throw Errno{EINVAL};
+  const auto id_of = [kind](const Process& process) {
+    return kind == PRIO_USER ? static_cast<int>(process.credentials.user.real) : process.group;
+  };
   std::vector<ScheduledThread> found;
   for (const Thread& thread : call.kernel.threads) {
-    const bool is_meant =
-        kind == PRIO_USER ? id == 0 || id == user_id : thread.process.group == (id == 0 ? call.process.group : id);
+    const bool is_meant = id_of(thread.process) == (id == 0 ? id_of(call.process) : id);
     if (is_meant && !thread.has_ended) found.push_back({thread.process, thread.id});
   }
   if (found.empty()) throw Errno{ESRCH};

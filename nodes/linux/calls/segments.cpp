@@ -83,7 +83,8 @@ long get_segment(Call& call) {
     return call.lacks("for more than the host can store", ENOMEM);
   shmid_ds& status = segment->status;
   status.shm_perm.__key = key;
-  status.shm_perm.uid = status.shm_perm.gid = status.shm_perm.cuid = status.shm_perm.cgid = user_id;
+  status.shm_perm.uid = status.shm_perm.cuid = call.process.credentials.user.effective;
+  status.shm_perm.gid = status.shm_perm.cgid = call.process.credentials.group.effective;
   status.shm_perm.mode = flags & 0777;
   status.shm_segsz = size;
   status.shm_cpid = call.process.id;

@@ -20,10 +20,11 @@ struct ProcessSettings {
   SchedulingAttributes attributes{};                        ///< of the first thread. New threads have them too
   std::map<int, SchedulingAttributes> thread_attributes{};  ///< by id: of the threads that differ
   unsigned personality = 0;
+  bool keeps_capabilities = false;
   // These have no effect, but a program can read them again. The defaults are those of Linux.
   static constexpr long default_timer_slack = 50'000;
   long timer_slack = default_timer_slack;
-  bool is_dumpable = true, keeps_capabilities = false, disables_thp = false;
+  bool is_dumpable = true, disables_thp = false;
   int oom_score_adj = 0;
   unsigned coredump_filter = 0x33;
 };

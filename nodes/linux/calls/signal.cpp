@@ -80,7 +80,7 @@ long send_signal_to_thread(Call& call, int process, int id, const siginfo_t& inf
 
 long signal_processes(Call& call) {
   const long id = call.integer(0);
-  const siginfo_t info = signal_from(call.process.id, call.integer(1), SI_USER);
+  const siginfo_t info = signal_from(call.process, call.integer(1), SI_USER);
   if (id > 0) return send_checked_signal(call, process_to_signal(call, call.integer(0)), info);
   long result = -ESRCH;
   for (Process& process : call.kernel.processes)
@@ -90,13 +90,13 @@ long signal_processes(Call& call) {
 }
 
 long signal_any_thread(Call& call) {
-  return send_signal_to_thread(call, 0, call.integer(0), signal_from(call.process.id, call.integer(1), SI_TKILL));
+  return send_signal_to_thread(call, 0, call.integer(0), signal_from(call.process, call.integer(1), SI_TKILL));
 }
 
 long signal_thread_of_process(Call& call) {
   if (call.integer(0) <= 0) return -EINVAL;
   return send_signal_to_thread(call, call.integer(0), call.integer(1),
-                               signal_from(call.process.id, call.integer(2), SI_TKILL));
+                               signal_from(call.process, call.integer(2), SI_TKILL));
 }
 
 /// The arguments from `first` on are the receiver, whose id is `receiver`, the signal, and its information.
@@ -135,7 +135,7 @@ long sys_pidfd_send_signal(Call& call) {
   const bool has_info = call.args[2] != 0;
   if (has_info && call.tracee.get<int>(call.args[2]) != call.integer(1)) return -EINVAL;
   const siginfo_t info =
-      has_info ? queued_signal_info(call, 0, pid) : signal_from(call.process.id, call.integer(1), SI_USER);
+      has_info ? queued_signal_info(call, 0, pid) : signal_from(call.process, call.integer(1), SI_USER);
   return send_checked_signal(call, find_process_or_init(call.kernel, pid), info);
 }
 

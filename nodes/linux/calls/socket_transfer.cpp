@@ -156,7 +156,7 @@ class SocketTransfer {
 
   void raise_broken_pipe() const {
     if ((flags & MSG_NOSIGNAL) != 0 || socket_->type != SOCK_STREAM) return;
-    call_.kernel.send_signal(call_.thread, signal_from(call_.process.id, SIGPIPE, SI_USER));
+    call_.kernel.send_signal(call_.thread, signal_from(call_.process, SIGPIPE, SI_USER));
   }
 
   MessageHeader header_at(Address address) const {
@@ -188,7 +188,9 @@ class SocketTransfer {
     if (socket_->family != AF_UNIX) return;
     if (part.type == SCM_CREDENTIALS) {
       if (part.data.size() != sizeof(ucred)) throw Errno{EINVAL};
-      if (part.data != bytes_of(ucred{call_.process.id, user_id, user_id})) throw Errno{EPERM};
+      const auto [pid, uid, gid] = value_in<ucred>(part.data);
+      const Credentials& own = call_.process.credentials;
+      if (pid != call_.process.id || !own.user.contains(uid) || !own.group.contains(gid)) throw Errno{EPERM};
       return message.control.push_back(std::move(part));
     }
     for (std::string_view rest = part.data; rest.size() >= sizeof(int); rest.remove_prefix(sizeof(int)))

@@ -15,9 +15,17 @@ namespace {
 constexpr int flags_of_search = AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH;
 constexpr long number_of_fchmodat2 = 452;
 
-struct stat status_of_end(const PathEnd& end) {
+/// A pipe, a socket or the like belongs to whoever asks.
+Owner owner_of_end(const Call& call, const PathEnd& end) {
+  if (!end.inode) return call.process.credentials.owner();
+  return end.inode->owner.value_or(call.kernel.init.credentials.owner());
+}
+
+struct stat status_of_end(const Call& call, const PathEnd& end) {
   struct stat status{};
-  status.st_uid = status.st_gid = user_id;
+  const Owner owner = owner_of_end(call, end);
+  status.st_uid = owner.uid;
+  status.st_gid = owner.gid;
   status.st_blksize = FileBytes::block;
   if (end.inode) describe_inode(*end.inode, status);
   else end.description->describe(status);
@@ -25,7 +33,7 @@ struct stat status_of_end(const PathEnd& end) {
 }
 
 long put_file_status(Call& call, const PathEnd& end, Address buffer) {
-  call.tracee.put(buffer, status_of_end(end));
+  call.tracee.put(buffer, status_of_end(call, end));
   return 0;
 }
 
@@ -37,7 +45,7 @@ long put_status_at(Call& call) {
 long put_extended_status(Call& call) {
   allow_only_flags(call.args[2], flags_of_search | AT_NO_AUTOMOUNT | AT_STATX_SYNC_TYPE);
   allow_only_flags(call.args[3], ~STATX__RESERVED);
-  const struct stat status = status_of_end(existing_at(call, call.integer(0), call.args[1], call.integer(2)));
+  const struct stat status = status_of_end(call, existing_at(call, call.integer(0), call.args[1], call.integer(2)));
   const auto set_time = [](statx_timestamp& stamp, const timespec& time) {
     stamp.tv_sec = time.tv_sec;
     stamp.tv_nsec = time.tv_nsec;
@@ -93,7 +101,9 @@ long check_access_at(Call& call, int folder, Address path, int rights, int flags
   const PathEnd end = existing_at(call, folder, path, flags);
   if (end.inode && end.inode->is_folder() && end.inode->volume == Volume::MadeUp && (rights & W_OK) != 0)
     return -EACCES;
-  return (static_cast<int>(status_of_end(end).st_mode >> 6) & rights) == rights ? 0 : -EACCES;
+  if (!end.inode) return (static_cast<int>(mode_of(*end.description) >> 6) & rights) == rights ? 0 : -EACCES;
+  end.inode->require(rights, &call.process);
+  return 0;
 }
 
 /// Null for a pipe, a socket or the like, which keeps no such facts.
@@ -117,10 +127,16 @@ long change_rights_with_flags(Call& call) {
   return change_rights(call, existing_at(call, call.integer(0), call.args[1], call.integer(3)), call.args[2]);
 }
 
-/// The one user may not give a file away.
-long change_owner(Call& call, const PathEnd& end, int owner, int group) {
-  if ((owner != -1 && owner != user_id) || (group != -1 && group != user_id)) return -EPERM;
-  inode_to_change(call, end);
+/// Only root may give a file away.
+long change_owner(Call& call, const PathEnd& end, int uid, int gid) {
+  const Credentials& own = call.process.credentials;
+  const Owner old = owner_of_end(call, end);
+  const Owner next{uid == -1 ? old.uid : static_cast<uid_t>(uid), gid == -1 ? old.gid : static_cast<gid_t>(gid)};
+  const bool is_own_user = next.uid == old.uid || next.uid == own.user.effective;
+  const bool is_own_group =
+      next.gid == old.gid || next.gid == own.group.effective || std::ranges::count(own.groups, next.gid) > 0;
+  if (!(is_own_user && is_own_group) && !own.has(CAP_CHOWN)) return -EPERM;
+  if (Inode* const inode = inode_to_change(call, end)) inode->owner = next;
   return 0;
 }
 

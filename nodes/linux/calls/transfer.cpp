@@ -74,7 +74,7 @@ long end_write(Call& call, Description& target, long error) {
   const auto written = static_cast<long>(call.thread.progress);
   // A socket that has taken some bytes leaves the signal to the next call.
   if (error == -EPIPE && (written == 0 || S_ISFIFO(mode_of(target))))
-    call.kernel.send_signal(call.thread, signal_from(call.process.id, SIGPIPE, SI_USER));
+    call.kernel.send_signal(call.thread, signal_from(call.process, SIGPIPE, SI_USER));
   return written > 0 ? target.after_write(call, written) : error;
 }
 

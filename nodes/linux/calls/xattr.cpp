@@ -16,12 +16,13 @@ std::string xattr_name_argument(const Call& call) {
 }
 
 /// Returns the attributes of the file if the user may read (R_OK) or change (W_OK) the one called `name`.
-const ExtendedAttributes& accessible_xattrs(const PathEnd& file, const std::string& name, int access) {
+const ExtendedAttributes& accessible_xattrs(const Call& call, const PathEnd& file, const std::string& name,
+                                            int access) {
   const int denied = access == W_OK ? EPERM : ENODATA;
   if (name.starts_with("trusted.") || name.starts_with("security.")) throw Errno{denied};
   if (!name.starts_with("user.")) throw Errno{EOPNOTSUPP};
   if (!file.inode || (!file.inode->is_regular() && !file.inode->is_folder())) throw Errno{denied};
-  file.inode->require(access);
+  file.inode->require(access, &call.process);
   if (file.inode->volume == Volume::MadeUp) throw Errno{EOPNOTSUPP};
   if (name == "user.") throw Errno{EINVAL};
   return file.inode->xattrs;
@@ -55,7 +56,7 @@ long sys_setxattr(Call& call, const PathEnd& file) {
   allow_only_flags(flags, XATTR_CREATE | XATTR_REPLACE);
   const std::string name = xattr_name_argument(call);
   if (call.args[3] > XATTR_SIZE_MAX) return -E2BIG;
-  ExtendedAttributes attributes = accessible_xattrs(file, name, W_OK);
+  ExtendedAttributes attributes = accessible_xattrs(call, file, name, W_OK);
   if ((flags & XATTR_CREATE) != 0 && attributes.contains(name)) return -EEXIST;
   if ((flags & XATTR_REPLACE) != 0 && !attributes.contains(name)) return -ENODATA;
   if (attributes.empty()) files_of(call).disk.require_space(file.inode->volume);
@@ -65,7 +66,7 @@ long sys_setxattr(Call& call, const PathEnd& file) {
 
 long sys_getxattr(Call& call, const PathEnd& file) {
   const std::string name = xattr_name_argument(call);
-  const ExtendedAttributes& attributes = accessible_xattrs(file, name, R_OK);
+  const ExtendedAttributes& attributes = accessible_xattrs(call, file, name, R_OK);
   const auto found = attributes.find(name);
   return found == attributes.end() ? -ENODATA : put_xattr_result(call, found->second, call.args[2], call.args[3]);
 }
@@ -79,7 +80,7 @@ long sys_listxattr(Call& call, const PathEnd& file) {
 
 long sys_removexattr(Call& call, const PathEnd& file) {
   const std::string name = xattr_name_argument(call);
-  ExtendedAttributes attributes = accessible_xattrs(file, name, W_OK);
+  ExtendedAttributes attributes = accessible_xattrs(call, file, name, W_OK);
   return attributes.erase(name) == 0 ? -ENODATA : replace_xattrs(call, file, std::move(attributes));
 }
 

@@ -63,7 +63,7 @@ FoundProgram FileSystem::find_program(Process& process, const std::string& path)
   const PathEnd end = parts_->tree.search(process, path, LastLink::Follow);
   if (!end.exists()) throw Errno{ENOENT};
   if (!end.inode || !end.inode->bytes) throw Errno{EACCES};
-  end.inode->require(X_OK);
+  end.inode->require(X_OK, &process);
   if (end.inode->writers > 0 && !end.inode->has_seals) throw Errno{ETXTBSY};
   parts_->prepare_for_reading(*end.inode);
   return {FileTree::path_of(end), end.inode, end.inode->bytes->read(0, 256)};

@@ -103,7 +103,7 @@ InodePtr FileSystem::find_folder(Process& process, const std::string& path) {
   const PathEnd end = parts_->tree.search(parts_->tree.root, path, LastLink::Follow, &process);
   if (!end.exists()) throw Errno{ENOENT};
   if (!end.inode || !end.inode->is_folder()) throw Errno{ENOTDIR};
-  end.inode->require(X_OK);
+  end.inode->require(X_OK, &process);
   return end.inode;
 }
 
@@ -137,14 +137,14 @@ std::shared_ptr<FileMapping> FileSystem::map(Description& description, bool is_s
 std::uint64_t FileSystem::make_socket_file(Process& process, const std::string& path) {
   const PathEnd end = parts_->tree.search(process, path, LastLink::Name);
   if (end.exists()) throw Errno{EADDRINUSE};
-  return parts_->create(end, S_IFSOCK | (0777 & ~process.umask))->number;
+  return parts_->create(process, end, S_IFSOCK | (0777 & ~process.umask))->number;
 }
 
 std::uint64_t FileSystem::find_socket_file(Process& process, const std::string& path) {
   const PathEnd end = parts_->tree.search(process, path, LastLink::Follow);
   if (!end.exists()) throw Errno{ENOENT};
   if (!end.inode || !S_ISSOCK(end.inode->mode)) throw Errno{ECONNREFUSED};
-  end.inode->require(W_OK);
+  end.inode->require(W_OK, &process);
   return end.inode->number;
 }
 

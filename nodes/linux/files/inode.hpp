@@ -82,6 +82,7 @@ struct Inode {
   std::uint64_t number = 0;
   Volume volume = Volume::Disk;
   mode_t mode = 0;
+  std::optional<Owner> owner{};  ///< nothing: the user that commands start with
   std::uint32_t links = 0;
   timespec accessed{}, modified{}, changed{};
   /// The name that it got last.
@@ -136,9 +137,12 @@ struct Inode {
     if (range.size() == 0) return;
     unwritten.erase(unwritten.lower_bound(range.widened(FileBytes::block).begin), unwritten.lower_bound(range.end));
   }
-  /// Throws Errno{EACCES} unless the owner has these rights, such as R_OK | W_OK. The one user owns all files.
-  void require(int rights) const {
-    if ((static_cast<int>(mode >> 6) & rights) != rights) throw Errno{EACCES};
+  /// Throws Errno{EACCES} unless `user` is root or the owner has these rights, such as R_OK | W_OK. Every user gets the
+  /// owner's rights, because an image that was unpacked without root has lost its owners.
+  void require(int rights, const Process* user) const {
+    const bool overrides = user && user->credentials.has(CAP_DAC_OVERRIDE) && volume != Volume::MadeUp;
+    const mode_t of_root = is_folder() || (mode & 0111) != 0 ? S_IRWXU : S_IRUSR | S_IWUSR;
+    if ((static_cast<int>((overrides ? of_root : mode) >> 6) & rights) != rights) throw Errno{EACCES};
   }
 };
 

@@ -130,10 +130,14 @@ InodePtr FileTree::lay_out() {
     const InodePtr found = find(root, name, nullptr);
     return found && found->is_folder() ? found : own_folder(root, name, 0755, Volume::Disk);
   };
-  own_folder(root, "data", 0755, Volume::Disk);
-  own_folder(root, "tmp", 01777, Volume::Disk);
-  own_folder(host_folder("var"), "tmp", 01777, Volume::Disk);
-  own_folder(root, "run", 0755, Volume::Memory);
+  const bool keeps_image = is_container(kernel_.setup);
+  const auto writable_folder = [&](const InodePtr& folder, const std::string& name, mode_t mode, Volume volume) {
+    if (!keeps_image || !find(folder, name, nullptr)) own_folder(folder, name, mode, volume);
+  };
+  writable_folder(root, "data", 0755, Volume::Disk);
+  writable_folder(root, "tmp", 01777, Volume::Disk);
+  writable_folder(host_folder("var"), "tmp", 01777, Volume::Disk);
+  writable_folder(root, "run", 0755, keeps_image ? Volume::Disk : Volume::Memory);
   const InodePtr devices = own_folder(root, "dev", 0755, Volume::MadeUp);
   own_folder(devices, "shm", 01777, Volume::Memory);
   make_up_dev(*this, devices);
@@ -160,6 +164,10 @@ InodePtr FileTree::lay_out() {
     for (const MachineSetup::File& file : kernel_.setup.files) {
       path = file.path;
       if (!path.starts_with('/')) throw refusal("the path is not absolute");
+      if (path.ends_with('/') && file.from.empty() && file.text.empty()) {  // a directory that must exist
+        place(path + ".", make(S_IFDIR | 0755, Volume::Disk));
+        continue;
+      }
       const InodePtr inode =
           file.from.empty() ? make_text_file(file.text, Volume::Disk) : import(host_.resolve(file.from), Volume::Disk);
       if (!inode) throw refusal("there is no file or folder " + file.from);

@@ -17,17 +17,23 @@ void make_up_etc(FileTree& tree, Kernel& kernel, const InodePtr& folder) {
   };
   std::string hosts = "127.0.0.1 localhost\n";
   for (const auto& [name, address] : kernel.setup.hosts) {
+    if (kernel.setup.dns_names.contains(name) && address != kernel.setup.address) continue;
     for (const int shift : {24, 16, 8, 0}) hosts += std::to_string(address >> shift & 255) + (shift > 0 ? "." : " ");
     hosts += name + "\n";
   }
-  const std::string id = std::to_string(user_id);
   add("hosts", hosts);
   add("hostname", kernel.setup.name + "\n");
   add("resolv.conf", "nameserver 127.0.0.53\n");
   add("host.conf", "multi on\n");
   add("nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n");
-  add("passwd", "root:x:0:0::/root:/bin/sh\nuser:x:" + id + ":" + id + "::/data:/bin/sh\n");
-  add("group", "root:x:0:\nuser:x:" + id + ":\n");
+  const Owner user = kernel.init.credentials.owner();
+  const std::string uid = std::to_string(user.uid), gid = std::to_string(user.gid);
+  const auto add_accounts = [&](const std::string& name, const std::string& of_root, const std::string& of_user) {
+    if (!is_container(kernel.setup) || !tree.find(folder, name, nullptr)) add(name, of_root + of_user);
+  };
+  add_accounts("passwd", "root:x:0:0::/root:/bin/sh\n",
+               user.uid == 0 ? "" : "user:x:" + uid + ":" + gid + "::/data:/bin/sh\n");
+  add_accounts("group", "root:x:0:\n", user.gid == 0 ? "" : "user:x:" + gid + ":\n");
   const InodePtr mtab = tree.make(S_IFLNK | 0777, Volume::MadeUp);
   mtab->target = "../proc/self/mounts";
   FileTree::set_entry(folder, "mtab", mtab);

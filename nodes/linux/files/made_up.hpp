@@ -4,6 +4,9 @@
 
 namespace faultline::nodes::os {
 
+/// A machine with its own root and user keeps the accounts, /data, /tmp and /run of that root.
+inline bool is_container(const MachineSetup& setup) { return setup.uid && setup.root != "/"; }
+
 void make_up_dev(FileTree&, const InodePtr& folder);
 void make_up_etc(FileTree&, Kernel&, const InodePtr& folder);
 void make_up_proc(FileTree&, Kernel&, const InodePtr& folder);

@@ -29,8 +29,6 @@ void describe_inode(const Inode& inode, struct stat& status) {
   status.st_ino = inode.number;
   status.st_mode = inode.mode;
   status.st_nlink = inode.links;
-  status.st_uid = user_id;
-  status.st_gid = user_id;
   status.st_rdev = device_number(inode);
   status.st_blksize = FileBytes::block;
   status.st_size = static_cast<off_t>(inode.is_folder() ? FileBytes::block : inode.target.size());

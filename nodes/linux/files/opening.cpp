@@ -47,23 +47,24 @@ LastLink FileSystem::Parts::last_link_of_open(int flags) {
   return (flags & O_NOFOLLOW) != 0 ? LastLink::Keep : LastLink::Follow;
 }
 
-void FileSystem::Parts::require_changeable(const Inode& folder) {
+void FileSystem::Parts::require_changeable(const Process& process, const Inode& folder) {
   if (folder.volume == Volume::MadeUp) throw Errno{EACCES};
   if (folder.links == 0) throw Errno{ENOENT};
-  folder.require(W_OK);
+  folder.require(W_OK, &process);
 }
 
-void FileSystem::Parts::require_free(const PathEnd& end, bool is_for_folder) {
+void FileSystem::Parts::require_free(const Process& process, const PathEnd& end, bool is_for_folder) {
   if (end.exists()) throw Errno{EEXIST};
   if (end.has_slash && !is_for_folder) throw Errno{ENOENT};
-  require_changeable(*end.folder);
+  require_changeable(process, *end.folder);
   if (is_for_folder && FileTree::path_of(end).size() >= PATH_MAX) throw Errno{ENAMETOOLONG};
   disk.require_space(end.folder->volume);
 }
 
-InodePtr FileSystem::Parts::create(const PathEnd& end, mode_t mode) {
-  require_free(end, S_ISDIR(mode));
+InodePtr FileSystem::Parts::create(const Process& process, const PathEnd& end, mode_t mode) {
+  require_free(process, end, S_ISDIR(mode));
   InodePtr inode = tree.make(mode, end.folder->volume);
+  inode->owner = process.credentials.owner();
   disk.change_names({{end.folder, end.name, nullptr, inode}});
   notify_created(end, *inode);
   return inode;
@@ -97,7 +98,7 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   mode = S_IFREG | (mode & 07777 & ~process.umask);
   if (creates && end.has_slash) throw Errno{EISDIR};
   if (creates && (!end.exists() || (flags & O_EXCL) != 0))
-    return open_named_file(kernel, end, create(end, mode), kept_flags);
+    return open_named_file(kernel, end, create(process, end, mode), kept_flags);
   if (end.description) return open_again(kernel, end.description, flags);
   if (!end.inode) throw Errno{ENOENT};
 
@@ -105,9 +106,10 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   if ((flags & O_DIRECTORY) != 0 && !inode->is_folder()) throw Errno{ENOTDIR};
   if ((flags & O_PATH) != 0) return std::make_shared<OpenFile>(kernel, inode, kept_flags);
   if (is_nameless) {
-    require_changeable(*inode);
+    require_changeable(process, *inode);
     disk.require_space(inode->volume);
     const InodePtr file = tree.make(mode, inode->volume);
+    file->owner = process.credentials.owner();
     file->parent = inode;
     file->name = "#" + std::to_string(file->number);
     file->is_linkable = (flags & O_EXCL) == 0;
@@ -116,7 +118,7 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   const bool truncates = (flags & O_TRUNC) != 0;
   if (inode->is_link()) throw Errno{ELOOP};
   if (inode->is_folder() && (writes || creates || truncates)) throw Errno{EISDIR};
-  inode->require(((flags & O_ACCMODE) != O_WRONLY ? R_OK : 0) | (writes || truncates ? W_OK : 0));
+  inode->require(((flags & O_ACCMODE) != O_WRONLY ? R_OK : 0) | (writes || truncates ? W_OK : 0), &process);
   if (S_ISSOCK(inode->mode)) throw Errno{ENXIO};
   if (inode->device == Device::Sdk) return std::make_shared<SdkOutput>(kernel, inode, process.command, kept_flags);
   if (inode->device == Device::Channel) return open_channel(inode);

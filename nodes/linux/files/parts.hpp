@@ -19,11 +19,11 @@ struct FileSystem::Parts {
   static LastLink last_link_of_open(int flags);
   std::shared_ptr<Description> open(Process&, const PathEnd&, int flags, mode_t);
   /// Checks that programs may add, remove or replace a name in this folder.
-  static void require_changeable(const Inode& folder);
+  static void require_changeable(const Process&, const Inode& folder);
   /// Checks that a new name can be made there.
-  void require_free(const PathEnd&, bool is_for_folder);
+  void require_free(const Process&, const PathEnd&, bool is_for_folder);
   /// Gives the name to a new inode. `mode` has its type.
-  InodePtr create(const PathEnd&, mode_t mode);
+  InodePtr create(const Process&, const PathEnd&, mode_t mode);
   /// Call it before a program can change the bytes of a regular file.
   void prepare_for_writing(Inode&);
   /// Call it before a program can read a regular file. A host file becomes an input of the run.

@@ -176,7 +176,7 @@ PathEnd FileTree::search(InodePtr start, std::string_view path, LastLink last, P
     at = path.find_first_not_of('/', at + name.size());
     if (!end.exists()) throw Errno{ENOENT};
     if (!end.inode || !end.inode->is_folder()) throw Errno{ENOTDIR};
-    end.inode->require(X_OK);
+    end.inode->require(X_OK, reader);
     if (name.size() > NAME_MAX) throw Errno{ENAMETOOLONG};
     end.folder = end.inode;
     end.name = name;

@@ -59,14 +59,15 @@ struct Kernel {
   std::vector<std::weak_ptr<Alarm>> alarms;
   int last_id = setup.first_pid - 1;  ///< of a process or a thread
   std::uint64_t last_ticket = 0;
-  /// The parent of commands and orphans. It never runs, and is not among `processes`.
+  /// The parent of commands and orphans. It never runs, and is not among `processes`. Its user owns the initial files.
   Process init{.id = 1,
                .parent = 0,
                .group = 1,
                .session = 1,
                .name = "init",
                .program = "/sbin/init",
-               .arguments = {"/sbin/init"}};
+               .arguments = {"/sbin/init"},
+               .credentials = Credentials({setup.uid.value_or(user_id), setup.gid.value_or(user_id)})};
 
   // A part may use those above it in its constructor and its destructor.
   const std::unique_ptr<FileSystem> files;

@@ -13,8 +13,9 @@ namespace faultline::nodes::os {
 namespace {
 
 void signal_end_of_parent(Kernel& kernel, Process& child) {
-  if (child.signal_at_end_of_parent != 0)
-    kernel.send_signal(child, signal_from(child.parent, child.signal_at_end_of_parent, SI_USER));
+  if (child.signal_at_end_of_parent == 0) return;
+  const Process* const parent = kernel.find_process(child.parent);
+  kernel.send_signal(child, signal_from(parent ? *parent : kernel.init, child.signal_at_end_of_parent, SI_USER));
 }
 
 /// Tells the parent of a zombie. Returns false if nobody will wait for it.
@@ -109,6 +110,7 @@ Process& add_process(Kernel& kernel) {
   process.id = process.group = process.session = ++kernel.last_id;
   process.started = kernel.clocks.read(CLOCK_BOOTTIME);
   process.signals = std::make_shared<ProcessSignals>();
+  process.credentials = kernel.init.credentials;
   return process;
 }
 

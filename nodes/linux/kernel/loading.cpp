@@ -101,6 +101,7 @@ void forget_old_program(Thread& thread) {
   thread.cleared_at_end = thread.robust_list = 0;
   process.signal_at_end = SIGCHLD;
   process.has_executed = true;
+  process.credentials.execute();
 }
 
 /// execve has put the real path behind the arguments and the environment, where AT_EXECFN points.

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "nodes/linux/kernel/clocks.hpp"
+#include "nodes/linux/kernel/credentials.hpp"
 #include "nodes/linux/kernel/description.hpp"
 #include "nodes/linux/kernel/polling.hpp"
 #include "nodes/linux/ptrace/tracee.hpp"
@@ -28,6 +29,7 @@ struct Process {
   std::vector<std::string> arguments{};  ///< of its last execve
   std::shared_ptr<Inode> folder{};       ///< the current one. It may have been removed
   mode_t umask = 022;
+  Credentials credentials = Credentials();
   Descriptors descriptors{};
   Duration cpu_time{};          ///< of all its threads, also of those that have ended
   std::optional<int> status{};  ///< as for wait4. Once it is set, no thread runs again

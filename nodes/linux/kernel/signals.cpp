@@ -120,19 +120,19 @@ void PendingSignals::drop(SignalSet set) {
   set_ &= ~set;
 }
 
-siginfo_t signal_from(int process, int signal, int code) {
-  siginfo_t info;
-  std::memset(&info, 0, sizeof info);
-  info.si_signo = signal;
+siginfo_t signal_from(const Process& sender, int signal, int code) {
+  siginfo_t info = kernel_signal(signal);
   info.si_code = code;
-  info.si_pid = process;
-  info.si_uid = user_id;
+  info.si_pid = sender.id;
+  info.si_uid = sender.credentials.user.real;
   return info;
 }
 
 siginfo_t kernel_signal(int signal) {
-  siginfo_t info = signal_from(0, signal, SI_KERNEL);
-  info.si_uid = 0;
+  siginfo_t info;
+  std::memset(&info, 0, sizeof info);
+  info.si_signo = signal;
+  info.si_code = SI_KERNEL;
   return info;
 }
 
@@ -150,7 +150,7 @@ bool is_in_orphaned_group(Kernel& kernel, const Process& process) {
 
 siginfo_t signal_about(const Process& child, int status) {
   const auto with = [&](int code, int value) {
-    siginfo_t info = signal_from(child.id, SIGCHLD, code);
+    siginfo_t info = signal_from(child, SIGCHLD, code);
     info.si_status = value;
     return info;
   };

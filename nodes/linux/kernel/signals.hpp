@@ -45,7 +45,7 @@ struct ThreadSignals {
 };
 
 /// A signal as this process sends it. All other bytes are 0.
-siginfo_t signal_from(int process, int signal, int code);
+siginfo_t signal_from(const Process&, int signal, int code);
 siginfo_t kernel_signal(int signal);  ///< one that no process has sent
 /// What SIGCHLD and waitid tell about a child. `status` is as for wait4.
 siginfo_t signal_about(const Process& child, int status);

@@ -8,6 +8,10 @@
 
 namespace faultline::nodes::os {
 
+ucred ucred_of(const Process& process) {
+  return {process.id, process.credentials.user.effective, process.credentials.group.effective};
+}
+
 class LocalSocket : public Socket {
  public:
   LocalSocket(Network::Parts& network, int type) : Socket(network, AF_UNIX, type, 0) {
@@ -26,7 +30,7 @@ class LocalSocket : public Socket {
   }
 
   /// Connects both ways. Each side sees the process of the other as its peer.
-  static void join(LocalSocket& one, int process, LocalSocket& other, int other_process) {
+  static void join(LocalSocket& one, ucred process, LocalSocket& other, ucred other_process) {
     one.aim_at(other);
     other.aim_at(one);
     one.peer_process_ = other_process;
@@ -50,7 +54,7 @@ class LocalSocket : public Socket {
     if (type == SOCK_DGRAM) throw Errno{EOPNOTSUPP};
     if (key_.empty() || is_connected_) throw Errno{EINVAL};
     backlog_ = backlog;
-    peer_process_ = process.id;
+    peer_process_ = ucred_of(process);
   }
 
   std::shared_ptr<Socket> accept(std::string& name) override {
@@ -83,7 +87,7 @@ class LocalSocket : public Socket {
     server->path_ = other->path_;
     server->is_in_backlog_ = true;
     if (other->passes_credentials()) server->options->others[{SOL_SOCKET, SO_PASSCRED}] = 1;
-    join(*this, call.process.id, *server, other->peer_process_);
+    join(*this, ucred_of(call.process), *server, other->peer_process_);
     other->ready_.push_back(server);
     ++other->wakes;
     return 0;
@@ -164,7 +168,7 @@ class LocalSocket : public Socket {
   }
 
   ucred peer_credentials() const override {
-    return peer_process_ == 0 ? Socket::peer_credentials() : ucred{peer_process_, user_id, user_id};
+    return peer_process_.pid == 0 ? Socket::peer_credentials() : peer_process_;
   }
   bool is_listening() const override { return backlog_.has_value(); }
   std::size_t unsent() const override { return used_; }
@@ -182,15 +186,14 @@ class LocalSocket : public Socket {
   struct Letter {
     SocketMessage message;
     std::weak_ptr<LocalSocket> sender;
-    int process;  ///< of the sender, or 0 if no credentials were requested or sent
+    std::optional<ucred> process;  ///< of the sender, if credentials were requested or sent
     Duration sent_at;
     std::size_t read = 0;
   };
 
   static ControlMessage credentials_of(const Letter& letter) {
     constexpr uid_t overflow_id = 65534;  // kernel.overflowuid
-    const uid_t id = letter.process != 0 ? user_id : overflow_id;
-    return control_message(SOL_SOCKET, SCM_CREDENTIALS, ucred{letter.process, id, id});
+    return control_message(SOL_SOCKET, SCM_CREDENTIALS, letter.process.value_or(ucred{0, overflow_id, overflow_id}));
   }
 
   bool passes_credentials() const { return options->get(SOL_SOCKET, SO_PASSCRED) != 0; }
@@ -270,8 +273,8 @@ class LocalSocket : public Socket {
     const Thread* const sender = network.kernel.scheduler->caller();
     used_ += cost_of(message.bytes.size());
     message.name = path_.empty() ? "" : own_name();
-    other.inbox_.push_back(
-        {std::move(message), self(), has_credentials && sender ? sender->process.id : 0, network.wall_time()});
+    const auto process = has_credentials && sender ? std::optional(ucred_of(sender->process)) : std::nullopt;
+    other.inbox_.push_back({std::move(message), self(), process, network.wall_time()});
     ++other.transfers.input;
   }
 
@@ -331,7 +334,7 @@ class LocalSocket : public Socket {
   std::weak_ptr<LocalSocket> peer_;
   std::weak_ptr<LocalSocket> full_receiver_;  ///< that has refused the last datagram
   std::string last_peer_name_;
-  int peer_process_ = 0;  ///< of a listener: the one that has called listen()
+  ucred peer_process_{};  ///< of a listener: the one that has called listen()
   bool is_connected_ = false, is_read_shut_ = false, is_write_shut_ = false, is_in_backlog_ = false;
   std::deque<Letter> inbox_;
   std::size_t used_ = 0;  ///< of the send buffer
@@ -346,7 +349,7 @@ std::shared_ptr<Socket> make_local_socket(Network::Parts& network, int type) {
 std::array<std::shared_ptr<Socket>, 2> make_local_pair(Network::Parts& network, int type, const Process& process) {
   const auto one = std::make_shared<LocalSocket>(network, type);
   const auto other = std::make_shared<LocalSocket>(network, type);
-  LocalSocket::join(*one, process.id, *other, process.id);
+  LocalSocket::join(*one, ucred_of(process), *other, ucred_of(process));
   return {one, other};
 }
 

@@ -59,10 +59,10 @@ std::string proc_net_inet(const Kernel& kernel, int family, int type) {
     const bool is_listed = type == SOCK_STREAM ? info.tcpi_state != TCP_CLOSE : socket->has_port();
     if (socket->type != type || !is_listed) continue;
     const bool has_queues = !socket->is_listening();
-    text += string_printf("%4d: %s %s %02X %08zX:%08zX 00:00000000 00000000 %5d %8d %lu 1 0000000000000000 0\n", slot++,
+    text += string_printf("%4d: %s %s %02X %08zX:%08zX 00:00000000 00000000 %5u %8d %lu 1 0000000000000000 0\n", slot++,
                           proc_net_address(socket->own_name(), family).c_str(), proc_net_address(peer, family).c_str(),
                           info.tcpi_state, has_queues ? socket->unsent() : 0, has_queues ? socket->unread() : 0,
-                          user_id, 0, inode);
+                          kernel.init.credentials.user.real, 0, inode);
   }
   return text;
 }

@@ -102,12 +102,18 @@ std::string proc_pid_stat(const ProcTask& task) {
 
 std::string proc_pid_status(const ProcTask& task) {
   const Process& process = task.process;
-  const std::string ids = string_printf("%d\t%d\t%d\t%d", user_id, user_id, user_id, user_id);
+  const Credentials& credentials = process.credentials;
+  const auto four = [](const Credentials::Ids& ids) {
+    return string_printf("%u\t%u\t%u\t%u", ids.real, ids.effective, ids.saved, ids.effective);
+  };
+  std::string groups;
+  for (const std::uint32_t group : credentials.groups) groups += std::to_string(group) + " ";
   std::string text = string_printf(
       "Name:\t%s\nUmask:\t%04o\nState:\t%s\nTgid:\t%d\nNgid:\t0\nPid:\t%d\nPPid:\t%d\nTracerPid:\t0\nUid:\t%s\n"
-      "Gid:\t%s\nFDSize:\t%d\nGroups:\t%d \nNStgid:\t%d\nNSpid:\t%d\n",
-      task.comm().c_str(), process.umask, task.state(), process.id, task.id(), process.parent, ids.c_str(), ids.c_str(),
-      Descriptors::most, user_id, process.id, task.id());
+      "Gid:\t%s\nFDSize:\t%d\nGroups:\t%s\nNStgid:\t%d\nNSpid:\t%d\n",
+      task.comm().c_str(), process.umask, task.state(), process.id, task.id(), process.parent,
+      four(credentials.user).c_str(), four(credentials.group).c_str(), Descriptors::most, groups.c_str(), process.id,
+      task.id());
   const auto add_memory = [&](long kb, std::initializer_list<const char*> names) {
     for (const char* const name : names) text += string_printf("%s:\t%8ld kB\n", name, kb);
   };
@@ -121,11 +127,12 @@ std::string proc_pid_status(const ProcTask& task) {
   return text +
          string_printf(
              "Threads:\t%zu\nSigPnd:\t%016lx\nShdPnd:\t%016lx\nSigBlk:\t%016lx\nSigIgn:\t%016lx\nSigCgt:\t%016lx\n"
-             "CapInh:\t0000000000000000\nCapPrm:\t0000000000000000\nCapEff:\t0000000000000000\n"
-             "CapBnd:\t000001ffffffffff\nCapAmb:\t0000000000000000\nNoNewPrivs:\t1\nSeccomp:\t0\n"
+             "CapInh:\t%016lx\nCapPrm:\t%016lx\nCapEff:\t%016lx\n"
+             "CapBnd:\t%016lx\nCapAmb:\t0000000000000000\nNoNewPrivs:\t1\nSeccomp:\t0\n"
              "Cpus_allowed:\t%s\nCpus_allowed_list:\t%s\nMems_allowed:\t00000000,00000001\nMems_allowed_list:\t0\n"
              "voluntary_ctxt_switches:\t0\nnonvoluntary_ctxt_switches:\t0\n",
              task.threads(), signals.pending, signals.shared, signals.blocked, signals.ignored, signals.caught,
+             credentials.inheritable, credentials.permitted, credentials.effective, credentials.bounding,
              cpu_mask_text(cpus).c_str(), cpu_list_text(cpus).c_str());
 }
 
@@ -322,7 +329,7 @@ PseudoNodes proc_task_directory(const ProcTask& task) {
       {"fdinfo", id.directory(proc_pid_fdinfo)},
       {"io", "rchar: 0\nwchar: 0\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: 0\ncancelled_write_bytes: 0"},
       {"limits", id.file(proc_pid_limits)},
-      {"loginuid", PseudoNode::text(std::to_string(user_id))},
+      {"loginuid", PseudoNode::text(std::to_string(task.kernel.init.credentials.user.real))},
       {"maps", id.file(proc_pid_maps<false>)},
       {"mountinfo", id.file(proc_pid_mountinfo)},
       {"mounts", id.file(proc_pid_mounts)},

@@ -25,7 +25,8 @@ std::string core_note_of_process(const Process& process) {
   elf_prpsinfo info;
   std::memset(&info, 0, sizeof info);
   info.pr_sname = 'T';
-  info.pr_uid = info.pr_gid = user_id;
+  info.pr_uid = process.credentials.user.real;
+  info.pr_gid = process.credentials.group.real;
   info.pr_pid = process.id, info.pr_ppid = process.parent, info.pr_pgrp = process.group, info.pr_sid = process.session;
   process.name.copy(info.pr_fname, sizeof info.pr_fname - 1);
   std::string line;

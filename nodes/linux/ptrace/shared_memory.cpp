@@ -24,7 +24,7 @@ long run_or_throw(Tracee& tracee, long number, const Arguments& arguments) {
   return result;
 }
 
-void replace_auxiliary_vector(const Tracee& tracee, Draws& random) {
+void replace_auxiliary_vector(const Tracee& tracee, Draws& random, const Credentials& credentials) {
   // The stack has the number of arguments, the arguments, the environment and this vector. Each list ends with 0.
   const Address stack = tracee.registers.rsp;
   Address at = stack + 8 * (tracee.get<std::uint64_t>(stack) + 2);
@@ -51,10 +51,16 @@ void replace_auxiliary_vector(const Tracee& tracee, Draws& random) {
         set(11952);
         break;
       case AT_UID:
+        set(credentials.user.real);
+        break;
       case AT_EUID:
+        set(credentials.user.effective);
+        break;
       case AT_GID:
+        set(credentials.group.real);
+        break;
       case AT_EGID:
-        set(user_id);
+        set(credentials.group.effective);
         break;
       default:
         break;
@@ -104,7 +110,7 @@ Address SharedMemory::copy_to_scratch(std::string_view bytes) {
   return address;
 }
 
-void SharedMemory::prepare_program(Tracee& tracee, Draws& random) const {
+void SharedMemory::prepare_program(Tracee& tracee, Draws& random, const Credentials& credentials) const {
   // The vDSO is not in the file, because the store may be on a file system that forbids to run code.
   constexpr std::uint64_t fixed = MAP_FIXED_NOREPLACE;
   run_or_throw(tracee, SYS_mmap,
@@ -117,7 +123,7 @@ void SharedMemory::prepare_program(Tracee& tracee, Draws& random) const {
   run_or_throw(tracee, SYS_mmap,
                {SharedLayout::address, sizeof(SharedLayout), PROT_READ | PROT_WRITE, MAP_SHARED | fixed, file});
   run_or_throw(tracee, SYS_close, {file});
-  replace_auxiliary_vector(tracee, random);
+  replace_auxiliary_vector(tracee, random, credentials);
 }
 
 }  // namespace faultline::nodes::os

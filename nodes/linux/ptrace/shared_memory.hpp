@@ -1,5 +1,6 @@
 // shared_memory.hpp: makes the memory of vdso/layout.hpp, and prepares each new program for the simulation.
 #pragma once
+#include "nodes/linux/kernel/credentials.hpp"
 #include "nodes/linux/ptrace/tracee.hpp"
 #include "nodes/linux/vdso/layout.hpp"
 
@@ -25,7 +26,7 @@ class SharedMemory {
   void clear_scratch() { used_scratch_ = 0; }
   /// For a program before its first instruction: maps this memory and the vDSO, and replaces all in the auxiliary
   /// vector that comes from the host. Throws Errno.
-  void prepare_program(Tracee&, Draws& random) const;
+  void prepare_program(Tracee&, Draws& random, const Credentials&) const;
 
  private:
   SharedLayout* layout_;

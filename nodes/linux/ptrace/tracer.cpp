@@ -237,7 +237,7 @@ long Tracer::execute(Thread& thread, const std::string& real_path, const std::ve
     return 0;
   }
   try {
-    shared.prepare_program(tracee, state_->kernel.random);
+    shared.prepare_program(tracee, state_->kernel.random, thread.process.credentials);
     tracee.calls_with_trapped_cpuid = 0;  // execve has ended the trap
     trap_cpuid(tracee);
     for (const MemoryRegion& region : regions_of(tracee)) state_->hide_random_device(tracee, name, region);
