@@ -2,10 +2,9 @@
 
 #include <stdexcept>
 
+#include "tools/pack/libarchive.hpp"
+
 #ifdef FAULTLINE_HAS_LIBARCHIVE
-#include <archive.h>
-#include <archive_entry.h>
-#include <dlfcn.h>
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -21,14 +20,6 @@
 
 namespace faultline::tools {
 namespace {
-
-/// Loads libarchive on first use. It depends on libxml2 and ICU, which would add 40 MB to every command.
-void* libarchive_symbol(const char* name) {
-  void* const library = dlopen("libarchive.so.13", RTLD_NOW | RTLD_LOCAL);
-  if (void* const symbol = library ? dlsym(library, name) : nullptr) return symbol;
-  throw std::runtime_error(std::string("cannot load libarchive (Debian package libarchive13): ") + dlerror());
-}
-#define LIBARCHIVE(function) reinterpret_cast<decltype(&(function))>(libarchive_symbol(#function))
 
 constexpr const char* checksum_member = "checksum";
 constexpr std::size_t tar_chunk_size = 1 << 16;  // part of the format, because the checksum is chained by chunks
@@ -224,9 +215,6 @@ void extract_tar_archive(const std::string& file, const std::string& target, con
 #else
 
 namespace faultline::tools {
-
-constexpr const char* libarchive_is_missing =
-    "this program was built without libarchive; install libarchive-dev, and build again";
 
 void write_tar_archive(const std::string&, const std::map<std::string, TarMember>&) {
   throw std::runtime_error(libarchive_is_missing);
