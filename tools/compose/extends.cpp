@@ -42,12 +42,12 @@ std::string identity_in_list(const std::string& key, const Tree& entry) {
 void merge_into_base(Tree& base, const Tree& own, bool joins_lists) {
   for (const Tree& written : own.children) {
     Tree* const old = base.member(written.key);
-    if (written.is_null() && old && base.key != "environment" && !old->is_scalar() && joins_lists) continue;
     const bool is_command = written.key == "command" || written.key == "entrypoint" || written.key == "test";
     if (!old || is_command || base.key == "environment") {
       base.set(written.key, written);
       continue;
     }
+    if (written.is_null() && joins_lists) continue;
     const Tree value = mergeable_form_of(written);
     Tree& merged = base.set(written.key, mergeable_form_of(*old));
     if (merged.is_map() && value.is_map()) {

@@ -45,7 +45,7 @@ class Relations {
     const Tree* const omitted = all.member(name);
     if (!omitted && is_required) {
       std::vector<std::string> names;
-      for (const Tree& other : all.children) names.push_back(other.key);
+      std::ranges::transform(all.children, std::back_inserter(names), &Tree::key);
       throw Error{use.place, "there is no service " + json_text::quote(name) + did_you_mean(name, names)};
     }
     if (is_required && project_.outside_profiles.contains(name))
