@@ -16,12 +16,15 @@ const testing::Folder& folder_of_inputs() {
 
 const std::vector<Target>& targets() {
   static const std::vector<Target> all = {
-      wire_target(),  process_target(),     text_target(),         scenario_target(),     assignment_target(),
-      edn_target(),   edn_history_target(), json_history_target(), log_target(),          operations_target(),
-      trace_target(), recording_target(),   search_target(),       old_search_target(),   sweep_target(),
-      wasm_target(),  message_target(),     frames_target(),       model_target(),        patch_target(),
-      mark_target(),  machines_target(),    command_target(),      placeholders_target(), templates_target(),
-      resp_target(),  http_target(),        adapter_target(),      elf_target(),          pickle_target()};
+      wire_target(),        process_target(),    text_target(),           scenario_target(),
+      assignment_target(),  edn_target(),        edn_history_target(),    json_history_target(),
+      log_target(),         operations_target(), trace_target(),          recording_target(),
+      search_target(),      old_search_target(), sweep_target(),          wasm_target(),
+      message_target(),     frames_target(),     model_target(),          patch_target(),
+      mark_target(),        machines_target(),   command_target(),        placeholders_target(),
+      templates_target(),   resp_target(),       http_target(),           adapter_target(),
+      elf_target(),         pickle_target(),     detected_calls_target(), http1_calls_target(),
+      http2_calls_target(), resp_calls_target(), postgres_calls_target()};
   return all;
 }
 

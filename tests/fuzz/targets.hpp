@@ -69,6 +69,11 @@ Target http_target();
 Target adapter_target();
 Target elf_target();
 Target pickle_target();
+Target detected_calls_target();
+Target http1_calls_target();
+Target http2_calls_target();
+Target resp_calls_target();
+Target postgres_calls_target();
 
 /// The name that the targets give to their input, and that a refusal must mention.
 inline constexpr const char* input_name = "input";
