@@ -10,6 +10,7 @@
 #include "tools/run/save_scenario.hpp"
 #include "tools/trace/export.hpp"
 #include "tools/trace/export_history.hpp"
+#include "tools/trace/export_pcap.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/stored_run.hpp"
 
@@ -25,13 +26,14 @@ std::optional<std::string> write(const Trace& trace, const std::string& format, 
   else if (format == "perfetto") export_perfetto(trace, live, out);
   else if (format == "mermaid") export_mermaid(trace, live, out);
   else if (format == "history") return export_history(trace, out);
+  else if (format == "pcap") return export_pcap(trace, out);
   else if (format == "tla") return export_tla(trace, live, out);
   else return export_scenario(trace, out);
   return std::nullopt;
 }
 
-const std::vector<std::string> formats = {"jsonl", "shiviz",   "perfetto", "mermaid",
-                                          "tla",   "scenario", "history",  "events"};
+const std::vector<std::string> formats = {"jsonl",    "shiviz",  "perfetto", "mermaid", "tla",
+                                          "scenario", "history", "events",   "pcap"};
 
 class Export final : public Command {
   CommandHelp help() const override {
@@ -58,7 +60,8 @@ class Export final : public Command {
         "jsonl (default): one object per event, between a header and a footer; events: only the events, as a table for "
         "pandas; shiviz: bestchai.bitbucket.io/shiviz; perfetto: ui.perfetto.dev; mermaid: a sequence diagram; tla: a "
         "module for tools/tlc; scenario: the scenario of the run, with the processes that each fault affected; "
-        "history: the client history of machines, for `faultline history check`");
+        "history: the client history of machines, for `faultline history check`; pcap: the packets of machines, for "
+        "Wireshark (needs --out)");
     options.option("--out", Argument::output("FILE", Writes::Scenario), out_, "Write to this file instead of stdout");
     options.flag("--records-only", records_only_, "Do not replay recordings; write only their messages and faults");
   }
@@ -103,6 +106,7 @@ int Export::run(Console& console) {
              console);
     return bad_input;
   }
+  require(format_ != "pcap" || !out_.empty(), "--format pcap writes binary data; add --out FILE, such as run.pcap");
   if (format_ != "scenario" && !out_.empty()) note_output({"--out", out_, Writes::File});
   StoredRun stored = read_stored_run(trace_);
   if (!records_only_) stored = completed_by_replay(std::move(stored));
