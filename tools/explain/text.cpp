@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <ostream>
 
+#include "tools/explain/sequence.hpp"
 #include "tools/report/measured_text.hpp"
 #include "tools/trace/text.hpp"
 
@@ -27,8 +28,13 @@ std::vector<std::string> text_lines(const Run& run) {
                             {Topic::Step, 25},      {Topic::Log, 20},       {Topic::Failure, 1},
                             {Topic::Operation, 12}, {Topic::Anomaly, 1},    {Topic::Assumption, 5}};
   const Timeline timeline = build_timeline(run);
-  const std::size_t last = last_relevant_event(*run.focus, timeline);
   std::vector<std::string> lines;
+  if (const auto sequence = build_sequence(run, timeline)) {
+    for (const SequenceRow& row : sequence->rows)
+      lines.push_back(fmt::format("{}: {}", time_text(row.entry.at), sentence_of_row(run, row)));
+    return lines;
+  }
+  const std::size_t last = last_relevant_event(*run.focus, timeline);
   for (auto entry = timeline.rbegin(); entry != timeline.rend(); ++entry) {
     if (entry->event > last || room[entry->topic] == 0) continue;
     --room[entry->topic];

@@ -6,6 +6,7 @@
 
 #include "sim/core/words.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/explain/hit_calls.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/report/event_words.hpp"
 #include "tools/run/system_view.hpp"
@@ -77,6 +78,7 @@ class TimelineBuilder {
     const Fault* const fault = report ? &run_.result.plan.at(line) : nullptr;
     const ProcessId first = shown.hit.empty() || shown.hit[0] >= processes_.count ? nobody : ProcessId{shown.hit[0]};
     Entry& entry = add(Topic::Fault, event, fault ? sentence_in_run(*fault, *report) : shown.text, first);
+    if (const auto hit = find_hit_call(run_, line)) entry.text = hit->sentence;
     const std::string were_down = list_processes(processes_, run_.result.machine_names, span.missed) +
                                   (span.missed.size() == 1 ? " was down" : " were down");
     if (!span.missed.empty() && span.missed.size() == shown.hit.size()) {
@@ -99,6 +101,7 @@ class TimelineBuilder {
   void add_end_of_fault(std::size_t event, std::uint64_t line) {
     const Fault& fault = run_.result.plan[line];
     if (std::holds_alternative<CrashFault>(fault.what)) return;  // each restart has an entry
+    if (std::holds_alternative<CallFault>(fault.what) && is_momentary(fault)) return;
     std::string trigger;
     if (const FaultReport* report = report_of(line); report && !ending_in_run(fault, *report).empty())
       trigger = " " + happened_in_words(*fault.until, report->until.process, report->until.peer);

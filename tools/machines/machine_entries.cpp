@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "check/checks_of_clients.hpp"
+#include "tools/explain/hit_calls.hpp"
 #include "tools/machines/assumption_entries.hpp"
 #include "tools/trace/text.hpp"
 
@@ -112,6 +113,22 @@ void add_held_mpi_messages(const Run& run, Timeline& timeline) {
   }
 }
 
+/// An error leaves the outcome of a write unknown, just as a missing response does.
+std::string with_error_response(const RunLog& log, const MachineOperations::Told& operation) {
+  constexpr std::string_view unknown = "no response";
+  constexpr std::size_t longest_error = 80;
+  if (log.calls.empty() || !operation.text.ends_with(unknown)) return operation.text;
+  for (const MachineOperations::Brief& brief : log.operations->in_brief()) {
+    if (brief.invoked != operation.record || !brief.ended) continue;
+    const Time ended = log.events[log.event_of(brief.ended)].at;
+    if (const RunLog::Call* call = find_error_response(log, brief.client, operation.asked_at, ended))
+      return fmt::format(R"({}the error "{}", so its outcome is unknown)",
+                         operation.text.substr(0, operation.text.size() - unknown.size()),
+                         shortened(call->response, longest_error));
+  }
+  return operation.text;
+}
+
 void add_client_operations(const Run& run, Timeline& timeline) {
   if (!run.log.operations) return;
   for (const MachineOperations::Told& operation : run.log.operations->tell())
@@ -119,7 +136,7 @@ void add_client_operations(const Run& run, Timeline& timeline) {
                         .event = run.log.event_of(operation.record),
                         .at = operation.at,
                         .process = operation.client,
-                        .text = operation.text,
+                        .text = with_error_response(run.log, operation),
                         .since = operation.asked_at});
 }
 
@@ -130,8 +147,9 @@ void add_machine_entries(const Run& run, Timeline& timeline) {
   add_remarks(run, timeline);
   add_held_mpi_messages(run, timeline);
   if (run.focus) add_mpi_messages(run, run.focus->event, timeline);
-  // Logs say little about a wrong response, and would hide the operations.
-  if (run.focus && run.focus->check != check_of_client_history) add_log_lines(run, run.focus->event, timeline);
+  // Logs say little about a wrong response, and would hide the operations. An outline has only some lines.
+  if (run.focus && run.focus->check != check_of_client_history && run.log.scope != RunLog::Scope::Outline)
+    add_log_lines(run, run.focus->event, timeline);
   add_client_operations(run, timeline);
   add_ext4_comparison(run, timeline);
 }

@@ -175,7 +175,7 @@ std::vector<MachineOperations::Told> MachineOperations::tell() const {
 std::string words_for_history_line(std::string_view line) {
   const HistoryLine event = parse_history_line(line);
   if (event.type == HistoryLine::Type::Invalid) return "prints " + without_middle(std::string(line));
-  constexpr const char* verbs[] = {"", "asks", "gets ok", "gets fail", "gets no response"};  // by type
+  constexpr const char* verbs[] = {"", "asks", "gets ok", "gets fail", "gets no definite result"};  // by type
   std::string text = verbs[static_cast<std::size_t>(event.type)];
   if (!event.node.empty()) text += (event.type == HistoryLine::Type::Invoke ? " " : " from ") + event.node;
   text += ":";

@@ -1,5 +1,6 @@
 #include "tools/machines/machine_page.hpp"
 
+#include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
 
@@ -84,6 +85,28 @@ ordered_json exchanges_json(const RunLog& log, const ShownEvents& shown) {
   return all;
 }
 
+/// Labels the packet that completes each response, and that of each request that leaves at once.
+ordered_json call_labels_json(const RunLog& log, const ShownEvents& shown) {
+  constexpr std::size_t longest = 32;  // as for operations
+  std::map<std::pair<ProcessId, ProcessId>, std::vector<std::size_t>> with_data;
+  for (const RunLog::SentPacket& packet : log.packets) {
+    const RunLog::Event& send = log.events[packet.event];
+    if (packet.size > 0) with_data[{send.process, send.peer}].push_back(packet.event);
+  }
+  ordered_json all = ordered_json::array();
+  for (const RunLog::Call& call : log.calls) {
+    const std::vector<std::size_t>& sends = with_data[{call.caller, call.callee}];
+    const auto request = std::ranges::lower_bound(sends, call.event);
+    if (request != sends.end() && log.events[*request].at == call.sent)
+      all.push_back({shown.number_of(*request), shortened(call.request, longest), false});
+    if (!call.returned) continue;
+    const RunLog::Event& arrival = log.events[call.event_of_response];
+    if (arrival.kind == Kind::Deliver && arrival.cause != RunLog::no_event)
+      all.push_back({shown.number_of(arrival.cause), shortened(call.response, longest), true});
+  }
+  return all;
+}
+
 ordered_json upgrades_json(const RunLog& log, const ShownEvents& shown) {
   ordered_json all = ordered_json::array();
   for (const auto& [event, remark] : log.remarks)
@@ -141,6 +164,9 @@ void show_machines(const MachineNames& names, const RunLog& log, ordered_json& d
   document["machines"] = names.all();
   document["connections"] = connections_json(log, shown);
   document["exchanges"] = exchanges_json(log, shown);
+  if (!log.calls.empty()) document["callLabels"] = call_labels_json(log, shown);
+  if (document.contains("sequence"))
+    for (ordered_json& row : document["sequence"]["rows"]) shown.renumber(row["record"]);
   document["upgrades"] = upgrades_json(log, shown);
 }
 

@@ -36,6 +36,7 @@ std::vector<ProcessId> hit_by(const Fault& fault, std::uint32_t processes) {
 }
 
 bool is_momentary(const Fault& fault) {
+  if (const auto* call = std::get_if<CallFault>(&fault.what)) return call->effect != CallFault::Effect::Delay;
   return std::visit(
       [&](const auto& f) {
         if constexpr (requires(ProcessCondition& c) { f.change(c, 0); }) {

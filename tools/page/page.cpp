@@ -15,6 +15,7 @@
 #include "tools/page/operations.hpp"
 #include "tools/page/page_data.hpp"
 #include "tools/page/page_lanes.hpp"
+#include "tools/page/page_sequence.hpp"
 #include "tools/page/page_story.hpp"
 #include "tools/page/unjudged_run.hpp"
 #include "tools/report/measured_text.hpp"
@@ -140,6 +141,8 @@ ordered_json document(const Loaded& loaded, const RunResult& result, const RunLo
                {"missedLimits", missed_limits_json(result)},
                {"missing", nullptr},
                {"hasCauses", true}});
+  if (auto sequence = sequence_json(loaded.scenario, result, log); !sequence.is_null())
+    data["sequence"] = std::move(sequence);
   if (!result.facts.gaps.empty()) data["gaps"] = joined_gaps(result.facts.gaps);
   for (const Finding& f : result.findings)
     if (!f.preceded_by.empty()) data["note"] = "Note: " + readable(note_on_missing_features(f)) + ".";

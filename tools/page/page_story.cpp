@@ -5,6 +5,7 @@
 
 #include "check/checks_of_clients.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/explain/hit_calls.hpp"
 #include "tools/explain/html.hpp"
 #include "tools/page/elections.hpp"
 #include "tools/page/families/family.hpp"
@@ -75,12 +76,26 @@ class RunSummary {
     const Duration between = time_of_load(m_) / std::max<std::int64_t>(std::ssize(m_.operations), 1);
     return std::min(m_.downtime_above, std::max(10 * summarize_all(m_).latency.p50, 3 * between));
   }
+  /// An error leaves an operation's outcome unknown, but it is a response.
+  bool has_error_response(const Outage& o) const {
+    return std::ranges::any_of(m_.operations, [&](const ClientOperation& each) {
+      return !each.is_answered() && each.due <= o.to && each.ended >= o.from &&
+             (!o.client || o.client == each.client) &&
+             explain::find_error_response(log_, each.client, each.due, each.ended);
+    });
+  }
+  std::string response_in(const Outage& o) const { return has_error_response(o) ? "successful response" : "response"; }
+  std::string outage_in_words(const Outage& o) const {
+    if (!has_error_response(o)) return no_answer_in_words(o, m_);
+    return "For " + length(o.length()) + " no client got a successful response.";
+  }
   /// An outage also ends when the clients give up. Then the time without an answer is longer than the outage.
   void tell_answer_after(const Outage& o, std::vector<StoryPart>& parts) const {
     const ClientOperation* next = nullptr;
     for (const ClientOperation& each : m_.operations)
       if (each.is_answered() && each.ended > o.to && (!next || each.ended < next->ended)) next = &each;
-    if (!next && !is_to_the_end(o, m_)) parts.push_back({" Then the clients gave up without a response."});
+    if (!next && !is_to_the_end(o, m_))
+      parts.push_back({" Then the clients gave up without a " + response_in(o) + "."});
     if (!next) return;
     parts.push_back(
         {" This counts only the time that clients waited, from " + moment(o.from) + " to " + moment(o.to) + ". "});
@@ -94,7 +109,7 @@ class RunSummary {
       const auto reasons = explain_outage(result_);
       if (reasons.empty() && (!o.fault || o.length() <= usual_gap())) return;
       outage_ = o;
-      std::vector<StoryPart> parts{{no_answer_in_words(o, m_)}};
+      std::vector<StoryPart> parts{{outage_in_words(o)}};
       for (const std::string& reason : reasons) parts.push_back({" " + capitalized(reason) + "."});
       std::optional<std::size_t> answer;
       for (const ClientOperation& operation : m_.operations)
@@ -109,7 +124,7 @@ class RunSummary {
       const Time at = begins_with_fault ? std::max(o.from, began(*o.fault)) : o.from;  // behind the fault's sentence
       StoryLine& line = say(at, Tone::Clients, std::move(parts), at - o.from + 20ms, o.to - at + 20ms);
       line.event = answer_after_outage_ = answer;
-      line.span = StorySpan{o.from, o.to, length(o.length()) + " without a response"};
+      line.span = StorySpan{o.from, o.to, length(o.length()) + " without a " + response_in(o)};
     }
   }
 
@@ -120,8 +135,8 @@ class RunSummary {
     const Outage& o = all.front();
     if (o.length() <= std::max(usual_gap(), outage_ ? 2 * outage_->length() : Duration{})) return;
     const std::string client = view_.has_client_processes ? "Process " : "The client of process ";
-    const std::string text = client + std::to_string(index(*o.client)) + " got no response for " + length(o.length()) +
-                             (is_to_the_end(o, m_) ? ", to the end" : "") +
+    const std::string text = client + std::to_string(index(*o.client)) + " got no " + response_in(o) + " for " +
+                             length(o.length()) + (is_to_the_end(o, m_) ? ", to the end" : "") +
                              (run_.is_down(*o.client, o.from + o.length() / 2) ? ". Its process was down." : ".");
     say(o.from, Tone::Clients, {{text}}, 20ms, o.length() + 20ms).process = o.client;
   }
@@ -256,7 +271,7 @@ class RunSummary {
   std::string headline_of_outage() const {
     if (!outage_) return "";
     const auto lines = outage_->fault ? faults_at_once(m_, *outage_->fault) : std::vector<std::size_t>{};
-    if (lines.empty()) return no_answer_in_words(*outage_, m_);
+    if (lines.empty()) return outage_in_words(*outage_);
     const Fault& first = result_.plan[lines[0]];
     std::string why = headline_of(first, began(lines[0]));
     if (lines.size() == 2) why += ". " + headline_of(result_.plan[lines[1]], began(lines[1]));
@@ -267,8 +282,8 @@ class RunSummary {
     if (const auto times = static_cast<std::size_t>(std::ranges::count_if(m_.faults, is_alike));
         times > 1 && !is_to_the_end(*outage_, m_))
       return why + (fate_of_leader(first, began(lines[0])).empty() ? ", " : " ") + counted(times, "time") +
-             ". For up to " + length(outage_->length()) + " no client got a response.";
-    return why + ". " + no_answer_in_words(*outage_, m_);
+             ". For up to " + length(outage_->length()) + " no client got a " + response_in(*outage_) + ".";
+    return why + ". " + outage_in_words(*outage_);
   }
 
   const Loaded& loaded_;

@@ -8,6 +8,7 @@
 #include "sim/engine/equipment.hpp"
 #include "sim/engine/names.hpp"
 #include "sim/fault/machine_event.hpp"
+#include "tools/page/outline_limits.hpp"
 #include "tools/page/state_changes.hpp"
 #include "tools/run/system_view.hpp"
 #include "tools/trace/machine_words.hpp"
@@ -149,6 +150,7 @@ void RunLog::add(const Record& r) {
 }
 
 /// Of the other notes, the first one of each step stays, without its text, because a leader change may happen there.
+/// Once a call has been decoded, log lines stay with their text, because they may carry its values.
 void RunLog::add_to_outline(const Record& r) {
   constexpr Kind kept[] = {Kind::Start,   Kind::Fault,  Kind::Heal,    Kind::Crash,
                            Kind::Restart, Kind::Resume, Kind::Failure, Kind::End};
@@ -156,8 +158,11 @@ void RunLog::add_to_outline(const Record& r) {
   const bool is_new_step = events.empty() || events.back().at != r.at || events.back().process != r.process;
   const bool is_kept_note = remarks.contains(events.size()) ||
                             (r.kind == Kind::Note && operations && (is_new_step || operations->is_event(r)));
-  if (!is_kept_note && std::ranges::count(kept, r.kind) == 0) return;
-  Event event{.at = r.at, .kind = r.kind, .process = r.process, .number = r.number, .is_routine = is_kept_note};
+  const bool keeps_text = r.kind == Kind::Note && !calls.empty() && bodies.texts().size() < most_texts_in_outline &&
+                          !machine_event_in(r.body) && !(operations && operations->is_event(r));
+  if (!is_kept_note && !keeps_text && std::ranges::count(kept, r.kind) == 0) return;
+  Event event{.at = r.at, .kind = r.kind, .process = r.process, .number = r.number};
+  event.is_routine = is_kept_note && !keeps_text;
   add_content(r, event);
   events.push_back(event);
   positions_.push_back(position);

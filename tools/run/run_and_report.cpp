@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <ostream>
 #include <thread>
 
@@ -54,6 +55,20 @@ std::string command_with_seed(const RunArguments& arguments, std::uint64_t seed,
   return arguments.regression ? text + " --regression" : text;
 }
 
+/// The numbered lines of a timeline, followed by the run's violations.
+std::vector<std::string> with_conclusions(std::vector<std::string> lines, const RunResult& result) {
+  for (const Finding& f : result.findings)
+    if (f.verdict == Verdict::Violated) lines.push_back(explain::conclusion(f.check, f.text));
+  return explain::numbered(std::move(lines));
+}
+
+std::string with_timeline_json(const std::string& report, const std::vector<std::string>& timeline) {
+  if (timeline.empty()) return report;
+  auto all = nlohmann::ordered_json::parse(report);
+  all["timeline"] = timeline;
+  return all.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+}
+
 // Each function that runs something fills in its test for --junit, apart from the exit code, which it returns. With
 // `is_again`, a first try has printed the header and the log, and has crashed.
 
@@ -82,8 +97,10 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (shows_progress(arguments, loaded, console)) options.sinks.push_back(&progress);
   MachineOutputs machines(arguments.machines, loaded.scenario, console, options);
   const bool text = !arguments.json && !arguments.quiet;
-  const bool prints_timeline = text && !arguments.brief && view_of(loaded.scenario).prints_timeline;
-  if (prints_timeline || !arguments.junit.empty()) options.sinks.push_back(&outline);
+  const bool needs_timeline = view_of(loaded.scenario).prints_timeline;
+  const bool prints_timeline = text && !arguments.brief && needs_timeline;
+  if (prints_timeline || (arguments.json && needs_timeline) || !arguments.junit.empty())
+    options.sinks.push_back(&outline);
   if (text && !is_again) print_header(loaded, seed, console), console.out.flush();
 
   RunResult result = run_guarded(loaded, options);
@@ -100,7 +117,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   test.message = printed(print_last_line) + (failure.empty() ? "" : "\n" + failure);
   std::string unavailable;
   for (const Finding& f : result.findings) {
-    if (!f.mark.empty()) test.message += "\n" + f.text;
+    if (!f.mark.empty() || (needs_timeline && f.verdict == Verdict::Violated)) test.message += "\n" + f.text;
     if (!f.preceded_by.empty()) unavailable = "note: " + note_on_missing_features(f);
   }
   if (!unavailable.empty()) test.message += "\n" + unavailable;
@@ -108,14 +125,17 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (!trace.finish(result)) return bad_input;
   const std::optional<std::string> no_table = write_run_tables(arguments, result, console);
 
-  if (arguments.json) console.out << with_regression_json(report_json(loaded, result), regression);
   if (text && !arguments.brief) print_details(loaded, result, console);
+  std::vector<std::string> timeline;
   if (const auto focus = explain::first_violation(result, outline)) {
-    std::vector<std::string> lines = explain::text_lines({loaded.scenario, result, outline, focus});
+    const std::vector<std::string> lines = explain::text_lines({loaded.scenario, result, outline, focus});
     if (prints_timeline) explain::print_timeline(lines, *focus, console);
-    for (const Finding& f : result.findings)
-      if (f.verdict == Verdict::Violated) lines.push_back(explain::conclusion(f.check, f.text));
-    for (const std::string& line : explain::numbered(lines)) test.timeline += line + '\n';
+    timeline = with_conclusions(lines, result);
+    for (const std::string& line : timeline) test.timeline += line + '\n';
+  }
+  if (arguments.json) {
+    const std::string report = with_regression_json(report_json(loaded, result), regression);
+    console.out << (needs_timeline ? with_timeline_json(report, timeline) : report);
   }
   if (text && arguments.brief) {
     print_summary(result, console);

@@ -62,6 +62,10 @@ class RunWatcher final : public Sink, public Observer {
     if (recorder_) recorder_->observe(o);
     if (machines_) machines_->observe(o);
   }
+  void observe_call(const CallEvent& call) override {
+    for (Sink* sink : sinks_)
+      if (auto* observer = dynamic_cast<Observer*>(sink)) observer->observe_call(call);
+  }
 
   /// The operations of machines have no records, and are known only to their checker.
   void see(const Judge& judge) {

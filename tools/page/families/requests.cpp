@@ -5,6 +5,7 @@
 #include "check/assumptions.hpp"
 #include "check/measure/waits.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/explain/hit_calls.hpp"
 #include "tools/page/families/family.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/report/measured_text.hpp"
@@ -59,6 +60,7 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
   std::map<ProcessId, std::vector<const ClientOperation*>> open;
   std::uint64_t count = 0, given_up = 0, refused = 0, recent = 0, delayed = 0;
   Time first = Time::max(), last{}, first_made = Time::max();
+  std::vector<std::string> errors;
   const Duration usual = summarize_all(m).latency.p99;
   for (const ClientOperation& o : m.operations) {
     const bool is_given_up = o.result == OperationResult::Unknown && !o.is_abandoned;
@@ -66,7 +68,9 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
     const bool is_recent = o.result == OperationResult::Open && m.end - o.due <= usual;
     recent += is_recent;
     if (is_recent || (!is_given_up && !is_refused && o.result != OperationResult::Open)) continue;
-    given_up += is_given_up;
+    const auto* const error = explain::find_error_response(run.log, o.client, o.due, o.ended);
+    if (error) errors.push_back(error->response);
+    given_up += is_given_up && !error;
     refused += is_refused;
     open[o.client].push_back(&o);
     ++count;
@@ -81,11 +85,14 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
   if (first < last)
     text += (delayed > 0 ? ", due from " : ", invoked from ") + story_lines::moment(first) + " to " +
             story_lines::moment(last) + ",";
-  text += " had no response at the end";
+  text += errors.empty() ? " had no response at the end" : " did not succeed";
   if (open.size() == 1) text += (count > 1 ? ", all at " : ", at ") + run.name(most->first);
   else if (2 * most->second.size() > count)
     text += ", " + grouped(most->second.size()) + " of them at " + run.name(most->first);
   text += ".";
+  if (!errors.empty())
+    text += " " + grouped(errors.size()) + " of these got an error" + (errors.size() > 1 ? ", such as" : ":") + " \"" +
+            shortened(errors.front(), story_lines::longest_value(run.loaded.scenario)) + "\".";
   if (given_up > 0) text += " The clients had given up on " + grouped(given_up) + " of these.";
   if (refused > 0) text += " " + grouped(refused) + (refused == 1 ? " of these was" : " of these were") + " rejected.";
   if (first_made > first)

@@ -29,7 +29,12 @@ function drawUnanswered(overview, pen, s) {
   }
   pen.stroke();
   const style = {size: s.narrow ? 9 : 11, colour: theme.fault, align: "right"};
-  write(pen, s.narrow ? "never" : "no response", s.left - (s.narrow ? 3 : 8), s.wait.y + 8, style);
+  write(
+      pen,
+      s.narrow                          ? "never" :
+          overview.run.about.callLabels ? "no result" :
+                                          "no response",
+      s.left - (s.narrow ? 3 : 8), s.wait.y + 8, style);
 }
 
 /** A dot for each answer, at its time and its latency. So a column of dots is a row of `run --series`. */

@@ -75,7 +75,7 @@ export class Run {
     for (let i = 0; i < n; ++i)
       if (this.p[i] >= 0 && starts[this.kind[i]]) this.byProcess[this.p[i]].push(i);
     this.lanes = data.lanes.map(([process, from, to, what, term, phase]) => ({process, from, to, what, term, phase}));
-    this.labels = labelsOfPackets(data.exchanges ?? []);
+    this.labels = labelsOfPackets(data.exchanges ?? [], data.callLabels ?? []);
     if (data.has.packets) addLabelsOfMpiMessages(this);
     this.readMessages();
     this.readStates();

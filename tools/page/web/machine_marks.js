@@ -15,10 +15,11 @@ const FEW_OPERATIONS = 20;
 /**
  * The texts of the packets that carry operations, by the events that send them.
  * @param {Exchange[]} exchanges
+ * @param {[number, string, boolean][]} calls of decoded calls: the event, the text, and whether it is a response
  * @returns {Map<number, {text: string, isAnswer: boolean}>}
  */
-export function labelsOfPackets(exchanges) {
-  const labels = new Map();
+export function labelsOfPackets(exchanges, calls) {
+  const labels = new Map(calls.map(([send, text, isAnswer]) => [send, {text, isAnswer}]));
   for (const {call, result, request, answer} of exchanges) {
     if (request !== null) labels.set(request, {text: call, isAnswer: false});
     if (answer !== null) labels.set(answer, {text: result, isAnswer: true});

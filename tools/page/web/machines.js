@@ -74,7 +74,7 @@ export function logsOfStory(view) {
   const {run} = view;
   const shown = new Set();
   return run.about.story.map((/** @type {Sentence} */ line) => {
-    const lines = run.about.has.logs ? linesAround(run, line).filter((i) => !shown.has(i)) : [];
+    const lines = run.about.has.logs && !run.about.sequence ? linesAround(run, line).filter((i) => !shown.has(i)) : [];
     const rows = lines.map((i) => {
       shown.add(i);
       const onclick = (/** @type {Event} */ e) => {

@@ -7,6 +7,7 @@ import {showOperations} from "./operations.js";
 import {savePicture} from "./picture.js";
 import {goTo, listRuns} from "./runs.js";
 import {listenToSearch} from "./search.js";
+import {drawSequence, showSequence} from "./sequence.js";
 import {serveFolder, serveRun} from "./server.js";
 import {tellStory} from "./story.js";
 import {showPair} from "./two_runs.js";
@@ -101,12 +102,17 @@ async function showRun(block, number) {
   const view = new View(run, number);
   tellStory(run, view);
   listenToButtons(view);
-  if (!view.recall()) {
+  const isRecalled = view.recall();
+  if (!isRecalled) {
     const isShown = (line) => line && run.isInWindow(line.at);
     const opening = isShown(data.story[data.opening]) ? data.opening : data.story.findIndex(isShown);
     [view.from, view.to] = data.story[opening]?.window ?? data.window ?? [0, data.end];
     if (opening >= 0) view.tell(opening, false);
     else view.point(data.window ? (view.from + view.to) / 2 : 0);
+  }
+  if (data.sequence) {
+    drawSequence(view);
+    showSequence(!isRecalled || new URLSearchParams(location.hash.slice(1)).has("calls"));
   }
   if (view.overview.hasBars) {
     const main = document.querySelector("main");

@@ -1,6 +1,7 @@
 // The story of the run in sentences, the verdicts, and the legend of the picture of the whole run.
 import {logsOfStory} from "./machines.js";
 import {$, make} from "./make.js";
+import {summaryOfSequence} from "./sequence.js";
 import {moment, plural, withUnits} from "./words.js";
 
 /** A part of a sentence. It is a link if an event belongs to it. */
@@ -126,11 +127,15 @@ function tellAbout(about) {
 export function tellStory(run, view) {
   const {about} = run;
   $("run").textContent = `${about.name}: ${about.system}, seed ${about.seed}`;
+  const headline = about.sequence?.headline || about.headline;
   // A small set stays in one line.
-  $("headline").textContent =
-      withUnits(about.headline).replace(/\{[^{}]{1,24}\}/g, (set) => set.replaceAll(" ", "\u00a0"));
-  $("headline").className = about.headline.length > 171 ? "longest" : about.headline.length > 54 ? "long" : "";
-  tellAbout(about.scenario?.about);
+  $("headline").textContent = withUnits(headline).replace(/\{[^{}]{1,24}\}/g, (set) => set.replaceAll(" ", "\u00a0"));
+  $("headline").className = headline.length > 171 ? "longest" :
+      headline.length > (about.sequence ? 0 : 54) ? "long" :
+                                                    "";
+  const description = about.scenario?.about ?? "";
+  const isTimeline = String(description).startsWith("1. ");  // as in a saved failure
+  tellAbout(about.sequence && (isTimeline || !description) ? summaryOfSequence(about.sequence) : description);
   const logs = logsOfStory(view);
   $("story").replaceChildren(...about.story.map((line, i) => storyLine(line, i, view, logs[i])));
   if (about.missing) tellMissing(about.missing);

@@ -7,6 +7,7 @@ import {$, make, showTip} from "./make.js";
 import {Overview} from "./overview.js";
 import {showFoldMenu} from "./row_names.js";
 import {Rows} from "./rows.js";
+import {showSequence} from "./sequence.js";
 import {duration, moment, plural, sentence, withUnits} from "./words.js";
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
@@ -117,6 +118,7 @@ export class View {
 
   /** One event: its process, its moment, its causes. */
   select(i, move = true) {
+    showSequence(false);
     this.record = i;
     this.cursor = this.run.t[i];
     if (this.run.p[i] >= 0) this.process = this.run.p[i];
@@ -219,6 +221,7 @@ export class View {
     const story = this.run.about.story;
     i = Math.max(0, Math.min(story.length - 1, i));
     const line = story[i];
+    showSequence(false);
     this.mark(i);
     if (innerWidth > 900) $("story").children[i].scrollIntoView({block: "nearest"});
     else if (byHand)
@@ -238,6 +241,7 @@ export class View {
     if (this.record >= 0) parts.push(`r=${this.record}`);
     if (this.line >= 0) parts.push(`l=${this.line + 1}`);
     if (this.rows.groups.length) parts.push(`f=${this.rows.key}`);
+    if (!$("sequence").hidden) parts.push("calls");
     parts.push(`w=${Math.round(this.from)}-${Math.round(this.to)}`);
     clearTimeout(this.later);
     this.later = setTimeout(() => history.replaceState(null, "", `#${parts.join("&")}`), 600);
