@@ -120,9 +120,9 @@ struct FuzzOptions {
   /// MachineCannotStart.
   bool has_real_programs = false;
   std::uint64_t snapshot_memory = default_snapshot_memory;  ///< bytes per worker; 0 turns snapshots off
-  std::uint64_t least_runs = 0;                             ///< `time` does not end the campaign before so many runs
-  std::vector<KnownFailure> known{};                        ///< these are only counted
-  bool has_mpi_job = false;                                 ///< among the machines
+  std::uint64_t least_runs = 0;       ///< `time` ends the campaign only after so many runs, and a call search
+  std::vector<KnownFailure> known{};  ///< these are only counted
+  bool has_mpi_job = false;           ///< among the machines
 };
 
 /// Returns the options with what follows from the target: its kind, and the limits for real programs.

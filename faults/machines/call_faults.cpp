@@ -1,14 +1,10 @@
 #include "faults/machines/call_faults.hpp"
 
-#include <charconv>
-
 #include "faults/machines/plan.hpp"
-#include "sim/fault/call_pattern.hpp"
 #include "sim/scenario/machines.hpp"
 
 namespace faultline {
 namespace {
-using namespace std::chrono_literals;
 
 struct CallActionRule {
   TriggerEvent event;
@@ -29,45 +25,6 @@ constexpr std::array<CallActionRule, names_of_call_actions.size()> call_action_r
 
 const CallActionRule& rule_of(CallAction action) { return call_action_rules.at(static_cast<std::size_t>(action)); }
 
-std::string in_lower_case(std::string_view word) {
-  std::string lower(word);
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return lower;
-}
-
-/// A word that announces a duration, which follows after `distance` words.
-struct LeaseWord {
-  std::string_view word;
-  std::size_t distance;
-  Duration unit;  ///< unless the number names one
-};
-constexpr std::array<LeaseWord, 12> lease_words{{{"px", 1, 1ms},
-                                                 {"ex", 1, 1s},
-                                                 {"pexpire", 2, 1ms},
-                                                 {"expire", 2, 1s},
-                                                 {"psetex", 2, 1ms},
-                                                 {"setex", 2, 1s},
-                                                 {"ttl", 1, 1s},
-                                                 {"lease", 1, 1s},
-                                                 {"timeout", 1, 1s},
-                                                 {"visibility_timeout", 1, 1s},
-                                                 {"visibilitytimeout", 1, 1s},
-                                                 {"interval", 1, 1s}}};
-
-/// Reads "30", "30s", or "2" followed by "minutes". Returns 0 for anything else.
-Duration duration_in_words(std::span<const std::string_view> words, Duration unit) {
-  std::uint32_t number = 0;
-  const auto [rest, error] = std::from_chars(words[0].begin(), words[0].end(), number);
-  if (error != std::errc{}) return {};
-  const std::string suffix = in_lower_case(rest != words[0].end() ? std::string_view(rest, words[0].end())
-                                           : words.size() > 1     ? words[1]
-                                                                  : "");
-  if (suffix == "ms" || suffix.starts_with("milli")) unit = 1ms;
-  else if (suffix == "m" || suffix.starts_with("min")) unit = 1min;
-  else if (suffix == "h" || suffix.starts_with("hour") || suffix.starts_with("day")) return {};
-  return number <= 24h / unit ? number * unit : Duration{};
-}
-
 const MachineGroup* group_of_target(const Target& target, const Scenario& scenario) {
   const auto* list = std::get_if<std::vector<ProcessId>>(&target);
   return list != nullptr && !list->empty() ? placed_machines(scenario).at(index(list->front())).group : nullptr;
@@ -81,17 +38,6 @@ bool is_searched_call(const MachineGroup& caller, const MachineGroup& callee, co
   };
   if (&caller == &callee || callee.is_client || std::ranges::any_of(scenario.machines, is_replicated)) return false;
   return is_under_test(caller) || (caller.workload && caller.workload->retries > 0);
-}
-
-Duration lease_in_call(std::string_view request) {
-  const std::vector<std::string_view> words = words_of_call(request);
-  Duration longest{};
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    const auto* const known = std::ranges::find(lease_words, in_lower_case(words[i]), &LeaseWord::word);
-    if (known != lease_words.end() && i + known->distance < words.size())
-      longest = std::max(longest, duration_in_words(std::span(words).subspan(i + known->distance), known->unit));
-  }
-  return longest;
 }
 
 std::optional<CallFaultOfPlan> as_call_fault(const Fault& fault, const Scenario& scenario) {

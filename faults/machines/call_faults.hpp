@@ -28,9 +28,6 @@ inline constexpr std::chrono::minutes longest_default_call_search{10};
 /// Whether the search injects faults into calls from one group to the other.
 bool is_searched_call(const MachineGroup& caller, const MachineGroup& callee, const Scenario&);
 
-/// The longest lease or timeout that a request sets, such as with "PX 30000". 0 if it sets none.
-Duration lease_in_call(std::string_view request);
-
 struct CallFaultOfPlan {
   CallName call;
   CallAction action;

@@ -30,8 +30,7 @@ void CallWatch::see(const CallEvent& call) {
   if (!call.is_response || call.at >= finale_) return;
   const auto groups = searched_.find({groups_.at(index(call.caller)), groups_.at(index(call.callee))});
   if (groups == searched_.end()) return;
-  if (const Duration lease = lease_in_call(call.request); lease <= longest_outlasted_lease)
-    longest_lease_ = std::max(longest_lease_, lease);
+  if (call.lease <= longest_outlasted_lease) longest_lease_ = std::max(longest_lease_, call.lease);
   CallName name = groups->second;
   name.pattern = call.pattern;
   if (kinds_.size() < most_calls_in_run || kinds_.contains(name))

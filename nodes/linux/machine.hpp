@@ -47,7 +47,7 @@ struct MachineSetup {
   };
   /// A file or a folder that is on the disk at the first start, and after the disk was wiped.
   struct File {
-    std::string path;    ///< absolute
+    std::string path;    ///< absolute; with a final slash, a directory that must exist
     std::string from{};  ///< an absolute path of the host, which is never changed; empty: the file has `text`
     std::string text{};
   };

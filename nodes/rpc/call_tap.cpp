@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "nodes/machines/machine_setup.hpp"
+#include "nodes/rpc/lease.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/fault/call_pattern.hpp"
 #include "sim/fault/machine_event.hpp"
@@ -56,7 +57,8 @@ std::optional<nodes::MachineOutput::Event> CallTap::report(const Message& messag
                         .request = call.summary,
                         .pattern = call.pattern,
                         .response = message.is_response ? message.summary : std::string_view(),
-                        .is_error = message.is_error};
+                        .is_error = message.is_error,
+                        .lease = message.is_response ? lease_in_call(call.summary) : Duration{}};
   if (!run_.on_call || !run_.on_call(event)) return {};
   using Kind = nodes::MachineOutput::Event::Kind;
   const std::string peer = placed_machines(run_.scenario()).at(index(callee)).name;

@@ -42,6 +42,7 @@ struct CallEvent {
   std::string_view pattern{};   ///< of its kind, such as "POST /orders/*" (sim/fault/call_pattern.hpp)
   std::string_view response{};  ///< its summary, such as "500 oops"
   bool is_error = false;        ///< of the response
+  Duration lease{};             ///< with a response: the longest lease or timeout that its request has set
 };
 
 class Observer {

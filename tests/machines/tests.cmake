@@ -16,7 +16,7 @@ set(scripts aiming assertions clients dead_parts disks examples faults histories
   regressions sanitizers shrinking snapshots
   story story_in_browser unsupported verdicts visible_files workloads
   early_finish fast_mode known_failures adapters redirects roles
-  calls call_search decoded_calls explained_calls pcap compose images containers)
+  calls decoded_calls explained_calls pcap compose images containers)
 foreach(name IN LISTS scripts)
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
@@ -38,6 +38,10 @@ faultline_machine_test(tracer "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/tracer
 faultline_machine_test(tracer_java machines ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> java)
 faultline_machine_test(races "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/races $<TARGET_FILE:faultline> quick)
 faultline_machine_test(races_slow machines ${CMAKE_CURRENT_LIST_DIR}/races $<TARGET_FILE:faultline> slow)
+set(call_search ${CMAKE_CURRENT_LIST_DIR}/call_search $<TARGET_FILE:faultline>)
+faultline_machine_test(call_search "quick;one_build" ${call_search} quick)
+faultline_machine_test(call_search_slow machines ${call_search} slow)
+faultline_machine_test(shop machines ${CMAKE_CURRENT_LIST_DIR}/shop $<TARGET_FILE:faultline>)
 faultline_machine_test(saved_failures "quick;one_build"
   ${CMAKE_CURRENT_LIST_DIR}/saved_failures $<TARGET_FILE:faultline> c unsynced)
 foreach(language c go python node)

@@ -96,7 +96,8 @@ std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
     if (machine.index != 0) continue;  // the machines of a group have the same texts
     const MachineGroup& group = *machine.group;
     std::vector<std::string> texts = group.forbidden;
-    texts.insert(texts.end(), {group.leader, group.follower, group.ready, group.root});
+    texts.insert(texts.end(), {group.leader, group.follower, group.ready, group.root, group.directory});
+    if (group.health) texts.insert(texts.end(), group.health->command.begin(), group.health->command.end());
     for (const auto& [name, role] : group.roles) texts.insert(texts.end(), {role.begins, role.ends});
     for (const MachineCommand& command : all_commands_of(group))
       texts.insert(texts.end(), command.begin(), command.end());

@@ -278,7 +278,7 @@ void print_hints_at_here(const Scenario& scenario, const RunResult& result, cons
     const MachineGroup& group = *machine.group;
     const std::vector<CommandSummary>& commands = result.machines.at(index(machine.process)).commands;
     for (std::size_t i = 0; i < commands.size(); ++i) {
-      if (!commands[i].failure) continue;
+      if (!commands[i].failure || !group.directory.empty()) continue;
       const MachineCommand words = all_commands_of(group).at(i);
       for (std::size_t word = 1; word < words.size(); ++word)
         if (lies_only_beside_scenario(words[word], group)) files.insert(printable(words[word]));

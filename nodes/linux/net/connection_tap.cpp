@@ -23,6 +23,7 @@ void Connection::release() {
 }
 
 void Connection::break_with(std::string_view last_bytes) {
+  if (received_.size() > 0) last_bytes = {};  // the program would take them for the response that it has not read
   abort(0);
   received_ = {};
   received_.add(last_bytes);

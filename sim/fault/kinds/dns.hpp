@@ -24,9 +24,9 @@ struct DnsFault {
 
   static void fields(auto&& field) {
     field("host", &DnsFault::host, {.about = "The name of a machine, or one of its \"aliases\".", .required = true});
+    field("target", &DnsFault::target, {.about = "The machines whose lookups are affected. Default: all."});
     field("to", &DnsFault::to,
           {.about = "The machines to which the name moves. Default: none, so lookups fail with SERVFAIL."});
-    field("target", &DnsFault::target, {.about = "The machines whose lookups are affected. Default: all."});
   }
 
   bool moves() const { return to != Target{}; }
