@@ -64,18 +64,22 @@ const MachineGroup& group_named(const MachinePlan& plan, const std::string& name
   return *std::ranges::find(plan.scenario.machines, name, &MachineGroup::name);
 }
 
+/// The machines at whose calls the action may happen.
+Nodes callers_for(const MachinePlan& plan, CallAction action, const KindOfCall& kind) {
+  const bool stops = action == CallAction::Terminate || rule_of(action).kind == about_kill.name;
+  return without(plan.machines_of(group_named(plan, kind.name.caller)), stops ? plan.model.spared : Nodes{});
+}
+
 bool is_allowed_at_call(const MachinePlan& plan, CallAction action, const KindOfCall& kind) {
   const CallActionRule& rule = rule_of(action);
   if (rule.kind == CallFault::about.name)
     return plan.has_call_kind(rule.kind) && (action == CallAction::Delay ? plan.model.late : plan.model.lost);
-  const MachineGroup& caller = group_named(plan, kind.name.caller);
-  if (caller.is_client) return false;
+  if (group_named(plan, kind.name.caller).is_client || callers_for(plan, action, kind).empty()) return false;
   if (action == CallAction::Terminate) return plan.has_call_kind(rule.kind) && plan.model.restarts;
-  const bool is_spared = without(plan.machines_of(caller), plan.model.spared).empty();
-  return plan.has_kind(rule.kind) && (rule.kind != about_kill.name || (plan.model.restarts && !is_spared));
+  return plan.has_kind(rule.kind) && (rule.kind != about_kill.name || plan.model.restarts);
 }
 
-/// Calls that only follow a fault come last, so that the order of the others stays the same during a campaign.
+/// Later runs add only calls that need a fault, so the order of the other pairs stays the same during a campaign.
 std::vector<CallPair> allowed_pairs(const MachinePlan& plan, bool needs_fault) {
   std::vector<CallPair> pairs;
   for (std::size_t i = 0; i < call_action_rules.size(); ++i)
@@ -106,7 +110,7 @@ void add_pair(MachinePlan& plan, const CallPair& pair, std::uint64_t nth, Durati
   if (pair.action == CallAction::Terminate) fault.what = TerminateFault{caller, with_two_digits(plan.tenth())};
   if (waits(pair)) fault.lasts = wait;
   fault.when = {.event = rule.event,
-                .process = plan.machines_of(group_named(plan, pair.kind->name.caller)),
+                .process = callers_for(plan, pair.action, *pair.kind),
                 .peer = plan.machines_of(group_named(plan, pair.kind->name.callee)),
                 .nth = nth,
                 .text = pair.kind->name.pattern};

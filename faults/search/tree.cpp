@@ -27,6 +27,8 @@ SearchTree::SearchTree(const std::vector<RunStyle>& styles, const Recipe& first_
     if (style.origin != RunStyle::Origin::Trunk || style.is_long)
       account.charge(runs_per_turn * account.work / first_interval_divisor);
     if (style.needs_calls && !first.has_calls) account.pass = UINT64_MAX;
+    if (!style.needs_calls && first.has_calls)
+      account.charge(account.work / first_interval_divisor);  // calls come first
     accounts_.push_back(account);
   }
 }

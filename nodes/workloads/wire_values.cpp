@@ -97,7 +97,7 @@ StoredValue stored_value_of_json(json_text::Value v) {
 request_text::Values placeholders_of_operation(MachineWorkload::Kind kind, const WireOperation& operation) {
   const std::string_view key = operation.key.empty() ? request_text::only_key(kind) : operation.key;
   request_text::Values values = {{"key", json_text::quote(key)}, {"id", json_text::quote(operation.id)}};
-  values.insert(operation.from_read.begin(), operation.from_read.end());
+  for (const auto& [name, value] : operation.from_read) values[name] = value;
   if (operation.function == "cas") {
     const std::vector<std::string> pair = items_of_argument(operation.value, 2);
     values["old"] = pair[0];

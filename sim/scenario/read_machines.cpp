@@ -342,7 +342,10 @@ void ScenarioReader::machine_files(Value v, std::map<std::string, MachineFile>& 
     else if (length_of_placeholder(name.substr(brace)) > 0)
       problem(member.key(), "found " + quoted_name(name) + ", but a path on the machine cannot contain a placeholder");
     else if (out.contains(path)) problem(member.key(), "found the file " + quoted_name(path) + " twice");
-    machine_file(member, out[path]);
+    MachineFile file;
+    machine_file(member, file);
+    const bool is_directory = name.ends_with('/') && file == MachineFile{};
+    out[is_directory ? path + "/" : path] = std::move(file);
   }
 }
 

@@ -1,12 +1,17 @@
 #!/usr/bin/env python3
 """plugin.py FAULTLINE [TEST...]: the pytest fixture `faultline`."""
 import json
+import os
 import pathlib
 import sys
 import unittest
+import unittest.mock
 
 sys.dont_write_bytecode = True
-from project import BUGGY_SERVER, FIXED_SERVER, RESTARTED, SERVER, UNFINISHED, Project, skip_without  # noqa: E402
+from project import BUGGY_SERVER, FIXED_SERVER, RESTARTED, ROOT, SERVER, UNFINISHED, Project, skip_without  # noqa: E402
+
+sys.path.append(str(ROOT / "tests/machines"))
+from test_images import Image, programs, write_docker_save  # noqa: E402
 
 
 class Plugin(Project):
@@ -28,11 +33,37 @@ class Plugin(Project):
         self.write("tests/server.sh", FIXED_SERVER)
         self.assertEqual(self.pytest("--faultline-runs=5", "--faultline-nearby=2"), {"test_it": None})
         self.assertTrue(saved.exists())
+        self.assertIn("test_it: ok: no failure in 5 runs", self.output)
 
         # Without its faults the file proves nothing, because no input has changed.
         self.write("tests/server.sh", BUGGY_SERVER)
         self.write(saved, {**json.loads(saved.read_text()), "faults": []})
         self.assertRegex(self.pytest(*options)["test_it"], "^inconclusive: ")
+
+    def test_a_saved_failure_is_replayed_in_the_current_image(self):
+        def build(script, cache):
+            image = Image([programs("sh", "sleep", "sync")], {"Cmd": ["sh", "-c", script]})
+            write_docker_save(pathlib.Path("app.tar"), {"app:latest": image})
+            self.enterContext(unittest.mock.patch.dict(os.environ, XDG_CACHE_HOME=os.path.abspath(cache)))
+
+        self.write("compose.yaml", {"services": {"server": {"x-faultline": {"image": "./app.tar"}}}, "x-faultline": {
+            "until": "2s", "machines": {"user": SERVER["machines"]["user"]}}})
+        self.write("test_a.py", "def test_it(faultline): faultline.fuzz('compose.yaml', runs=500)")
+        build(BUGGY_SERVER, "cache")
+        self.assertIn("stale lock", self.pytest()["test_it"])
+        build(FIXED_SERVER, "other-cache")
+        self.assertEqual(self.pytest("--faultline-runs=5", "--faultline-nearby=2"), {"test_it": None})
+
+    def test_a_note_about_the_compose_file_is_a_warning(self):
+        service = {"mem_limit": "1g", "x-faultline": {"command": "true"}}
+        self.write("compose.yaml", {"services": {"a": service}, "x-faultline": {"until": "1s"}})
+        self.write("test_a.py", """
+import pytest
+def test_it(faultline):
+    with pytest.warns(UserWarning, match="mem_limit"):
+        faultline.run("compose.yaml")
+""")
+        self.assertEqual(self.pytest(), {"test_it": None})
 
     def test_nothing_but_ok_is_green(self):
         self.write("server.sh", BUGGY_SERVER)

@@ -48,6 +48,7 @@ class Project(unittest.TestCase):
         done = subprocess.run([skip_without("pytest-3", "pytest"), "-p", "faultline.pytest_plugin", "--junitxml=r.xml",
                                "--faultline-jobs=1", *options], capture_output=True, text=True)
         self.assertIn(done.returncode, (0, 1), done.stdout + done.stderr)
+        self.output = done.stdout
         messages = {}
         for case in xml.etree.ElementTree.parse("r.xml").iter("testcase"):
             self.assertIn([outcome.tag for outcome in case], ([], ["failure"]), done.stdout)

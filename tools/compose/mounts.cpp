@@ -129,14 +129,13 @@ void check_named_volume(const Mount& mount, Project& project) {
     project.notes.push_back("the external volume " + mount.source + " starts without its data");
 }
 
-/// A scenario cannot list an empty directory, so the directory gets a hidden file.
 void add_mount_point(const Mount& mount, const Service& service, Tree& files) {
   for (const std::string_view always_there : {"/data", "/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm"})
     if (mount.target == always_there) return;
   if (service.image && HostView(service.image->root).mode(mount.target) != 0) return;
   Tree empty = map_at(mount.written);
   empty.set("text", string_at(mount.written, ""));
-  files.set(mount.target + "/.keep", empty);
+  files.set(mount.target + "/", empty);
 }
 
 /// `section` is "configs" or "secrets", whose files are in `directory` by default.

@@ -265,7 +265,7 @@ void obtain_service_image(Service& service, const Project& project) {
   }
   std::string path;
   if (source) path = std::filesystem::absolute(project.path_of(text_of(*source))).lexically_normal().string();
-  auto image = obtain_image(reference ? text_of(*reference) : "", path);
+  auto image = obtain_image(reference ? text_of(*reference) : "", path, service.keys.find("build") != nullptr);
   if (const auto* why = std::get_if<std::string>(&image)) throw Error{(source ? source : reference)->place, *why};
   service.image = std::get<Image>(std::move(image));
 }

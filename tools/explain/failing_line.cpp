@@ -32,17 +32,16 @@ std::string stem_of_word(std::string_view word) {
   return stem;
 }
 
-/// The note of an assertion has its details, which the finding lacks. The violation's last value is the note's time.
+/// The note of an assertion has its details, which the finding lacks.
 std::optional<FailingLine> find_note_of_assertion(const RunLog& log, const Finding& finding) {
-  if (finding.mark.empty() || !finding.violation || finding.violation->values.empty()) return {};
-  const Time* const at = std::get_if<Time>(&finding.violation->values.back());
-  std::optional<FailingLine> note;
-  for (std::size_t event = 0; at && event < log.events.size(); ++event) {
+  const std::string name = '"' + finding.mark + '"';
+  for (std::size_t event = 0; !finding.mark.empty() && event < log.events.size(); ++event) {
     const RunLog::Event& e = log.events[event];
-    if (e.kind == Kind::Note && e.at == *at && log.text_of(event).find(finding.mark) != std::string::npos)
-      note = FailingLine{log.text_of(event), e.process, e.at};
+    const std::string text = e.kind == Kind::Note ? log.text_of(event) : "";
+    if (text.find(name) != std::string::npos && text.find(name + " is true") == std::string::npos)
+      return FailingLine{text, e.process, e.at};
   }
-  return note;
+  return {};
 }
 
 /// An outline lacks the record that begins the failing step, but its next event is a note of that step.

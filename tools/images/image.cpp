@@ -126,11 +126,12 @@ bool is_image_reference(const std::string& text) {
          std::ranges::all_of(text, is_allowed);
 }
 
-std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::string& reference) {
+std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::string& reference, bool is_built) {
   std::string name = reference;
   std::ranges::replace(name, '/', '+');
   const ImagePath record = cache / "references" / name;
-  if (const std::string id = exists(record) ? read_image_file(record) : ""; is_sha256(id) && exists(cache / id))
+  if (const std::string id = !is_built && exists(record) ? read_image_file(record) : "";
+      is_sha256(id) && exists(cache / id))
     return cached_image(cache / id);
   std::string failures;
   const ImageScratch scratch(cache);
@@ -140,6 +141,7 @@ std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::
       remove(archive);
       run_image_fetcher(command, reference, scratch.path / "log");
       const ImagePath directory = unpack_image(cache, reference, archive);
+      if (is_built) return cached_image(directory);
       write_image_file(scratch.path / "reference", directory.filename());
       rename(scratch.path / "reference", record);
       std::cerr << "cached the image " << reference << "; to fetch it again, delete " << record.string() << "\n";
@@ -156,13 +158,13 @@ std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::
 
 }  // namespace
 
-std::variant<Image, std::string> obtain_image(const std::string& reference, const std::string& source) {
+std::variant<Image, std::string> obtain_image(const std::string& reference, const std::string& source, bool is_built) {
   if (source.empty() && !is_image_reference(with_default_tag(reference)))
     return "\"" + reference + R"(" is not an image name; expected one such as "redis:7")";
   ImagePath cache;
   try {
     cache = image_cache();
-    if (source.empty()) return fetch_image(cache, with_default_tag(reference));
+    if (source.empty()) return fetch_image(cache, with_default_tag(reference), is_built);
   } catch (const std::exception& error) {
     return std::string("cannot use the image cache: ") + error.what() + "; set XDG_CACHE_HOME to another directory";
   }

@@ -24,7 +24,9 @@ struct Image {
 
 /// `reference` is as in Compose, such as "redis:7". `source` is empty, or the absolute path of an OCI layout or a
 /// `docker save` archive. Returns the image, unpacked in the cache, or a sentence with the cause and remedy.
-std::variant<Image, std::string> obtain_image(const std::string& reference, const std::string& source);
+/// If the user builds the image, its tag moves with each build, so the cache does not resolve `reference`.
+std::variant<Image, std::string> obtain_image(const std::string& reference, const std::string& source,
+                                              bool is_built = false);
 
 /// Translates "postgres", "999" or "app:staff" to "UID:GID" by the image's /etc/passwd and /etc/group. An empty `user`
 /// means root. Returns nothing if a name is unknown.

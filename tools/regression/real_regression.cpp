@@ -152,6 +152,7 @@ class RealRegression {
     const auto take = [&](const NearbyRun& run) {
       note(run);
       if (run.outcome == Outcome::Held && !conclusive_until_) conclusive_until_ = run.until;
+      has_fault_begun_longer_ = has_fault_begun_longer_ || !run.missed_all_faults;
       has_held_longer_ = has_held_longer_ || run.outcome == Outcome::Held;
       why_longer_is_open_ = run.why;
       show_progress("longer runs: " + grouped(++longer_runs_) + " of " + grouped(ends.size()));
@@ -180,6 +181,14 @@ class RealRegression {
              [&](std::uint64_t number) { return vary_real_run(saved, number, missed); }, take});
   }
 
+  /// The bug may have moved to a call with another name, which nearby runs could miss.
+  std::optional<std::string> vanished_call() const {
+    if (has_fault_begun_longer_ || std::ranges::any_of(result_.faults, &FaultReport::began)) return {};
+    for (const Fault& fault : loaded_.scenario.faults)
+      if (fault.when && is_call_event(fault.when->event)) return fault.when->text;
+    return {};
+  }
+
   /// Updates the result, and returns the verdict as text. Returns nothing if that of the saved run stands.
   std::optional<std::string> conclude() {
     const auto inconclusive = [&](const std::string& why) {
@@ -202,6 +211,9 @@ class RealRegression {
              "\n  try more runs with --nearby, or remove the key \"host\" if your fix " + unseen;
     }
     if (longer_runs_ > 0 && !has_held_longer_) return inconclusive("in a longer run, " + why_longer_is_open_);
+    if (const auto call = vanished_call())
+      return inconclusive("the call \"" + printable(*call) + "\" of the saved fault no longer occurs") +
+             "\n  if your fix has removed or renamed it, delete this file and fuzz again";
     if (passed_ < wanted_)
       return inconclusive("only " + grouped(passed_) + " of " + counted(nearby_runs_, "nearby run") +
                           " could have shown the bug; in the last of the others, " + why_nearby_is_open_);
@@ -265,7 +277,7 @@ class RealRegression {
   std::optional<Time> conclusive_until_;
   std::optional<NearbyRun> found_;  // the violation, or else the first excused one
   std::uint64_t longer_runs_ = 0, nearby_runs_ = 0, passed_ = 0;
-  bool has_held_longer_ = false;
+  bool has_held_longer_ = false, has_fault_begun_longer_ = false;
   std::string why_longer_is_open_, why_nearby_is_open_;
 };
 

@@ -1,5 +1,6 @@
 #include "tools/report/tried_calls_report.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <ostream>
 
@@ -36,8 +37,12 @@ void print_tried_calls(const TriedCalls& tried, const Console& console) {
   if (tried.faults.empty()) return;
   Table table;
   add_action_headings(table);
+  std::vector<std::pair<CallName, std::map<std::uint8_t, std::uint64_t>>> calls(tried.faults.begin(),
+                                                                                tried.faults.end());
+  std::ranges::stable_partition(calls,
+                                [](const auto& call) { return !call.second.empty(); });  // untried ones are cut first
   std::size_t pairs = 0, rows = 0;
-  for (const auto& [call, actions] : tried.faults) {
+  for (const auto& [call, actions] : calls) {
     pairs += actions.size();
     std::vector<Table::Cell> cells;
     for (std::size_t action = 0; action < names_of_call_actions.size(); ++action) {

@@ -17,7 +17,10 @@ def get(host: str, path: str) -> list[int]:
 
 
 orders = get("api", "/orders")
-while get("api", "/unpaid"):
+deadline = time.monotonic() + 1.5  # the audit has the last fifth of the run
+while unpaid := get("api", "/unpaid"):
+    if time.monotonic() > deadline:
+        sys.exit(f"order {unpaid[0]} was never paid")
     time.sleep(0.1)
 charges = get("payments", "/charges")
 for order in orders:

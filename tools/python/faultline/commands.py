@@ -8,6 +8,7 @@ import os
 import shlex
 import shutil
 import subprocess
+import warnings
 from collections.abc import Mapping, Sequence
 from typing import Any, Union
 
@@ -57,10 +58,22 @@ def _execute(subcommand: str, target: Path, options: Mapping[str, object], overr
         raise Error(f"cannot start {program}: {error.strerror}") from None
     if done.returncode not in VERDICT_EXIT_CODES or not done.stdout:
         raise Error(f"{done.stderr.strip()}\n`{command}` exited with {done.returncode}".lstrip())
+    for line in done.stderr.splitlines():
+        if "note: " in line:  # such as a Compose key that is not simulated
+            warnings.warn(line, stacklevel=3)
     report = json.loads(done.stdout)
     if not isinstance(report, dict) or ("verdict" if subcommand == "run" else "failures") not in report:
         raise Error(f"`{command}` did not report a single result; pass one scenario file and one seed")
     return report, done.returncode, command
+
+
+def image_roots(compose_file: Path, env: Mapping[str, str] | None = None) -> dict[str, str]:
+    """Returns the directory of the current image of each service that runs in one. Raises Error like run()."""
+    done = subprocess.run([find_program(), "check", "--print", os.fspath(compose_file)], stdin=subprocess.DEVNULL,
+                          env={**os.environ, **(env or {})}, capture_output=True, encoding="utf-8", errors="replace")
+    if done.returncode != 0:
+        raise Error(done.stderr.strip())
+    return {name: group["root"] for name, group in json.loads(done.stdout)["machines"].items() if "root" in group}
 
 
 def run(scenario: Path, *, seed: int | None = None, regression: bool = False, nearby: int | None = None,

@@ -2,10 +2,11 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import re
 from collections.abc import Callable, Mapping, Sequence
-from typing import TypeVar
+from typing import Any, TypeVar
 
 import pytest
 
@@ -14,6 +15,7 @@ from .results import Campaign, Run
 
 Result = TypeVar("Result", Run, Campaign)
 LONGEST_DIRECTORY_NAME = 100  # well below NAME_MAX
+SUMMARIES = pytest.StashKey[list[str]]()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -28,12 +30,28 @@ def pytest_addoption(parser: pytest.Parser) -> None:
                   default="regressions")
 
 
+def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+    """A green test says nothing about how much was searched."""
+    for line in config.stash.get(SUMMARIES, []):
+        terminalreporter.write_line(line)
+
+
 def _directory_name(test: str) -> str:
     """A file name for the test. The hash separates tests that differ only in replaced characters."""
     name = re.sub(r"[^\w.-]+", "_", test.replace("::", "."))[:LONGEST_DIRECTORY_NAME]
     if name == test.replace("::", "."):
         return name
     return f"{name}{hashlib.sha256(test.encode()).hexdigest()[:8]}"
+
+
+def _current_images(failure: str, scenario: str, env: Mapping[str, str] | None) -> dict[str, str]:
+    """Overrides that replace the images of a saved failure, which may be old builds or on another host."""
+    if not scenario.endswith((".yaml", ".yml")):
+        return {}
+    with open(failure, encoding="utf-8") as file:
+        saved = json.load(file).get("machines", {})
+    return {f"machines.{name}.root": root for name, root in commands.image_roots(scenario, env).items()
+            if "root" in saved.get(name, {})}
 
 
 def _require_pass(start: Callable[[], Result], note: str = "") -> Result:
@@ -57,6 +75,8 @@ class Tester:
         self._failures = (self._directory / str(request.config.getini("faultline_failures")) / request.path.stem /
                           _directory_name(request.node.nodeid.partition("::")[2]))
         self._campaigns = 0
+        self._test = request.node.nodeid
+        self._summaries = request.config.stash.setdefault(SUMMARIES, [])
 
     def run(self, scenario: commands.Path, *, seed: int | None = None, overrides: Mapping[str, object] | None = None,
             env: Mapping[str, str] | None = None, args: Sequence[str] = ()) -> Run:
@@ -72,7 +92,7 @@ class Tester:
         self._campaigns += 1
         saved = self._failures if self._campaigns == 1 else self._failures / str(self._campaigns)
         for failure in sorted(saved.glob("*.json")):
-            self._replay(os.path.relpath(failure), env)
+            self._replay(os.path.relpath(failure), os.path.relpath(self._directory / scenario), env)
 
         options = self._options
         if options.faultline_runs is not None or options.faultline_for is not None:
@@ -81,18 +101,20 @@ class Tester:
             seed = options.faultline_seed
         if model is not None and (self._directory / model).is_file():  # otherwise it is a name, such as "outside"
             model = os.path.relpath(self._directory / model)
-        return _require_pass(lambda: commands.fuzz(
+        campaign = _require_pass(lambda: commands.fuzz(
             os.path.relpath(self._directory / scenario), runs=runs, duration=duration, seed=seed,
             jobs=options.faultline_jobs, model=model, out=os.path.relpath(saved), overrides=overrides, env=env,
             args=args))
+        self._summaries.append(f"{self._test}: {campaign}")
+        return campaign
 
-    def _replay(self, file: str, env: Mapping[str, str] | None) -> None:
+    def _replay(self, file: str, scenario: str, env: Mapping[str, str] | None) -> None:
         jobs = self._options.faultline_jobs
         args = [] if jobs is None else ["--jobs", str(jobs)]
         note = ("\nThis saved failure was replayed before fuzzing. It contains its own copy of the scenario,\n"
                 f"so if your fix changes the scenario, delete {file}")
         _require_pass(lambda: commands.run(file, regression=True, nearby=self._options.faultline_nearby, env=env,
-                                           args=args), note)
+                                           overrides=_current_images(file, scenario, env), args=args), note)
 
 
 @pytest.fixture

@@ -87,7 +87,9 @@ class Campaign:
         if self.failures:
             return "\n\n".join(map(str, self.failures))
         if self.passed:
-            return f"ok: no failure in {self.runs} runs"
+            counts = [n for call in self.json.get("tried", {}).get("calls", []) for n in call["faults"].values()]
+            pairs = f", which tried {sum(n > 0 for n in counts)} of {len(counts)} pairs of call and fault"
+            return f"ok: no failure in {self.runs} runs" + (pairs if counts else "")
         lines = [f"{self.verdict}: no verdict after {self.runs} runs"]
         for cause in self.json.get("inconclusive", []):
             lines.append(f"run {cause['first_run']}: {cause['text']}")
