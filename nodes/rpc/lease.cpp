@@ -17,24 +17,24 @@ std::string lower_case_lease_word(std::string_view word) {
   return lower;
 }
 
-/// A word that announces a duration, which follows after `distance` words.
+/// A word that announces a duration.
 struct LeaseWord {
   std::string_view word;
-  std::size_t distance;
+  bool has_key;   ///< before the duration
   Duration unit;  ///< unless the number names one
 };
-constexpr std::array<LeaseWord, 12> lease_words{{{"px", 1, 1ms},
-                                                 {"ex", 1, 1s},
-                                                 {"pexpire", 2, 1ms},
-                                                 {"expire", 2, 1s},
-                                                 {"psetex", 2, 1ms},
-                                                 {"setex", 2, 1s},
-                                                 {"ttl", 1, 1s},
-                                                 {"lease", 1, 1s},
-                                                 {"timeout", 1, 1s},
-                                                 {"visibility_timeout", 1, 1s},
-                                                 {"visibilitytimeout", 1, 1s},
-                                                 {"interval", 1, 1s}}};
+constexpr std::array<LeaseWord, 12> lease_words{{{"px", false, 1ms},
+                                                 {"ex", false, 1s},
+                                                 {"pexpire", true, 1ms},
+                                                 {"expire", true, 1s},
+                                                 {"psetex", true, 1ms},
+                                                 {"setex", true, 1s},
+                                                 {"ttl", false, 1s},
+                                                 {"lease", false, 1s},
+                                                 {"timeout", false, 1s},
+                                                 {"visibility_timeout", false, 1s},
+                                                 {"visibilitytimeout", false, 1s},
+                                                 {"interval", false, 1s}}};
 
 /// Reads "30", "30s", or "2" followed by "minutes". Returns 0 for anything else.
 Duration duration_in_words(std::span<const std::string_view> words, Duration unit) {
@@ -53,12 +53,14 @@ Duration duration_in_words(std::span<const std::string_view> words, Duration uni
 }  // namespace
 
 Duration lease_in_call(std::string_view request) {
-  const std::vector<std::string_view> words = words_of_call(request);
   Duration longest{};
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    const auto* const known = std::ranges::find(lease_words, lower_case_lease_word(words[i]), &LeaseWord::word);
-    if (known != lease_words.end() && i + known->distance < words.size())
-      longest = std::max(longest, duration_in_words(std::span(words).subspan(i + known->distance), known->unit));
+  for (const std::string_view word : words_of_call(request)) {
+    const auto* const known = std::ranges::find(lease_words, lower_case_lease_word(word), &LeaseWord::word);
+    if (known == lease_words.end()) continue;
+    std::string_view rest(word.end(), request.end());
+    if (known->has_key) rest.remove_prefix(std::min(rest.find(' ', 1), rest.size()));
+    if (const auto words = words_of_call(rest); !words.empty())
+      longest = std::max(longest, duration_in_words(words, known->unit));
   }
   return longest;
 }

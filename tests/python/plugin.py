@@ -11,7 +11,7 @@ sys.dont_write_bytecode = True
 from project import BUGGY_SERVER, FIXED_SERVER, RESTARTED, ROOT, SERVER, UNFINISHED, Project, skip_without  # noqa: E402
 
 sys.path.append(str(ROOT / "tests/machines"))
-from test_images import Image, programs, write_docker_save  # noqa: E402
+from test_images import Image, file, programs, write_docker_save  # noqa: E402
 
 
 class Plugin(Project):
@@ -42,7 +42,7 @@ class Plugin(Project):
 
     def test_a_saved_failure_is_replayed_in_the_current_image(self):
         def build(script, cache):
-            image = Image([programs("sh", "sleep", "sync")], {"Cmd": ["sh", "-c", script]})
+            image = Image([programs("sh", "sleep", "sync"), [file("s.sh", script)]], {"Cmd": ["sh", "/s.sh"]})
             write_docker_save(pathlib.Path("app.tar"), {"app:latest": image})
             self.enterContext(unittest.mock.patch.dict(os.environ, XDG_CACHE_HOME=os.path.abspath(cache)))
 

@@ -57,7 +57,7 @@ TEST_CASE("a mistake in the templates of RESP has its place", "[wire]") {
        {R"({"wirte": "x"})", R"(/wirte: found the key "wirte")"},
        {R"({"write": "SET {key} 1"})", "/write: this request does not send the server {value}"},
        {R"({"read": "GET x"})", "/read: this request does not send the server {key}"},
-       {R"({"read": "GET {value}"})", "/read: found {value}, where {key} is expected"},
+       {R"({"read": "GET {value}"})", "/read: found {value}, where {id} or {key} is expected"},
        {R"({"read": "GET '{key}"})", "/read: found GET '{key}, in which a quote is not closed"},
        {R"({"read": ["GET", "{key}", null]})", "/read/2: found null"},
        {R"({"read": false})", R"(: the function "read" is missing)"},
