@@ -1,4 +1,4 @@
-"""call_services.py ROLE [ARGUMENT...]: small HTTP services for the tests of calls. They use raw sockets to start fast."""
+"""call_services.py ROLE [ARGUMENT...]: small HTTP services for the tests of calls, on raw sockets to start fast."""
 import os
 import signal
 import socket

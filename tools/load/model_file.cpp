@@ -93,6 +93,7 @@ std::variant<std::string, json_text::Trouble> spared_by_number(json_text::Value 
       numbers += "," + json_text::compact(item);
     } else {
       std::vector<std::string> names;
+      names.reserve(groups.size());
       for (const auto& [name, _] : groups) names.push_back(name);
       return json_text::Trouble{
           item.begin(), item.pointer(),

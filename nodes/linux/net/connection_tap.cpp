@@ -14,7 +14,8 @@ void Connection::tap(StreamData::Kind kind, std::string_view bytes) {
 }
 
 void Connection::release() {
-  if (holds_ == 0 || --holds_ > 0) return;
+  if (holds_ == 0) return;
+  if (--holds_ > 0) return;
   if (std::exchange(is_input_held_, false)) ++wakes;
   is_output_held_ = false;
   if (state == State::Closed) network_.streams.erase(stream_);

@@ -76,7 +76,8 @@ class Tester:
                           _directory_name(request.node.nodeid.partition("::")[2]))
         self._campaigns = 0
         self._test = request.node.nodeid
-        self._summaries = request.config.stash.setdefault(SUMMARIES, [])
+        no_summaries: list[str] = []
+        self._summaries = request.config.stash.setdefault(SUMMARIES, no_summaries)
 
     def run(self, scenario: commands.Path, *, seed: int | None = None, overrides: Mapping[str, object] | None = None,
             env: Mapping[str, str] | None = None, args: Sequence[str] = ()) -> Run:
