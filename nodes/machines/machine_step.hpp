@@ -52,9 +52,9 @@ struct MachinePrograms {
   bool has_come_to_finals = false;
   std::optional<Stop> stop;
   std::optional<Time> looks_at;  ///< the earliest MachineTimer::Agenda
-  Health health;
   MachineLog log;
   PacketSender sender;
+  Health health;
 };
 
 class MachineStep {

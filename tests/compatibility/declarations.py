@@ -31,7 +31,9 @@ OTHERS = {Kind.VAR_DECL, Kind.FUNCTION_TEMPLATE, Kind.TYPE_ALIAS_DECL, Kind.CONC
 
 
 def spelling(cpp_type):
-    return re.sub(r"\((lambda|unnamed)[^)]*\)", "", cpp_type.get_canonical().spelling)
+    """AnyFault keeps its name, because each new fault type adds an alternative."""
+    text = re.sub(r"std::variant<faultline::AwayFault, [^>]*>", "AnyFault", cpp_type.get_canonical().spelling)
+    return re.sub(r"\((lambda|unnamed)[^)]*\)", "", text)
 
 
 def calls(function, name):
@@ -118,6 +120,16 @@ def find_breaks(headers, release, build, symbols):
             yield f"{header}: no library defines {description}"
 
 
+def generate_fault_kinds(release):
+    """Writes the header that cmake/fault_kinds.cmake generated for the release. Today's includes newer fault types."""
+    names = sorted(file.stem for file in (release / "sim/fault/kinds").glob("*.hpp"))
+    includes = "".join(f'#include "sim/fault/kinds/{name}.hpp"\n' for name in names)
+    types = ", ".join(name.title().replace("_", "") + "Fault" for name in names)
+    (release / "sim/fault/kinds.hpp").write_text(
+        f"#pragma once\n#include <variant>\n{includes}"
+        f"namespace faultline {{ using AnyFault = std::variant<{types}>; }}\n")
+
+
 def main(build):
     archive = subprocess.run(["git", "archive", RELEASE, "*.hpp"], cwd=ROOT, capture_output=True)
     if archive.returncode != 0:
@@ -128,6 +140,7 @@ def main(build):
     with tempfile.TemporaryDirectory() as release:
         subprocess.run(["tar", "-xC", release], input=archive.stdout, check=True)
         headers = [header for header in manifest["headers"] if pathlib.Path(release, header).is_file()]
+        generate_fault_kinds(pathlib.Path(release))
         # The two programs define some of the same names.
         of_ranks = [header for header in headers if header.startswith(("tools/mpi/", "mpi_backend/"))]
         groups = [of_ranks, [header for header in headers if header not in of_ranks]]
