@@ -2,6 +2,12 @@
 # kinds of fault: sim/fault/kinds/majority_ring.hpp has the type MajorityRingFault. So a new kind is one new file.
 file(GLOB files CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/sim/fault/kinds/*.hpp)
 list(SORT files)
+# Released types come first, so that they keep their index in the variant.
+set(released away bridge clock crash cut disk drop heal hold lie link majority_ring partition pause replay restart
+  resume slow star)
+list(TRANSFORM released REPLACE ".+" "sim/fault/kinds/\\0.hpp")
+list(PREPEND files ${released})
+list(REMOVE_DUPLICATES files)
 set(includes "")
 set(types "")
 foreach(file IN LISTS files)

@@ -23,7 +23,7 @@ struct Fault {
   bool operator==(const Fault&) const = default;
 };
 
-/// Calls `use.template operator()<F>()` for each kind F of fault, in the alphabetical order of their files.
+/// Calls `use.template operator()<F>()` for each kind F of fault, in the order of AnyFault.
 template <class Use> void for_each_fault_kind(Use&& use) {
   [&]<class... F>(const std::variant<F...>*) {
     (use.template operator()<F>(), ...);

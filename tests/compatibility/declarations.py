@@ -31,7 +31,7 @@ OTHERS = {Kind.VAR_DECL, Kind.FUNCTION_TEMPLATE, Kind.TYPE_ALIAS_DECL, Kind.CONC
 
 
 def spelling(cpp_type):
-    """AnyFault keeps its name, because each new fault type adds an alternative."""
+    """AnyFault keeps its name, because it grows. tests/scenario/released_faults_test.cpp checks its alternatives."""
     text = re.sub(r"std::variant<faultline::AwayFault, [^>]*>", "AnyFault", cpp_type.get_canonical().spelling)
     return re.sub(r"\((lambda|unnamed)[^)]*\)", "", text)
 

@@ -2,6 +2,7 @@
 #pragma once
 #include "sim/fault/about.hpp"
 #include "sim/fault/field.hpp"
+#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/target.hpp"
 
 namespace faultline {
@@ -11,6 +12,7 @@ struct CallFault {
   Effect effect{};
   Target target{};  ///< the caller, which the engine takes from the trigger
   bool operator==(const CallFault&) const = default;
+  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "call",

@@ -3,6 +3,7 @@
 #include "sim/fault/about.hpp"
 #include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
+#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -13,6 +14,7 @@ struct DnsFault {
   Target to;  ///< empty: lookups fail
   Target target;
   bool operator==(const DnsFault&) const = default;
+  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "dns",

@@ -2,6 +2,7 @@
 #pragma once
 #include "sim/fault/about.hpp"
 #include "sim/fault/field.hpp"
+#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -10,6 +11,7 @@ namespace faultline {
 struct ResetFault {
   Target target, peer;
   bool operator==(const ResetFault&) const = default;
+  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "reset",

@@ -3,6 +3,7 @@
 #pragma once
 #include "sim/fault/about.hpp"
 #include "sim/fault/field.hpp"
+#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -11,6 +12,7 @@ namespace faultline {
 struct StateCorruptionFault {
   Target target;
   bool operator==(const StateCorruptionFault&) const = default;
+  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "corrupt",

@@ -2,6 +2,7 @@
 #pragma once
 #include "sim/fault/about.hpp"
 #include "sim/fault/field.hpp"
+#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -11,6 +12,7 @@ struct TerminateFault {
   Target target;
   Duration grace = std::chrono::seconds(10);  ///< Docker's default
   bool operator==(const TerminateFault&) const = default;
+  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "terminate",
