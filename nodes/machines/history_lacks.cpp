@@ -53,7 +53,7 @@ bool ended_during_final_reads(const HistoryOfRun& all, const RunFacts& run) {
 
 struct FinalReadsOfServer {
   std::set<history::Value> keys;  // that were read to their end, or whose read has failed
-  bool is_silent = false;         // its latest read found no listener, or waited for the full timeout
+  std::optional<bool> responds;   // to the latest read that was not cut short
 };
 
 std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfRun& all, const history::Model& model) {
@@ -63,7 +63,7 @@ std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfR
     const OperationContact& contact = all.contacts[i];
     if (!o.is_final || !all.of_machines.places[i].ended || contact.was_cut) continue;
     FinalReadsOfServer& reads = servers[contact.server];
-    reads.is_silent = !contact.is_server_alive;
+    reads.responds = contact.has_responded;
     const bool is_batch = o.function == "poll" || o.function == "dequeue";
     if (is_batch && !o.result.nil() && o.result != history::Value(history::Value::List{})) continue;
     for (const history::Value& key : model.touches(o)) reads.keys.insert(key);
@@ -71,12 +71,16 @@ std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfR
   return servers;
 }
 
-/// Whether the server is down at the end, or disconnected from all of its clients.
+/// Whether the server has clients that are up at the end, and is disconnected from all of them.
 bool is_unreachable(const std::string& server, const DeclaredClients& clients, const RunFacts& run) {
   const ProcessId machine = clients.server_machines.at(server);
-  return std::ranges::all_of(clients.servers, [&](const auto& client) {
-    return std::ranges::count(client.second, server) == 0 || run.disconnected.contains({client.first, machine});
-  });
+  bool has_client = false;
+  for (const auto& [client, servers] : clients.servers) {
+    if (!run.correct.at(index(client)) || std::ranges::count(servers, server) == 0) continue;
+    if (!run.disconnected.contains({client, machine})) return false;
+    has_client = true;
+  }
+  return has_client;
 }
 
 /// A replica that has lost a write passes unless it is asked for that key. Only a server that is silent or unreachable
@@ -84,13 +88,17 @@ bool is_unreachable(const std::string& server, const DeclaredClients& clients, c
 std::string why_server_is_unread(const HistoryOfRun& all, const history::Model& model, const DeclaredClients& clients,
                                  const RunFacts& run) {
   std::map<std::string, FinalReadsOfServer> reads = final_reads_by_server(all, model);
+  const auto is_excused = [&](const std::string& server) {
+    const std::optional<bool> responds = reads[server].responds;
+    return responds ? !*responds : is_unreachable(server, clients, run);
+  };
   for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
     const history::Operation& o = all.history.operations[i];
     const auto servers = clients.servers.find(all.of_machines.places[i].machine);
     if (servers == clients.servers.end() || all.contacts[i].is_routed || !is_acknowledged_write(o, model)) continue;
     for (const std::string& server : servers->second)
       for (const history::Value& key : model.touches(o))
-        if (!reads[server].is_silent && !reads[server].keys.contains(key) && !is_unreachable(server, clients, run))
+        if (!reads[server].keys.contains(key) && !is_excused(server))
           return "no client completed a final read" + (key.nil() ? "" : " of the key " + history::brief_text(key)) +
                  " at the server " + server;
   }
@@ -108,9 +116,11 @@ std::string what_history_lacks(const HistoryOfRun& all, const history::Model& mo
       all.history, model, run.last_disturbance, clients.has_workload,
       [&](const history::Operation& o) { return all.is_of_workload(static_cast<std::size_t>(&o - operations.data())); },
       std::bind_front(&HistoryOfRun::usual_error, &all)});
-  if (why.empty()) why = why_server_is_unread(all, model, clients, run);
+  const bool is_vacuous = !why.empty();
+  if (!is_vacuous) why = why_server_is_unread(all, model, clients, run);
   if (!why.empty() && clients.has_workload && ended_during_final_reads(all, run))
     why += R"(; the final reads ran out of time, so raise "until", or with "active_keys" raise "think" or "count")";
+  else if (!why.empty() && !is_vacuous) why += R"(; if it is slow or blocks reads, raise "until" or lower "timeout")";
   const std::map<ProcessId, std::string>& groups = clients.groups_of_programs;
   std::set<std::string> heard;
   for (const MachineHistory::Place& place : all.of_machines.places)

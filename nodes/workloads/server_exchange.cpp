@@ -26,6 +26,7 @@ void ServerExchange::begin(nodes::Machine& machine, const WorkloadPlan& plan, st
                            WireOperation next) {
   operation = std::move(next);
   is_server_alive = false;
+  has_responded = false;
   has_missed_server = false;
   follow_ups = 0;
   if (std::exchange(has_left_server, false)) close(machine);
@@ -82,6 +83,7 @@ std::optional<WireAnswer> ServerExchange::read(nodes::Machine& machine, const Wo
   if (answer.kind == WireAnswer::Kind::Incomplete) return std::nullopt;
   const bool has_served = answer.kind == WireAnswer::Kind::Ok && stage != Stage::Greeting;
   is_server_alive = is_server_alive || has_served || is_refusal_of_server(answer);
+  has_responded = has_responded || is_server_alive || (stage == Stage::Sent && !received.empty());
   if (stage == Stage::Sent) {
     if (answer.kind == WireAnswer::Kind::Unknown && !is_writing_operation(operation))
       answer.kind = WireAnswer::Kind::Failed;

@@ -22,6 +22,7 @@ struct ServerExchange {
   bool has_missed_server = false;  ///< there was no connection, or an old one was reset before any answer
   std::uint32_t follow_ups = 0;
   bool has_left_server = false;  ///< a redirect has led to another `peer`
+  bool has_responded = false;    ///< if only with an error
 
   /// The last operation must have ended. Its connection is used again if it leads to the same server.
   void begin(nodes::Machine&, const WorkloadPlan&, std::uint32_t to_server, WireOperation);

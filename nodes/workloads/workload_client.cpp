@@ -39,6 +39,7 @@ struct WorkloadProgress {
   bool is_hurried = false;           ///< the open request has less than the "timeout" of the workload
   std::uint32_t retries = 0;         ///< of the open request
   bool may_have_effect = false;      ///< an earlier attempt of the open request
+  Time prompt_until{};               ///< an adapter's later error for the open request may be its own timeout
   workloads::SeenValues seen;
   std::vector<workloads::FinalReads> final_reads;  ///< by server; empty before the first final read
   std::optional<Time> idle_from;                   ///< between its last request and its first final read
@@ -103,6 +104,8 @@ class WorkloadStep {
   static constexpr Duration least_pause = std::chrono::microseconds(100);
   /// The wait for the final reads of an early finish. Healthy replicas need a few round trips and syncs.
   static constexpr Duration short_catch_up = std::chrono::milliseconds(50);
+  /// An adapter gives its library only a part of the timeout. Those of examples/systems give at least a quarter.
+  static constexpr int adapter_timeout_divisor = 10;
 
   const EquipmentOfRun& run() const { return *ctx_.step().equipment; }
   const WorkloadPlan& plan_of_computer() {
@@ -150,7 +153,9 @@ class WorkloadStep {
   void take_from_adapter(const WireAnswer& answer) {
     state_.exchange.is_server_alive = answer.kind == WireAnswer::Kind::Ok || answer.is_refusal;
     state_.exchange.has_missed_server = !state_.exchange.is_server_alive;
-    complete(answer);
+    state_.exchange.has_responded = state_.exchange.is_server_alive;
+    const bool may_be_timeout = !state_.exchange.has_responded && now_ > state_.prompt_until;
+    complete(answer, has_only_final_reads() && state_.is_hurried && may_be_timeout);
   }
 
   WireAnswer time_out() {
@@ -271,7 +276,7 @@ class WorkloadStep {
       else if (read.function != "dequeue" || answer.result == "null") reads.complete_next();
       // The newest keys are the likeliest to be lost, so each server is asked for them before time can run out.
       if (plan_.workload.active_keys > 0) move_on(1);
-    } else if (state_.exchange.is_server_alive || uses_adapter(plan_.workload)) {
+    } else if (state_.exchange.has_responded || uses_adapter(plan_.workload)) {
       reads.postpone_next();
       if (reads.has_untried()) state_.failures = 0;  // the server may serve the next key at once
     }
@@ -295,6 +300,7 @@ class WorkloadStep {
       state_.exchange = {
           .server = state_.server, .peer = plan_.servers[state_.server], .operation = std::move(operation)};
       state_.adapter.send(computer_.at(ctx_), state_.exchange.operation, state_.exchange.peer, timeout);
+      state_.prompt_until = now_ + timeout / adapter_timeout_divisor;
     } else {
       state_.exchange.begin(computer_.at(ctx_), plan_, state_.server, std::move(operation));
     }
@@ -323,7 +329,8 @@ class WorkloadStep {
                                    .has_missed_server = plan_.workload.requests && state_.exchange.has_missed_server,
                                    .answer_without_value = answer.answer_without_value,
                                    .was_cut = was_cut,
-                                   .is_routed = state_.adapter.routes};
+                                   .is_routed = state_.adapter.routes,
+                                   .has_responded = state_.exchange.has_responded};
     state_.probes.see(plan_, operation, answer);
     if (answer.kind == WireAnswer::Kind::Ok) {
       remember_value(state_.seen, operation, answer.result);

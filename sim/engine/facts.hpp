@@ -133,7 +133,7 @@ struct RunFacts {
   std::vector<UnfinishedThread> unfinished{};
   /// By role, including "leader", and by each machine whose group declares the role: when the machine took it.
   std::map<std::string, std::map<ProcessId, std::vector<Time>>> roles{};
-  /// Pairs of machines, in both orders, that cannot talk at the end: one is down or paused, or a link is silent.
+  /// Pairs of machines, in both orders, with a link between them that is cut or loses everything at the end.
   std::set<std::pair<ProcessId, ProcessId>> disconnected{};
 };
 

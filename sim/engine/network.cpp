@@ -74,18 +74,21 @@ template <class Look> bool any_pair(const std::vector<bool>& correct, const Look
 bool SimulatedNetwork::is_fair(const std::vector<bool>& correct) {
   if (cuts_.empty() && !message_faults_.may_silence() && !links_.may_lose_everything()) return true;
   if (correct.size() > most_checked) return false;  // perhaps only links of crashed processes are silent
-  return !any_pair(correct, [&](ProcessId a, ProcessId b) { return is_silent(a, b); });
-}
-
-bool SimulatedNetwork::is_silent(ProcessId from, ProcessId to) {
-  return cut_between(from, to) || links_.between(from, to).loses_everything() || message_faults_.silences(from, to);
-}
-
-void SimulatedNetwork::note_disconnected(RunFacts& f) {
-  any_pair(std::vector(f.processes, true), [&](ProcessId a, ProcessId b) {
-    if (!f.correct[index(a)] || is_silent(a, b)) f.disconnected.insert({{a, b}, {b, a}});
-    return false;
+  return !any_pair(correct, [&](ProcessId a, ProcessId b) {
+    return cut_between(a, b) || links_.between(a, b).loses_everything() || message_faults_.silences(a, b);
   });
+}
+
+/// The links of a machine that is down or paused count as cut. Faults on single messages do not count, because they may
+/// hit none of a client's.
+void SimulatedNetwork::note_disconnected(RunFacts& f) {
+  if (cuts_.empty() && !links_.may_lose_everything() && std::ranges::count(f.correct, false) == 0) return;
+  for (std::uint32_t from = 0; from < f.processes; ++from)
+    for (std::uint32_t to = 0; to < f.processes; ++to) {
+      const ProcessId a{from}, b{to};
+      if (a != b && (!f.correct[from] || cut_between(a, b) || links_.between(a, b).loses_everything()))
+        f.disconnected.insert({{a, b}, {b, a}});
+    }
 }
 
 void SimulatedNetwork::note_worst_links(RunFacts& f) {

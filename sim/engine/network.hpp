@@ -79,7 +79,6 @@ class SimulatedNetwork {
     CutLinks links;
   };
   Fate send_disturbed(const Link&, const Message&, Key);
-  bool is_silent(ProcessId from, ProcessId to);
   void order_after_ties(const Message&, Fate::Copy&);
   bool spares(const Cut& cut, ProcessId from, ProcessId to) const {
     const bool names_links = cut.links.kind == CutLinks::Kind::OneWay || cut.links.kind == CutLinks::Kind::BothWays;

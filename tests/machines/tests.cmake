@@ -15,7 +15,7 @@ set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_B
 set(scripts aiming assertions clients dead_parts disks examples faults histories host_inputs lifetime lines packing
   regressions sanitizers shrinking snapshots
   story story_in_browser unsupported verdicts visible_files workloads
-  early_finish fast_mode known_failures adapters redirects roles
+  early_finish fast_mode final_reads known_failures adapters redirects roles
   calls decoded_calls explained_calls pcap containers)
 foreach(name IN LISTS scripts ITEMS compose images)  # `elsewhere` cannot run these two, which set their own PATH
   faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
