@@ -141,14 +141,14 @@ class LayerWriter {
 void decompress_layer(const std::string& file, const std::string& digest, const std::string& target) {
   ArchiveReader stream(file, ArchiveReader::Format::Raw);
   std::ofstream out(target);
-  Sha256 hash;
-  if (stream.next())
-    for (std::string part = stream.read(); !part.empty(); part = stream.read()) {
-      hash.add(part);
-      out << part;
-    }
+  const bool has_data = stream.next().has_value();
+  const std::string actual = sha256_of_stream([&] {
+    std::string part = has_data ? stream.read() : "";
+    out << part;
+    return part;
+  });
   if (!out.flush()) throw std::runtime_error("cannot write " + target + ": " + std::strerror(errno));
-  if (hash.finish() != digest)
+  if (actual != digest)
     throw std::runtime_error("it does not match its digest, or is compressed with neither gzip nor zstd");
 }
 

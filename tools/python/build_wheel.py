@@ -9,6 +9,7 @@ import hashlib
 import pathlib
 import platform
 import re
+import shlex
 import stat
 import subprocess
 import sys
@@ -62,6 +63,23 @@ def libraries_to_bundle(program: pathlib.Path) -> dict[str, pathlib.Path]:
     return libraries
 
 
+def notices_of(libraries: dict[str, pathlib.Path]) -> dict[str, bytes]:
+    """Returns the copyright file of each library's Debian package, and the licence texts to which those refer."""
+    notices = {}
+    for soname, file in sorted(libraries.items()):
+        owner = subprocess.getoutput(f"dpkg-query --search {shlex.quote('*/' + file.resolve().name)}")
+        notice = pathlib.Path("/usr/share/doc", owner.partition(":")[0], "copyright")
+        if not notice.is_file():
+            print(f"tools/wheel: found no licence notice for {soname}; add it before you distribute the wheel",
+                  file=sys.stderr)
+            continue
+        notices[f"{soname}.txt"] = text = notice.read_bytes()
+        for common in sorted(pathlib.Path("/usr/share/common-licenses").glob("*")):
+            if bytes(common) in text:
+                notices[common.name] = common.read_bytes()
+    return notices
+
+
 def platform_tag(binaries: list[pathlib.Path]) -> str:
     versions = output_of("objdump", "--private-headers", *binaries)
     minors = [int(minor) for minor in re.findall(r"\bGLIBC_2\.(\d+)", versions)]
@@ -96,6 +114,8 @@ def build(program: pathlib.Path, directory: pathlib.Path) -> pathlib.Path:
                for file in [*sorted(package.glob("*.py")), package / "py.typed"]}
     for soname, file in sorted(libraries.items()):
         members[f"{name}.data/data/lib/faultline/{soname}"] = file.read_bytes()
+    for title, notice in notices_of(libraries).items():
+        members[f"{name}.dist-info/bundled-libraries/{title}"] = notice
     members[f"{name}.dist-info/METADATA"] = METADATA.format(version=identity[1]).encode()
     members[f"{name}.dist-info/entry_points.txt"] = b"[pytest11]\nfaultline = faultline.pytest_plugin\n"
     members[f"{name}.dist-info/WHEEL"] = (
