@@ -15,8 +15,6 @@
 namespace faultline {
 namespace {
 
-std::uint32_t address_of_process(ProcessId p) { return first_address_of_machines + index(p); }
-
 /// The scenario's names, of which faults have replaced those in `changed`.
 std::map<std::string, std::vector<std::uint32_t>> dns_addresses(const Scenario& scenario, HostNames changed) {
   changed.merge(dns_host_names(scenario));

@@ -95,7 +95,7 @@ Reaction start_on_machine(Context& ctx, const std::string& file, std::vector<std
   const std::filesystem::path program = std::filesystem::absolute(file).lexically_normal();
   const std::string name = "n" + std::to_string(index(ctx.self()));
   ComputerOfNode& computer = Computer::of<ComputerOfNode>(ctx, [&] {
-    const std::uint32_t address = first_address_of_machines + index(ctx.self());
+    const std::uint32_t address = address_of_process(ctx.self());
     MachineSetup setup{.name = name, .address = address, .hosts = {{name, address}}};
     const HostFacts& saved = ctx.step().equipment->scenario().host;
     const HostView view = host_view_of(saved);

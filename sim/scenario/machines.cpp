@@ -12,7 +12,7 @@ std::vector<PlacedMachine> placed_machines(const Scenario& scenario) {
     for (std::uint32_t i = 0; i < group.count; ++i) {
       const auto id = static_cast<std::uint32_t>(all.size());
       const std::string name = group.is_numbered ? group.name + std::to_string(i) : group.name;
-      all.push_back({ProcessId{id}, name, first_address_of_machines + id, i, &group, &scenario.host});
+      all.push_back({ProcessId{id}, name, address_of_process(ProcessId{id}), i, &group, &scenario.host});
     }
   }
   return all;

@@ -14,6 +14,7 @@ namespace faultline {
 
 inline constexpr std::uint32_t most_machines = 1'000;
 inline constexpr std::uint32_t first_address_of_machines = 0x0a'00'00'01;
+inline std::uint32_t address_of_process(ProcessId p) { return first_address_of_machines + index(p); }
 /// Commands start in this folder, and relative paths of "files" lie in it.
 inline constexpr std::string_view folder_of_machines = "/data";
 
