@@ -24,7 +24,7 @@ const std::vector<Target>& targets() {
       mark_target(),        machines_target(),   command_target(),        placeholders_target(),
       templates_target(),   resp_target(),       http_target(),           adapter_target(),
       elf_target(),         pickle_target(),     detected_calls_target(), http1_calls_target(),
-      http2_calls_target(), resp_calls_target(), postgres_calls_target()};
+      http2_calls_target(), resp_calls_target(), postgres_calls_target(), env_file_target()};
   return all;
 }
 

@@ -74,6 +74,7 @@ Target http1_calls_target();
 Target http2_calls_target();
 Target resp_calls_target();
 Target postgres_calls_target();
+Target env_file_target();
 
 /// The name that the targets give to their input, and that a refusal must mention.
 inline constexpr const char* input_name = "input";
