@@ -95,14 +95,16 @@ def first_run_with(condition: Callable[[Run], bool], faults: list[Json], **machi
 
 def run_tests(names: Json) -> None:
     """Runs those whose names have all words of the other arguments, also after one has failed."""
+    selected = [name for name in names if name.startswith("test_") and all(word in name for word in sys.argv[2:])]
+    if not selected:
+        sys.exit("no test has all of these words in its name: " + " ".join(sys.argv[2:]))
     failed = []
-    for name, test in list(names.items()):
-        if name.startswith("test_") and all(word in name for word in sys.argv[2:]):
-            print(name, flush=True)
-            try:
-                test()
-            except Exception:
-                traceback.print_exc()
-                failed.append(name)
+    for name in selected:
+        print(name, flush=True)
+        try:
+            names[name]()
+        except Exception:
+            traceback.print_exc()
+            failed.append(name)
     if failed:
         sys.exit("failed: " + ", ".join(failed))
