@@ -136,7 +136,14 @@ func charge(order string) {
 	if bug != "retry" {
 		url += "?once"
 	}
-	for !try(func() { response, err := web.Post(url, "", nil); must(err); response.Body.Close() }) {
+	for !try(func() {
+		response, err := web.Post(url, "", nil)
+		must(err)
+		response.Body.Close()
+		if response.StatusCode != http.StatusOK {
+			panic(response.Status)
+		}
+	}) {
 		time.Sleep(100 * time.Millisecond)
 	}
 }

@@ -93,12 +93,21 @@ bool waits(const CallPair& pair) {
   return pair.action == CallAction::Delay || rule_of(pair.action).kind == PauseFault::about.name;
 }
 
+/// Leaves others half of the timeout to act after it has expired.
+Duration time_to_outlast(Duration timeout) { return std::chrono::ceil<std::chrono::milliseconds>(timeout / 2 * 3); }
+
 /// Returns how long a pause or delay lasts, and extends the run if that is longer than its usual faults.
 Duration plan_wait(MachinePlan& plan, Duration timeout) {
-  const Duration wait = in_whole_milliseconds(Time{timeout / 2 * 3}).time_since_epoch();  // others must act meanwhile
+  const Duration wait = time_to_outlast(timeout);
   if (wait <= plan.longest) return with_two_digits(plan.longest);
   plan.extend_run(wait / 2 * 5);  // faults end within the first 56 % of the added time, and use 3/4 of that
   return wait;
+}
+
+/// During a long pause, others may redo the victim's work and so hide its stale write. A pause before a call therefore
+/// only outlasts the lease. The pause after the previous call is a long one at nearly the same point.
+bool aims_at_lease(const MachinePlan& plan, const CallPair& pair) {
+  return pair.action == CallAction::PauseBefore && plan.activity.longest_lease > Duration{};
 }
 
 void add_pair(MachinePlan& plan, const CallPair& pair, std::uint64_t nth, Duration wait) {
@@ -108,7 +117,7 @@ void add_pair(MachinePlan& plan, const CallPair& pair, std::uint64_t nth, Durati
   if (rule.kind == about_kill.name) fault = {plan.ready, plan.short_downtime(), CrashFault{caller, true}};
   if (rule.kind == PauseFault::about.name) fault.what = PauseFault{caller};
   if (pair.action == CallAction::Terminate) fault.what = TerminateFault{caller, with_two_digits(plan.tenth())};
-  if (waits(pair)) fault.lasts = wait;
+  if (waits(pair)) fault.lasts = aims_at_lease(plan, pair) ? time_to_outlast(plan.activity.longest_lease) : wait;
   fault.when = {.event = rule.event,
                 .process = callers_for(plan, pair.action, *pair.kind),
                 .peer = plan.machines_of(group_named(plan, pair.kind->name.callee)),
@@ -116,6 +125,10 @@ void add_pair(MachinePlan& plan, const CallPair& pair, std::uint64_t nth, Durati
                 .text = pair.kind->name.pattern};
   plan.model.only.emplace_back(rule.kind);
   plan.add(std::move(fault));
+}
+
+void add_single_pair(MachinePlan& plan, const CallPair& pair) {
+  add_pair(plan, pair, 1, waits(pair) ? plan_wait(plan, plan.activity.longest_lease) : Duration{});
 }
 
 /// Two or three faults, which often hit the same kind of call, as a retry of it would.
@@ -141,8 +154,12 @@ void add_combination(MachinePlan& plan, std::vector<CallPair> pairs) {
 bool add_call_faults(MachinePlan& plan, std::uint32_t step) {
   const std::vector<CallPair> pairs = allowed_pairs(plan, false);
   if (pairs.empty()) return false;
-  if (step >= pairs.size()) add_combination(plan, pairs);
-  else add_pair(plan, pairs[step], 1, waits(pairs[step]) ? plan_wait(plan, plan.activity.longest_lease) : Duration{});
+  // An expired lease does harm only if a rival has work just then, so every second later run repeats such a pause.
+  std::vector<CallPair> repeated = pairs;
+  std::erase_if(repeated, [&](const CallPair& pair) { return !aims_at_lease(plan, pair); });
+  if (step < pairs.size()) add_single_pair(plan, pairs[step]);
+  else if (step % 2 == 0 && !repeated.empty()) add_single_pair(plan, repeated[step / 2 % repeated.size()]);
+  else add_combination(plan, pairs);
   return true;
 }
 

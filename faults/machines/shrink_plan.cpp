@@ -57,6 +57,12 @@ Duration time_after_requests(const ObservedFailure& run) {
   return run.scenario.until - (requests.empty() ? Time{} : requests.back().written.at);
 }
 
+/// Removing a request can delay a triggered fault by a few round trips, because the next request must then connect.
+bool is_clearly_shorter(Duration wait, Duration original) {
+  constexpr int tolerance_divisor = 50;
+  return wait < original - original / tolerance_divisor;
+}
+
 bool fails_during_fault(const ObservedFailure& run) {
   return run.trial.course.calm_before(run.failed_at) > run.failed_at;
 }
@@ -71,8 +77,8 @@ bool has_other_cause(const ShrinkDriver& driver, const ObservedFailure& candidat
   if (fails_during_fault(candidate) && !fails_during_fault(driver.best_run())) return true;
   const ObservedFailure& original = driver.original();
   if (candidate.failed_at < finale_of(candidate.scenario) || !may_fail_by_being_slow(original)) return false;
-  return recovery_time(candidate) < recovery_time(original) ||
-         time_after_requests(candidate) < time_after_requests(original);
+  return is_clearly_shorter(recovery_time(candidate), recovery_time(original)) ||
+         is_clearly_shorter(time_after_requests(candidate), time_after_requests(original));
 }
 
 // ---- passes
@@ -177,11 +183,13 @@ void reduce_workloads(ShrinkDriver& driver) {
 std::uint64_t stage_budget(const ShrinkDriver& driver) { return static_cast<std::uint64_t>(driver.time_limit() / 1ms); }
 /// A stage with fewer rejections than this rarely achieves anything.
 constexpr std::uint64_t fewest_rejections = 6;
+/// If the necessary requests are scattered, a dozen large removals fail before the first small one succeeds.
+constexpr std::uint64_t stages_for_requests = 3;
 
-/// Returns a pass that gives up on the passes when their rejections exceed a stage's budget.
-ShrinkPass with_budget(const ShrinkPasses& passes) {
-  return [passes](ShrinkDriver& driver) {
-    driver.limit_rejections(std::max(stage_budget(driver), fewest_rejections * driver.cost_of_run()));
+/// Returns a pass that gives up on the passes when their rejections exceed the budget of so many stages.
+ShrinkPass with_budget(const ShrinkPasses& passes, std::uint64_t stages = 1) {
+  return [passes, stages](ShrinkDriver& driver) {
+    driver.limit_rejections(std::max(stages * stage_budget(driver), fewest_rejections * driver.cost_of_run()));
     driver.apply(passes);
     if (driver.is_over()) driver.note_unfinished();
     driver.limit_rejections({});
@@ -299,8 +307,8 @@ ShrinkPlan machine_plan() {
       driver.apply({shorten_faults, halve_fault_times, end_soon_after_faults});
   };
   return {.first = {remove_irrelevant, reduce_faults_cheaply, shorten_outages, end_soon_after_faults,
-                    with_budget({remove_more_faults}), with_budget({reduce_workloads}), remove_boot_variations,
-                    limit_further_rounds},
+                    with_budget({remove_more_faults}), with_budget({reduce_workloads}, stages_for_requests),
+                    remove_boot_variations, limit_further_rounds},
           .each_round = {round},
           .when_stuck = {round},
           .last = {reset_triggers, remove_reseeds, remove_fast_mode, lift_budget, try_default_ext4,

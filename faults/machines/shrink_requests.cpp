@@ -52,6 +52,8 @@ class RequestPasses {
     if (std::ranges::none_of(best().machines, has_workload)) return;
     driver_.attempt([&](Scenario& s) { smaller_machines::write_requests_out(s, course()); }, 3 + seeds_);
     for (std::size_t line = 0; line < best().faults.size(); ++line) aim_at_last_request(line);
+    const Time calm = course().calm_before(driver_.failed_at());
+    if (calm > Time{}) keep([&](const Request& r, std::size_t) { return r.at <= calm; }, 0);  // the same run until then
     for (const std::size_t count : {1, 3, 9})
       if (keep_near_moments(count)) break;
     keep_one_key();
