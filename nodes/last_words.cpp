@@ -52,7 +52,9 @@ void LastWords::see_outside_panic(std::string_view line) {
     if (is_new) kept = line;
     if (age > most_lines_after_cause) kept.clear();
   };
-  track(error, error_age, names_exception(line) || (is_in_traceback && !is_indented));
+  constexpr std::string_view pytest_error = "E   ";  // the first such line is the message, and the others explain it
+  const bool begins_pytest_error = line.starts_with(pytest_error) && !error.starts_with(pytest_error);
+  track(error, error_age, names_exception(line) || begins_pytest_error || (is_in_traceback && !is_indented));
   track(logged_error, logged_error_age, has_error_level(line));
   if (!is_indented) is_in_traceback = line.starts_with("Traceback (most recent call last)");
   if (!error.empty()) words = error;

@@ -40,6 +40,8 @@ TEST_CASE("a crash quotes its cause, and not its stack or its shutdown messages"
       {"7:M 00:00:01 # === ASSERTION FAILED ===", "7:M 00:00:01 # ==> debug.c:4 '1 == 2' is not true",
        "errorstat_ERROR"},
       {"", "panic: assignment to entry in nil map", "\ngoroutine 1 [running]:\nmain.main()\n\ta.go:2 +0x25"},
+      {">       assert count == 1, message", "E       AssertionError: order 7 was charged 2 times",
+       "E       assert 2 == 1\n\ntest_a.py:3: AssertionError\n1 failed in 0.00s"},
       {"", "c: a.c:3: main: Assertion `c==2' failed.", "Aborted"},
       {"terminate called after throwing an instance of 'std::runtime_error'", "  what():  bad term", "Aborted"},
       {"==7==ERROR: AddressSanitizer: heap-use-after-free on address 0x602000000010",

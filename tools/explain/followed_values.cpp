@@ -22,7 +22,7 @@ constexpr double word = 3;            // the most for all other words of the fai
 // The victim's last three calls before a fault, such as a lock, a read and a write, and its next call. Calls of the
 // same kinds get the same while the fault lasts.
 constexpr std::array near_fault{1.6, 2.0, 2.0, 1.2};
-constexpr double retry = 2;         // of a call that a fault hit
+constexpr double retry = 2;         // the same request with an id is sent more than once
 constexpr double evidence = 1.5;    // one of the last calls of the machine that failed
 constexpr double error = 1;         // a relevant call failed
 constexpr double without_id = 0.4;  // a factor, if the failing line has an id
@@ -61,6 +61,7 @@ class ValueFollower {
     const auto is_hit = [](const ScoredStep& s) { return s.step.fate.has_value(); };
     if (ids_.empty() && std::ranges::none_of(steps_, is_hit) && std::ranges::none_of(steps_, is_quoted_call)) return {};
     for (const auto& [line, span] : find_fault_spans(run_.faults, run_.log)) mark_calls_near(line, span);
+    mark_retries();
     score_steps();
     return FollowedValues{{ids_.begin(), ids_.end()}, select(room), end_};
   }
@@ -196,9 +197,18 @@ class ValueFollower {
     }
     for (ScoredStep& s : steps_) {
       if (hit && s.step.call == hit && s.step.fate == HitCall::Fate::Held) s.released = span.to;
-      if (s.step.at < span.from) continue;
-      if (s.step.at <= span.to && kinds.contains(s.kind)) s.nearness = std::max(s.nearness, kinds.at(s.kind));
-      if (hit && s.step.text == hit->request && share_a_term(ids_, s.terms)) s.nearness = relevance::retry;
+      if (s.step.at >= span.from && s.step.at <= span.to && kinds.contains(s.kind))
+        s.nearness = std::max(s.nearness, kinds.at(s.kind));
+    }
+  }
+
+  /// A retry can cause duplicates far from its fault, such as a job that two workers execute.
+  void mark_retries() {
+    std::map<std::string_view, ScoredStep*> firsts;
+    for (ScoredStep& s : steps_) {
+      if (!s.step.call || !share_a_term(ids_, s.terms)) continue;
+      const auto [first, is_new] = firsts.emplace(s.step.text, &s);
+      if (!is_new) s.nearness = first->second->nearness = relevance::retry;
     }
   }
 

@@ -56,8 +56,9 @@ SequenceRow row_of_step(const FollowedStep& step, const std::vector<std::string>
 }  // namespace
 
 std::optional<Sequence> build_sequence(const Run& run, const Timeline& timeline) {
-  // With one fault and the conclusion, a timeline has at most 12 steps. Each further fault may bring its call.
-  constexpr std::size_t rows_beside_fault = 10, most_faults = 15, most_circumstances = 4, most_of_one_topic = 2;
+  // With up to two faults and the conclusion, a timeline has at most 12 steps. Each further fault may bring its call.
+  constexpr std::size_t usual_rows = 11, rows_beside_hits = 7;
+  constexpr std::size_t most_faults = 15, most_circumstances = 4, most_of_one_topic = 2;
   if (!run.focus || run.log.calls.empty()) return {};
   const std::size_t last = last_relevant_event(*run.focus, timeline);
   Sequence sequence;
@@ -66,7 +67,8 @@ std::optional<Sequence> build_sequence(const Run& run, const Timeline& timeline)
   for (const Topic topic : {Topic::Failure, Topic::Change, Topic::Assumption, Topic::Preemption, Topic::Stall})
     circumstances += add_last_rows(timeline, topic, last,
                                    std::min(most_of_one_topic, most_circumstances - circumstances), sequence.rows);
-  const auto followed = follow_values(run, rows_beside_fault + std::max<std::size_t>(faults, 1) - 1 - circumstances);
+  const std::size_t rows = std::max(usual_rows, rows_beside_hits + 2 * faults);
+  const auto followed = follow_values(run, rows - faults - circumstances);
   if (!followed || followed->steps.empty()) return {};
   sequence.ids = followed->ids;
   for (const FollowedStep& step : followed->steps)

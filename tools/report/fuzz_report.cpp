@@ -16,6 +16,7 @@
 #include "tools/report/open_runs.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/snapshot_report.hpp"
+#include "tools/report/tried_calls_report.hpp"
 #include "tools/report/tried_report.hpp"
 #include "tools/trace/text.hpp"
 
@@ -81,6 +82,7 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
     console.out << ", and the baseline for --regression " << approximate(campaign.baseline_seconds);
   console.out << '\n';
   if (campaign.kept.empty() && report.tried.runs > 0) print_tried(campaign.tried, console);
+  print_tried_calls(campaign.tried.calls, console);
   if (report.idle > 0)
     console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.idle, "run")
                 << " no property could have been violated, or the service made no progress\n";

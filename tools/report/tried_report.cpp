@@ -82,7 +82,6 @@ void print_tried(const TriedSummary& tried, const Console& console) {
   if (!untried.unplanned_kinds.empty())
     table.row({{"never planned", Style::Dim}, {enumerate(untried.unplanned_kinds)}});
   table.print(console);
-  print_tried_calls(tried.calls, console);
 }
 
 nlohmann::ordered_json tried_json(const TriedSummary& tried) {

@@ -69,7 +69,8 @@ export function drawSequence(view) {
   const placeOf = (/** @type {number} */ p) => (100 * (Math.max(0, machines.indexOf(p)) + 0.5)) / machines.length;
   const items = rows.map((row) => {
     const who = [row.process, row.callee].filter((p) => p >= 0).map((p) => view.run.nameOf(p)).join(" calls ");
-    const lanes = make("span", {class: "lanes"}, ...partsOfSequenceRow(row, ids, placeOf));
+    const text = row.kind === "line" ? `${who}: ${row.text}` : row.text;
+    const lanes = make("span", {class: "lanes"}, ...partsOfSequenceRow({...row, text}, ids, placeOf));
     const onclick = () => view.select(row.record);
     return make(
         "li", {class: row.kind}, make("button", {title: who, onclick}, make("time", {}, moment(row.at)), lanes));
