@@ -28,7 +28,7 @@ struct LinKvWorkload {
       return "\"type\":\"write\"" + key + with("value", write->value);
     if (const auto cas = e.command.as<Register::CompareAndSet>())
       return "\"type\":\"cas\"" + key + with("from", cas->expected) + with("to", cas->value);
-    throw std::runtime_error("a program for Maelstrom's workload lin-kv takes Read, Write and CompareAndSet");
+    throw std::runtime_error("a Maelstrom node of the workload lin-kv accepts Read, Write and CompareAndSet");
   }
   static bool answer(Context& ctx, const ReplicatedStateMachine::Execute& e, const JsonBody& body) {
     if (!e.command.is<Register::Read>()) {

@@ -348,6 +348,6 @@ TEST_CASE("a checker that judges what its port does not promise is refused by na
   Tally tally;
   tally.judged("AGREE");
   CHECK_THROWS_WITH(tally.findings(detail::port_info<BestEffortBroadcast>(), Needs::None, {}),
-                    Catch::StartsWith("the checker of BestEffortBroadcast judges the unknown property \"AGREE\"") &&
+                    Catch::StartsWith("the checker of BestEffortBroadcast checks the unknown property \"AGREE\"") &&
                         Catch::Contains("(BestEffortBroadcast has VALALL, NODUP and NOCREATE)"));
 }

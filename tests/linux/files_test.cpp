@@ -84,7 +84,7 @@ TEST_CASE("a machine has files of its own in place of those that tell about the 
         "/proc/self/comm=linux_cases\n\nprint /etc/localtime: ENOENT\nprint /proc/modules: ENOENT\n"
         "write /dev/new: EACCES\n");
   CHECK_THROWS_WITH(Cluster(1, 1, [&](MachineSetup& setup) { setup.files = {{"/data/a", empty.path + "/b"}}; }),
-                    Catch::Contains("there is no file or folder " + empty.path + "/b"));
+                    Catch::Contains("there is no file or directory " + empty.path + "/b"));
 }
 
 TEST_CASE("a folder that a program lists is an input of the run, and its other files change no number of an inode") {

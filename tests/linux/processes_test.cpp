@@ -29,13 +29,13 @@ TEST_CASE("a command that cannot start names the program and the cause") {
     CHECK_THROWS_WITH(cluster.start(0, {program}), "cannot start \"" + program + "\": " + cause);
     CHECK_THROWS_AS(cluster.start(0, {program}), nodes::CannotStart);
   };
-  fails("missing", "it is in no folder of PATH, which is /usr/local/bin:/usr/bin:/bin");
+  fails("missing", "it is in no directory of PATH, which is /usr/local/bin:/usr/bin:/bin");
   fails("./missing", "./missing does not exist on the machine");
   fails("./plain", "./plain is not an executable file");
   fails("./lost", "its interpreter /bin/missing does not exist on the machine");
   fails("./text", "./text is neither a program for x86-64 Linux nor a script that begins with #!");
   CHECK_THROWS_WITH(cluster[0].start({.arguments = {"true"}, .folder = "/nowhere"}),
-                    "cannot start \"true\": the machine has no folder /nowhere");
+                    "cannot start \"true\": the machine has no directory /nowhere");
   CHECK(cluster.start(0, {"false"}) == 1);
   cluster.run_for(1s);
   CHECK(cluster.statuses[0] == std::vector{0, 256});

@@ -110,7 +110,7 @@ class RealNode {
     }
     const JsonBody body(*members);
     if (body.find("in_reply_to")) {  // two nodes that answer each other's errors would never stop
-      log_ << "this is an answer, but the node has asked nothing: " << line << '\n';
+      log_ << "this is a response, but the node has sent no request: " << line << '\n';
       return;
     }
     if (!process_) own_name_ = JsonBody(*message).get<std::string>("dest").value_or("");

@@ -44,7 +44,7 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
                  "Stop after this many runs. Default: 10000, or no limit with --for or a Linux binary");
   options.option(
       "--for", Argument::time(), arguments.time,
-      "Stop after this time, such as 60s. Default for Linux binaries without --runs: 60s, but at least 30 runs");
+      "Stop after this time, such as 60s. Default for Linux binaries without --runs: at least 60s and 30 runs");
   options.option("--seed", Argument::number(), arguments.seed,
                  "The seed of the campaign and its first run, such as a CI build number. Each seed generates different "
                  "runs. Default: 1");

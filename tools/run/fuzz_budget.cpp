@@ -35,7 +35,8 @@ void FuzzBudget::apply(FuzzOptions& options) const {
 
 std::string FuzzBudget::in_words() const {
   if (!time_) return counted(*runs_, "run");
-  return "runs for " + time_text(*time_) + (least_runs_ > 0 ? fmt::format(" (at least {} runs)", least_runs_) : "");
+  if (least_runs_ == 0) return "runs for " + time_text(*time_);
+  return fmt::format("at least {} and {} runs", time_text(*time_), least_runs_);
 }
 
 std::string FuzzBudget::estimate(const FuzzReport& report) const {

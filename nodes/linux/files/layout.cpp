@@ -170,7 +170,7 @@ InodePtr FileTree::lay_out() {
       }
       const InodePtr inode =
           file.from.empty() ? make_text_file(file.text, Volume::Disk) : import(host_.resolve(file.from), Volume::Disk);
-      if (!inode) throw refusal("there is no file or folder " + file.from);
+      if (!inode) throw refusal("there is no file or directory " + file.from);
       inode->mode |= file.text.starts_with("#!") ? 0755 : 0600;
       place(path.substr(0, std::max<std::size_t>(path.find_last_not_of('/') + 1, 1)), inode);
     }

@@ -25,7 +25,7 @@ constexpr const char* stores_of_branches = "/branches";
 
 [[noreturn]] void fail_in_store(const std::string& action) {
   throw std::runtime_error("Faultline cannot " + action + ": " + std::generic_category().message(errno) +
-                           ". TMPDIR names the folder for the files of machines.");
+                           ". TMPDIR names the directory for the files of machines.");
 }
 
 /// Follows no link. The mark goes last, so that another process can finish this if the present one is killed.
@@ -126,7 +126,7 @@ void Store::create_folder(const std::string& parent) {
   remove_dead_stores(parent);
   while (folder_ < 0) {
     path_ = parent + "/" + std::string(prefix) + "XXXXXX";
-    if (!mkdtemp(path_.data())) fail_in_store("make a folder in " + parent);
+    if (!mkdtemp(path_.data())) fail_in_store("create a directory in " + parent);
     if (snapshots_.empty()) janitor_->watch(path_);
     folder_ = claim_store(path_);
   }

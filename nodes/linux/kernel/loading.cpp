@@ -147,7 +147,8 @@ std::string search_program(Kernel& kernel, Process& process, const Command& comm
   if (list == default_search_path) folders = kernel.setup.search_path;
   for (std::string& folder : folders) folder = path_for_user(kernel, folder);
   const std::string root = kernel.setup.snapshot + kernel.setup.root, inside = root == "/" ? "" : " inside " + root;
-  throw error_of_start(kernel, command, "it is in no folder of PATH, which is " + join_search_path(folders) + inside);
+  throw error_of_start(kernel, command,
+                       "it is in no directory of PATH, which is " + join_search_path(folders) + inside);
 }
 
 std::string why_not_runnable(int error) {
@@ -161,7 +162,7 @@ void start_program(Kernel& kernel, Process& process, Command command) {
   try {
     process.folder = kernel.files->find_folder(process, command.folder);
   } catch (const Errno&) {
-    throw error_of_start(kernel, command, "the machine has no folder " + command.folder);
+    throw error_of_start(kernel, command, "the machine has no directory " + command.folder);
   }
   std::string path = search_program(kernel, process, command);
   kernel.files->parts().tree.search_path.reveal(path, command.arguments, command.environment);

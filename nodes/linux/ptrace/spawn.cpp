@@ -100,7 +100,7 @@ constexpr std::array<const char*, 6> child_steps = {
     "a new process ended too early",
     "this system forbids personality(ADDR_NO_RANDOMIZE), as many containers do",
     "this system forbids prctl(PR_SET_TSC)",
-    "a new process cannot enter the temporary folder of its machine",
+    "a new process cannot enter the temporary directory of its machine",
     "a new process cannot map the memory that it shares with Faultline",
     "this system forbids seccomp filters"};
 
