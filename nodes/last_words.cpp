@@ -52,9 +52,7 @@ void LastWords::see_outside_panic(std::string_view line) {
     if (is_new) kept = line;
     if (age > most_lines_after_cause) kept.clear();
   };
-  constexpr std::string_view pytest_error = "E   ";  // the first such line is the message, and the others explain it
-  const bool begins_pytest_error = line.starts_with(pytest_error) && !error.starts_with(pytest_error);
-  track(error, error_age, names_exception(line) || begins_pytest_error || (is_in_traceback && !is_indented));
+  track(error, error_age, names_exception(line) || (is_in_traceback && !is_indented));
   track(logged_error, logged_error_age, has_error_level(line));
   if (!is_indented) is_in_traceback = line.starts_with("Traceback (most recent call last)");
   if (!error.empty()) words = error;
@@ -70,7 +68,9 @@ void LastWords::see(std::string_view line) {
     else if (line_has_any(line, {"panicked at"})) later = line;  // it can survive the panic of a thread
     return;
   }
-  is_panic = begins_panic(line);
+  const bool is_failed_test = line.starts_with("E   ");  // pytest's message, which only details and a summary follow
+  if (is_failed_test) line.remove_prefix(std::min(line.find_first_not_of(' ', 1), line.size()));
+  is_panic = is_failed_test || begins_panic(line);
   if (is_panic) *this = {.words = std::string(line), .is_panic = true};
   else see_outside_panic(line);
 }

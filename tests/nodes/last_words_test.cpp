@@ -40,8 +40,6 @@ TEST_CASE("a crash quotes its cause, and not its stack or its shutdown messages"
       {"7:M 00:00:01 # === ASSERTION FAILED ===", "7:M 00:00:01 # ==> debug.c:4 '1 == 2' is not true",
        "errorstat_ERROR"},
       {"", "panic: assignment to entry in nil map", "\ngoroutine 1 [running]:\nmain.main()\n\ta.go:2 +0x25"},
-      {">       assert count == 1, message", "E       AssertionError: order 7 was charged 2 times",
-       "E       assert 2 == 1\n\ntest_a.py:3: AssertionError\n1 failed in 0.00s"},
       {"", "c: a.c:3: main: Assertion `c==2' failed.", "Aborted"},
       {"terminate called after throwing an instance of 'std::runtime_error'", "  what():  bad term", "Aborted"},
       {"==7==ERROR: AddressSanitizer: heap-use-after-free on address 0x602000000010",
@@ -51,6 +49,13 @@ TEST_CASE("a crash quotes its cause, and not its stack or its shutdown messages"
     CHECK(quote_from("ERROR peer is down\n" + before + "\n" + cause + "\n" + after + "\nshutting down") == cause);
   CHECK(quote_from("thread 'main' panicked at a.rs:1:12:\nassertion `left == right` failed\n  left: 2\nnote: run") ==
         "thread 'main' panicked at a.rs:1:12: assertion `left == right` failed");
+}
+
+TEST_CASE("a failed pytest quotes only the message of its assertion", "[last_words]") {
+  const LastWords last = after_log(
+      ">       assert count == 1, message\nE       AssertionError: order 7 was charged twice\nE       assert 2 == 1\n\n"
+      "test_a.py:3: AssertionError\n===== 1 failed in 0.00s =====");
+  CHECK(last.clause() == R"(, after it wrote "AssertionError: order 7 was charged twice")");
 }
 
 TEST_CASE("an error that the program survived is not quoted", "[last_words]") {

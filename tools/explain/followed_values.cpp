@@ -264,7 +264,7 @@ class ValueFollower {
 
   FollowedStep finished(const ScoredStep& s) const {
     FollowedStep step = s.step;
-    step.response = without_other_ids(step.response);
+    if (!step.fate) step.response = without_other_ids(step.response);
     if (s.released <= end_) step.at = s.released;
     const bool matters_on_return = s.has_id && !share_a_term(ids_, s.terms);
     if (step.call && step.call->returned && *step.call->returned <= end_ && matters_on_return && step.times == 1) {

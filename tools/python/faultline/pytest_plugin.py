@@ -113,7 +113,7 @@ class Tester:
         jobs = self._options.faultline_jobs
         args = [] if jobs is None else ["--jobs", str(jobs)]
         note = ("\nThis saved failure was replayed before fuzzing. It contains its own copy of the scenario,\n"
-                f"so if your fix changes the scenario, delete {file}")
+                f"so if your fix changes the scenario or removes the faulted call, delete {file}")
         _require_pass(lambda: commands.run(file, regression=True, nearby=self._options.faultline_nearby, env=env,
                                            overrides=_current_images(file, scenario, env), args=args), note)
 

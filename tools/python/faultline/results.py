@@ -46,7 +46,9 @@ class Run:
         if verdict == "ok":
             verdict = "unexpected"
         problems = [f"{p.name}: {p.text}" for p in self.properties if p.verdict == self.verdict != "ok"]
-        headline, *rest = problems + list(self.json["surprises"]) or ["see the output of the command below"]
+        surprises = list(self.json["surprises"])
+        reasons = surprises + problems if self.regression == "inconclusive" else problems + surprises
+        headline, *rest = reasons or ["see the output of the command below"]
         command = self.json.get("regression", {}).get("command") or self.command
         return "\n".join([f"{verdict}: {headline}", *(self.timeline or rest), f"reproduce: {command}"])
 
