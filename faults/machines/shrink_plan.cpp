@@ -163,17 +163,21 @@ void reduce_requests(ShrinkDriver& driver) {
   if (has_written_requests()) remove_idle_time(driver);
 }
 
+Scenario without_faults_and_stalls(Scenario s) {
+  s.faults.clear();
+  for (MachineGroup& group : s.machines) group.stalls = {};
+  return s;
+}
+
 /// An audit may fail just because clients did less, so it must still pass without the faults.
 void reduce_workloads(ShrinkDriver& driver) {
   if (driver.best_run().failure.check == check_of_recovery) return;
   if (!needs_all_requests(driver.best_run())) return reduce_requests(driver);
   const ObservedFailure before = driver.best_run();
-  if (before.scenario.faults.empty()) return;
+  if (before.scenario == without_faults_and_stalls(before.scenario)) return;
   reduce_requests(driver);
   if (driver.best() == before.scenario) return;
-  Scenario control = driver.best();
-  control.faults.clear();
-  if (!driver.passes(control)) driver.restore(before);
+  if (!driver.passes(without_faults_and_stalls(driver.best()))) driver.restore(before);
 }
 
 // ---- saving runs
