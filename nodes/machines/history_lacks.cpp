@@ -53,7 +53,8 @@ bool ended_during_final_reads(const HistoryOfRun& all, const RunFacts& run) {
 
 struct FinalReadsOfServer {
   std::set<history::Value> keys;  // that were read to their end, or whose read has failed
-  std::optional<bool> responds;   // to the latest read that was not cut short
+  bool has_responded = false;     // to any read
+  bool was_silent = false;        // for any read that was not cut short
 };
 
 std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfRun& all, const history::Model& model) {
@@ -63,7 +64,8 @@ std::map<std::string, FinalReadsOfServer> final_reads_by_server(const HistoryOfR
     const OperationContact& contact = all.contacts[i];
     if (!o.is_final || !all.of_machines.places[i].ended || contact.was_cut) continue;
     FinalReadsOfServer& reads = servers[contact.server];
-    reads.responds = contact.has_responded;
+    reads.has_responded |= contact.has_responded;
+    reads.was_silent |= contact.was_silent;
     const bool is_batch = o.function == "poll" || o.function == "dequeue";
     if (is_batch && !o.result.nil() && o.result != history::Value(history::Value::List{})) continue;
     for (const history::Value& key : model.touches(o)) reads.keys.insert(key);
@@ -89,8 +91,7 @@ std::string why_server_is_unread(const HistoryOfRun& all, const history::Model& 
                                  const RunFacts& run) {
   std::map<std::string, FinalReadsOfServer> reads = final_reads_by_server(all, model);
   const auto is_excused = [&](const std::string& server) {
-    const std::optional<bool> responds = reads[server].responds;
-    return responds ? !*responds : is_unreachable(server, clients, run);
+    return !reads[server].has_responded && (reads[server].was_silent || is_unreachable(server, clients, run));
   };
   for (std::size_t i = 0; i < all.history.operations.size(); ++i) {
     const history::Operation& o = all.history.operations[i];

@@ -154,9 +154,9 @@ class WorkloadStep {
     state_.exchange.is_server_alive = answer.kind == WireAnswer::Kind::Ok || answer.is_refusal;
     state_.exchange.has_missed_server = !state_.exchange.is_server_alive;
     state_.exchange.has_responded = state_.exchange.is_server_alive;
-    const bool may_be_timeout = !state_.exchange.has_responded && now_ > state_.prompt_until;
-    complete(answer, has_only_final_reads() && state_.is_hurried && may_be_timeout);
+    complete(answer, has_only_final_reads() && state_.is_hurried && was_server_silent());
   }
+  bool was_server_silent() const { return !state_.exchange.has_responded && now_ > state_.prompt_until; }
 
   WireAnswer time_out() {
     if (!uses_adapter(plan_.workload)) return state_.exchange.time_out(computer_.at(ctx_));
@@ -330,7 +330,8 @@ class WorkloadStep {
                                    .answer_without_value = answer.answer_without_value,
                                    .was_cut = was_cut,
                                    .is_routed = state_.adapter.routes,
-                                   .has_responded = state_.exchange.has_responded};
+                                   .has_responded = state_.exchange.has_responded,
+                                   .was_silent = was_server_silent()};
     state_.probes.see(plan_, operation, answer);
     if (answer.kind == WireAnswer::Kind::Ok) {
       remember_value(state_.seen, operation, answer.result);
