@@ -14,6 +14,8 @@ void Rank::wait_for_recordings() {
   if (!wait_until([&] { return std::ranges::all_of(peers_, is_done); }, silence_limit + 5s))
     options_.print_error("rank " + std::to_string(rank_) + " timed out waiting for the recording of " +
                          ranks_without(&Peer::has_recording));
+  // The death of a rank near the end of the run is detected only now.
+  if (peer(rank_).has_recording && has_silent_rank()) write_result();
 }
 
 void Rank::on(int from, const RecordingComplete&) { peer(from).has_recording = true; }

@@ -5,14 +5,14 @@ if(TARGET faultline-mpi)
   faultline_test(mpi mpi_backend)
   foreach(case partition finishes_early kill kill_first pause plan other_scenario unreadable_scenario too_few idle
       recovery cluster cluster_plan fuzz fuzz_kill fuzz_stop liars native follower events forgets kill_over_tcp
-      machines saved_failures too_fine without_mpi)
+      kill_late too_short machines saved_failures too_fine without_mpi)
     add_test(NAME mpi_${case} COMMAND ${CMAKE_CURRENT_LIST_DIR}/check ${case} $<TARGET_FILE:faultline-mpi>
       $<TARGET_FILE:faultline>)
     set_tests_properties(mpi_${case} PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 120
       SKIP_RETURN_CODE 77 COST 500)
   endforeach()
   set_tests_properties(mpi_cluster mpi_cluster_plan mpi_fuzz_kill mpi_plan mpi_kill_first mpi_kill_over_tcp mpi_recovery
-    mpi_saved_failures PROPERTIES LABELS "slow;one_build")
+    mpi_kill_late mpi_saved_failures PROPERTIES LABELS "slow;one_build")
 else()
   add_test(NAME mpi COMMAND sh -c "echo 'skipped: this build has no ranks (FAULTLINE_MPI is off)'; exit 77")
   set_tests_properties(mpi PROPERTIES LABELS quick SKIP_RETURN_CODE 77)
