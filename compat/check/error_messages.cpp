@@ -9,7 +9,8 @@ bool tells_of_checker_error(std::string_view message) {
 }
 
 bool tells_of_unknown_property(std::string_view message) {
-  return message.find(" checks the unknown property ") != message.npos;
+  return message.find(" checks the unknown property ") != message.npos ||
+         message.find(" judges the unknown property ") != message.npos;  // the text of the releases
 }
 
 }  // namespace faultline
