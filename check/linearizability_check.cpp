@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "check/goals.hpp"
+#include "check/history/explain.hpp"
 #include "check/history/linearizable.hpp"
 #include "check/history/models.hpp"
 #include "check/history/workloads/workloads.hpp"
@@ -120,8 +121,9 @@ void LinearizabilityCheck::judge(Tally& tally, std::string_view property, const 
   const history::Operation& blocked = certain.operations[obstacle.blocked];
   tally.broken(property, asked_[obstacle.last].answer, [&] {
     return Violation{"no-order",
-                     "{}'s {}, invoked at {}, cannot be linearized",
-                     {asked_[obstacle.blocked].process, to_text(blocked), blocked.invoked.at}};
+                     "{}'s {}, invoked at {}, cannot be linearized{}",
+                     {asked_[obstacle.blocked].process, to_text(blocked), blocked.invoked.at,
+                      history::expected_responses(obstacle)}};
   });
 }
 

@@ -254,12 +254,13 @@ class ServiceChecker final : public Checker {
     const ProcessId client = requests_[operations_[l.obstacle->last]].process;
     if (&last != &blocked)
       return {"no-order",
-              "after {}'s {}, which returned at {}, {}'s {} cannot be linearized",
+              "after {}'s {}, which returned at {}, {}'s {} cannot be linearized{}",
               {client, to_text(last), Time{last.returned.at}, requests_[operations_[l.obstacle->blocked]].process,
-               to_text(blocked)}};
-    constexpr const char* text = "{}'s {}, invoked at {}, cannot be linearized";
-    const Violation without_state{"no-order", text, {client, to_text(last), Time{last.invoked.at}}};
-    if (l.obstacle->possible.size() != 1) return without_state;
+               to_text(blocked), history::expected_responses(*l.obstacle)}};
+    if (l.obstacle->possible.size() != 1)
+      return {"no-order",
+              "{}'s {}, invoked at {}, cannot be linearized{}",
+              {client, to_text(last), Time{last.invoked.at}, history::expected_responses(*l.obstacle)}};
     const auto& [state, response] = l.obstacle->possible.front();
     return {"no-order",
             "{}'s {}, invoked at {}, cannot be linearized: the state was {}, so the expected response was {}",

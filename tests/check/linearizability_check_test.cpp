@@ -28,6 +28,17 @@ TEST_CASE("a read must return a write that has returned, and no write that has f
   CHECK(finding_of(check).verdict == (is_seen != has_failed ? Verdict::Ok : Verdict::Violated));
 }
 
+TEST_CASE("a violation states which responses were expected", "[linearizability_check]") {
+  const auto [writers, ending] = GENERATE(table<std::uint32_t, std::string>(
+      {{1, "1"}, {2, "(1 or 2|2 or 1)"}, {4, "[1-4] or [1-4] or [1-4], for example"}}));
+  LinearizabilityCheck check("register");
+  for (std::uint32_t i = 1; i <= writers; ++i) check.invoke(by(i), "write", static_cast<int>(i));
+  for (std::uint32_t i = 1; i <= writers; ++i) check.returns(by(i));
+  check.invoke(by(0), "read");
+  check.returns(by(0));
+  CHECK_THAT(finding_of(check).text, Catch::Matches(".*; expected " + ending));
+}
+
 TEST_CASE("a write whose client gave up takes effect at any later time, but stays then", "[linearizability_check]") {
   LinearizabilityCheck check("register");
   check.invoke(by(0), "write", 7);
