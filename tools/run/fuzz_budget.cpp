@@ -60,7 +60,7 @@ std::string FuzzBudget::time_left(const FuzzReport& report) const {
                        std::chrono::duration<double>(longest_default_call_search).count());
   if (report.runs < wanted)
     total = std::max(total, report.seconds * static_cast<double>(wanted) / static_cast<double>(report.runs));
-  return ", " + approximate(std::max(0.0, total - report.seconds)) + " left";
+  return total > report.seconds ? ", " + approximate(total - report.seconds) + " left" : "";
 }
 
 std::string FuzzBudget::shrinking_time(const FuzzReport& report) {
