@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include <set>
+#include "check/history/explain.hpp"
 #include "check/history/isolation/isolation_levels.hpp"
 #include "check/history/verdict_text.hpp"
 #include "sim/scenario/json_text.hpp"
