@@ -85,7 +85,8 @@ class TextDecoder {
   /// Appends the text of the next piece to `out`, up to the first problem. Only the last piece is not full.
   void decode(std::string_view piece, std::string& out) {
     const bool is_last = piece.size() < text_piece_bytes;
-    if (!encoding_) begin(piece);
+    const bool is_first = !encoding_;
+    if (is_first) begin(piece);
     rest_ += piece;
     std::string_view bytes = rest_;
     constexpr std::size_t lookahead = 32;  // enough for a character, and for changes_encoding()
@@ -96,6 +97,10 @@ class TextDecoder {
     }
     rest_.erase(0, rest_.size() - bytes.size());
     if (is_last || problem_) end_lines(out);
+    if (const std::string_view what = foreign_format(out); is_first && !what.empty()) {  // after a byte order mark
+      problem_ = {1, 1, "found " + std::string(what)};
+      out.clear();
+    }
   }
 
   void refuse(std::string message) { problem_ = {line_ + returns_, returns_ > 0 ? 1 : column_, std::move(message)}; }

@@ -68,6 +68,8 @@ TEST_CASE("Bytes that are no text are refused with the place and the cause") {
           "1:1: found a file that is compressed with gzip; unpack it first");
     CHECK(decoded_both_ways("PK\x03\x04", stray).starts_with("1:1: found a zip archive"));
     CHECK(decoded_both_ways("\xff\xfe\0\0{\0\0\0"s, stray).starts_with("1:1: found text in UTF-32"));
+    CHECK(decoded_both_ways("\ufeff\177ELF", stray).starts_with("1:1: found a program"));
+    CHECK(decoded_both_ways(testing::as_utf16("{\\rtf1", false), stray).starts_with("1:1: found rich text"));
     CHECK(decoded_both_ways(noise, stray) == "1:1: found a binary file, where text is expected");
   }
 }
