@@ -24,7 +24,7 @@ struct OperationContact {
   bool was_cut = false;                ///< the client gave up before its "timeout", because the run was near its end
   bool is_routed = false;              ///< an adapter's library chose the server, so it need not be `server`
   bool has_responded = false;          ///< the server is alive, or has returned some other error
-  bool was_silent = false;             ///< neither this nor `has_responded` is set for an adapter's prompt error
+  bool was_silent = false;             ///< not set for an error that an adapter reports
 };
 
 /// What a client tells the checker of the history. The algorithm of the client must list all three among its Reports.
