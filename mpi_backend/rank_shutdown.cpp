@@ -10,12 +10,14 @@ namespace faultline::mpi {
 using namespace std::chrono_literals;
 
 void Rank::wait_for_recordings() {
+  const auto count_silent = [&] { return std::ranges::count_if(peers_, &Peer::is_silent); };
+  const auto silent_before = count_silent();
   const auto is_done = [](const Peer& p) { return p.has_recording || p.is_silent; };
   if (!wait_until([&] { return std::ranges::all_of(peers_, is_done); }, silence_limit + 5s))
     options_.print_error("rank " + std::to_string(rank_) + " timed out waiting for the recording of " +
                          ranks_without(&Peer::has_recording));
   // The death of a rank near the end of the run is detected only now.
-  if (peer(rank_).has_recording && has_silent_rank()) write_result();
+  if (peer(rank_).has_recording && count_silent() != silent_before) write_result();
 }
 
 void Rank::on(int from, const RecordingComplete&) { peer(from).has_recording = true; }
