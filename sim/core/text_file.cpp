@@ -97,7 +97,8 @@ class TextDecoder {
     }
     rest_.erase(0, rest_.size() - bytes.size());
     if (is_last || problem_) end_lines(out);
-    if (const std::string_view what = foreign_format(out); is_first && !what.empty()) {  // after a byte order mark
+    if (!is_first) return;
+    if (const std::string_view what = foreign_format(out); !what.empty()) {  // after a byte order mark
       problem_ = {1, 1, "found " + std::string(what)};
       out.clear();
     }
