@@ -220,7 +220,13 @@ class RealRegression {
     result_.verdict = verdict(result_.findings);
     result_.surprises.clear();
     result_.expected = true;
-    return "fixed: nothing is violated in " + effort() + "\n  " + evidence();
+    return "fixed: nothing is violated in " + effort() + "\n  " + evidence() + warning_of_few_runs();
+  }
+
+  std::string warning_of_few_runs() const {
+    const std::uint64_t needed = regression_effort::runs_for(loaded_.scenario.host);
+    if (wanted_ >= needed) return "";
+    return "\n  warning: so few runs can miss this bug; without --nearby, " + grouped(needed) + " must pass";
   }
 
   std::string effort() const {
