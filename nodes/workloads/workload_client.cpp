@@ -40,7 +40,6 @@ struct WorkloadProgress {
   std::uint32_t retries = 0;         ///< of the open request
   bool may_have_effect = false;      ///< an earlier attempt of the open request
   Time prompt_until{};               ///< an adapter's later error for the open request may be its own timeout
-  bool has_adapter_replied = false;  ///< to the open request; its error may concern only that key
   workloads::SeenValues seen;
   std::vector<workloads::FinalReads> final_reads;  ///< by server; empty before the first final read
   std::optional<Time> idle_from;                   ///< between its last request and its first final read
@@ -155,7 +154,6 @@ class WorkloadStep {
     state_.exchange.is_server_alive = answer.kind == WireAnswer::Kind::Ok || answer.is_refusal;
     state_.exchange.has_missed_server = !state_.exchange.is_server_alive;
     state_.exchange.has_responded = state_.exchange.is_server_alive;
-    state_.has_adapter_replied = true;
     const bool may_be_timeout = !state_.exchange.has_responded && now_ > state_.prompt_until;
     complete(answer, has_only_final_reads() && state_.is_hurried && may_be_timeout);
   }
@@ -303,7 +301,6 @@ class WorkloadStep {
           .server = state_.server, .peer = plan_.servers[state_.server], .operation = std::move(operation)};
       state_.adapter.send(computer_.at(ctx_), state_.exchange.operation, state_.exchange.peer, timeout);
       state_.prompt_until = now_ + timeout / adapter_timeout_divisor;
-      state_.has_adapter_replied = false;
     } else {
       state_.exchange.begin(computer_.at(ctx_), plan_, state_.server, std::move(operation));
     }
@@ -327,6 +324,7 @@ class WorkloadStep {
   void end_operation(const WireAnswer& answer, bool was_cut) {
     WireOperation operation = state_.exchange.operation;
     const std::string& node = state_.exchange.peer.name;
+    const bool has_adapter_replied = state_.adapter.stage == AdapterProcess::Stage::Idle;
     const OperationContact contact{.server = server_with_port(state_.exchange.server),
                                    .is_server_alive = state_.exchange.is_server_alive,
                                    .has_missed_server = plan_.workload.requests && state_.exchange.has_missed_server,
@@ -334,7 +332,7 @@ class WorkloadStep {
                                    .was_cut = was_cut,
                                    .is_routed = state_.adapter.routes,
                                    .has_responded = state_.exchange.has_responded,
-                                   .was_silent = !state_.exchange.has_responded && !state_.has_adapter_replied};
+                                   .was_silent = !state_.exchange.has_responded && !has_adapter_replied};
     state_.probes.see(plan_, operation, answer);
     if (answer.kind == WireAnswer::Kind::Ok) {
       remember_value(state_.seen, operation, answer.result);
