@@ -8,7 +8,9 @@ set_tests_properties(package PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK m
   ENVIRONMENT "${project_environment}")
 add_test(NAME debian_packages COMMAND ${CMAKE_CURRENT_LIST_DIR}/debian ${PROJECT_BINARY_DIR})
 add_test(NAME wheel COMMAND ${CMAKE_CURRENT_LIST_DIR}/wheel $<TARGET_FILE:faultline>)
-set_tests_properties(debian_packages wheel PROPERTIES LABELS packages SKIP_RETURN_CODE 77 TIMEOUT 1800)
+add_test(NAME test_tool_packages COMMAND ${CMAKE_CURRENT_LIST_DIR}/test_tools)
+set_tests_properties(debian_packages wheel test_tool_packages PROPERTIES LABELS packages SKIP_RETURN_CODE 77
+  TIMEOUT 1800)
 
 # The project that the test `package` has built, on ranks.
 add_test(NAME package_on_ranks COMMAND ${CMAKE_CURRENT_LIST_DIR}/ranks ${PROJECT_BINARY_DIR})

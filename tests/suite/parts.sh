@@ -27,7 +27,7 @@ part portability 'nodes faults examples tests/machines' \
   'the tests of real programs with ten other seeds, and another directory, PATH and user'
 part parsers 'sim check/history nodes explore tools/run tools/load tools/sweep' 'libFuzzer on each parser that we wrote'
 part documents 'docs examples scenarios protocols tools' 'the slow commands and tables of the documents'
-part packages 'cmake include examples tools/python' \
+part packages 'cmake include examples tools/python tools/install' \
   'the Debian packages and the wheel on a clean Debian 12, and a FetchContent build'
 part clang "$libraries" 'the test programs and all digests, built by clang'
 part o0 'sim protocols check' 'the tests of the engine and all digests, built by g++ -O0'

@@ -9,6 +9,10 @@ quietly() {
   output=$("$@" </dev/null 2>&1) || { echo "$output"; return 1; }
 }
 
+# mirror_of LABEL: prints this system's mirror of the archive Debian or Debian-Security, if it has one.
+# shellcheck disable=SC2016  # apt fills it in
+mirror_of() { apt-get indextargets --format '$(REPO_URI)' "Label: $1" | sed -n 1p; }
+
 # install_packages PACKAGE...: installs those that are missing. If it cannot, it tells the user how, and fails.
 install_packages() {
   local installed missing=() package root=()
@@ -36,7 +40,28 @@ install_packages() {
   say "installing the Debian packages ${missing[*]}"
   local apt=("${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300
     -o Dpkg::Use-Pty=0)
-  quietly "${apt[@]}" update && quietly "${apt[@]}" install -y --no-install-recommends "${missing[@]}"
+  local install=(install -y --no-install-recommends "${missing[@]}")
+  quietly "${apt[@]}" update || return 1
+  if [[ $(mirror_of Debian) && ! $(mirror_of Debian-Security) ]] && ! apt-get -s "${install[@]}" &>/dev/null; then
+    apt_with_security_archive "${install[@]}"
+  else
+    quietly "${apt[@]}" "${install[@]}"
+  fi
+}
+
+# apt_with_security_archive ARGUMENT...: runs the caller's ${apt[@]}, taking from the security archive only what the
+# main archive lacks, such as clang-tidy 22. debootstrap omits that archive. The system's sources stay unchanged.
+apt_with_security_archive() {
+  local sources mirror release status=0
+  sources=$(mktemp --suffix .list) mirror=$(mirror_of Debian)
+  release=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+  say "looking for the remaining packages in $release-security"
+  echo "deb ${mirror%/}-security $release-security main" >"$sources"
+  [[ ! -e /etc/apt/sources.list ]] || cat /etc/apt/sources.list >>"$sources"
+  local command=("${apt[@]}" -o "Dir::Etc::SourceList=$sources")
+  quietly "${command[@]}" update && quietly "${command[@]}" --target-release "$release" "$@" || status=1
+  rm "$sources"
+  return $status
 }
 
 # unpack_from_release RELEASE FOLDER PACKAGE...: unpacks packages of another release of Debian into FOLDER. It uses the
@@ -44,8 +69,7 @@ install_packages() {
 unpack_from_release() {
   local release=$1 to=$2 work mirror package status=0
   shift 2
-  # shellcheck disable=SC2016  # apt fills it in
-  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
+  mirror=$(mirror_of Debian)
   [[ $mirror ]] || { say "apt knows no mirror of Debian. As root, run: apt-get update"; return 1; }
   mkdir -p "${to%/*}"
   work=$(mktemp -d "$to.XXXXXX")
