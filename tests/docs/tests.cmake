@@ -58,7 +58,8 @@ page_test(readme quick README.md)
 page_test(models "quick;one_build" docs/guide/models.md)
 page_test(verdicts quick docs/reference/verdicts.md ${transcripts}/verdicts.md docs/guide/fuzzing.md)
 page_test(tutorial "quick;one_build" docs/tutorial.md docs/studies/gossip.md docs/guide/histories.md
-  docs/reference/consistency.md docs/reference/history-formats.md docs/guide/byzantine.md ${transcripts}/histories.md)
+  docs/reference/consistency.md docs/reference/history-formats.md docs/guide/byzantine.md docs/studies/byzantine.md
+  ${transcripts}/histories.md)
 page_test(own_protocol "quick;one_build" docs/guide/own_protocol.md ${transcripts}/lock.md)
 page_test(questions "quick;one_build" docs/studies/questions.md docs/studies/consensus.md ${transcripts}/studies.md)
 page_test(stores "quick;one_build" docs/studies/availability.md docs/studies/coding.md)
