@@ -122,12 +122,13 @@ Value result(const Bank::Books& r) { return Value::List{r.accounts, r.total}; }
 struct Rule {
   const history::Model* model;
   const Function* function;
+  std::string_view response_type;
   std::optional<Words> (*words)(const Payload& command);
   std::optional<Value> (*result)(const Payload& response);
 };
 
 template <class Command, class Response> Rule rule_of(const history::Model& model) {
-  return {&model, model.find(words(Command{}).function),
+  return {&model, model.find(words(Command{}).function), type_of<Response>.name,
           [](const Payload& bytes) -> std::optional<Words> {
             const auto command = bytes.as<Command>();
             return command ? std::optional(words(*command)) : std::nullopt;
@@ -188,6 +189,8 @@ std::optional<Value> to_result(const Payload& command, const Payload& response) 
   const bool can_fail = rule->second.function->returns == Returns::Success;
   return can_fail || *result == Value(false) ? result : Value();  // "done" is no result if the command cannot fail
 }
+
+std::string response_type_name(const Payload& command) { return std::string(rules().at(command.type()).response_type); }
 
 void know_command_models() {
   history::know_model(history::model_of<TryLock>());

@@ -16,6 +16,8 @@ struct CommandOperation {
 std::optional<CommandOperation> to_operation(const Payload& command);
 /// Returns the result in the response, or nothing if it is no answer to that command.
 std::optional<history::Value> to_result(const Payload& command, const Payload& response);
+/// Requires a command that to_operation() accepts.
+std::string response_type_name(const Payload& command);
 
 /// Registers the models that check/history does not have: locks, list, bank.
 void know_command_models();

@@ -19,8 +19,9 @@ class GroupViews {
     const auto was_member = [&](ProcessId p) { return !last || last->members.contains(p); };
     const bool is_smaller = !last || view.members.size() < last->members.size();
     if (view.id != (last ? last->id + 1 : 0) || !is_smaller || !std::ranges::all_of(view.members, was_member))
-      broken("GM-MONO", o, "wrong-successor", "{} installed view {} of {} at {}, which cannot follow its previous view",
-             {o.process, view.id, text(view.members), o.at});
+      broken("GM-MONO", o, "wrong-successor", "{} installed view {} of {} at {}, expected view {}{}",
+             {o.process, view.id, text(view.members), o.at, last ? last->id + 1 : 0,
+              last ? " of a proper subset of " + text(last->members) : ""});
     const auto& first = first_.try_emplace(view.id, First{o.process, view.members}).first->second;
     if (first.members != view.members)
       broken("GM-AGR", o, "different-views", "{} installed view {} of {} at {}, but {} installed it with {}",

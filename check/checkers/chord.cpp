@@ -24,6 +24,10 @@ class LiveRing {
     return (found == members_.end() ? members_.begin() : found)->second;
   }
   ProcessId after(ProcessId p) const { return successor_of(peer_overlay::id_of(p) + 1); }
+  ProcessId before(ProcessId p) const {
+    const auto found = members_.lower_bound(peer_overlay::id_of(p));
+    return std::prev(found == members_.begin() ? members_.end() : found)->second;
+  }
 
  private:
   std::map<peer_overlay::Id, ProcessId> members_;
@@ -56,10 +60,10 @@ class ChordChecker final : public Checker {
     for (const auto& member : live_.members()) {
       const ProcessId p = member.second;
       if (!is_correct(run, p)) continue;
-      goals.add(since, is_ideal(p), std::nullopt, [&] {
-        return Violation{"ring-not-ideal",
-                         "{} has a wrong predecessor or successor list at the end; its list should begin with {}",
-                         {p, live_.after(p)}};
+      const auto& actual = pointers_[index(p)];
+      const auto ideal = ideal_pointers(p);
+      goals.add(since, actual == ideal, std::nullopt, [&] {
+        return Violation{"ring-not-ideal", "{} has {} at the end, expected {}", {p, describe(actual), describe(ideal)}};
       });
     }
     goals.close("no process is correct");
@@ -111,15 +115,18 @@ class ChordChecker final : public Checker {
       if (successor(pointers_[index(p)]) != live_.after(p)) return false;
     return true;
   }
-  bool is_ideal(ProcessId p) const {
-    const peer_overlay::RingPointers& pointers = pointers_[index(p)];
-    if (!pointers.predecessor || !live_.contains(*pointers.predecessor)) return false;
-    if (live_.after(*pointers.predecessor) != p || pointers.successors.size() != pointers.r) return false;
-    for (ProcessId next : pointers.successors) {
-      if (next != live_.after(p)) return false;
-      p = next;
-    }
-    return true;
+  peer_overlay::RingPointers ideal_pointers(ProcessId p) const {
+    peer_overlay::RingPointers ideal = pointers_[index(p)];
+    ideal.predecessor = live_.before(p);
+    ideal.successors.resize(ideal.r);
+    for (ProcessId& next : ideal.successors) next = p = live_.after(p);
+    return ideal;
+  }
+  static std::string describe(const peer_overlay::RingPointers& pointers) {
+    std::string successors;
+    for (ProcessId p : pointers.successors) successors += (successors.empty() ? "" : ", ") + std::to_string(index(p));
+    return (pointers.predecessor ? "predecessor " + std::to_string(index(*pointers.predecessor)) : "no predecessor") +
+           " and successors [" + successors + "]";
   }
 
   LiveRing live_;

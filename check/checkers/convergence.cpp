@@ -13,6 +13,7 @@
 #include "check/crdt_values.hpp"
 #include "check/goals.hpp"
 #include "check/key_index.hpp"
+#include "check/remembered_value.hpp"
 #include "check/restarted_replicas.hpp"
 #include "protocols/crdt/ports.hpp"
 
@@ -68,6 +69,7 @@ class ObjectChecker final : public ForgetfulChecker {
     ProcessId process;
     Time at;
     std::uint64_t updates;  // how many the process had seen
+    RememberedValue shown;
   };
   struct Moment {
     Time at;
@@ -145,18 +147,18 @@ class ObjectChecker final : public ForgetfulChecker {
       tally_.open("CONVERGE", Reason::Undecided, [] { return "the checker has discarded a value that it needs"; });
     const MessageKey value(nobody, nobody, e.value);
     const auto version = versions_.insert({nobody, nobody, Payload(0, codec::encode(e.seen))});
-    if (version == firsts_.size()) return firsts_.push_back({value, o.process, o.at, count});
+    if (version == firsts_.size()) return firsts_.push_back({value, o.process, o.at, count, RememberedValue(e.value)});
     const First& first = firsts_[version];
     compared_ += first.process != o.process;
     if (first.value == value) return;
     tally_.broken("CONVERGE", o.record, [&] {
       if (first.process == o.process)
         return Violation{"different-values",
-                         "{} had the value {} at {}, but a different value at {} with the same updates",
-                         {o.process, show(e.value), o.at, first.at}};
+                         "{} had the value {} at {}, but the value {} at {} with the same updates",
+                         {o.process, show(e.value), o.at, first.shown.text(), first.at}};
       return Violation{"different-values",
-                       "{} had the value {} at {}, and {} had a different value at {} with the same updates",
-                       {o.process, show(e.value), o.at, first.process, first.at}};
+                       "{} had the value {} at {}, but {} had the value {} at {} with the same updates",
+                       {o.process, show(e.value), o.at, first.process, first.shown.text(), first.at}};
     });
   }
 

@@ -84,9 +84,10 @@ class ObjectStoreChecker final : public ForgetfulChecker {
     const bool is_stored = known != stored_.end() && known->second == object;
     if (is_stored || std::ranges::count(unfinished_, object) > 0) return;
     tally_.broken("INTACT", o.record, [&] {
-      return Violation{"other-bytes",
-                       "{} fetched object {} at {}, and got {}, which was not stored there",
-                       {o.process, request.number, o.at, show(object)}};
+      return Violation{
+          "other-bytes",
+          "{} fetched object {} at {}, and got {}, but {} was stored there",
+          {o.process, request.number, o.at, show(object), known == stored_.end() ? "nothing" : show(known->second)}};
     });
   }
 

@@ -99,10 +99,10 @@ class QuorumChecker final : public ForgetfulChecker {
     tally_.judged("FRESH");
     for (const auto& [writer, number] : ended)
       if (std::max(number_of(e.writes, writer), number_of(keys_[e.key].dropped, writer)) < number)
-        return tally_.broken("FRESH", o.record, [&, writer = writer] {
+        return tally_.broken("FRESH", o.record, [&, writer = writer, number = number] {
           return Violation{"missed-a-put",
-                           "{} read {} at {}, and missed a value that {} had put there before",
-                           {o.process, e.key, o.at, writer}};
+                           "{} read {} at {}, and got version {} of the writes of {}, expected at least version {}",
+                           {o.process, e.key, o.at, number_of(e.writes, writer), writer, number}};
         });
   }
   void judge_newest(const Observation& o, const Siblings& answer) {

@@ -10,6 +10,7 @@
 #include "check/goals.hpp"
 #include "check/key_index.hpp"
 #include "check/log_suffix.hpp"
+#include "check/remembered_value.hpp"
 
 namespace faultline {
 namespace {
@@ -40,6 +41,7 @@ class RaftChecker final : public ForgetfulChecker {
     std::uint64_t term = 0, hash = 0;
     Number before = 0;      // the entry before it in the log
     ProcessId by = nobody;  // the process that logged it first
+    RememberedValue command{};
   };
   /// All entries with one index.
   struct Level {
@@ -47,6 +49,7 @@ class RaftChecker final : public ForgetfulChecker {
     Number committed = unknown;
     std::uint64_t commit_term = 0;    // the term in which a process first committed it
     ProcessId committed_by = nobody;  // that process
+    Detail term_of(Number entry) const { return entry < entries.size() ? Detail(entries[entry].term) : "unknown"; }
   };
   struct Log {
     LogSuffix<Number> entries;  // by index; 0 is before the first. It begins where levels_ does, unless last() is 0.
@@ -131,14 +134,16 @@ class RaftChecker final : public ForgetfulChecker {
       tally_.judged("RAFT-MATCH");
       if (known.hash == hash && known.before == before) return i;
       tally_.broken("RAFT-MATCH", o.record, [&] {
-        const std::vector<Detail> values{o.process, known.by, e.term, e.index};
         if (known.hash == hash)
           return Violation{"different-logs-before",
-                           "{} and {} have an entry of term {} at index {}, but the entries before it differ", values};
-        return Violation{"different-entries", "{} and {} have different entries of term {} at index {}", values};
+                           "{} and {} have an entry of term {} at index {}, but the entries before it differ",
+                           {o.process, known.by, e.term, e.index}};
+        return Violation{"different-entries",
+                         "{} and {} have different entries of term {} at index {}: {} and {}",
+                         {o.process, known.by, e.term, e.index, show(e.command), known.command.text()}};
       });
     }
-    entries.push_back({e.term, hash, before, o.process});
+    entries.push_back({e.term, hash, before, o.process, RememberedValue(e.command)});
     return static_cast<Number>(entries.size() - 1);
   }
   void see(const Observation& o, const Raft::Truncated& e) {
@@ -208,9 +213,10 @@ class RaftChecker final : public ForgetfulChecker {
           judge_complete(o, later->first, later->second, i);
       } else if (level.committed != log.entries[i])
         tally_.broken("RAFT-SAFETY", o.record, [&] {
-          return Violation{"different-entries",
-                           "{} applied a different entry at index {} at {} than {} had",
-                           {o.process, i, o.at, level.committed_by}};
+          return Violation{
+              "different-entries",
+              "{} applied an entry of term {} at index {} at {}, but {} had applied another, of term {}",
+              {o.process, level.term_of(log.entries[i]), i, o.at, level.committed_by, level.term_of(level.committed)}};
         });
     }
     log.committed = std::max(log.committed, std::min(e.index, log.last()));

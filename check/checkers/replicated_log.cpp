@@ -9,6 +9,7 @@
 #include "check/goals.hpp"
 #include "check/key_index.hpp"
 #include "check/log_suffix.hpp"
+#include "check/remembered_value.hpp"
 #include "protocols/replication/session.hpp"
 
 namespace faultline {
@@ -72,6 +73,7 @@ class LogChecker final : public ForgetfulChecker {
     Time at{};
     std::uint64_t record = 0;
     std::uint32_t command = none;  // its number in commands_, or `none` for an empty command
+    RememberedValue shown{};
   };
 
   void see(const Observation&, const ReplicatedLog::Append& e) {
@@ -118,14 +120,14 @@ class LogChecker final : public ForgetfulChecker {
     if (e.index <= positions_.first()) return note_forgotten_position(forgetting, tally_, "LOG-AGREE");
     if (e.index > positions_.last()) positions_.end_at(e.index);
     Position& first = positions_[e.index];
-    if (first.by == nobody) return void(first = {o.process, o.at, o.record, command});
+    if (first.by == nobody) return void(first = {o.process, o.at, o.record, command, RememberedValue(e.command)});
     ++agreements_;
     if (first.command != command)
       tally_.broken("LOG-AGREE", o.record, [&] {
-        return Violation{
-            "different-commands",
-            "{} committed position {} at {}: {}, but {} had committed a different command there at {}",
-            {o.process, e.index, o.at, e.command.empty() ? "an empty command" : show(e.command), first.by, first.at}};
+        return Violation{"different-commands",
+                         "{} committed position {} at {}: {}, but {} had committed {} there at {}",
+                         {o.process, e.index, o.at, e.command.empty() ? "an empty command" : show(e.command), first.by,
+                          first.command == none ? "an empty command" : first.shown.text(), first.at}};
       });
   }
   void see(const Observation& o, const ReplicatedLog::Restore& e) {

@@ -17,6 +17,7 @@
 #include "check/history/explain.hpp"
 #include "check/key_index.hpp"
 #include "check/log_suffix.hpp"
+#include "check/remembered_value.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/members.hpp"
 #include "protocols/replication/ports.hpp"
@@ -133,8 +134,8 @@ class ServiceChecker final : public Checker {
     if (!result)
       return tally_.broken("LIN", o.record, [&] {
         return Violation{"wrong-kind-of-answer",
-                         "{} got the response {} at {}, which is not a valid response to {}",
-                         {o.process, show(response), o.at, show(command)}};
+                         "{} got the response {} at {}, but {} expects one of type {}",
+                         {o.process, show(response), o.at, show(command), response_type_name(command)}};
       });
     const auto number = static_cast<std::size_t>(operation - operations_.begin());
     history_.returns(number, std::move(*result), history::at(o.at));
@@ -302,6 +303,7 @@ class MachineChecker final : public ForgetfulChecker {
   struct First {
     MessageKey response;
     ProcessId process;
+    RememberedValue shown;
   };
   /// A command without an answer, and its position. A process usually has only one.
   struct Waiting {
@@ -326,13 +328,14 @@ class MachineChecker final : public ForgetfulChecker {
     const MessageKey response(nobody, nobody, e.response);
     const ProcessId low{static_cast<std::uint32_t>(e.index)}, high{static_cast<std::uint32_t>(e.index >> 32)};
     const auto number = commands_.insert({low, high, command->command});
-    if (number == firsts_.size()) firsts_.push_back({response, o.process});
+    if (number == firsts_.size()) firsts_.push_back({response, o.process, RememberedValue(e.response)});
     else ++compared_;
     if (const First& first = firsts_[number]; !(first.response == response)) {
       tally_.broken("SM-SAME", o.record, [&] {
-        return Violation{"different-answers",
-                         "{} applied {} at position {} at {} and returned {}, but {} returned a different response",
-                         {o.process, show(command->command), e.index, o.at, show(e.response), first.process}};
+        return Violation{
+            "different-answers",
+            "{} applied {} at position {} at {} and returned {}, but {} returned {}",
+            {o.process, show(command->command), e.index, o.at, show(e.response), first.process, first.shown.text()}};
       });
     }
     waiting.erase(command);

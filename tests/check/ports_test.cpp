@@ -2,6 +2,7 @@
 // outside the assumptions, and one in which there is nothing to judge.
 #include <catch2/catch.hpp>
 
+#include "check/goals.hpp"
 #include "tests/check/histories.hpp"
 
 using namespace faultline;
@@ -343,6 +344,15 @@ template <class... P> void judge_all(types<P...>) { (judge_port<P>(), ...); }
 }  // namespace
 
 TEST_CASE("every property of every port can hold, break, prove nothing and stay unjudged") { judge_all(TriedPorts{}); }
+
+TEST_CASE("a wrong view and a wrong object are reported with the expected ones") {
+  Script<GroupMembership> views;
+  REQUIRE(violate(views, "GM-MONO"));
+  CHECK_THAT(views.finding("GM-MONO").text, Catch::Contains("expected view 2 of a proper subset of {0, 1}"));
+  Script<ObjectStore> objects;
+  REQUIRE(violate(objects, "INTACT"));
+  CHECK_THAT(objects.finding("INTACT").text, Catch::Contains(show(a)) && Catch::Contains(show(b)));
+}
 
 TEST_CASE("a checker that judges what its port does not promise is refused by name") {
   Tally tally;

@@ -1,6 +1,7 @@
 // Raft's five properties and the four of a log: each is found broken where it is, and nowhere else.
 #include <catch2/catch.hpp>
 
+#include "check/goals.hpp"
 #include "protocols/replication/raft.hpp"
 #include "tests/check/script.hpp"
 
@@ -72,6 +73,11 @@ TEST_CASE("a leader that deletes or overwrites") {
   over.at(6, p0, Raft::Logged{3, 1, b}).at(7, p0, Raft::Logged{3, 1, b});
   CHECK(over.findings() == Found{{"RAFT-APPEND", "process 0, leader of term 1, overwrote index 3 at 7ms"}});
 }
+TEST_CASE("two entries with the same term and index are both shown") {
+  Logs logs = usual();
+  logs.at(6, p0, Raft::Logged{3, 1, a}).at(7, p1, Raft::Logged{3, 1, b});
+  CHECK_THAT(logs.findings().at("RAFT-MATCH"), Catch::Contains(show(b) + " and " + show(a)));
+}
 TEST_CASE("two logs with one entry and different ones before it") {
   Logs logs = usual();
   logs.at(6, p0, Raft::Logged{3, 1, b}).at(7, p2, Raft::Logged{1, 2, {}}).at(7, p2, Raft::Logged{2, 2, {}});
@@ -98,7 +104,8 @@ TEST_CASE("two entries applied at one index") {
   Logs logs = usual();
   logs.at(6, p2, Raft::Logged{1, 2, {}}).at(6, p2, Raft::Logged{2, 2, b});
   CHECK(logs.at(7, p2, Raft::Committed{2, 2}).findings().at("RAFT-SAFETY") ==
-        "process 2 applied a different entry at index 1 at 7ms than process 0 had (the first of 2)");
+        "process 2 applied an entry of term 2 at index 1 at 7ms, but process 0 had applied another, of term 1 "
+        "(the first of 2)");
 }
 TEST_CASE("nothing happened") {
   Logs none;
@@ -126,7 +133,16 @@ TEST_CASE("two commands at one position") {
   const auto f = h.finding("LOG-AGREE");
   CHECK(f.verdict == Verdict::Violated);
   CHECK_THAT(f.text, Catch::StartsWith("process 1 committed position 3 at 6ms") &&
-                         Catch::EndsWith("but process 0 had committed a different command there at 5ms"));
+                         Catch::EndsWith("but process 0 had committed " + show(a) + " there at 5ms"));
+}
+TEST_CASE("large commands that differ only in their last byte disagree, and the first is shown by its size") {
+  const std::string prefix(997, 'x');
+  Script<ReplicatedLog> h = committed();
+  h.at(5, p0, ReplicatedLog::Commit{3, Word{prefix + "a"}});
+  h.at(6, p1, ReplicatedLog::Commit{3, Word{prefix + "b"}});
+  const auto f = h.finding("LOG-AGREE");
+  CHECK(f.verdict == Verdict::Violated);
+  CHECK_THAT(f.text, Catch::Contains("<1000 bytes>"));
 }
 TEST_CASE("an empty position and a command disagree") {
   CHECK(committed()

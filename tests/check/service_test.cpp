@@ -70,7 +70,7 @@ TEST_CASE("services: an answer that is none to the command") {
   SECTION("it is another command's") {
     h.at(2, p0, Output{Register::Value{1}});
     CHECK(h.finding("LIN").text == R"(process 0 got the response {"Register::Value":{"value":1}} at 2ms, )"
-                                   R"(which is not a valid response to {"Counter::Read":{}})");
+                                   R"(but {"Counter::Read":{}} expects one of type Counter::Value)");
   }
   SECTION("it is a second one") {
     h.at(2, p0, Output{Counter::Value{0}}).at(3, p0, Output{Counter::Value{0}});
@@ -127,7 +127,7 @@ TEST_CASE("state machines: the same command at the same position has the same re
     const Finding f = h.finding("SM-SAME");
     CHECK(f.verdict == Verdict::Violated);
     CHECK(f.text == R"(process 1 applied {"Counter::Read":{}} at position 2 at 2ms and returned )"
-                    R"({"Counter::Value":{"value":0}}, but process 0 returned a different response)");
+                    R"({"Counter::Value":{"value":0}}, but process 0 returned {"Counter::Value":{"value":1}})");
   }
   SECTION("other commands there, and reads out of turn, are not compared") {
     h.at(2, p1, Apply{2, add}).at(2, p1, Applied{2, Done{}});

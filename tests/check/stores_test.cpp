@@ -60,7 +60,8 @@ TEST_CASE("a get must include the puts that ended before it began, and no later 
   wrong.at(20, p0, put).at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p1, 1}}, true});
   const Finding f = wrong.finding("FRESH");
   CHECK(f.verdict == Verdict::Violated);
-  CHECK(f.text == "process 1 read k at 40ms, and missed a value that process 0 had put there before");
+  CHECK(f.text ==
+        "process 1 read k at 40ms, and got version 0 of the writes of process 0, expected at least version 1");
 }
 
 TEST_CASE("a get may return old texts if quorums do not overlap") {

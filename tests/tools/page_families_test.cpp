@@ -270,8 +270,7 @@ TEST_CASE("the story opens at the fall of its headline, and tells an outage at i
 TEST_CASE("a violation is told in plain words, without ordinary latencies as outages", "[page_families]") {
   const auto outside = [](const std::string& name) { return family_page("scenarios/outside/" + name + ".json"); };
   const FamilyPage delta = outside("delta-replication");
-  CHECK(delta.headline ==
-        "Process 1 had the value 4 at 0.800 s, but a different value at 0.100 s with the same updates.");
+  CHECK(delta.headline == "Process 1 had the value 4 at 0.800 s, but the value 1 at 0.100 s with the same updates.");
   CHECK_THAT(delta.story + outside("authenticated-echo-broadcast").story, !Catch::Contains("no client got a response"));
   CHECK_THAT(outside("read-impose-write-majority-forgets").headline, Catch::Contains("(from 1.300 s to 1.319 s)"));
   for (const char* name : {"three-phase-commit", "flooding-consensus"})
