@@ -48,7 +48,7 @@ inline constexpr std::int64_t most_nodes = 1000;
 inline std::int64_t number_of_item(const Payload& payload) {
   const auto item = payload.as<Item>();
   if (!item || !item->text.empty() || index(item->origin) >= most_nodes)
-    throw std::runtime_error("programs for Maelstrom take items without a text, of the first 1000 processes");
+    throw std::runtime_error("Maelstrom nodes accept only items without text, from processes 0 to 999");
   return static_cast<std::int64_t>(item->number) * most_nodes + index(item->origin);
 }
 

@@ -52,7 +52,7 @@ Computer* Computer::find(const EquipmentOfRun& all, ProcessId p) { return dynami
 Computer* Computer::find_for(const Context& ctx) { return find(equipment_of(ctx), ctx.self()); }
 
 EquipmentOfRun& Computer::equipment_of(const Context& ctx) {
-  if (!ctx.step().equipment) throw std::runtime_error("programs of Linux run only in a simulation from a seed");
+  if (!ctx.step().equipment) throw std::runtime_error("Linux binaries run only in a simulation from a seed");
   return *ctx.step().equipment;
 }
 

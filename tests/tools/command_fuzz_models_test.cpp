@@ -29,6 +29,15 @@ TEST_CASE("a model may name its kinds of fault, but only those that there are") 
   CHECK_THAT(fuzz_with(R"(["heal"])").err, Contains("only a scenario file can have it"));
 }
 
+TEST_CASE("fuzz warns of a model that allows no crash, delay or loss") {
+  const Folder folder;
+  const std::string fuzz = "fuzz BasicBroadcast --runs 2 --jobs 1 --model ";
+  const Ran ran = call(fuzz + folder.write("none.json", R"({"spared": [0]})"));
+  CHECK(ran.code == 0);
+  CHECK_THAT(ran.err, Contains("warning: the fault model allows no"));
+  CHECK_THAT(call(fuzz + folder.write("late.json", R"({"spared": [0], "late": true})")).err, !Contains("warning"));
+}
+
 TEST_CASE("a model that stops only a minority needs a group of machines that has one") {
   const Folder folder;
   const std::string model = " --model " + folder.write("model.json", R"({"restarts": true, "minority": true})");

@@ -13,7 +13,7 @@ TEST_CASE("fuzz says that nothing went wrong, and how much it has tried") {
   const Ran ran = call("fuzz BasicBroadcast --runs 200 --out " + (folder / "found"));
   CHECK(ran.code == 0);
   CHECK(ran.err.empty());
-  CHECK_THAT(ran.out, Contains("200 runs from seed 1, inside its model, aimed") && Contains("no failure"));
+  CHECK_THAT(ran.out, Contains("200 runs from seed 1, fault model inside, strategy aimed") && Contains("no failure"));
   CHECK_FALSE(std::filesystem::exists(folder / "found"));
 }
 

@@ -58,8 +58,8 @@ class Explore final : public Command {
             "  0  no reachable state violates a property\n"
             "  1  a property is violated\n"
             "  2  usage error or invalid file\n"
-            "  3  the search was incomplete or did not cover the file, there was no progress, or no property was "
-            "checked\n"
+            "  3  model checking was incomplete or did not cover the scenario, there was no progress, or no property "
+            "was checked\n"
             "  4  a checker crashed or threw, or a bug in Faultline\n"};
   }
 

@@ -114,9 +114,8 @@ class FuzzRun {
   void say_what() {
     if (arguments_.json) return;
     console_.out << console_.paint(Style::Bold, printable(title_)) << ": ";
-    console_.out << budget_.in_words() << " from seed " << seeds().seed << ", "
-                 << (target_.custom ? "model " + campaign_.model : campaign_.model + " its model") << ", "
-                 << arguments_.strategy << std::endl;
+    console_.out << budget_.in_words() << " from seed " << seeds().seed << ", fault model " << campaign_.model
+                 << ", strategy " << arguments_.strategy << std::endl;
     if (target_.scenario && campaign_.model == "inside" && !view_of(*target_.scenario).campaign_note.empty())
       console_.out << view_of(*target_.scenario).campaign_note << std::endl;
     if (campaign_.model == "maelstrom")

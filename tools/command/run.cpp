@@ -38,7 +38,7 @@ class Run final : public Command {
 
   void declare(Options& options) override {
     options.argument(Argument::file("FILE"), paths_,
-                     "Scenario files or directories; - for stdin. With --np, a command");
+                     "Scenario files, Compose files or directories; - for stdin. With --np, a command");
     run_.mpi.declare(options);
     options.option("--seed", Argument::number(), run_.seed, "Use this seed instead of the file's");
     options.option("--seeds", Argument::text("A..B"), seeds_, "Run once with each seed from A to B inclusive");

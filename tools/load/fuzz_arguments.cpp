@@ -33,8 +33,8 @@ std::vector<std::string> strategy_names() {
 
 void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string& default_jobs) {
   options.argument(Argument::word_or_file("TARGET", algorithm_names), arguments.target,
-                   "An algorithm, which runs in random stacks, workloads and networks; a scenario file, to which "
-                   "faults are added; a Maelstrom node; or an MPI program");
+                   "An algorithm, which runs in random stacks, workloads and networks; a scenario or Compose file, "
+                   "to which faults are added; a Maelstrom node; or an MPI program");
   options.argument(Argument::text("ARGUMENTS"), arguments.program_arguments, "The arguments of an MPI program");
   arguments.mpi.declare(options);
   options.option("--workload", Argument::one_of("NAME", workload_names()), arguments.workload,
@@ -44,7 +44,8 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
                  "Stop after this many runs. Default: 10000, or no limit with --for or a Linux binary");
   options.option(
       "--for", Argument::time(), arguments.time,
-      "Stop after this time, such as 60s. Default for Linux binaries without --runs: at least 60s and 30 runs");
+      "Stop after this time, such as 60s. Default for Linux binaries without --runs: at least 60s and 30 runs, "
+      "and up to 10min if services call each other");
   options.option("--seed", Argument::number(), arguments.seed,
                  "The seed of the campaign and its first run, such as a CI build number. Each seed generates different "
                  "runs. Default: 1");
@@ -61,7 +62,7 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
                  "faults, such as {\"crashes\": 2, \"restarts\": true, \"late\": true, \"lost\": true}");
   options.option("--strategy", Argument::one_of("NAME", strategy_names()), arguments.strategy,
                  "How runs are generated: aimed (default) injects faults at rare events of earlier runs; swarm and pct "
-                 "generate independent runs; guided mutates earlier runs; mixed alternates among these three");
+                 "generate independent runs; guided mutates earlier runs; mixed alternates among the last three");
   options.option("--property", Argument::word("NAME", property_names), arguments.properties,
                  "Report only violations of this property; may be repeated");
   options.option("--out", Argument::output("DIR", Writes::Failures), arguments.out,

@@ -246,7 +246,7 @@ void print_header(const Loaded& loaded, std::uint64_t seed, const Console& conso
 
 static void print_limits(const RunResult& result, const Console& console) {
   if (result.limits.empty()) return;
-  console.heading("Limits");
+  console.heading("Bounds");
   Table table;
   for (const LimitFinding& limit : result.limits)
     table.row({{limit.holds ? "ok" : "missed", limit.holds ? Style::Good : Style::Bad},

@@ -63,7 +63,7 @@ void print_examples(const SeedRuns& all, const CommandForSeed& command, Verdict 
 /// Prints for each limit the worst run.
 void print_limits(const SeedRuns& all, const CommandForSeed& command, const Console& console) {
   if (all.limits.empty()) return;
-  console.heading("Limits");
+  console.heading("Bounds");
   Table table;
   for (const LimitRow& row : all.limits) {
     const bool holds = row.missed == 0;
@@ -94,7 +94,7 @@ void print_seed_latencies(const SeedLatencies& all, std::uint64_t all_runs, cons
   if (!all.unmeasured.empty()) print_wrapped("no latencies, because " + all.unmeasured, Style::Doubt, console);
   if (!has_table) return;
   Table table;
-  std::vector<Table::Cell> heading{{""}, {"answered", Style::Dim, true}, {"others", Style::Dim, true}, {""}};
+  std::vector<Table::Cell> heading{{""}, {"answered", Style::Dim, true}, {"unanswered", Style::Dim, true}, {""}};
   for (const std::string_view quantile : Limits::quantiles)
     heading.push_back({std::string(quantile), Style::Dim, true});
   table.row(std::move(heading));

@@ -84,7 +84,7 @@ function listenToButtons(view) {
   $("showlogs").onclick = keys.l;
   $("showconnections").onclick = keys.n;
   if (view.run.about.has.packets)
-    $("search").placeholder = "Search and filter: a machine, a port, a text, reset, lost (/)";
+    $("search").placeholder = "Search and filter: a machine, a port, a string, reset, lost (/)";
   listenToSearch(view);
   $("earlier").onclick = keys.k;
   $("later").onclick = keys.j;
