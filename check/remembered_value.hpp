@@ -12,6 +12,7 @@ class RememberedValue {
     if (size_ <= max_bytes) value_ = value;
   }
   std::string text() const { return size_ <= max_bytes ? show(value_) : "<" + std::to_string(size_) + " bytes>"; }
+  std::string command_text() const { return size_ == 0 && value_.empty() ? "an empty command" : text(); }
 
  private:
   static constexpr std::size_t max_bytes = 256;

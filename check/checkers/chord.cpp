@@ -63,7 +63,9 @@ class ChordChecker final : public Checker {
       const auto& actual = pointers_[index(p)];
       const auto ideal = ideal_pointers(p);
       goals.add(since, actual == ideal, std::nullopt, [&] {
-        return Violation{"ring-not-ideal", "{} has {} at the end, expected {}", {p, describe(actual), describe(ideal)}};
+        return Violation{"ring-not-ideal",
+                         "{} has {} at the end, expected {}, because {} follows it",
+                         {p, describe(actual), describe(ideal), live_.after(p)}};
       });
     }
     goals.close("no process is correct");

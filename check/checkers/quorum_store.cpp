@@ -91,6 +91,12 @@ class QuorumChecker final : public ForgetfulChecker {
     std::map<ProcessId, Copy> has;
   };
 
+  /// A write's number has the writer's session in its high half, and counts that session's requests in its low half.
+  static std::string describe_write(std::uint64_t number) {
+    if (number == 0) return "no write";
+    return "the write of request " + std::to_string(number & 0xffffffff) + " in session " +
+           std::to_string(number >> 32);
+  }
   void got(const Observation& o, const StoreReport::Got& e) {
     const VersionVector& ended = gets_[index(o.process)];                       // before the get began
     const bool overlaps = e.is_overlapping && keys_[e.key].copies > e.unheard;  // writers may have smaller quorums
@@ -100,9 +106,10 @@ class QuorumChecker final : public ForgetfulChecker {
     for (const auto& [writer, number] : ended)
       if (std::max(number_of(e.writes, writer), number_of(keys_[e.key].dropped, writer)) < number)
         return tally_.broken("FRESH", o.record, [&, writer = writer, number = number] {
-          return Violation{"missed-a-put",
-                           "{} read {} at {}, and got version {} of the writes of {}, expected at least version {}",
-                           {o.process, e.key, o.at, number_of(e.writes, writer), writer, number}};
+          return Violation{
+              "missed-a-put",
+              "{} read {} at {}, and got {} from {}, expected {} or a later one",
+              {o.process, e.key, o.at, describe_write(number_of(e.writes, writer)), writer, describe_write(number)}};
         });
   }
   void judge_newest(const Observation& o, const Siblings& answer) {

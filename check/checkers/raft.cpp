@@ -50,6 +50,9 @@ class RaftChecker final : public ForgetfulChecker {
     std::uint64_t commit_term = 0;    // the term in which a process first committed it
     ProcessId committed_by = nobody;  // that process
     Detail term_of(Number entry) const { return entry < entries.size() ? Detail(entries[entry].term) : "unknown"; }
+    Detail command_of(Number entry) const {
+      return entry < entries.size() ? entries[entry].command.command_text() : "an unknown command";
+    }
   };
   struct Log {
     LogSuffix<Number> entries;  // by index; 0 is before the first. It begins where levels_ does, unless last() is 0.
@@ -134,13 +137,16 @@ class RaftChecker final : public ForgetfulChecker {
       tally_.judged("RAFT-MATCH");
       if (known.hash == hash && known.before == before) return i;
       tally_.broken("RAFT-MATCH", o.record, [&] {
+        const Level& previous = levels_[e.index - 1];
         if (known.hash == hash)
           return Violation{"different-logs-before",
-                           "{} and {} have an entry of term {} at index {}, but the entries before it differ",
-                           {o.process, known.by, e.term, e.index}};
+                           "{} and {} have an entry of term {} at index {}, but after {} (term {}) and {} (term {})",
+                           {o.process, known.by, e.term, e.index, previous.command_of(before), previous.term_of(before),
+                            previous.command_of(known.before), previous.term_of(known.before)}};
         return Violation{"different-entries",
                          "{} and {} have different entries of term {} at index {}: {} and {}",
-                         {o.process, known.by, e.term, e.index, show(e.command), known.command.text()}};
+                         {o.process, known.by, e.term, e.index, RememberedValue(e.command).command_text(),
+                          known.command.command_text()}};
       });
     }
     entries.push_back({e.term, hash, before, o.process, RememberedValue(e.command)});
@@ -213,10 +219,10 @@ class RaftChecker final : public ForgetfulChecker {
           judge_complete(o, later->first, later->second, i);
       } else if (level.committed != log.entries[i])
         tally_.broken("RAFT-SAFETY", o.record, [&] {
-          return Violation{
-              "different-entries",
-              "{} applied an entry of term {} at index {} at {}, but {} had applied another, of term {}",
-              {o.process, level.term_of(log.entries[i]), i, o.at, level.committed_by, level.term_of(level.committed)}};
+          return Violation{"different-entries",
+                           "{} applied {} (term {}) at index {} at {}, but {} had applied {} (term {})",
+                           {o.process, level.command_of(log.entries[i]), level.term_of(log.entries[i]), i, o.at,
+                            level.committed_by, level.command_of(level.committed), level.term_of(level.committed)}};
         });
     }
     log.committed = std::max(log.committed, std::min(e.index, log.last()));

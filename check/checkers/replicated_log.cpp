@@ -127,7 +127,7 @@ class LogChecker final : public ForgetfulChecker {
         return Violation{"different-commands",
                          "{} committed position {} at {}: {}, but {} had committed {} there at {}",
                          {o.process, e.index, o.at, e.command.empty() ? "an empty command" : show(e.command), first.by,
-                          first.command == none ? "an empty command" : first.shown.text(), first.at}};
+                          first.shown.command_text(), first.at}};
       });
   }
   void see(const Observation& o, const ReplicatedLog::Restore& e) {

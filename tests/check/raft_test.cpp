@@ -83,8 +83,8 @@ TEST_CASE("two logs with one entry and different ones before it") {
   logs.at(6, p0, Raft::Logged{3, 1, b}).at(7, p2, Raft::Logged{1, 2, {}}).at(7, p2, Raft::Logged{2, 2, {}});
   CHECK(logs.at(8, p2, Raft::Logged{3, 1, b}).findings() ==
         Found{{"RAFT-MATCH",
-               "process 2 and process 0 have an entry of term 1 at index 3, but the entries "
-               "before it differ"}});
+               "process 2 and process 0 have an entry of term 1 at index 3, but after an empty command (term 2) and " +
+                   show(a) + " (term 1)"}});
 }
 TEST_CASE("a leader without what was committed, whichever is known first") {
   const Found lacking{{"RAFT-COMPLETE",
@@ -104,8 +104,8 @@ TEST_CASE("two entries applied at one index") {
   Logs logs = usual();
   logs.at(6, p2, Raft::Logged{1, 2, {}}).at(6, p2, Raft::Logged{2, 2, b});
   CHECK(logs.at(7, p2, Raft::Committed{2, 2}).findings().at("RAFT-SAFETY") ==
-        "process 2 applied an entry of term 2 at index 1 at 7ms, but process 0 had applied another, of term 1 "
-        "(the first of 2)");
+        "process 2 applied an empty command (term 2) at index 1 at 7ms, but process 0 had applied an empty command "
+        "(term 1) (the first of 2)");
 }
 TEST_CASE("nothing happened") {
   Logs none;

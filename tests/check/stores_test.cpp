@@ -57,11 +57,13 @@ TEST_CASE("a get must include the puts that ended before it began, and no later 
   right.at(20, p0, put).at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p0, 2}}, true});
   CHECK(right.finding("FRESH").verdict == Verdict::Ok);
   StoreEvents wrong;
-  wrong.at(20, p0, put).at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p1, 1}}, true});
+  wrong.at(20, p0, StoreReport::Put{"k", {{p0, std::uint64_t{1} << 32 | 9}}, 2, everywhere});
+  wrong.at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p1, 1}}, true});
   const Finding f = wrong.finding("FRESH");
   CHECK(f.verdict == Verdict::Violated);
   CHECK(f.text ==
-        "process 1 read k at 40ms, and got version 0 of the writes of process 0, expected at least version 1");
+        "process 1 read k at 40ms, and got no write from process 0, "
+        "expected the write of request 9 in session 1 or a later one");
 }
 
 TEST_CASE("a get may return old texts if quorums do not overlap") {
