@@ -154,7 +154,8 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
     why = "--strategy cannot be used with " + view_of(*target->scenario).processes + ", which have their own";
   else if (description.fault_kinds) why = why_faults_are_missing(arguments, *target);
   else if (target->custom) {
-    if (const CustomModel& model = *target->custom; model.crashes == 0 && !model.restarts && !model.late && !model.lost)
+    const CustomModel& model = *target->custom;
+    if (model.only.empty() && model.crashes == 0 && !model.restarts && !model.late && !model.lost)
       complain(
           R"(warning: the fault model allows no crash, delay or loss; set "crashes", "restarts", "late" or "lost")",
           console);
