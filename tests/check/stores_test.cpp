@@ -56,6 +56,9 @@ TEST_CASE("a get must include the puts that ended before it began, and no later 
   StoreEvents right;
   right.at(20, p0, put).at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p0, 2}}, true});
   CHECK(right.finding("FRESH").verdict == Verdict::Ok);
+  StoreEvents one_behind;
+  one_behind.at(20, p0, put).at(30, p1, StoreExecute{KeyValue::Get{"k"}});
+  CHECK(one_behind.at(40, p1, StoreReport::Got{"k", {{p1, 1}}, true}).finding("FRESH").verdict == Verdict::Violated);
   StoreEvents wrong;
   wrong.at(20, p0, StoreReport::Put{"k", {{p0, std::uint64_t{1} << 32 | 9}}, 2, everywhere});
   wrong.at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p1, 1}}, true});
