@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 
 #include <algorithm>
+#include <csignal>
 #include <cstdlib>
 #include <cstring>
 
@@ -32,7 +33,11 @@ void acknowledge_deaths(int ranks) {
 
 }  // namespace
 
-void survive_broken_connections() { setenv("OMPI_MCA_mpi_ft_enable", "1", 0); }
+void survive_broken_connections() {
+  setenv("OMPI_MCA_mpi_ft_enable", "1", 0);
+  // Open MPI 4 writes to its sockets without MSG_NOSIGNAL. SIG_IGN would be inherited by the programs that a rank runs.
+  std::signal(SIGPIPE, [](int) {});
+}
 
 Transport::Transport() : buffers_(posted_receives) {
   MPI_Comm_set_errhandler(MPI_COMM_WORLD, MPI_ERRORS_RETURN);

@@ -19,7 +19,7 @@
 
 namespace faultline::mpi {
 
-/// Call this before MPI_Init. Otherwise Open MPI 5 ends the job if a TCP connection breaks because a rank has died.
+/// Call this before MPI_Init. Otherwise the job may end if a TCP connection breaks because a rank has died.
 void survive_broken_connections();
 
 class Transport {

@@ -61,7 +61,6 @@ class OrderPool final : public WorkerPool {
 void leave_process_group() {
   setpgid(0, 0);
   prctl(PR_SET_PDEATHSIG, SIGINT);  // not SIGTERM, because mpirun has sent one, and a second one kills the process
-  std::signal(SIGPIPE, SIG_IGN);
 }
 
 int spread_over_ranks(Ranks& ranks, const std::function<int()>& command, Console& console, bool& can_finalize) {
