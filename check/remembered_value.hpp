@@ -1,8 +1,10 @@
-// remembered_value.hpp: a value that a checker keeps only to name it as the expected one in a violation.
+// remembered_value.hpp: a value that a checker keeps only to name it in a violation.
 #pragma once
 #include "check/goals.hpp"
 
 namespace faultline {
+
+inline std::string show_command(const Payload& command) { return command.empty() ? "an empty command" : show(command); }
 
 /// Keeps only the size of a large value, because all versions of a growing set would take quadratic memory.
 class RememberedValue {
@@ -12,7 +14,7 @@ class RememberedValue {
     if (size_ <= max_bytes) value_ = value;
   }
   std::string text() const { return size_ <= max_bytes ? show(value_) : "<" + std::to_string(size_) + " bytes>"; }
-  std::string command_text() const { return size_ == 0 && value_.empty() ? "an empty command" : text(); }
+  std::string command_text() const { return size_ <= max_bytes ? show_command(value_) : text(); }
 
  private:
   static constexpr std::size_t max_bytes = 256;

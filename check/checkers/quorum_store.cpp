@@ -120,8 +120,8 @@ class QuorumChecker final : public ForgetfulChecker {
     if (answer.texts.contains(put->text)) return;
     tally_.broken("FRESH", o.record, [&] {
       return Violation{"missed-a-put",
-                       "{} read {} at {}, and missed the value {} that {} had put there at {}",
-                       {o.process, put->key, o.at, put->text, put->by, put->at}};
+                       "{} read {} at {}, and got {}, without the value {} that {} had put there at {}",
+                       {o.process, put->key, o.at, show(answer), put->text, put->by, put->at}};
     });
   }
   /// Does process `p` have all that it must have? A put is lost for good if all processes that had stored it failed.

@@ -145,8 +145,7 @@ class RaftChecker final : public ForgetfulChecker {
                             previous.command_of(known.before), previous.term_of(known.before)}};
         return Violation{"different-entries",
                          "{} and {} have different entries of term {} at index {}: {} and {}",
-                         {o.process, known.by, e.term, e.index, RememberedValue(e.command).command_text(),
-                          known.command.command_text()}};
+                         {o.process, known.by, e.term, e.index, show_command(e.command), known.command.command_text()}};
       });
     }
     entries.push_back({e.term, hash, before, o.process, RememberedValue(e.command)});

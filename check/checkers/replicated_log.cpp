@@ -124,10 +124,10 @@ class LogChecker final : public ForgetfulChecker {
     ++agreements_;
     if (first.command != command)
       tally_.broken("LOG-AGREE", o.record, [&] {
-        return Violation{"different-commands",
-                         "{} committed position {} at {}: {}, but {} had committed {} there at {}",
-                         {o.process, e.index, o.at, e.command.empty() ? "an empty command" : show(e.command), first.by,
-                          first.shown.command_text(), first.at}};
+        return Violation{
+            "different-commands",
+            "{} committed position {} at {}: {}, but {} had committed {} there at {}",
+            {o.process, e.index, o.at, show_command(e.command), first.by, first.shown.command_text(), first.at}};
       });
   }
   void see(const Observation& o, const ReplicatedLog::Restore& e) {

@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "check/client_requests.hpp"
+#include "check/remembered_value.hpp"
 #include "protocols/storage/ports.hpp"
 
 namespace faultline {
@@ -60,6 +61,7 @@ class StoreChecker final : public ForgetfulChecker {
   struct Get {
     Time began;
     std::uint64_t record;
+    RememberedValue response;
     Time newest;                     // the latest end of a put whose text it returned, or of a delete
     std::optional<Write> ignored{};  // the first delete of a text that it returned
   };
@@ -148,7 +150,7 @@ class StoreChecker final : public ForgetfulChecker {
   }
   void got(const Observation& o, const Request& request, const std::string& name, const Siblings& siblings) {
     Key& key = keys_[name];
-    Get get{request.at, o.record, key.deletes.end()};
+    Get get{request.at, o.record, RememberedValue(siblings), key.deletes.end()};
     for (const std::string& value : siblings.texts) {
       const auto entry = key.texts.find(value);
       if (entry == key.texts.end()) continue;
@@ -168,10 +170,11 @@ class StoreChecker final : public ForgetfulChecker {
     } else if (!siblings.texts.empty()) tally_.judged("VISIBLE");
   }
   static Violation missed(ProcessId p, const std::string& name, const Get& get, const Write& write) {
-    const std::vector<Detail> values{p, name, get.began, *write.text, write.process, write.answered};
+    const std::vector<Detail> values{p,           name,          get.began,     get.response.text(),
+                                     *write.text, write.process, write.answered};
     if (write.is_delete)
-      return {"never-deleted", "{} read {} at {}, and got the value {} that {} had deleted at {}", values};
-    return {"never-visible", "{} read {} at {}, and missed the value {} that {} had put there at {}", values};
+      return {"never-deleted", "{} read {} at {}, and got {}, with the value {} that {} had deleted at {}", values};
+    return {"never-visible", "{} read {} at {}, and got {}, without the value {} that {} had put there at {}", values};
   }
   /// One get proves that a put stays hidden only if nothing hinders it: a store may answer with what it can reach.
   static bool is_unhindered(const RunFacts& run) {

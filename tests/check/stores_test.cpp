@@ -69,6 +69,15 @@ TEST_CASE("a get must include the puts that ended before it began, and no later 
         "expected the write of request 9 in session 1 or a later one");
 }
 
+TEST_CASE("a get that lacks the newest put is reported with the values that it returned") {
+  StoreEvents h;
+  h.at(10, p0, StoreExecute{KeyValue::Put{"k", "new"}}).at(20, p0, StoreReport::Put{"k", {{p0, 1}}, 2, everywhere});
+  h.at(30, p1, StoreExecute{KeyValue::Get{"k"}}).at(40, p1, StoreReport::Got{"k", {{p0, 1}}, true});
+  CHECK(h.at(40, p1, EventuallyConsistentStore::Output{Siblings{{"old"}}}).finding("FRESH").text ==
+        R"(process 1 read k at 40ms, and got {"Siblings":{"texts":["old"]}}, )"
+        "without the value new that process 0 had put there at 10ms");
+}
+
 TEST_CASE("a get may return old texts if quorums do not overlap") {
   StoreEvents h;
   h.at(20, p0, StoreReport::Put{"k", {{p0, 1}}, 2, everywhere}).at(30, p1, StoreExecute{KeyValue::Get{"k"}});

@@ -157,12 +157,15 @@ TEST_CASE("a store that acknowledges puts and discards them is never ok") {
     return DictatedStore().put(10, "a").get(20, {"a"}).put(30, "b").get(ms, {"a"}).finding();
   };
   CHECK(keeps_first(900).verdict == Verdict::Violated);
+  CHECK(keeps_first(900).text == R"(process 1 read k at 900ms, and got {"Siblings":{"texts":["a"]}}, )"
+                                 "without the value b that process 0 had put there at 31ms");
   CHECK(keeps_first(100).reason == Reason::TooShort);
 }
 
 TEST_CASE("a delete removes the texts that its client knew") {
   CHECK(DictatedStore().put(10, "a").remove(20, p0).get(900, {"a"}).finding().text ==
-        "process 1 read k at 900ms, and got the value a that process 0 had deleted at 21ms");
+        R"(process 1 read k at 900ms, and got {"Siblings":{"texts":["a"]}}, )"
+        "with the value a that process 0 had deleted at 21ms");
   CHECK(DictatedStore().put(10, "a").remove(20, p0).get(30, {"a"}).get(900, {}).finding().verdict == Verdict::Ok);
   CHECK(DictatedStore().put(10, "a").remove(20, p2).get(900, {"a"}).finding().verdict == Verdict::Ok);
   CHECK(DictatedStore().put(10, "a").remove(20, p0).put(30, "a").get(900, {"a"}).finding().verdict == Verdict::Ok);
