@@ -10,6 +10,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
+#include <thread>
 
 #include "check/check.hpp"
 #include "faults/workers/process_end.hpp"
@@ -246,6 +247,13 @@ void continue_in_child(const std::atomic<bool>& has_result) {
   _exit(is_killed_by_user ? as_expected : own_failure);
 }
 
+/// Lets the other ranks read the last messages first, such as the exit code. An exit resets the TCP connections, and
+/// Open MPI discards a connection's unread data when a write to it fails.
+[[noreturn]] void exit_without_finalize(int exit_code) {
+  std::this_thread::sleep_for(std::chrono::seconds(1));
+  _exit(exit_code);
+}
+
 /// The program that simulates the same protocols: `faultline` for `faultline-mpi`.
 std::string simulator_of(std::string program) {
   if (program.ends_with("-mpi")) program.resize(program.size() - 4);
@@ -284,7 +292,7 @@ int main(int argc, char** argv, const std::string& called) {
   const int exit_code = run_and_report_exceptions(argc, argv, console, can_finalize);
   console.out.flush();
   *has_result = true;
-  if (!can_finalize) _exit(exit_code);
+  if (!can_finalize) exit_without_finalize(exit_code);
   mpi::start_watchdog("MPI_Finalize", exit_code);
   MPI_Finalize();
   return exit_code;
