@@ -64,7 +64,7 @@ page_test(own_protocol "quick;one_build" docs/guide/own_protocol.md ${transcript
 page_test(questions "quick;one_build" docs/studies/questions.md docs/studies/consensus.md ${transcripts}/studies.md)
 page_test(stores "quick;one_build" docs/studies/availability.md docs/studies/coding.md)
 page_test(clients "quick;one_build" docs/guide/clients.md docs/studies/detectors.md)
-page_test(results "quick;one_build" docs/guide/results.md)
+page_test(results "quick;one_build" docs/guide/results.md docs/guide/resuming.md)
 page_test(transports documents docs/studies/transports.md)
 page_test(any_language "slow;one_build" docs/guide/any_language.md NEEDS go)
 set_tests_properties(any_language PROPERTIES RESOURCE_LOCK go)
