@@ -5,6 +5,8 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "check/mark_findings.hpp"
+#include "faults/trial.hpp"
 #include "tests/tools/command.hpp"
 
 namespace faultline::concepts_test {
@@ -32,6 +34,18 @@ TEST_CASE("the command of each concept works, and its page exists", "[reference]
     const std::string arguments(known.command.substr(known.command.find(' ') + 1));
     CHECK(call(arguments).code == (finds_violation ? 1 : 0));
   }
+}
+
+TEST_CASE("describe explains each property that any run can violate", "[reference]") {
+  std::vector<std::string_view> names(std::begin(checks_of_any_run), std::end(checks_of_any_run));
+  names.insert(names.end(), {check_of(MarkKind::Always), check_of(MarkKind::Unreachable)});
+  for (const std::string_view name : names) {
+    INFO(name);
+    const auto about = nlohmann::json::parse(call("describe --json " + std::string(name)).out);
+    CHECK(about.at("kind") == "property");
+    CHECK(about.at("name") == name);
+  }
+  CHECK(nlohmann::json::parse(call("describe --json crash").out).at("kind") == "fault");
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/report/name_search.hpp"
+#include "tools/report/run_properties.hpp"
 #include "tools/report/scenario_schema.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -208,6 +209,7 @@ std::string algorithm_like(const std::string& name) {
 
 std::vector<std::string> property_names() {
   std::set<std::string> names{std::string(progress_property.check)};
+  for (const Property& p : properties_of_any_run) names.emplace(p.check);
   for (const PortInfo* port : catalog().ports())
     for (const Property& p : port->properties) names.emplace(p.check);
   for (const Algorithm* a : catalog().all_algorithms())
@@ -239,6 +241,7 @@ std::optional<std::string> describe_property(const std::string& name) {
   for (const PortInfo* port : catalog().ports()) add(port->name, port->source, port->properties);
   for (const Algorithm* a : catalog().all_algorithms()) add(a->name, a->about.source, a->properties);
   add("every port", "docs/reference/verdicts.md", {&progress_property, 1});
+  add("every run", "docs/reference/checks.md", properties_of_any_run);
   if (ports.empty()) return std::nullopt;
   return dumped({{"kind", "property"}, {"name", check}, {"ports", ports}});
 }

@@ -102,9 +102,7 @@ bool may_have_property(const Algorithm& algorithm, const std::string& property) 
 }
 
 bool are_properties(const std::vector<std::string>& names, const Console& console) {
-  auto known = property_names();
-  known.insert(known.end(), std::begin(checks_of_any_run), std::end(checks_of_any_run));
-  for (const MarkKind kind : {MarkKind::Always, MarkKind::Unreachable}) known.emplace_back(check_of(kind));
+  const auto known = property_names();
   for (const std::string& name : names) {
     if (std::ranges::find(known, name) != known.end()) continue;
     complain("there is no property \"" + name + "\"" + did_you_mean(name, known) +
