@@ -34,6 +34,7 @@ class Plugin(Project):
         self.assertEqual(self.pytest("--faultline-runs=5", "--faultline-nearby=2"), {"test_it": None})
         self.assertTrue(saved.exists())
         self.assertIn("test_it: ok: no failure in 5 runs", self.output)
+        self.assertIn("2 nearby runs can miss the bug", self.output)
 
         # Without its faults the file proves nothing, because no input has changed.
         self.write("tests/server.sh", BUGGY_SERVER)

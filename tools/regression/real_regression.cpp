@@ -12,6 +12,7 @@
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
+#include "tools/command_line/problems.hpp"
 #include "tools/load/programs.hpp"
 #include "tools/machines/machine_inputs.hpp"
 #include "tools/regression/changed_inputs.hpp"
@@ -220,13 +221,17 @@ class RealRegression {
     result_.verdict = verdict(result_.findings);
     result_.surprises.clear();
     result_.expected = true;
-    return "fixed: nothing is violated in " + effort() + "\n  " + evidence() + warning_of_few_runs();
+    warn_of_few_runs();
+    return "fixed: nothing is violated in " + effort() + "\n  " + evidence();
   }
 
-  std::string warning_of_few_runs() const {
+  /// Prints to stderr, so that the warning also appears with --json, and in pytest.
+  void warn_of_few_runs() const {
     const std::uint64_t needed = regression_effort::runs_for(loaded_.scenario.host);
-    if (wanted_ >= needed) return "";
-    return "\n  warning: so few runs can miss this bug; without --nearby, " + grouped(needed) + " must pass";
+    if (wanted_ >= needed) return;
+    complain("note: " + counted(wanted_, "nearby run") + " can miss the bug of " + arguments_.file +
+                 "; without --nearby, " + grouped(needed) + " must pass",
+             console_);
   }
 
   std::string effort() const {
