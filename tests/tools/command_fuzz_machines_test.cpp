@@ -73,7 +73,7 @@ TEST_CASE("fuzz finds a missing fsync, and saves a small scenario that fails aga
   CHECK(saved.at("machines").contains("keeper"));
   CHECK(saved.at("faults").at(0).at("fault") == "crash");
   CHECK_THAT(saved.at("host").dump(), Contains("keeper.sh"));
-  CHECK_THAT(saved.at("about").dump(), Contains("keeper crashes") && Contains("keeper: the state is torn"));
+  CHECK_THAT(saved.at("about").dump(), Contains("keeper loses power") && Contains("keeper: the state is torn"));
   const Ran again = call("run " + file);
   CHECK(again.code == 0);
   CHECK_THAT(again.out, Contains("the state is torn"));

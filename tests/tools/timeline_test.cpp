@@ -33,6 +33,22 @@ TEST_CASE("JUnit, the HTML report and a saved failure use the same words for an 
   CHECK_THAT(read(folder / "run.xml"), Catch::Contains(" is violated: "));
 }
 
+TEST_CASE("a timeline distinguishes a power loss from a kill, and names the fault that ends", "[timeline]") {
+  const Folder folder;
+  const std::string file = folder.write("s.json", R"({"until": "2s",
+      "machines": {"db": {"command": "sleep 10"}, "web": {"command": "sleep 10"},
+                   "user": {"command": "sh -c 'sleep 1; exit 1'"}},
+      "faults": [{"at": "100ms", "fault": "crash", "target": "db", "for": "10ms"},
+                 {"at": "200ms", "fault": "kill", "target": "db", "for": "10ms"},
+                 {"at": "300ms", "fault": "crash", "target": ["db", "web"], "for": "10ms"},
+                 {"at": "400ms", "fault": "pause", "target": "web", "for": "50ms"}]})");
+  CHECK(call("run " + file + " --junit " + (folder / "run.xml")).code == 1);
+  CHECK_THAT(read(folder / "run.xml"),
+             Catch::Contains("100ms: db loses power") && Catch::Contains("200ms: db is killed") &&
+                 Catch::Contains("300ms: db and web lose power") &&
+                 Catch::Contains("450ms: the fault that began at 400ms ends (web is paused)"));
+}
+
 TEST_CASE("an outline has the faults of the full log, and none of its messages", "[timeline]") {
   using namespace tools;
   know_protocols();

@@ -33,7 +33,7 @@ class TimelineBuilder {
       add(Topic::Fault, 0, run_.name(p) + " is Byzantine and runs as two copies", p).context =
           fmt::format(". Its copy is shown as {}", copy++);
     for (std::size_t event = 0; event < run_.log.events.size(); ++event) add_event(event);
-    view_of(run_.result.machine_names).add_entries(run_, entries_);
+    view_.add_entries(run_, entries_);
     for (const Leadership* previous = nullptr; const Leadership& leadership : leaderships_of(run_))
       add_leader(leadership, std::exchange(previous, &leadership));
     for (const Finding* finding : story_lines::violations_by_weight(run_.result)) {
@@ -77,7 +77,8 @@ class TimelineBuilder {
     const FaultReport* const report = report_of(line);
     const Fault* const fault = report ? &run_.result.plan.at(line) : nullptr;
     const ProcessId first = shown.hit.empty() || shown.hit[0] >= processes_.count ? nobody : ProcessId{shown.hit[0]};
-    Entry& entry = add(Topic::Fault, event, fault ? sentence_in_run(*fault, *report) : shown.text, first);
+    const std::string text = fault ? view_.fault_sentence(*fault) + trigger_in_run(*fault, *report) : shown.text;
+    Entry& entry = add(Topic::Fault, event, text, first);
     if (const auto hit = find_hit_call(run_, line)) entry.text = hit->sentence;
     const std::string were_down = list_processes(processes_, run_.result.machine_names, span.missed) +
                                   (span.missed.size() == 1 ? " was down" : " were down");
@@ -102,10 +103,12 @@ class TimelineBuilder {
     const Fault& fault = run_.result.plan[line];
     if (std::holds_alternative<CrashFault>(fault.what)) return;  // each restart has an entry
     if (std::holds_alternative<CallFault>(fault.what) && is_momentary(fault)) return;
-    std::string trigger;
-    if (const FaultReport* report = report_of(line); report && !ending_in_run(fault, *report).empty())
-      trigger = " " + happened_in_words(*fault.until, report->until.process, report->until.peer);
-    add(Topic::Recovery, event, fmt::format("this ends{}: {}", trigger, sentence(fault)), nobody);
+    const FaultReport* const report = report_of(line);
+    const Time began = report ? beginning_of(fault, *report) : fault.at;
+    std::string text = fmt::format("the fault that began at {} ends", time_text(began));
+    if (report && !ending_in_run(fault, *report).empty())
+      text += " " + happened_in_words(*fault.until, report->until.process, report->until.peer);
+    add(Topic::Recovery, event, fmt::format("{} ({})", text, sentence(fault)), nobody);
   }
 
   void add_leader(const Leadership& now, const Leadership* old) {
@@ -134,6 +137,7 @@ class TimelineBuilder {
   }
 
   const Run& run_;
+  const SystemView& view_ = view_of(run_.result.machine_names);
   const Processes& processes_ = run_.scenario.processes;
   const std::map<std::uint64_t, FaultSpan> spans_ = find_fault_spans(run_.faults, run_.log);
   std::optional<Time> leader_hit_;  // of simultaneous faults, only the first mentions the leader

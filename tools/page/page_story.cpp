@@ -266,7 +266,8 @@ class RunSummary {
   }
   std::string headline_of(const Fault& fault, Time at) const {
     const std::string fate = fate_of_leader(fault, at);
-    return fate.empty() ? capitalized(with_blank_before_units(sentence(fault))) : fate;
+    if (!fate.empty()) return fate;
+    return capitalized(with_blank_before_units(view_of(result_.machine_names).fault_sentence(fault)));
   }
   std::string headline_of_outage() const {
     if (!outage_) return "";

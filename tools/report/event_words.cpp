@@ -36,8 +36,12 @@ std::string happened_in_words(const FaultTrigger& trigger, ProcessId process, Pr
 }
 
 std::string sentence_in_run(const Fault& fault, const FaultReport& report) {
-  if (!fault.when || !report.when.has_fired()) return sentence(fault);
-  return sentence(fault) + " " + happened_with_count(*fault.when, report.when);
+  return sentence(fault) + trigger_in_run(fault, report);
+}
+
+std::string trigger_in_run(const Fault& fault, const FaultReport& report) {
+  if (!fault.when || !report.when.has_fired()) return "";
+  return " " + happened_with_count(*fault.when, report.when);
 }
 
 std::string ending_in_run(const Fault& fault, const FaultReport& report) {

@@ -12,6 +12,8 @@ std::string happened_in_words(const FaultTrigger&, ProcessId process, ProcessId 
 
 /// sentence() of a resolved fault, with the event at which it began, if it has one.
 std::string sentence_in_run(const Fault&, const FaultReport&);
+/// What sentence_in_run() appends, such as " when process 2 becomes the leader"; empty if no event began the fault.
+std::string trigger_in_run(const Fault&, const FaultReport&);
 /// "until process 2 becomes the leader"; empty if no event has ended the fault.
 std::string ending_in_run(const Fault&, const FaultReport&);
 

@@ -45,8 +45,10 @@ Time first_request(const Measurements& m) {
 std::string cause_text(const RunResult& result, const Outage& outage) {
   if (!outage.fault || *outage.fault >= result.plan.size()) return "";
   const std::vector<std::size_t> lines = faults_at_once(*result.measured, *outage.fault);
+  const SystemView& view = view_of(result.machine_names);
   std::string text;
-  for (std::size_t i = 0; i < lines.size() && i < 3; ++i) text += (i > 0 ? "; " : "") + sentence(result.plan[lines[i]]);
+  for (std::size_t i = 0; i < lines.size() && i < 3; ++i)
+    text += (i > 0 ? "; " : "") + view.fault_sentence(result.plan[lines[i]]);
   return (lines.size() > 1 ? ", after the faults at " : ", after the fault at ") +
          rounded(beginning_of(result.plan[*outage.fault], result.faults[*outage.fault])) + " (" + text +
          (lines.size() > 3 ? "; ...)" : ")");

@@ -36,6 +36,13 @@ SystemView make_native_node_view() {
   return view;
 }
 
+/// Calls the fault "crash" a power loss, because "db crashes" reads like a bug in the program.
+std::string machine_fault_sentence(const Fault& fault) {
+  const auto* const crash = std::get_if<CrashFault>(&fault.what);
+  if (crash == nullptr || crash->keeps_power) return sentence(fault);
+  return does(crash->target, "loses power", "lose power");
+}
+
 SystemView make_machine_view() {
   return {.process = "machine",
           .processes = "machines",
@@ -43,6 +50,7 @@ SystemView make_machine_view() {
           .unanswered = "whose outcome is not known",  // a server's error can leave it unknown too
           .summary = tools::machines_text,
           .message_name = readable,
+          .fault_sentence = machine_fault_sentence,
           .has_port = false,
           .has_event_queues = false,
           .has_instant_disk = false,

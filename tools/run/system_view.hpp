@@ -25,6 +25,8 @@ struct SystemView {
   /// Such as "3 processes of Raft".
   std::string (*summary)(const Scenario&) = nullptr;
   std::string (*message_name)(const std::string& type) = nullptr;
+  /// Such as "process 2 crashes".
+  std::string (*fault_sentence)(const Fault&) = sentence;
 
   /// What a campaign with the default fault model leaves out.
   std::string campaign_note{};
