@@ -1,11 +1,11 @@
-# Builds the libmpi.so.40 that MPI programs load on simulated machines, and embeds it in faultline_nodes.
+# Builds the libmpi.so.40 that MPI programs load on simulated machines, and embeds it in faultline_machines.
 #
 # Its code addresses enter the digest, so it takes none of the build's flags, and uses g++ where there is one. It has
 # its own C++ runtime, because loading libstdc++ would double the cost of starting a rank.
-set(made ${PROJECT_BINARY_DIR}/generated/nodes/mpi)
+set(made ${PROJECT_BINARY_DIR}/generated/machines/mpi)
 set(image ${made}/libmpi.so.40)
 if(FAULTLINE_MACHINES)
-  set(folder ${PROJECT_SOURCE_DIR}/nodes/mpi/library)
+  set(folder ${PROJECT_SOURCE_DIR}/machines/mpi/library)
   file(GLOB files CONFIGURE_DEPENDS ${folder}/*)
   set(sources ${files})
   list(FILTER sources INCLUDE REGEX "\\.cpp$")
@@ -14,14 +14,14 @@ if(FAULTLINE_MACHINES)
   target_compile_features(faultline_libmpi PRIVATE cxx_std_20)
 
   list(FILTER sources EXCLUDE REGEX "/symbols.cpp$")
-  list(TRANSFORM sources REPLACE ".*/(.*)" "#include \"nodes/mpi/library/\\1\"\n")
+  list(TRANSFORM sources REPLACE ".*/(.*)" "#include \"machines/mpi/library/\\1\"\n")
   list(JOIN sources "" includes)
   file(CONFIGURE OUTPUT ${made}/library.cpp CONTENT "${includes}")
   find_program(FAULTLINE_LIBMPI_COMPILER NAMES g++ ${CMAKE_CXX_COMPILER})
   set(compile ${FAULTLINE_LIBMPI_COMPILER} -std=c++20 -Wall -Wextra -Og -fPIC -fvisibility-inlines-hidden
     -fno-semantic-interposition -I${PROJECT_SOURCE_DIR})
   add_custom_command(OUTPUT ${image} COMMENT "Building libmpi" VERBATIM
-    DEPENDS ${files} ${PROJECT_SOURCE_DIR}/nodes/mpi/frames.hpp ${PROJECT_SOURCE_DIR}/nodes/linux/channel.hpp
+    DEPENDS ${files} ${PROJECT_SOURCE_DIR}/machines/mpi/frames.hpp ${PROJECT_SOURCE_DIR}/kernel/channel.hpp
     COMMAND ${CMAKE_CXX_COMPILER_LAUNCHER} ${compile} -c ${made}/library.cpp -o ${made}/library.o
     COMMAND ${compile} -shared -s -static-libstdc++ -static-libgcc ${made}/library.o ${folder}/symbols.cpp -o ${image}
       -Wl,-soname,libmpi.so.40,--version-script,${folder}/exports.map,-Bsymbolic-functions,--gc-sections,-z,defs
@@ -39,6 +39,6 @@ namespace faultline {
 std::string_view libmpi_image() { return {faultline_libmpi_begin, faultline_libmpi_end}; }
 }
 ]])
-target_sources(faultline_nodes PRIVATE ${made}/image.cpp)
+target_sources(faultline_machines PRIVATE ${made}/image.cpp)
 set_source_files_properties(${made}/image.cpp PROPERTIES OBJECT_DEPENDS ${image} SKIP_PRECOMPILE_HEADERS ON
   SKIP_UNITY_BUILD_INCLUSION ON)

@@ -7,7 +7,6 @@
 
 namespace faultline {
 
-template <class Port> struct MachineOfPort;
 template <class Workload> struct MaelstromNode;
 template <class Words> struct SetWorkload;
 template <class Port> struct CounterWorkload;
@@ -18,17 +17,11 @@ struct ForeignLog;
 struct GSetWords;
 struct KafkaWorkload;
 struct LinKvWorkload;
-struct LinuxClients;
-struct LinuxServers;
 struct MaelstromServices;
-struct MpiRank;
 struct UniqueIdsWorkload;
-struct WorkloadClient;
 void know_node_checkers(std::string_view algorithm);
 void know_isolation_checker();
-void know_machine_checkers();
 void know_message_logs_checker();
-void know_mpi_checker();
 
 /// The remote client has the code of its node, which looks at `client_of`. So it costs no time to compile.
 template <class Workload> static void know_client_of_node() {
@@ -56,9 +49,6 @@ template <class... Workload> static void know_workloads() {
 static void know_built_in_nodes() {
   know<MaelstromServices, ForeignLog>();
   know_node_checkers(algorithm<ForeignLog>().name);
-  know<MachineOfPort<LinuxServers>, MachineOfPort<LinuxClients>, WorkloadClient, MpiRank>();
-  know_machine_checkers();
-  know_mpi_checker();
   know_isolation_checker();
   know_message_logs_checker();
   know_workloads<EchoWorkload, UniqueIdsWorkload, SetWorkload<BroadcastWords>, SetWorkload<GSetWords>,
@@ -66,6 +56,6 @@ static void know_built_in_nodes() {
                  TransactionWorkload<false>, TransactionWorkload<true>>();
 }
 
-void know_nodes() { know_built_in_checkers(know_built_in_nodes); }
+void know_maelstrom_nodes() { know_built_in_checkers(know_built_in_nodes); }
 
 }  // namespace faultline

@@ -8,10 +8,9 @@
 #include <sstream>
 
 #include "nodes/last_words.hpp"
-#include "nodes/machines/computer.hpp"
-#include "nodes/machines/node_on_machine.hpp"
 #include "nodes/mark_line.hpp"
 #include "nodes/native_program.hpp"
+#include "nodes/node_on_machine.hpp"
 #include "sim/process/process.hpp"
 
 namespace faultline {

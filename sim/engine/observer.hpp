@@ -30,8 +30,8 @@ struct FileChange {
   std::string_view path{};
 };
 
-/// A machine has written a request to another machine, or has received its response (nodes/rpc/decoder.hpp). The texts
-/// are valid only during the call.
+/// A machine has written a request to another machine, or has received its response (machines/rpc/decoder.hpp). The
+/// texts are valid only during the call.
 struct CallEvent {
   Time at{};
   std::uint64_t record = 0;  ///< position in the trace of the event that began the caller's step

@@ -1,6 +1,6 @@
 // call_pattern.hpp: how a trigger names calls between machines, such as "POST /orders/*/pay".
 //
-// A call is summarized in one line (nodes/rpc/decoder.hpp). A pattern matches whole words anywhere in that line, and
+// A call is summarized in one line (machines/rpc/decoder.hpp). A pattern matches whole words anywhere in that line, and
 // "*" matches any one word. A word consists of letters, digits, "_", "-" and ".". A match cannot end inside a path, so
 // "GET /orders" matches "GET /orders?all" but not "GET /orders/7".
 #pragma once

@@ -38,7 +38,7 @@ enum class TriggerEvent : std::uint8_t {
   Truncates,  ///< a program has set another file size, such as with O_TRUNC
   Creates,    ///< a program has created a file, directory or link
   Unlinks,    ///< a program has removed one
-  // The same holds for calls to a peer (nodes/rpc/call_tap.hpp). Their `text` is a pattern (call_pattern.hpp).
+  // The same holds for calls to a peer (machines/rpc/call_tap.hpp). Their `text` is a pattern (call_pattern.hpp).
   Calls,    ///< a program has written a request, which has not left its machine yet
   Returns,  ///< the response has arrived, and the program has not read it yet
 };

@@ -221,7 +221,7 @@ struct Scenario {
   std::set<BootVariation> randomize{};
   DiskModel disk_model = DiskModel::Journal;
   bool sync_when_ready = false;  ///< all disks are synced whenever a server becomes ready for the first time
-  /// From this time on, a run of machines finishes once it has recovered (nodes/machines/early_finish.hpp).
+  /// From this time on, a run of machines finishes once it has recovered (machines/runtime/early_finish.hpp).
   std::optional<Time> finish_from{};
   std::optional<Time> fast_from{};  ///< from then on, machines are in fast mode (docs/reference/linux.md)
   bool operator==(const Scenario&) const = default;

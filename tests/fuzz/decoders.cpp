@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <array>
 
-#include "nodes/rpc/frames.hpp"
-#include "nodes/workloads/resp_reply.hpp"
+#include "machines/rpc/frames.hpp"
+#include "machines/workloads/resp_reply.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
 #include "tests/support/rpc_bytes.hpp"

@@ -4,7 +4,7 @@
 #include <array>
 #include <sstream>
 
-#include "nodes/linux/elf/elf_file.hpp"
+#include "kernel/elf/elf_file.hpp"
 #include "tests/fuzz/targets.hpp"
 
 namespace faultline::fuzz {

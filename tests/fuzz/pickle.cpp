@@ -1,5 +1,5 @@
 // The target for the Python objects in MPI messages.
-#include "nodes/mpi/library/pickle_text.hpp"
+#include "machines/mpi/library/pickle_text.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
 

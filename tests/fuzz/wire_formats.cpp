@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "machines/workloads/adapter_protocol.hpp"
+#include "machines/workloads/wire_format.hpp"
+#include "machines/workloads/wire_values.hpp"
 #include "nodes/foreign_json.hpp"
-#include "nodes/workloads/adapter_protocol.hpp"
-#include "nodes/workloads/wire_format.hpp"
-#include "nodes/workloads/wire_values.hpp"
 #include "sim/scenario/request_templates.hpp"
 #include "sim/scenario/request_text.hpp"
 #include "tests/fuzz/random_text.hpp"

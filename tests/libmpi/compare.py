@@ -63,7 +63,7 @@ def symbols(*arguments):
 
 
 def check_symbols(programs):
-    library = str(Path(FAULTLINE).parent / "generated/nodes/mpi/libmpi.so.40")
+    library = str(Path(FAULTLINE).parent / "generated/machines/mpi/libmpi.so.40")
     own = symbols("--defined-only", library)
     supported = {name for name, kind in own.items() if name.startswith("MPI_") and kind == "T"}
     called = {name.removeprefix("P") for program in programs for name in symbols("--undefined-only", program)}

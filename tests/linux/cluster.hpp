@@ -3,7 +3,7 @@
 #include <functional>
 #include <map>
 
-#include "nodes/linux/machine.hpp"
+#include "kernel/machine.hpp"
 
 namespace faultline::linux_test {
 

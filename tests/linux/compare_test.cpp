@@ -6,8 +6,8 @@
 #include <set>
 #include <sstream>
 
-#include "nodes/linux/calls/call.hpp"
-#include "nodes/linux/syscalls.hpp"
+#include "kernel/calls/call.hpp"
+#include "kernel/syscalls.hpp"
 #include "tests/linux/cluster.hpp"
 
 namespace faultline::linux_test {

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "nodes/linux/files/parts.hpp"
+#include "kernel/files/parts.hpp"
 
 namespace faultline::linux_test::disk_models {
 namespace {

@@ -5,7 +5,7 @@
 #include <set>
 #include <sstream>
 
-#include "nodes/linux/files/parts.hpp"
+#include "kernel/files/parts.hpp"
 #include "tests/linux/file_script.hpp"
 
 namespace faultline::linux_test {

@@ -8,8 +8,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "nodes/linux/files/janitor.hpp"
-#include "nodes/linux/files/store.hpp"
+#include "kernel/files/janitor.hpp"
+#include "kernel/files/store.hpp"
 #include "tests/linux/file_script.hpp"
 
 namespace faultline::linux_test {

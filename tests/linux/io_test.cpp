@@ -1,7 +1,7 @@
 // What the real kernel cannot show about outputs, clocks and the settings of a machine.
 #include <catch2/catch.hpp>
 
-#include "nodes/linux/kernel/constant_names.hpp"
+#include "kernel/core/constant_names.hpp"
 #include "tests/linux/cluster.hpp"
 
 namespace faultline::linux_test {

@@ -11,8 +11,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "nodes/linux/ptrace/random_device.hpp"
-#include "nodes/linux/ptrace/spawn.hpp"
+#include "kernel/ptrace/random_device.hpp"
+#include "kernel/ptrace/spawn.hpp"
 #include "tests/linux/cluster.hpp"
 #include "tests/support/forbid_call.hpp"
 

@@ -1,9 +1,9 @@
 // /proc and /sys, and the kernel features that not every host offers for comparison.
-#include "nodes/linux/pseudofs/pseudofs.hpp"
+#include "kernel/pseudofs/pseudofs.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "nodes/linux/files/parts.hpp"
+#include "kernel/files/parts.hpp"
 #include "tests/linux/file_script.hpp"
 
 namespace faultline::linux_test {

@@ -18,7 +18,7 @@ set_target_properties(linux_cases PROPERTIES UNITY_BUILD OFF)
 
 # With the label nightly, the function makes only the program. The test first asks whether ptrace is allowed.
 file(GLOB linux_test_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*_test.cpp)
-faultline_test_executable(linux nightly linux ${linux_test_sources} ${CMAKE_CURRENT_LIST_DIR}/cluster.cpp)
+faultline_test_executable(linux nightly kernel ${linux_test_sources} ${CMAKE_CURRENT_LIST_DIR}/cluster.cpp)
 add_dependencies(test_linux linux_cases)
 add_test(NAME linux COMMAND sh -c [["$0" '[possible]' && exec "$0" "$@"]] $<TARGET_FILE:test_linux>
   ${excluded_cases} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

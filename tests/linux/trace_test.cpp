@@ -13,7 +13,7 @@
 #include <sstream>
 #include <thread>
 
-#include "nodes/linux/ptrace/cpu_profile.hpp"
+#include "kernel/ptrace/cpu_profile.hpp"
 #include "tests/linux/cluster.hpp"
 
 namespace faultline::linux_test {

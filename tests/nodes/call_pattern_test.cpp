@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "nodes/rpc/lease.hpp"
+#include "machines/rpc/lease.hpp"
 
 namespace faultline {
 

@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "nodes/workloads/wire_format.hpp"
+#include "machines/workloads/wire_format.hpp"
 #include "tests/nodes/wire_answers.hpp"
 
 namespace faultline::workloads {

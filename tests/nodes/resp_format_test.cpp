@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 
-#include "nodes/workloads/resp_reply.hpp"
-#include "nodes/workloads/wire_format.hpp"
+#include "machines/workloads/resp_reply.hpp"
+#include "machines/workloads/wire_format.hpp"
 #include "tests/nodes/wire_answers.hpp"
 
 namespace faultline::workloads {

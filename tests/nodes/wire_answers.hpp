@@ -3,7 +3,7 @@
 #include <catch2/catch.hpp>
 #include <string>
 
-#include "nodes/workloads/wire_format.hpp"
+#include "machines/workloads/wire_format.hpp"
 
 namespace faultline::workloads {
 

@@ -7,7 +7,8 @@ import shlex
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-LIBRARIES = ["sim", "protocols", "check", "nodes", "explore", "faults", "mpi_backend", "tools", "include", "compat"]
+LIBRARIES = ["sim", "protocols", "check", "nodes", "kernel", "machines", "explore", "faults",
+             "mpi_backend", "tools", "include", "compat"]
 
 
 def compile_commands(build):

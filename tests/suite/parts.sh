@@ -7,23 +7,26 @@ part() {
   part_names+=("$1")
   part_lines+=("$(printf '%-16s %s\n%-16s covers %s' "$1" "$3" '' "$2")")
 }
-libraries='sim protocols check nodes explore faults mpi_backend tools compat'
+libraries='sim protocols check nodes kernel machines explore faults mpi_backend tools compat'
 
 part slow "$libraries" 'the cases tagged [slow], all easy planted bugs, Go in WebAssembly, and long MPI runs'
 part first-run "$libraries cmake" 'the unoptimized program of a new clone builds, and gives the same digests'
 part instructions 'sim protocols check' 'three fixed scenarios take at most 3 % more instructions than is recorded'
-part sanitize-engine 'sim protocols check nodes/linux' 'the engine, all scenarios and the simulated kernel, sanitized'
+part sanitize-engine 'sim protocols check kernel' 'the engine, all scenarios and the simulated kernel, sanitized'
 part sanitize-search 'sim/scenario protocols check explore faults' \
   'the scenario reader, protocols, checkers, fuzzer and model checker, sanitized'
-part sanitize-tools 'nodes mpi_backend tools' 'all other test programs, such as those of the commands, sanitized'
+part sanitize-tools 'nodes kernel machines mpi_backend tools' \
+  'all other test programs, such as those of the commands, sanitized'
 part conformance 'sim protocols check faults' '1,000 seeds of each algorithm, and how often each property was checked'
 part new-seeds 'sim protocols check faults' 'conformance and campaigns with the seeds that FAULTLINE_ROUND selects'
 part hard-bugs 'protocols check faults' 'the planted bugs that need over 1,000 runs, and all with the strategy swarm'
 part explore 'protocols check explore' 'model checking of each algorithm and each planted bug'
 part large 'sim/engine protocols/consensus' 'a million processes, and 10,000 runs of each randomized consensus'
-part machines 'nodes faults examples' 'programs in five languages with 20 seeds each, and campaigns on real servers'
-part systems 'nodes faults check/history examples/systems' 'campaigns on examples/systems, and on their published bugs'
-part portability 'nodes faults examples tests/machines' \
+part machines 'nodes kernel machines faults examples' \
+  'programs in five languages with 20 seeds each, and campaigns on real servers'
+part systems 'nodes kernel machines faults check/history examples/systems' \
+  'campaigns on examples/systems, and on their published bugs'
+part portability 'nodes kernel machines faults examples tests/machines' \
   'the tests of real programs with ten other seeds, and another directory, PATH and user'
 part parsers 'sim check/history nodes explore tools/run tools/load tools/sweep' 'libFuzzer on each parser that we wrote'
 part documents 'docs examples scenarios protocols tools' 'the slow commands and tables of the documents'

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "nodes/rpc/frames.hpp"
+#include "machines/rpc/frames.hpp"
 
 namespace faultline::testing::postgres_bytes {
 

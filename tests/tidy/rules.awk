@@ -4,7 +4,8 @@ BEGIN {
   max_columns = 120; max_lines = 400
   # A folder includes only what has a lower rank, and itself.
   rank["sim"] = 1; rank["protocols"] = 2; rank["check"] = 3
-  rank["faults"] = 4; rank["explore"] = 4; rank["nodes"] = 4; rank["mpi_backend"] = 5; rank["tools"] = 6
+  rank["faults"] = 4; rank["explore"] = 4; rank["nodes"] = 4; rank["kernel"] = 2
+  rank["machines"] = 5; rank["mpi_backend"] = 5; rank["tools"] = 6
   while ((getline entry < "compat/moved_headers.txt") > 0) { split(entry, paths, " "); moved[paths[1]] = 1 }
 }
 function report(rule, text) { findings++; print FILENAME ":" FNR ": " rule ": " text }

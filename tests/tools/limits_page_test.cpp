@@ -7,9 +7,9 @@
 
 #include "check/history/linearizable.hpp"
 #include "faults/trial.hpp"
-#include "nodes/machines/antithesis_line.hpp"
-#include "nodes/machines/long_lines.hpp"
-#include "nodes/workloads/wire_format.hpp"
+#include "machines/runtime/antithesis_line.hpp"
+#include "machines/runtime/long_lines.hpp"
+#include "machines/workloads/wire_format.hpp"
 #include "tests/tools/own_process.hpp"
 #include "tools/serve/run_server.hpp"
 

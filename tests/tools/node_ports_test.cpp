@@ -2,9 +2,9 @@
 // programs, also mute and refusing ones for each workload.
 #include <catch2/catch.hpp>
 
+#include "machines/runtime/history_lines.hpp"
+#include "machines/runtime/ports.hpp"
 #include "nodes/catalog.hpp"
-#include "nodes/machines/history_lines.hpp"
-#include "nodes/machines/ports.hpp"
 #include "nodes/node.hpp"
 #include "nodes/ports.hpp"
 #include "protocols/catalog.hpp"

@@ -13,7 +13,7 @@
 #include "explore/coverage.hpp"
 #include "explore/shorter_schedule.hpp"
 #include "faults/near_run.hpp"
-#include "nodes/machines/node_on_machine.hpp"
+#include "nodes/node_on_machine.hpp"
 #include "sim/scenario/version.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"

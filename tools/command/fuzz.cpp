@@ -10,7 +10,7 @@
 #include "check/mark_findings.hpp"
 #include "faults/campaign.hpp"
 #include "faults/target.hpp"
-#include "nodes/machines/cannot_start.hpp"
+#include "machines/runtime/cannot_start.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"

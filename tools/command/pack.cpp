@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "nodes/linux/machine.hpp"
+#include "kernel/machine.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"

@@ -3,7 +3,7 @@
 #include <ostream>
 #include <variant>
 
-#include "nodes/machines/cannot_start.hpp"
+#include "machines/runtime/cannot_start.hpp"
 #include "sim/engine/trace_file.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"

@@ -6,7 +6,7 @@
 #include <set>
 #include <span>
 
-#include "nodes/machines/cannot_start.hpp"
+#include "machines/runtime/cannot_start.hpp"
 #include "nodes/wasm/compile_notice.hpp"
 #include "nodes/wasm/loaded_programs.hpp"
 #include "sim/core/words.hpp"

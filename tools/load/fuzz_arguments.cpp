@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "nodes/machines/node_program.hpp"
+#include "nodes/is_node_program.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/command/fuzz.hpp"

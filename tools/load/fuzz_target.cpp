@@ -6,7 +6,7 @@
 #include "faults/machines/stalls.hpp"
 #include "faults/patterns/spared.hpp"
 #include "faults/target.hpp"
-#include "nodes/machines/node_on_machine.hpp"
+#include "nodes/node_on_machine.hpp"
 #include "sim/core/words.hpp"
 #include "sim/fault/kill.hpp"
 #include "sim/scenario/json_text.hpp"

@@ -5,7 +5,7 @@
 #include <mutex>
 #include <optional>
 
-#include "nodes/machines/node_on_machine.hpp"
+#include "nodes/node_on_machine.hpp"
 #include "nodes/wasm/interpreter.hpp"
 #include "nodes/wasm/loaded_programs.hpp"
 #include "sim/core/build_id.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "nodes/machines/boot_variations.hpp"
+#include "machines/runtime/boot_variations.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/explain/text.hpp"

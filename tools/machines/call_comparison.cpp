@@ -1,6 +1,6 @@
 #include "tools/machines/call_comparison.hpp"
 
-#include "nodes/machines/computer.hpp"
+#include "machines/runtime/computer.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "nodes/linux/machine.hpp"
+#include "kernel/machine.hpp"
 #include "sim/engine/simulator.hpp"
 
 namespace faultline::tools {

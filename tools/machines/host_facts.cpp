@@ -7,7 +7,7 @@
 #include <set>
 #include <sstream>
 
-#include "nodes/linux/machine.hpp"
+#include "kernel/machine.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/host_view.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "check/clients/history_line.hpp"
-#include "nodes/machines/history_lines.hpp"
+#include "machines/runtime/history_lines.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
 

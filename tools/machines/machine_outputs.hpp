@@ -3,7 +3,7 @@
 #include <deque>
 #include <map>
 
-#include "nodes/machines/computer.hpp"
+#include "machines/runtime/computer.hpp"
 #include "sim/core/output_file.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/machines/machine_options.hpp"

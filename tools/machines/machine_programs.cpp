@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <set>
 
-#include "nodes/machines/machine_setup.hpp"
-#include "nodes/machines/node_on_machine.hpp"
+#include "machines/runtime/machine_setup.hpp"
+#include "nodes/node_on_machine.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/project_paths.hpp"

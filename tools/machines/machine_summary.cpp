@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cctype>
 
-#include "nodes/machines/command_numbers.hpp"
-#include "nodes/machines/machine_setup.hpp"
-#include "nodes/machines/ports.hpp"
+#include "machines/runtime/command_numbers.hpp"
+#include "machines/runtime/machine_setup.hpp"
+#include "machines/runtime/ports.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"

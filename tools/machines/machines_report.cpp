@@ -9,7 +9,7 @@
 #include <ostream>
 #include <set>
 
-#include "nodes/machines/ports.hpp"
+#include "machines/runtime/ports.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"

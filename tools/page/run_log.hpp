@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "check/measure/message_names.hpp"
-#include "nodes/linux/machine.hpp"
+#include "kernel/machine.hpp"
 #include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
 #include "tools/machines/machine_operations.hpp"
@@ -51,7 +51,7 @@ class RunLog final : public Sink, public Observer {
     std::uint64_t sequence = 0, size = 0;
   };
 
-  /// A decoded call from one machine to another (nodes/rpc/decoder.hpp).
+  /// A decoded call from one machine to another (machines/rpc/decoder.hpp).
   struct Call {
     ProcessId caller{}, callee{};
     std::string request{}, pattern{};

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "faults/target.hpp"
-#include "nodes/linux/machine.hpp"
+#include "kernel/machine.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "tools/machines/host_facts.hpp"

@@ -4,7 +4,7 @@
 #include <ostream>
 #include <vector>
 
-#include "nodes/linux/syscalls.hpp"
+#include "kernel/syscalls.hpp"
 #include "tools/report/reference_pages.hpp"
 
 namespace faultline::tools {

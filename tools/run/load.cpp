@@ -10,7 +10,7 @@
 #include <iostream>
 
 #include "check/measure/judge_limits.hpp"
-#include "nodes/linux/machine.hpp"
+#include "kernel/machine.hpp"
 #include "nodes/node_program.hpp"
 #include "sim/core/characters.hpp"
 #include "sim/core/confinement.hpp"

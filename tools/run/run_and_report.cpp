@@ -9,7 +9,7 @@
 
 #include "check/excuses.hpp"
 #include "check/mark_findings.hpp"
-#include "nodes/machines/cannot_start.hpp"
+#include "machines/runtime/cannot_start.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"

@@ -7,7 +7,7 @@
 #include "check/measure/machine_operations.hpp"
 #include "check/measure/recorder.hpp"
 #include "check/stopped_run.hpp"
-#include "nodes/machines/cannot_start.hpp"
+#include "machines/runtime/cannot_start.hpp"
 #include "tools/cli.hpp"
 #include "tools/machines/machine_inputs.hpp"
 #include "tools/run/costly_defaults.hpp"

@@ -15,7 +15,7 @@
 #include "check/measure/recorder.hpp"
 #include "faults/workers.hpp"
 #include "faults/workers/task_error.hpp"
-#include "nodes/machines/cannot_start.hpp"
+#include "machines/runtime/cannot_start.hpp"
 #include "sim/core/build_id.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/set.hpp"

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <sstream>
 
-#include "nodes/machines/cannot_start.hpp"
+#include "machines/runtime/cannot_start.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/command_line/interrupt.hpp"

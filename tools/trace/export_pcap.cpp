@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <ostream>
 
-#include "nodes/linux/machine.hpp"
-#include "nodes/rpc/frames.hpp"
+#include "kernel/machine.hpp"
+#include "machines/rpc/frames.hpp"
 #include "tools/trace/machine_words.hpp"
 
 namespace faultline {

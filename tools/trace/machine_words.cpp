@@ -4,9 +4,9 @@
 #include <cctype>
 #include <regex>
 
-#include "nodes/machines/machine_wake.hpp"
-#include "nodes/machines/ports.hpp"
-#include "nodes/mpi/messages.hpp"
+#include "machines/mpi/messages.hpp"
+#include "machines/runtime/machine_wake.hpp"
+#include "machines/runtime/ports.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "sim/process/type.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "nodes/linux/machine.hpp"
+#include "kernel/machine.hpp"
 #include "sim/engine/record.hpp"
 #include "sim/scenario/scenario.hpp"
 

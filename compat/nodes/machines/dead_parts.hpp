@@ -1,6 +1,6 @@
 // dead_parts.hpp: the stalls of check/clients/availability.hpp, as release 60d002a3 reported them.
 #pragma once
-#include "nodes/machines/recovery_log.hpp"
+#include "machines/runtime/recovery_log.hpp"
 
 namespace faultline {
 

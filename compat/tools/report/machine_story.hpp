@@ -3,7 +3,7 @@
 #include <deque>
 
 #include "check/measure/measurements.hpp"
-#include "nodes/machines/leader_texts.hpp"
+#include "machines/runtime/leader_texts.hpp"
 #include "tools/explain/failure.hpp"
 #include "tools/page/run_log.hpp"
 

@@ -1,0 +1,10 @@
+// activities.hpp: says where threads are blocked, for the report of a deadlock.
+#pragma once
+#include "kernel/core/kernel.hpp"
+
+namespace faultline::nodes::os {
+
+/// See Machine::activities_of_threads().
+std::vector<std::string> activities_of_threads(Kernel&);
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,30 @@
+// polling.hpp: lets simulated time pass quickly while a thread polls and finds nothing.
+//
+// A syscall takes 1 us of simulated time and about 15 us of real time, so busy polling would make a run far slower than
+// real time. Each fruitless round of a polling loop therefore takes a little longer than the one before.
+#pragma once
+#include <set>
+#include <utility>
+
+#include "kernel/basics.hpp"
+
+namespace faultline::nodes::os {
+
+class PollingBackoff {
+ public:
+  /// Returns how long the thread pauses after a syscall that did not block.
+  Duration after_syscall(long number, const Arguments&, long result);
+  Duration after_yield();
+  /// True after about 1,000 rounds. If the thread was working instead of waiting, it has lost noticeable time.
+  bool has_reached_limit() const;
+
+ private:
+  Duration after_empty_poll(long number, int object);
+  Duration end_round(Duration longest);
+
+  std::set<std::pair<long, int>> polled_;  // syscall and descriptor or PID; a repetition begins the next round
+  std::int64_t rounds_ = 0;
+  Duration owed_{};
+};
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,33 @@
+// matching.hpp: pairs messages with receives, each in the order in which they came (MPI 3.1, section 3.5).
+#pragma once
+#include <optional>
+
+#include "machines/mpi/library/communicator.hpp"
+#include "machines/mpi/library/transport.hpp"
+
+namespace faultline::libmpi {
+
+struct MessagePattern {
+  std::uint64_t context;
+  int peer, tag;  ///< a receive may have wildcards
+};
+
+/// `on_match` may be null. Otherwise it is called once a receive has matched the message.
+void send_message(const Communicator&, MessagePattern, FrameKind, const std::string& text, std::string data,
+                  std::function<void()> on_match);
+
+/// `take` may be called at once. `owner` identifies the receive for cancel_receive().
+void post_receive(MessagePattern, const void* owner, std::function<void(Frame&)> take);
+/// Returns false if a message has matched it already.
+bool cancel_receive(const void* owner);
+
+/// The first message that has arrived without a receive, or null.
+const Frame* probe_message(MessagePattern);
+
+/// Takes a frame that has arrived.
+void match_message(Frame);
+
+/// Such as " [unreceived: tag 7 from rank 2]", or empty.
+std::string describe_unreceived_messages();
+
+}  // namespace faultline::libmpi

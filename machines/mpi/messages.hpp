@@ -1,0 +1,50 @@
+// messages.hpp: what the ranks of an MPI job send each other, and what they report to their checker.
+#pragma once
+#include <string>
+
+#include "machines/mpi/frames.hpp"
+#include "sim/process/algorithm_info.hpp"
+
+namespace faultline {
+
+struct MpiFrame {
+  std::string text;  ///< for people and triggers, such as "tag 7: 1, 2, 3"
+  std::uint64_t stream = 0, number = 0;
+  std::uint64_t checksum = 0;  ///< of the payload
+  std::string payload{};
+};
+
+/// Each kind has a type, so that reports and faults can name it.
+struct Mpi {
+  struct Message {
+    MpiFrame frame;
+  };
+  struct Collective {
+    MpiFrame frame;
+  };
+  struct Window {
+    MpiFrame frame;
+  };
+  /// A receive has matched a synchronous send.
+  struct Acknowledgement {
+    MpiFrame frame;
+  };
+  struct Abort {};
+};
+
+struct MpiReport {
+  /// One of the frames that have no receiver.
+  struct Called {
+    nodes::FrameKind kind;
+    std::string text;
+    std::string place;  ///< such as "race.c:11"
+    std::uint64_t communicator, number;
+    std::int32_t value;  ///< FrameHeader::rank
+  };
+};
+
+inline constexpr Property property_of_mpi_calls{
+    "M8", "CALLS", PropertyKind::Safety,
+    "No MPI call fails fatally or aborts with an error, collectives match, and each rank finalizes."};
+
+}  // namespace faultline

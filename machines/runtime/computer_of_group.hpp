@@ -1,0 +1,94 @@
+// computer_of_group.hpp: the computer of a machine of the key "machines". It has what outlasts a crash of its process.
+#pragma once
+#include "machines/mpi/endpoint.hpp"
+#include "machines/runtime/computer.hpp"
+#include "machines/runtime/finish_progress.hpp"
+
+namespace faultline {
+
+namespace rpc {
+class CallTap;
+}
+namespace workloads {
+struct WorkloadPlan;
+}
+
+class ComputerOfGroup final : public Computer {
+ public:
+  ComputerOfGroup(EquipmentOfRun&, const nodes::MachineSetup&);
+  /// Null if the process has none.
+  static ComputerOfGroup* find(const EquipmentOfRun&, ProcessId);
+
+  /// Ends all programs, because the simulation cannot go on with them. `why` follows the name of the machine.
+  void give_up(Context&, const std::string& why);
+  /// A server may wait for clients forever, but a rank has no others.
+  bool must_not_deadlock() const { return group_.must_finish || group_.mpi; }
+  /// A command of a server has started, which is not of its set-up.
+  void note_serving();
+  /// All programs have ended by themselves, and none will start again.
+  void note_idle() { end_span(false); }
+  /// An upgrade begins or ends now. That is a disturbance of the run.
+  void note_upgrade() { last_upgrade_ = run().now(); }
+  /// Its log has begun a role of its group, or "leader".
+  void take_role(const std::string& role);
+  /// Ends its leadership and its other roles, because its programs have ended.
+  void lose_roles();
+
+  std::string lose_power(Time monotonic) override;
+  /// It still answers packets afterwards.
+  bool kill(Context&) override;
+  bool wipe_disk() override;
+  void set_condition(const ProcessCondition&) override;
+  std::uint64_t disturb(Context&, const Fault&, std::size_t line, bool begins) override;
+  void add_facts(RunFacts&) const override;
+  std::optional<Duration> handle_loss(ProcessId from, std::string_view bytes) override;
+  std::optional<Time> has_role_since(const std::string& role) const override;
+  void reseed(Key) override;
+  bool can_amend(const Scenario&) const override;
+  void amend() override;
+
+  bool is_set_up = false;             ///< its set-up commands have succeeded, and its disk was not wiped since
+  bool is_setting_up = false;         ///< its set-up has begun, and has not succeeded yet
+  std::optional<Time> leads_since{};  ///< by its log; in the time of the run
+  bool was_ready = false;             ///< at any time of the run (readiness.hpp)
+  bool has_listened = false;          ///< on a port of TCP, at any time of the run
+  bool has_lost_programs = false;     ///< by a kill or by give_up(), since its last start
+  std::size_t upgrades = 0;           ///< that it has taken
+  std::set<std::uint32_t> ended_finals{};
+  std::shared_ptr<const workloads::WorkloadPlan> workload{};  ///< null if the machine runs programs
+  std::uint64_t requests_made = 0;                            ///< by its workload
+  /// A violation can rest on it, because it is a client or has an assertion, a forbidden line or a failed program.
+  bool is_witness = false;
+  std::set<ProcessId> destinations{};  ///< of its packets
+  FinishProgress finish{};
+  bool has_planned_requests = false;  ///< its workload has started
+  struct Restart {
+    Time at{};
+    Duration delay{};
+  };
+  std::map<std::uint32_t, Restart> restarts{};  ///< by command: the latest one since the machine booted
+  MpiEndpoint mpi{};
+  std::map<std::string, Time> roles_since{};  ///< as `leads_since`, for the other roles
+  std::optional<Duration> termination{};      ///< the grace period of a TerminateFault that its next step carries out
+  bool is_terminating = false;                ///< until its commands start again
+
+ private:
+  void set_timer(Context&, Duration after, const MachineWake&) const override;
+  void note_excuses() override;
+  void before_running() override;
+  void note_failed_disk(const std::string& fault);
+  bool can_affect_verdict() const override;
+  bool uses(const ComputerOfGroup&) const;
+  void end_span(bool was_stopped);
+
+  const MachineGroup& group_;
+  const ProcessId process_;
+  const std::shared_ptr<rpc::CallTap> calls_;
+  bool has_failed_disk_ = false;
+  Time last_upgrade_{};
+  std::vector<ServerSpan> spans_;
+  std::vector<DiskLoss> disk_losses_;
+  std::map<std::string, std::vector<Time>> roles_taken_;
+};
+
+}  // namespace faultline

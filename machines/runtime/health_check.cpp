@@ -1,0 +1,85 @@
+// Repeats the "health" command of a machine until it succeeds. An attempt is no part of the system under test, so no
+// checker sees its output or its end.
+#include <algorithm>
+#include <csignal>
+#include <utility>
+
+#include "machines/runtime/machine_setup.hpp"
+#include "machines/runtime/machine_step.hpp"
+#include "machines/runtime/ports.hpp"
+#include "sim/core/units.hpp"
+#include "sim/process/context.hpp"
+
+namespace faultline {
+
+bool MachineStep::awaits_health() const { return state_.health.timers > 0 && !state_.health.has_passed; }
+
+void MachineStep::begin_health_checks() {
+  if (!group_.health || computer_.was_ready || state_.health.timers > 0) return;
+  ctx_.report(MachineReport::Waits{"its health check to pass"});
+  set_health_timer(group_.health->every);
+}
+
+void MachineStep::set_health_timer(Duration after) {
+  ctx_.set_timer(after, MachineTimer::Health{++state_.health.timers});
+}
+
+void MachineStep::check_health(const MachineTimer::Health& timer) {
+  MachinePrograms::Health& health = state_.health;
+  if (timer.number != health.timers || health.has_passed || computer_.has_lost_programs) return;
+  if (health.is_running) return fail_health_check("timed out after " + format_duration(group_.health->timeout));
+  health.last = {};
+  if (!group_.ready.empty()) {
+    if (!state_.log.has_said_ready) return fail_health_check("was skipped, because \"ready\" was not logged yet");
+    ctx_.report(MachineReport::BecameReady{});
+  }
+  const auto command =
+      starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), group_.health->command); });
+  const auto started = computer_.start(ctx_, numbers_of_final_commands(group_).end, command);
+  if (const auto* why = std::get_if<std::string>(&started)) return fail_health_check("failed: " + *why);
+  health.attempt = std::get<int>(started);
+  health.is_running = true;
+  set_health_timer(group_.health->timeout);
+}
+
+void MachineStep::stop_health_check() {
+  if (!std::exchange(state_.health.is_running, false)) return;
+  computer_.at(ctx_).signal_command(*state_.health.attempt, SIGKILL);
+  has_new_input_ = true;
+}
+
+void MachineStep::fail_health_check(const std::string& how) {
+  stop_health_check();
+  const std::string failure = how + state_.health.last.clause();
+  if (std::exchange(state_.health.failure, failure) != failure) {
+    ctx_.note("[the health check " + failure + "]");
+    ctx_.report(MachineReport::Waits{"its health check to pass (the last attempt " + failure + ")"});
+  }
+  set_health_timer(group_.health->every);
+}
+
+void MachineStep::take_health_output(nodes::MachineOutput& output) {
+  MachinePrograms::Health& health = state_.health;
+  if (!health.attempt) return;
+  const auto is_of_attempt = [&](const auto& one) { return one.command == *health.attempt; };
+  for (const auto& line : output.texts)
+    if (is_of_attempt(line) && !line.text.empty()) health.last.see(line.text);
+  if (const auto end = std::ranges::find_if(output.ends, is_of_attempt);
+      end != output.ends.end() && health.is_running) {
+    if (end->status == 0) {
+      stop_health_check();
+      health.has_passed = true;
+      ctx_.note("[the health check passed]");
+      ctx_.report(MachineReport::Waits{});
+    } else {
+      fail_health_check(words_for_status(end->status));
+    }
+  }
+  std::erase_if(output.texts, is_of_attempt);
+  std::erase_if(output.unfinished, is_of_attempt);
+  std::erase_if(output.crashes, is_of_attempt);
+  std::erase_if(output.ends, is_of_attempt);
+  std::erase(output.emptied, *health.attempt);
+}
+
+}  // namespace faultline

@@ -1,0 +1,240 @@
+// The checker of machines: RUNS of servers, CLIENTS of clients, and LOGS of both. It judges how their commands end.
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <cctype>
+#include <cstring>
+#include <regex>
+#include <sstream>
+
+#include "check/assumptions.hpp"
+#include "check/check.hpp"
+#include "machines/runtime/history_checker.hpp"
+#include "machines/runtime/job_checker.hpp"
+#include "machines/runtime/ports.hpp"
+#include "machines/runtime/restart_delay.hpp"
+
+namespace faultline {
+
+std::string words_for_status(std::int32_t status) {
+  if (WIFEXITED(status)) return "ended with exit code " + std::to_string(WEXITSTATUS(status));
+  const char* const name = sigabbrev_np(WTERMSIG(status));
+  return "was ended by " + (name ? "SIG" + std::string(name) : "signal " + std::to_string(WTERMSIG(status)));
+}
+
+namespace {
+
+/// A Violation::cause: the machine's group, what happened, and what the program wrote. Words with digits are omitted,
+/// because they are mostly times, ids and addresses. Source locations such as wal.c:12 remain.
+std::string cause_on_machine(const std::string& machine, const std::string& what, std::string output) {
+  constexpr const char* digits = "0123456789";
+  std::string cause = machine.substr(0, machine.find_last_not_of(digits) + 1) + " " + what;
+  static const std::regex source_line(
+      R"(\.(c|cc|cpp|h|hpp|go|rs|java|scala|kt|js|ts|py|rb|erl)(:|\\?"?, line )\d{1,6})");
+  for (std::sregex_iterator line(output.begin(), output.end(), source_line), end; line != end; ++line)
+    cause += line->str();
+  std::ranges::replace_if(output, [](unsigned char c) { return std::ispunct(c) != 0; }, ' ');
+  std::istringstream words(output);
+  for (std::string word; words >> word;)
+    if (word.find_first_of(digits) == std::string::npos) cause.append(" ").append(word);
+  return cause;
+}
+
+template <class Port> class MachineChecker final : public Checker {
+ public:
+  explicit MachineChecker(std::uint32_t) {}
+
+  void see(const Observation& o) override {
+    if (are_clients) history_.see(o, tally_);
+    job_.see(o, tally_);
+    Seen& machine = machines_[o.process];
+    if (const auto* e = o.as<MachineReport::Booted>()) {
+      machine = {.name = e->machine,
+                 .unfinished = e->commands,
+                 .unfinished_finals = e->final_commands,
+                 .need_not_end = e->need_not_end,
+                 .forbids_texts = e->forbids_texts,
+                 .missing_text = e->ready,
+                 .has_ever_started = machine.has_ever_started,
+                 .retried = std::move(machine.retried),
+                 .calm_since = o.at,
+                 .longest_calm = machine.longest_calm,
+                 .calm_before = machine.calm_before};
+    } else if (const auto* e = o.as<MachineReport::Started>()) {
+      if (machine.restarting.erase(e->command) > 0)  // the time of a backoff is no sign of recovery
+        machine.calm_since = std::max(machine.calm_since.value_or(o.at), o.at - usual_restart_delay);
+      see_start(*e, machine);
+    } else if (const auto* e = o.as<MachineReport::Waits>()) {
+      machine.awaited = e->what;
+    } else if (o.as<MachineReport::BecameReady>()) {
+      machine.missing_text.clear();
+    } else if (o.as<MachineReport::BeganUpgrade>()) {
+      machine.is_upgrading = true;
+      machine.restarting.clear();
+    } else if (const auto* e = o.as<MachineReport::Upgraded>()) {
+      machine.is_upgrading = false;
+      machine.unfinished = e->commands;
+    } else if (const auto* e = o.as<MachineReport::WroteForbiddenText>()) {
+      see_forbidden_text(o, *e, machine);
+    } else if (const auto* e = o.as<MachineReport::Ended>()) {
+      see_end(o, *e, machine);
+    } else if (const auto* e = o.as<MachineReport::ChildCrashed>()) {
+      const std::string what = "the child " + e->program + " on " + machine.name + " " + words_for_status(e->status);
+      keep_first(o, {"child-crashed",
+                     "{} at {}{}",
+                     {what, o.at, e->last_words},
+                     cause_on_machine(machine.name, e->program + " " + words_for_status(e->status), e->last_words)});
+    } else if (const auto* e = o.as<MachineReport::SanitizerReported>()) {
+      keep_first(o, {"sanitizer-report",
+                     "{} on {} reported at {}: {}",
+                     {e->program, machine.name, o.at, e->summary},
+                     cause_on_machine(machine.name, e->program, e->summary)});
+    } else if (o.as<MachineReport::WasGivenUp>()) {
+      tally_.broken(check, o.record, [&] {
+        return Violation{"given-up", "the programs on {} were terminated at {}", {machine.name, o.at}};
+      });
+    } else if (const auto* e = o.as<MachineReport::WroteWrongMark>()) {
+      tally_.broken(check, o.record, [&] {
+        return Violation{"wrote-wrong-mark", "{} wrote an assertion at {} that {}", {machine.name, o.at, e->why}};
+      });
+    }
+  }
+
+  void crash(ProcessId p, Time at) override {
+    if (are_clients) history_.crash(p, at);
+    job_.crash(p);
+    const auto found = machines_.find(p);
+    if (found == machines_.end()) return;
+    Seen& machine = found->second;
+    if (machine.calm_since && machine.restarting.empty())
+      machine.longest_calm = std::max(machine.longest_calm, at - *machine.calm_since);
+    machine.calm_since.reset();
+  }
+
+  void restart(ProcessId p, Time at) override {
+    if (are_clients) history_.restart(p, at);
+  }
+
+  std::optional<ClientHistory> history() const override { return history_.history(); }
+  const MachineHistory* machine_history() const override { return history_.machine_history(); }
+
+  Tally finish(const RunFacts& run) override {
+    for (const auto& [_, machine] : machines_) judge_end_of_run(machine, run);
+    if (are_clients) history_.finish(run, tally_);
+    job_.finish(run, tally_);
+    return std::move(tally_);
+  }
+
+ private:
+  static constexpr bool are_clients = std::is_same_v<Port, LinuxClients>;
+  static constexpr std::string_view check = Port::properties[0].check;
+
+  /// A machine since its last start.
+  struct Seen {
+    std::string name{};
+    std::uint32_t unfinished = 0;  // commands that have not succeeded yet
+    std::uint32_t unfinished_finals = 0;
+    bool need_not_end = false, forbids_texts = false;
+    std::string missing_text{};  // that would make it ready
+    std::string awaited{};
+    bool has_started = false, is_upgrading = false;
+    std::set<std::uint32_t> succeeded{};
+    std::set<std::uint32_t> restarting{};  // commands that have failed, and wait for their restart
+    // These outlast a restart of the machine.
+    bool has_ever_started = false;
+    std::optional<Violation> retried{};  // the last failure after which the command started again
+    std::optional<Time> calm_since{};    // that failure, or a later start of the machine; nothing while it is down
+    Duration longest_calm{};             // the longest time since that failure for which it was up, before it went down
+    Duration calm_before{};              // how long it had been calm when that failure came
+  };
+
+  /// Later failures mostly follow from the first one, so they are not counted.
+  void keep_first(const Observation& o, const Violation& violation) {
+    tally_.broken_by_cause(check, o.record, violation);
+  }
+
+  void see_start(const MachineReport::Started& start, Seen& machine) {
+    if (machine.forbids_texts) tally_.judged("LOGS");
+    if (start.is_final && are_clients) machine.is_upgrading = false;
+    if (start.is_setup || start.is_final) return;
+    machine.has_started = machine.has_ever_started = true;
+    if (!are_clients || machine.need_not_end) tally_.judged(check);
+  }
+
+  void see_forbidden_text(const Observation& o, const MachineReport::WroteForbiddenText& wrote, const Seen& machine) {
+    tally_.broken_by_cause("LOGS", o.record,
+                           {"forbidden-text",
+                            "{} logged \"{}\" at {}: {}",
+                            {machine.name, wrote.text, o.at, wrote.line},
+                            cause_on_machine(machine.name, wrote.text, wrote.line)});
+  }
+
+  /// A command of a server that restarts may end with an error, but a signal is always a bug.
+  void see_end(const Observation& o, const MachineReport::Ended& end, Seen& machine) {
+    if (end.was_told) return;
+    if (are_clients && !end.is_setup) tally_.judged(check);
+    if (end.is_final) --machine.unfinished_finals;
+    if (end.status == 0) {
+      if (!end.is_setup && !end.is_final && machine.succeeded.insert(end.command).second) --machine.unfinished;
+      if (end.is_setup) machine.retried.reset();
+      return;
+    }
+    const std::string what = (end.is_final ? "the final command " : "") + end.program + " on " + machine.name + " " +
+                             words_for_status(end.status);
+    Violation failure{WIFEXITED(end.status) ? "command-failed" : "command-crashed",
+                      "{} at {}{}",
+                      {what, o.at, end.last_words},
+                      cause_on_machine(machine.name, end.program + " " + words_for_status(end.status), end.last_words)};
+    if (are_clients || !end.restarts || !WIFEXITED(end.status)) return keep_first(o, failure);
+    machine.retried = std::move(failure);
+    machine.restarting.insert(end.command);
+    machine.calm_before = o.at - machine.calm_since.value_or(o.at);
+    machine.calm_since = o.at;
+    machine.longest_calm = {};
+  }
+
+  static bool has_recovered(const Seen& machine, const RunFacts& run) {
+    if (!machine.restarting.empty()) return false;
+    // If all machines stay down, the run ends early, and its grace is too short to tell.
+    const Duration enough = std::max(grace(run), run.quiescent ? machine.calm_before : Duration{});
+    return machine.longest_calm >= enough || (machine.calm_since && is_old(run, *machine.calm_since));
+  }
+
+  /// Empty if the machine has come as far as it should.
+  static std::string what_is_undone(const Seen& machine) {
+    if (!machine.awaited.empty()) return " was still waiting for " + machine.awaited;
+    const bool must_end = are_clients && !machine.need_not_end;
+    if (must_end && machine.unfinished > 0) return machine.has_started ? " had not ended" : " had not started";
+    if (are_clients ? machine.unfinished > 0 && !machine.has_ever_started : !machine.has_started)
+      return " had not started";
+    if (!machine.missing_text.empty()) return " had never logged \"" + machine.missing_text + "\"";
+    if (machine.is_upgrading) return " had not started the commands of its upgrade";
+    return machine.unfinished_finals > 0 ? " had not finished its final commands" : "";
+  }
+
+  static std::string advice_for(const Seen& machine) {
+    if (!machine.awaited.empty()) return "";  // the cause is at another machine
+    return machine.missing_text.empty() ? R"(; a slow system needs a later "until")"
+                                        : R"(; compare "ready" with the log)";
+  }
+
+  void judge_end_of_run(const Seen& machine, const RunFacts& run) {
+    if (machine.retried && !has_recovered(machine, run))
+      tally_.open(check, Reason::NoProgress,
+                  [&] { return machine.retried->sentence() + ", and it was still failing when the run ended"; });
+    else if (const std::string undone = what_is_undone(machine); !undone.empty())
+      tally_.open(check, Reason::NoProgress,
+                  [&] { return machine.name + undone + " when the run ended" + advice_for(machine); });
+  }
+
+  MachineHistoryChecker history_;  // of clients only
+  JobChecker job_;
+  std::map<ProcessId, Seen> machines_;
+  Tally tally_;
+};
+
+}  // namespace
+
+void know_machine_checkers() { know_checkers_of<MachineChecker, LinuxServers, LinuxClients>(); }
+
+}  // namespace faultline

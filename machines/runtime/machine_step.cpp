@@ -1,0 +1,265 @@
+// Starts the commands of a machine, and follows what they do.
+#include "machines/runtime/machine_step.hpp"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <utility>
+
+#include "check/history/run_rules.hpp"
+#include "machines/runtime/history_lines.hpp"
+#include "machines/runtime/machine_setup.hpp"
+#include "machines/runtime/ports.hpp"
+#include "machines/runtime/program_witness.hpp"
+#include "machines/runtime/readiness.hpp"
+#include "machines/runtime/restart_delay.hpp"
+#include "sim/core/units.hpp"
+#include "sim/process/context.hpp"
+#include "sim/scenario/machine_text.hpp"
+
+namespace faultline {
+namespace {
+
+bool is_status_of_bug(int status) {
+  constexpr std::array signals{SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGSYS};
+  return WIFSIGNALED(status) && std::ranges::count(signals, WTERMSIG(status)) > 0;
+}
+
+void sync_all_disks(Context& ctx) {
+  const EquipmentOfRun& run = *ctx.step().equipment;
+  for (const auto& [p, _] : run.all()) Computer::find(run, p)->machine().sync_disk();
+  ctx.note("[all disks are synced, because this machine is ready]");
+}
+
+/// Returns the delay, and notes it in the log if it is unusual.
+Duration plan_restart(Context& ctx, ComputerOfGroup& computer, std::uint32_t command, bool has_failed) {
+  const EquipmentOfRun& run = *ctx.step().equipment;
+  ComputerOfGroup::Restart& restart = computer.restarts[command];
+  Duration delay = usual_restart_delay;
+  if (has_failed && computer.is_in_fast_mode())
+    delay = restart_delay_with_backoff(restart, run.now(), history::rules_of_run(run.scenario()).recovers_within);
+  if (delay > usual_restart_delay) ctx.note("[the restart backs off for " + format_duration(delay) + "]");
+  restart = {run.now() + delay, delay};
+  return delay;
+}
+
+}  // namespace
+
+MachineStep::MachineStep(Context& ctx, MachinePrograms& state)
+    : ctx_(ctx),
+      state_(state),
+      computer_(Computer::of<ComputerOfGroup>(ctx, [&] { return setup_of_machine(scenario(), ctx.self()); })),
+      group_(group_of_process(scenario(), ctx.self())) {}
+
+const Scenario& MachineStep::scenario() const {
+  if (!ctx_.step().equipment) throw std::runtime_error("machines run only in a simulation from a seed");
+  return ctx_.step().equipment->scenario();
+}
+
+Time MachineStep::time_of_run() const { return ctx_.step().equipment->now(); }
+
+// ---- starts
+
+void MachineStep::boot() {
+  if (group_.mpi && std::exchange(computer_.mpi.has_booted, true)) {
+    computer_.has_lost_programs = true;
+    return ctx_.note("[a rank cannot rejoin its MPI job]");
+  }
+  computer_.forget_timers();
+  computer_.restarts.clear();
+  computer_.has_lost_programs = false;
+  starting_machine([&] { state_.log = MachineLog::of_machine(*ctx_.step().equipment, ctx_.self()); });
+  const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
+  const std::size_t finals = group_.final_commands.size();
+  ctx_.report(
+      MachineReport::Booted{.machine = computer_.name(),
+                            .commands = main.end - main.begin,
+                            .final_commands = static_cast<std::uint32_t>(finals - computer_.ended_finals.size()),
+                            .need_not_end = group_.is_client && (finals > 0 || !group_.history.model.empty()),
+                            .forbids_texts = !group_.forbidden.empty(),
+                            .ready = computer_.was_ready ? "" : state_.log.ready,
+                            .must_finish = group_.must_finish,
+                            .must_not_deadlock = computer_.must_not_deadlock()});
+  if (group_.is_client) declare_history(ctx_);
+  computer_.finish = {.heard_server = computer_.finish.heard_server};
+  if (state_.log.has_history) computer_.finish.witness = std::make_shared<ProgramWitness>();
+  const Duration wait = Time{group_.start} - monotonic_time_of(ctx_);
+  if (wait > Duration{}) ctx_.set_timer(wait, MachineTimer::Begin{});
+  else begin();
+}
+
+void MachineStep::begin() {
+  if (computer_.mpi.has_left) return;
+  if (may_start(ctx_, state_.awaited)) start_from(computer_.is_set_up ? group_.setup.size() : 0);
+  else ctx_.set_timer(between_looks_at_readiness, MachineTimer::Begin{});
+}
+
+void MachineStep::start_from(std::size_t command) {
+  if (command == 0 && computer_.is_setting_up) {
+    ctx_.note("[the set-up was interrupted, and begins again on a fresh disk]");
+    computer_.at(ctx_).wipe_disk();
+  }
+  computer_.is_setting_up = command < group_.setup.size();
+  if (computer_.is_setting_up) return start(static_cast<std::uint32_t>(command));
+  if (!std::exchange(computer_.is_set_up, true) && command > 0) computer_.at(ctx_).sync_disk();
+  start_main_commands();
+}
+
+void MachineStep::start_main_commands() {
+  state_.has_come_to_commands = true;
+  if (has_only_finals_left()) return;
+  take_due_upgrade();
+  state_.succeeded.clear();
+  state_.log.has_said_ready = false;
+  const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
+  for (std::uint32_t command = main.begin; command < main.end; ++command) start(command);
+  begin_health_checks();
+}
+
+void MachineStep::start(std::uint32_t command) {
+  const CommandRole role = role_of_command(group_, command);
+  const MachineCommand written = all_commands_of(group_).at(command);
+  const auto started = computer_.start(
+      ctx_, command, starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), written); }));
+  ctx_.report(MachineReport::Started{command, role == CommandRole::Setup, role == CommandRole::Final});
+  if (const auto* why = std::get_if<std::string>(&started)) {
+    constexpr int as_in_a_shell = 127 << 8;
+    ctx_.note("[" + *why + "]");
+    return report_end(command, as_in_a_shell, ", because the machine " + *why, false);
+  }
+  has_new_input_ = true;
+  state_.running[std::get<int>(started)] = {command, {}};
+  if (role != CommandRole::Main) return;
+  state_.living.insert(std::get<int>(started));
+  computer_.finish.enter(FinishProgress::Stage::Starting, time_of_run());
+  if (!group_.is_client) computer_.note_serving();
+}
+
+void MachineStep::start_again(std::uint32_t command) {
+  if (state_.restarting.erase(command) > 0) start(command);
+}
+
+// ---- what the programs do
+
+void MachineStep::receive(const nodes::Packet& packet) {
+  const bool has_data = packet.kind == nodes::Packet::Kind::Data || packet.kind == nodes::Packet::Kind::Datagram;
+  if (has_data && !group_of_process(scenario(), process_at_address(packet.from)).is_client)
+    computer_.finish.heard_server = time_of_run();
+  computer_.at(ctx_).receive(packet);
+}
+
+void MachineStep::go_on() { carry_out(computer_.go_on(ctx_)); }
+void MachineStep::wake(const MachineWake& timer) { carry_out(computer_.wake(ctx_, timer)); }
+
+MachinePrograms::Running* MachineStep::find_running(int started) {
+  for (auto* commands : {&state_.running, &state_.daemons})
+    if (const auto found = commands->find(started); found != commands->end()) return &found->second;
+  return nullptr;
+}
+
+MachineLog::Writer MachineStep::writer_of(const nodes::MachineOutput::Text& line) {
+  MachinePrograms::Running* const running = find_running(line.command);
+  if (!running) return {};
+  return {&running->last, role_of_command(group_, running->command)};
+}
+
+/// Lines come before packets, because a program usually logs what it is going to tell others.
+void MachineStep::carry_out(nodes::MachineOutput output) {
+  has_new_input_ = false;
+  take_health_output(output);
+  for (const auto& line : output.texts) state_.log.see(ctx_, line, writer_of(line));
+  for (const auto& line : output.unfinished) state_.log.see_unfinished(ctx_, line, writer_of(line));
+  for (nodes::Packet& packet : output.packets) state_.sender.send(ctx_, computer_, std::move(packet));
+  for (const auto& data : output.channel) take_frame(data);
+  for (const auto& [program, summary] : output.sanitizer_reports) {
+    computer_.is_witness = true;
+    ctx_.report(MachineReport::SanitizerReported{program, summary});
+  }
+  for (const auto& crash : output.crashes) note_crash(crash);
+  for (const auto& end : output.ends) note_end(end);
+  for (const int started : output.emptied) note_end_of_last_process(started);
+  if (state_.has_come_to_commands && !computer_.has_lost_programs) {
+    note_if_ready();
+    follow_agenda();
+  }
+  if (awaits_health()) computer_.finish.enter(FinishProgress::Stage::Starting, time_of_run());
+  else publish_stage();
+  if (has_new_input_) go_on();
+}
+
+void MachineStep::note_if_ready() {
+  if (!computer_.has_listened && !state_.living.empty()) computer_.has_listened = computer_.machine().is_listening();
+  if (computer_.was_ready) return;
+  const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
+  const bool is_done = state_.succeeded.size() == main.end - main.begin && state_.daemons.empty();
+  const bool seems_ready = is_done || (!group_.is_client && computer_.has_listened);
+  if (group_.health) computer_.was_ready = state_.health.has_passed;
+  else computer_.was_ready = state_.log.has_said_ready || (group_.ready.empty() && seems_ready);
+  if (computer_.was_ready && !group_.ready.empty()) ctx_.report(MachineReport::BecameReady{});
+  if (computer_.was_ready && !group_.is_client && scenario().sync_when_ready) sync_all_disks(ctx_);
+}
+
+// ---- ends
+
+void MachineStep::note_crash(const nodes::MachineOutput::Crash& crash) {
+  const MachinePrograms::Running* const running = find_running(crash.command);
+  computer_.is_witness = true;
+  ctx_.note("[the child " + crash.program + " " + words_for_status(crash.status) + "]");
+  ctx_.report(MachineReport::ChildCrashed{crash.program, crash.status, running ? running->last.clause() : ""});
+}
+
+void MachineStep::note_end(const nodes::MachineOutput::End& end) {
+  const MachinePrograms::Running ended = std::move(state_.running.extract(end.command).mapped());
+  const bool leaves_daemon = end.leaves_others && end.status == 0 && !group_.is_client && !state_.stop &&
+                             role_of_command(group_, ended.command) == CommandRole::Main &&
+                             group_.restart != MachineGroup::Restart::Always;
+  if (leaves_daemon) state_.daemons[end.command] = ended;
+  if (!end.leaves_others) note_end_of_last_process(end.command);
+  report_end(ended.command, end.status, ended.last.clause(), leaves_daemon);
+}
+
+void MachineStep::note_end_of_last_process(int started) {
+  state_.living.erase(started);
+  if (state_.log.has_history) ctx_.report(HistoryReport::CommandEnded{started});
+  if (computer_.finish.witness) computer_.finish.witness->end_command(started, time_of_run());
+  const auto daemon = state_.daemons.extract(started);
+  if (!daemon) return;
+  ctx_.report(MachineReport::DaemonEnded{daemon.mapped().command});
+  note_if_nothing_runs();
+}
+
+void MachineStep::note_if_nothing_runs() {
+  const auto is_final = [&](const auto& one) {
+    return role_of_command(group_, one.second.command) == CommandRole::Final;
+  };
+  if (!std::ranges::all_of(state_.running, is_final) || !state_.daemons.empty()) return;
+  computer_.lose_roles();
+  if (state_.restarting.empty() && !state_.stop) computer_.note_idle();
+}
+
+void MachineStep::report_end(std::uint32_t command, int status, const std::string& last_words, bool leaves_daemon) {
+  const CommandRole role = role_of_command(group_, command);
+  const bool is_setup = role == CommandRole::Setup, is_final = role == CommandRole::Final;
+  const bool is_stopped = role == CommandRole::Main && (state_.stop || computer_.mpi.has_left);
+  const bool restarts = !is_final && !is_stopped &&
+                        (status != 0 ? group_.restart != MachineGroup::Restart::No
+                                     : group_.restart == MachineGroup::Restart::Always && !is_setup);
+  const std::string path = all_commands_of(group_).at(command).front();
+  const std::vector<PlacedMachine> all = placed_machines(scenario());
+  const std::string program = name_of_machine_program(path, all.at(index(ctx_.self())), all);
+  ctx_.note("[" + program + " " + words_for_status(status) + (leaves_daemon ? ", and its children go on]" : "]"));
+  ctx_.report(MachineReport::Ended{command, program, status, last_words, restarts, is_setup, leaves_daemon, is_final,
+                                   is_stopped && !is_status_of_bug(status)});
+  if (status != 0) computer_.is_witness = true;
+  if (group_.mpi && !is_setup && (status != 0 || computer_.mpi.is_initialized)) abort_job();
+  if (is_final) computer_.ended_finals.insert(command);
+  if (role == CommandRole::Main && status == 0 && !is_stopped) state_.succeeded.insert(command);
+  if (restarts) state_.restarting.insert(command);
+  note_if_nothing_runs();
+  if (restarts) ctx_.set_timer(plan_restart(ctx_, computer_, command, status != 0), MachineTimer::Again{command});
+  else if (is_setup && status == 0) start_from(command + 1);
+}
+
+}  // namespace faultline

@@ -1,0 +1,135 @@
+// machine_step.hpp: what a machine that runs programs does in one step (linux_machine.cpp).
+#pragma once
+#include "machines/runtime/command_numbers.hpp"
+#include "machines/runtime/computer_of_group.hpp"
+#include "machines/runtime/machine_log.hpp"
+#include "machines/runtime/machine_packets.hpp"
+
+namespace faultline {
+
+struct MachineTimer {
+  /// The first command may start.
+  struct Begin {};
+  /// A command that has ended starts again.
+  struct Again {
+    std::uint32_t command;
+  };
+  /// An upgrade, a SIGKILL or the finale may be due. `at` is a time of the run.
+  struct Agenda {
+    Time at;
+  };
+  /// An attempt of the health check starts or times out. Only the latest timer counts.
+  struct Health {
+    std::uint32_t number;
+  };
+};
+
+/// The commands of a machine.
+struct MachinePrograms {
+  static constexpr bool runs_program = true;  ///< see Algorithm::runs_program
+  struct Running {
+    std::uint32_t command;
+    nodes::LastWords last;
+  };
+  /// The main commands were told to end.
+  struct Stop {
+    std::optional<Time> kills_at;  ///< nothing: they have got SIGKILL
+  };
+  struct Health {
+    std::uint32_t timers = 0;             ///< that were set
+    std::optional<std::int32_t> attempt;  ///< the latest one, by the number of Machine::start()
+    bool is_running = false, has_passed = false;
+    nodes::LastWords last;
+    std::string failure;  ///< the latest one that was logged
+  };
+  std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()
+  std::map<std::int32_t, Running> daemons;  ///< the same, of those with MachineReport::Ended::leaves_daemon
+  std::set<std::int32_t> living;            ///< the same numbers, of the main commands that still have a process
+  std::set<std::uint32_t> restarting;       ///< commands that wait for MachineTimer::Again
+  std::set<std::uint32_t> succeeded;        ///< main commands
+  std::optional<ProcessId> awaited;         ///< for may_start()
+  bool has_come_to_commands = false;        ///< it neither waits nor is in its set-up
+  bool has_come_to_finals = false;
+  std::optional<Stop> stop;
+  std::optional<Time> looks_at;  ///< the earliest MachineTimer::Agenda
+  MachineLog log;
+  PacketSender sender;
+  Health health;
+};
+
+class MachineStep {
+ public:
+  MachineStep(Context&, MachinePrograms&);
+
+  // Call go_on() after each of these.
+  void boot();
+  /// Starts the first command, or waits for the groups that must be ready.
+  void begin();
+  void start_again(std::uint32_t command);
+  void receive(const nodes::Packet&);
+  void look(const MachineTimer::Agenda&);
+  void check_health(const MachineTimer::Health&);
+  void receive(ProcessId from, const MpiFrame&);
+  /// Kills the programs, because their MPI job was aborted.
+  void leave_job();
+
+  void go_on();
+  void wake(const MachineWake&);
+
+ private:
+  const Scenario& scenario() const;
+  Time time_of_run() const;
+  /// Starts this command of the set-up, or else the main commands.
+  void start_from(std::size_t command);
+  void start_main_commands();
+  void start(std::uint32_t command);
+
+  /// Null if the command has ended.
+  MachinePrograms::Running* find_running(int started);
+  MachineLog::Writer writer_of(const nodes::MachineOutput::Text&);
+  void carry_out(nodes::MachineOutput);
+  void note_crash(const nodes::MachineOutput::Crash&);
+  void note_end(const nodes::MachineOutput::End&);
+  void note_end_of_last_process(int started);
+  void note_if_nothing_runs();
+  void report_end(std::uint32_t command, int status, const std::string& last_words, bool leaves_daemon);
+  void note_if_ready();
+
+  // ---- upgrades and the finale. machine_agenda.cpp defines these
+  void follow_agenda();
+  Time time_of_upgrade(const MachineUpgrade&) const;
+  std::size_t count_due_upgrades() const;
+  /// Is it a client whose final commands now take the place of the others?
+  bool has_only_finals_left() const;
+  void take_due_upgrade();
+  void stop_main_commands(const std::string& why, Duration before_kill);
+  void signal_main_commands(int signal);
+  void go_on_with_stop();
+  bool may_start_finals();
+  void set_agenda_timer();
+  Time final_phase() const;
+  void publish_stage();
+
+  // ---- health_check.cpp defines these
+  bool awaits_health() const;
+  void begin_health_checks();
+  void set_health_timer(Duration after);
+  /// Kills what is left of the attempt.
+  void stop_health_check();
+  void fail_health_check(const std::string& how);
+  /// Removes what belongs to the attempt.
+  void take_health_output(nodes::MachineOutput&);
+
+  // ---- the ranks of an MPI job. machines/mpi/rank_step.cpp defines these
+  void take_frame(const nodes::MachineOutput::ChannelData&);
+  void send_frame(const nodes::FrameHeader&, std::string text, std::string_view payload);
+  void abort_job();
+
+  Context& ctx_;
+  MachinePrograms& state_;
+  ComputerOfGroup& computer_;
+  const MachineGroup& group_;
+  bool has_new_input_ = false;  // a command has started or has got a signal, since the last go_on()
+};
+
+}  // namespace faultline

@@ -1,0 +1,138 @@
+// ports.hpp: the ports of machines that run programs of Linux, and what such a machine reports to their checker.
+#pragma once
+#include <string>
+
+#include "kernel/machine.hpp"
+#include "sim/process/algorithm_info.hpp"
+
+namespace faultline {
+
+inline constexpr Property property_of_batch_jobs{"M6", "FINISHES", PropertyKind::Safety,
+                                                 "No command that must finish is blocked forever."};
+inline constexpr Property property_of_agreed_lines{"M7", "AGREES", PropertyKind::Safety,
+                                                   "The log lines that must agree are equal."};
+
+struct LinuxServers {
+  using Requests = types<>;
+  using Indications = types<>;
+  static constexpr std::string_view source = "Linux";
+  static constexpr std::string_view summary = "Machines whose programs are the system under test.";
+  static constexpr Property properties[] = {
+      {"M1", "RUNS", PropertyKind::Safety, "No command is killed by a signal or exits with a non-zero code."},
+      {"M3", "LOGS", PropertyKind::Safety, "No log line contains a string that the scenario forbids."},
+      property_of_batch_jobs,
+      property_of_agreed_lines};
+};
+
+struct LinuxClients {
+  using Requests = types<>;
+  using Indications = types<>;
+  static constexpr std::string_view source = "Linux";
+  static constexpr std::string_view summary = "Machines whose programs use the system under test, and check it.";
+  static constexpr Property properties[] = {
+      {"M2", "CLIENTS", PropertyKind::Safety, "Every client command exits with code 0."},
+      {"M3", "LOGS", PropertyKind::Safety, "No log line contains a string that the scenario forbids."},
+      {"M4", "HISTORY", PropertyKind::Safety, "The responses that clients received satisfy the consistency model."},
+      {"M5", "RECOVERS", PropertyKind::Safety, "After the last fault, the system serves its clients again in time."},
+      property_of_batch_jobs,
+      property_of_agreed_lines};
+};
+
+/// Commands are numbered within their machine; see numbered_commands.hpp.
+struct MachineReport {
+  /// The machine is on, and is going to start these commands.
+  struct Booted {
+    std::string machine;
+    std::uint32_t commands;
+    std::uint32_t final_commands = 0;
+    bool need_not_end = false;  ///< a client whose commands may run until the end
+    bool forbids_texts = false;
+    std::string ready{};  ///< the text that it must log
+    bool must_finish = false, must_not_deadlock = false;
+  };
+  /// It cannot start yet. The text is such as `db1 to log "ready"`, and empty when the wait is over.
+  struct Waits {
+    std::string what;
+  };
+  struct BecameReady {};
+  /// The commands were told to end, because an upgrade is due.
+  struct BeganUpgrade {};
+  /// It is going to start these commands in place of the earlier ones.
+  struct Upgraded {
+    std::uint32_t commands;
+  };
+  struct WroteForbiddenText {
+    std::string text, line;
+  };
+  struct WroteAgreedText {
+    std::string group, text;
+    std::string rest;  ///< of the line, from the text on
+  };
+  struct Started {
+    std::uint32_t command;
+    bool is_setup;
+    bool is_final = false;
+  };
+  struct Ended {
+    std::uint32_t command;
+    std::string program;
+    std::int32_t status;     ///< as wait4 gives it
+    std::string last_words;  ///< LastWords::clause()
+    bool restarts, is_setup;
+    bool leaves_daemon = false;  ///< a command of a server has succeeded, and its other processes go on
+    bool is_final = false;
+    bool was_told = false;  ///< Faultline has told it to end, and no signal that means a bug ended it
+  };
+  /// The last of those processes has ended.
+  struct DaemonEnded {
+    std::uint32_t command;
+  };
+  /// A process that is not the first one of its command was ended by a signal such as SIGSEGV.
+  struct ChildCrashed {
+    std::string program;
+    std::int32_t status;
+    std::string last_words;
+  };
+  struct SanitizerReported {
+    std::string program, summary;
+  };
+  struct WasGivenUp {};  ///< Computer::give_up() has ended its programs
+  struct JobAborted {};  ///< its programs are killed, because a rank has failed or called MPI_Abort
+  struct WroteWrongMark {
+    std::string why;
+  };
+};
+
+/// The packets between machines have a type for each kind, so that reports and faults can name them.
+struct IpPacket {
+  struct Syn {
+    nodes::Packet packet;
+  };
+  struct SynAck {
+    nodes::Packet packet;
+  };
+  struct Data {
+    nodes::Packet packet;
+  };
+  struct Ack {
+    nodes::Packet packet;
+  };
+  struct Fin {
+    nodes::Packet packet;
+  };
+  struct Reset {
+    nodes::Packet packet;
+  };
+  struct Datagram {
+    nodes::Packet packet;
+  };
+  struct Unreachable {
+    nodes::Packet packet;
+  };
+  using All = types<Syn, SynAck, Data, Ack, Fin, Reset, Datagram, Unreachable>;
+};
+
+/// "ended with exit code 1", or "was ended by SIGSEGV".
+std::string words_for_status(std::int32_t status);
+
+}  // namespace faultline
