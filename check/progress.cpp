@@ -131,9 +131,9 @@ std::optional<ServiceProgress::Lack> ServiceProgress::find_stall(const RunFacts&
     pending.ended = run.quiescent ? Time::max() : run.end;
     if (is_sequential && clients_[p].waits && is_correct(run, ProcessId{p})) log.add(std::move(pending));
   }
-  const std::vector<Stall> stalls = find_stalls(log, terms);
+  const std::vector<ClientStall> stalls = find_stalls(log, terms);
   if (stalls.empty()) return {};
-  const Stall& stall = stalls.front();
+  const ClientStall& stall = stalls.front();
   return Lack{stall.text, stall.attempts.front()->record,
               !std::ranges::all_of(stall.attempts, &ClientAttempt::has_failed)};
 }
@@ -150,8 +150,9 @@ std::optional<ServiceProgress::Lack> ServiceProgress::find_silence(const RunFact
         log.add({.outcome = ClientAttempt::Outcome::Failed, .invoked = at, .ended = at, .record = record});
   }
   const bool is_hopeless = !run.fair || faulty_among(run, members_) > run.tolerated;
-  const std::vector<Stall> stalls = find_stalls(log, {.needs_every_kind = is_hopeless && has_liveness_,
-                                                      .least_failures = is_hopeless ? few_failures : many_failures});
+  const std::vector<ClientStall> stalls = find_stalls(
+      log,
+      {.needs_every_kind = is_hopeless && has_liveness_, .least_failures = is_hopeless ? few_failures : many_failures});
   if (stalls.empty()) return {};
   return Lack{"nothing was served after " + text_of(last_served_) + ", although clients kept sending requests until " +
                   text_of(last_request_),

@@ -73,7 +73,7 @@ snapshots::Job campaign_job(const FuzzTarget& target, const std::vector<std::str
   const auto prepare = [&target](std::string_view task) {
     const Recipe recipe = planned_run_in(task).recipe;
     snapshots::PreparedRun run{.scenario = target.make(recipe), .takes_suggestions = !recipe.activity};
-    for (const Reseed& reseed : run.scenario.reseeds) run.branch_points.insert(reseed.at);
+    for (const ScenarioReseed& reseed : run.scenario.reseeds) run.branch_points.insert(reseed.at);
     run.options = options_of_run(target, {}, run.scenario).most_events;
     return run;
   };

@@ -15,7 +15,7 @@ constexpr Duration time_to_ignore = std::chrono::seconds(1);
 constexpr Duration least_node_deadline = static_cast<int>(few_failures) * time_to_ignore;
 
 /// The missing response makes judged_run() extend the run, so that a node that is only late violates nothing.
-void tally_node_stall(Tally& tally, const Stall& stall, Reason reason, const Violation& violation) {
+void tally_node_stall(Tally& tally, const ClientStall& stall, Reason reason, const Violation& violation) {
   const ClientAttempt& first = *stall.attempts.front();
   if (!stall.overdue || reason == Reason::Blocked)
     return tally.open("ANSWERS", reason, [&] { return violation.sentence(); });
@@ -126,7 +126,7 @@ void ProgramAnswers::judge_service(Tally& tally, const RunFacts& run) const {
       .needs_every_kind = true,
       .bound = response_bound(run),
       .deadline = is_promised ? std::max(response_bound(run), least_node_deadline) : Duration{}};
-  for (const Stall& stall : find_stalls(log, terms)) {
+  for (const ClientStall& stall : find_stalls(log, terms)) {
     const Request& first = *origins[stall.attempts.front()->number];
     if (first.purpose == Purpose::Probe && !stall.overdue) continue;
     if (log.streams()[stall.stream].scope != Scope::Kind)
@@ -156,7 +156,7 @@ void ProgramAnswers::judge_responses(Tally& tally, const RunFacts& run) const {
   const AvailabilityTerms terms{.needs_every_kind = has_probes_,
                                 .deadline = has_probes_ ? least_node_deadline : Duration{},
                                 .excused = {whole_service}};
-  for (const Stall& stall : find_stalls(log, terms)) {
+  for (const ClientStall& stall : find_stalls(log, terms)) {
     const Request& first = *origins[stall.attempts.front()->number];
     const bool may_come = !first.outcome && run.extension == Duration{};
     tally_node_stall(tally, stall,

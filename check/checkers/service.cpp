@@ -211,7 +211,8 @@ class ServiceChecker final : public Checker {
                  .ended = r.ended});
     const AvailabilityTerms terms{
         .healed = run.last_disturbance, .deadline = bounds_per_deadline * response_bound(run), .least_evidence = 1};
-    return std::ranges::any_of(find_stalls(log, terms), [](const Stall& stall) { return stall.overdue != nullptr; });
+    return std::ranges::any_of(find_stalls(log, terms),
+                               [](const ClientStall& stall) { return stall.overdue != nullptr; });
   }
 
   /// The operations in the order of the log. A repeated command, or one of an older session, is not executed there.

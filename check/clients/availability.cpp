@@ -60,8 +60,8 @@ class StallFinder {
     }
   }
 
-  std::vector<Stall> find() const {
-    std::vector<Stall> stalls;
+  std::vector<ClientStall> find() const {
+    std::vector<ClientStall> stalls;
     add_hang(stalls);
     for (const Scope scope : {Scope::Service, Scope::Kind, Scope::Part, Scope::Client})
       for (StreamId id = 0; id < streams_.size(); ++id)
@@ -69,7 +69,7 @@ class StallFinder {
     prefer_stalled_kind(stalls);
     if (terms_.has_lasting_fault) add_recurring_failures(stalls);
     std::ranges::stable_partition(
-        stalls, [](const Stall& s) { return std::ranges::any_of(s.attempts, &ClientAttempt::has_failed); });
+        stalls, [](const ClientStall& s) { return std::ranges::any_of(s.attempts, &ClientAttempt::has_failed); });
     return stalls;
   }
 
@@ -160,7 +160,7 @@ class StallFinder {
     return first_overdue(evidence, terms_.deadline);
   }
 
-  void add_outage(StreamId id, std::vector<Stall>& stalls) const {
+  void add_outage(StreamId id, std::vector<ClientStall>& stalls) const {
     const ClientAttempts outage = outage_of(id);
     if (outage.empty()) return;
     const auto recent = attempts_where(outage, [&](const auto& o) { return o.invoked >= terms_.healed; });
@@ -179,9 +179,9 @@ class StallFinder {
 
   /// If clients end with only one kind of operation, such as final reads, its older outage explains that of the
   /// service.
-  static void prefer_stalled_kind(std::vector<Stall>& stalls) {
-    const auto service = std::ranges::find(stalls, whole_service, &Stall::stream);
-    const auto kind = std::find_if(service, stalls.end(), [&](const Stall& s) {
+  static void prefer_stalled_kind(std::vector<ClientStall>& stalls) {
+    const auto service = std::ranges::find(stalls, whole_service, &ClientStall::stream);
+    const auto kind = std::find_if(service, stalls.end(), [&](const ClientStall& s) {
       return s.attempts.size() > service->attempts.size() &&
              std::ranges::all_of(service->attempts, [&](const auto* o) { return o->kind == s.stream; });
     });
@@ -189,7 +189,7 @@ class StallFinder {
   }
 
   /// The successes of others do not help an operation that is still pending.
-  void add_hang(std::vector<Stall>& stalls) const {
+  void add_hang(std::vector<ClientStall>& stalls) const {
     const auto hanging = attempts_where(streams_[whole_service].unsuccessful, [&](const ClientAttempt& o) {
       return o.outcome == Outcome::Pending && o.ended - o.invoked > bound_;
     });
@@ -202,7 +202,7 @@ class StallFinder {
 
   /// If clients use each key only once, no stream has a series of failures, although the keys of a crashed process are
   /// never served. Where messages are lost some failures are normal, so they must be frequent.
-  void add_recurring_failures(std::vector<Stall>& stalls) const {
+  void add_recurring_failures(std::vector<ClientStall>& stalls) const {
     constexpr std::size_t window = 5 * many_failures;
     const ClientAttempt& last = log_.operations().back();
     const auto failed = attempts_where(streams_[whole_service].unsuccessful,
@@ -233,7 +233,7 @@ class StallFinder {
 
 }  // namespace
 
-std::vector<Stall> find_stalls(const OperationLog& log, const AvailabilityTerms& terms) {
+std::vector<ClientStall> find_stalls(const OperationLog& log, const AvailabilityTerms& terms) {
   if (std::ranges::all_of(log.operations(), &ClientAttempt::has_succeeded)) return {};
   return StallFinder(log, terms).find();
 }

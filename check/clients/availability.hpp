@@ -8,7 +8,8 @@
 // No threshold is a share of the run, so a longer healthy prefix cannot hide an outage. Healthy systems are slow or
 // reject requests too, so a wait or a series of failures must also be twice as long as those that the system has
 // overcome since the last fault. Adapters differ only in the AvailabilityTerms that their system model implies.
-#pragma once
+#ifndef FAULTLINE_CHECK_CLIENTS_AVAILABILITY_HPP
+#define FAULTLINE_CHECK_CLIENTS_AVAILABILITY_HPP
 #include <set>
 
 #include "check/clients/operation_log.hpp"
@@ -37,7 +38,7 @@ struct AvailabilityTerms {
 };
 
 /// Points into the log, as does FirstRecovery.
-struct Stall {
+struct ClientStall {
   StreamId stream = whole_service;
   std::vector<const ClientAttempt*> attempts{};  ///< unsuccessful, by time of invocation; never empty
   Time until{};                                  ///< the latest end among them
@@ -45,7 +46,7 @@ struct Stall {
   const ClientAttempt* overdue = nullptr;  ///< the attempt that shows a missed deadline, if any
 };
 /// The stalls at the end of the log: those with failures from the widest scope down, then the oldest pending operation.
-std::vector<Stall> find_stalls(const OperationLog&, const AvailabilityTerms&);
+std::vector<ClientStall> find_stalls(const OperationLog&, const AvailabilityTerms&);
 
 /// How a stream fared from the last fault to its next success, for a deadline that a late success misses too.
 struct FirstRecovery {
@@ -62,3 +63,12 @@ inline bool is_too_short_a_wait(const RunFacts& run, Duration wait) {
 }
 
 }  // namespace faultline
+#endif
+
+// A released name that can collide with a program's own (docs/reference/compatibility.md#new-names). It is outside the
+// include guard, so that including this header always declares it.
+#ifndef FAULTLINE_HIDES_STALL
+namespace faultline {
+using Stall = ClientStall;
+}
+#endif

@@ -9,7 +9,7 @@ std::vector<DeadOperations> find_dead_operations(const HistoryOfRun& all, const 
   RecoveryLog clients(all, model, rules);
   clients.terms.healed = since;
   std::vector<DeadOperations> dead;
-  for (const Stall& stall : find_stalls(clients.log, clients.terms)) {
+  for (const ClientStall& stall : find_stalls(clients.log, clients.terms)) {
     const auto& [scope, name] = clients.log.streams()[stall.stream];
     if (scope != OperationStream::Scope::Kind && scope != OperationStream::Scope::Part) continue;
     dead.push_back({.noun = name, .doubt = doubt_about_stall(stall, clients, all, rules)});
@@ -29,13 +29,13 @@ std::string find_hanging_operation(const HistoryOfRun& all, const RecoveryRules&
              .invoked = o.invoked.at,
              .ended = std::min(place.ended_at, rules.end)});
   }
-  const std::vector<Stall> stalls = find_stalls(log, {});
+  const std::vector<ClientStall> stalls = find_stalls(log, {});
   return stalls.empty() ? "" : stalls.front().text;
 }
 
 std::string find_unanswered_writes(const HistoryOfRun& all, const history::Model& model, const RecoveryRules& rules) {
   const RecoveryLog clients(all, model, rules);
-  for (const Stall& stall : find_stalls(clients.log, clients.terms))
+  for (const ClientStall& stall : find_stalls(clients.log, clients.terms))
     if (stall.stream == clients.writes) return stall.text;
   return "";
 }

@@ -40,7 +40,7 @@ Time first_random_fault(const Scenario& run, const Scenario& given) {
 
 Time last_branch_point(const Scenario& run, const Scenario& given) {
   Time last{};
-  for (const Reseed& reseed : run.reseeds)
+  for (const ScenarioReseed& reseed : run.reseeds)
     if (std::ranges::count(given.reseeds, reseed) == 0) last = reseed.at;
   return last;
 }

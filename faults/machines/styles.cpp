@@ -125,7 +125,8 @@ class BranchBuilder {
 
  private:
   void branch_at(Time at) {
-    if (std::ranges::count(given_.reseeds, at, &Reseed::at) == 0) set_reseed(plan_.scenario, at, plan_.any_seed());
+    if (std::ranges::count(given_.reseeds, at, &ScenarioReseed::at) == 0)
+      set_reseed(plan_.scenario, at, plan_.any_seed());
   }
 
   /// Chooses the start of the episode, and branches at the last point before it. A young trunk offers only its first

@@ -154,7 +154,7 @@ Scenario ShrinkDriver::with_other_seed(Scenario candidate, std::uint64_t number)
   if (at > Time{}) number = 1 + rejected_.size();
   const std::uint64_t own = candidate.reseeds.empty() ? candidate.seed : candidate.reseeds.back().seed;
   const std::uint64_t seed = number < own ? number : number + 1;
-  std::erase_if(candidate.reseeds, [&](const Reseed& reseed) { return reseed.at >= at; });
+  std::erase_if(candidate.reseeds, [&](const ScenarioReseed& reseed) { return reseed.at >= at; });
   if (at > Time{}) candidate.reseeds.push_back({at, seed});
   else candidate.seed = seed;
   return candidate;

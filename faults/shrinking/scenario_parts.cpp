@@ -14,7 +14,7 @@ void end_scenario_at(Scenario& s, Time until) {
   s.until = until;
   if (s.finish_from >= finale_of(s)) s.finish_from.reset();
   if (s.fast_from >= until) s.fast_from.reset();
-  std::erase_if(s.reseeds, [&](const Reseed& reseed) { return reseed.at > until; });
+  std::erase_if(s.reseeds, [&](const ScenarioReseed& reseed) { return reseed.at > until; });
   std::erase_if(s.faults, [&](const Fault& f) { return f.at > until; });
   std::erase_if(s.workload, [&](const Work& w) { return w.first() > until; });
   for (MachineGroup& group : s.machines) {
@@ -45,7 +45,7 @@ void cut_out_period(Scenario& s, const RealCourse& course, Time from, Duration l
   each_written_list(s, [&](auto& all) {
     for (auto& request : all) request.at = moved(request.at);
   });
-  for (Reseed& reseed : s.reseeds) reseed.at = moved(reseed.at);
+  for (ScenarioReseed& reseed : s.reseeds) reseed.at = moved(reseed.at);
   for (std::optional<Time>* time : {&s.finish_from, &s.fast_from})
     if (*time) *time = moved(**time);
   s.until = moved(s.until);

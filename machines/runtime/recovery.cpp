@@ -60,14 +60,14 @@ std::optional<Time> tally_first_success(RecoveryLog& clients, const HistoryOfRun
 
 /// Returns whether there is a stall.
 bool tally_stalls(const RecoveryLog& clients, const HistoryOfRun& all, const RecoveryRules& rules, Tally& tally) {
-  const auto sentence = [&](const Stall& stall) {
+  const auto sentence = [&](const ClientStall& stall) {
     std::set<const history::Operation*> attempts;
     for (const auto* o : stall.attempts) attempts.insert(&all.history.operations[clients.origins[o->number]]);
     return stall.text + all.usual_error([&](const history::Operation& o) { return attempts.contains(&o); });
   };
-  const std::vector<Stall> stalls = find_stalls(clients.log, clients.terms);
+  const std::vector<ClientStall> stalls = find_stalls(clients.log, clients.terms);
   if (stalls.empty()) return false;
-  for (const Stall& stall : stalls) {
+  for (const ClientStall& stall : stalls) {
     const bool has_given_up = stall.until + rules.limit < rules.finale;
     if (!stall.overdue || has_given_up || !doubt_about_stall(stall, clients, all, rules).empty()) continue;
     const JudgedPosition position(stall.attempts.back()->record);  // only then is it certain that none succeeds

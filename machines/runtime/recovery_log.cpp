@@ -98,7 +98,7 @@ bool may_be_mismatch(const HistoryOfRun& all, const history::Model& model, std::
                                    model.find(o.function)->returns == history::Returns::Success);
 }
 
-std::string doubt_about_stall(const Stall& stall, const RecoveryLog& clients, const HistoryOfRun& all,
+std::string doubt_about_stall(const ClientStall& stall, const RecoveryLog& clients, const HistoryOfRun& all,
                               const RecoveryRules& rules) {
   if (std::ranges::none_of(stall.attempts, &ClientAttempt::has_failed))
     return "if such a long wait is acceptable, give the client a shorter timeout";

@@ -21,7 +21,7 @@ struct RecoveryLog {
 bool may_be_mismatch(const HistoryOfRun&, const history::Model&, std::size_t operation);
 
 /// Why a healthy system may stall so too, and what to do about it. Empty if it may not.
-std::string doubt_about_stall(const Stall&, const RecoveryLog&, const HistoryOfRun&, const RecoveryRules&);
+std::string doubt_about_stall(const ClientStall&, const RecoveryLog&, const HistoryOfRun&, const RecoveryRules&);
 
 // Who takes no part leaves no stall in the log. These return a sentence about one, or the empty string.
 /// A server of a workload that has neither served nor rejected a final read.

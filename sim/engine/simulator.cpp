@@ -41,7 +41,7 @@ Engine::Engine(const Scenario& s, Deployment d, RunOptions o)
 }
 
 void Engine::schedule_reseeds(Time from) {
-  for (const Reseed& reseed : scenario.reseeds) {
+  for (const ScenarioReseed& reseed : scenario.reseeds) {
     if (reseed.at < from) continue;
     Event& event = scheduler.schedule(reseed.at, order::of(order::fault_begins, 0), EventKind::Reseed);
     event.to = event.from = ProcessId{0};  // wins the tie with the first fault, so it precedes all events of its time

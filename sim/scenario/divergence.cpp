@@ -60,11 +60,11 @@ Time of_faults(std::span<const Fault> a, std::span<const Fault> b, const std::ve
   return first;
 }
 
-Time of_reseeds(const std::vector<Reseed>& a, const std::vector<Reseed>& b) {
+Time of_reseeds(const std::vector<ScenarioReseed>& a, const std::vector<ScenarioReseed>& b) {
   const auto [rest_of_a, rest_of_b] = std::ranges::mismatch(a, b);
   Time first = never;
-  for (const std::span<const Reseed> rest : {std::span(rest_of_a, a.end()), std::span(rest_of_b, b.end())})
-    for (const Reseed& reseed : rest) first = std::min(first, reseed.at);
+  for (const std::span<const ScenarioReseed> rest : {std::span(rest_of_a, a.end()), std::span(rest_of_b, b.end())})
+    for (const ScenarioReseed& reseed : rest) first = std::min(first, reseed.at);
   return first;
 }
 

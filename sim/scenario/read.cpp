@@ -196,7 +196,7 @@ void ScenarioReader::clock(Value v, Clock& out) {
       {{"processes", some(out.processes), required}, {"offset", offset(out.offset)}, {"drift", drift(out.drift_ppb)}});
 }
 
-void ScenarioReader::reseed(Value v, Reseed& out) {
+void ScenarioReader::reseed(Value v, ScenarioReseed& out) {
   object(v, "an entry of \"reseed\"",
          {{"at", moment(out.at), required}, {"seed", whole(out.seed, 0, ~std::uint64_t{0}), required}});
 }

@@ -118,7 +118,7 @@ class ScenarioReader {
   void run_program(Value v, const std::string& program, const std::string& workload, Protocol& out);
   void protocol_exception(Value v, ProtocolException& out);
   void clock(Value v, Clock& out);
-  void reseed(Value v, Reseed& out);
+  void reseed(Value v, ScenarioReseed& out);
   Read storage(Storage& out);
   void work(Value v, Work& out);
   void mix(Value v, std::map<std::string, std::uint32_t>& out);

@@ -1,6 +1,7 @@
 // scenario.hpp: a scenario file as plain values. What the fields mean to a user is said in
 // scenarios/scenario.schema.json; read_scenario (read.hpp) makes one of these from JSON text.
-#pragma once
+#ifndef FAULTLINE_SIM_SCENARIO_SCENARIO_HPP
+#define FAULTLINE_SIM_SCENARIO_SCENARIO_HPP
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -195,10 +196,10 @@ struct Expect {
 };
 
 /// From `at` on, the run draws other random numbers (reseed.hpp).
-struct Reseed {
+struct ScenarioReseed {
   Time at{};
   std::uint64_t seed = 1;
-  bool operator==(const Reseed&) const = default;
+  bool operator==(const ScenarioReseed&) const = default;
 };
 
 struct Scenario {
@@ -214,10 +215,10 @@ struct Scenario {
   Time until{};
   Expect expect;
   Schedule schedule;
-  std::vector<MachineGroup> machines{};  ///< empty: the processes are no machines
-  HostFacts host{};                      ///< of the run that was saved; empty if it had no real programs
-  bool unconfirmed = false;              ///< `explore` saved it as a counterexample, but its run shows no violation
-  std::vector<Reseed> reseeds{};         ///< in any order
+  std::vector<MachineGroup> machines{};   ///< empty: the processes are no machines
+  HostFacts host{};                       ///< of the run that was saved; empty if it had no real programs
+  bool unconfirmed = false;               ///< `explore` saved it as a counterexample, but its run shows no violation
+  std::vector<ScenarioReseed> reseeds{};  ///< in any order
   std::set<BootVariation> randomize{};
   DiskModel disk_model = DiskModel::Journal;
   bool sync_when_ready = false;  ///< all disks are synced whenever a server becomes ready for the first time
@@ -228,3 +229,12 @@ struct Scenario {
 };
 
 }  // namespace faultline
+#endif
+
+// A released name that can collide with a program's own (docs/reference/compatibility.md#new-names). It is outside the
+// include guard, so that including this header always declares it.
+#ifndef FAULTLINE_HIDES_RESEED
+namespace faultline {
+using Reseed = ScenarioReseed;
+}
+#endif

@@ -361,7 +361,7 @@ std::string to_json(const Fault& f) {
 std::string to_json(const Scenario& s) {
   const WriteProcesses who{&s};
   const auto one_clock = [&](const Clock& c) { return clock(c, who); };
-  const auto one_reseed = [](const Reseed& r) {
+  const auto one_reseed = [](const ScenarioReseed& r) {
     return Object().put("at", time(r.at)).put("seed", whole(r.seed)).text();
   };
   const auto one_fault = [&](const Fault& f) { return fault(f, {who}); };

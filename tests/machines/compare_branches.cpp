@@ -73,7 +73,7 @@ Parent compare_campaign(const FuzzTarget& target, std::uint64_t runs, std::uint6
     const ObservedRun whole = description.observe(target, planned, scenario, trial_options_for(description));
     planner.learn(whole.feedback);
     std::set<Time> points{whole.feedback.branch.ready};
-    for (const Reseed& reseed : scenario.reseeds) points.insert(reseed.at);
+    for (const ScenarioReseed& reseed : scenario.reseeds) points.insert(reseed.at);
     const RealTrial branch = branches.run(scenario, points);
     require_equal(scenario, outcome_of(branch), outcome_of(whole.trial));
     if (!scenario.reseeds.empty() && (!richest || scenario.faults.size() > richest->scenario.faults.size()))

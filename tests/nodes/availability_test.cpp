@@ -7,11 +7,11 @@
 #include "check/goals.hpp"
 #include "check/history/workloads/workloads.hpp"
 #include "check/progress.hpp"
-#include "nodes/machines/dead_parts.hpp"
 #include "machines/runtime/history_checker.hpp"
 #include "machines/runtime/ports.hpp"
 #include "machines/workloads/workload_events.hpp"
 #include "nodes/answers.hpp"
+#include "nodes/machines/dead_parts.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/ports.hpp"
 #include "sim/process/algorithm.hpp"
@@ -272,7 +272,7 @@ TEST_CASE("compacting a log changes no stall", "[availability]") {
     }
     CHECK((log.operations().size() < 2000) == compacts);
     std::string texts;
-    for (const Stall& stall : find_stalls(log, {.healed = Time(50s), .has_lasting_fault = has_lasting_fault}))
+    for (const ClientStall& stall : find_stalls(log, {.healed = Time(50s), .has_lasting_fault = has_lasting_fault}))
       texts += stall.text;
     return texts;
   };

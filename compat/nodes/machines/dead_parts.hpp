@@ -1,6 +1,8 @@
 // dead_parts.hpp: the stalls of check/clients/availability.hpp, as release 60d002a3 reported them.
 #pragma once
+#define FAULTLINE_HIDES_STALL  // see the end of check/clients/availability.hpp
 #include "machines/runtime/recovery_log.hpp"
+#undef FAULTLINE_HIDES_STALL
 
 namespace faultline {
 
