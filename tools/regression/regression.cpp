@@ -7,8 +7,7 @@
 #include "check/progress.hpp"
 #include "sim/core/words.hpp"
 #include "tools/cli.hpp"
-#include "tools/guard/crash_guard.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/regression/saved_findings.hpp"
 
 namespace faultline::tools {
 
@@ -21,18 +20,6 @@ bool is_named_as_violated(const Expect& saved, const Finding& f) {
   return std::ranges::any_of(saved.properties, [&](const auto& named) {
     return named.second == Verdict::Violated && (named.first == f.check || named.first == f.module + "." + f.check);
   });
-}
-
-/// Has the run left it open whether a violation that the file names is still there?
-static bool leaves_open(const Expect& saved, const Finding& f) {
-  if (f.verdict != Verdict::Inconclusive || f.reason == Reason::NotExercised || f.reason == Reason::BrokenAssumption)
-    return false;
-  if (f.reason == Reason::NoProgress && f.module.empty()) return true;
-  return is_named_as_violated(saved, f);
-}
-
-static std::string name_with_module(const Finding& f) {
-  return f.module.empty() ? f.check : f.check + " of " + place_without_keys(f.module);
 }
 
 std::string judge_as_regression(const Expect& saved, RunResult& result) {
@@ -135,96 +122,6 @@ std::string judge_up_to_until(const Scenario& s, RunResult& result) {
     return inconclusive(name + what + ", so the bug may still be there", advice_for_open_regression(s, reason));
   }
   return line;
-}
-
-/// A schedule names messages by their numbers. If a change has shifted these, the schedule may delay a heartbeat for
-/// too long. So a new violation in an inner module may be that of the schedule, and not of the protocol.
-static bool may_be_of_schedule(const Scenario& s, const Finding& f) {
-  return !s.schedule.events.empty() && !s.expect.properties.empty() && !f.module.empty() &&
-         !is_named_as_violated(s.expect, f);
-}
-
-/// The violation that counts most. Null if there is none.
-static const Finding* find_violation(const Scenario& s, const RunResult& run) {
-  const bool has_left_schedule = run.failure_code.kind == FailureKind::WrongSchedule;
-  const Finding* found = nullptr;
-  for (const Finding& f : run.findings) {
-    if (f.verdict != Verdict::Violated || (has_left_schedule && f.check == "FAILURE")) continue;
-    if (!may_be_of_schedule(s, f)) return &f;
-    if (found == nullptr) found = &f;
-  }
-  return found;
-}
-
-static std::string fail_by_schedule(RunResult& result, const Finding& f) {
-  return fail_regression(
-      result, Verdict::Inconclusive,
-      name_with_module(f) + " is violated, perhaps because the schedule no longer fits; explore the scenario again");
-}
-
-/// Doubles "until" up to ten times the length of the run, and at least a minute. It stops earlier if a run has too many
-/// events, or cannot be loaded. Returns the last line of the report, or nothing if `result` stands.
-static std::optional<std::string> judge_longer_runs(const Loaded& loaded, RunResult& result,
-                                                    const std::atomic<bool>* stop) {
-  constexpr std::uint64_t enough_events = 1'000'000;
-  constexpr Duration year = std::chrono::hours(24 * 365);  // so that no product overflows
-  const Scenario& s = loaded.scenario;
-  const Duration length = s.until.time_since_epoch();
-  if (length > year) return std::nullopt;
-  const SystemView& view = view_of(s);
-  const Duration wanted = std::max(view.extension_factor * length, view.shortest_extension);
-  ScenarioRunOptions options;
-  options.seed = result.seed;
-  options.stop = stop;
-  options.most_events = std::max(enough_events, 3 * result.counts.events);
-  RunResult longer;  // the last one that came to its end
-  std::string see_it, cut_short;
-  for (Duration until = length; until < wanted && cut_short.empty();) {
-    const Duration before = until;
-    until = std::min(std::max<Duration>(2 * until, std::chrono::milliseconds(1)), wanted);
-    const std::string set = "until=" + json::to_text(until);
-    const auto read = load_text(loaded.text, loaded.file, {set});
-    if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
-      const std::string& why = problems->front().message;
-      if (see_it.empty())
-        return fail_regression(result, Verdict::Inconclusive,
-                               "the run cannot be extended with --set " + set + ": " + why);
-      cut_short = json::to_text(before) + "; a longer run cannot be loaded: " + why;
-      break;
-    }
-    RunResult run = run_guarded(std::get<Loaded>(read), options);
-    const std::string see_this = "; reproduce it with --set " + set;
-    if (const Finding* f = find_violation(s, run))
-      return may_be_of_schedule(s, *f)
-                 ? fail_by_schedule(result, *f)
-                 : fail_regression(result, Verdict::Violated,
-                                   name_with_module(*f) + " is violated in a longer run" + see_this);
-    if (run.ended == EndReason::Interrupted)
-      return fail_regression(result, Verdict::Inconclusive, "the run was interrupted");
-    if (run.ended == EndReason::Limit) {
-      cut_short = json::to_text(run.facts.end.time_since_epoch()) + "; a longer run has too many events";
-    } else {
-      longer = std::move(run);
-      see_it = see_this;
-    }
-  }
-  if (!result.expected || longer.failure_code.kind == FailureKind::WrongSchedule) return std::nullopt;
-  for (const Finding& f : longer.findings)
-    if (is_named_as_violated(s.expect, f) && leaves_open(s.expect, f))
-      return fail_regression(
-          result, Verdict::Inconclusive,
-          name_with_module(f) + " is inconclusive in a longer run (" + std::string(name_of(f.reason)) + ")" + see_it);
-  if (cut_short.empty()) return std::nullopt;
-  return "fixed: nothing is violated up to " + cut_short;
-}
-
-std::string judge_saved_failure(const Loaded& loaded, RunResult& result, const std::atomic<bool>* stop) {
-  std::string line = judge_up_to_until(loaded.scenario, result);
-  if (const Finding* f = find_violation(loaded.scenario, result); f && may_be_of_schedule(loaded.scenario, *f))
-    return fail_by_schedule(result, *f);
-  const bool is_complete = result.ended == EndReason::Until || result.ended == EndReason::Quiescent;
-  if (exit_code(result) == not_expected || !is_complete) return line;
-  return judge_longer_runs(loaded, result, stop).value_or(line);
 }
 
 }  // namespace faultline::tools

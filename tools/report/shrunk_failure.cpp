@@ -5,7 +5,7 @@
 #include "faults/shrinking/rank_timing.hpp"
 #include "faults/target.hpp"
 #include "tools/explain/failure.hpp"
-#include "tools/regression/real_regression.hpp"
+#include "tools/machines/machine_regression.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/run/system_view.hpp"
 

@@ -24,7 +24,7 @@
 #include "tools/machines/machine_outputs.hpp"
 #include "tools/machines/machines_report.hpp"
 #include "tools/machines/other_inputs.hpp"
-#include "tools/regression/real_regression.hpp"
+#include "tools/regression/check_regression.hpp"
 #include "tools/regression/regression.hpp"
 #include "tools/report/divergence_report.hpp"
 #include "tools/report/failure.hpp"

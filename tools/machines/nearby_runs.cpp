@@ -1,4 +1,4 @@
-#include "tools/regression/nearby_runs.hpp"
+#include "tools/machines/nearby_runs.hpp"
 
 #include <algorithm>
 #include <map>
@@ -15,6 +15,7 @@
 #include "sim/scenario/write.hpp"
 #include "tools/machines/machine_programs.hpp"
 #include "tools/regression/regression.hpp"
+#include "tools/regression/saved_findings.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -108,16 +109,13 @@ NearbyRun nearby_run_in(const Answer& answer) {
 
 }  // namespace
 
-bool has_excused_violation(const RunResult& result) {
-  return std::ranges::count(result.findings, Reason::Gap, &Finding::reason) > 0;
-}
-
-void run_nearby(const Loaded& saved, const NearbyRuns& runs, unsigned jobs, const std::function<bool()>& goes_on) {
+void run_nearby(const Loaded& saved, const NearbyRuns& runs, unsigned jobs, std::uint64_t snapshot_memory,
+                const std::function<bool()>& goes_on) {
   if (runs.count == 0 || !goes_on()) return;
   snapshots::Cache cache(
       {[&](std::string_view task) { return prepare_variation(saved, runs, task); },
        [&](snapshots::ActiveRun& run) { return codec::encode(execute_variation(saved, runs, run)); }},
-      describe_target(saved.scenario).can_branch ? runs.snapshot_memory : 0);
+      describe_target(saved.scenario).can_branch ? snapshot_memory : 0);
   const auto work = [&](std::string_view task) {
     std::string result = cache.run(task, is_violated_nearby_run);
     if (cache.take_usage().mismatches > 0)

@@ -1,4 +1,4 @@
-#include "tools/regression/changed_inputs.hpp"
+#include "tools/machines/changed_inputs.hpp"
 
 #include <algorithm>
 #include <cstdlib>
