@@ -104,7 +104,8 @@ unpack_conda() {
 unpack_debian() {
   local package
   require_program apt-get 'these packages need Debian or Ubuntu' || return
-  if ! apt-get download -qq "${@:2}"; then
+  # If apt saw the installed packages, it could choose a version that no source offers.
+  if ! apt-get download -qq -o Dir::State::Status=/dev/null -o Dir::Cache::pkgcache= "${@:2}"; then
     echo "$0: if the package lists are missing or outdated, run: sudo apt-get update"
     return 1
   fi

@@ -1,5 +1,6 @@
 // faultline new: creates a directory from one of examples/templates or examples/systems.
 #include <unistd.h>
+#include <cerrno>
 
 #include <algorithm>
 #include <filesystem>
@@ -157,9 +158,10 @@ std::string option_to_find_package() {
 }
 
 void print_next_commands(const std::string& kind, const std::string& name, const Console& console) {
-  // A relative path of the program would be wrong in the new folder.
+  // A relative path would be wrong in the new folder. In a clone this is tools/faultline, which chooses the build.
+  const fs::path called = fs::absolute(program_invocation_name).lexically_normal();
   const bool is_on_path = console.program.find('/') == std::string::npos;
-  std::string program = is_on_path ? console.program : faultline::quoted(path_of_this_program().string());
+  std::string program = is_on_path ? console.program : faultline::quoted(called.string());
   std::string variable = program == "faultline" ? "" : "FAULTLINE=" + program + " ";
   console.out << "\nNext:\n  cd " << name << '\n';
   if (is_example_system(kind)) {

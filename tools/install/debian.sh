@@ -15,7 +15,7 @@ mirror_of() { apt-get indextargets --format '$(REPO_URI)' "Label: $1" | sed -n 1
 
 # install_packages PACKAGE...: installs those that are missing. If it cannot, it tells the user how, and fails.
 install_packages() {
-  local installed missing=() package root=()
+  local installed missing=() package as_root=()
   if ! is_debian; then
     say "this is no Debian: there is no apt-get. Install by hand what Debian calls"
     say "  $*"
@@ -30,7 +30,7 @@ install_packages() {
   if ((EUID != 0)); then
     # Without a terminal sudo cannot ask for a password, so it must not need one.
     if command -v sudo >/dev/null && { [[ -t 0 ]] || sudo -n true 2>/dev/null; }; then
-      root=(sudo)
+      as_root=(sudo)
     else
       say "packages are missing, and installing them needs root or sudo without a password. As root, run:"
       say "  apt-get update && apt-get install -y --no-install-recommends ${missing[*]}"
@@ -38,7 +38,7 @@ install_packages() {
     fi
   fi
   say "installing the Debian packages ${missing[*]}"
-  local apt=("${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300
+  local apt=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q -o DPkg::Lock::Timeout=300
     -o Dpkg::Use-Pty=0)
   local install=(install -y --no-install-recommends "${missing[@]}")
   quietly "${apt[@]}" update || return 1
@@ -65,7 +65,8 @@ apt_with_security_archive() {
 }
 
 # unpack_from_release RELEASE FOLDER PACKAGE...: unpacks packages of another release of Debian into FOLDER. It uses the
-# mirror of this system, and changes neither its sources nor its packages.
+# mirror of this system, and changes neither its sources nor its packages. apt must not see the installed packages or
+# the pins, because it would then choose a version that RELEASE does not have.
 unpack_from_release() {
   local release=$1 to=$2 work mirror package status=0
   shift 2
@@ -76,7 +77,9 @@ unpack_from_release() {
   mkdir -p "$work/lists/partial" "$work/unpacked"
   echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $release main" >"$work/sources.list"
   local apt=(apt-get -q -o "Dir::Etc::SourceList=$work/sources.list" -o Dir::Etc::SourceParts=-
-    -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work" -o Acquire::Languages=none)
+    -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work" -o Acquire::Languages=none
+    -o Dir::State::Status=/dev/null -o Dir::Etc::Preferences=/dev/null -o Dir::Etc::PreferencesParts=/dev/null
+    -o APT::Default-Release=)
   if quietly "${apt[@]}" update && (cd "$work" && quietly "${apt[@]}" download "$@"); then
     for package in "$work"/*.deb; do dpkg-deb --extract "$package" "$work/unpacked" || status=1; done
   else
