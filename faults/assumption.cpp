@@ -4,7 +4,7 @@
 #include <stdexcept>
 
 #include "check/judge.hpp"
-#include "faults/generate.hpp"
+#include "faults/fault_model.hpp"
 
 namespace faultline {
 

@@ -4,17 +4,15 @@
 #include <stdexcept>
 
 #include "check/program_lacks_memory.hpp"
-#include "faults/machines/call_faults.hpp"
-#include "faults/machines/stalls.hpp"
-#include "faults/patterns/spared.hpp"
+#include "faults/plan/spared.hpp"
+#include "faults/search/known_failures.hpp"
 #include "faults/search/planner.hpp"
 #include "faults/snapshots/cache.hpp"
-#include "faults/summary/known_failures.hpp"
+#include "faults/summary/call_actions.hpp"
 #include "faults/target.hpp"
-#include "faults/workers/process_end.hpp"
+#include "faults/workers/ended_worker.hpp"
 #include "faults/workers/real_trial.hpp"
 #include "sim/core/codec.hpp"
-#include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 
 namespace faultline {
@@ -88,35 +86,6 @@ snapshots::Job campaign_job(const FuzzTarget& target, const std::vector<std::str
   return {prepare, execute};
 }
 
-bool has_kill_or_crash(const TriedByRun& run) {
-  return std::ranges::any_of(run.plan, [](const TriedByRun::LineOfPlan& line) {
-    return line.had_effect && (line.kind == tried_kind_of_kills || line.kind == AnyFault{CrashFault{}}.index());
-  });
-}
-
-std::string check_for(Answer::How how) {
-  switch (how) {
-    case Answer::How::Hung:
-      return "HANG";
-    case Answer::How::OutOfMemory:
-      return "MEMORY";
-    case Answer::How::Died:
-      return "CRASH";
-    case Answer::How::Done:
-      break;
-  }
-  throw std::logic_error("a completed task is not a failure");
-}
-
-bool is_refused_by_system(const Answer& answer) {
-  return answer.how == Answer::How::OutOfMemory && !answer.has_passed_limit;
-}
-
-/// The failure of a run that has ended its worker.
-Failure failure_of(const Answer& answer) {
-  return {.module = {}, .check = check_for(answer.how), .code = answer.code, .text = answer.text};
-}
-
 class Campaign {
  public:
   Campaign(const FuzzOptions& options, WorkerPool& workers)
@@ -142,8 +111,8 @@ class Campaign {
     }
     report_.seconds = elapsed();
     report_.interrupted = is_stopped();
-    if (target_.can_exit && report_.bugs.empty() && report_.known.empty())
-      report_.missed_servers = why_servers_were_missed(first_servers_, was_server_hit_);
+    if (target_.why_missed != nullptr && report_.bugs.empty() && report_.known.empty())
+      report_.missed_servers = target_.why_missed(first_servers_, was_server_hit_);
     return report_;
   }
 
@@ -236,7 +205,7 @@ class Campaign {
   void add(const RunOutcome& outcome, std::uint64_t run) {
     const Failure& failure = outcome.failures.front();
     auto& bugs = report_.bugs;
-    const bool has_stop = target_.has_page_cache && has_kill_or_crash(outcome.tried);
+    const bool has_stop = target_.find_stop != nullptr && target_.find_stop(outcome.tried);
     const auto same = std::ranges::find_if(
         bugs, [&](const Bug& bug) { return bug.failure.is_like(failure) && bug.has_stop == has_stop; });
     if (same != bugs.end()) return void(++same->times);
@@ -281,30 +250,6 @@ class Campaign {
 
 }  // namespace
 
-std::string_view name_of(Strategy strategy) {
-  switch (strategy) {
-    case Strategy::Swarm:
-      return "swarm";
-    case Strategy::Guided:
-      return "guided";
-    case Strategy::Priorities:
-      return "pct";
-    case Strategy::Mixed:
-      return "mixed";
-    case Strategy::Aimed:
-      return "aimed";
-  }
-  throw std::logic_error("no such strategy");
-}
-
-std::uint64_t seed_of_run(const FuzzOptions& options, std::uint64_t run) {
-  return run > 0 && options.second_seed ? *options.second_seed + (run - 1) : options.seed + run;
-}
-
-std::uint64_t independent_second_seed(std::uint64_t seed) {
-  return seed == 1 ? 2 : Key(seed, stream("campaign")).value >> 12;  // small enough for each reader of JSON
-}
-
 Scenario FuzzTarget::make(const Recipe& recipe) const {
   Scenario s = describe_target(*this).generate(*this, recipe);
   if (recipe.in_full) s.finish_from.reset();
@@ -343,24 +288,5 @@ FuzzReport fuzz(const FuzzTarget& target, const FuzzOptions& given) {
   return fuzz(options, own);
 }
 FuzzReport fuzz(const FuzzOptions& options, WorkerPool& workers) { return Campaign(options, workers).run(); }
-
-Trial try_in_worker(const Scenario& scenario, const TrialOptions& options, const WorkLimits& limits) {
-  const SharedWithForks<std::uint64_t> events;
-  TrialOptions counting = options;
-  counting.after_event = [&](const Simulator& run) {
-    *events = run.counts().events;
-    if (options.after_event) options.after_event(run);
-  };
-  Workers one(1, [&](std::string_view) { return codec::encode(try_scenario(scenario, counting).failures); }, limits);
-  one.give(0, {});
-  std::vector<Answer> answers;
-  while (answers.empty()) answers = one.wait(std::chrono::milliseconds(100));
-  if (is_refused_by_system(answers.front())) throw LackOfMemory(answers.front().text);
-  Trial trial;
-  trial.counts.events = *events;
-  if (answers.front().how != Answer::How::Done) trial.failures = {failure_of(answers.front())};
-  else trial.failures = codec::decode<std::vector<Failure>>(answers.front().text).value();
-  return trial;
-}
 
 }  // namespace faultline

@@ -1,7 +1,8 @@
 // Draws the faults of a random scenario. They are inside the system model of the stack, or break one assumption of it.
-#include "check/judge.hpp"
 #include "faults/patterns/patterns.hpp"
-#include "faults/shrinking/simpler_triggers.hpp"
+
+#include "check/judge.hpp"
+#include "faults/plan/mend_triggers.hpp"
 
 namespace faultline::patterns {
 namespace {

@@ -1,10 +1,12 @@
 // Draws a stack and a network for a random scenario.
+#include "faults/patterns/patterns.hpp"
+
 #include <algorithm>
 #include <set>
 #include <stdexcept>
 
 #include "check/judge.hpp"
-#include "faults/patterns/patterns.hpp"
+#include "faults/generate.hpp"
 #include "faults/services.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/process/declared.hpp"
@@ -65,29 +67,6 @@ void choose_parts(const Algorithm& algorithm, patterns::Choices& draws, std::map
 }
 
 }  // namespace
-
-bool can_serve(const Algorithm& part, const Algorithm& user) {
-  // If processes may lie, they believe only one writer, which is process 0. Algorithms that use registers have many.
-  const bool has_fixed_writer =
-      part.about.model == Model::FailArbitrary && std::ranges::any_of(part.port->request_infos, &RequestInfo::by_first);
-  constexpr std::int64_t many = 1'000;  // processes, so that rounding hides no difference between two formulas
-  const auto too_many = part.about.unfit_for_liars.at(many);
-  const bool is_unfit =
-      too_many && user.about.model == Model::FailArbitrary && user.about.liars.at(many).value_or(0) >= *too_many;
-  // The Byzantine generals always wait for their last round, which takes most of a random run.
-  const bool waits_for_rounds = part.about.model == Model::FailArbitrary && has(part.about.needs, Needs::Synchrony);
-  return !part.about.is_only_outermost && !has_fixed_writer && !is_unfit && !waits_for_rounds;
-}
-
-std::vector<const Algorithm*> algorithms_of(const Layer& layer) {
-  std::vector<const Algorithm*> all{layer.algorithm};
-  for (const Layer* part : layer.parts) {
-    if (!part) continue;
-    auto below = algorithms_of(*part);
-    all.insert(all.end(), below.begin(), below.end());
-  }
-  return all;
-}
 
 bool is_brief(const Scenario& s) {
   const auto stack = deploy(s).main();

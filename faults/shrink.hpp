@@ -2,8 +2,8 @@
 #pragma once
 #include <chrono>
 
-#include "faults/snapshots/usage.hpp"
 #include "faults/trial.hpp"
+#include "faults/workers/snapshot_usage.hpp"
 
 namespace faultline {
 

@@ -1,12 +1,10 @@
 #include "faults/trial.hpp"
 
 #include <algorithm>
-#include <sstream>
 
 #include "check/mark_findings.hpp"
 #include "check/premature.hpp"
 #include "faults/target.hpp"
-#include "sim/engine/machine_cannot_start.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "sim/scenario/deploy.hpp"
 
@@ -33,11 +31,6 @@ void add_failures(const Finding& f, const JudgedRun& run, const Scenario& scenar
     list.push_back(
         {place_without_keys(f.module), f.check, violation.code, violation.sentence(), false, record, violation.cause});
   }
-}
-
-bool is_wanted(std::string_view check, const TrialOptions& options) {
-  const auto& names = options.properties;
-  return names.empty() || std::ranges::find(names, check) != names.end();
 }
 
 /// A failure of the whole run. Its record is the last one, because it ended the run.
@@ -77,55 +70,6 @@ bool has_no_end(const JudgedRun& run, const Scenario& s) {
   return half <= s.until.time_since_epoch() / 1000 || half <= (run.facts.end - last_cause) / 10;
 }
 
-/// A machine has no handlers of the user. So if one of them throws, the programs are not to blame.
-std::optional<OpenResult> find_open_end(const JudgedRun& run, const TargetDescription& target,
-                                        const TrialOptions& options) {
-  const bool has_failed = run.ended == EndReason::Failed;
-  if (is_failed_start(run.failure_code)) return OpenResult{OpenResult::Why::CannotStart, run.failure};
-  if (target.declares_protocol && run.failure_code.kind != FailureKind::Exception) return {};
-  if (has_failed) return OpenResult{OpenResult::Why::NotJudged, run.failure, name_of(run.failure_code)};
-  if (run.ended != EndReason::Limit) return {};
-  return OpenResult{OpenResult::Why::NotJudged,
-                    "it exceeded " + std::to_string(options.most_events) + " events; shorten \"until\"", "events"};
-}
-
-/// The property, and the code of its violation or else the beginning of the sentence. Digits are left out, and so is
-/// what the programs said.
-std::string cause_of_open_finding(const Finding& f) {
-  if (f.violation) return f.check + " " + f.violation->code;
-  std::string cause = f.check;
-  std::istringstream sentence(f.text.substr(0, f.text.find_first_of(";(\"")));
-  for (std::string word; sentence >> word;) cause.append(" ").append(word, 0, word.find_first_of("0123456789"));
-  return cause;
-}
-
-OpenResult open_result_of_finding(OpenResult::Why why, const Finding& f) {
-  return {why, f.check + ": " + f.text, cause_of_open_finding(f)};
-}
-
-std::optional<OpenResult> find_open_finding(const JudgedRun& run, const TargetDescription& target,
-                                            const TrialOptions& options) {
-  using Why = OpenResult::Why;
-  for (const auto& [reason, why] : {std::pair{Reason::Gap, Why::Gap},
-                                    {Reason::BrokenAssumption, Why::BrokenAssumption},
-                                    {Reason::NoProgress, Why::NoProgress},
-                                    {Reason::Undecided, Why::Undecided},
-                                    {Reason::NoChecker, Why::Undecided}})
-    for (const Finding& f : run.findings)
-      if (f.reason == reason && is_wanted(f.check, options) && (reason == Reason::Gap || target.can_exit))
-        return open_result_of_finding(why, f);
-  return {};
-}
-
-OpenResult why_run_is_idle(const JudgedRun& run, const TrialOptions& options) {
-  for (const Finding& f : run.findings)
-    if (f.reason == Reason::NoProgress) return open_result_of_finding(OpenResult::Why::Idle, f);
-  for (const Finding& f : run.findings)
-    if (f.reason == Reason::NotExercised && is_wanted(f.check, options))
-      return open_result_of_finding(OpenResult::Why::Idle, f);
-  return {OpenResult::Why::Idle, "no event in the run was checked"};
-}
-
 Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescription& target,
                const TrialOptions& options) {
   Trial trial;
@@ -139,7 +83,7 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescr
   trial.has_stalled = !has_served;
   trial.is_cut = run.ended == EndReason::Limit;
   for (const Finding& finding : run.findings) {
-    if (!is_wanted(finding.check, options)) continue;
+    if (!options.wants(finding.check)) continue;
     const bool is_cut = trial.is_cut && finding.kind == PropertyKind::Liveness;
     if (has_served && !is_cut && !finding.port.empty()) trial.judged += finding.judged;
     if (is_check_of_marks(finding.check) && !options.properties.empty()) trial.judged += finding.judged;
@@ -148,11 +92,11 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescr
     add_failures(finding, run, scenario, trial);
   }
   if (target.uses_host_processes) {
-    trial.open = find_open_end(run, target, options);
+    trial.open = target.why_unfinished(run, options);
     trial.gaps = run.facts.gaps;
     trial.host_files = run.facts.host_files;
   }
-  if (is_wanted("FAILURE", options) && !trial.open) {
+  if (options.wants("FAILURE") && !trial.open) {
     if (run.ended == EndReason::Failed) trial.failures.push_back(run_failure(name_of(run.failure_code), run.failure));
     if (run.ended == EndReason::Limit && has_no_end(run, scenario))
       trial.failures.push_back(
@@ -161,9 +105,9 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescr
   std::ranges::stable_sort(trial.failures, {},
                            [](const Failure& f) { return std::pair(f.liveness, f.liveness ? 0 : f.record); });
   if (!trial.failures.empty()) trial.open.reset();
-  else if (target.uses_host_processes && !trial.open) trial.open = find_open_finding(run, target, options);
-  if (target.can_exit && trial.failures.empty() && !trial.open && trial.judged == 0)
-    trial.why_idle = why_run_is_idle(run, options);
+  else if (target.uses_host_processes && !trial.open) trial.open = target.why_undecided(run, options);
+  if (target.why_idle != nullptr && trial.failures.empty() && !trial.open && trial.judged == 0)
+    trial.why_idle = target.why_idle(run, options);
   trial.is_beyond_ext4 =
       !std::ranges::all_of(run.facts.disk_losses, [](const DiskLoss& loss) { return loss.ext4_objection.empty(); });
   trial.needs_full_run = run.facts.early_finish && (trial.open || trial.why_idle || !trial.suspected.empty());
@@ -180,6 +124,10 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescr
 }
 
 }  // namespace
+
+bool TrialOptions::wants(std::string_view check) const {
+  return properties.empty() || std::ranges::find(properties, check) != properties.end();
+}
 
 std::string place_without_keys(std::string_view module) {
   std::string place;

@@ -59,6 +59,8 @@ struct TrialOptions {
   bool has_real_programs = false;            ///< fill in `open`, `gaps` and `host_files`
   std::function<void()> suggest_snapshot{};  ///< if set, TargetDescription::observe calls it once the system has booted
   std::function<void(Simulator&)> between_events{};  ///< as in JudgedRunOptions
+
+  bool wants(std::string_view check) const;  ///< according to `properties`
 };
 
 struct Trial {

@@ -19,8 +19,8 @@
 #include <system_error>
 
 #include "check/program_lacks_memory.hpp"
-#include "faults/workers/process_end.hpp"
-#include "faults/workers/task_error.hpp"
+#include "faults/process/process_end.hpp"
+#include "faults/process/task_error.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
 

@@ -1,6 +1,7 @@
 // The module `machines`: registers all that Linux binaries need, so that no other directory has to name it.
 #include "check/built_in_checkers.hpp"
 #include "machines/runtime/node_machines.hpp"
+#include "machines/search/targets.hpp"
 #include "nodes/catalog.hpp"
 #include "sim/process/algorithm_info.hpp"
 
@@ -22,6 +23,7 @@ void know_nodes() {
     know_mpi_checker();
   });
   nodes::know_node_machines(nodes::simulated_node_machines);
+  know_machine_targets();
 }
 
 }  // namespace faultline

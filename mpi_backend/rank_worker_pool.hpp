@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "faults/process/task_error.hpp"
 #include "faults/workers.hpp"
-#include "faults/workers/task_error.hpp"
 #include "mpi_backend/transport.hpp"
 
 namespace faultline::mpi {

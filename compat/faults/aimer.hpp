@@ -1,7 +1,8 @@
 // aimer.hpp: the released interface to the steps of aimed_scenario().
 #pragma once
-#include "faults/patterns/aimed_scenario.hpp"
-#include "faults/search/aim.hpp"
+#include "faults/campaign.hpp"
+#include "faults/plan/aim.hpp"
+#include "faults/search/aimed_scenario.hpp"
 #include "sim/process/deployment.hpp"
 
 namespace faultline {

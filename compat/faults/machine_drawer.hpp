@@ -2,7 +2,8 @@
 #pragma once
 #include <algorithm>
 
-#include "faults/machines/random_faults.hpp"
+#include "faults/generate.hpp"
+#include "faults/plan/machine_activity.hpp"
 #include "faults/plan/rounding.hpp"
 #include "sim/core/random.hpp"
 

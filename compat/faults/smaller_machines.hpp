@@ -1,7 +1,7 @@
 // smaller_machines.hpp: single changes that make a scenario of machines smaller.
 #pragma once
-#include "faults/machines/smaller_machines.hpp"
 #include "faults/shrinking/scenario_parts.hpp"
+#include "machines/search/smaller_machines.hpp"
 
 namespace faultline::smaller_machines {
 

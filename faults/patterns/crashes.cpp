@@ -2,7 +2,7 @@
 #include <set>
 
 #include "faults/patterns/patterns.hpp"
-#include "faults/patterns/spared.hpp"
+#include "faults/plan/spared.hpp"
 
 namespace faultline::patterns {
 namespace {

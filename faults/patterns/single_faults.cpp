@@ -2,7 +2,6 @@
 #include <functional>
 
 #include "faults/patterns/patterns.hpp"
-#include "faults/search/aim_survey.hpp"
 
 namespace faultline::patterns {
 namespace {

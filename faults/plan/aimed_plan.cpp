@@ -3,8 +3,8 @@
 #include <set>
 
 #include "check/judge.hpp"
-#include "faults/campaign.hpp"
-#include "faults/patterns/spared.hpp"
+#include "faults/plan/recipe.hpp"
+#include "faults/plan/spared.hpp"
 #include "faults/services.hpp"
 #include "sim/scenario/deploy.hpp"
 

@@ -1,7 +1,7 @@
 // aimed_plan.hpp: a plan that changes a scenario from one moment of its run onwards.
 #pragma once
+#include "faults/plan/aim.hpp"
 #include "faults/plan/stack_plan.hpp"
-#include "faults/search/aim.hpp"
 #include "sim/process/deployment.hpp"
 
 namespace faultline {

@@ -14,7 +14,8 @@
 #pragma once
 #include <span>
 
-#include "faults/generate.hpp"
+#include "faults/assumption.hpp"
+#include "faults/fault_model.hpp"
 #include "faults/plan/choices.hpp"
 
 namespace faultline::patterns {

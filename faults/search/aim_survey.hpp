@@ -4,14 +4,11 @@
 #include <map>
 #include <unordered_map>
 
-#include "faults/search/aim.hpp"
+#include "faults/plan/aim.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/engine/simulator.hpp"
 
 namespace faultline {
-
-/// Stands for the input of a step for which no trigger can wait.
-inline constexpr EventClass no_event{TriggerEvent::Begins, 0};
 
 /// The ways to look at a run. Each has its own features. None depends on the ids of processes or on times.
 enum class Aspect : std::uint8_t {

@@ -1,7 +1,7 @@
 // feedback.hpp: what the planner sends to a worker, and what it learns from the run.
 #pragma once
-#include "faults/campaign.hpp"
 #include "faults/search/aim_survey.hpp"
+#include "faults/search/fuzz_options.hpp"
 #include "faults/search/weights.hpp"
 
 namespace faultline {

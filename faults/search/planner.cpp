@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "faults/machines/activity.hpp"
 #include "faults/target.hpp"
 
 namespace faultline {
@@ -101,8 +100,9 @@ void SearchPlanner::remember_system(const RunFeedback& feedback) {
   if (survey.is_for_liars) ++byzantine_runs_;
   for (const EventClass& event : survey.events)
     if (std::ranges::find(events_, event) == events_.end()) events_.push_back(event);
+  const auto merge_activity = describe_target(options_).merge_activity;
   if (!activity_) activity_ = feedback.activity;
-  else if (feedback.activity) add_new_kinds_of_moment(*activity_, *feedback.activity);
+  else if (feedback.activity && merge_activity != nullptr) merge_activity(*activity_, *feedback.activity);
 }
 
 void SearchPlanner::plan_ahead() {

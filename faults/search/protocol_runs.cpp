@@ -1,7 +1,8 @@
 #include "faults/search/protocol_runs.hpp"
 
 #include "faults/coverage.hpp"
-#include "faults/patterns/aimed_scenario.hpp"
+#include "faults/generate.hpp"
+#include "faults/search/aimed_scenario.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {

@@ -4,8 +4,7 @@
 #include <stdexcept>
 
 #include "check/expected.hpp"
-#include "faults/campaign.hpp"
-#include "faults/patterns/spared.hpp"
+#include "faults/plan/spared.hpp"
 #include "faults/shrinking/simpler_triggers.hpp"
 #include "faults/target.hpp"
 #include "sim/scenario/deploy.hpp"

@@ -10,6 +10,12 @@ std::set<Time> start_times_of(const Scenario& scenario) {
   return times;
 }
 
+std::size_t count_written_requests(const Scenario& s) {
+  std::size_t count = 0;
+  each_written_list(s, [&](const auto& requests) { count += requests.size(); });
+  return count;
+}
+
 void end_scenario_at(Scenario& s, Time until) {
   s.until = until;
   if (s.finish_from >= finale_of(s)) s.finish_from.reset();

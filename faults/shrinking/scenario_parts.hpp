@@ -3,7 +3,7 @@
 #include <set>
 #include <vector>
 
-#include "faults/shrinking/real_course.hpp"
+#include "faults/workers/real_course.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {
@@ -27,6 +27,7 @@ void each_written_list(auto& scenario, const auto& action) {
   for (auto& group : scenario.machines)
     if (group.workload && group.workload->requests) action(*group.workload->requests);
 }
+std::size_t count_written_requests(const Scenario&);
 
 /// Also removes everything that would begin later, and written requests in the final-read phase.
 void end_scenario_at(Scenario&, Time until);

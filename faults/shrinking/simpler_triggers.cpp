@@ -76,14 +76,6 @@ void add_forms_with_time(const Fault& fault, const FaultTrigger& when, Time bega
 
 }  // namespace
 
-void mend_triggers(std::vector<Fault>& plan) {
-  if (std::ranges::none_of(plan, has_trigger)) return;
-  remove_orphans(plan);
-  for (Fault& fault : plan)
-    for (auto* trigger : {&fault.when, &fault.until})
-      if (*trigger && (*trigger)->latest) (*trigger)->latest = std::max(*(*trigger)->latest, fault.at);
-}
-
 std::vector<Fault> with_event_targets(std::vector<Fault> resolved_plan, const std::vector<Fault>& plan) {
   for (std::size_t line = 0; line < plan.size(); ++line)
     if (has_event_target(plan[line])) resolved_plan[line] = plan[line];

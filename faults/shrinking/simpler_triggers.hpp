@@ -3,12 +3,10 @@
 #include <optional>
 #include <vector>
 
+#include "faults/plan/mend_triggers.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {
-
-/// Makes the triggers fit a plan whose lines were removed or moved. It may remove more lines.
-void mend_triggers(std::vector<Fault>& plan);
 
 /// Returns the resolved plan, but with the lines of `plan` that have a target such as "event.peer". Such a target says
 /// more than a number, and it stays right if the event moves to another process.

@@ -1,8 +1,9 @@
 // The shrink passes that replace settings and faults by simpler ones.
+#include "faults/shrinking/passes.hpp"
+
 #include <algorithm>
 
-#include "faults/generate.hpp"
-#include "faults/shrinking/passes.hpp"
+#include "faults/fault_model.hpp"
 #include "faults/shrinking/removals.hpp"
 #include "faults/shrinking/simpler_triggers.hpp"
 #include "sim/scenario/deploy.hpp"

@@ -12,7 +12,7 @@
 #include <list>
 
 #include "faults/snapshots/branch.hpp"
-#include "faults/snapshots/usage.hpp"
+#include "faults/workers/snapshot_usage.hpp"
 
 namespace faultline::snapshots {
 

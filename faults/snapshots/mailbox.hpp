@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "faults/workers/process_end.hpp"
+#include "faults/process/process_end.hpp"
 
 namespace faultline::snapshots {
 

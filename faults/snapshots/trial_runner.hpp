@@ -2,8 +2,8 @@
 #pragma once
 #include <set>
 
-#include "faults/snapshots/usage.hpp"
 #include "faults/workers/real_trial.hpp"
+#include "faults/workers/snapshot_usage.hpp"
 
 namespace faultline::snapshots {
 

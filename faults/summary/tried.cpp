@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include "faults/machines/stalls.hpp"
 #include "faults/target.hpp"
-#include "sim/fault/kill.hpp"
 
 namespace faultline {
 namespace {
@@ -45,8 +43,8 @@ const std::vector<std::uint32_t>& first_sites_of_marks() {
 }
 
 std::uint8_t tried_kind_of(const Fault& fault, const Scenario& scenario) {
-  const bool is_own_kind = is_kill(fault) && describe_target(scenario).has_page_cache;
-  return is_own_kind ? tried_kind_of_kills : static_cast<std::uint8_t>(fault.what.index());
+  const auto classify = describe_target(scenario).classify_fault;
+  return classify != nullptr ? classify(fault) : static_cast<std::uint8_t>(fault.what.index());
 }
 
 TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const Deployment& deployment,

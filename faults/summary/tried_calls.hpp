@@ -1,4 +1,4 @@
-// tried_calls.hpp: which faults a run or a campaign has injected at which kinds of call (machines/call_faults.hpp).
+// tried_calls.hpp: which faults a run or a campaign has injected at which kinds of call (call_actions.hpp).
 #pragma once
 #include <map>
 #include <string>

@@ -4,7 +4,7 @@
 #include <set>
 #include <tuple>
 
-#include "faults/machines/stalls.hpp"
+#include "faults/summary/stalls.hpp"
 #include "sim/fault/kill.hpp"
 
 namespace faultline {

@@ -1,7 +1,10 @@
 #include "faults/workers/real_trial.hpp"
 
+#include "faults/process/process_end.hpp"
 #include "faults/target.hpp"
+#include "faults/workers/ended_worker.hpp"
 #include "sim/core/codec.hpp"
+#include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/equipment.hpp"
 
 namespace faultline {
@@ -72,6 +75,25 @@ std::optional<RealTrial> try_real_programs(const Scenario& scenario, const Trial
                                            const std::function<bool()>& goes_on) {
   const TrialOptions wanted = options_for_real_programs(scenario, options);
   return real_trial_in(answer_of_worker([&] { return codec::encode(try_with_course(scenario, wanted)); }, goes_on));
+}
+
+Trial try_in_worker(const Scenario& scenario, const TrialOptions& options, const WorkLimits& limits) {
+  const SharedWithForks<std::uint64_t> events;
+  TrialOptions counting = options;
+  counting.after_event = [&](const Simulator& run) {
+    *events = run.counts().events;
+    if (options.after_event) options.after_event(run);
+  };
+  Workers one(1, [&](std::string_view) { return codec::encode(try_scenario(scenario, counting).failures); }, limits);
+  one.give(0, {});
+  std::vector<Answer> answers;
+  while (answers.empty()) answers = one.wait(std::chrono::milliseconds(100));
+  if (is_refused_by_system(answers.front())) throw LackOfMemory(answers.front().text);
+  Trial trial;
+  trial.counts.events = *events;
+  if (answers.front().how != Answer::How::Done) trial.failures = {failure_of(answers.front())};
+  else trial.failures = codec::decode<std::vector<Failure>>(answers.front().text).value();
+  return trial;
 }
 
 }  // namespace faultline

@@ -1,9 +1,9 @@
-// real_trial.hpp: one run of real programs in a worker. It takes seconds, so it can be given up.
+// real_trial.hpp: one run in a worker. A run of real programs takes seconds, so it can be given up.
 #pragma once
-#include "faults/shrinking/real_course.hpp"
-#include "faults/snapshots/usage.hpp"
 #include "faults/trial.hpp"
 #include "faults/workers.hpp"
+#include "faults/workers/real_course.hpp"
+#include "faults/workers/snapshot_usage.hpp"
 
 namespace faultline {
 
@@ -42,5 +42,9 @@ std::optional<RealTrial> real_trial_in(const std::optional<Answer>&);
 
 /// Tries the scenario in a new worker, with options_for_real_programs().
 std::optional<RealTrial> try_real_programs(const Scenario&, const TrialOptions&, const std::function<bool()>& goes_on);
+
+/// Tries the scenario in a worker, so that a run which ends its process gives a failure (CRASH, HANG, MEMORY).
+/// Throws LackOfMemory if the system gives the worker less memory than its limit.
+Trial try_in_worker(const Scenario&, const TrialOptions& = {}, const WorkLimits& = {});
 
 }  // namespace faultline

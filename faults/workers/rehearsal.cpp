@@ -12,7 +12,7 @@
 #include <thread>
 
 #include "check/program_lacks_memory.hpp"
-#include "faults/workers/process_end.hpp"
+#include "faults/process/process_end.hpp"
 #include "sim/core/lack_of_memory.hpp"
 
 namespace faultline {

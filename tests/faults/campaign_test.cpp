@@ -6,8 +6,8 @@
 #include <ctime>
 
 #include "check/check.hpp"
+#include "faults/process/process_end.hpp"
 #include "faults/shrink.hpp"
-#include "faults/workers/process_end.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/faults/conformance.hpp"

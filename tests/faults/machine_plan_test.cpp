@@ -1,12 +1,11 @@
 // The random plans of faults for machines. No program runs here.
-#include "faults/machines/random_faults.hpp"
-
 #include <catch2/catch.hpp>
 #include <set>
 
 #include "faults/machine_drawer.hpp"
-#include "faults/machines/activity.hpp"
-#include "faults/machines/plan.hpp"
+#include "faults/plan/machine_activity.hpp"
+#include "machines/search/activity.hpp"
+#include "machines/search/plan.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/faults/machine_targets.hpp"

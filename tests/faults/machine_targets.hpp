@@ -2,9 +2,12 @@
 #pragma once
 #include <algorithm>
 
+#include "machines/search/targets.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {
+
+inline const bool are_machine_targets_known = (know_machine_targets(), true);
 
 inline constexpr ProcessId client_of_machines{3};
 

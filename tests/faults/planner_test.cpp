@@ -2,10 +2,11 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/machines/activity.hpp"
 #include "faults/planner.hpp"
+#include "machines/search/activity.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "tests/faults/conformance.hpp"
+#include "tests/faults/machine_targets.hpp"
 
 namespace faultline {
 namespace {

@@ -1,5 +1,5 @@
 // No random crash hits a process that the model spares.
-#include "faults/patterns/spared.hpp"
+#include "faults/plan/spared.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,4 +1,4 @@
-#include "faults/workers/task_error.hpp"
+#include "faults/process/task_error.hpp"
 
 #include <catch2/catch.hpp>
 

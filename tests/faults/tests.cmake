@@ -1,6 +1,7 @@
 faultline_test(faults faults)
 faultline_slow_cases(faults)
 target_sources(test_faults PRIVATE faults/traps.cpp)
+target_link_libraries(test_faults PRIVATE faultline_machines)  # the planner is also tested with their targets
 
 # Conformance: random scenarios inside the model of each algorithm. The test files say which variables choose the seeds.
 

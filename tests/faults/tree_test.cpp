@@ -2,8 +2,8 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "faults/machines/stalls.hpp"
 #include "faults/search/planner.hpp"
+#include "faults/summary/stalls.hpp"
 #include "sim/scenario/divergence.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"

@@ -6,11 +6,11 @@
 #include <fstream>
 #include <iterator>
 
-#include "faults/machines/smaller_machines.hpp"
 #include "faults/search/planner.hpp"
 #include "faults/shrinking/scenario_parts.hpp"
 #include "faults/snapshots/trial_runner.hpp"
 #include "faults/target.hpp"
+#include "machines/search/smaller_machines.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/scenario/divergence.hpp"

@@ -41,7 +41,7 @@ FNR == 1 {
   may_use_threads = (FILENAME ~ /backend|campaign/)
   # Loaders find out the kind of a system, two files describe each kind, and */machines/ has the adapters for one.
   is_pipeline = cpp && folder ~ /^(check|explore|faults|mpi_backend|tools)$/ &&
-    FILENAME !~ /^tools\/load\/|^faults\/target\.cpp|^tools\/run\/system_view\.cpp|\/machines\//
+    FILENAME !~ /^tools\/load\/|^faults\/search\/describe_target\.cpp|^tools\/run\/system_view\.cpp|\/machines\//
   if (folder == "protocols" && cpp && $0 !~ /^\/\/ ./)
     report("header-block", "a file of protocols/ opens with a comment: name, source, model, guarantees, cost")
 }

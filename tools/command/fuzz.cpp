@@ -217,7 +217,7 @@ class FuzzRun {
       plan = target_.scenario->faults;
     }
     campaign_.tried = summarize_tried(campaign_.report.tried, plan);
-    if (description_.fault_kinds) fit_summary_to_machines(*target_.scenario, campaign_.tried);
+    if (description_.fit_summary != nullptr) description_.fit_summary(*target_.scenario, campaign_.tried);
   }
   /// Returns whether --property names a kind of mark that the protocol does not have.
   bool complain_of_absent_marks() const {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "faults/snapshots/usage.hpp"
+#include "faults/workers/snapshot_usage.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/load/mpi_options.hpp"
 #include "tools/machines/machine_options.hpp"

@@ -127,7 +127,7 @@ int Shrink::run(Console& console) {
   ShrinkOptions how = limits(console);
   how.digest = trial->digest;
   how.host_files = trial->host_files;
-  const std::string& title = target.declares_protocol ? scenario.protocol.algorithm : scenario.name;
+  const std::string title = target.title != nullptr ? target.title(scenario) : scenario.protocol.algorithm;
   ShrunkFailure small = shrink_and_explain(scenario, failure, title.empty() ? "the scenario" : title, how);
   if (scenario.expect == small.file.expect && !scenario.name.empty()) small.file.name = scenario.name;  // shrunk before
   console.show_progress("");

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "faults/workers/process_end.hpp"
+#include "faults/process/process_end.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
 

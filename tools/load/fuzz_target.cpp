@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "faults/machines/stalls.hpp"
-#include "faults/patterns/spared.hpp"
+#include "faults/plan/spared.hpp"
+#include "faults/summary/stalls.hpp"
 #include "faults/target.hpp"
 #include "nodes/node_on_machine.hpp"
 #include "sim/core/words.hpp"
@@ -140,8 +140,7 @@ static std::optional<FuzzTarget> read_target(const FuzzArguments& arguments, Con
   if (name.empty())
     name = arguments.target == "-" ? "scenario" : std::filesystem::path(arguments.target).stem().string();
   if (has_schedule(*target.scenario, console)) return std::nullopt;
-  const TargetDescription& description = target_of(*target.scenario);
-  target.has_native_program = description.declares_protocol && description.uses_host_processes;
+  target.has_native_program = !target.has_machines() && target_of(*target.scenario).uses_host_processes;
   return target;
 }
 

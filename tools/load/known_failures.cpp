@@ -1,6 +1,6 @@
 #include "tools/load/known_failures.hpp"
 
-#include "faults/summary/known_failures.hpp"
+#include "faults/search/known_failures.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/run/load.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "faults/machines/stalls.hpp"
+#include "faults/summary/stalls.hpp"
 #include "sim/core/characters.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/whole_number.hpp"

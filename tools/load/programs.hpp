@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "faults/workers/task_error.hpp"
+#include "faults/process/task_error.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline::tools {

@@ -6,7 +6,7 @@
 #include <ostream>
 #include <thread>
 
-#include "faults/machines/real_variation.hpp"
+#include "faults/target.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/write.hpp"
@@ -108,8 +108,9 @@ class MachineRegressionTarget final : public RegressionTarget {
     std::set<std::size_t> missed;
     for (std::size_t line = 0; line < result_.faults.size(); ++line)
       if (!result_.faults[line].began) missed.insert(line);
-    return {ends, wanted_,
-            [missed](const Scenario& saved, std::uint64_t n) { return vary_real_run(saved, n, missed); }};
+    return {ends, wanted_, [missed](const Scenario& saved, std::uint64_t n) {
+              return describe_target(saved, true).vary(saved, n, missed);
+            }};
   }
 
   void execute(const NearbyRuns& runs) override {
@@ -243,7 +244,8 @@ Scenario with_regression_baseline(Scenario scenario, std::chrono::milliseconds s
   in_full.finish_from.reset();  // as in the search that relies on this measurement
   // Without the drift, a fault that must hit a narrow window would hit it far more often than after a rebuild.
   // Even numbers omit the long variations, one of which could take all of the time.
-  const auto make = [&](std::uint64_t n) { return vary_real_run(with_timing_drift(in_full, n), 2 * n); };
+  const TargetDescription& target = describe_target(in_full, true);
+  const auto make = [&](std::uint64_t n) { return target.vary(target.drift(in_full, n), 2 * n, {}); };
   const auto take = [&](const NearbyRun& run) {
     ++host.nearby_runs;
     if (run.violates_saved_property) ++host.nearby_failures;

@@ -13,8 +13,8 @@
 #include <thread>
 
 #include "check/check.hpp"
-#include "faults/workers/process_end.hpp"
-#include "faults/workers/task_error.hpp"
+#include "faults/process/process_end.hpp"
+#include "faults/process/task_error.hpp"
 #include "machines/runtime/cannot_start.hpp"
 #include "mpi_backend/transport.hpp"
 #include "mpi_backend/watchdog.hpp"

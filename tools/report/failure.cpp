@@ -4,7 +4,7 @@
 #include <set>
 
 #include "check/mark_findings.hpp"
-#include "faults/machines/smaller_machines.hpp"
+#include "faults/shrinking/scenario_parts.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/command_line/problems.hpp"
@@ -76,8 +76,7 @@ std::string size_text(const Shrunk& s) {
   const bool lists_all_requests = view_of(s.scenario).has_port;
   std::string text = count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault");
   if (lists_all_requests || std::ranges::any_of(s.scenario.machines, has_written))
-    text +=
-        ", " + counted(s.scenario.workload.size() + smaller_machines::count_written_requests(s.scenario), "request");
+    text += ", " + counted(s.scenario.workload.size() + count_written_requests(s.scenario), "request");
   if (!lists_all_requests) text += ", until " + time_text(s.scenario.until);
   if (s.events_before > 0)  // otherwise the first run was interrupted
     text += ", " + grouped(s.events_after) + " of " + counted(s.events_before, "event");

@@ -30,14 +30,7 @@ std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report
 }
 
 void fit_summary_to_machines(const Scenario& scenario, TriedSummary& tried) {
-  tried.messages.clear();  // the kinds of packet say nothing about the programs
-  const std::vector<std::string> possible = describe_target(scenario).fault_kinds(scenario, {});
-  std::erase_if(tried.faults, [&](const TriedSummary::FaultRow& row) {
-    return row.planned == 0 && (row.kind != DiskFault::about.name || !describe_target(scenario).has_page_cache) &&
-           std::ranges::count(possible, row.kind) == 0;
-  });
-  for (const std::string& kind : possible)
-    if (std::ranges::count(tried.faults, kind, &TriedSummary::FaultRow::kind) == 0) tried.faults.push_back({kind});
+  describe_target(scenario).fit_summary(scenario, tried);
 }
 
 static void print_indented_lines(const std::string& text, std::string_view hanging, const Console& console) {

@@ -2,7 +2,7 @@
 #pragma once
 #include <vector>
 
-#include "faults/snapshots/usage.hpp"
+#include "faults/workers/snapshot_usage.hpp"
 #include "tools/command_line/options.hpp"
 
 namespace faultline::tools {

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
-#include "faults/machines/call_faults.hpp"
+#include "faults/summary/call_actions.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "faults/machines/call_faults.hpp"
 #include "faults/shrink.hpp"
+#include "faults/summary/call_actions.hpp"
 #include "sim/core/words.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"

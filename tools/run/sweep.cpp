@@ -13,8 +13,8 @@
 #include <stdexcept>
 
 #include "check/measure/recorder.hpp"
+#include "faults/process/task_error.hpp"
 #include "faults/workers.hpp"
-#include "faults/workers/task_error.hpp"
 #include "machines/runtime/cannot_start.hpp"
 #include "sim/core/build_id.hpp"
 #include "sim/scenario/json_text.hpp"

@@ -4,7 +4,7 @@
 #include <iostream>
 
 #include "check/check.hpp"
-#include "faults/workers/task_error.hpp"
+#include "faults/process/task_error.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"

@@ -1,0 +1,33 @@
+// call_faults.hpp: the systematic search for the bugs of applications, whose critical moments are their calls.
+//
+// The first run of a campaign shows the kinds of call between groups. Later runs try each CallAction at each kind, one
+// pair per run, and then random combinations of pairs. Each fault is tied to its call by a trigger, so a saved failure
+// survives changes of timing.
+//
+// A system whose servers declare a leader or role is a replicated store. It gets no such runs, because its own patterns
+// find more in the same time.
+#pragma once
+#include "faults/plan/machine_activity.hpp"
+#include "faults/summary/call_actions.hpp"
+
+namespace faultline {
+
+/// Whether the search injects faults into calls from one group to the other.
+bool is_searched_call(const MachineGroup& caller, const MachineGroup& callee, const Scenario&);
+
+struct CallFaultOfPlan {
+  CallName call;
+  CallAction action;
+};
+/// Returns the pair that a generated fault stands for. Nothing for any other fault.
+std::optional<CallFaultOfPlan> as_call_fault(const Fault&, const Scenario&);
+
+namespace patterns {
+
+class MachinePlan;
+
+/// Adds the faults of the search's run number `step`, from 0. Returns false if the fault model allows none.
+bool add_call_faults(MachinePlan&, std::uint32_t step);
+
+}  // namespace patterns
+}  // namespace faultline

@@ -1,0 +1,33 @@
+// call_watch.hpp: learns the kinds of call of a run, for the search of call_faults.hpp.
+#pragma once
+#include <map>
+
+#include "faults/plan/machine_activity.hpp"
+#include "sim/engine/observer.hpp"
+
+namespace faultline {
+
+class CallWatch {
+ public:
+  explicit CallWatch(const Scenario&);
+  void see(const CallEvent&);
+  /// Adds the calls from `begin` on, so that no fault aims at a call that only the boot makes.
+  void add_to(MachineActivity&, Time begin) const;
+
+ private:
+  struct Seen {
+    std::vector<Time> times;
+    std::size_t order;
+  };
+
+  const Time finale_;
+  std::vector<std::size_t> groups_;                                   // by process
+  std::map<std::pair<std::size_t, std::size_t>, CallName> searched_;  // by the groups of caller and callee
+  std::map<CallName, Seen> kinds_;
+  Duration longest_lease_{};
+};
+
+/// Appends the kinds of a run with faults that `known` lacks, up to a limit.
+void add_new_kinds_of_call(MachineActivity& known, const MachineActivity& later);
+
+}  // namespace faultline
