@@ -4,7 +4,7 @@ file(GLOB files CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURC
 list(SORT files)
 # Released types come first, so that they keep their index in the variant.
 set(released away bridge clock crash cut disk drop heal hold lie link majority_ring partition pause replay restart
-  resume slow star)
+  resume slow star call dns reset state_corruption terminate)
 list(TRANSFORM released REPLACE ".+" "sim/fault/kinds/\\0.hpp")
 list(PREPEND files ${released})
 list(REMOVE_DUPLICATES files)

@@ -30,7 +30,7 @@ endif()
 configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/faultline-config.cmake.in
   ${PROJECT_BINARY_DIR}/faultline-config.cmake INSTALL_DESTINATION ${package_dir})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/faultline-config-version.cmake
-  COMPATIBILITY SameMinorVersion)
+  COMPATIBILITY AnyNewerVersion)  # programs keep working in every later release
 install(FILES ${PROJECT_BINARY_DIR}/faultline-config.cmake ${PROJECT_BINARY_DIR}/faultline-config-version.cmake
   cmake/program.cmake cmake/sibling.cmake DESTINATION ${package_dir} COMPONENT dev)
 install(FILES nodes/faultline.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev)

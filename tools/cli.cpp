@@ -1,7 +1,15 @@
 #include "tools/cli.hpp"
 
+#include "tools/built_commit.hpp"
+#include "tools/version_text.hpp"
+
 namespace faultline::tools {
 
 const char* version() { return FAULTLINE_VERSION; }
+
+std::string version_and_commit() {
+  const std::string commit = FAULTLINE_COMMIT;
+  return version() + (commit.empty() ? "" : " (" + commit + ")");
+}
 
 }  // namespace faultline::tools

@@ -14,6 +14,7 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/guard/output_guard.hpp"
 #include "tools/load/programs.hpp"
+#include "tools/version_text.hpp"
 
 namespace faultline::tools {
 
@@ -136,7 +137,7 @@ CommandLine::CommandLine(std::string_view only) : app_(std::make_unique<CLI::App
       "Faultline tests distributed systems by deterministic simulation, fault injection and model checking");
   app_->formatter(help_formatter());
   app_->option_defaults()->disable_flag_override();  // or CLI11 takes "--quiet=no" for --quiet
-  app_->set_version_flag("-V,--version", std::string("faultline ") + version(), "Print the version and exit");
+  app_->set_version_flag("-V,--version", "faultline " + version_and_commit(), "Print the version and exit");
   app_->set_help_flag("-h,--help", "Print this help and exit; every command has it too");
   app_->footer(
       "Examples\n"

@@ -32,6 +32,7 @@
 #include "tools/mpi/seeds.hpp"
 #include "tools/mpi/spread.hpp"
 #include "tools/trace/text.hpp"
+#include "tools/version_text.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -67,7 +68,7 @@ class RankCommandLine {
       : app_(
             "Runs a scenario on real machines, or many simulated runs on many cores: mpirun -n N " + name + " run FILE",
             name) {
-    app_.set_version_flag("-V,--version", std::string("faultline-mpi ") + version(), "Prints the version and exits");
+    app_.set_version_flag("-V,--version", "faultline-mpi " + version_and_commit(), "Prints the version and exits");
     app_.require_subcommand(1);
     app_.footer(name + " plan FILE lists the faults that tools/cluster can inject into real hosts.\n\n" +
                 "If ranks may die, give mpirun the settings for Open MPI 4 and 5:\n" +

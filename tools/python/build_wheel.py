@@ -102,7 +102,7 @@ def write_wheel(path: pathlib.Path, members: dict[str, bytes], record: str) -> N
 
 
 def build(program: pathlib.Path, directory: pathlib.Path) -> pathlib.Path:
-    identity = re.fullmatch(r"faultline (\d+(?:\.\d+)*)\n", output_of(program, "--version"))
+    identity = re.fullmatch(r"faultline (\d+(?:\.\d+)*)(?: \(.+\))?\n", output_of(program, "--version"))
     if not identity:
         sys.exit(f"tools/wheel: {program} is not Faultline: --version must print \"faultline VERSION\"")
     name = f"faultline-{identity[1]}"

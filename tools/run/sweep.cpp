@@ -60,7 +60,8 @@ std::string hexadecimal(std::uint64_t number) {
 }
 
 std::string id_of_scenario(const std::string& text) {
-  return sweep_hash(without_default_version(text) + '\0' + version());
+  constexpr const char* salt = "0.1.0";  // part of the file format: the ids in released files contain it
+  return sweep_hash(without_default_version(text) + '\0' + salt);
 }
 
 /// The text from which a9898f9 has made its ids. It has the bytes of the file, also CRLF and a byte order mark. With
