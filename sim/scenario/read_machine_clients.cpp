@@ -1,6 +1,7 @@
-// read_machine_clients.cpp: reads the workload of a group of machines, and the rules for its history.
+// read_machine_clients.cpp: checks the workload of a group of machines, and the rules for its history.
 #include <algorithm>
 
+#include "sim/scenario/machine_keys.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/reader.hpp"
@@ -12,9 +13,6 @@ namespace faultline {
 using json_text::JsonType;
 
 namespace {
-
-constexpr std::uint32_t most_keys_of_workload = 10'000;
-constexpr std::uint64_t most_requests_of_client = 1'000'000'000;
 
 std::string words_for_workload(const MachineWorkload& workload) {
   return "the workload " + std::string(words_of_machine_workloads[static_cast<std::size_t>(workload.kind)]);
@@ -46,81 +44,15 @@ json_text::Value innermost_value_at(json_text::Value at, std::string_view pointe
 
 }  // namespace
 
-ScenarioReader::Read ScenarioReader::kind_of_workload(MachineWorkload::Kind& out) {
-  return [this, &out](Value v) {
-    const std::vector<std::string> words(std::begin(words_of_machine_workloads), std::end(words_of_machine_workloads));
-    const std::string name = v.is(JsonType::String) ? v.string() : "";
-    const auto word = std::ranges::find(words, name);
-    if (word != words.end()) out = static_cast<MachineWorkload::Kind>(word - words.begin());
-    else
-      wrong(v, ", where a workload is expected" + did_you_mean(name, words) + " (there are " + enumerate(words) + ")");
-  };
-}
-
-ScenarioReader::Members ScenarioReader::keys_of_workload(MachineWorkload& out) {
-  constexpr std::uint32_t most_retries = 100;
-  const Read has_port = [this](Value v) {
-    if (!split_name_and_port(v.string()))
-      wrong(v, R"(, where a group or a machine with a port from 1 to 65535 is expected, such as "db:6379")");
-  };
-  const Read requests = [this, &out](Value v) {
-    if (v.is(JsonType::Number)) return whole(out.most_requests.emplace(), 0, most_requests_of_client)(v);
-    if (!v.is(JsonType::Array)) return wrong(v, ", where a number or a list of requests is expected");
-    out.requests.emplace();
-    list(v, "requests", [&](Value request) { workload_request(request, out.requests->emplace_back()); });
-  };
-  const Read weights = [this, &out](Value v) {
-    if ((v.is(JsonType::Array) || v.is(JsonType::Object)) && v.size() > 0) mix(v, out.mix);
-    else wrong(v, R"(, where functions are expected, such as ["read", "write"] or {"read": 2, "write": 1})");
-  };
-  return {{"to", distinct_texts(out.to, R"(a group or a machine with a port, such as "db:6379",)", has_port)},
-          {"resp", json_text(out.resp)},
-          {"http", json_text(out.http)},
-          {"mix", weights},
-          {"keys", whole(out.keys, 1, most_keys_of_workload)},
-          {"active_keys", whole(out.active_keys, 1, most_keys_of_workload)},
-          {"think", duration(out.think)},
-          {"timeout", positive(out.timeout)},
-          {"retries", whole(out.retries, 0, most_retries)},
-          {"requests", requests}};
-}
-
-void ScenarioReader::workload_request(Value v, MachineWorkload::Request& out) {
-  object(v, "a request",
-         {{"at", moment_before_end(out.at), required},
-          {"client", whole(out.client, 0, most_machines - 1)},
-          {"f", text(out.function), required},
-          {"key", text(out.key)},
-          {"value", json_text(out.value)},
-          {"node", text(out.node)}});
-}
-
-void ScenarioReader::history_rules(Value v, HistoryRules& out) {
-  const auto name = [this](std::string& word, std::string_view expected) {
-    return [this, &word, expected](Value x) {
-      if (x.is(JsonType::String) && !x.reads("")) word = x.string();
-      else wrong(x, expected);
-    };
-  };
-  const Read model = name(out.model, R"(, where a consistency model is expected, such as "register")");
-  if (!v.is(JsonType::Object)) return model(v);
-  object(v, R"("history")",
-         {{"model", model},
-          {"level", name(out.level, R"(, where an isolation level is expected, such as "serializable")")},
-          {"initial", json_text(out.initial)}});
-}
-
 void ScenarioReader::check_client(Value v, const MachineGroup& group) {
   const auto history = v.find("history");
   if (!group.is_client && (group.workload || history))
     wrong(*v.find("client"), std::string(", but a group with ") + (group.workload ? "a workload" : "a history") +
                                  " is always a client; remove this key");
   if (group.workload) return check_workload(v, group);
-  MachineWorkload unused;
-  for (const Member& member : keys_of_workload(unused))
-    if (const auto found = v.find(member.key))
-      problem(found->key(),
-              "found " + json_text::quote(member.key) + R"( without "workload"; only a workload uses it)");
+  for (const MachineKey& key : default_keys_of_group())
+    if (const auto found = v.find(key.name); found && key.rule.scope == KeyScope::Workload)
+      problem(found->key(), "found " + json_text::quote(key.name) + R"( without "workload"; only a workload uses it)");
   if (history && group.history.model.empty()) problem(*history, R"("history" needs the key "model", which is missing)");
   if (const auto limit = v.find("recovers_within"); limit && !history)
     problem(limit->key(), R"(found "recovers_within" without "workload" or "history", which record the responses)");

@@ -12,14 +12,6 @@ void ScenarioReader::read_as_batch_job(Value machines) {
   }
 }
 
-void ScenarioReader::mpi_settings(Value v, std::optional<MpiSettings>& out) {
-  if (v.is(json_text::JsonType::Object))
-    return object(v, R"("mpi")", {{"eager_limit", whole(out.emplace().eager_limit, 0, INT32_MAX)}});
-  bool is_on = false;
-  flag(is_on)(v);
-  if (is_on) out.emplace();
-}
-
 void ScenarioReader::finish_mpi_group(Value v, MachineGroup& out) {
   if (!v.find("must_finish")) out.must_finish = true;
   for (const std::string_view key : {"client", "commands", "finally", "history", "restart", "upgrade", "workload"})

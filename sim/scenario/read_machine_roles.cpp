@@ -1,4 +1,4 @@
-// Reads the key "roles" of a group of machines, and the fault targets that combine a role with machines.
+// Checks the key "roles" of a group of machines, and reads the fault targets that combine a role with machines.
 #include <algorithm>
 
 #include "sim/scenario/machines.hpp"
@@ -8,22 +8,14 @@ namespace faultline {
 
 using json_text::JsonType;
 
-void ScenarioReader::machine_roles(Value v, std::map<std::string, MachineRole>& out) {
-  if (!v.is(JsonType::Object))
-    return wrong(v, R"(, where a map from roles to log strings is expected, such as {"controller": "became active"})");
-  for (const Value entry : v.children()) {
-    MachineRole& role = out[entry.name()];
-    if (!entry.is(JsonType::Object)) line_of_log(role.begins)(entry);
-    else object(entry, "a role", {{"begins", line_of_log(role.begins), required}, {"ends", line_of_log(role.ends)}});
-  }
-}
-
 void ScenarioReader::check_names_of_roles(Value v) {
   constexpr std::string_view reserved[] = {"all", "random", "leader", RoleTarget::follower};
   const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
   for (const MachineGroup& group : out_.machines) {
     if (group.roles.empty()) continue;
-    const Value roles = v.find(group.name).value().find("roles").value();
+    const auto written = v.find(group.name).value().find("roles");
+    if (!written) continue;  // the key is misspelt, which has been reported
+    const Value roles = *written;
     if (group.is_client) problem(roles.key(), R"(found "roles" in a group of clients, but only servers have roles)");
     for (const Value entry : roles.children()) {
       const std::string name = entry.name();

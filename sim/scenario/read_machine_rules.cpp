@@ -3,6 +3,7 @@
 #include <set>
 
 #include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machine_values.hpp"
 #include "sim/scenario/machine_waits.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/reader.hpp"
@@ -12,9 +13,6 @@ namespace faultline {
 using json_text::JsonType;
 
 namespace {
-
-constexpr std::uint32_t rarest_stall_of_threads = 1'000'000'000;
-constexpr std::uint32_t most_preemption_steps = 1'000'000;  // about half a CPU minute
 
 /// Null if neither a group nor one of its machines has this name.
 const MachineGroup* group_with_name(const std::string& name, const Scenario& scenario) {
@@ -78,29 +76,14 @@ void ScenarioReader::one_or_list(Value v, const Read& item) {
   else item(v);
 }
 
-ScenarioReader::Read ScenarioReader::distinct_texts(std::vector<std::string>& out, std::string_view expected,
-                                                    const Read& check) {
-  return [this, &out, expected, check](Value v) {
-    std::set<std::string> seen;
-    one_or_list(v, [&](Value item) {
-      if (!item.is(JsonType::String)) return wrong(item, ", where " + std::string(expected) + " is expected");
-      if (!seen.insert(item.string()).second) return wrong(item, " twice in one list");
-      out.push_back(item.string());
-      check(item);
-    });
-  };
-}
-
-ScenarioReader::Read ScenarioReader::forbidden_texts(std::vector<std::string>& out) {
-  return distinct_texts(out, "a substring of a log line", [this, &out](Value v) { line_of_log(out.back())(v); });
-}
-
-ScenarioReader::Read ScenarioReader::tolerated_faults(std::vector<std::string>& out) {
-  return distinct_texts(out, R"(a disk fault, such as "rot",)", [this](Value v) {
-    const std::vector<std::string> words(std::begin(words_of_tolerated_faults), std::end(words_of_tolerated_faults));
-    if (std::ranges::count(words, v.string()) > 0) return;
-    wrong(v, ", where a disk fault is expected" + did_you_mean(v.string(), words) + " (there are " + enumerate(words) +
-                 "; other faults excuse nothing anyway)");
+void ScenarioReader::distinct_texts(Value v, std::vector<std::string>& out, std::string_view expected,
+                                    const Read& check) {
+  std::set<std::string> seen;
+  one_or_list(v, [&](Value item) {
+    if (!item.is(JsonType::String)) return wrong(item, ", where " + std::string(expected) + " is expected");
+    if (!seen.insert(item.string()).second) return wrong(item, " twice in one list");
+    out.push_back(item.string());
+    if (check) check(item);
   });
 }
 
@@ -120,11 +103,7 @@ void ScenarioReader::boot_variations(Value v) {
 void ScenarioReader::machine_upgrade(Value v, MachineGroup& group) {
   const std::size_t before = problems_.size() + more_;
   MachineUpgrade upgrade;
-  object(v, "an upgrade",
-         {{"at", moment_before_end(upgrade.at), required},
-          {"every", duration(upgrade.every)},
-          {key_of_program, [&](Value x) { upgrade.commands.push_back(machine_command(x)); }},
-          {"commands", [&](Value x) { machine_commands(x, upgrade.commands); }}});
+  object(v, "an upgrade", MachineValues::members(*this, machine_keys_of(upgrade)));
   if (problems_.size() + more_ > before) return;
   if (upgrade.commands.empty()) problem(v, R"(an upgrade needs the key "command", which is missing)");
   if (v.find(key_of_program) && v.find("commands"))
@@ -140,13 +119,7 @@ void ScenarioReader::machine_upgrade(Value v, MachineGroup& group) {
 
 void ScenarioReader::machine_stalls(Value v, ThreadStalls& out) {
   const std::size_t before = problems_.size() + more_;
-  object(v, R"("stalls")",
-         {{"one_in", whole(out.one_in, 1, rarest_stall_of_threads)},
-          {"preempt", flag(out.preempts)},
-          {"steps", whole(out.steps, 1, most_preemption_steps)},
-          {"for", positive(out.longest), required},
-          {"from", moment_before_end(out.from)},
-          {"to", moment(out.to)}});
+  object(v, R"("stalls")", MachineValues::members(*this, machine_keys_of(out)));
   if (problems_.size() + more_ != before) return;
   if (!out.any()) problem(v, R"("stalls" needs the key "one_in", or "preempt": true)");
   if (v.find("to") && out.to <= out.from)

@@ -1,10 +1,9 @@
 // read_machines.cpp: reads the keys "machines" and "host", and a "protocol" that has a command.
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
-#include <iterator>
 
 #include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machine_values.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/reader.hpp"
 
@@ -14,11 +13,7 @@ using json_text::JsonType;
 
 namespace {
 
-constexpr std::uint32_t most_cpus_of_machine = 64;
 constexpr std::size_t longest_name_of_group = 60;  // with its number, the name of a machine is a label of DNS
-constexpr std::size_t most_preemption_points = 4;  // the debug registers of x86-64
-constexpr std::string_view keys_of_adapter[] = {
-    key_of_program, "environment", "files", "root", "directory", "user", "cpus", "accept_unsupported", "preempt_at"};
 
 std::string quoted_name(std::string_view name) { return json_text::quote(json_text::shorten(name, 40)); }
 
@@ -35,29 +30,10 @@ std::string why_no_name_of_group(const std::string& name) {
   return {};
 }
 
-bool is_host_name(std::string_view name) {
-  constexpr std::size_t longest_name = 253;  // RFC 1035
-  constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
-  return name.size() <= longest_name && name.find_first_not_of(allowed) == std::string_view::npos &&
-         ("." + std::string(name) + ".").find("..") == std::string::npos && name != "localhost";
-}
-
 std::string path_on_machine(const std::string& path) {
   std::string all = (std::filesystem::path(folder_of_machines) / path).lexically_normal().string();
   if (all.size() > 1 && all.ends_with('/')) all.pop_back();
   return all;
-}
-
-/// Splits a string such as "server:0x401a2c".
-std::optional<std::pair<std::string, std::uint64_t>> parse_preemption_point(const std::string& text) {
-  constexpr std::string_view separator = ":0x";
-  const std::size_t at = text.rfind(separator);
-  if (at == 0 || at == std::string::npos) return std::nullopt;
-  std::uint64_t address = 0;
-  const char* const end = text.data() + text.size();
-  const auto [rest, error] = std::from_chars(text.data() + at + separator.size(), end, address, 16);
-  if (error != std::errc{} || rest != end) return std::nullopt;
-  return std::pair{text.substr(0, at), address};
 }
 
 }  // namespace
@@ -97,7 +73,7 @@ void ScenarioReader::machines_of_protocol(Value processes, Value protocol) {
   group.is_numbered = true;
   const auto count = processes.is(JsonType::Object) ? processes.find("count") : processes;
   if (count) whole(group.count, 1, most_machines)(*count);
-  machine_group(protocol, "a \"protocol\" with a command", group, {});
+  machine_group(protocol, "a \"protocol\" with a command", group, false);
   out_.machines.push_back(std::move(group));
   place_machines(protocol);
   if (!processes.is(JsonType::Object)) return;
@@ -160,85 +136,30 @@ void ScenarioReader::named_group(Value v, MachineGroup& out) {
   const auto has = [&](std::string_view key) { return v.is(JsonType::Object) && v.find(key); };
   out.is_numbered = has("count");
   out.is_client = has("workload") || has("history");
-  MachineWorkload unused;
-  MachineWorkload& workload = has("workload") ? out.workload.emplace() : unused;
-  Members members{{"count", whole(out.count, 1, most_machines)},
-                  {"client", flag(out.is_client)},
-                  {"after", distinct_texts(out.after, "the name of a group", [](Value) {})},
-                  {"history", [&](Value x) { history_rules(x, out.history); }},
-                  {"recovers_within", optional(out.history.recovers_within, &ScenarioReader::positive)},
-                  {"workload", kind_of_workload(workload.kind)},
-                  {"roles", [&](Value x) { machine_roles(x, out.roles); }},
-                  {"mpi", [&](Value x) { mpi_settings(x, out.mpi); }}};
-  std::ranges::move(keys_of_workload(workload), std::back_inserter(members));
-  machine_group(v, "a group of machines", out, std::move(members));
+  if (has("workload")) out.workload.emplace();
+  machine_group(v, "a group of machines", out, true);
   if (problems_.size() + more_ == before) check_client(v, out);
   if (problems_.size() + more_ == before && out.mpi) finish_mpi_group(v, out);
 }
 
-ScenarioReader::Members ScenarioReader::keys_of_programs(MachineGroup& out) {
-  const Read restart = [this, &out](Value x) {
-    const auto* const word = std::ranges::find(words_of_restart, x.is(JsonType::String) ? x.string() : "");
-    if (word == std::end(words_of_restart)) wrong(x, R"(, where "no", "on-failure" or "always" is expected)");
-    else out.restart = static_cast<MachineGroup::Restart>(word - std::begin(words_of_restart));
-  };
-  const Read preemption_point = [this, &out](Value x) {
-    const auto point = parse_preemption_point(x.is(JsonType::String) ? x.string() : "");
-    if (!point) return wrong(x, R"(, where a program and a code address are expected, such as "server:0x401a2c")");
-    std::vector<std::uint64_t>& addresses = out.preemption_points[point->first];
-    addresses.push_back(point->second);
-    if (addresses.size() > most_preemption_points) wrong(x, ", but a program can have at most 4 preemption points");
-  };
-  const Read alias = [this](Value x) {
-    if (!is_host_name(x.string())) wrong(x, R"(, where a host name is expected, such as "db.internal")");
-  };
-  Members keys{{key_of_program, [this, &out](Value x) { out.commands.push_back(machine_command(x)); }},
-               {"commands", [this, &out](Value x) { machine_commands(x, out.commands); }},
-               {"setup", [this, &out](Value x) { machine_setup(x, out.setup); }},
-               {"environment", [this, &out](Value x) { machine_environment(x, out.environment); }},
-               {"files", [this, &out](Value x) { machine_files(x, out.files); }},
-               {"root", [this, &out](Value x) { out.root = machine_text(x); }},
-               {"restart", restart},
-               {"trusted", flag(out.is_trusted)},
-               {"aliases", distinct_texts(out.aliases, "a host name", alias)},
-               {"must_finish", flag(out.must_finish)},
-               {"cpus", whole(out.cpus, 1, most_cpus_of_machine)},
-               {"finally", [this, &out](Value x) { machine_setup(x, out.final_commands); }},
-               {"upgrade", [this, &out](Value x) { one_or_list(x, [&](Value one) { machine_upgrade(one, out); }); }},
-               {"tolerates", tolerated_faults(out.tolerated)},
-               {"accept_unsupported", distinct_texts(out.accepted_syscalls, "the name of a syscall", [](Value) {})},
-               {"preempt_at", [this, preemption_point](Value x) { one_or_list(x, preemption_point); }},
-               {"stalls", [this, &out](Value x) { machine_stalls(x, out.stalls); }}};
-  const Members of_log{{"ready", line_of_log(out.ready)},
-                       {"forbid", forbidden_texts(out.forbidden)},
-                       {"agree", forbidden_texts(out.agreed)},
-                       {"leader", line_of_log(out.leader)},
-                       {"follower", line_of_log(out.follower)}};
-  keys.insert(keys.end(), of_log.begin(), of_log.end());
-  std::ranges::move(keys_of_containers(out), std::back_inserter(keys));
-  return keys;
-}
-
-void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup& out, Members members) {
+void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup& out, bool is_named) {
   const std::size_t first_text = machine_texts_.size();
   const std::size_t before = problems_.size() + more_;
-  std::string here;
-  Time start{};
   const bool has_adapter = out.workload && v.find(key_of_program);
-  for (Member& member : keys_of_programs(out)) {
-    if (out.workload && !(has_adapter && std::ranges::count(keys_of_adapter, member.key) > 0))
-      member.read = [this, has_adapter](Value x) {
-        problem(x.key(), "found " + quoted_name(x.name()) + R"( beside "workload", whose machines run )" +
-                             (has_adapter ? "only its adapter" : "no program") +
-                             "; give the program a group of its own");
-      };
-    members.push_back(std::move(member));
+  const Read reject = [&](Value x) {
+    problem(x.key(), "found " + quoted_name(x.name()) + R"( beside "workload", whose machines run )" +
+                         (has_adapter ? "only its adapter" : "no program") + "; give the program a group of its own");
+  };
+  MachineWorkload unused;
+  Members members;
+  for (const MachineKey& key : keys_of_group(out, out.workload ? *out.workload : unused)) {
+    const KeyScope scope = key.rule.scope;
+    if (!is_named && needs_named_group(scope)) continue;
+    const bool needs_program = scope == KeyScope::Program || (scope == KeyScope::Adapter && !has_adapter);
+    members.push_back(out.workload && needs_program ? Member{key.name, reject} : MachineValues::member(*this, key));
   }
-  members.push_back({"start", moment_before_end(start)});
-  members.push_back({"here", text(here)});
   object(v, what, members);
-  out.start = start.time_since_epoch();
-  out.here = folder_named_in(file_, here);
+  out.here = folder_named_in(file_, out.here);
   for (std::size_t i = first_text; i < machine_texts_.size(); ++i) machine_texts_[i].group = out.name;
   if (problems_.size() + more_ > before || out.workload) return;
   const bool has_requests = v.find("to") || v.find("resp") || v.find("http");
@@ -251,12 +172,10 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
     problem(v.find("follower")->key(), R"(found "follower" without "leader", which says when a leadership begins)");
 }
 
-ScenarioReader::Read ScenarioReader::line_of_log(std::string& out) {
-  return [this, &out](Value v) {
-    out = machine_text(v);
-    if (v.is(JsonType::String) && (out.empty() || out.find('\n') != std::string::npos))
-      wrong(v, ", where a substring of a log line is expected");
-  };
+void ScenarioReader::line_of_log(Value v, std::string& out) {
+  out = machine_text(v);
+  if (v.is(JsonType::String) && (out.empty() || out.find('\n') != std::string::npos))
+    wrong(v, ", where a substring of a log line is expected");
 }
 
 /// A string that the system gets, or a number in its place.
@@ -355,36 +274,9 @@ void ScenarioReader::machine_file(Value v, MachineFile& out) {
     return;
   }
   if (!v.is(JsonType::Object)) return wrong(v, R"(, where the path of a file or {"text": "..."} is expected)");
-  const Read contents = [&](Value x) {
-    if (x.is(JsonType::Array)) {
-      list(x, "lines", [&](Value line) {
-        std::string one;
-        text(one)(line);
-        out.text += one + "\n";
-      });
-    } else {
-      text(out.text)(x);
-    }
-    machine_texts_.push_back({x, out.text, {}});
-  };
-  object(v, "a file", {{"text", contents, required}});
+  object(v, "a file", MachineValues::members(*this, machine_keys_of(out)));
 }
 
-void ScenarioReader::host(Value v) {
-  HostFacts& out = out_.host;
-  object(v, "\"host\"",
-         {{"processor", text(out.processor)},
-          {"features", each(out.features, "features", [this](Value x, std::string& feature) { text(feature)(x); })},
-          {"files", texts(out.files, "a map from files to hashes", false)},
-          {"variables", texts(out.variables, "a map from variables to hashes", false)},
-          {"path", text(out.path)},
-          {"directory", text(out.directory)},
-          {"snapshot", text(out.snapshot)},
-          {"environment", texts(out.environment, "a map from variables to values", false)},
-          {"digest", text(out.digest)},
-          {"configuration", text(out.configuration)},
-          {"nearby_runs", whole(out.nearby_runs, 0, UINT32_MAX)},
-          {"nearby_failures", whole(out.nearby_failures, 0, UINT32_MAX)}});
-}
+void ScenarioReader::host(Value v) { object(v, "\"host\"", MachineValues::members(*this, machine_keys_of(out_.host))); }
 
 }  // namespace faultline

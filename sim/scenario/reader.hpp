@@ -36,6 +36,7 @@ class ScenarioReader {
   std::vector<Problem> problems() const;
 
  private:
+  friend struct MachineValues;
   using Value = json_text::Value;
   using Read = std::function<void(Value)>;  ///< reads one value to where it belongs
   struct Member {
@@ -131,18 +132,14 @@ class ScenarioReader {
   Read not_with_machines(std::string_view why);
   void refuse_lies_of_machines(Value root);
   void place_machines(Value v);
-  // read_machine_containers.cpp
-  Members keys_of_containers(MachineGroup& out);
   // read_machine_jobs.cpp
   void read_as_batch_job(Value machines);
-  void mpi_settings(Value, std::optional<MpiSettings>& out);
   void finish_mpi_group(Value, MachineGroup& out);
 
   void named_group(Value v, MachineGroup& out);
-  /// `members` are the keys that the group has beside those of programs.
-  void machine_group(Value v, std::string_view what, MachineGroup& out, Members members);
-  Members keys_of_programs(MachineGroup& out);
-  Read line_of_log(std::string& out);
+  /// `is_named` is false for a "protocol" with a command.
+  void machine_group(Value v, std::string_view what, MachineGroup& out, bool is_named);
+  void line_of_log(Value v, std::string& out);
   std::string machine_text(Value v);
   void note_machine_text(Value v, const std::string& value);
   MachineCommand machine_command(Value v);
@@ -157,9 +154,7 @@ class ScenarioReader {
   /// A list, or one item in its place.
   void one_or_list(Value v, const Read& item);
   /// Strings that differ. `check` gets each of them after it is known to be a string.
-  Read distinct_texts(std::vector<std::string>& out, std::string_view expected, const Read& check);
-  Read forbidden_texts(std::vector<std::string>& out);
-  Read tolerated_faults(std::vector<std::string>& out);
+  void distinct_texts(Value v, std::vector<std::string>& out, std::string_view expected, const Read& check = {});
   void boot_variations(Value v);
   void machine_upgrade(Value v, MachineGroup& group);
   void machine_stalls(Value v, ThreadStalls& out);
@@ -170,18 +165,12 @@ class ScenarioReader {
   void refuse_cycle_of_groups(Value v);
 
   // ---- read_machine_roles.cpp
-  void machine_roles(Value v, std::map<std::string, MachineRole>& out);
   /// Needs all machines. `v` is the value of "machines".
   void check_names_of_roles(Value v);
   /// Reads a list such as ["leader", "client0"]. Returns false if `v` is no list with a role of machines.
   bool role_with_companions(Value v, Target& out);
 
   // ---- read_machine_clients.cpp: workloads and histories
-  /// The keys that need "workload".
-  Members keys_of_workload(MachineWorkload& out);
-  Read kind_of_workload(MachineWorkload::Kind& out);
-  void workload_request(Value v, MachineWorkload::Request& out);
-  void history_rules(Value v, HistoryRules& out);
   /// These get a group whose keys have been read without a problem.
   void check_client(Value v, const MachineGroup&);
   void check_workload(Value v, const MachineGroup&);

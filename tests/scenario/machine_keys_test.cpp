@@ -182,4 +182,8 @@ TEST_CASE("each mistake in a workload or a history has its place and its cause")
   });
 }
 
+TEST_CASE("a misspelt key for roles is reported like any other") {
+  check_one_complaint({{servers_and_client(R"(, "role": {"controller": "active"})"), R"(did you mean "roles"?)"}});
+}
+
 }  // namespace faultline

@@ -225,6 +225,8 @@ TEST_CASE("What is wrong in form is refused by the schema as by the reader") {
       R"({"machines": {"a": {"command": "x"}, "b": {"workload": "set", "to": "a:1"}}, "until": "1s"})",
       R"({"machines": {"a": {"command": "x"}, "b": {"workload": "set", "to": "a", "resp": true}}, "until": "1s"})",
       R"({"machines": {"a": {"command": "x", "workload": "set", "to": "a:1", "resp": true}}, "until": "1s"})",
+      R"({"machines": {"a": {"command": "x"}, "b": {"workload": "set", "to": "a:1", "resp": true, "user": 0}},
+          "until": "1s"})",
       R"({"machines": {"a": {"command": "x"}}, "processes": 1, "until": "1s"})",
       R"({"machines": {"a": {"command": "x"}}, "workload": [], "until": "1s"})",
       with(R"("machines": {"a": {"command": "x"}})"),

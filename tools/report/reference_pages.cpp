@@ -9,11 +9,10 @@
 
 #include "sim/core/words.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/report/machine_schema.hpp"
 #include "tools/report/scenario_schema.hpp"
 
 namespace faultline::tools {
-
-extern const char* const schema_template;  // embedded by the build
 
 namespace {
 
@@ -164,7 +163,7 @@ class SchemaTables {
     return enumerate(words, "or");
   }
 
-  const SchemaNode root_ = SchemaNode::parse(schema_template);
+  const SchemaNode root_ = template_with_machine_keys();
   std::string page_;
   std::map<std::string, std::string> sections_;  // by key and definition: the first section that has them
 };

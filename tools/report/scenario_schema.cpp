@@ -9,18 +9,17 @@
 #include "sim/fault/kill.hpp"
 #include "sim/process/algorithm_info.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "tools/report/machine_schema.hpp"
 #include "tools/report/patch_schema.hpp"
 
 namespace faultline::tools {
 
 using nlohmann::ordered_json;
 
-extern const char* const schema_template;  // embedded by the build
-
 namespace {
 
 const ordered_json& form() {
-  static const ordered_json document = ordered_json::parse(schema_template);
+  static const ordered_json document = template_with_machine_keys();
   return document;
 }
 

@@ -1,0 +1,238 @@
+// machine_object_values.cpp: the value kinds for commands and objects.
+#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machine_values.hpp"
+#include "sim/scenario/machines.hpp"
+#include "sim/scenario/write_parts.hpp"
+
+namespace faultline {
+namespace {
+
+constexpr std::string_view schema_of_program = R"({"type": ["string", "array"], "pattern": "[^ ]", "minItems": 1,
+        "items": {"description": "The program, or one argument.", "type": ["string", "number"]}})";
+
+/// A short command that needs no quotes is one string.
+std::string write_command(const MachineCommand& command) {
+  constexpr std::size_t longest_line = 80;
+  std::string line;
+  for (const std::string& word : command) line += (line.empty() ? "" : " ") + word;
+  if (line.size() > longest_line) return writing::array(command, json_text::quote);
+  const auto split = split_command(line);
+  const auto* const same = std::get_if<MachineCommand>(&split);
+  return same != nullptr && *same == command ? json_text::quote(line) : writing::array(command, json_text::quote);
+}
+
+/// Single words are lists here, because ["a", "b"] looks like one command.
+std::string write_commands(const std::vector<MachineCommand>& commands) {
+  return writing::array(commands, [](const MachineCommand& c) {
+    return c.size() == 1 ? writing::array(c, json_text::quote) : write_command(c);
+  });
+}
+
+}  // namespace
+
+// ---- commands and files -------------------------------------------------------------------------
+
+constinit const MachineValueOf<MachineCommand> MachineValues::program(
+    {schema_of_program}, [](ScenarioReader& r, Value v, MachineCommand& out, Rule) { out = r.machine_command(v); },
+    write_command);
+
+constinit const MachineValueOf<MachineValues::Commands> MachineValues::only_command(
+    {schema_of_program}, [](ScenarioReader& r, Value v, Commands& out, Rule) { out.push_back(r.machine_command(v)); },
+    [](const Commands& value) { return write_command(value.front()); });
+
+constinit const MachineValueOf<MachineValues::Commands> MachineValues::commands(
+    {R"({"type": "array", "minItems": 1, "items": {"$ref": "#/definitions/machine_command"}})"},
+    [](ScenarioReader& r, Value v, Commands& out, Rule) { r.machine_commands(v, out); }, write_commands);
+
+constinit const MachineValueOf<MachineValues::Commands> MachineValues::command_sequence(
+    {R"({"type": ["string", "array"], "minLength": 1, "items": {"$ref": "#/definitions/machine_command"}})"},
+    [](ScenarioReader& r, Value v, Commands& out, Rule) { r.machine_setup(v, out); },
+    [](const Commands& value) {
+      const std::string first = write_command(value.front());
+      return value.size() == 1 && first.starts_with('"') ? first : write_commands(value);
+    });
+
+constinit const MachineValueOf<MachineValues::TextMap> MachineValues::environment(
+    {R"({"anyOf": [{"description": "A map from names to values.", "type": "object",
+        "additionalProperties": {"description": "The value, which may contain placeholders.", "type": ["string",
+        "number", "boolean"]}}, {"description": "A list of NAME=value.", "type": "array",
+        "items": {"description": "One variable, such as \"LEVEL=debug\".", "type": "string",
+        "pattern": "^[^= ]+="}}]})"},
+    [](ScenarioReader& r, Value v, TextMap& out, Rule) { r.machine_environment(v, out); },
+    [](const TextMap& value) { return text_map.write(&value); });
+
+constinit const MachineValueOf<MachineValues::Files> MachineValues::files(
+    {R"({"type": "object", "additionalProperties": {"description": "A host path, or inline text.",
+        "anyOf": [{"description": "A host file or directory, relative to \"here\". The original is never modified.",
+        "type": "string", "minLength": 1}, {"description": "A file with this text.", "type": "object",
+        "properties": $keys, "additionalProperties": false, "required": $required}]}})",
+     default_machine_keys<MachineFile>},
+    [](ScenarioReader& r, Value v, Files& out, Rule) { r.machine_files(v, out); },
+    [](const Files& value) {
+      const std::string folder = std::string(folder_of_machines) + "/";
+      writing::Object o;
+      for (const auto& [path, file] : value)
+        o.put(path.starts_with(folder) ? path.substr(folder.size()) : path,
+              file.from.empty() ? write_machine_object(file) : json_text::quote(file.from));
+      return o.text();
+    });
+
+constinit const MachineValueOf<std::string> MachineValues::file_text(
+    {R"({"type": ["string", "array"], "items": {"description": "One line.", "type": "string"}})"},
+    [](ScenarioReader& r, Value v, std::string& out, Rule) {
+      if (v.is(JsonType::Array)) {
+        r.list(v, "lines", [&](Value line) {
+          std::string one;
+          r.text(one)(line);
+          out += one + "\n";
+        });
+      } else {
+        r.text(out)(v);
+      }
+      r.machine_texts_.push_back({v, out, {}});
+    },
+    [](const std::string& value) {
+      Texts lines(1);
+      for (const char c : value) {
+        if (c == '\n') lines.emplace_back();
+        else lines.back() += c;
+      }
+      const bool has_whole_lines = lines.size() > 2 && lines.back().empty();
+      lines.pop_back();
+      return has_whole_lines ? writing::array(lines, json_text::quote) : json_text::quote(value);
+    });
+
+// ---- the objects of programs --------------------------------------------------------------------
+
+constinit const MachineValueOf<std::optional<HealthCheck>> MachineValues::health(
+    {R"({"type": "object", "properties": $keys, "required": $required, "additionalProperties": false})",
+     default_machine_keys<HealthCheck>},
+    [](ScenarioReader& r, Value v, std::optional<HealthCheck>& out, Rule) {
+      r.object(v, "a health check", members(r, machine_keys_of(out.emplace())));
+    },
+    [](const std::optional<HealthCheck>& value) { return write_machine_object(value.value()); });
+
+constinit const MachineValueOf<MachineGroup> MachineValues::upgrades(
+    {R"({"anyOf": [{"$ref": "#/definitions/machine_upgrade"}, {"description": "Several upgrades.", "type": "array",
+        "items": {"$ref": "#/definitions/machine_upgrade"}}],
+        "definitions": {"machine_upgrade": {"description":
+        "A rolling upgrade: the machines restart one at a time with another command, and keep their disks.",
+        "type": "object", "properties": $keys, "additionalProperties": false, "required": $required,
+        "oneOf": [{"required": ["command"]}, {"required": ["commands"]}]}}})",
+     default_machine_keys<MachineUpgrade>},
+    [](ScenarioReader& r, Value v, MachineGroup& out, Rule) {
+      r.one_or_list(v, [&](Value item) { r.machine_upgrade(item, out); });
+    },
+    [](const MachineGroup& value) {
+      if (value.upgrades.size() == 1) return write_machine_object(value.upgrades.front());
+      return writing::array(value.upgrades, write_machine_object<MachineUpgrade>);
+    });
+
+constinit const MachineValueOf<ThreadStalls> MachineValues::stalls(
+    {R"({"type": "object", "properties": $keys, "additionalProperties": false, "required": $required,
+        "anyOf": [{"required": ["one_in"]},
+        {"description": "Without \"one_in\", threads stall only between syscalls.", "required": ["preempt"],
+        "properties": {"preempt": {"description": "Must be true.", "enum": [true]}}}]})",
+     default_machine_keys<ThreadStalls>},
+    [](ScenarioReader& r, Value v, ThreadStalls& out, Rule) { r.machine_stalls(v, out); },
+    write_machine_object<ThreadStalls>);
+
+constinit const MachineValueOf<std::optional<MpiSettings>> MachineValues::mpi(
+    {R"({"type": ["boolean", "object"], "properties": $keys, "additionalProperties": false})",
+     default_machine_keys<MpiSettings>},
+    [](ScenarioReader& r, Value v, std::optional<MpiSettings>& out, Rule) {
+      if (v.is(JsonType::Object)) return r.object(v, R"("mpi")", members(r, machine_keys_of(out.emplace())));
+      bool is_on = false;
+      r.flag(is_on)(v);
+      if (is_on) out.emplace();
+    },
+    [](const std::optional<MpiSettings>& value) {
+      return value && *value != MpiSettings{} ? write_machine_object(*value) : writing::flag(value.has_value());
+    });
+
+constinit const MachineValueOf<MachineValues::Roles> MachineValues::roles(
+    {R"({"type": "object",
+        "additionalProperties": {"description": "The log strings of a role. A single string stands for \"begins\".",
+        "type": ["string", "object"], "minLength": 1, "properties": $keys, "additionalProperties": false,
+        "required": $required}})",
+     default_machine_keys<MachineRole>},
+    [](ScenarioReader& r, Value v, Roles& out, Rule) {
+      if (!v.is(JsonType::Object))
+        return r.wrong(v, R"(, where a map from roles to log strings is expected, )"
+                          R"(such as {"controller": "became active"})");
+      for (const Value entry : v.children()) {
+        MachineRole& role = out[entry.name()];
+        if (entry.is(JsonType::Object)) r.object(entry, "a role", members(r, machine_keys_of(role)));
+        else r.line_of_log(entry, role.begins);
+      }
+    },
+    [](const Roles& value) {
+      writing::Object o;
+      for (const auto& [key, role] : value) o.put(key, write_machine_object(role));
+      return o.text();
+    });
+
+// ---- workloads and histories --------------------------------------------------------------------
+
+constinit const MachineValueOf<HistoryRules> MachineValues::history(
+    {R"({"anyOf": [{"description": "A consistency model of `faultline history check`, such as \"set-full\".",
+        "type": "string", "minLength": 1}, {"description": "The consistency model and its options.",
+        "type": "object", "properties": $keys, "additionalProperties": false}]})",
+     default_machine_keys<HistoryRules>},
+    [](ScenarioReader& r, Value v, HistoryRules& out, Rule) {
+      const ScenarioReader::Members keys = members(r, machine_keys_of(out));
+      if (v.is(JsonType::Object)) r.object(v, R"("history")", keys);
+      else keys.front().read(v);  // a string stands for "model"
+    },
+    [](const HistoryRules& value) {
+      const std::string all = write_machine_object(value);
+      const bool has_only_model = all == write_machine_object(HistoryRules{.model = value.model});
+      return has_only_model ? json_text::quote(value.model) : all;
+    });
+
+constinit const MachineValueOf<std::string> MachineValues::resp(
+    {R"({"anyOf": [
+        {"description": "The default commands.", "const": true},
+        {"description": "Commands by function, and options.", "type": "object",
+        "additionalProperties": {"$ref": "#/definitions/json"}}]})"},
+    [](ScenarioReader& r, Value v, std::string& out, Rule) { r.json_text(out)(v); }, writing::as_it_is);
+
+constinit const MachineValueOf<std::string> MachineValues::http(
+    {R"({"type": "object", "additionalProperties": {"$ref": "#/definitions/json"}})"},
+    [](ScenarioReader& r, Value v, std::string& out, Rule) { r.json_text(out)(v); }, writing::as_it_is);
+
+constinit const MachineValueOf<MachineValues::Weights> MachineValues::mix(
+    {R"({"anyOf": [{"description": "Functions with equal weight.", "type": "array", "minItems": 1,
+        "items": {"description": "A function, such as \"read\".", "type": "string", "minLength": 1}},
+        {"description": "A map from functions to weights.", "type": "object", "minProperties": 1,
+        "additionalProperties": {"description": "Its weight.", "type": "integer", "minimum": 1,
+        "maximum": 1000000}}]})"},
+    [](ScenarioReader& r, Value v, Weights& out, Rule) {
+      if ((v.is(JsonType::Array) || v.is(JsonType::Object)) && v.size() > 0) r.mix(v, out);
+      else r.wrong(v, R"(, where functions are expected, such as ["read", "write"] or {"read": 2, "write": 1})");
+    },
+    [](const Weights& value) {
+      writing::Object o;
+      for (const auto& [function, weight] : value) o.put(function, writing::whole(weight));
+      return o.text();
+    });
+
+constinit const MachineValueOf<MachineWorkload> MachineValues::requests(
+    {R"({"type": ["integer", "array"], "minimum": $least, "maximum": $most,
+        "items": {"description": "One request, which is sent at its time or as soon as its client is idle.",
+        "type": "object", "properties": $keys, "additionalProperties": false, "required": $required}})",
+     default_machine_keys<MachineWorkload::Request>},
+    [](ScenarioReader& r, Value v, MachineWorkload& out, Rule rule) {
+      if (v.is(JsonType::Number)) return r.whole(out.most_requests.emplace(), rule.least, rule.most)(v);
+      if (!v.is(JsonType::Array)) return r.wrong(v, ", where a number or a list of requests is expected");
+      out.requests.emplace();
+      r.list(v, "requests", [&](Value item) {
+        r.object(item, "a request", members(r, machine_keys_of(out.requests->emplace_back())));
+      });
+    },
+    [](const MachineWorkload& value) {
+      if (!value.requests) return writing::whole(value.most_requests.value());
+      return writing::array(*value.requests, write_machine_object<MachineWorkload::Request>);
+    });
+
+}  // namespace faultline

@@ -1,0 +1,286 @@
+// machine_values.cpp: the value kinds for numbers, times and strings.
+#include "sim/scenario/machine_values.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <sstream>
+
+#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/write_parts.hpp"
+
+namespace faultline {
+namespace {
+
+constexpr std::size_t most_preemption_points = 4;  // the debug registers of x86-64
+
+constexpr std::string_view schema_of_duration = R"({"allOf": [{"$ref": "#/definitions/duration"}]})";
+constexpr std::string_view schema_of_length = R"({"allOf": [{"$ref": "#/definitions/length"}]})";
+constexpr std::string_view schema_of_text = R"({"type": "string"})";
+constexpr std::string_view schema_of_nonempty_text = R"({"type": "string", "minLength": 1})";
+
+bool is_host_name(std::string_view name) {
+  constexpr std::size_t longest_name = 253;  // RFC 1035
+  constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+  return name.size() <= longest_name && name.find_first_not_of(allowed) == std::string_view::npos &&
+         ("." + std::string(name) + ".").find("..") == std::string::npos && name != "localhost";
+}
+
+/// Splits a string such as "server:0x401a2c".
+std::optional<std::pair<std::string, std::uint64_t>> parse_preemption_point(const std::string& text) {
+  constexpr std::string_view separator = ":0x";
+  const std::size_t at = text.rfind(separator);
+  if (at == 0 || at == std::string::npos) return std::nullopt;
+  std::uint64_t address = 0;
+  const char* const end = text.data() + text.size();
+  const auto [rest, error] = std::from_chars(text.data() + at + separator.size(), end, address, 16);
+  if (error != std::errc{} || rest != end) return std::nullopt;
+  return std::pair{text.substr(0, at), address};
+}
+
+std::optional<std::uint32_t> parse_id_of_user(std::string_view text) {
+  constexpr std::uint32_t largest_id = INT32_MAX;  // as in Docker
+  std::uint32_t id = 0;
+  const auto [rest, error] = std::from_chars(text.data(), text.data() + text.size(), id);
+  if (error != std::errc{} || rest != text.data() + text.size() || id > largest_id) return std::nullopt;
+  return id;
+}
+
+std::optional<MachineUser> parse_machine_user(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  const auto uid = parse_id_of_user(text.substr(0, colon));
+  const auto gid = colon == std::string_view::npos ? uid : parse_id_of_user(text.substr(colon + 1));
+  if (!uid || !gid) return std::nullopt;
+  return MachineUser{*uid, *gid};
+}
+
+std::string write_code_addresses(const std::map<std::string, std::vector<std::uint64_t>>& points) {
+  std::vector<std::string> all;
+  for (const auto& [program, addresses] : points)
+    for (const std::uint64_t address : addresses)
+      all.push_back((std::ostringstream() << program << ":0x" << std::hex << address).str());
+  return writing::array(all, json_text::quote);
+}
+
+std::string write_text(const std::string& text) { return json_text::quote(text); }
+std::string write_text_or_list(const std::vector<std::string>& texts) {
+  return texts.size() == 1 ? write_text(texts.front()) : writing::array(texts, write_text);
+}
+
+}  // namespace
+
+ScenarioReader::Member MachineValues::member(ScenarioReader& r, const MachineKey& key) {
+  return {key.name, [&r, key](Value v) { key.kind->read(r, v, key.field, key.rule); }, key.rule.required};
+}
+
+ScenarioReader::Members MachineValues::members(ScenarioReader& r, const MachineKeys& keys) {
+  ScenarioReader::Members all;
+  all.reserve(keys.size());
+  for (const MachineKey& key : keys) all.push_back(member(r, key));
+  return all;
+}
+
+// ---- numbers and times --------------------------------------------------------------------------
+
+constinit const MachineValueOf<bool> MachineValues::flag(
+    {R"({"type": "boolean"})"}, [](ScenarioReader& r, Value v, bool& out, Rule) { r.flag(out)(v); },
+    [](const bool& value) { return writing::flag(value); });
+
+constinit const MachineValueOf<std::uint32_t> MachineValues::integer(
+    {R"({"type": "integer", "minimum": $least, "maximum": $most})"},
+    [](ScenarioReader& r, Value v, std::uint32_t& out, Rule rule) { r.whole(out, rule.least, rule.most)(v); },
+    [](const std::uint32_t& value) { return writing::whole(value); });
+
+constinit const MachineValueOf<Duration> MachineValues::duration(
+    {schema_of_duration}, [](ScenarioReader& r, Value v, Duration& out, Rule) { r.duration(out)(v); },
+    [](const Duration& value) { return writing::duration(value); });
+
+constinit const MachineValueOf<Duration> MachineValues::length(
+    {schema_of_length}, [](ScenarioReader& r, Value v, Duration& out, Rule) { r.positive(out)(v); },
+    [](const Duration& value) { return writing::duration(value); });
+
+constinit const MachineValueOf<std::optional<Duration>> MachineValues::optional_length(
+    {schema_of_length},
+    [](ScenarioReader& r, Value v, std::optional<Duration>& out, Rule) { r.positive(out.emplace())(v); },
+    [](const std::optional<Duration>& value) { return writing::duration(value.value()); });
+
+constinit const MachineValueOf<Duration> MachineValues::start_delay(
+    {schema_of_duration},
+    [](ScenarioReader& r, Value v, Duration& out, Rule) {
+      Time start{};
+      r.moment_before_end(start)(v);
+      out = start.time_since_epoch();
+    },
+    [](const Duration& value) { return writing::duration(value); });
+
+constinit const MachineValueOf<Time> MachineValues::time_in_run(
+    {schema_of_duration}, [](ScenarioReader& r, Value v, Time& out, Rule) { r.moment_before_end(out)(v); },
+    [](const Time& value) { return writing::time(value); });
+
+constinit const MachineValueOf<Time> MachineValues::end_time(
+    {schema_of_length}, [](ScenarioReader& r, Value v, Time& out, Rule) { r.moment(out)(v); },
+    [](const Time& value) { return writing::time(value); });
+
+// ---- strings ------------------------------------------------------------------------------------
+
+constinit const MachineValueOf<std::string> MachineValues::text(
+    {schema_of_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { r.text(out)(v); }, write_text);
+
+constinit const MachineValueOf<std::string> MachineValues::text_with_placeholders(
+    {schema_of_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { out = r.machine_text(v); }, write_text);
+
+constinit const MachineValueOf<std::string> MachineValues::log_text(
+    {schema_of_nonempty_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { r.line_of_log(v, out); },
+    write_text);
+
+constinit const MachineValueOf<std::string> MachineValues::name(
+    {schema_of_nonempty_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { r.text(out)(v); }, write_text);
+
+constinit const MachineValueOf<std::string> MachineValues::term(
+    {schema_of_nonempty_text},
+    [](ScenarioReader& r, Value v, std::string& out, Rule rule) {
+      if (v.is(JsonType::String) && !v.reads("")) out = v.string();
+      else r.wrong(v, ", where " + std::string(rule.expected));
+    },
+    write_text);
+
+constinit const MachineValueOf<std::string> MachineValues::absolute_path(
+    {R"~({"type": "string", "pattern": "^(/|\\{here\\})"})~"},
+    [](ScenarioReader& r, Value v, std::string& out, Rule) {
+      if (v.is(JsonType::String)) out = r.machine_text(v);
+      if (!out.starts_with('/') && !out.starts_with("{here}"))
+        r.wrong(v, R"(, where an absolute path on the machine is expected, such as "/app" or "{here}/app")");
+    },
+    write_text);
+
+constinit const MachineValueOf<std::string> MachineValues::any_json(
+    {R"({"allOf": [{"$ref": "#/definitions/json"}]})"},
+    [](ScenarioReader& r, Value v, std::string& out, Rule) { r.json_text(out)(v); }, writing::as_it_is);
+
+constinit const MachineValueOf<MachineGroup::Restart> MachineValues::restart(
+    {.text = R"({"enum": $words})", .words = words_of_restart},
+    [](ScenarioReader& r, Value v, MachineGroup::Restart& out, Rule) {
+      const auto* const word = std::ranges::find(words_of_restart, v.is(JsonType::String) ? v.string() : "");
+      if (word == std::end(words_of_restart)) r.wrong(v, R"(, where "no", "on-failure" or "always" is expected)");
+      else out = static_cast<MachineGroup::Restart>(word - std::begin(words_of_restart));
+    },
+    [](const MachineGroup::Restart& value) {
+      return json_text::quote(words_of_restart[static_cast<std::size_t>(value)]);
+    });
+
+constinit const MachineValueOf<MachineWorkload::Kind> MachineValues::workload(
+    {.text = R"({"enum": $words})", .words = words_of_machine_workloads},
+    [](ScenarioReader& r, Value v, MachineWorkload::Kind& out, Rule) {
+      const Texts words(std::begin(words_of_machine_workloads), std::end(words_of_machine_workloads));
+      const std::string found = v.is(JsonType::String) ? v.string() : "";
+      const auto word = std::ranges::find(words, found);
+      if (word != words.end()) out = static_cast<MachineWorkload::Kind>(word - words.begin());
+      else
+        r.wrong(
+            v, ", where a workload is expected" + did_you_mean(found, words) + " (there are " + enumerate(words) + ")");
+    },
+    [](const MachineWorkload::Kind& value) {
+      return json_text::quote(words_of_machine_workloads[static_cast<std::size_t>(value)]);
+    });
+
+constinit const MachineValueOf<std::optional<MachineUser>> MachineValues::user(
+    {R"({"type": ["string", "integer"], "pattern": "^[0-9]+(:[0-9]+)?$", "minimum": 0, "maximum": 2147483647})"},
+    [](ScenarioReader& r, Value v, std::optional<MachineUser>& out, Rule) {
+      out = parse_machine_user(v.is(JsonType::String) ? v.string() : std::string(v.text()));
+      if (!out) r.wrong(v, R"(, where a numeric "UID:GID" or "UID" is expected, such as "999:999", or "0" for root)");
+    },
+    [](const std::optional<MachineUser>& value) {
+      return write_text(std::to_string(value.value().uid) + ":" + std::to_string(value.value().gid));
+    });
+
+// ---- lists and maps of strings ------------------------------------------------------------------
+
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::text_list(
+    {R"({"type": "array", "items": {"description": $item, "type": "string"}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule rule) {
+      r.list(v, rule.expected, [&](Value item) { r.text(out.emplace_back())(item); });
+    },
+    [](const Texts& value) { return writing::array(value, write_text); });
+
+constinit const MachineValueOf<MachineValues::TextMap> MachineValues::text_map(
+    {R"({"type": "object", "additionalProperties": {"description": $item, "type": "string"}})"},
+    [](ScenarioReader& r, Value v, TextMap& out, Rule rule) { r.texts(out, rule.expected, false)(v); },
+    [](const TextMap& value) {
+      writing::Object o;
+      for (const auto& [key, item] : value) o.put(key, write_text(item));
+      return o.text();
+    });
+
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::log_texts(
+    {R"({"type": ["string", "array"], "minLength": 1, "items": {"description": "A substring of a line.",
+        "type": "string", "minLength": 1}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) {
+      r.distinct_texts(v, out, "a substring of a log line", [&](Value item) { r.line_of_log(item, out.back()); });
+    },
+    write_text_or_list);
+
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::group_names(
+    {R"({"type": ["string", "array"], "minLength": 1, "items": {"description": "A group.", "type": "string",
+        "minLength": 1}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of a group"); },
+    write_text_or_list);
+
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::syscall_names(
+    {R"({"type": ["string", "array"], "items": {"description": "The Linux name of a syscall.", "type": "string"}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of a syscall"); },
+    write_text_or_list);
+
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::host_names(
+    {R"({"anyOf": [{"description": "A host name.", "type": "string", "minLength": 1},
+        {"description": "A list of host names.", "type": "array", "items": {"description": "A host name.",
+        "type": "string", "minLength": 1}, "uniqueItems": true}]})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) {
+      r.distinct_texts(v, out, "a host name", [&](Value item) {
+        if (!is_host_name(item.string())) r.wrong(item, R"(, where a host name is expected, such as "db.internal")");
+      });
+    },
+    write_text_or_list);
+
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::disk_faults(
+    {.text = R"({"anyOf": [{"description": "One fault.", "enum": $words}, {"description": "Several faults.",
+        "type": "array", "items": {"description": "One fault.", "enum": $words}}]})",
+     .words = words_of_tolerated_faults},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) {
+      const Texts words(std::begin(words_of_tolerated_faults), std::end(words_of_tolerated_faults));
+      r.distinct_texts(v, out, R"(a disk fault, such as "rot",)", [&](Value item) {
+        if (std::ranges::count(words, item.string()) > 0) return;
+        r.wrong(item, ", where a disk fault is expected" + did_you_mean(item.string(), words) + " (there are " +
+                          enumerate(words) + "; other faults excuse nothing anyway)");
+      });
+    },
+    write_text_or_list);
+
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::servers(
+    {R"({"type": ["string", "array"], "pattern": "^[^:]+:[0-9]+$",
+        "items": {"description": "A group or machine with a TCP port.", "type": "string",
+        "pattern": "^[^:]+:[0-9]+$"}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) {
+      r.distinct_texts(v, out, R"(a group or a machine with a port, such as "db:6379",)", [&](Value item) {
+        if (!split_name_and_port(item.string()))
+          r.wrong(item, R"(, where a group or a machine with a port from 1 to 65535 is expected, such as "db:6379")");
+      });
+    },
+    write_text_or_list);
+
+constinit const MachineValueOf<MachineValues::Addresses> MachineValues::code_addresses(
+    {R"({"type": ["string", "array"], "pattern": "^.+:0x[0-9a-fA-F]+$",
+        "items": {"description": "A program's file name and an address.", "type": "string",
+        "pattern": "^.+:0x[0-9a-fA-F]+$"}})"},
+    [](ScenarioReader& r, Value v, Addresses& out, Rule) {
+      r.one_or_list(v, [&](Value item) {
+        const auto point = parse_preemption_point(item.is(JsonType::String) ? item.string() : "");
+        if (!point)
+          return r.wrong(item, R"(, where a program and a code address are expected, such as "server:0x401a2c")");
+        std::vector<std::uint64_t>& addresses = out[point->first];
+        addresses.push_back(point->second);
+        if (addresses.size() > most_preemption_points)
+          r.wrong(item, ", but a program can have at most 4 preemption points");
+      });
+    },
+    write_code_addresses);
+
+}  // namespace faultline
