@@ -23,9 +23,11 @@ PARTS = {
                "recordings": stored.recording, "replays": stored.replay, "searches": stored.search,
                "sweeps": stored.sweep},
     "interface": {"commands": offered.command, "names": offered.names, "json_outputs": offered.json_output,
-                  "routes": offered.routes, "headers": offered.header, "ci_scripts": offered.ci_script},
+                  "routes": offered.routes, "headers": offered.header, "ci_scripts": offered.ci_script,
+                  "python_programs": offered.python_program},
     "machines": {"machine_scenarios": stored.scenario, "machine_traces": stored.trace,
-                 "machine_json_outputs": offered.json_output},
+                 "machine_json_outputs": offered.json_output, "packed_failures": stored.packed_failure,
+                 "mpi_jobs": stored.mpi_job},
     "mpi": {"mpi_commands": offered.mpi_command},
     "programs": {"programs": offered.program},
 }

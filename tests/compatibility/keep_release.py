@@ -4,83 +4,18 @@
 SOURCE is a checkout of the release, and BUILD is its build, with faultline-mpi. The programs of that build write all
 files and all expected results.
 """
+import gzip
 import json
 import os
 import pathlib
 import shutil
 import sys
-import tempfile
 
 from check import HERE, checksums
+from offered import python_program
+from release_inputs import INPUTS, SCENARIOS
 from running import Build, keys_in, options_in, require, verdicts_in
-from stored import run_on_page
-
-# Together they use most keys of scenario files, and most kinds of fault.
-SCENARIOS = """first small bad-clocks bad-hour bit-rot busy-uplink impostor key-value lossy majority-ring new-members
-    one-stream one-way-cut remote-clients single-messages split-vote star two-faced-leader two-halves
-    beyond/reliable-is-not-uniform outside/raft-forgets outside/raft-without-majority
-    questions/leader-cut-off questions/retry-budget crash-at-a-send events/at-the-moment hybrid-clock tombstones
-    outside/raft-disk-cache schedules/coin-adversary""".split()
-
-INPUTS = {
-    "scenarios/tiny.json": """{
-  "name": "tiny",
-  "processes": 2,
-  "protocol": "EagerReliableBroadcast",
-  "network": {"latency": ["1ms", "3ms"]},
-  "workload": [{"request": "Broadcast", "by": 0, "at": "10ms", "text": "hello"}],
-  "faults": [{"at": "200ms", "fault": "crash", "target": 1}],
-  "until": "300ms"
-}
-""",
-    "scenarios/extends.json": """// A file may have comments.
-{"extends": "tiny.json", "name": "extends", "processes": 3, "faults": null, "expect": "ok"}
-""",
-    # The verdicts of these two hold on every schedule, because runs of real programs differ between hosts.
-    "machines/durable.json": """{
-  "name": "durable",
-  "machines": {
-    "db": {
-      "count": 2, "cpus": 1, "restart": "on-failure", "environment": {"PEERS": "{each db: {address}}"},
-      "files": {"serve.sh": {"text": "echo {name} serves $PEERS; exec sleep 99"}},
-      "setup": [["sh", "-c", "echo kept >state"]], "command": "sh serve.sh",
-      "ready": "serves", "leader": "db0 serves", "forbid": ["panic"], "tolerates": ["full"],
-      "stalls": {"one_in": 100, "for": "1ms"}, "upgrade": {"at": "3s", "every": "500ms", "command": "sh serve.sh"},
-      "finally": "grep -q kept state"
-    },
-    "user": {"command": ["bash", "-c", "echo hello >/dev/udp/db0/9"], "client": true, "after": "db"}
-  },
-  "faults": [{"at": "1s", "fault": "crash", "target": "leader", "for": "100ms"},
-             {"at": "2s", "fault": "kill", "target": "db1", "for": "100ms"}],
-  "until": "10s"
-}
-""",
-    "machines/stale-lock.json": """{
-  "name": "stale-lock",
-  "machines": {"db": {"command": "sh {here}/stale-lock.sh"}},
-  "faults": [{"at": "1s", "fault": "kill", "target": "db", "for": "100ms"}],
-  "until": "2s"
-}
-""",
-    "machines/stale-lock.sh": "[ -e lock ] && exit 1\n: >lock\nexec sleep 99\n",
-    "model.json": '{"crashes": 2, "restarts": false, "late": true, "lost": true}\n',
-    "wrong.json": '{"processes": 0}\n',
-    "histories/good.jsonl": """{"process": 0, "type": "invoke", "f": "write", "value": 1}
-{"process": 0, "type": "ok", "f": "write", "value": 1}
-{"process": 1, "type": "invoke", "f": "read"}
-{"process": 1, "type": "ok", "f": "read", "value": 1}
-""",
-    "histories/stale.jsonl": """{"process": 0, "type": "invoke", "f": "write", "value": 1}
-{"process": 0, "type": "ok", "f": "write", "value": 1}
-{"process": 1, "type": "invoke", "f": "read"}
-{"process": 1, "type": "ok", "f": "read", "value": null}
-""",
-    "histories/aborted-read.edn": """{:process 0 :type :invoke :f :txn :value [[:append 1 1]]}
-{:process 0 :type :fail :f :txn :value [[:append 1 1]]}
-{:process 1 :type :invoke :f :txn :value [[:r 1 nil]]}
-{:process 1 :type :ok :f :txn :value [[:r 1 [1]]]}
-""",
-}
+from stored import compile_mpi_program, run_on_page
 
 JSON_COMMANDS = [
     "run scenarios/key-value.json", "run scenarios/questions/leader-cut-off.json",
@@ -121,13 +56,15 @@ def write_inputs(source, folder):
         (folder / name).write_text(text)
 
 
+def verdicts_of(build, file):
+    report = build.json("run", file, exits=(0, 1, 3))
+    return {"file": file, "verdict": report["verdict"], "exit": report["exit"], "properties": verdicts_in(report)}
+
+
 def verdicts_of_files(build, *folders):
     for folder in folders:
         for path in sorted((build.work / folder).rglob("*.json")):
-            file = str(path.relative_to(build.work))
-            report = build.json("run", file, exits=(0, 1, 3))
-            yield {"file": file, "verdict": report["verdict"], "exit": report["exit"],
-                   "properties": verdicts_in(report)}
+            yield verdicts_of(build, str(path.relative_to(build.work)))
 
 
 def scenarios(build):
@@ -141,9 +78,49 @@ def scenarios(build):
     return verdicts_of_files(build, "scenarios", "written", "new-scenario")
 
 
+def save_failure(build, folder, *target):
+    """Returns the file of the failure that the first run of a campaign finds."""
+    build.faultline("fuzz", "--runs", 1, "--jobs", 1, "--out", folder, *target, exits=(1,))
+    file, = (build.work / folder).glob("*.json")
+    return str(file.relative_to(build.work))
+
+
 def machine_scenarios(build):
-    build.faultline("fuzz", "machines/stale-lock.json", "--runs", 1, "--jobs", 1, "--out", "machines/saved", exits=(1,))
-    return verdicts_of_files(build, "machines", "new-server")
+    save_failure(build, "machines/saved", "machines/stale-lock.json")
+    save_failure(build, "compose/saved", "compose/compose.yaml")
+    yield verdicts_of(build, "compose/compose.yaml")
+    yield from verdicts_of_files(build, "machines", "new-server", "compose", "adapter")
+
+
+def packed_failures(build):
+    """Only the archive keeps the program."""
+    build.call("gcc", "-Os", "-s", "-static", "-nostdlib", "-fno-ident", "-fno-asynchronous-unwind-tables",
+               "-Wl,--build-id=none,-n", "packed/fail.c", "-o", "packed/fail")
+    archive = "packed/fail.tar.gz"
+    packed = build.json("pack", save_failure(build, "packed/saved", "packed/fail.json"), "--out", archive)
+    require(list(packed["files"]) == [str(build.work / "packed/fail")], "the archive has files that are not ours")
+    (build.work / "packed/fail").unlink()
+    build.faultline("unpack", archive, "--out", "unpacked")
+    yield {**verdicts_of(build, "unpacked/scenario.json"), "file": archive}
+    for folder in ("unpacked", "packed/saved"):
+        shutil.rmtree(build.work / folder)
+
+
+def mpi_jobs(build):
+    source = "mpi-job/deadlock.c"
+    program = compile_mpi_program(build, source)
+    yield {**verdicts_of(build, save_failure(build, "mpi-job/saved", "--np", 2, program)), "source": source}
+    (build.work / program).unlink()
+
+
+def python_programs(build):
+    plugin = "-m pytest -p faultline.pytest_plugin -p no:cacheprovider --faultline-runs 5 --faultline-jobs 1"
+    for entry in ({"command": "python/use_api.py", "exit": 0, "prints": "the API works"},
+                  {"command": f"{plugin} python/test_plugin.py", "exit": 1, "prints": "1 failed, 2 passed"}):
+        why_not = python_program(build, entry)
+        require(not why_not, why_not)
+        yield entry
+    shutil.rmtree(build.work / "python/found")
 
 
 def models(build):
@@ -284,25 +261,42 @@ def keep(folder, manifest):
     (folder.parent / f"{folder.name}.sha256").write_text("".join(line + "\n" for line in checksums(folder)))
 
 
+def require_no_paths(folder, paths):
+    for file in filter(pathlib.Path.is_file, folder.rglob("*")):
+        content = gzip.decompress(file.read_bytes()) if file.suffix == ".gz" else file.read_bytes()
+        for path in paths:
+            require(bytes(path) + b"/" not in content, f"{file} contains the path {path}")
+
+
+def record(name, source, build):
+    write_inputs(source, build.work)
+    for kind in ("scenario", "protocol", "server"):
+        build.faultline("new", kind, f"new-{kind}")
+    build.call("mpirun", "--oversubscribe", "--bind-to", "none", "-n", 2, build.folder / "faultline-mpi", "run",
+               "scenarios/tiny.json", "--record", "recording")
+    for file in build.work.glob("recording/*.pid"):
+        file.unlink()
+    manifest = {"about": [f"keep_release.py made these files and results with the programs of release {name}."]}
+    for section in (scenarios, models, traces, recordings, replays, searches, sweeps, commands, mpi_commands, names,
+                    json_outputs, routes, headers, programs, ci_scripts, python_programs, machine_scenarios,
+                    machine_traces, machine_json_outputs, packed_failures, mpi_jobs):
+        manifest[section.__name__] = list(section(build))
+    require_no_paths(build.work, [source, build.folder, HERE, pathlib.Path.home()])
+    keep(shutil.copytree(build.work, HERE / name), manifest)
+
+
 def main(name, source, build_folder):
     if (HERE / name).exists():
         sys.exit(f"{name} exists already")
-    os.environ["PATH"] = "/usr/bin:/bin"  # a saved failure with machines stores it
-    with tempfile.TemporaryDirectory() as work:
-        build = Build(build_folder, pathlib.Path(work, name))
-        write_inputs(pathlib.Path(source), build.work)
-        for kind in ("scenario", "protocol", "server"):
-            build.faultline("new", kind, f"new-{kind}")
-        build.call("mpirun", "--oversubscribe", "--bind-to", "none", "-n", 2, build.folder / "faultline-mpi", "run",
-                   "scenarios/tiny.json", "--record", "recording")
-        for file in build.work.glob("recording/*.pid"):
-            file.unlink()
-        manifest = {"about": [f"keep_release.py made these files and results with the programs of release {name}."]}
-        for section in (scenarios, models, traces, recordings, replays, searches, sweeps, commands, mpi_commands,
-                        names, json_outputs, routes, headers, programs, ci_scripts, machine_scenarios, machine_traces,
-                        machine_json_outputs):
-            manifest[section.__name__] = list(section(build))
-        keep(shutil.copytree(build.work, HERE / name), manifest)
+    # A saved failure with machines stores PATH and its own directory, so both are the same on every host.
+    os.environ["PATH"] = "/usr/bin:/bin"
+    work = pathlib.Path("/tmp/faultline-release")
+    work.mkdir(mode=0o700)
+    source = pathlib.Path(source).resolve()
+    try:
+        record(name, source, Build(build_folder, work / name, source))
+    finally:
+        shutil.rmtree(work)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,8 @@
 """The first promise: what a release offered keeps working. Each function tries one entry of release.json."""
+import importlib.util
 import json
 import os
+import sys
 
 from running import Problem, keys_in, options_in, require, require_equal
 
@@ -63,6 +65,17 @@ def ci_script(build, entry):
     script = build.work / entry["file"]
     build.call("env", f"FAULTLINE={build.folder / 'faultline'}", "BUILD_NUMBER=1", "sh", script, "1s")
     require_all("these reports", entry["reports"], [file.name for file in script.parent.glob("results/*")])
+
+
+def python_program(build, entry):
+    """A program or a pytest file that uses the Python package."""
+    if "pytest" in entry["command"] and not importlib.util.find_spec("pytest"):
+        return "pytest is not installed"
+    printed = build.call("env", f"FAULTLINE={build.folder / 'faultline'}", f"PYTHONPATH={build.source}/tools/python",
+                         "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", sys.executable, "-B", *entry["command"].split(),
+                         exits=(entry["exit"],))
+    require(entry["prints"] in printed, f"it does not print \"{entry['prints']}\":\n{printed}")
+    return None
 
 
 def installed(build):

@@ -27,7 +27,8 @@ def require_equal(what, found, expected):
 class Build:
     """A build folder. Its commands run in `work`, which has a copy of the files of a release."""
 
-    def __init__(self, folder, work):
+    def __init__(self, folder, work, source=pathlib.Path(__file__).resolve().parents[2]):
+        self.source = source
         self.folder = pathlib.Path(folder).resolve()
         self.work = pathlib.Path(work)
 

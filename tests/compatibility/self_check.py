@@ -9,12 +9,14 @@ import io
 import json
 import pathlib
 import shutil
+import subprocess
 import sys
 import tempfile
 
-from check import HERE, PARTS, changed_files, try_part
+from check import HERE, PARTS, changed_files, releases_in, try_part
 
 RELEASE = "a9898f9"
+LATER_RELEASE = "957f9f2f"  # for the sections that RELEASE lacks
 
 
 def entry_with(**members):
@@ -93,33 +95,48 @@ CASES = [
     ("headers", "", lambda *_: "tools/gone.hpp", "it is not installed"),
     ("programs", "", file_with("lock/lock.cpp", b"#include", b'#include "gone.hpp"\n#include'), "gone.hpp"),
     ("programs", "", program_that_prints("other words"), 'does not print "expected words"'),
+    ("python_programs", "use_api", file_with("python/use_api.py", b"run.digest", b"run.gone"), "no attribute 'gone'"),
+    ("python_programs", "use_api", entry_with(prints="other words"), 'does not print "other words"'),
+    ("packed_failures", "", file_with("packed/fail.tar.gz", b"\x1f\x8b", b"??"), "unpacked` ends with 2"),
+    ("packed_failures", "", entry_with(verdict="ok"), 'the verdict is "violated", and was "ok"'),
+    ("mpi_jobs", "", file_with("mpi-job/deadlock.c", b"0, 2, MPI", b"0, 1, MPI"), 'the verdict is "ok"'),
 ]
 
 
 def problems_of(root, build, section, entry, known_breaks=()):
-    (root / RELEASE / "release.json").write_text(json.dumps({section: [entry]}))
+    (releases_in(root)[0] / "release.json").write_text(json.dumps({section: [entry]}))
     (root / "known_breaks.json").write_text(json.dumps(known_breaks))
     part = next((part for part, sections in PARTS.items() if section in sections), "stored")
     with contextlib.redirect_stdout(io.StringIO()):
         return try_part(root, part, build, root.parent)
 
 
-def fresh_copy(root):
+def fresh_copy(root, release=RELEASE):
     shutil.rmtree(root, ignore_errors=True)
-    shutil.copytree(HERE / RELEASE, root / RELEASE)
-    shutil.copy(HERE / f"{RELEASE}.sha256", root)
-    return root / RELEASE
+    shutil.copytree(HERE / release, root / release)
+    shutil.copy(HERE / f"{release}.sha256", root)
+    return root / release
+
+
+def why_not_tried(section, build):
+    if section in ("mpi_commands", "mpi_jobs") and not pathlib.Path(build, "faultline-mpi").exists():
+        return "this build has no Open MPI"
+    needs = [HERE.parent / "machines/needs", pathlib.Path(build, "faultline"), "true"]
+    if section in PARTS["machines"] and subprocess.run(needs).returncode == 77:
+        return "machines cannot run here"
+    return None
 
 
 def damaged_entries(root, build):
     """Yields the problems of each case, and the text that they must have."""
-    manifest = json.loads((HERE / RELEASE / "release.json").read_text())
+    manifests = {name: json.loads((HERE / name / "release.json").read_text()) for name in (RELEASE, LATER_RELEASE)}
     for section, mark, damage, sentence in CASES:
-        if section == "mpi_commands" and not pathlib.Path(build, "faultline-mpi").exists():
-            print(f"not tried: {section}: this build has no Open MPI")
+        if why_not := why_not_tried(section, build):
+            print(f"not tried: {section}: {why_not}")
             continue
-        entry = next(entry for entry in manifest.get(section, [{}]) if mark in json.dumps(entry))
-        yield problems_of(root, build, section, damage(entry, fresh_copy(root))), sentence
+        release = RELEASE if section in manifests[RELEASE] else LATER_RELEASE
+        entry = next(entry for entry in manifests[release][section] if mark in json.dumps(entry))
+        yield problems_of(root, build, section, damage(entry, fresh_copy(root, release))), sentence
 
 
 def wrong_programs(root, build):

@@ -3,6 +3,7 @@ import base64
 import gzip
 import json
 import re
+import shutil
 
 from running import Problem, require, require_equal, verdicts_in
 
@@ -16,6 +17,26 @@ def scenario(build, entry):
     require_equal("the exit code", report["exit"], entry["exit"])
     for name, verdict in entry["properties"].items():
         require_equal(name, verdicts_in(report).get(name), verdict)
+
+
+def packed_failure(build, entry):
+    """The archive is all that the run needs. Its digest may differ, because the host's kernel lays out the memory."""
+    build.faultline("unpack", entry["file"], "--out", "unpacked")
+    scenario(build, {**entry, "file": "unpacked/scenario.json"})
+
+
+def compile_mpi_program(build, source):
+    program = source.removesuffix(".c")
+    build.call("mpicc", source, "-o", program)
+    return program
+
+
+def mpi_job(build, entry):
+    """A failure that `fuzz --np` saved. Its program is compiled again, with the host's Open MPI."""
+    if not shutil.which("mpicc"):
+        return "mpicc is not installed"
+    compile_mpi_program(build, entry["source"])
+    return scenario(build, entry)
 
 
 def model(build, entry):

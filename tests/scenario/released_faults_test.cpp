@@ -28,6 +28,12 @@ TEST_CASE("Released fault types keep their index in the variant") {
   for (const AnyFault& fault : ReleasedFaultVisitor::one_of_each()) CHECK(fault.index() == expected++);
 }
 
+TEST_CASE("The fault types that 957f9f2f added keep their index too") {
+  using AddedFaults = ExhaustiveFaultVisitor<CallFault, DnsFault, ResetFault, StateCorruptionFault, TerminateFault>;
+  std::size_t expected = ReleasedFaultVisitor::one_of_each().size();
+  for (const AnyFault& fault : AddedFaults::one_of_each()) CHECK(fault.index() == expected++);
+}
+
 TEST_CASE("A visitor of the released fault types compiles, and rejects a newer type") {
   const std::size_t released = ReleasedFaultVisitor::one_of_each().size();
   for_each_fault_kind([&]<class F>() {
