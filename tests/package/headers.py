@@ -28,6 +28,17 @@ class Headers(User):
         self.assertEqual(needed - installed, set(), "add these to cmake/installed_headers.txt")
         self.assertEqual(installed - needed, set(), "remove these from cmake/installed_headers.txt")
 
+    def test_each_moved_header_forwards_to_installed_ones(self):
+        self.type(f"cmake --install '{BUILD}' --component dev --prefix .")
+        include = self.top / "include/faultline"
+        moves = re.findall(r"(?m)^([^#\s]\S*) (.*)", (ROOT / "compat/moved_headers.txt").read_text())
+        self.assertTrue(moves)
+        for old, new in moves:
+            with self.subTest(old):
+                self.assertFalse((ROOT / old).exists(), "this file hides the forwarding header")
+                self.assertEqual(re.findall(r'#include "(.*)"', (include / old).read_text()), new.split())
+                self.assertEqual([path for path in new.split() if not (include / path).is_file()], [])
+
 
 if __name__ == "__main__":
     unittest.main()

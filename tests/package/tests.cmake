@@ -18,9 +18,10 @@ set_tests_properties(package PROPERTIES FIXTURES_SETUP installed_package)
 set_tests_properties(package_on_ranks PROPERTIES LABELS "quick;one_build" FIXTURES_REQUIRED installed_package
   RESOURCE_LOCK mpi SKIP_RETURN_CODE 77 TIMEOUT 600)
 
+add_test(NAME version COMMAND ${CMAKE_CURRENT_LIST_DIR}/version.py ${PROJECT_BINARY_DIR})
 add_test(NAME public_headers COMMAND ${CMAKE_CURRENT_LIST_DIR}/border)
 add_test(NAME installed_headers COMMAND ${CMAKE_CURRENT_LIST_DIR}/headers.py ${PROJECT_BINARY_DIR})
-set_tests_properties(public_headers installed_headers PROPERTIES LABELS "quick;one_build")
+set_tests_properties(version public_headers installed_headers PROPERTIES LABELS "quick;one_build")
 
 # What `faultline new` makes, and the ways in which a project gets Faultline.
 set(projects ${CMAKE_CURRENT_LIST_DIR}/projects.py ${PROJECT_BINARY_DIR})
