@@ -4,8 +4,9 @@
 # So a new file needs no entry in a list.
 function(faultline_checkers target)
   set(folder ${PROJECT_SOURCE_DIR}/check/checkers)
-  file(GLOB names RELATIVE ${folder} CONFIGURE_DEPENDS ${folder}/*.cpp)
-  list(TRANSFORM names REPLACE "\\.cpp$" "_checkers()")
+  file(GLOB names CONFIGURE_DEPENDS ${folder}/*.cpp)
+  faultline_keep_needed(names)
+  list(TRANSFORM names REPLACE ".*/(.*)\\.cpp$" "\\1_checkers()")
   set(declarations ${names})
   list(TRANSFORM declarations PREPEND "void ")
   list(JOIN declarations ";\n" declarations)

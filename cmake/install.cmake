@@ -18,7 +18,7 @@ install(TARGETS ${libraries} EXPORT faultline COMPONENT dev
   FILE_SET generated DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev)
 install(TARGETS faultline_public EXPORT faultline COMPONENT dev
   FILE_SET HEADERS DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT dev)
-install(TARGETS faultline_simulator EXPORT faultline COMPONENT dev)
+install(TARGETS faultline_modules faultline_simulator EXPORT faultline COMPONENT dev)
 install(EXPORT faultline NAMESPACE faultline:: FILE faultline-targets.cmake DESTINATION ${package_dir} COMPONENT dev)
 if(mpi_libraries)
   install(TARGETS ${mpi_libraries} EXPORT faultline-mpi COMPONENT dev

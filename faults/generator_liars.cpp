@@ -3,6 +3,7 @@
 // A process that exists twice can do whatever an equivocating process does, and both copies follow their algorithm. So
 // it finds most bugs with few events (Bano et al., Twins, OPODIS 2021).
 #include "faults/patterns/patterns.hpp"
+
 #include "sim/process/struct_names.hpp"
 #include "sim/scenario/deploy.hpp"
 

@@ -1,9 +1,10 @@
 // The longer changes of shrink.hpp: removing a process, naming lost messages, and writing out requests.
+#include "faults/shrink.hpp"
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "faults/shrink.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {

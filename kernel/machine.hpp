@@ -8,29 +8,18 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <vector>
 
-#include <set>
 #include "sim/core/fork_result.hpp"
+#include "sim/core/packet.hpp"
 #include "sim/core/random.hpp"
 #include "sim/core/types.hpp"
 #include "sim/scenario/machine_options.hpp"
 
 namespace faultline::nodes {
-
-/// A packet of TCP or UDP between two machines. The network may lose, delay, repeat, reorder and change it.
-struct Packet {
-  enum class Kind : std::uint8_t { Syn, SynAck, Data, Ack, Fin, Reset, Datagram, Unreachable };
-  Kind kind{};
-  std::uint32_t from = 0, to = 0;  ///< addresses of IPv4, in the byte order of the host
-  std::uint16_t from_port = 0, to_port = 0;
-  std::uint64_t sequence = 0, acknowledged = 0;
-  std::uint32_t window = 0;    ///< in a Datagram: its TTL and TOS, or 0 for the defaults
-  std::uint32_t checksum = 0;  ///< of all other fields
-  std::string bytes{};
-};
 
 /// A file of each machine whose lines become MachineOutput::texts. Programs may truncate it, and that does nothing.
 inline constexpr std::string_view path_of_sdk_output = "/dev/antithesis";

@@ -1,29 +1,30 @@
 // The module `machines`: registers all that Linux binaries need, so that no other directory has to name it.
-#include "check/built_in_checkers.hpp"
-#include "machines/runtime/node_machines.hpp"
+#include "machines/catalog.hpp"
+#include "machines/compose/compose.hpp"
+#include "machines/host/machine_programs.hpp"
+#include "machines/report/export_history.hpp"
+#include "machines/report/export_pcap.hpp"
+#include "machines/report/machines_report.hpp"
 #include "machines/search/targets.hpp"
-#include "nodes/catalog.hpp"
-#include "sim/process/algorithm_info.hpp"
+#include "machines/systems.hpp"
+#include "sim/scenario/project_paths.hpp"
+#include "tools/report/reference_pages.hpp"
+#include "tools/system/modules.hpp"
 
-namespace faultline {
+namespace faultline::tools {
 
-template <class Port> struct MachineOfPort;
-struct LinuxClients;
-struct LinuxServers;
-struct MpiRank;
-struct WorkloadClient;
-void know_machine_checkers();
-void know_mpi_checker();
-
-void know_nodes() {
-  know_maelstrom_nodes();
-  know_built_in_checkers([] {
-    know<MachineOfPort<LinuxServers>, MachineOfPort<LinuxClients>, WorkloadClient, MpiRank>();
-    know_machine_checkers();
-    know_mpi_checker();
+void machines_module(Modules& modules) {
+  modules.catalogs.push_back(know_machines);
+  for (auto& system : make_linux_systems()) modules.systems.push_back(std::move(system));
+  modules.formats.push_back({.recognizes = compose::is_compose_file, .load = compose::load_compose_file});
+  modules.path_resolvers.push_back([](Scenario& scenario, const std::string& /*file*/) {
+    if (!scenario.host.directory.empty()) follow_moved_project(scenario.host, project_directory_of(scenario));
   });
-  nodes::know_node_machines(nodes::simulated_node_machines);
+  modules.summary_sections.push_back(print_machines);
+  modules.exporters["history"] = export_history;
+  modules.exporters["pcap"] = export_pcap;
+  modules.pages["syscalls"] = print_syscalls_page;
   know_machine_targets();
 }
 
-}  // namespace faultline
+}  // namespace faultline::tools

@@ -4,7 +4,7 @@
 #include <array>
 #include <optional>
 
-#include "nodes/blanks.hpp"
+#include "sim/core/blanks.hpp"
 
 namespace faultline::nodes {
 namespace {

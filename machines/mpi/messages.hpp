@@ -3,34 +3,10 @@
 #include <string>
 
 #include "machines/mpi/frames.hpp"
+#include "sim/engine/machine_messages.hpp"
 #include "sim/process/algorithm_info.hpp"
 
 namespace faultline {
-
-struct MpiFrame {
-  std::string text;  ///< for people and triggers, such as "tag 7: 1, 2, 3"
-  std::uint64_t stream = 0, number = 0;
-  std::uint64_t checksum = 0;  ///< of the payload
-  std::string payload{};
-};
-
-/// Each kind has a type, so that reports and faults can name it.
-struct Mpi {
-  struct Message {
-    MpiFrame frame;
-  };
-  struct Collective {
-    MpiFrame frame;
-  };
-  struct Window {
-    MpiFrame frame;
-  };
-  /// A receive has matched a synchronous send.
-  struct Acknowledgement {
-    MpiFrame frame;
-  };
-  struct Abort {};
-};
 
 struct MpiReport {
   /// One of the frames that have no receiver.

@@ -6,9 +6,9 @@
 
 #include "kernel/machine.hpp"
 #include "machines/runtime/cannot_start.hpp"
-#include "machines/runtime/machine_wake.hpp"
 #include "nodes/node_on_machine.hpp"
 #include "sim/engine/equipment.hpp"
+#include "sim/engine/machine_messages.hpp"
 
 namespace faultline {
 

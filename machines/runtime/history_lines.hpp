@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "check/clients/history_notes.hpp"
 #include "sim/core/types.hpp"
 
 namespace faultline {
@@ -56,10 +57,6 @@ struct HistoryReport {
 /// Must be called at each start of a client, before its first line. Does nothing if its group has neither a history nor
 /// a workload.
 void declare_history(Context&, std::vector<std::string> servers = {}, std::vector<ProcessId> server_machines = {});
-
-/// Is this line in the log of a group with "history" meant as an event? It may still be unreadable. A line that a kill
-/// has cut is no event, and the caller must not ask for it.
-bool is_history_line(std::string_view line);
 
 /// Notes the line in the trace, and gives it to the checker. `command` is the number of Machine::start(), because each
 /// command has its own "process" numbers. Unless it is 0, the note has it as a last member "command#".

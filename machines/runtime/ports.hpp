@@ -3,6 +3,7 @@
 #include <string>
 
 #include "kernel/machine.hpp"
+#include "sim/engine/machine_messages.hpp"
 #include "sim/process/algorithm_info.hpp"
 
 namespace faultline {
@@ -101,35 +102,6 @@ struct MachineReport {
   struct WroteWrongMark {
     std::string why;
   };
-};
-
-/// The packets between machines have a type for each kind, so that reports and faults can name them.
-struct IpPacket {
-  struct Syn {
-    nodes::Packet packet;
-  };
-  struct SynAck {
-    nodes::Packet packet;
-  };
-  struct Data {
-    nodes::Packet packet;
-  };
-  struct Ack {
-    nodes::Packet packet;
-  };
-  struct Fin {
-    nodes::Packet packet;
-  };
-  struct Reset {
-    nodes::Packet packet;
-  };
-  struct Datagram {
-    nodes::Packet packet;
-  };
-  struct Unreachable {
-    nodes::Packet packet;
-  };
-  using All = types<Syn, SynAck, Data, Ack, Fin, Reset, Datagram, Unreachable>;
 };
 
 /// "ended with exit code 1", or "was ended by SIGSEGV".

@@ -1,7 +1,7 @@
 // The target for Compose's env files, whose values use the same interpolation as a Compose file.
+#include "machines/compose/variables.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
-#include "tools/compose/variables.hpp"
 
 namespace faultline::fuzz {
 namespace {

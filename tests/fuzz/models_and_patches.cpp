@@ -5,7 +5,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
-#include "tools/load/model_file.hpp"
+#include "tools/fuzz/model_file.hpp"
 #include "tools/run/extend.hpp"
 
 namespace faultline::fuzz {

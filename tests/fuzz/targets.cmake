@@ -6,4 +6,4 @@ list(TRANSFORM parser_targets PREPEND ${CMAKE_CURRENT_LIST_DIR}/)
 list(APPEND parser_targets ${PROJECT_SOURCE_DIR}/machines/mpi/library/pickle_text.cpp)
 set_source_files_properties(${CMAKE_CURRENT_LIST_DIR}/resumed_work.cpp PROPERTIES
   COMPILE_DEFINITIONS FAULTLINE_SOURCE="${PROJECT_SOURCE_DIR}")
-set(parser_libraries test_actors test_random_scenario faultline_tools)
+set(parser_libraries test_actors test_random_scenario faultline_modules)

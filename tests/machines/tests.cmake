@@ -50,7 +50,7 @@ foreach(language c go python node)
 endforeach()
 
 add_executable(compare_branches ${CMAKE_CURRENT_LIST_DIR}/compare_branches.cpp)
-target_link_libraries(compare_branches PRIVATE faultline_faults faultline_machines spdlog::spdlog)
+target_link_libraries(compare_branches PRIVATE faultline_modules)
 set(compare ${CMAKE_CURRENT_LIST_DIR}/branches $<TARGET_FILE:compare_branches>)
 faultline_machine_test(branches "quick;one_build" ${compare} examples/redis/single.json 12 1)
 faultline_machine_test(branches_redis machines ${compare} examples/redis/cluster.json 20 1)
@@ -62,7 +62,7 @@ faultline_machine_test(disk_campaigns machines ${CMAKE_CURRENT_LIST_DIR}/disk_ca
 faultline_machine_test(campaigns machines ${CMAKE_CURRENT_LIST_DIR}/campaigns $<TARGET_FILE:faultline>)
 
 add_executable(broken_branches ${CMAKE_CURRENT_LIST_DIR}/broken_branches.cpp)
-target_link_libraries(broken_branches PRIVATE faultline_faults faultline_machines spdlog::spdlog)
+target_link_libraries(broken_branches PRIVATE faultline_modules)
 faultline_machine_test(broken_branches "quick;one_build" $<TARGET_FILE:broken_branches>)
 
 set(systems ${CMAKE_CURRENT_LIST_DIR}/systems $<TARGET_FILE:faultline>)

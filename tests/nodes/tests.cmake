@@ -1,6 +1,6 @@
 area_needs(faultline)
 
-faultline_test(nodes machines)
+faultline_test(nodes modules)
 
 # Programs of other languages. A language without its tool chain is skipped.
 foreach(language go rust cpp c python)

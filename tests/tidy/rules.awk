@@ -4,9 +4,25 @@ BEGIN {
   max_columns = 120; max_lines = 400
   # A folder includes only what has a lower rank, and itself.
   rank["sim"] = 1; rank["protocols"] = 2; rank["check"] = 3
-  rank["faults"] = 4; rank["explore"] = 4; rank["nodes"] = 4; rank["kernel"] = 2
-  rank["machines"] = 5; rank["mpi_backend"] = 5; rank["tools"] = 6
+  rank["faults"] = 4; rank["explore"] = 4; rank["nodes"] = 4; rank["mpi_backend"] = 5; rank["tools"] = 6
+  rank["kernel"] = 6; rank["machines"] = 7  # only machines/ uses the kernel, and the kernel only sim/
   while ((getline entry < "compat/moved_headers.txt") > 0) { split(entry, paths, " "); moved[paths[1]] = 1 }
+  while ((getline entry < "tests/tidy/order.txt") > 0) {
+    if (entry ~ /^#/) continue
+    layers++
+    for (n = split(entry, paths, " "); n > 0; n--) {
+      layer[paths[n]] = layers
+      ordered[substr(paths[n], 1, index(paths[n], "/") - 1)] = 1
+    }
+  }
+}
+# The line of order.txt that a file belongs to; 0 if there is none.
+function layer_of(name) {
+  if (name in layer) return layer[name]
+  sub(/\.[ch]pp$/, "", name)
+  if (name in layer) return layer[name]
+  while (sub(/[^\/]+\/?$/, "", name)) if (name in layer) return layer[name]
+  return 0
 }
 function report(rule, text) { findings++; print FILENAME ":" FNR ": " rule ": " text }
 function exists(name,   line, status) { status = (getline line < name); close(name); return status >= 0 }
@@ -39,9 +55,9 @@ FNR == 1 {
   keeps_determinism = cpp && (folder == "sim" || folder == "protocols")
   may_use_floats = (FILENAME ~ /^sim\/(core\/(distribution|json|math|random|units)|scenario\/)/)
   may_use_threads = (FILENAME ~ /backend|campaign/)
-  # Loaders find out the kind of a system, two files describe each kind, and */machines/ has the adapters for one.
+  # Loaders find out the kind of a system, and the others choose or describe one.
   is_pipeline = cpp && folder ~ /^(check|explore|faults|mpi_backend|tools)$/ &&
-    FILENAME !~ /^tools\/load\/|^faults\/search\/describe_target\.cpp|^tools\/run\/system_view\.cpp|\/machines\//
+    FILENAME !~ /^tools\/((load|nodes|on_demand)\/|fuzz\/fuzz_target\.cpp)|^faults\/search\/describe_target\.cpp/
   if (folder == "protocols" && cpp && $0 !~ /^\/\/ ./)
     report("header-block", "a file of protocols/ opens with a comment: name, source, model, guarantees, cost")
 }
@@ -51,13 +67,17 @@ reading_ratchet { if ($0 !~ /^(#|$)/) ratchet[$1] = $2; next }
 length($0) > max_columns { report("line-length", length($0) " columns, allowed are " max_columns) }
 /(^|[^A-Za-z0-9_])(TODO|FIXME|XXX)([^A-Za-z0-9_]|$)/ { report("to-do", "do it, or write an issue") }
 
-cpp && /^[ \t]*#[ \t]*include[ \t]*"/ {
+cpp && /^[ \t]*#[ \t]*include[ \t]*"/ && !/\/\/ only for released programs$/ {
   split($0, quoted, "\"")
   path = quoted[2]; from = path; sub(/\/.*/, "", from)
   if (!(from in rank) && folder in rank)
     report("include-path", "\"" path "\" must be named from the root of the repository")
   else if (folder in rank && from != folder && rank[from] >= rank[folder])
     report("include-direction", folder " may not use " from)
+  else if (folder == "kernel" && from != "kernel" && from != "sim")
+    report("include-direction", "the kernel uses only sim")
+  else if (from == folder && folder in ordered && (!layer_of(path) || layer_of(path) > layer_of(FILENAME)))
+    report("include-order", "\"" path "\" must come before this file in tests/tidy/order.txt")
   else if (folder == "protocols" && path ~ /^sim\/(engine|scenario)\//)
     report("include-direction", "a protocol knows its context, not the engine or the scenario")
   else if (folder in rank && (path in moved || exists("compat/" path)))
@@ -67,7 +87,7 @@ cpp && /^[ \t]*#[ \t]*include[ \t]*"/ {
 # Released structs still declare such members, which may be copied or passed to describe_target().
 is_pipeline && !/^  bool has_(machines|real_programs)|describe_target\(/ &&
   code_of($0) ~ /machine(s|_names)(\(\))?\.empty\(|has_(machines|real_programs)|runs_on_machine|if .*has_native_program/ {
-  report("system-kind", "add a field to TargetDescription or SystemView instead of testing the kind of system")
+  report("system-kind", "add an operation to TargetDescription or SystemUnderTest instead of testing the kind of system")
 }
 
 keeps_determinism {

@@ -9,8 +9,8 @@
 #include "nodes/catalog.hpp"
 #include "tests/tools/command.hpp"
 #include "tests/tools/page_data.hpp"
+#include "tools/fuzz/open_runs.hpp"
 #include "tools/report/failure.hpp"
-#include "tools/report/open_runs.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::command {

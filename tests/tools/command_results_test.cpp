@@ -6,8 +6,8 @@
 
 #include "sim/scenario/limits.hpp"
 #include "tests/tools/command.hpp"
+#include "tools/run/seed_latencies.hpp"
 #include "tools/run/sweep_file.hpp"
-#include "tools/sweep/seed_latencies.hpp"
 
 using namespace faultline::command;
 using Catch::Matchers::Contains;

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 
+#include "machines/host/host_facts.hpp"
+#include "machines/host/machine_programs.hpp"
 #include "sim/scenario/read.hpp"
 #include "tests/tools/command.hpp"
-#include "tools/machines/host_facts.hpp"
-#include "tools/machines/machine_programs.hpp"
 #include "tools/run/extend.hpp"
 
 namespace faultline::command {

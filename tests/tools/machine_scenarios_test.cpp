@@ -6,8 +6,8 @@
 #include "sim/process/algorithm_info.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/tools/served.hpp"
+#include "tools/load/save_scenario.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/save_scenario.hpp"
 
 namespace faultline::command {
 namespace {

@@ -13,7 +13,7 @@
 #include "tests/tools/command.hpp"
 #include "tests/tools/own_process.hpp"
 #include "tools/cli.hpp"
-#include "tools/guard/standby.hpp"
+#include "tools/command_line/standby.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline {

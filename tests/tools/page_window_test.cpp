@@ -9,8 +9,8 @@
 #include "sim/core/random.hpp"
 #include "tests/tools/command.hpp"
 #include "tests/tools/page_data.hpp"
+#include "tools/explain/state_changes.hpp"
 #include "tools/page/page_options.hpp"
-#include "tools/page/state_changes.hpp"
 
 namespace faultline::page_window_test {
 namespace {

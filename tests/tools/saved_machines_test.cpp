@@ -2,9 +2,9 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
+#include "machines/host/host_facts.hpp"
 #include "sim/scenario/shell_path.hpp"
 #include "tests/tools/command.hpp"
-#include "tools/machines/host_facts.hpp"
 
 namespace faultline::command {
 namespace {

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "tests/tools/command.hpp"
-#include "tools/load/programs.hpp"
+#include "tools/nodes/programs.hpp"
 
 namespace faultline::saved_search_test {
 using Catch::Matchers::Contains;

@@ -5,7 +5,7 @@
 
 #include "tests/support/saved_forms.hpp"
 #include "tests/tools/command.hpp"
-#include "tools/load/model_file.hpp"
+#include "tools/fuzz/model_file.hpp"
 #include "tools/run/load.hpp"
 
 using namespace faultline;

@@ -1,7 +1,7 @@
 // Which losses get a note beside a violation, and which do not. The traces are written by hand.
 #include <catch2/catch.hpp>
 
-#include "tools/report/violation/notes.hpp"
+#include "tools/explain/violation/notes.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::violation {

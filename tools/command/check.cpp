@@ -4,9 +4,9 @@
 
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/checker_guard.hpp"
+#include "tools/load/checker_guard.hpp"
+#include "tools/load/machine_inputs.hpp"
 #include "tools/load/scenario_warnings.hpp"
-#include "tools/machines/machine_inputs.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/scenario_files.hpp"

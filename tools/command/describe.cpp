@@ -16,6 +16,7 @@
 #include "tools/report/reference_pages.hpp"
 #include "tools/report/scenario_schema.hpp"
 #include "tools/run/values.hpp"
+#include "tools/system/modules.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -178,7 +179,7 @@ class Describe final : public Command {
       require(words_.empty() && !json_, "--page takes neither a NAME nor --json");
       if (page_ == "scenario") print_scenario_page(console.out);
       else if (page_ == "faults") print_faults_page(console.out);
-      else if (page_ == "syscalls") print_syscalls_page(console.out);
+      else if (modules().pages.contains(page_)) modules().pages.at(page_)(console.out);
       else print_commands_page(console.out);
       return as_expected;
     }

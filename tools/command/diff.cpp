@@ -3,8 +3,8 @@
 
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/run/stored_run.hpp"
 #include "tools/trace/live_names.hpp"
-#include "tools/trace/stored_run.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -19,17 +19,17 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/crash_guard.hpp"
-#include "tools/load/programs.hpp"
+#include "tools/load/machine_inputs.hpp"
+#include "tools/load/save_scenario.hpp"
 #include "tools/load/scenario_warnings.hpp"
-#include "tools/machines/machine_inputs.hpp"
+#include "tools/nodes/programs.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/exploration.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/save_scenario.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -164,8 +164,8 @@ int Explore::run(Console& console) {
     return bad_input;
   }
   const Loaded& scenario = std::get<Loaded>(loaded);
-  if (const std::string& why = view_of(scenario.scenario).why_not_explorable; !why.empty()) {
-    print_problems({{scenario.file, 0, 0, {}, why}}, console);
+  if (const auto why = system_of(scenario.scenario).why_not(SystemUse::Explore)) {
+    print_problems({{scenario.file, 0, 0, {}, *why}}, console);
     return bad_input;
   }
   warn_of_scenario(scenario, console);

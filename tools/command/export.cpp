@@ -6,13 +6,12 @@
 #include "sim/core/words.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/output_guard.hpp"
-#include "tools/run/save_scenario.hpp"
+#include "tools/load/output_guard.hpp"
+#include "tools/load/save_scenario.hpp"
+#include "tools/run/stored_run.hpp"
+#include "tools/system/modules.hpp"
 #include "tools/trace/export.hpp"
-#include "tools/trace/export_history.hpp"
-#include "tools/trace/export_pcap.hpp"
 #include "tools/trace/live_names.hpp"
-#include "tools/trace/stored_run.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -25,8 +24,7 @@ std::optional<std::string> write(const Trace& trace, const std::string& format, 
   else if (format == "shiviz") export_shiviz(trace, live, out);
   else if (format == "perfetto") export_perfetto(trace, live, out);
   else if (format == "mermaid") export_mermaid(trace, live, out);
-  else if (format == "history") return export_history(trace, out);
-  else if (format == "pcap") return export_pcap(trace, out);
+  else if (modules().exporters.contains(format)) return modules().exporters.at(format)(trace, out);
   else if (format == "tla") return export_tla(trace, live, out);
   else return export_scenario(trace, out);
   return std::nullopt;

@@ -10,30 +10,29 @@
 #include "check/mark_findings.hpp"
 #include "faults/campaign.hpp"
 #include "faults/target.hpp"
-#include "machines/runtime/cannot_start.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/load/fuzz_target.hpp"
-#include "tools/load/known_failures.hpp"
-#include "tools/load/program_marks.hpp"
-#include "tools/load/programs.hpp"
-#include "tools/machines/machine_programs.hpp"
+#include "tools/fuzz/fuzz_budget.hpp"
+#include "tools/fuzz/fuzz_report.hpp"
+#include "tools/fuzz/fuzz_target.hpp"
+#include "tools/fuzz/known_failures.hpp"
+#include "tools/fuzz/open_runs.hpp"
+#include "tools/fuzz/shrunk_failure.hpp"
+#include "tools/load/save_scenario.hpp"
+#include "tools/nodes/program_marks.hpp"
+#include "tools/nodes/programs.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
-#include "tools/report/fuzz_report.hpp"
 #include "tools/report/junit.hpp"
-#include "tools/report/open_runs.hpp"
 #include "tools/report/report.hpp"
-#include "tools/report/shrunk_failure.hpp"
-#include "tools/run/fuzz_budget.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/save_scenario.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -116,8 +115,8 @@ class FuzzRun {
     console_.out << console_.paint(Style::Bold, printable(title_)) << ": ";
     console_.out << budget_.in_words() << " from seed " << seeds().seed << ", fault model " << campaign_.model
                  << ", strategy " << arguments_.strategy << std::endl;
-    if (target_.scenario && campaign_.model == "inside" && !view_of(*target_.scenario).campaign_note.empty())
-      console_.out << view_of(*target_.scenario).campaign_note << std::endl;
+    if (target_.scenario && campaign_.model == "inside" && !system_of(*target_.scenario).words().campaign_note.empty())
+      console_.out << system_of(*target_.scenario).words().campaign_note << std::endl;
     if (campaign_.model == "maelstrom")
       console_.out << "only partitions, as in Maelstrom; --model inside adds other faults, such as duplicate messages"
                    << std::endl;
@@ -302,10 +301,9 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
                console);
       return bad_input;
     }
-  std::optional<LeftoversOfMachines> leftovers;
+  const auto leftovers = target->scenario ? system_of(*target->scenario).guard_workers() : nullptr;
   std::optional<EarlyFolder> folder;
   if (describe_target(*target).uses_host_processes) {
-    leftovers.emplace();
     folder.emplace(arguments.out);
   }
   try {

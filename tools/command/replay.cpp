@@ -8,15 +8,16 @@
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/crash_guard.hpp"
-#include "tools/report/fine_timing.hpp"
+#include "tools/fuzz/fine_timing.hpp"
+#include "tools/fuzz/target_of.hpp"
+#include "tools/load/save_scenario.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
-#include "tools/run/save_scenario.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/run/trace_output.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
-#include "tools/trace/trace_output.hpp"
 
 namespace faultline::tools {
 namespace {

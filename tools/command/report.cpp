@@ -3,27 +3,27 @@
 #include <ostream>
 #include <variant>
 
-#include "machines/runtime/cannot_start.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
 #include "sim/engine/trace_file.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/checker_guard.hpp"
-#include "tools/guard/crash_guard.hpp"
-#include "tools/guard/output_guard.hpp"
-#include "tools/guard/standby.hpp"
+#include "tools/command_line/standby.hpp"
+#include "tools/load/checker_guard.hpp"
 #include "tools/load/mpi_options.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/load/scenario_warnings.hpp"
-#include "tools/machines/machine_options.hpp"
-#include "tools/machines/machines_report.hpp"
 #include "tools/page/page.hpp"
 #include "tools/page/page_options.hpp"
 #include "tools/page/unjudged_run.hpp"
+#include "tools/report/gaps.hpp"
 #include "tools/report/report.hpp"
+#include "tools/report/run_progress.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
-#include "tools/run/run_progress.hpp"
+#include "tools/run/machine_options.hpp"
 #include "tools/run/scenario_files.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -218,7 +218,7 @@ int Report::add_scenario(const std::string& file, Console& console) {
     }
   };
   warn_of_scenario(loaded, console);
-  warn_of_changed_host(loaded.scenario, console);
+  system_of(loaded.scenario).warn_before_run(loaded.scenario, console);
   std::string trouble;
   return guarded(console, may_be_saved_crash(loaded.scenario), work, trouble);
 }
@@ -295,7 +295,7 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
   if (comparison.count_equal_records() == 0 && trace.records.front().at > Time{})
     return "the trace is from an MPI run, which only its directory of recordings can reproduce";
   return "this build runs the scenario differently, from record #" + std::to_string(comparison.count_equal_records()) +
-         " on (" + view_of(loaded.scenario).inputs + " or the simulator has changed)";
+         " on (" + system_of(loaded.scenario).words().inputs + " or the simulator has changed)";
 }
 
 Report::Attempt Report::add_replayed(const StoredRun& stored, Console& console) {

@@ -1,10 +1,11 @@
 // faultline run: runs a scenario once, or once for each of many seeds.
 #include "tools/command/run.hpp"
 #include "tools/command_line/command.hpp"
-#include "tools/guard/output_guard.hpp"
-#include "tools/guard/standby.hpp"
+#include "tools/command_line/standby.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/report/snapshot_report.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/system/modules.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -78,6 +79,7 @@ class Run final : public Command {
     require(!paths_.empty(), "run needs a scenario FILE");
     require(!run_.machines.stop_at || run_.trace.empty(), "--stop-at and --trace cannot be combined");
     require(!run_.nearby || run_.regression, "--nearby needs --regression");
+    if (run_.regression || !run_.junit.empty() || !run_.history.empty()) run_extensions();  // before any output
     catch_crashes();
     if (!seeds_.empty()) {
       run_.seeds = seeds_from(seeds_);
@@ -88,6 +90,7 @@ class Run final : public Command {
     const std::vector<std::string> files = is_job ? std::vector{run_.mpi.name()} : scenario_files(paths_, console);
     if (files.size() > 1) {
       refuse_details("name a single file");
+      if (modules().on_demand) modules().on_demand->for_anything();
       note_scenarios(files, run_.sets);
       return run_files(run_, files, console);
     }

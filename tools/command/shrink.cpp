@@ -13,18 +13,18 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/load/programs.hpp"
+#include "tools/fuzz/shrunk_failure.hpp"
+#include "tools/fuzz/target_of.hpp"
+#include "tools/load/machine_inputs.hpp"
+#include "tools/load/save_scenario.hpp"
 #include "tools/load/scenario_warnings.hpp"
-#include "tools/machines/machine_inputs.hpp"
-#include "tools/machines/machine_programs.hpp"
+#include "tools/nodes/programs.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/report.hpp"
-#include "tools/report/shrunk_failure.hpp"
 #include "tools/report/snapshot_report.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/save_scenario.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -107,7 +107,7 @@ int Shrink::run(Console& console) {
   const Scenario& scenario = loaded.scenario;
   const TargetDescription& target = target_of(scenario);
   Interrupt interrupt;
-  const LeftoversOfMachines leftovers;
+  const auto leftovers = system_of(scenario).guard_workers();
   const auto trial = try_isolated(target, scenario, wanted, [] { return !Interrupt::asked(); });
   if (!trial) {
     complain("interrupted before the first run ended", console);

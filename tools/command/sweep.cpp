@@ -13,20 +13,19 @@
 #include "sim/core/words.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
+#include "tools/command_line/measured_text.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/crash_guard.hpp"
-#include "tools/guard/output_guard.hpp"
 #include "tools/load/literal_texts.hpp"
-#include "tools/load/programs.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/load/scenario_warnings.hpp"
-#include "tools/machines/machine_programs.hpp"
-#include "tools/report/measured_text.hpp"
+#include "tools/nodes/programs.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/sweep_report.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/values.hpp"
 #include "tools/sweep/sweep_output.hpp"
 #include "tools/sweep/sweep_results.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -180,8 +179,7 @@ void SweepCommand::make_runs(const Sweep& sweep, SweepResults& results, const Co
     const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
     console.show_progress(progress_text(made, sweep.runs() - done.size(), took.count()));
   };
-  std::optional<LeftoversOfMachines> leftovers;
-  if (view_of(sweep.combinations.front().loaded.scenario).depends_on_host) leftovers.emplace();
+  const auto leftovers = system_of(sweep.combinations.front().loaded.scenario).guard_workers();
   try {
     make_missing_runs(sweep, done, options);
   } catch (const std::runtime_error&) {  // a changed program may be the cause

@@ -43,7 +43,7 @@ class Command {
   virtual int run(Console&) = 0;
 };
 
-/// All commands: one for each file of tools/command. The build generates this function (cmake/commands.cmake).
+/// All commands: one for each file of tools/command and machines/command (cmake/modules.cmake).
 std::vector<std::unique_ptr<Command>> all_commands();
 
 }  // namespace faultline::tools

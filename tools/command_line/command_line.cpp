@@ -6,14 +6,13 @@
 #include <set>
 #include <span>
 
-#include "machines/runtime/cannot_start.hpp"
-#include "nodes/wasm/compile_notice.hpp"
-#include "nodes/wasm/loaded_programs.hpp"
 #include "sim/core/words.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
 #include "tools/command_line/help.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/output_guard.hpp"
-#include "tools/load/programs.hpp"
+#include "tools/load/output_guard.hpp"
+#include "tools/system/modules.hpp"
+#include "tools/system/program_changed.hpp"
 #include "tools/version_text.hpp"
 
 namespace faultline::tools {
@@ -115,11 +114,6 @@ bool wants_only_result(const CLI::App& command) {
   return is_given("--json") || is_given("--quiet");
 }
 
-void show_compiling(const std::string& file, const Console& console) {
-  const std::string name = std::filesystem::path(file).filename().string();
-  console.show_progress(file.empty() ? "" : "compiling " + name + " once; later runs take it from the cache");
-}
-
 }  // namespace
 
 void refuse_empty_values(const CLI::App& app) {
@@ -128,6 +122,12 @@ void refuse_empty_values(const CLI::App& app) {
       if (value.empty())
         throw Misuse{(option->get_positional() ? option->get_name(true) : option->get_name()) +
                      " needs a value, found an empty one"};
+}
+
+std::vector<std::unique_ptr<Command>> all_commands() {
+  std::vector<std::unique_ptr<Command>> commands;
+  for (const auto make : modules().commands) commands.push_back(make());
+  return commands;
 }
 
 CommandLine::CommandLine() : CommandLine("") {}
@@ -217,11 +217,9 @@ int CommandLine::parse_and_run(int argc, char** argv, Console& console) {
     refuse_empty_values(*entry->app);
     entry->options->read();
     const OutputGuard guard(entry->options->files());
-    std::optional<nodes::KeptPrograms> programs;
-    if (entry->help.name != "serve") programs.emplace();  // each request is for the program as it is then
-    std::optional<nodes::CompileNotice> notice;
-    if (console.progress && !wants_only_result(*entry->app))
-      notice.emplace([&console](const std::string& file) { show_compiling(file, console); });
+    const Console* const progress = console.progress && !wants_only_result(*entry->app) ? &console : nullptr;
+    std::vector<std::shared_ptr<void>> scopes;
+    for (const auto enter : modules().command_scopes) scopes.push_back(enter(entry->help.name, progress));
     return entry->command->run(console);
   }
   const auto groups = app_->get_subcommands();  // a group without a command, or none

@@ -26,7 +26,7 @@ inline void require(bool condition, const std::string& sentence) {
   if (!condition) throw Misuse{sentence};
 }
 
-/// What a command writes to the place that an option names. tools/guard/output_guard.hpp protects what is there.
+/// What a command writes to the place that an option names. tools/load/output_guard.hpp protects what is there.
 enum class Writes : std::uint8_t {
   Nothing,
   File,        ///< a trace, a table and so on

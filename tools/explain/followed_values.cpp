@@ -7,7 +7,7 @@
 #include "sim/fault/call_pattern.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/explain/failing_line.hpp"
-#include "tools/page/outline_limits.hpp"
+#include "tools/explain/outline_limits.hpp"
 
 namespace faultline::tools::explain {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "tools/explain/emphasis.hpp"
 #include "tools/explain/followed_values.hpp"
-#include "tools/page/story_lines.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::explain {

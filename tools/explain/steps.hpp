@@ -1,7 +1,7 @@
 // steps.hpp: the part of a timeline that needs decodable messages, which actors and Maelstrom nodes have.
 #pragma once
 #include "tools/explain/timeline.hpp"
-#include "tools/report/violation/notes.hpp"
+#include "tools/explain/violation/notes.hpp"
 
 namespace faultline::tools::explain {
 

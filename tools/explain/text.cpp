@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <ostream>
 
+#include "tools/command_line/measured_text.hpp"
 #include "tools/explain/sequence.hpp"
-#include "tools/report/measured_text.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::explain {

@@ -6,10 +6,11 @@
 
 #include "sim/core/words.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/explain/emphasis.hpp"
+#include "tools/explain/explainer.hpp"
 #include "tools/explain/hit_calls.hpp"
-#include "tools/page/story_lines.hpp"
 #include "tools/report/event_words.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::explain {
@@ -33,7 +34,7 @@ class TimelineBuilder {
       add(Topic::Fault, 0, run_.name(p) + " is Byzantine and runs as two copies", p).context =
           fmt::format(". Its copy is shown as {}", copy++);
     for (std::size_t event = 0; event < run_.log.events.size(); ++event) add_event(event);
-    view_.add_entries(run_, entries_);
+    explainer_of(system_).add_entries(run_, entries_);
     for (const Leadership* previous = nullptr; const Leadership& leadership : leaderships_of(run_))
       add_leader(leadership, std::exchange(previous, &leadership));
     for (const Finding* finding : story_lines::violations_by_weight(run_.result)) {
@@ -77,7 +78,7 @@ class TimelineBuilder {
     const FaultReport* const report = report_of(line);
     const Fault* const fault = report ? &run_.result.plan.at(line) : nullptr;
     const ProcessId first = shown.hit.empty() || shown.hit[0] >= processes_.count ? nobody : ProcessId{shown.hit[0]};
-    const std::string text = fault ? view_.fault_sentence(*fault) + trigger_in_run(*fault, *report) : shown.text;
+    const std::string text = fault ? system_.fault_sentence(*fault) + trigger_in_run(*fault, *report) : shown.text;
     Entry& entry = add(Topic::Fault, event, text, first);
     if (const auto hit = find_hit_call(run_, line)) entry.text = hit->sentence;
     const std::string were_down = list_processes(processes_, run_.result.machine_names, span.missed) +
@@ -137,7 +138,7 @@ class TimelineBuilder {
   }
 
   const Run& run_;
-  const SystemView& view_ = view_of(run_.result.machine_names);
+  const SystemUnderTest& system_ = system_of(run_.result.machine_names);
   const Processes& processes_ = run_.scenario.processes;
   const std::map<std::uint64_t, FaultSpan> spans_ = find_fault_spans(run_.faults, run_.log);
   std::optional<Time> leader_hit_;  // of simultaneous faults, only the first mentions the leader

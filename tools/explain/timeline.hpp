@@ -4,11 +4,11 @@
 // renderer selects entries by topic and formats them: text.hpp for the terminal, JUnit and a saved failure's `about`,
 // and html.hpp for the report. A renderer never inspects an entry's text.
 //
-// Faults, crashes, leader changes and violations are the same for every system. SystemView::add_entries supplies the
+// Faults, crashes, leader changes and violations are the same for every system. Explainer::add_entries supplies the
 // rest: messages and requests for protocols (steps.hpp), or logs, disks and operations for machines. A stored run that
 // cannot be executed has an empty RunResult, so its timeline contains only what the records show.
 #pragma once
-#include "tools/page/fault_spans.hpp"
+#include "tools/explain/fault_spans.hpp"
 #include "tools/run/run_scenario.hpp"
 
 namespace faultline::tools::explain {

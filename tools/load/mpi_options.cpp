@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/scenario/machines.hpp"
-#include "tools/machines/machine_inputs.hpp"
+#include "tools/load/machine_inputs.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

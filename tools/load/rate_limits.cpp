@@ -6,7 +6,7 @@
 #include "sim/core/json.hpp"
 #include "sim/core/units.hpp"
 #include "tools/command_line/console.hpp"
-#include "tools/regression/regression.hpp"
+#include "tools/load/saved_failure.hpp"
 
 namespace faultline::tools {
 namespace {

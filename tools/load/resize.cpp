@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <charconv>
 
-#include "faults/shrink.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/write.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/modules.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -104,13 +104,13 @@ std::optional<Loaded> load_with_fewer_servers(const std::string& text, const std
   const auto read = load_text(text, file, with_all);
   if (!std::holds_alternative<Loaded>(read)) return std::nullopt;
   const Scenario& whole = std::get<Loaded>(read).scenario;
-  if (!has_last_id_in_region(whole) || !view_of(whole).is_resizable || whole.schedule != Schedule{})
+  if (!has_last_id_in_region(whole) || system_of(whole).why_not(SystemUse::Resize) || whole.schedule != Schedule{})
     return std::nullopt;
 
   Scenario smaller = whole;
   try {
     for (std::uint32_t count = before; count > servers; --count)
-      smaller = without_process(smaller, ProcessId{count - 1});
+      smaller = run_extensions().without_process(smaller, ProcessId{count - 1});
   } catch (const std::invalid_argument&) {
     return std::nullopt;  // the protocol does not work with so few
   }

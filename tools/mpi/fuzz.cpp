@@ -6,10 +6,10 @@
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/output_guard.hpp"
-#include "tools/machines/machine_programs.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/mpi/spread.hpp"
 #include "tools/run/load.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -67,10 +67,10 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
 
   if (transport.rank() != 0) {
     FuzzTarget target;
-    std::optional<LeftoversOfMachines> leftovers;
+    std::shared_ptr<void> leftovers;
     const auto work = [&](const std::string& encoded) {
       Workers::Work made = make_work(encoded, target);
-      if (describe_target(target).uses_host_processes) leftovers.emplace();
+      if (target.scenario) leftovers = system_of(*target.scenario).guard_workers();
       return made;
     };
     const auto limits = [&] { return options_for_target({}, target).limits; };

@@ -15,22 +15,22 @@
 #include "check/check.hpp"
 #include "faults/process/process_end.hpp"
 #include "faults/process/task_error.hpp"
-#include "machines/runtime/cannot_start.hpp"
 #include "mpi_backend/transport.hpp"
 #include "mpi_backend/watchdog.hpp"
-#include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
 #include "tools/cli.hpp"
 #include "tools/command/sweep.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/output_guard.hpp"
-#include "tools/load/programs.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/mpi/fuzz.hpp"
 #include "tools/mpi/run.hpp"
 #include "tools/mpi/seeds.hpp"
 #include "tools/mpi/spread.hpp"
+#include "tools/nodes/programs.hpp"
+#include "tools/system/modules.hpp"
 #include "tools/trace/text.hpp"
 #include "tools/version_text.hpp"
 
@@ -270,7 +270,7 @@ int main(int argc, char** argv, const std::string& called) {
   if (!is_plan && !is_completion) continue_in_child(*has_result);
   know_protocols();
   know_checkers();
-  know_nodes();
+  for (const auto know : modules().catalogs) know();
   Console console = standard_console();
   console.program = quoted(simulator_of(called.empty() ? argv[0] : called));
   if (is_completion) {

@@ -11,11 +11,11 @@
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/output_guard.hpp"
+#include "tools/load/machine_inputs.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/load/scenario_warnings.hpp"
-#include "tools/machines/machine_inputs.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -30,8 +30,9 @@ std::variant<Loaded, std::vector<Problem>> load_without_machines(const std::stri
                                                                  const std::vector<std::string>& sets) {
   auto read = load(file, sets);
   const auto* loaded = std::get_if<Loaded>(&read);
-  if (!loaded || view_of(loaded->scenario).why_not_on_ranks.empty()) return read;
-  return std::vector{Problem{loaded->file, 0, 0, {}, view_of(loaded->scenario).why_not_on_ranks}};
+  const auto why = loaded ? system_of(loaded->scenario).why_not(SystemUse::RunOnRanks) : std::nullopt;
+  if (!why) return read;
+  return std::vector{Problem{loaded->file, 0, 0, {}, *why}};
 }
 
 /// Reads the scenario, and refuses one with a schedule, because ranks make a schedule of their own.

@@ -1,7 +1,7 @@
 #include "tools/mpi/seeds.hpp"
 
 #include "tools/command/run.hpp"
-#include "tools/guard/output_guard.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/run/scenario_files.hpp"
 
 namespace faultline::tools {

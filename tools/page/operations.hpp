@@ -1,7 +1,7 @@
 // operations.hpp: the operations of clients and their linearization, for tools/page/web/operations.js.
 #pragma once
 #include "check/check.hpp"
-#include "tools/machines/machine_operations.hpp"
+#include "tools/explain/machine_operations.hpp"
 
 namespace faultline::tools {
 

@@ -1,5 +1,5 @@
 #include "tools/page/page.hpp"
-#include "tools/page/fault_spans.hpp"
+#include "tools/explain/fault_spans.hpp"
 
 #include <algorithm>
 #include <map>
@@ -9,8 +9,8 @@
 #include "check/measure/waits.hpp"
 #include "sim/engine/names.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "tools/machines/machine_page.hpp"
-#include "tools/machines/machines_report.hpp"
+#include "tools/command_line/measured_text.hpp"
+#include "tools/explain/explainer.hpp"
 #include "tools/page/faults.hpp"
 #include "tools/page/operations.hpp"
 #include "tools/page/page_data.hpp"
@@ -18,9 +18,9 @@
 #include "tools/page/page_sequence.hpp"
 #include "tools/page/page_story.hpp"
 #include "tools/page/unjudged_run.hpp"
-#include "tools/report/measured_text.hpp"
+#include "tools/report/gaps.hpp"
 #include "tools/report/report.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -40,8 +40,7 @@ std::string in_words(Violation violation, std::size_t longest) {
 }
 
 ordered_json verdicts_json(const RunResult& result) {
-  const std::size_t longest =
-      view_of(result.machine_names).notes_are_log_lines ? 10'000 : 100;  // a line of a log is one value
+  const std::size_t longest = system_of(result.machine_names).words().longest_finding;
   ordered_json verdicts = ordered_json::array();
   for (const Finding& f : result.findings)
     verdicts.push_back({{"module", f.module},
@@ -184,13 +183,10 @@ std::string omissions_text(const RunLog& log, Time end) {
 /// Completes the document, and packs it with the events and states of the log.
 PageRun finish_run(ordered_json data, const MachineNames& machines, const RunLog& log, Time end, std::string note) {
   EventColumns events(log);
-  const SystemView& view = view_of(machines);
-  data["nouns"] = {{"process", view.process}, {"processes", view.processes}};
-  data["has"] = {{"states", view.has_readable_state},
-                 {"logs", view.notes_are_log_lines},
-                 {"packets", !view.has_decodable_messages},
-                 {"clientProcesses", view.has_client_processes}};
-  show_machines(machines, log, data, events);
+  const SystemUnderTest& system = system_of(machines);
+  data["nouns"] = {{"process", system.words().process}, {"processes", system.words().processes}};
+  data["has"] = {{"states", true}, {"logs", false}, {"packets", false}, {"clientProcesses", false}};
+  explain::explainer_of(system).extend_page(machines, log, data, events);
   if (log.window) data["window"] = {nanoseconds(log.window->from), nanoseconds(std::min(log.window->to, end))};
   const std::string omissions = omissions_text(log, end);
   note += (note.empty() || omissions.empty() ? "" : " ") + omissions;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "tools/page/fault_spans.hpp"
+#include "tools/explain/fault_spans.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -6,16 +6,16 @@
 #include "check/checks_of_clients.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/explain/hit_calls.hpp"
-#include "tools/explain/html.hpp"
 #include "tools/page/elections.hpp"
 #include "tools/page/families/family.hpp"
+#include "tools/page/html_timeline.hpp"
 #include "tools/page/lies.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/page/violation_lines.hpp"
 #include "tools/report/event_words.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -134,7 +134,7 @@ class RunSummary {
     if (all.empty() || !all.front().fault || run_.has_one_result()) return;
     const Outage& o = all.front();
     if (o.length() <= std::max(usual_gap(), outage_ ? 2 * outage_->length() : Duration{})) return;
-    const std::string client = view_.has_client_processes ? "Process " : "The client of process ";
+    const std::string client = system_.words().client + " ";
     const std::string text = client + std::to_string(index(*o.client)) + " got no " + response_in(o) + " for " +
                              length(o.length()) + (is_to_the_end(o, m_) ? ", to the end" : "") +
                              (run_.is_down(*o.client, o.from + o.length() / 2) ? ". Its process was down." : ".");
@@ -238,8 +238,10 @@ class RunSummary {
     if (!story_.headline.empty()) return;
     const std::string faults = m_.faults.empty() ? "no fault" : counted(m_.faults.size(), "fault");
     const std::uint64_t requests = std::max<std::uint64_t>(m_.operations.size(), result_.counts.requests);
-    story_.headline = (view_.has_port ? counted(requests, "request") : count_of_processes_text(loaded_.scenario)) +
-                      ", " + faults + ", and no property was violated.";
+    story_.headline =
+        (system_.service_port(loaded_.deployment) != nullptr ? counted(requests, "request")
+                                                             : count_of_processes_text(loaded_.scenario)) +
+        ", " + faults + ", and no property was violated.";
   }
 
   std::string headline_of(const Finding& violated) const {
@@ -248,7 +250,7 @@ class RunSummary {
     std::string text;
     for (const StoryPart& part : explain::violation_parts(explained_, violated)) text += part.text;
     text.pop_back();  // the full stop
-    text = shortened(text, 110 + view_.longest_value);
+    text = shortened(text, 110 + system_.words().longest_value);
     return text.ends_with("...") ? text : text + ".";
   }
 
@@ -267,7 +269,7 @@ class RunSummary {
   std::string headline_of(const Fault& fault, Time at) const {
     const std::string fate = fate_of_leader(fault, at);
     if (!fate.empty()) return fate;
-    return capitalized(with_blank_before_units(view_of(result_.machine_names).fault_sentence(fault)));
+    return capitalized(with_blank_before_units(system_of(result_.machine_names).fault_sentence(fault)));
   }
   std::string headline_of_outage() const {
     if (!outage_) return "";
@@ -291,7 +293,7 @@ class RunSummary {
   const RunResult& result_;
   const Measurements& m_;
   const RunLog& log_;
-  const SystemView& view_ = view_of(loaded_.scenario);
+  const SystemUnderTest& system_ = system_of(loaded_.scenario);
   const explain::Run explained_{loaded_.scenario, result_, log_};
   const families::ToldRun run_{loaded_, result_, m_, log_};
   families::Chapter family_;

@@ -8,9 +8,9 @@
 #include "sim/engine/equipment.hpp"
 #include "sim/engine/names.hpp"
 #include "sim/fault/machine_event.hpp"
-#include "tools/page/outline_limits.hpp"
-#include "tools/page/state_changes.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/explain/explainer.hpp"
+#include "tools/explain/outline_limits.hpp"
+#include "tools/explain/state_changes.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -104,9 +104,7 @@ std::uint32_t TextTable::add(const std::string& text) {
 RunLog::RunLog(const Scenario& scenario, Scope wanted) : scope(wanted) { prepare(scenario); }
 
 void RunLog::prepare(const Scenario& scenario) {
-  const SystemView& view = view_of(scenario);
-  has_states_ = view.has_readable_state;
-  if (view.has_client_processes && !operations) operations.emplace(scenario);
+  explain::explainer_of(system_of(scenario)).prepare_log(scenario, *this);
 }
 
 void RunLog::see(const Judge& judge) {

@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "check/measure/message_names.hpp"
-#include "kernel/machine.hpp"
+#include "kernel/machine.hpp"  // only for released programs
 #include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
-#include "tools/machines/machine_operations.hpp"
-#include "tools/page/state_budget.hpp"
+#include "tools/explain/machine_operations.hpp"
+#include "tools/explain/state_budget.hpp"
 
 namespace faultline::tools {
 
@@ -133,6 +133,9 @@ class RunLog final : public Sink, public Observer {
   std::map<std::size_t, MachineRemark> remarks;  ///< by event
   Scope scope = Scope::Events;
   std::vector<Call> calls;  ///< in the order of their requests
+
+  /// Call this before the run, if the states of its processes cannot be read.
+  void omit_states() { has_states_ = false; }
 
  private:
   /// What the log knows of a process.

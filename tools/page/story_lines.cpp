@@ -8,22 +8,12 @@
 #include "tools/command_line/console.hpp"
 #include "tools/page/families/values.hpp"
 #include "tools/report/report.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::story_lines {
 
 constexpr std::size_t most_lines = 10, most_violations = 4;
-
-std::string length(Duration span) {
-  std::string text = approximate(std::chrono::duration<double>(span).count());
-  const std::size_t unit = text.find(' ');
-  if (text.find('.') > unit) return text;
-  std::size_t end = unit;
-  while (text[end - 1] == '0') --end;
-  if (text[end - 1] == '.') --end;
-  return text.erase(end, unit - end);
-}
 
 std::string moment(Time at) {
   const auto milliseconds = std::chrono::round<std::chrono::milliseconds>(at.time_since_epoch()).count();
@@ -89,7 +79,7 @@ std::string no_answer_in_words(const Outage& o, const Measurements& m) {
   return "For " + length(o.length()) + " no client got a response.";
 }
 
-std::size_t longest_value(const Scenario& scenario) { return view_of(scenario).longest_value; }
+std::size_t longest_value(const Scenario& scenario) { return system_of(scenario).words().longest_value; }
 
 std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log, std::size_t longest) {
   std::vector<StoryPart> parts(1);
@@ -129,19 +119,6 @@ std::string why_inconclusive(const Finding& finding) {
   }
   text = capitalized(with_blank_before_units(shortened(readable(text), 260)));
   return text.ends_with("...") ? text : text + ".";
-}
-
-std::vector<const Finding*> violations_by_weight(const RunResult& result) {
-  std::vector<const Finding*> violated;
-  for (const Finding& f : result.findings)
-    if (f.verdict == Verdict::Violated) violated.push_back(&f);
-  std::ranges::stable_sort(violated, {}, [](const Finding* f) {
-    const auto is_process = [](const Detail& value) { return std::holds_alternative<ProcessId>(value); };
-    const auto named = f->violation ? std::ranges::count_if(f->violation->values, is_process) : 0;
-    const bool is_promise_to_clients = f->module.empty() && f->kind == PropertyKind::Safety;
-    return std::tuple(!is_promise_to_clients, f->record.value_or(~std::uint64_t{0}), named < 2);
-  });
-  return violated;
 }
 
 StoryLine tell_totals(const Measurements& m) {

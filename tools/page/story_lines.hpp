@@ -1,11 +1,10 @@
 // story_lines.hpp: how the story of a page writes times, and which of its sentences stay.
 #pragma once
+#include "tools/explain/emphasis.hpp"
 #include "tools/page/page_story.hpp"
 
 namespace faultline::tools::story_lines {
 
-/// "3 s", "28.8 ms"
-std::string length(Duration);
 /// "3.324 s": always in seconds, so that a reader can compare times.
 std::string moment(Time);
 /// "3 of 5 processes", "all 5 processes", "the process" for one of one, and "no process" for none of one.
@@ -31,10 +30,6 @@ std::string no_answer_in_words(const Outage&, const Measurements&);
 /// The `longest` for a scenario. The last words of a real program are one value, and they tell the cause.
 std::size_t longest_value(const Scenario&);
 
-/// The violated properties. The first one is that of the headline: a safety property of the outermost module comes
-/// before the others, and then the earliest one, because the later ones may follow from it. Of one event, the violation
-/// that names more processes comes first.
-std::vector<const Finding*> violations_by_weight(const RunResult&);
 /// The number of faults and of elections, for a story that tells only some of them.
 StoryLine tell_totals(const Measurements&);
 

@@ -8,7 +8,7 @@
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/console.hpp"
-#include "tools/explain/html.hpp"
+#include "tools/page/html_timeline.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/live_names.hpp"

@@ -4,7 +4,7 @@
 
 #include "tools/page/faults.hpp"
 #include "tools/page/page_story.hpp"
-#include "tools/trace/stored_run.hpp"
+#include "tools/run/stored_run.hpp"
 
 namespace faultline::tools {
 

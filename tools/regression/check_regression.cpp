@@ -6,21 +6,18 @@
 #include "sim/core/words.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
-#include "tools/machines/machine_regression.hpp"
 #include "tools/regression/regression.hpp"
 #include "tools/regression/regression_target.hpp"
 #include "tools/regression/saved_findings.hpp"
 #include "tools/report/report.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
 
-/// A schedule fixes the order of events, so a file that has one needs no variations.
-std::unique_ptr<RegressionTarget> regression_target_for(const RunArguments& arguments, const Loaded& loaded,
+std::shared_ptr<RegressionTarget> regression_target_for(const RunArguments& arguments, const Loaded& loaded,
                                                         const RunResult& result, const Console& console) {
-  if (view_of(loaded.scenario).depends_on_host && loaded.scenario.schedule.empty())
-    return make_machine_regression_target(arguments, loaded, result, console);
+  if (auto own = system_of(loaded.scenario).make_regression_target(arguments, loaded, result, console)) return own;
   return make_extending_target(loaded, result, &Interrupt::asked());
 }
 
@@ -149,13 +146,6 @@ RegressionReport check_regression(const RunArguments& arguments, const Loaded& l
 std::string judge_saved_failure(const Loaded& loaded, RunResult& result, const std::atomic<bool>* stop) {
   const auto target = make_extending_target(loaded, result, stop);
   return RegressionDriver(loaded.scenario, result, *target).check().text;
-}
-
-std::string with_regression_json(const std::string& report, const RegressionReport& regression) {
-  if (regression.json.empty()) return report;
-  auto all = nlohmann::ordered_json::parse(report);
-  all["regression"] = nlohmann::ordered_json::parse(regression.json);
-  return all.dump(2) + "\n";
 }
 
 }  // namespace faultline::tools

@@ -1,11 +1,11 @@
 // extending_target.cpp: the regression test of a run that depends only on its scenario.
 #include <algorithm>
 
-#include "tools/guard/crash_guard.hpp"
 #include "tools/regression/regression.hpp"
 #include "tools/regression/regression_target.hpp"
 #include "tools/regression/saved_findings.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/run/crash_guard.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -26,8 +26,7 @@ class ExtendingTarget final : public RegressionTarget {
     constexpr Duration year = std::chrono::hours(24 * 365);  // so that no product overflows
     const Duration length = loaded_.scenario.until.time_since_epoch();
     if (length > year) return {};
-    const SystemView& view = view_of(loaded_.scenario);
-    const Duration wanted = std::max(view.extension_factor * length, view.shortest_extension);
+    const Duration wanted = system_of(loaded_.scenario).regression_length(length);
     RegressionPlan plan;
     for (Duration until = length; until < wanted;) {
       until = std::min(std::max<Duration>(2 * until, std::chrono::milliseconds(1)), wanted);

@@ -11,11 +11,6 @@
 
 namespace faultline::tools {
 
-bool expects_violation(const Expect& expect) {
-  return expect.verdict == Verdict::Violated ||
-         std::ranges::any_of(expect.properties, [](const auto& named) { return named.second == Verdict::Violated; });
-}
-
 bool is_named_as_violated(const Expect& saved, const Finding& f) {
   return std::ranges::any_of(saved.properties, [&](const auto& named) {
     return named.second == Verdict::Violated && (named.first == f.check || named.first == f.module + "." + f.check);
@@ -50,8 +45,6 @@ std::string judge_as_regression(const Expect& saved, RunResult& result) {
   if (!result.expected) return "not fixed: " + enumerate(result.surprises);
   return "fixed: nothing is violated";
 }
-
-bool is_saved_failure(const Scenario& s) { return expects_violation(s.expect) || s.unconfirmed; }
 
 /// Why a run without a violation does not show that the bug is gone. Empty if it does.
 static std::string why_not_shown_gone(const Scenario& s, const RunResult& result) {

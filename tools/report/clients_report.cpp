@@ -7,8 +7,8 @@
 
 #include "sim/core/words.hpp"
 #include "sim/scenario/limits.hpp"
-#include "tools/report/measured_text.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/command_line/measured_text.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -107,7 +107,7 @@ void print_unanswered(const Measurements& m, const MachineNames& machines, const
                   Style::Plain, console);
   }
   if (count > most)
-    console.out << "  and " << grouped(count - most) << " more " << view_of(machines).unanswered << '\n';
+    console.out << "  and " << grouped(count - most) << " more " << system_of(machines).words().unanswered << '\n';
 }
 
 /// Adds "latency_ns", and in "at_least" the names of the percentiles that are lower bounds.

@@ -1,10 +1,11 @@
 // docs/reference/commands.md, made from what the commands say of themselves.
+#include "tools/report/reference_pages.hpp"
+
 #include <algorithm>
 #include <ostream>
 #include <sstream>
 
 #include "tools/command_line/command_line.hpp"
-#include "tools/report/reference_pages.hpp"
 
 namespace faultline::tools {
 namespace {

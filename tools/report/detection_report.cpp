@@ -5,7 +5,7 @@
 #include <ostream>
 
 #include "check/measure/detection.hpp"
-#include "tools/report/measured_text.hpp"
+#include "tools/command_line/measured_text.hpp"
 
 namespace faultline::tools {
 namespace {

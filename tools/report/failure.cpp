@@ -4,17 +4,12 @@
 #include <set>
 
 #include "check/mark_findings.hpp"
-#include "faults/shrinking/scenario_parts.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/machines.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/machines/host_facts.hpp"
-#include "tools/machines/machine_programs.hpp"
+#include "tools/fuzz/shrunk_failure.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/report.hpp"
-#include "tools/report/shrunk_failure.hpp"
-#include "tools/run/load.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -34,16 +29,8 @@ Scenario with_story_and_host(const Shrunk& shrunk, const std::string& title, con
 }
 
 Scenario with_host(Scenario scenario, const std::vector<std::string>& host_files) {
-  RunFacts facts;
-  facts.host_files = host_files;
-  HostFacts host = host_facts_of(facts);
-  if (!host_files.empty()) host.path = default_path_of_machines(scenario.host);
-  if (!host_files.empty()) host.directory = project_directory_of(scenario);
-  host.snapshot = scenario.host.snapshot;
-  host.environment = scenario.host.environment;
-  scenario.host = std::move(host);
-  add_variables_of_shell(scenario);
-  return scenario;
+  const SystemUnderTest& system = system_of(scenario);
+  return system.with_host_facts(std::move(scenario), host_files);
 }
 
 std::string warning_of_second_run(const Shrunk& shrunk) {
@@ -65,19 +52,9 @@ std::string plain_name(const std::string& text) {
   return name;
 }
 
-bool write_or_complain(const std::string& file, const std::string& text, const Console& console) {
-  const auto problem = write_file(file, text);
-  if (problem) complain(*problem, console);
-  return !problem;
-}
-
 std::string size_text(const Shrunk& s) {
-  const auto has_written = [](const MachineGroup& group) { return group.workload && group.workload->requests; };
-  const bool lists_all_requests = view_of(s.scenario).has_port;
-  std::string text = count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault");
-  if (lists_all_requests || std::ranges::any_of(s.scenario.machines, has_written))
-    text += ", " + counted(s.scenario.workload.size() + count_written_requests(s.scenario), "request");
-  if (!lists_all_requests) text += ", until " + time_text(s.scenario.until);
+  std::string text = count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") +
+                     system_of(s.scenario).load_text(s.scenario);
   if (s.events_before > 0)  // otherwise the first run was interrupted
     text += ", " + grouped(s.events_after) + " of " + counted(s.events_before, "event");
   return text + (s.finished ? "" : " (and could be smaller: shrinking ended before it was done)");

@@ -5,6 +5,7 @@
 
 #include "faults/shrink.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/load/write_or_complain.hpp"
 
 namespace faultline::tools {
 
@@ -31,8 +32,5 @@ bool are_properties(const std::vector<std::string>& names, const Console&);
 
 /// The text as part of a file name: "Raft-log-LEADER" for "Raft.log: LEADER".
 std::string plain_name(const std::string& text);
-
-/// Writes the file. Reports an error and returns false if that fails.
-bool write_or_complain(const std::string& file, const std::string& text, const Console&);
 
 }  // namespace faultline::tools

@@ -10,13 +10,13 @@
 
 #include "check/assumptions.hpp"
 #include "sim/core/words.hpp"
+#include "tools/command_line/measured_text.hpp"
 #include "tools/report/clients_report.hpp"
 #include "tools/report/detection_report.hpp"
 #include "tools/report/event_words.hpp"
 #include "tools/report/json_document.hpp"
-#include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -45,10 +45,10 @@ Time first_request(const Measurements& m) {
 std::string cause_text(const RunResult& result, const Outage& outage) {
   if (!outage.fault || *outage.fault >= result.plan.size()) return "";
   const std::vector<std::size_t> lines = faults_at_once(*result.measured, *outage.fault);
-  const SystemView& view = view_of(result.machine_names);
+  const SystemUnderTest& system = system_of(result.machine_names);
   std::string text;
   for (std::size_t i = 0; i < lines.size() && i < 3; ++i)
-    text += (i > 0 ? "; " : "") + view.fault_sentence(result.plan[lines[i]]);
+    text += (i > 0 ? "; " : "") + system.fault_sentence(result.plan[lines[i]]);
   return (lines.size() > 1 ? ", after the faults at " : ", after the fault at ") +
          rounded(beginning_of(result.plan[*outage.fault], result.faults[*outage.fault])) + " (" + text +
          (lines.size() > 3 ? "; ...)" : ")");
@@ -115,14 +115,15 @@ void print_outages(const RunResult& result, const Console& console) {
 std::string term_text(const Leadership& l) { return l.term ? "term " + std::to_string(*l.term) : ""; }
 
 void print_leaders(const Measurements& m, const MachineNames& machines, const Console& console) {
-  if ((!m.knows_leaders || !view_of(machines).has_port) && m.leaderships.empty()) return;
+  const SystemWords words = system_of(machines).words();
+  if ((!m.knows_leaders || words.no_leader.empty()) && m.leaderships.empty()) return;
   console.heading("Leaders");
-  if (m.leaderships.empty()) console.out << "  no process became leader\n";
+  if (m.leaderships.empty()) console.out << "  " << words.no_leader << '\n';
   constexpr std::size_t most = 6;
   const std::size_t skipped = m.leaderships.size() > most ? m.leaderships.size() - most : 0;
   if (skipped > 0) {
     const auto longest = std::ranges::max_element(m.leaderships, {}, [](const Leadership& l) { return l.to - l.from; });
-    console.out << "  " << grouped(m.leaderships.size()) << " times a " << view_of(machines).process
+    console.out << "  " << grouped(m.leaderships.size()) << " times a " << words.process
                 << " became leader, for at most " << rounded(longest->to - longest->from) << "; the last " << most
                 << ":\n";
   }

@@ -10,12 +10,13 @@
 #include "check/expected.hpp"
 #include "sim/core/units.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
-#include "tools/machines/machines_report.hpp"
+#include "tools/command_line/measured_text.hpp"
 #include "tools/report/ending.hpp"
 #include "tools/report/event_words.hpp"
-#include "tools/report/measured_text.hpp"
+#include "tools/report/gaps.hpp"
 #include "tools/report/measurements.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/modules.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
 
@@ -115,8 +116,8 @@ void print_history_explanation(const RunResult& result, const Console& console) 
 void print_findings(const Loaded& loaded, const RunResult& result, const Console& console) {
   std::vector<const Finding*> outermost, inner;
   for (const Finding& f : result.findings) (f.module.empty() ? outermost : inner).push_back(&f);
-  const std::string port(loaded.deployment.main()->root().algorithm->port->name);
-  console.heading(view_of(result.machine_names).has_port ? "Properties of " + port : "Properties");
+  const PortInfo* const port = system_of(result.machine_names).service_port(loaded.deployment);
+  console.heading(port != nullptr ? "Properties of " + std::string(port->name) : "Properties");
   print_properties(outermost, console);
   print_inner(inner, console);
   print_history_explanation(result, console);
@@ -149,8 +150,8 @@ nlohmann::ordered_json with_names(nlohmann::ordered_json fault, const MachineNam
 
 void print_messages(const RunResult& result, const Console& console) {
   const RunCounts& c = result.counts;
-  const SystemView& view = view_of(result.machine_names);
-  console.heading(view.traffic_heading);
+  const SystemUnderTest& system = system_of(result.machine_names);
+  console.heading(system.words().traffic_heading);
   std::string line = grouped(c.sent) + " sent";
   if (result.measured && result.measured->between_regions)
     line += " (" + grouped(*result.measured->between_regions) + " between regions)";
@@ -158,7 +159,7 @@ void print_messages(const RunResult& result, const Console& console) {
   const auto also = [&](std::uint64_t n, const std::string& what) {
     if (n) line += ", " + grouped(n) + " " + what;
   };
-  also(c.lost, "lost"), also(c.cut, "cut off"), also(c.to_down, "to crashed " + view.processes);
+  also(c.lost, "lost"), also(c.cut, "cut off"), also(c.to_down, "to crashed " + system.words().processes);
   also(c.queue_full, "dropped by full queues"), also(c.duplicated, "duplicated"), also(c.corrupted, "corrupted");
   also(c.withheld, "withheld by Byzantine nodes");
   const std::uint64_t gone = c.delivered + c.lost + c.cut + c.to_down + c.queue_full + c.withheld;
@@ -170,7 +171,7 @@ void print_messages(const RunResult& result, const Console& console) {
   for (std::size_t i = 0; i < std::min(most, messages.size()); ++i) {
     const MessageSum& m = messages[i];
     table.row({{grouped(m.sent), Style::Plain, true},
-               {view.message_name(m.message)},
+               {system.message_name(m.message)},
                {bytes_text(m.bytes), Style::Plain, true}});
   }
   table.print(console);
@@ -185,28 +186,6 @@ void print_messages(const RunResult& result, const Console& console) {
 
 Style style_of(Verdict verdict) {
   return verdict == Verdict::Ok ? Style::Good : verdict == Verdict::Violated ? Style::Bad : Style::Doubt;
-}
-
-std::string approximate(double seconds) {
-  if (seconds >= 7200) return grouped(static_cast<std::uint64_t>(seconds / 3600)) + " h";
-  if (seconds >= 120) return grouped(static_cast<std::uint64_t>(seconds / 60)) + " min";
-  const char* units[] = {"s", "ms", "us", "ns"};
-  int unit = 0;
-  while (unit < 3 && seconds < 1) seconds *= 1000, ++unit;
-  char text[32];
-  std::snprintf(text, sizeof text, "%.*f %s", seconds < 10 ? 2 : seconds < 100 ? 1 : 0, seconds, units[unit]);
-  return text;
-}
-
-std::string progress_text(std::uint64_t done, std::uint64_t wanted, double seconds) {
-  constexpr std::uint64_t width = 30;
-  const std::uint64_t full = wanted == 0 ? width : done * width / wanted;
-  std::string text =
-      "[" + std::string(full, '=') + std::string(width - full, ' ') + "] " + grouped(done) + " of " + grouped(wanted);
-  if (done == 0) return text;
-  const double rate = static_cast<double>(done) / seconds;
-  text += rate < 1 ? "" : ", " + grouped(static_cast<std::uint64_t>(rate)) + " per second";
-  return text + ", " + approximate(static_cast<double>(wanted - done) / rate) + " left";
 }
 
 std::string title_text(const Loaded& loaded) {
@@ -227,7 +206,10 @@ static std::string nodes_text(const Scenario& s) {
   return counted(nodes, "node");
 }
 
-std::string processes_text(const Scenario& s) { return view_of(s).summary(s); }
+std::string processes_text(const Scenario& s) {
+  const auto own = system_of(s).summary(s);
+  return own ? *own : protocol_summary(s);
+}
 
 std::string protocol_summary(const Scenario& s) {
   return (find_workload(s.protocol.algorithm) ? nodes_text(s) : counted(s.processes.members(), "process")) + " of " +
@@ -236,7 +218,7 @@ std::string protocol_summary(const Scenario& s) {
 
 std::string count_of_processes_text(const Scenario& s) {
   if (find_workload(s.protocol.algorithm)) return nodes_text(s) + twins_and_clients_text(s.processes);
-  return counted(s.processes.count, view_of(s).process);
+  return counted(s.processes.count, system_of(s).words().process);
 }
 
 void print_header(const Loaded& loaded, std::uint64_t seed, const Console& console) {
@@ -295,15 +277,12 @@ void print_faults(const RunResult& result, const Console& console) {
     print_wrapped(R"("restart" is for a process that is down; "crash" with "for" stops a process and starts it again. )"
                   R"(With "every" and "in_turn": true, that is a rolling restart)",
                   Style::Doubt, console);
-  if (has_idle_slow_disk && view_of(machines).has_instant_disk)
-    print_wrapped(
-        "a slow disk multiplies the write latency, which is 0 unless the scenario sets storage.write or "
-        "storage.flush",
-        Style::Doubt, console);
+  if (const std::string why = system_of(machines).words().idle_slow_disk; has_idle_slow_disk && !why.empty())
+    print_wrapped(why, Style::Doubt, console);
 }
 
 void print_summary(const RunResult& result, const Console& console) {
-  print_machines(result, console);
+  for (const auto print : modules().summary_sections) print(result, console);
   print_measurements(result, console);
   print_limits(result, console);
   print_gaps(result.facts.gaps, console);
@@ -312,7 +291,8 @@ void print_summary(const RunResult& result, const Console& console) {
 void print_details(const Loaded& loaded, const RunResult& result, const Console& console) {
   const RunCounts& c = result.counts;
   print_summary(result, console);
-  print_hints_at_here(loaded.scenario, result, console);
+  const SystemUnderTest& system = system_of(loaded.scenario);
+  system.print_hints(loaded.scenario, result, console);
   print_findings(loaded, result, console);
   print_faults(result, console);
   print_messages(result, console);
@@ -330,7 +310,7 @@ void print_details(const Loaded& loaded, const RunResult& result, const Console&
   if (open.requests)
     work += "; " + counted(open.requests, "request") + " unanswered, for " +
             approximate(std::chrono::duration<double>(result.facts.end - open.since).count());
-  if (view_of(result.machine_names).has_port) table.row({{"work", Style::Dim}, {work}});
+  if (system.service_port(loaded.deployment) != nullptr) table.row({{"work", Style::Dim}, {work}});
   table.row({{"ended", Style::Dim}, {time_text(result.facts.end) + ", " + how_run_ended(result)}});
   if (result.went_on_until)
     table.row({{"extended", Style::Dim},

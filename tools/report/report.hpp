@@ -1,6 +1,7 @@
 // report.hpp: a run as a person wants to read it, and as a program does.
 #pragma once
 #include "tools/command_line/console.hpp"
+#include "tools/command_line/measured_text.hpp"
 #include "tools/run/run_scenario.hpp"
 #include "tools/run/verify.hpp"
 
@@ -31,9 +32,4 @@ std::string report_json(const Loaded&, const RunResult&);
 std::string divergence_json(const Loaded&, std::uint64_t seed, const Divergence&);
 
 Style style_of(Verdict);
-/// "1.23 s", "12.3 ms", "5 min": three digits at most.
-std::string approximate(double seconds);
-/// A progress bar with numbers: "[====    ] 200 of 400, 50 a second, 4.00 s left".
-std::string progress_text(std::uint64_t done, std::uint64_t wanted, double seconds);
-
 }  // namespace faultline::tools

@@ -2,10 +2,10 @@
 
 #include "check/assumptions.hpp"
 #include "sim/scenario/write.hpp"
-#include "tools/machines/machines_report.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -90,9 +90,10 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
     report["traffic"].push_back(
         {{"type", t.type}, {"module", t.module}, {"message", t.message}, {"sent", t.sent}, {"bytes", t.bytes}});
   report.update(ordered_json::parse(measurements_json(result)));
-  add_machines_json(result, report);
+  const SystemUnderTest& system = system_of(loaded.scenario);
+  system.add_state_json(result, report);
   if (!result.history_explanation.empty()) report["history_explanation"] = result.history_explanation;
-  add_host_json(loaded.scenario, report);
+  system.add_host_json(loaded.scenario, report);
   report["unreadable"] = result.unreadable;
   report["counts"] = {{"events", c.events},           {"records", c.records},     {"requests", c.requests},
                       {"skipped", c.skipped},         {"abandoned", c.abandoned}, {"overdue", c.overdue},

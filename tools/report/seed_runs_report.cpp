@@ -4,12 +4,12 @@
 #include <ostream>
 
 #include "sim/scenario/write.hpp"
-#include "tools/machines/machines_report.hpp"
+#include "tools/command_line/measured_text.hpp"
+#include "tools/report/gaps.hpp"
 #include "tools/report/json_version.hpp"
-#include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/seed_runs.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -254,8 +254,9 @@ std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const Comm
   for (std::size_t i = 0; i < all.runs_with_effect.size(); ++i)
     report["faults"].push_back(
         {{"fault", ordered_json::parse(to_json(loaded.scenario.faults[i]))}, {"runs", all.runs_with_effect[i]}});
-  if (!all.gaps.empty() || view_of(loaded.scenario).depends_on_host) report["gaps"] = all.gaps;
-  add_host_json(loaded.scenario, report);
+  const SystemUnderTest& system = system_of(loaded.scenario);
+  system.add_gaps_json({all.gaps.begin(), all.gaps.end()}, report);
+  system.add_host_json(loaded.scenario, report);
   report["events"] = all.events, report["messages"] = all.messages;
   report["real_seconds"] = all.real_seconds;
   return report.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";

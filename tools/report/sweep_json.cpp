@@ -1,12 +1,13 @@
 // The results of a sweep as JSON.
+#include "tools/report/sweep_report.hpp"
+
 #include <cmath>
 #include <filesystem>
 
 #include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
-#include "tools/report/sweep_report.hpp"
 #include "tools/report/sweep_values.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -57,7 +58,7 @@ std::string sweep_json(const Sweep& sweep, const std::vector<SweepRow>& rows, co
   const std::vector<RunValue> values = values_of({}, sweep.messages);
   std::vector<std::size_t> measured;
   for (std::size_t i = 0; i < values.size(); ++i)
-    if (view_of(first.scenario).why_not_measured(first.scenario, values[i].name).empty()) measured.push_back(i);
+    if (system_of(first.scenario).why_not_measured(first.scenario, values[i].name).empty()) measured.push_back(i);
   ordered_json combinations = ordered_json::array();
   std::uint64_t done = 0;
   for (std::size_t c = 0; c < sweep.combinations.size(); ++c) {

@@ -10,12 +10,12 @@
 #include "sim/core/units.hpp"
 #include "sim/core/words.hpp"
 #include "sim/process/type_names.hpp"
+#include "tools/command_line/measured_text.hpp"
 #include "tools/command_line/options.hpp"
-#include "tools/report/measured_text.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/sweep_values.hpp"
-#include "tools/run/system_view.hpp"
 #include "tools/run/values.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -188,7 +188,7 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
       console.out << "For " << values[i].name << " that is the best seed; --json also includes the minimum.\n";
   const Scenario& first = sweep.combinations.front().loaded.scenario;
   for (const std::size_t i : shown)
-    if (const std::string why = view_of(first).why_not_measured(first, values[i].name); !why.empty())
+    if (const std::string why = system_of(first).why_not_measured(first, values[i].name); !why.empty())
       print_wrapped(why, Style::Doubt, console);
   if (has_bound)
     console.out << "A value after > is a lower bound, because requests or messages had not arrived at the end.\n";

@@ -10,7 +10,7 @@
 #include "sim/engine/workload.hpp"
 #include "sim/process/runs_program.hpp"
 #include "sim/scenario/deploy.hpp"
-#include "tools/report/measured_text.hpp"
+#include "tools/command_line/measured_text.hpp"
 
 namespace faultline::tools {
 namespace {

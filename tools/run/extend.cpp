@@ -12,8 +12,8 @@
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/version.hpp"
+#include "tools/load/machine_folders.hpp"
 #include "tools/load/read_text.hpp"
-#include "tools/machines/machine_folders.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {

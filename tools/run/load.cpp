@@ -10,8 +10,6 @@
 #include <iostream>
 
 #include "check/measure/judge_limits.hpp"
-#include "kernel/machine.hpp"
-#include "nodes/node_program.hpp"
 #include "sim/core/characters.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/engine/workload.hpp"
@@ -21,27 +19,22 @@
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines.hpp"
-#include "sim/scenario/project_paths.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
-#include "tools/compose/compose.hpp"
-#include "tools/guard/checker_guard.hpp"
-#include "tools/guard/output_guard.hpp"
-#include "tools/load/history_names.hpp"
+#include "tools/load/checker_guard.hpp"
 #include "tools/load/machine_faults.hpp"
-#include "tools/load/programs.hpp"
+#include "tools/load/machine_inputs.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/load/rate_limits.hpp"
 #include "tools/load/read_text.hpp"
 #include "tools/load/resize.hpp"
 #include "tools/load/scenario_inputs.hpp"
 #include "tools/load/scenario_warnings.hpp"
 #include "tools/load/trigger_names.hpp"
-#include "tools/machines/machine_folders.hpp"
-#include "tools/machines/machine_inputs.hpp"
-#include "tools/machines/machine_programs.hpp"
 #include "tools/run/extend.hpp"
 #include "tools/run/scenario_files.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/modules.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -105,7 +98,7 @@ class NameCheck {
   void history_rules() {
     const auto is_in_machines = [](const Problem& p) { return p.pointer.starts_with("/machines"); };
     if (std::ranges::any_of(problems_, is_in_machines)) return;
-    for (const HistoryRulesProblem& wrong : find_wrong_history_rules(loaded_.scenario)) {
+    for (const Problem& wrong : system_of(loaded_.scenario).find_wrong_names(loaded_.scenario)) {
       const auto document = std::get<json_text::Document>(json_text::parse(loaded_.text));
       problem(json_text::resolve(document, wrong.pointer).value.pointer(), wrong.message);
     }
@@ -156,9 +149,8 @@ class NameCheck {
       const auto* fault = std::get_if<StateCorruptionFault>(&s.faults[i].what);
       if (!fault) continue;
       const std::string place = "/faults/" + std::to_string(i);
-      if (!view_of(s).has_readable_state) {
-        problem(place + "/fault", R"(found "corrupt" in a scenario with machines, whose memory cannot be corrupted; )"
-                                  R"(to corrupt their files, use "disk" with "rot")");
+      if (const auto why = system_of(s).why_not(SystemUse::CorruptState)) {
+        problem(place + "/fault", *why);
         continue;
       }
       const auto named = named_processes(s, fault->target);
@@ -205,8 +197,7 @@ class NameCheck {
     if (!has("/protocol/maelstrom") || has("/protocol/algorithm")) return pointer;
     if (pointer == "/protocol/algorithm") return has("/clients") ? "/clients" : "/protocol/workload";
     if (pointer != "/protocol/parameters") return pointer;
-    const std::vector<std::string> programs = program_files(loaded_.scenario);
-    if (!programs.empty() && problem_of_program(programs.front()) == message) return "/protocol/maelstrom";
+    if (system_of(loaded_.scenario).why_program_is_invalid(loaded_.scenario) == message) return "/protocol/maelstrom";
     return has(pointer) ? pointer : "/protocol";
   }
 
@@ -284,16 +275,18 @@ std::string file_name(const std::string& file) { return file == "-" ? "<stdin>" 
 static std::variant<Loaded, std::vector<Problem>> load_set(std::string text, const std::string& file, HostNeeds needs) {
   PartlyRead read = read_partly(text, file);
   std::vector<Problem> problems = std::move(read.problems);
-  find_programs(read.scenario, file);
-  if (!read.scenario.host.directory.empty())
-    follow_moved_project(read.scenario.host, project_directory_of(read.scenario));
+  const auto& on_demand = modules().on_demand;
+  if (on_demand) on_demand->for_scenario(read.scenario);
+  for (const auto resolve : modules().path_resolvers) resolve(read.scenario, file);
   Loaded loaded{file, std::move(text), std::move(read.scenario), Deployment(nullptr)};
+  const std::size_t reader_problems = problems.size();
   if (problems.size() < most_problems && !loaded.scenario.protocol.algorithm.empty()) NameCheck(loaded, problems).run();
-  if (problems.empty() && needs.machines && view_of(loaded.scenario).depends_on_host)
-    if (const auto why = nodes::Machine::why_impossible()) problems.push_back({file, 0, 0, {}, *why});
-  if (problems.empty() && needs.inputs) problems = find_missing_inputs(loaded);
-  if (problems.empty() && view_of(loaded.scenario).depends_on_host)  // a trace does not keep the name of the file
-    loaded.text = with_absolute_folders(loaded.text, {{file, loaded.text}});
+  if (on_demand && problems.size() > reader_problems) on_demand->for_wrong_names(loaded.scenario);
+  const SystemUnderTest& system = system_of(loaded.scenario);
+  if (problems.empty() && needs.machines)
+    if (const auto why = system.why_host_cannot_run()) problems.push_back({file, 0, 0, {}, *why});
+  if (problems.empty() && needs.inputs) problems = system.find_missing_inputs(loaded);
+  if (problems.empty()) loaded.text = system.text_without_file(loaded.text, file);
   if (problems.empty()) return loaded;
   for (Problem& p : problems)  // a message that quotes a name does not show an invisible character in it
     if (p.message.find("(U+") == std::string::npos) p.message += lookalike_hint(p.message);
@@ -357,10 +350,12 @@ static std::variant<Loaded, std::vector<Problem>> load_sources(std::string text,
 static std::variant<Loaded, std::vector<Problem>> load_any_format(std::string text, const std::string& file,
                                                                   const std::vector<std::string>& sets,
                                                                   HostNeeds needs) {
-  if (!compose::is_compose_file(text, file)) return load_sources(std::move(text), file, sets, needs);
-  needs.inputs = true;  // a later check would not know the lines of the Compose file
-  const auto load_translation = [&](std::string json) { return load_sources(std::move(json), file, sets, needs); };
-  return compose::load_compose_file(text, file, load_translation);
+  for (const ScenarioFormat& format : modules().formats) {
+    if (!format.recognizes(text, file)) continue;
+    needs.inputs = true;  // a later check would not know the lines of the original file
+    return format.load(text, file, [&](std::string json) { return load_sources(std::move(json), file, sets, needs); });
+  }
+  return load_sources(std::move(text), file, sets, needs);
 }
 
 static std::variant<Loaded, std::vector<Problem>> load_scenario_file(const std::string& file,

@@ -5,17 +5,6 @@
 #include "nodes/native_program.hpp"
 
 namespace faultline::tools {
-namespace {
-
-std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& folder) {
-  std::vector<std::filesystem::path> files;
-  std::error_code problem;
-  for (std::filesystem::directory_iterator at(folder, problem), end; !problem && at != end; at.increment(problem))
-    if (is_written_by_rank(at->path())) files.push_back(at->path());
-  return files;
-}
-
-}  // namespace
 
 std::string only_one_rank(const std::string& file) {
   return file + " is the recording of only one rank: give the directory that contains it";
@@ -45,16 +34,6 @@ std::variant<std::vector<Recording>, std::string> read_recordings(const std::fil
              " does not match rank 0";
   }
   return all;
-}
-
-bool has_recordings(const std::filesystem::path& folder) {
-  return std::ranges::any_of(files_of_ranks(folder), [](const auto& file) { return file.extension() == ".recording"; });
-}
-
-bool is_written_by_rank(const std::filesystem::path& file) {
-  const std::string name = file.filename().string(), ending = file.extension().string();
-  if (name.starts_with("program-")) return ending == ".output";
-  return name.starts_with("rank-") && (ending == ".recording" || ending == ".json" || ending == ".disk");
 }
 
 std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const std::string& folder) {

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "sim/recording/recording.hpp"
+#include "tools/load/recording_files.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -13,12 +14,6 @@ struct Recorded {
   std::uint64_t seed = 0;
   std::vector<Recording> recordings;
 };
-
-/// Has the folder the recording of at least one rank?
-bool has_recordings(const std::filesystem::path& folder);
-
-/// Does it have the name of a file that belongs to a recorded run, such as rank-0.disk?
-bool is_written_by_rank(const std::filesystem::path& file);
 
 /// The sentence for a user who has named the recording of one rank in place of the folder.
 std::string only_one_rank(const std::string& file);

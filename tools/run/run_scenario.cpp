@@ -7,11 +7,11 @@
 #include "check/measure/machine_operations.hpp"
 #include "check/measure/recorder.hpp"
 #include "check/stopped_run.hpp"
-#include "machines/runtime/cannot_start.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
 #include "tools/cli.hpp"
-#include "tools/machines/machine_inputs.hpp"
+#include "tools/load/machine_inputs.hpp"
 #include "tools/run/costly_defaults.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/live_names.hpp"
 
 namespace faultline::tools {
@@ -39,28 +39,26 @@ class RunWatcher final : public Sink, public Observer {
     if (!wants_measurements(options, scenario)) return;
     recorder_.emplace(scenario, deployment);
     message_names_.emplace();
-    if (view_of(scenario).notes_are_log_lines) machines_.emplace(scenario);
-    if (view_of(scenario).has_event_queues) queues_.emplace();
+    probe_ = system_of(scenario).make_probe(scenario);
   }
 
   void watch(const Simulator& run) {
     names_.watch(&run);
     if (recorder_) recorder_->watch(run);
-    if (queues_) queues_->watch(run);
+    if (probe_) probe_->watch(run);
   }
   void add(const Record& r) override {
     if (recorder_) {
       recorder_->add(r);
       if (r.kind == Kind::Send) count(r);
     }
-    if (machines_) machines_->add(r);
-    if (queues_) queues_->add(r);
+    if (probe_) probe_->add(r);
     if (r.kind == Kind::Unreadable) ++result_.unreadable[std::string(r.body)];
     for (Sink* sink : sinks_) sink->add(r);
   }
   void observe(const Observation& o) override {
     if (recorder_) recorder_->observe(o);
-    if (machines_) machines_->observe(o);
+    if (probe_) probe_->observe(o);
   }
   void observe_call(const CallEvent& call) override {
     for (Sink* sink : sinks_)
@@ -78,8 +76,8 @@ class RunWatcher final : public Sink, public Observer {
   /// Stores the measurements in the result, if the run was measured. Call this after the run.
   void finish(const JudgedRun& run) {
     if (!recorder_) return;
-    if (machines_) result_.machines = machines_->summaries();
-    if (queues_) result_.longest_queue = queues_->longest();
+    result_.machines = probe_->machines();
+    result_.longest_queue = probe_->longest_queue();
     result_.traffic = traffic();
     result_.measured = recorder_->finish();
     if (!of_machines_.operations.empty()) add_operations_of_machines(run, *result_.measured);
@@ -158,8 +156,7 @@ class RunWatcher final : public Sink, public Observer {
   OperationsOfMachines of_machines_;
   std::optional<RunRecorder> recorder_;
   std::optional<MessageNames> message_names_;
-  std::optional<MachineSummarizer> machines_;
-  std::optional<QueueWatcher> queues_;
+  std::unique_ptr<RunProbe> probe_;
   LiveNames names_;
   std::vector<Row> rows_;
   std::map<std::string, std::string> places_;  // by path

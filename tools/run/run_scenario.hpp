@@ -7,12 +7,14 @@
 #include "check/expected.hpp"
 #include "check/judged_run.hpp"
 #include "check/measure/judge_limits.hpp"
-#include "faults/trial.hpp"
+#include "faults/trial.hpp"                     // only for released programs
+#include "machines/report/machine_summary.hpp"  // only for released programs
 #include "sim/recording/replay.hpp"
 #include "sim/recording/scheduled.hpp"
-#include "tools/machines/machine_summary.hpp"
 #include "tools/run/load.hpp"
-#include "tools/run/longest_queue.hpp"
+#include "tools/system/longest_queue.hpp"
+#include "tools/system/machine_state.hpp"
+#include "tools/trace/machine_words.hpp"
 
 namespace faultline::tools {
 

@@ -5,7 +5,7 @@
 
 #include "tools/command_line/console.hpp"
 #include "tools/run/run_scenario.hpp"
-#include "tools/sweep/seed_latencies.hpp"
+#include "tools/run/seed_latencies.hpp"
 
 namespace faultline::tools {
 

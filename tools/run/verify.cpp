@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/recording/scheduled.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
 
@@ -101,7 +102,7 @@ Divergence divergence_at(CallDivergence call, std::uint64_t record) {
 
 /// Runs both, one event at a time, until they differ.
 template <class Run>
-std::optional<Divergence> compare(Run& a, EventRecords& event_a, Run& b, EventRecords& event_b, CallComparison& calls,
+std::optional<Divergence> compare(Run& a, EventRecords& event_a, Run& b, EventRecords& event_b, StepComparison& calls,
                                   const std::atomic<bool>& stop) {
   Divergence d;
   for (bool going = true; going && !stop;) {
@@ -111,9 +112,7 @@ std::optional<Divergence> compare(Run& a, EventRecords& event_a, Run& b, EventRe
     going = calls.step_one([&] { return a.step(); });
     const bool other = calls.step_other([&] { return b.step(); });
     if constexpr (std::is_same_v<Run, Simulator>) {
-      auto call = calls.compare(a);
-      if (!call && !going && !other) call = calls.compare_digests(a, b);
-      if (call) return divergence_at(*std::move(call), before);
+      if (auto call = calls.compare(a, b, !going && !other)) return divergence_at(*std::move(call), before);
     }
     if (a.digest() == b.digest() && going == other) continue;
     std::size_t i = 0;
@@ -145,10 +144,10 @@ std::optional<Divergence> find_divergence(const Loaded& loaded, std::uint64_t se
   scenario.seed = seed;
   EventRecords event_a, event_b;
   event_a.watcher = watcher;
-  CallComparison calls;
+  const auto calls = system_of(scenario).make_step_comparison();
   return with_run(scenario, loaded.deployment, {.sink = &event_a}, [&]<class Run>(Run& a) {
     Run b(scenario, loaded.deployment, {.sink = &event_b});
-    return compare(a, event_a, b, event_b, calls, stop);
+    return compare(a, event_a, b, event_b, *calls, stop);
   });
 }
 

@@ -4,8 +4,10 @@
 #include <optional>
 #include <string>
 
-#include "tools/machines/call_comparison.hpp"
+#include "machines/run/call_comparison.hpp"  // only for released programs
+#include "sim/engine/simulator.hpp"
 #include "tools/run/load.hpp"
+#include "tools/system/call_divergence.hpp"
 
 namespace faultline::tools {
 

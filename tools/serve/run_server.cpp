@@ -10,9 +10,9 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "tools/command_line/options.hpp"
-#include "tools/guard/crash_guard.hpp"
+#include "tools/load/machine_inputs.hpp"
 #include "tools/load/read_text.hpp"
-#include "tools/machines/machine_inputs.hpp"
+#include "tools/run/crash_guard.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/serve/scenario_entry.hpp"
 

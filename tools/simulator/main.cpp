@@ -5,13 +5,13 @@
 
 #include "check/check.hpp"
 #include "faults/process/task_error.hpp"
-#include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/guard/standby.hpp"
+#include "tools/command_line/standby.hpp"
+#include "tools/system/modules.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -57,9 +57,10 @@ int run_and_report(int argc, char** argv, Console& console) {
 }  // namespace
 
 int main(int argc, char** argv, const std::string& called) {
+  if (modules().on_demand && argc > 0) modules().on_demand->for_command({argv + 1, argv + argc});
   know_protocols();
   know_checkers();
-  know_nodes();
+  for (const auto know : modules().catalogs) know();
   Console console = standard_console();
   if (!called.empty()) console.program = called;
   else if (argc > 0) console.program = quoted(argv[0]);

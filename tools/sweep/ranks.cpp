@@ -12,7 +12,7 @@
 #include "sim/core/codec.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/interrupt.hpp"
-#include "tools/load/programs.hpp"
+#include "tools/nodes/programs.hpp"
 #include "tools/sweep/seeds_on_ranks.hpp"
 #include "tools/sweep/sweep_columns.hpp"
 

@@ -5,11 +5,11 @@
 #include <chrono>
 #include <sstream>
 
-#include "machines/runtime/cannot_start.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/core/lack_of_memory.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
 #include "tools/command_line/interrupt.hpp"
-#include "tools/guard/crash_guard.hpp"
+#include "tools/run/crash_guard.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -3,17 +3,11 @@
 // A task is a range of seeds, and its answer is their sum. So rank 0 has little to do even if runs are short.
 #pragma once
 #include "tools/cli.hpp"
+#include "tools/run/guarded_seed_runs.hpp"
 #include "tools/run/seed_runs.hpp"
 #include "tools/sweep/ranks.hpp"
 
 namespace faultline::tools {
-
-struct GuardedSeedRuns {
-  SeedRuns runs;
-  /// What guarded() has reported in a worker: a crash that no run shows, or that no handler has caused.
-  std::string trouble{};
-  int code = as_expected;  ///< for this trouble; with own_failure, `runs` is incomplete
-};
 
 /// As run_seeds() within guarded(), with the same result.
 GuardedSeedRuns run_seeds_on_ranks(const Ranks&, const Loaded&, std::uint64_t first, std::uint64_t last,

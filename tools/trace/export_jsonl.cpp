@@ -1,8 +1,9 @@
+#include "tools/trace/export.hpp"
+
 #include <nlohmann/json.hpp>
 #include <ostream>
 
 #include "sim/scenario/json_text.hpp"
-#include "tools/trace/export.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline {

@@ -1,9 +1,9 @@
+#include "tools/trace/export.hpp"
+
 #include <array>
 #include <ostream>
 #include <set>
 
-#include "tools/run/system_view.hpp"
-#include "tools/trace/export.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline {
@@ -83,7 +83,7 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
   std::set<ProcessId> processes;
   std::size_t drawable = 0, hidden = 0;
   for (const Record& r : trace.records) {
-    const bool is_logged = r.kind == Kind::Note && view_of(text.machines()).notes_are_log_lines;
+    const bool is_logged = is_log_note(text.machines(), r);
     if (is_logged || (is_message(r) && is_routine_of_machine(text.content(r)))) {
       ++hidden;
       continue;

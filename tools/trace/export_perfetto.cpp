@@ -1,7 +1,8 @@
+#include "tools/trace/export.hpp"
+
 #include <ostream>
 #include <set>
 
-#include "tools/trace/export.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline {

@@ -1,7 +1,8 @@
+#include "tools/trace/export.hpp"
+
 #include <algorithm>
 #include <ostream>
 
-#include "tools/trace/export.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline {

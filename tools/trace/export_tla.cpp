@@ -1,9 +1,10 @@
 // Finds the specification of a run, refuses runs outside it, and writes the module. See specs/README.md.
+#include "tools/trace/export.hpp"
+
 #include <ostream>
 
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
-#include "tools/trace/export.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
 #include "tools/trace/tla_run.hpp"

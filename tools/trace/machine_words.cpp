@@ -4,10 +4,8 @@
 #include <cctype>
 #include <regex>
 
-#include "machines/mpi/messages.hpp"
-#include "machines/runtime/machine_wake.hpp"
-#include "machines/runtime/ports.hpp"
 #include "sim/core/codec.hpp"
+#include "sim/engine/machine_messages.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "sim/process/type.hpp"
 #include "sim/scenario/machines.hpp"

@@ -4,7 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "kernel/machine.hpp"
+#include "kernel/machine.hpp"  // only for released programs
+#include "sim/core/packet.hpp"
 #include "sim/engine/record.hpp"
 #include "sim/scenario/scenario.hpp"
 
@@ -38,6 +39,9 @@ std::optional<nodes::Packet> packet_of(const Record&);
 std::string packet_text(const nodes::Packet&);
 /// What the Send of an MPI rank says, such as "tag 7: 1, 2, 3". Nothing for any other record.
 std::optional<std::string> text_of_mpi_frame(const Record&);
+/// Is it a line that a program wrote, or a remark in the log of its machine? The notes of actors are neither.
+inline bool is_log_note(const MachineNames& names, const Record& r) { return r.kind == Kind::Note && !names.empty(); }
+
 /// Is it the Crash of a fault that ends only the programs, and not the power?
 bool is_kill_record(const Record&);
 /// The line that a record adds to the log of its machine, if any. Faultline's own remarks are in square brackets.

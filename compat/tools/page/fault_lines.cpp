@@ -1,6 +1,6 @@
 #include "tools/page/fault_lines.hpp"
 
-#include "tools/explain/html.hpp"
+#include "tools/page/html_timeline.hpp"
 
 namespace faultline::tools {
 

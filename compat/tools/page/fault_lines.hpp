@@ -1,7 +1,7 @@
 // fault_lines.hpp: replaced by tools/explain/.
 #pragma once
+#include "tools/explain/fault_spans.hpp"
 #include "tools/page/families/family.hpp"
-#include "tools/page/fault_spans.hpp"
 
 namespace faultline::tools {
 

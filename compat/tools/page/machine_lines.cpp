@@ -1,8 +1,8 @@
 #include "tools/page/machine_lines.hpp"
 
+#include "machines/report/machine_entries.hpp"
 #include "sim/scenario/machines.hpp"
-#include "tools/explain/html.hpp"
-#include "tools/machines/machine_entries.hpp"
+#include "tools/page/html_timeline.hpp"
 
 namespace faultline::tools {
 

@@ -1,5 +1,5 @@
 #pragma once
-#include "tools/machines/machine_inputs.hpp"
+#include "tools/load/machine_inputs.hpp"
 
 namespace faultline::tools {
 

@@ -1,5 +1,5 @@
 // Recognizes ProgramChanged by its message, as programs had to while workers dropped the type.
-#include "tools/load/programs.hpp"
+#include "tools/nodes/programs.hpp"
 
 namespace faultline::tools {
 

@@ -7,7 +7,7 @@
 #include "tools/command_line/console.hpp"
 #include "tools/page/families/values.hpp"
 #include "tools/page/story_lines.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/live_names.hpp"
 
 namespace faultline::tools::families {
@@ -15,7 +15,8 @@ namespace faultline::tools::families {
 Chapter tell_outputs(const ToldRun& run) {
   const Measurements& m = run.measured;
   const bool has_requests = !m.operations.empty() || !m.deliveries.empty() || !m.undelivered.empty();
-  if (has_requests || is_failure_detector(run.port()) || !view_of(run.loaded.scenario).has_port) return {};
+  const PortInfo* const service = system_of(run.loaded.scenario).service_port(run.loaded.deployment);
+  if (has_requests || is_failure_detector(run.port()) || service == nullptr) return {};
   const std::vector<std::size_t> indications = run.events_of(Kind::Indication);
   if (indications.empty()) return {};
   const std::uint32_t type = run.event(indications.back()).type;

@@ -3,9 +3,9 @@
 
 #include "check/measure/waits.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/command_line/measured_text.hpp"
 #include "tools/page/families/family.hpp"
 #include "tools/page/story_lines.hpp"
-#include "tools/report/measured_text.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::families {

@@ -5,11 +5,11 @@
 #include "check/assumptions.hpp"
 #include "check/measure/waits.hpp"
 #include "tools/command_line/console.hpp"
+#include "tools/command_line/measured_text.hpp"
 #include "tools/explain/hit_calls.hpp"
 #include "tools/page/families/family.hpp"
 #include "tools/page/story_lines.hpp"
-#include "tools/report/measured_text.hpp"
-#include "tools/run/system_view.hpp"
+#include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::families {
@@ -35,8 +35,9 @@ void tell_arrivals(const ToldRun& run, const Waits& waits, Chapter& chapter) {
 
 /// Says why requests without an answer violate nothing. Empty unless the run has shown that.
 std::string why_no_answer_is_allowed(const ToldRun& run, const ClientOperation& example) {
-  if (run.result.verdict != Verdict::Ok || !view_of(run.loaded.scenario).has_port) return "";
-  const PortInfo& port = run.port();
+  const PortInfo* const service = system_of(run.loaded.scenario).service_port(run.loaded.deployment);
+  if (run.result.verdict != Verdict::Ok || service == nullptr) return "";
+  const PortInfo& port = *service;
   const auto promise = std::ranges::find(port.properties, PropertyKind::Liveness, &Property::kind);
   if (promise == port.properties.end())
     return " That is allowed, because " + std::string(port.name) + " does not guarantee a response.";
@@ -149,7 +150,7 @@ std::optional<StoryLine> tell_first_request(const ToldRun& run) {
   const ClientOperation& first = *std::ranges::min_element(m.operations, {}, &ClientOperation::due);
   std::set<ProcessId> clients;
   for (const ClientOperation& o : m.operations) clients.insert(o.client);
-  const bool are_processes = view_of(run.loaded.scenario).has_client_processes;
+  const bool are_processes = system_of(run.loaded.scenario).service_port(run.loaded.deployment) == nullptr;
   const bool are_remote = run.loaded.scenario.processes.clients > 0 || are_processes;
   std::string text =
       are_remote ? counted(clients.size(), "client") : "Clients at " + counted(clients.size(), "process");

@@ -1,0 +1,149 @@
+// extends.cpp: merges a service with the one that its key "extends" names, which may be in another file.
+#include <algorithm>
+#include <filesystem>
+
+#include "machines/compose/project.hpp"
+#include "sim/scenario/json_text.hpp"
+#include "tools/load/read_text.hpp"
+
+namespace faultline::tools::compose {
+namespace {
+
+/// Rewrites a key that has two forms in the form that merges.
+Tree mergeable_form_of(Tree value) {
+  if (value.is_scalar() && (value.key == "env_file" || value.key == "tmpfs")) {
+    Tree list = list_at(value);
+    list.children.push_back(std::move(value));
+    return list;
+  }
+  if (!value.is_list() || (value.key != "environment" && value.key != "depends_on" && value.key != "networks"))
+    return value;
+  Tree map = map_at(value);
+  for (const Tree& item : value.children) {
+    const std::size_t equals = text_of(item).find('=');
+    Tree& member = map.set(item.text.substr(0, equals), {.place = item.place});
+    if (equals != std::string::npos) map.set(member.key, string_at(item, item.text.substr(equals + 1)));
+    else if (value.key == "depends_on")
+      map.set(member.key, map_at(item)).set("condition", string_at(item, "service_started"));
+  }
+  return map;
+}
+
+/// What two entries of a list must have in common for the later one to replace the earlier. Empty: both stay.
+std::string identity_in_list(const std::string& key, const Tree& entry) {
+  if (key == "volumes") return target_of_volume(entry);
+  if (key != "configs" && key != "secrets") return {};
+  for (const std::string_view name : {"target", "source"})
+    if (const Tree* found = entry.find(name)) return found->text;
+  return entry.text;
+}
+
+/// Maps merge and lists are joined, except for commands and the lists of x-faultline.
+void merge_into_base(Tree& base, const Tree& own, bool joins_lists) {
+  for (const Tree& written : own.children) {
+    Tree* const old = base.member(written.key);
+    const bool is_command = written.key == "command" || written.key == "entrypoint" || written.key == "test";
+    if (!old || is_command || base.key == "environment") {
+      base.set(written.key, written);
+      continue;
+    }
+    if (written.is_null() && joins_lists) continue;
+    const Tree value = mergeable_form_of(written);
+    Tree& merged = base.set(written.key, mergeable_form_of(*old));
+    if (merged.is_map() && value.is_map()) {
+      merge_into_base(merged, value, joins_lists && written.key != extension_key);
+    } else if (merged.is_list() && value.is_list() && joins_lists) {
+      for (const Tree& entry : value.children) {
+        const std::string identity = identity_in_list(written.key, entry);
+        std::erase_if(merged.children, [&](const Tree& earlier) {
+          return !identity.empty() && identity_in_list(written.key, earlier) == identity;
+        });
+        merged.children.push_back(entry);
+      }
+    } else {
+      base.set(written.key, value);
+    }
+  }
+}
+
+void move_to_place(Tree& tree, Place place) {
+  tree.place = place;
+  for (Tree& child : tree.children) move_to_place(child, place);
+}
+
+/// Makes the paths of a service in `directory` relative to the extending file.
+void rebase_paths(Tree& service, const std::string& directory) {
+  const auto rebase = [&](Tree* path) {
+    if (!path || !path->is_scalar() || path->text.find_first_of("/~") == 0) return;
+    path->text = (directory.starts_with('/') ? "" : "./") + directory + "/" + path->text;
+  };
+  if (Tree* files = service.member("env_file")) {
+    rebase(files);
+    for (Tree& entry : files->children) rebase(entry.is_map() ? entry.member("path") : &entry);
+  }
+  if (Tree* volumes = service.member("volumes")) {
+    for (Tree& entry : volumes->children) {
+      if (entry.text.starts_with('.')) rebase(&entry);
+      if (entry.find("type") && entry.find("type")->text == "bind") rebase(entry.member("source"));
+    }
+  }
+  if (const Tree* settings = service.find(extension_key))
+    reject(*settings, " in another directory, where its paths would change; move it to the extending service");
+}
+
+/// `directory` is that of the file with `root`, relative to the project.
+Tree extended_service(const Tree& service, const Tree& root, const std::filesystem::path& directory, Project& project,
+                      std::size_t depth);
+
+Tree base_in_file(const Tree& name, const Tree& file, const std::filesystem::path& directory, Project& project,
+                  std::size_t depth) {
+  const std::filesystem::path path = directory / text_of(file);
+  const std::string opened = project.path_of(path.string());
+  const auto text = read_text_file(opened);
+  if (const auto* problem = std::get_if<Problem>(&text)) reject(file, ": " + opened + " " + problem->message);
+  try {
+    Tree root = parse_yaml(std::get<std::string>(text));
+    interpolate(root, project.lookup, project.unset);
+    const Tree* const base = root.find("services") ? root.find("services")->find(name.text) : nullptr;
+    if (!base) throw Error{{}, "there is no service " + json_text::quote(name.text) + " to extend"};
+    Tree service = extended_service(*base, root, path.parent_path(), project, depth);
+    const std::string relative = std::filesystem::path(file.text).lexically_normal().parent_path().string();
+    if (!relative.empty()) rebase_paths(service, relative);
+    move_to_place(service, file.place);
+    return service;
+  } catch (Error& error) {
+    if (error.file.empty()) error.file = opened;
+    throw;
+  }
+}
+
+Tree extended_service(const Tree& service, const Tree& root, const std::filesystem::path& directory, Project& project,
+                      std::size_t depth) {
+  if (!service.is_map()) reject(service, ", where the keys of a service are expected, such as \"image\"");
+  const Tree* const extends = service.find("extends");
+  if (!extends) return service;
+  if (depth == json_text::max_depth) throw Error{extends->place, "found services that extend each other in a cycle"};
+  if (extends->is_map()) allow_keys(*extends, {"service", "file"});
+  const Tree& name = extends->find("service") ? *extends->find("service") : *extends;
+  const Tree* const neighbour = root.find("services")->find(text_of(name));
+  const Tree* const file = extends->find("file");
+  if (!file && !neighbour) reject(name, ", but this file has no such service");
+  Tree merged = file ? base_in_file(name, *file, directory, project, depth + 1)
+                     : extended_service(*neighbour, root, directory, project, depth + 1);
+  merged.key.clear();
+  if (Tree* settings = merged.member(extension_key); settings && settings->find("ignore"))
+    if (!settings->find("ignore")->is_list()) settings->erase("ignore");  // it omits only the base
+  merge_into_base(merged, service, true);
+  merged.erase("extends");
+  merged.key = service.key;
+  merged.place = service.place;
+  return merged;
+}
+
+}  // namespace
+
+Tree with_extended_keys(const Tree& service, Project& project) {
+  return extended_service(service, project.root, {}, project, 0);
+}
+
+}  // namespace faultline::tools::compose

@@ -1,0 +1,169 @@
+#include "machines/host/host_facts.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <sstream>
+
+#include "kernel/machine.hpp"
+#include "sim/core/hash.hpp"
+#include "sim/core/words.hpp"
+#include "sim/scenario/host_view.hpp"
+#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// The value of the first line of /proc/cpuinfo with this key, or "".
+std::string value_in_cpuinfo(std::string_view key) {
+  std::ifstream file("/proc/cpuinfo");
+  for (std::string line; std::getline(file, line);)
+    if (const std::size_t colon = line.find(": "); line.starts_with(key) && colon != line.npos)
+      return line.substr(colon + 2);
+  return {};
+}
+
+std::string processor_of_machines() {
+  return nodes::Machine::has_fixed_cpu() ? "Faultline's fixed CPU profile" : value_in_cpuinfo("model name");
+}
+
+/// Only instruction sets count, because libraries choose their code by them. Most other flags describe the kernel.
+bool is_instruction_set(const std::string& flag) {
+  constexpr std::string_view beginnings[] = {
+      "abm",    "adx", "aes",    "amx",    "avx",    "bmi", "erms", "f16c", "fma",  "fsrm", "gfni",    "hle",  "movb",
+      "pclmul", "pni", "popcnt", "rdrand", "rdseed", "rtm", "sha",  "sse",  "ssse", "vaes", "vpclmul", "xsave"};
+  return std::ranges::any_of(beginnings, [&](std::string_view beginning) { return flag.starts_with(beginning); });
+}
+
+std::vector<std::string> features_of_processor() {
+  std::set<std::string> features;
+  std::istringstream flags(value_in_cpuinfo("flags"));
+  for (std::string flag; flags >> flag;)
+    if (is_instruction_set(flag)) features.insert(flag);
+  return {features.begin(), features.end()};
+}
+
+/// Of the names in it, without the temporary folders of machines, which programs do not see.
+std::string hash_of_host_folder(const std::string& path) {
+  std::set<std::string> names = HostView().names(path);
+  if (!is_in_python_library(path)) names.erase(std::string(python_cache_directory));
+  std::string listing;
+  for (const std::string& name : names)
+    if (!name.starts_with("faultline-store-")) listing += name + "/";
+  return digest_text(hash_of(listing));
+}
+
+/// Nothing if it is no folder or readable file. A scenario may name any path, such as that of a pipe.
+std::optional<std::string> hash_of_host_file(const std::string& path) {
+  std::error_code error;
+  if (std::filesystem::is_directory(path, error)) return hash_of_host_folder(path);
+  if (!std::filesystem::is_regular_file(path, error)) return {};
+  std::uintmax_t left = std::filesystem::file_size(path, error);
+  std::ifstream file(path, std::ios::binary);
+  if (error || !file) return {};
+  std::string block(std::size_t{1} << 16, '\0');
+  std::string hashes;
+  while (left > 0 && file) {
+    file.read(block.data(), static_cast<std::streamsize>(std::min<std::uintmax_t>(left, block.size())));
+    const auto size = static_cast<std::size_t>(file.gcount());
+    hashes += digest_text(hash_of({block.data(), size}));
+    left -= size;
+  }
+  if (file.bad()) return {};
+  return digest_text(hash_of(hashes));
+}
+
+std::vector<std::string> words_missing_in(const std::vector<std::string>& other, std::vector<std::string> words) {
+  std::erase_if(words, [&](const std::string& word) { return std::ranges::count(other, word) > 0; });
+  return words;
+}
+
+std::string hash_of_variable(const std::string& name) {
+  const char* const value = std::getenv(name.c_str());
+  return value ? digest_text(hash_of(name + "=" + value)) : "unset";
+}
+
+}  // namespace
+
+std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
+  std::set<std::string> names;
+  const std::vector<PlacedMachine> all = placed_machines(scenario);
+  for (const PlacedMachine& machine : all) {
+    if (machine.index != 0) continue;  // the machines of a group have the same texts
+    const MachineGroup& group = *machine.group;
+    std::vector<std::string> texts = group.forbidden;
+    texts.insert(texts.end(), {group.leader, group.follower, group.ready, group.root, group.directory});
+    if (group.health) texts.insert(texts.end(), group.health->command.begin(), group.health->command.end());
+    for (const auto& [name, role] : group.roles) texts.insert(texts.end(), {role.begins, role.ends});
+    for (const MachineCommand& command : all_commands_of(group))
+      texts.insert(texts.end(), command.begin(), command.end());
+    for (const auto& [name, value] : group.environment) texts.emplace_back(value);
+    for (const auto& [path, file] : group.files) texts.emplace_back(file.from.empty() ? file.text : file.from);
+    for (const std::string_view text : texts) names.merge(variables_in_placeholders(text, machine, all));
+  }
+  for (const auto& [name, value] : scenario.host.environment) names.erase(name);
+  return {names.begin(), names.end()};
+}
+
+void add_variables_of_shell(Scenario& scenario) {
+  for (const std::string& name : variables_of_shell_in(scenario))
+    scenario.host.variables[name] = hash_of_variable(name);
+}
+
+HostFacts host_facts_of(const RunFacts& run) {
+  if (run.host_files.empty()) return {};
+  HostFacts facts{.processor = processor_of_machines()};
+  if (!nodes::Machine::has_fixed_cpu()) facts.features = features_of_processor();
+  for (const std::string& path : run.host_files)
+    if (auto hash = hash_of_host_file(path)) facts.files.emplace(path, *std::move(hash));
+  return facts;
+}
+
+HostChanges changes_since(const HostFacts& saved) {
+  HostChanges changes;
+  if (!saved.processor.empty())
+    if (std::string today = processor_of_machines(); today != saved.processor) changes.processor = std::move(today);
+  if (!saved.features.empty()) {
+    const std::vector<std::string> today = features_of_processor();
+    changes.lost_features = words_missing_in(today, saved.features);
+    changes.new_features = words_missing_in(saved.features, today);
+  }
+  for (const auto& [path, hash] : saved.files) {
+    const auto today = hash_of_host_file(path);
+    if (!today) changes.missing_files.push_back(path);
+    else if (*today != hash) changes.changed_files.push_back(path);
+  }
+  for (const auto& [name, hash] : saved.variables)
+    if (hash == withheld_variable ? !std::getenv(name.c_str()) : hash_of_variable(name) != hash)
+      changes.changed_variables.push_back(name);
+  return changes;
+}
+
+std::vector<std::string> sentences_of(const HostChanges& changes) {
+  std::vector<std::string> sentences;
+  const auto add = [&](const std::string& beginning, std::vector<std::string> names) {
+    constexpr std::size_t most = 8;
+    if (const std::size_t all = names.size(); all > most) {
+      names.resize(most - 1);
+      names.push_back(std::to_string(all - names.size()) + " more");
+    }
+    if (!names.empty()) sentences.push_back(printable(beginning + enumerate(names)));
+  };
+  if (!changes.processor.empty()) add("the processor is now ", {changes.processor});
+  add("the processor lacks ", changes.lost_features);
+  add("the processor also has ", changes.new_features);
+  std::vector<std::string> changed = changes.changed_files;
+  std::error_code none;
+  for (std::string& path : changed)
+    if (std::filesystem::is_directory(path, none)) path.insert(0, "the entries of ");
+  add("changed: ", changed);
+  add("missing: ", changes.missing_files);
+  add("changed or unset environment variables: ", changes.changed_variables);
+  return sentences;
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,10 @@
+// missing_inputs.hpp: looks for the programs and prepared files of machines on the host. It starts no program.
+#pragma once
+#include "tools/run/load.hpp"
+
+namespace faultline::tools {
+
+/// Finds the programs, prepared files and variables that the machines need and that are missing.
+std::vector<Problem> find_missing_machine_inputs(const Loaded&);
+
+}  // namespace faultline::tools

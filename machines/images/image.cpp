@@ -1,0 +1,179 @@
+// The cache has a directory for each image, with "root" and "config.json", and a file in "references" for each name
+// that was fetched. Both appear by a rename, so concurrent commands and interruptions leave nothing incomplete in use.
+#include "machines/images/image.hpp"
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstring>
+#include <fstream>
+#include <iostream>
+#include <sstream>
+
+#include "machines/images/image_layers.hpp"
+#include "machines/images/sha256.hpp"
+#include "nodes/wasm/wasmtime.hpp"
+
+namespace faultline::tools {
+namespace {
+
+using ImagePath = std::filesystem::path;
+
+ImagePath image_cache() {
+  const ImagePath cache = std::filesystem::absolute(nodes::cache_folder()) / "images";
+  std::filesystem::create_directories(cache / "references");
+  return std::filesystem::canonical(cache);
+}
+
+/// A temporary directory in the file system of the cache.
+struct ImageScratch {
+  explicit ImageScratch(const ImagePath& cache) {
+    std::string name = cache / "incomplete.XXXXXX";
+    if (!mkdtemp(name.data()))
+      throw std::runtime_error("cannot write to " + cache.string() + ": " + std::strerror(errno));
+    path = name;
+  }
+  ImageScratch(const ImageScratch&) = delete;
+  ImageScratch& operator=(const ImageScratch&) = delete;
+  ~ImageScratch() {
+    std::error_code ignored;
+    std::filesystem::remove_all(path, ignored);
+  }
+
+  ImagePath path;
+};
+
+void write_image_file(const ImagePath& path, const std::string& text) {
+  if (!(std::ofstream(path) << text << std::flush))
+    throw std::runtime_error("cannot write " + path.string() + ": " + std::strerror(errno));
+}
+
+Image cached_image(const ImagePath& directory) {
+  Image image = read_image_configuration(read_image_file(directory / "config.json"));
+  image.root = directory / "root";
+  return image;
+}
+
+/// Returns the directory of the image in the cache.
+ImagePath unpack_image(const ImagePath& cache, const std::string& reference, const ImagePath& from) {
+  const ImageSource source(from);
+  const ImageManifest manifest = select_image(source, reference);
+  ImagePath directory = cache / sha256_of(manifest.configuration);
+  if (exists(directory)) return directory;
+  const ImageScratch scratch(cache);
+  const ImagePath made = scratch.path / "image";
+  create_directory(made);
+  permissions(made, std::filesystem::perms::owner_all);  // the root contains directories that anyone can write
+  apply_image_layers(source, manifest, made / "root", scratch.path);
+  write_image_file(made / "config.json", manifest.configuration);
+  if (rename(made.c_str(), directory.c_str()) != 0 && !exists(directory))
+    throw std::runtime_error("cannot create " + directory.string() + ": " + std::strerror(errno));
+  return directory;
+}
+
+/// The commands that write an image to `target`, in the order in which they are tried.
+std::vector<std::vector<std::string>> commands_to_fetch_image(const std::string& reference, const std::string& target) {
+  std::string remote = reference;
+  const std::size_t at = reference.find('@'), tag = reference.find(':', reference.rfind('/') + 1);
+  if (at != std::string::npos && tag < at) remote.erase(tag, at - tag);  // skopeo rejects a tag beside a digest
+  return {{"docker", "save", "-o", target, reference},
+          {"skopeo", "copy", "--override-os", "linux", "--override-arch", "amd64", "docker://" + remote,
+           "oci-archive:" + target}};
+}
+
+std::string image_command_text(const std::vector<std::string>& command) {
+  std::string text;
+  for (const std::string& word : command) text += (text.empty() ? "`" : " ") + word;
+  return text + "`";
+}
+
+/// Throws std::runtime_error with the last line of its output if it fails.
+void run_image_fetcher(std::vector<std::string> command, const std::string& reference, const ImagePath& log) {
+  std::vector<char*> arguments;
+  arguments.reserve(command.size() + 1);
+  for (std::string& word : command) arguments.push_back(word.data());
+  arguments.push_back(nullptr);
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+  posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, log.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0600);
+  posix_spawn_file_actions_adddup2(&actions, STDOUT_FILENO, STDERR_FILENO);
+  pid_t child = 0;
+  const int error = posix_spawnp(&child, arguments[0], &actions, nullptr, arguments.data(), environ);
+  posix_spawn_file_actions_destroy(&actions);
+  if (error != 0) throw std::runtime_error(error == ENOENT ? "not installed" : std::strerror(error));
+  std::cerr << "fetching the image " << reference << " with `" << command[0] << " " << command[1] << "`\n";
+  int status = -1;
+  while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
+  if (status == 0) return;
+  std::string last = "failed without a message";
+  std::istringstream output(read_image_file(log));
+  for (std::string line; std::getline(output, line);)
+    if (!line.empty()) last = line;
+  throw std::runtime_error(last);
+}
+
+/// It becomes an argument and a file name.
+bool is_image_reference(const std::string& text) {
+  constexpr std::size_t longest_file_name = 255;
+  const auto is_allowed = [](unsigned char c) {
+    return std::isalnum(c) != 0 || std::string_view("._-/:@").find(static_cast<char>(c)) != std::string_view::npos;
+  };
+  return text.size() <= longest_file_name && std::isalnum(static_cast<unsigned char>(text[0])) != 0 &&
+         std::ranges::all_of(text, is_allowed);
+}
+
+std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::string& reference, bool is_built) {
+  std::string name = reference;
+  std::ranges::replace(name, '/', '+');
+  const ImagePath record = cache / "references" / name;
+  if (const std::string id = !is_built && exists(record) ? read_image_file(record) : "";
+      is_sha256(id) && exists(cache / id))
+    return cached_image(cache / id);
+  std::string failures;
+  const ImageScratch scratch(cache);
+  const ImagePath archive = scratch.path / "image.tar";
+  for (const auto& command : commands_to_fetch_image(reference, archive)) {
+    try {
+      remove(archive);
+      run_image_fetcher(command, reference, scratch.path / "log");
+      const ImagePath directory = unpack_image(cache, reference, archive);
+      if (is_built) return cached_image(directory);
+      write_image_file(scratch.path / "reference", directory.filename());
+      rename(scratch.path / "reference", record);
+      std::cerr << "cached the image " << reference << "; to fetch it again, delete " << record.string() << "\n";
+      return cached_image(directory);
+    } catch (const std::exception& error) {
+      failures += (failures.empty() ? "" : "; ") + command[0] + ": " + error.what();
+    }
+  }
+  const auto commands = commands_to_fetch_image(reference, "image.tar");
+  return "cannot obtain the image " + reference + " (" + failures + "); run `docker pull --platform linux/amd64 " +
+         reference + "` and " + image_command_text(commands[0]) + ", or " + image_command_text(commands[1]) +
+         ", and add `x-faultline: {image: ./image.tar}` to the service";
+}
+
+}  // namespace
+
+std::variant<Image, std::string> obtain_image(const std::string& reference, const std::string& source, bool is_built) {
+  if (source.empty() && !is_image_reference(with_default_tag(reference)))
+    return "\"" + reference + R"(" is not an image name; expected one such as "redis:7")";
+  ImagePath cache;
+  try {
+    cache = image_cache();
+    if (source.empty()) return fetch_image(cache, with_default_tag(reference), is_built);
+  } catch (const std::exception& error) {
+    return std::string("cannot use the image cache: ") + error.what() + "; set XDG_CACHE_HOME to another directory";
+  }
+  try {
+    return cached_image(unpack_image(cache, reference, source));
+  } catch (const std::exception& error) {
+    return "cannot read the image " + (reference.empty() ? "" : reference + " ") + "from " + source + ": " +
+           error.what() + "; write it with `docker save` or `skopeo copy`, for linux/amd64";
+  }
+}
+
+}  // namespace faultline::tools

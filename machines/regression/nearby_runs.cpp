@@ -1,0 +1,139 @@
+#include "machines/regression/nearby_runs.hpp"
+
+#include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "faults/snapshots/cache.hpp"
+#include "faults/target.hpp"
+#include "faults/workers/real_trial.hpp"
+#include "machines/host/machine_programs.hpp"
+#include "sim/core/codec.hpp"
+#include "sim/core/words.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
+#include "sim/scenario/divergence.hpp"
+#include "sim/scenario/json_text.hpp"
+#include "sim/scenario/write.hpp"
+#include "tools/regression/regression.hpp"
+#include "tools/regression/saved_findings.hpp"
+
+namespace faultline::tools {
+namespace {
+
+std::vector<std::string> sets_for_variation(const Loaded& saved, const Scenario& varied) {
+  using Json = nlohmann::ordered_json;
+  const Json before = Json::parse(to_json(saved.scenario)), after = Json::parse(to_json(varied));
+  std::vector<std::string> sets;
+  const auto compare = [&](const std::string& prefix, const Json& old, const Json& now, const char* key) {
+    const Json value = now.value(key, Json());
+    if (value == old.value(key, Json())) return;
+    sets.push_back(prefix + key + "=" + (value.is_string() ? value.get<std::string>() : value.dump()));
+  };
+  for (const char* key : {"until", "faults", "reseed"}) compare("", before, after, key);
+  if (saved.scenario.finish_from && !varied.finish_from)  // --set cannot remove a key, but at the end it has no effect
+    sets.push_back("finish_from=" + after.at("until").get<std::string>());
+  const auto written = std::get<json_text::Document>(json_text::parse(saved.text));
+  for (const MachineGroup& group : varied.machines) {
+    const std::string prefix = written.root().find("machines") ? "machines." + group.name + "." : "protocol.";
+    for (const char* key : {"stalls", "upgrade", "requests", "mix"})
+      compare(prefix, before.at("machines").at(group.name), after.at("machines").at(group.name), key);
+  }
+  return sets;
+}
+
+void check_nearby_result(const Scenario& scenario, RunResult result, NearbyRun& run) {
+  judge_up_to_until(scenario, result);
+  run.why = enumerate(result.surprises);
+  run.missed_all_faults = !result.faults.empty() && std::ranges::none_of(result.faults, &FaultReport::began);
+  run.violates_saved_property = std::ranges::any_of(result.findings, [&](const Finding& f) {
+    return f.verdict == Verdict::Violated && is_named_as_violated(scenario.expect, f);
+  });
+  if (result.verdict == Verdict::Violated) run.outcome = NearbyRun::Outcome::Violated;
+  else if (has_excused_violation(result)) run.outcome = NearbyRun::Outcome::Excused;
+  else if (result.ended == EndReason::Limit) run.why = "the run has too many events";
+  else if (result.expected) run.outcome = NearbyRun::Outcome::Held;
+}
+
+Scenario variation_for(const NearbyRuns& runs, std::string_view task) {
+  return runs.make(codec::decode<std::uint64_t>(task).value());
+}
+
+/// The run is loaded from the same options that the user is shown, so that they are certain to reproduce it.
+std::variant<Loaded, std::vector<Problem>> load_variation(const Loaded& saved, const Scenario& varied) {
+  auto read = load_text(saved.text, saved.file, sets_for_variation(saved, varied));
+  if (auto* loaded = std::get_if<Loaded>(&read)) loaded->scenario.seed = varied.seed;
+  return read;
+}
+
+/// A run leaves a snapshot for the next one, unless the scenario has limits, whose measurement cannot be amended.
+snapshots::PreparedRun prepare_variation(const Loaded& saved, const NearbyRuns& runs, std::string_view task) {
+  const std::uint64_t number = codec::decode<std::uint64_t>(task).value();
+  const Scenario varied = runs.make(number);
+  const auto read = load_variation(saved, varied);
+  if (!std::holds_alternative<Loaded>(read)) return {};
+  snapshots::PreparedRun run{std::get<Loaded>(read).scenario};
+  if (number + 1 < runs.count && varied.expect.limits.empty())
+    run.branch_points = {divergence_time(varied, runs.make(number + 1))};
+  return run;
+}
+
+NearbyRun execute_variation(const Loaded& saved, const NearbyRuns& runs, const snapshots::ActiveRun& active) {
+  ScenarioRunOptions options;
+  options.seed = active.scenario.seed;
+  options.most_events = TrialOptions{}.most_events;
+  options.between_events = active.between_events;
+  options.amendable = &active.scenario;
+  NearbyRun run;
+  try {
+    const auto read = load_variation(saved, variation_for(runs, active.task));
+    if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) run.why = problems->front().message;
+    else check_nearby_result(active.scenario, run_scenario(std::get<Loaded>(read), options), run);
+  } catch (const MachineCannotStart& error) {
+    run.why = error.what();
+  }
+  const Scenario varied = variation_for(runs, active.task);  // the task may have changed during the run
+  run.seed = varied.seed;
+  run.sets = sets_for_variation(saved, varied);
+  run.until = varied.until;
+  return run;
+}
+
+bool is_violated_nearby_run(const std::string& result) {
+  return codec::decode<NearbyRun>(result).value().outcome == NearbyRun::Outcome::Violated;
+}
+
+NearbyRun nearby_run_in(const Answer& answer) {
+  if (answer.how != Answer::How::Done) return {.why = open_result_of(answer).text};
+  return codec::decode<NearbyRun>(answer.text).value();
+}
+
+}  // namespace
+
+void run_nearby(const Loaded& saved, const NearbyRuns& runs, unsigned jobs, std::uint64_t snapshot_memory,
+                const std::function<bool()>& goes_on) {
+  if (runs.count == 0 || !goes_on()) return;
+  snapshots::Cache cache(
+      {[&](std::string_view task) { return prepare_variation(saved, runs, task); },
+       [&](snapshots::ActiveRun& run) { return codec::encode(execute_variation(saved, runs, run)); }},
+      describe_target(saved.scenario).can_branch ? snapshot_memory : 0);
+  const auto work = [&](std::string_view task) {
+    std::string result = cache.run(task, is_violated_nearby_run);
+    if (cache.take_usage().mismatches > 0)
+      throw std::logic_error(
+          "a run from a snapshot differed from the same run from the start; use --snapshot-memory 0");
+    return result;
+  };
+  const LeftoversOfMachines leftovers;
+  Workers workers(static_cast<unsigned>(std::min<std::uint64_t>(jobs, runs.count)), work, limits_for_real_programs());
+  std::map<std::uint64_t, NearbyRun> waiting;  // for an earlier run
+  for (std::uint64_t given = 0, taken = 0; taken < runs.count && goes_on();) {
+    for (; given < runs.count && given - taken - waiting.size() < jobs; ++given)
+      workers.give(given, codec::encode(given));
+    for (const Answer& answer : workers.wait(std::chrono::milliseconds(100)))
+      waiting.emplace(answer.id, nearby_run_in(answer));
+    for (; waiting.contains(taken); ++taken)
+      if (!runs.take(waiting.extract(taken).mapped())) return;
+  }
+}
+
+}  // namespace faultline::tools

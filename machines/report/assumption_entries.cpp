@@ -1,0 +1,86 @@
+#include "machines/report/assumption_entries.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+
+#include "machines/runtime/boot_variations.hpp"
+#include "sim/core/words.hpp"
+#include "sim/scenario/machines.hpp"
+#include "tools/explain/text.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools::explain {
+namespace {
+
+/// Such as "312 on db0 and 4711 on db1". Built-in clients run no program, so they are left out.
+template <class Value> std::string value_on_each_machine(const Scenario& scenario, Value value) {
+  constexpr std::size_t most_listed = 6;  // as in list_processes()
+  std::vector<std::string> values;
+  for (const PlacedMachine& machine : placed_machines(scenario))
+    if (!machine.group->commands.empty())
+      values.push_back(fmt::format("{} on {}", value(machine.process), machine.name));
+  if (values.size() > most_listed) {
+    values.resize(most_listed);
+    values.back() = "so on";
+  }
+  return enumerate(values);
+}
+
+std::string describe_boot_variation(BootVariation variation, const Run& run) {
+  const std::uint64_t seed = run.result.seed;
+  const auto pid = [seed](ProcessId p) { return random_first_pid(seed, p); };
+  const auto skew = [seed](ProcessId p) { return time_text(random_clock_skew(seed, p)); };
+  switch (variation) {
+    case BootVariation::DirectoryOrder:
+      return "directories are listed in a random order";
+    case BootVariation::Pid:
+      return "the first PID is " + value_on_each_machine(run.scenario, pid);
+    case BootVariation::Clock:
+      return fmt::format("wall clocks start {} later than by default", time_text(random_boot_delay(seed)));
+    case BootVariation::ClockSkew:
+      break;
+  }
+  return "the wall clock is ahead by " + value_on_each_machine(run.scenario, skew);
+}
+
+}  // namespace
+
+void add_boot_variations(const Run& run, Timeline& timeline) {
+  for (const BootVariation variation : run.scenario.randomize)
+    timeline.push_back({.topic = Topic::Assumption, .text = describe_boot_variation(variation, run)});
+}
+
+void add_ext4_comparison(const Run& run, Timeline& timeline) {
+  const std::optional<Focus> focus = run.focus ? run.focus : first_violation(run.result, run.log);
+  if (!focus) return;
+  const std::size_t last = last_relevant_event(*focus, timeline);
+  std::optional<Entry> comparison;
+  for (const DiskLoss& loss : run.result.facts.disk_losses) {
+    const std::size_t note = run.log.event_of(loss.record + 1);
+    if (note > last) break;
+    comparison = run.entry(Topic::Assumption, note, "this can also happen on default ext4");
+    if (loss.ext4_objection.empty()) continue;
+    comparison->text = fmt::format(
+        "default ext4 prevents this exact disk state, because it {}; to see whether the failure is possible there, "
+        "fuzz with --set disk_model=ext4",
+        printable(loss.ext4_objection));
+    break;
+  }
+  if (comparison) timeline.push_back(*comparison);
+}
+
+void add_bytecode_advice(const Run& run, Timeline& timeline) {
+  const auto quotes_corrupt_bytecode = [](const Finding& finding) {
+    const auto contains = [&](const char* error) { return finding.text.find(error) != std::string::npos; };
+    return finding.verdict == Verdict::Violated && (contains("marshal data") || contains("EOF read where"));
+  };
+  const std::vector<DiskLoss>& losses = run.result.facts.disk_losses;
+  if (losses.empty() || std::ranges::none_of(run.result.findings, quotes_corrupt_bytecode)) return;
+  timeline.push_back(
+      run.entry(Topic::Assumption, run.log.event_of(losses.front().record + 1),
+                "Python does not sync its .pyc files, so a power loss can corrupt them; to look for other "
+                "bugs, set PYTHONDONTWRITEBYTECODE=1 in \"environment\""));
+}
+
+}  // namespace faultline::tools::explain

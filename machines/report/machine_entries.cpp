@@ -1,0 +1,158 @@
+#include "machines/report/machine_entries.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+
+#include "check/checks_of_clients.hpp"
+#include "machines/report/assumption_entries.hpp"
+#include "tools/explain/hit_calls.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools::explain {
+namespace {
+
+/// In the trace format, only the note of a preemption identifies its thread.
+Topic topic_of_remark(const MachineRemark& remark) {
+  if (!remark.is_stall) return Topic::Change;
+  return remark.text.find(") stalls for ") == std::string::npos ? Topic::Stall : Topic::Preemption;
+}
+
+/// A stall that ends in a crash has opened the window for that crash, so such stalls replace all others.
+void add_remarks(const Run& run, Timeline& timeline) {
+  const auto& events = run.log.events;
+  const std::size_t last = run.focus && !run.focus->is_liveness ? run.focus->event : events.size() - 1;
+  Timeline stalls, stalls_until_crash;
+  for (const auto& [event, remark] : run.log.remarks) {
+    const Entry entry = run.entry(topic_of_remark(remark), event,
+                                  fmt::format("on {}, {}", run.name(events[event].process), printable(remark.text)));
+    bool has_crashed = false;
+    for (std::size_t i = event; i <= last && events[i].at - entry.at <= remark.lasts && !has_crashed; ++i)
+      has_crashed = events[i].kind == Kind::Crash && events[i].process == entry.process;
+    if (remark.is_stall) (has_crashed ? stalls_until_crash : stalls).push_back(entry);
+    else timeline.push_back(entry);
+  }
+  std::ranges::move(stalls_until_crash.empty() ? stalls : stalls_until_crash, std::back_inserter(timeline));
+}
+
+/// The trace has the same note for a false "sometimes" assertion as for a violated one.
+std::string with_harmless_assertions(std::string note, const std::vector<MarkCount>& marks) {
+  for (const MarkCount& mark : marks) {
+    const auto is_broken_namesake = [&](const MarkCount& m) { return m.name == mark.name && m.first_broken; };
+    if (mark.kind != MarkKind::Sometimes || std::ranges::any_of(marks, is_broken_namesake)) continue;
+    const std::string words = fmt::format("assertion \"{}\" is false", printable(mark.name));
+    if (const std::size_t at = note.find(words); at != std::string::npos)
+      note.insert(at + words.size(), R"( (no violation, because it is a "sometimes"))");
+  }
+  return note;
+}
+
+/// The first of consecutive frames shows the place of a crash. More would displace its cause.
+bool is_stack_frame(const RunLog& log, std::size_t event) {
+  if (log.events[event].kind != Kind::Note) return false;
+  const std::string line = log.text_of(event);
+  return line.starts_with('\t') || line.starts_with("    ");
+}
+
+/// A violation has the event that begins its step, so the lines written in that step count as before the violation.
+void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
+  constexpr std::size_t lines_per_machine = 5, longest_line = 160;  // a few machines then fit on a screen
+  const RunLog& log = run.log;
+  std::map<ProcessId, std::size_t> counts;
+  Timeline lines;
+  for (std::size_t event = log.events.size(); event-- > 0;) {
+    const RunLog::Event& e = log.events[event];
+    if (e.kind != Kind::Note || e.at > log.events[focus].at || counts[e.process] == lines_per_machine) continue;
+    if (!log.types.texts()[e.type].empty() || log.remarks.contains(event)) continue;
+    std::string line = log.text_of(event);
+    line.erase(0, line.find_first_not_of('\t'));
+    if (line.empty() || (event > 0 && is_stack_frame(log, event) && is_stack_frame(log, event - 1))) continue;
+    ++counts[e.process];
+    const std::string text = with_harmless_assertions(printable(shortened(line, longest_line)), run.result.marks.all());
+    lines.push_back({Topic::Log, std::min(event, focus), e.at, e.process, run.name(e.process) + ": " + text});
+  }
+  timeline.insert(timeline.end(), lines.rbegin(), lines.rend());
+}
+
+/// Only point-to-point messages have an entry for each arrival. Collectives would crowd them out.
+void add_mpi_messages(const Run& run, std::size_t focus, Timeline& timeline) {
+  const RunLog& log = run.log;
+  for (std::size_t event = 0; event <= focus; ++event) {
+    const RunLog::Event& e = log.events[event];
+    if ((e.kind != Kind::Deliver && e.kind != Kind::Drop) || e.cause == RunLog::no_event) continue;
+    const RunLog::Event& send = log.events[e.cause];
+    if (log.types.texts()[send.type] != "Mpi::Message") continue;
+    timeline.push_back(run.entry(Topic::Step, event,
+                                 fmt::format("a message from {} {} {}, {}", run.name(send.process),
+                                             e.kind == Kind::Drop ? "is lost on its way to" : "reaches",
+                                             run.name(send.peer), printable(log.text_of(e.cause)))));
+  }
+}
+
+/// The fuzzer's holds name a message only by its position on a link.
+void add_held_mpi_messages(const Run& run, Timeline& timeline) {
+  const RunLog& log = run.log;
+  for (const Fault& fault : run.result.plan) {
+    const auto* hold = std::get_if<HoldFault>(&fault.what);
+    if (!hold || hold->count != 1 || !hold->type.empty() || fault.when || resolved(hold->from).size() != 1 ||
+        resolved(hold->to).size() != 1)
+      continue;
+    std::uint64_t count = 0;
+    const auto held = std::ranges::find_if(log.events, [&](const RunLog::Event& e) {
+      if (e.kind == Kind::Send && e.at >= fault.at && e.process == resolved(hold->from)[0] &&
+          e.peer == resolved(hold->to)[0])
+        ++count;
+      return count == hold->first;
+    });
+    if (held == log.events.end() || !log.types.texts()[held->type].starts_with("Mpi::")) continue;
+    if (fault.lasts && held->at >= fault.at + *fault.lasts) continue;
+    const auto event = static_cast<std::size_t>(held - log.events.begin());
+    timeline.push_back(run.entry(Topic::Change, event,
+                                 fmt::format("{} sends the held message to {}, {}", run.name(held->process),
+                                             run.name(held->peer), printable(log.text_of(event)))));
+  }
+}
+
+/// An error leaves the outcome of a write unknown, just as a missing response does.
+std::string with_error_response(const RunLog& log, const MachineOperations::Told& operation) {
+  constexpr std::string_view unknown = "no response";
+  constexpr std::size_t longest_error = 80;
+  if (log.calls.empty() || !operation.text.ends_with(unknown)) return operation.text;
+  for (const MachineOperations::Brief& brief : log.operations->in_brief()) {
+    if (brief.invoked != operation.record || !brief.ended) continue;
+    const Time ended = log.events[log.event_of(brief.ended)].at;
+    if (const RunLog::Call* call = find_error_response(log, brief.client, operation.asked_at, ended))
+      return fmt::format(R"({}the error "{}", so its outcome is unknown)",
+                         operation.text.substr(0, operation.text.size() - unknown.size()),
+                         shortened(call->response, longest_error));
+  }
+  return operation.text;
+}
+
+void add_client_operations(const Run& run, Timeline& timeline) {
+  if (!run.log.operations) return;
+  for (const MachineOperations::Told& operation : run.log.operations->tell())
+    timeline.push_back({.topic = operation.is_impossible ? Topic::Anomaly : Topic::Operation,
+                        .event = run.log.event_of(operation.record),
+                        .at = operation.at,
+                        .process = operation.client,
+                        .text = with_error_response(run.log, operation),
+                        .since = operation.asked_at});
+}
+
+}  // namespace
+
+void add_machine_entries(const Run& run, Timeline& timeline) {
+  add_boot_variations(run, timeline);
+  add_remarks(run, timeline);
+  add_held_mpi_messages(run, timeline);
+  if (run.focus) add_mpi_messages(run, run.focus->event, timeline);
+  // Logs say little about a wrong response, and would hide the operations. An outline has only some lines.
+  if (run.focus && run.focus->check != check_of_client_history && run.log.scope != RunLog::Scope::Outline)
+    add_log_lines(run, run.focus->event, timeline);
+  add_client_operations(run, timeline);
+  add_ext4_comparison(run, timeline);
+  add_bytecode_advice(run, timeline);
+}
+
+}  // namespace faultline::tools::explain

@@ -1,0 +1,2 @@
+#include "tools/low/upwards.hpp"
+#include "tools/unlisted/file.hpp"  // bad: include-order

@@ -1,0 +1,56 @@
+#include "tools/command_line/measured_text.hpp"
+
+#include <cstdio>
+#include <ostream>
+
+#include "sim/core/words.hpp"
+
+namespace faultline::tools {
+
+std::string approximate(double seconds) {
+  if (seconds >= 7200) return grouped(static_cast<std::uint64_t>(seconds / 3600)) + " h";
+  if (seconds >= 120) return grouped(static_cast<std::uint64_t>(seconds / 60)) + " min";
+  const char* units[] = {"s", "ms", "us", "ns"};
+  int unit = 0;
+  while (unit < 3 && seconds < 1) seconds *= 1000, ++unit;
+  char text[32];
+  std::snprintf(text, sizeof text, "%.*f %s", seconds < 10 ? 2 : seconds < 100 ? 1 : 0, seconds, units[unit]);
+  return text;
+}
+
+std::string progress_text(std::uint64_t done, std::uint64_t wanted, double seconds) {
+  constexpr std::uint64_t width = 30;
+  const std::uint64_t full = wanted == 0 ? width : done * width / wanted;
+  std::string text =
+      "[" + std::string(full, '=') + std::string(width - full, ' ') + "] " + grouped(done) + " of " + grouped(wanted);
+  if (done == 0) return text;
+  const double rate = static_cast<double>(done) / seconds;
+  text += rate < 1 ? "" : ", " + grouped(static_cast<std::uint64_t>(rate)) + " per second";
+  return text + ", " + approximate(static_cast<double>(wanted - done) / rate) + " left";
+}
+
+std::string rounded(Duration span) {
+  return span == Duration{} ? "0 s" : approximate(std::chrono::duration<double>(span).count());
+}
+
+std::string rounded(Time at) {
+  const double span = std::chrono::duration<double>(at.time_since_epoch()).count();
+  if (span < 100) return rounded(at.time_since_epoch());
+  char text[32];
+  std::snprintf(text, sizeof text, "%.2f s", span);
+  return text;
+}
+
+std::string rounded(const Percentile& percentile) {
+  return (percentile.is_lower_bound ? ">" : "") + rounded(percentile.time);
+}
+
+void print_wrapped(const std::string& text, Style style, const Console& console) {
+  std::string indent = "  ";
+  for (const std::string& line : wrapped(text, console.width - 4)) {
+    console.out << indent << console.paint(style, line) << '\n';
+    indent = "    ";
+  }
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,72 @@
+#include "tools/fuzz/fuzz_budget.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+
+#include "faults/shrink.hpp"
+#include "faults/summary/call_actions.hpp"
+#include "sim/core/words.hpp"
+#include "tools/report/report.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+
+FuzzBudget::FuzzBudget(std::optional<std::uint64_t> runs, std::optional<Duration> time, const RunCost& cost)
+    : runs_(runs),
+      time_(time) {
+  constexpr std::uint64_t fast_runs = 10'000;
+  constexpr std::uint64_t slow_runs = 30;  // most campaigns find the bugs of docs/guide/real_systems.md within these
+  if (runs || time) return;
+  if (cost.takes_seconds) {
+    time_ = std::chrono::minutes(1);
+    least_runs_ = slow_runs;
+  } else {
+    runs_ = fast_runs;
+  }
+}
+
+void FuzzBudget::apply(FuzzOptions& options) const {
+  constexpr std::uint64_t unlimited = std::uint64_t{1} << 53;
+  options.runs = runs_.value_or(unlimited);
+  options.least_runs = least_runs_;
+  if (time_) options.time = std::chrono::duration_cast<std::chrono::milliseconds>(*time_);
+}
+
+std::string FuzzBudget::in_words() const {
+  if (!time_) return counted(*runs_, "run");
+  if (least_runs_ == 0) return "runs for " + time_text(*time_);
+  return fmt::format("at least {} and {} runs", time_text(*time_), least_runs_);
+}
+
+std::string FuzzBudget::estimate(const FuzzReport& report) const {
+  if (const std::size_t calls = report.tried.calls.faults.size(); calls > 0 && least_runs_ > 0)
+    return fmt::format(
+        "trying each fault at {} of call takes about {}, for at most {} minutes; --for or --runs sets a limit",
+        counted(calls, "kind"), counted(runs_to_try_all_pairs(report.tried.calls), "run"),
+        longest_default_call_search.count());
+  const double total = report.first_run_seconds * static_cast<double>(least_runs_);
+  if (total <= seconds()) return "";
+  return fmt::format("the first run took {} with its boot, so {} runs may take {}; --for or --runs sets a limit",
+                     approximate(report.first_run_seconds), least_runs_, approximate(total));
+}
+
+std::string FuzzBudget::time_left(const FuzzReport& report) const {
+  const std::uint64_t wanted = time_ ? least_runs_ : *runs_;
+  if (report.runs == 0 && wanted > 0) return "";
+  double total = seconds();
+  if (const auto runs = runs_to_try_all_pairs(report.tried.calls); least_runs_ > 0 && report.runs < runs)
+    total = std::clamp(report.seconds * static_cast<double>(runs) / static_cast<double>(report.runs), total,
+                       std::chrono::duration<double>(longest_default_call_search).count());
+  if (report.runs < wanted)
+    total = std::max(total, report.seconds * static_cast<double>(wanted) / static_cast<double>(report.runs));
+  return total > report.seconds ? ", " + approximate(total - report.seconds) + " left" : "";
+}
+
+std::string FuzzBudget::shrinking_time(const FuzzReport& report) {
+  const double limit = std::chrono::duration<double>(ShrinkOptions{}.time).count();
+  const double baseline = limit / 2;  // with_regression_baseline()
+  return approximate(std::max(limit, report.first_run_seconds * static_cast<double>(default_least_trials)) + baseline);
+}
+
+}  // namespace faultline::tools

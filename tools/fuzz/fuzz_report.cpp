@@ -1,0 +1,181 @@
+#include "tools/fuzz/fuzz_report.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <ostream>
+#include <sstream>
+
+#include "faults/target.hpp"
+#include "sim/core/lack_of_memory.hpp"
+#include "sim/core/words.hpp"
+#include "tools/fuzz/open_runs.hpp"
+#include "tools/fuzz/tried_calls_report.hpp"
+#include "tools/fuzz/tried_report.hpp"
+#include "tools/report/failure.hpp"
+#include "tools/report/json_document.hpp"
+#include "tools/report/json_version.hpp"
+#include "tools/report/report.hpp"
+#include "tools/report/snapshot_report.hpp"
+#include "tools/system/system_under_test.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+
+std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report, const std::string& noun) {
+  const double rate = report.seconds > 0 ? static_cast<double>(report.runs) / report.seconds : 0;
+  const bool is_slow = campaign.system().cost.takes_seconds;
+  const auto runs = static_cast<std::uint64_t>(is_slow ? 60 * rate : rate);
+  return (noun.empty() ? grouped(runs) : counted(runs, noun)) + (is_slow ? " per minute" : " per second");
+}
+
+void fit_summary_to_machines(const Scenario& scenario, TriedSummary& tried) {
+  describe_target(scenario).fit_summary(scenario, tried);
+}
+
+static void print_indented_lines(const std::string& text, std::string_view hanging, const Console& console) {
+  std::istringstream in(text);
+  for (std::string line; std::getline(in, line);) {
+    const std::vector<std::string> lines = wrapped(line, console.width - 2 - hanging.size());
+    for (std::size_t i = 0; i < lines.size(); ++i) console.out << "  " << (i > 0 ? hanging : "") << lines[i] << '\n';
+  }
+}
+
+void print_campaign(const FinishedCampaign& campaign, const Console& console) {
+  const FuzzReport& report = campaign.report;
+  for (const KeptBug& k : campaign.kept) {
+    console.out << '\n'
+                << console.paint(Style::Bad, name_of(k.bug.failure)) << " in " << counted(k.bug.times, "run")
+                << ", first in run " << grouped(k.bug.first) << '\n';
+    // Without a declared protocol, the violation alone says little about its cause.
+    const bool has_timeline = !k.story.empty() && !(campaign.description && campaign.description->declares_protocol);
+    if (has_timeline) print_indented_lines(k.story, "   ", console);
+    else print_indented_lines(readable(k.shrunk.failure.text), "", console);
+    print_indented_lines(k.notes, "   ", console);
+    console.out << "  " << size_text(k.shrunk) << '\n';
+    if (const std::string warning = warning_of_second_run(k.shrunk); !warning.empty())
+      console.out << "  " << console.paint(Style::Doubt, "warning: ") << warning << '\n';
+    if (k.file.empty()) continue;
+    console.out << "  " << console.paint(Style::Bold, console.command_for(k.file)) << '\n';
+    const SystemUnderTest& system = system_of(k.shrunk.scenario);
+    std::vector<std::string> names = system.shell_variables(k.shrunk.scenario);
+    std::erase_if(names, [](const std::string& name) { return std::getenv(name.c_str()) == nullptr; });
+    if (!names.empty())
+      console.out << "  this needs " << enumerate(names)
+                  << " as in this shell; the file does not store variable values\n";
+    if (const auto note = system.portability_note(); note && !k.shrunk.host_files.empty())
+      console.out << "  " << *note << '\n';
+  }
+  console.out << '\n'
+              << counted(report.runs, "run") << ", " << grouped(report.messages) << " messages, "
+              << grouped(report.events) << " events" << (report.interrupted ? ", then interrupted" : "") << '\n';
+  console.out << "took " << approximate(report.seconds) << ", " << rate_text(campaign, report, "run");
+  if (!campaign.kept.empty())
+    console.out << "; shrinking took " << approximate(campaign.shrinking_seconds - campaign.baseline_seconds);
+  if (campaign.baseline_seconds > 0)
+    console.out << ", and the baseline for --regression " << approximate(campaign.baseline_seconds);
+  console.out << '\n';
+  if (campaign.kept.empty() && report.tried.runs > 0) print_tried(campaign.tried, console);
+  print_tried_calls(campaign.tried.calls, console);
+  if (report.idle > 0)
+    console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.idle, "run")
+                << " no property could have been violated, or the service made no progress\n";
+  if (report.cut > 0)
+    console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.cut, "run")
+                << " liveness was not checked, because there were too many events; shorten \"until\"\n";
+  for (const std::string& notice : snapshot_notices(report.snapshots)) console.out << notice << '\n';
+  print_open_runs(campaign, console);
+  for (const auto& [file, runs] : report.known)
+    console.out << "known failure in " << counted(runs, "run") << ": " << printable(file) << '\n';
+  if (report.only_known > 0 && report.only_known == report.runs)
+    console.out << console.paint(Style::Doubt, "warning: ") << "every run had a known failure, which may mask others\n";
+  const std::string no_failure = report.known.empty() ? "no failure" : "no new failure";
+  if (report.interrupted && report.runs > 0)
+    console.out << "the same command with --seeds-from " << seed_of_run(campaign.seeds, report.runs)
+                << " continues with new runs\n";
+  if (campaign.system().uses_host_processes) console.out << verdicts_of_runs(report) << '\n';
+  const std::uint64_t without_verdict = report.without_memory + count_runs_without_verdict(report);
+  if (without_verdict > 0)
+    console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(without_verdict, "run") << '\n';
+  const bool has_vacant_role = std::ranges::any_of(report.roles, [](const auto& runs) { return runs.second == 0; });
+  if (!campaign.kept.empty())
+    console.out << console.paint(Style::Bad, counted(campaign.kept.size(), "failure")) << '\n';
+  else if (without_verdict == 0 && (!report.open.empty() || !report.gaps.empty() || has_vacant_role))
+    console.out << console.paint(Style::Doubt, no_failure + ", but see the warnings") << '\n';
+  else if (without_verdict == 0) console.out << console.paint(Style::Good, no_failure) << '\n';
+}
+
+std::string campaign_json(const FinishedCampaign& campaign) {
+  using nlohmann::ordered_json;
+  const FuzzReport& report = campaign.report;
+  ordered_json all;
+  all["version"] = json_output_version;
+  all["target"] = campaign.target, all["model"] = campaign.model, all["strategy"] = campaign.strategy;
+  all["seed"] = campaign.seeds.seed, all["runs"] = report.runs, all["interrupted"] = report.interrupted;
+  all["events"] = report.events, all["messages"] = report.messages;
+  all["judged"] = report.judged, all["idle"] = report.idle;
+  if (report.cut > 0) all["cut"] = report.cut;
+  if (report.without_memory > 0) all["without_memory"] = report.without_memory;
+  if (report.repeated_in_full > 0) all["repeated_in_full"] = report.repeated_in_full;
+  if (!report.known.empty()) all["known"] = report.known;
+  all["digest"] = digest_text(report.digest);
+  all["failures"] = ordered_json::array();
+  for (const KeptBug& k : campaign.kept)
+    all["failures"].push_back({{"module", k.bug.failure.module},
+                               {"check", k.bug.failure.check},
+                               {"code", k.bug.failure.code},
+                               {"shape", k.bug.failure.code},  // the older name of "code"
+                               {"text", k.shrunk.failure.text},
+                               {"first_run", k.bug.first},
+                               {"runs", k.bug.times},
+                               {"seconds", k.bug.seconds},
+                               {"processes", k.shrunk.scenario.processes.count},
+                               {"faults", k.shrunk.scenario.faults.size()},
+                               {"requests", k.shrunk.scenario.workload.size()},
+                               {"events", {k.shrunk.events_before, k.shrunk.events_after}},
+                               {"trials", k.shrunk.trials},
+                               {"file", k.file}});
+  for (std::size_t i = 0; i < campaign.kept.size(); ++i)
+    if (const SecondRun second = campaign.kept[i].shrunk.second_run; second != SecondRun::NotTried)
+      all["failures"][i]["repeats"] = second == SecondRun::Exactly;
+  for (std::size_t i = 0; i < campaign.kept.size(); ++i) {
+    const Scenario& saved = campaign.kept[i].shrunk.scenario;
+    const auto names = system_of(saved).shell_variables(saved);
+    if (!names.empty()) all["failures"][i]["variables"] = names;
+  }
+  add_open_runs(campaign, all);
+  all["tried"] = tried_json(campaign.tried);
+  if (const SnapshotUsage& usage = report.snapshots; campaign.system().can_branch)
+    all["snapshots"] = {{"resumed_runs", usage.resumed_runs},
+                        {"peak_bytes", usage.peak_bytes},
+                        {"fallback", usage.fallback.empty() ? ordered_json() : ordered_json(usage.fallback)},
+                        {"mismatches", usage.mismatches}};
+  if (campaign.baseline_seconds > 0) all["baseline_seconds"] = campaign.baseline_seconds;
+  all["real_seconds"] = report.seconds;
+  return json_document(all);
+}
+
+std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode code, const Console& console) {
+  const FuzzReport& report = campaign.report;
+  std::vector<TestCase> tests;
+  tests.reserve(campaign.kept.size());
+  for (const KeptBug& k : campaign.kept) {
+    tests.push_back({name_of(k.bug.failure), code, k.bug.seconds, readable(k.shrunk.failure.text),
+                     k.file.empty() ? "" : console.command_for(k.file)});
+    tests.back().timeline = k.notes.empty() ? k.story : k.story + '\n' + k.notes;
+  }
+  if (report.without_memory > 0)
+    tests.push_back({"memory", open_question, 0, no_verdict_for_memory(report.lack_of_memory), "", true});
+  for (std::size_t i = 0; code == open_question && i < report.open.size(); ++i) {
+    const OpenResult& open = report.open[i].result;
+    const std::string& file = campaign.files_of_open_runs.at(i);
+    tests.push_back({word_for_open_runs(open.why), code, 0, open.text, file.empty() ? "" : console.command_for(file)});
+  }
+  if (!report.missed_servers.empty()) tests.push_back({"servers", code, 0, report.missed_servers});
+  if (tests.empty())
+    tests.push_back(
+        {counted(report.runs, "run"), code, report.seconds,
+         report.interrupted ? "interrupted" : "no property could have been violated, or there was no progress"});
+  return tests;
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,70 @@
+#include "tools/fuzz/shrunk_failure.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include "faults/shrinking/rank_timing.hpp"
+#include "faults/target.hpp"
+#include "tools/explain/failure.hpp"
+#include "tools/fuzz/target_of.hpp"
+#include "tools/report/failure.hpp"
+#include "tools/system/system_under_test.hpp"
+
+namespace faultline::tools {
+namespace {
+
+FailureText explain_with_grace_period(const Scenario& scenario, const Failure& failure,
+                                      const std::function<bool()>& goes_on) {
+  constexpr std::chrono::seconds grace_period{10};  // the timeline takes one run, which is worth it after Ctrl-C too
+  const auto deadline = std::chrono::steady_clock::now() + grace_period;
+  return explain_failure(scenario, failure, [&] { return goes_on() || std::chrono::steady_clock::now() < deadline; });
+}
+
+ShrunkFailure with_explanation(const Shrunk& shrunk, const std::string& title, const FailureText& text) {
+  ShrunkFailure result{shrunk, shrunk.scenario, fmt::format("{}", fmt::join(text.steps, "\n")),
+                       fmt::format("{}", fmt::join(text.notes, "\n"))};
+  result.file.name = fmt::format("{} violates {}", title, name_of(shrunk.failure));
+  result.file.about = result.steps;
+  if (!text.notes.empty()) result.file.about += '\n' + result.notes;
+  if (const auto warning = warning_of_second_run(shrunk); !warning.empty())
+    result.file.about += "\nwarning: " + warning;
+  return result;
+}
+
+}  // namespace
+
+ShrunkFailure explain_shrunk(const Shrunk& shrunk, const std::string& title, const std::function<bool()>& goes_on) {
+  if (shrunk.second_run == SecondRun::WithoutFailure)
+    return with_explanation(shrunk, title, explain_failure(shrunk.scenario, shrunk.failure, [] { return false; }));
+  return with_explanation(shrunk, title, explain_with_grace_period(shrunk.scenario, shrunk.failure, goes_on));
+}
+
+ShrunkFailure shrink_and_explain(const Scenario& found, const Failure& failure, const std::string& title,
+                                 ShrinkOptions options) {
+  options.target = &target_of(found);
+  const auto goes_on = [&] {
+    if (options.waiting) options.waiting();
+    return options.stop == nullptr || !*options.stop;
+  };
+  FailureText text;  // one run both confirms the result and yields its timeline
+  options.replay = [&](const Scenario& scenario, const Failure& wanted) {
+    text = explain_with_grace_period(scenario, wanted, goes_on);
+    return text.digest;
+  };
+  Shrunk shrunk = shrink(found, failure, options);
+  if (!options.target->cost.takes_seconds && !ends_process(failure)) {
+    if (auto retimed = retime_for_ranks(shrunk.scenario, shrunk.failure, found, goes_on)) {
+      shrunk.scenario = std::move(retimed->scenario);
+      shrunk.failure = std::move(retimed->failure);
+    }
+  }
+  ShrunkFailure result = text.digest ? with_explanation(shrunk, title, text) : explain_shrunk(shrunk, title, goes_on);
+  const auto began = std::chrono::steady_clock::now();
+  auto measured =
+      system_of(found).with_baseline(with_host(result.file, result.shrunk.host_files), options.time, goes_on);
+  if (!measured) return result;
+  result.file = *std::move(measured);
+  result.baseline_seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
+  return result;
+}
+
+}  // namespace faultline::tools

@@ -1,0 +1,30 @@
+#include "tools/load/recording_files.hpp"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+namespace faultline::tools {
+namespace {
+
+std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& folder) {
+  std::vector<std::filesystem::path> files;
+  std::error_code problem;
+  for (std::filesystem::directory_iterator at(folder, problem), end; !problem && at != end; at.increment(problem))
+    if (is_written_by_rank(at->path())) files.push_back(at->path());
+  return files;
+}
+
+}  // namespace
+
+bool has_recordings(const std::filesystem::path& folder) {
+  return std::ranges::any_of(files_of_ranks(folder), [](const auto& file) { return file.extension() == ".recording"; });
+}
+
+bool is_written_by_rank(const std::filesystem::path& file) {
+  const std::string name = file.filename().string(), ending = file.extension().string();
+  if (name.starts_with("program-")) return ending == ".output";
+  return name.starts_with("rank-") && (ending == ".recording" || ending == ".json" || ending == ".disk");
+}
+
+}  // namespace faultline::tools

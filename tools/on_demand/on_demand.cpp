@@ -1,0 +1,143 @@
+#include "tools/on_demand/on_demand.hpp"
+
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+
+#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/read.hpp"
+#include "tools/run/extend.hpp"
+#include "tools/run/load.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// Top-level directories, and names of algorithms and ports.
+using BuildNeeds = std::set<std::string>;
+
+struct PartialProgram {
+  std::string script;
+  BuildNeeds built;
+};
+
+PartialProgram& partial_program() {
+  static PartialProgram program;
+  return program;
+}
+
+[[noreturn]] void rebuild_and_restart(const std::string& needs) {
+  std::vector<std::string> words;
+  std::ifstream command_line("/proc/self/cmdline");
+  for (std::string word; std::getline(command_line, word, '\0');) words.push_back(word);
+  setenv("FAULTLINE_NEEDS", needs.c_str(), 1);
+  setenv("FAULTLINE_CALLED_AS", words.at(0).c_str(), 1);
+  words[0] = partial_program().script;
+  std::vector<char*> arguments(words.size() + 1);
+  std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
+  execv(arguments[0], arguments.data());
+  throw std::system_error(errno, std::generic_category(), "cannot start " + words[0]);
+}
+
+/// Returns only if the program contains all that is needed. Words that cannot be names come from a wrong scenario.
+void build_if_missing(const BuildNeeds& needs) {
+  const BuildNeeds& built = partial_program().built;
+  const auto is_in_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+  std::string missing;
+  for (const std::string& need : needs) {
+    if (need.empty() || !std::ranges::all_of(need, is_in_name) || built.contains(need)) continue;
+    if (std::isupper(need[0]) != 0 && built.contains("protocols")) continue;
+    missing += (missing.empty() ? "" : " ") + need;
+  }
+  if (!missing.empty()) rebuild_and_restart(missing);
+}
+
+void build_everything() { build_if_missing({"machines", "protocols", "tools"}); }
+
+/// Adds an algorithm, the ports whose checkers apply to it, and the algorithms that it uses unless a scenario chooses.
+void add_algorithm(const std::string& name, const Protocol& protocol, BuildNeeds& needs) {
+  const bool is_new = needs.insert(name).second;
+  const Algorithm* const algorithm = catalog().algorithm(name);
+  if (!is_new || algorithm == nullptr) return;
+  needs.emplace(algorithm->port->name);
+  for (const PartInfo& part : algorithm->parts) {
+    if (protocol.uses.contains(std::string(part.port->name))) continue;
+    const std::string usual(part.port->by_default);
+    if (usual.empty()) needs.insert("protocols");  // default_algorithm() then counts the providers
+    else add_algorithm(usual, protocol, needs);
+  }
+}
+
+/// default_algorithm() searches all providers for one that allows restarts, if the usual one does not.
+bool may_replace_default(const Protocol& protocol, const BuildNeeds& names) {
+  const auto allows_restarts = [](const Algorithm* a) {
+    return a != nullptr && a->about.model == faultline::Model::FailRecovery;
+  };
+  const auto is_replaceable = [&](const PartInfo& part) {
+    const Algorithm* const usual = catalog().algorithm(part.port->by_default);
+    return usual != nullptr && !allows_restarts(usual) && !protocol.uses.contains(std::string(part.port->name));
+  };
+  return allows_restarts(catalog().algorithm(protocol.algorithm)) && std::ranges::any_of(names, [&](const auto& name) {
+           const Algorithm* const algorithm = catalog().algorithm(name);
+           return algorithm != nullptr && std::ranges::any_of(algorithm->parts, is_replaceable);
+         });
+}
+
+bool names_program(const Protocol& protocol) {
+  return std::ranges::any_of(protocol.parameters, [](const auto& entry) { return entry.first.ends_with("program"); });
+}
+
+void build_for_scenario(const Scenario& scenario) {
+  const Protocol& protocol = scenario.protocol;
+  if (!scenario.machines.empty()) return build_if_missing({"machines", "tools"});
+  if (names_program(protocol) || !protocol.except.empty()) return build_everything();
+  BuildNeeds needs;
+  add_algorithm(protocol.algorithm, protocol, needs);
+  for (const auto& [place, algorithm] : protocol.uses) add_algorithm(algorithm, protocol, needs);
+  // A remote client is found by searching the catalog too.
+  if (scenario.processes.clients > 0 || may_replace_default(protocol, needs)) needs.insert("protocols");
+  build_if_missing(needs);
+}
+
+bool is_file_with_machines(const std::string& file) {
+  std::error_code none;
+  if (!std::filesystem::is_regular_file(file, none)) return false;
+  if (file.ends_with(".yaml") || file.ends_with(".yml")) return true;
+  if (!file.ends_with(".json")) return false;
+  const auto text = read_file(file);
+  if (!std::holds_alternative<std::string>(text)) return false;
+  const auto sources = sources_of(std::get<std::string>(text), file);
+  const auto* const files = std::get_if<std::vector<ScenarioSource>>(&sources);
+  return files != nullptr && !read_partly(merged(*files), file).scenario.machines.empty();
+}
+
+/// A restarted command could not read a pipe again.
+bool is_stream(const std::string& argument) {
+  std::error_code none;
+  return argument == "-" || std::filesystem::is_other(argument, none) || argument.starts_with("/dev/stdin");
+}
+
+/// Commands other than `run` may choose from the whole catalog, unless their system consists of machines.
+void build_for_command(const std::vector<std::string>& arguments) {
+  if (std::ranges::any_of(arguments, is_stream)) return build_everything();
+  if (std::ranges::any_of(arguments, is_file_with_machines)) return build_if_missing({"machines", "tools"});
+  if (arguments.empty() || arguments.front() != "run") build_everything();
+}
+
+}  // namespace
+
+void enable_on_demand_build(Modules& modules, std::string script, std::set<std::string> built_needs) {
+  partial_program() = {std::move(script), std::move(built_needs)};
+  modules.on_demand = {.for_command = build_for_command,
+                       .for_scenario = build_for_scenario,
+                       .for_wrong_names =
+                           [](const Scenario& scenario) {
+                             if (scenario.machines.empty()) build_if_missing({"protocols"});
+                           },
+                       .for_extensions = [] { build_if_missing({"tools"}); },
+                       .for_anything = build_everything};
+}
+
+}  // namespace faultline::tools

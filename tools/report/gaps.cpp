@@ -1,0 +1,47 @@
+#include "tools/report/gaps.hpp"
+
+#include <map>
+
+#include "sim/core/words.hpp"
+#include "tools/command_line/measured_text.hpp"
+#include "tools/command_line/problems.hpp"
+
+namespace faultline::tools {
+
+std::vector<std::string> joined_gaps(const std::vector<std::string>& gaps) {
+  constexpr std::string_view on = "on ";
+  constexpr std::size_t most_names = 5;
+  std::vector<std::string> rests;  // in the order of their first gaps
+  std::map<std::string, std::vector<std::string>> machines;
+  for (const std::string& gap : gaps) {
+    const std::size_t comma = gap.starts_with(on) ? gap.find(", ") : gap.npos;
+    const auto [rest, is_new] = machines.try_emplace(comma == gap.npos ? gap : gap.substr(comma));
+    if (is_new) rests.push_back(rest->first);
+    if (comma != gap.npos) rest->second.push_back(gap.substr(on.size(), comma - on.size()));
+  }
+  for (std::string& rest : rests) {
+    const std::vector<std::string>& names = machines.at(rest);
+    if (names.empty()) continue;
+    rest.insert(0, std::string(on) + (names.size() > most_names ? counted(names.size(), "machine") : enumerate(names)));
+  }
+  return rests;
+}
+
+void print_gaps(const std::vector<std::string>& all, const Console& console) {
+  constexpr std::size_t most = 12;
+  const std::vector<std::string> gaps = joined_gaps(all);
+  if (gaps.empty()) return;
+  console.heading("Unsupported features: the simulation may differ from Linux");
+  for (std::size_t i = 0; i < std::min(most, gaps.size()); ++i) print_wrapped(gaps[i], Style::Doubt, console);
+  if (gaps.size() > most) console.out << "  and " << grouped(gaps.size() - most) << " more (--json lists all)\n";
+}
+
+void warn_of_gaps(const std::vector<std::string>& all, const Console& console) {
+  const std::vector<std::string> gaps = joined_gaps(all);
+  if (gaps.empty()) return;
+  console.out.flush();
+  const std::string more = gaps.size() == 1 ? "" : " (and " + grouped(gaps.size() - 1) + " more)";
+  complain("warning: the simulation may differ from Linux: " + gaps.front() + more, console);
+}
+
+}  // namespace faultline::tools
