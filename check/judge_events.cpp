@@ -1,7 +1,8 @@
 // Gives each event of a run to the checkers of its module. This runs several times for each message.
+#include "check/judge.hpp"
+
 #include "check/checker_error.hpp"
 #include "check/excuses.hpp"
-#include "check/judge.hpp"
 #include "check/progress.hpp"
 
 namespace faultline {

@@ -6,7 +6,7 @@
 
 #include "check/checks_of_clients.hpp"
 #include "check/history/run_rules.hpp"
-#include "check/history/workloads/workloads.hpp"
+#include "check/history/workloads/file_models.hpp"
 
 namespace faultline {
 namespace {
@@ -24,8 +24,7 @@ bool has_special_final_reads(const MachineGroup& group) {
 }  // namespace
 
 bool requires_only_convergence(const Scenario& scenario) {
-  const auto model = history::file_model(history::rules_of_run(scenario).model);
-  return model && history::judge_workload({}, *model).has_value();
+  return history::is_workload_model(history::rules_of_run(scenario).model);
 }
 
 bool may_be_premature(std::string_view check, std::optional<std::uint64_t> record, const Scenario& scenario,

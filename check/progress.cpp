@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "check/clients/availability.hpp"
-#include "check/clients/vacuity.hpp"
+#include "check/clients/request_counts.hpp"
 #include "check/goals.hpp"
 #include "sim/core/json.hpp"
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <unordered_map>
 
-#include "check/strong_components.hpp"
 #include "sim/core/hash.hpp"
+#include "sim/core/strong_components.hpp"
 
 namespace faultline {
 

@@ -10,8 +10,8 @@
 #include <tuple>
 #include <unordered_map>
 
-#include "check/strong_components.hpp"
 #include "explore/encoded_model.hpp"
+#include "sim/core/strong_components.hpp"
 
 namespace faultline {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "check/clients/vacuity.hpp"
+#include "check/clients/request_counts.hpp"
 #include "check/goals.hpp"
 
 namespace faultline {

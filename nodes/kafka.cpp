@@ -185,8 +185,10 @@ class MessageLogsChecker final : public Checker {
   history::OffsetLog::Report reporter(const Seen& seen, const std::string& key) {
     return [this, &seen, &key](const history::LogFinding& found) {
       tally_.judged(found.property);
-      if (!found.holds)
-        tally_.broken(found.property, seen.record, [&] { return found.violation(seen.by, seen.at, key); });
+      if (found.holds) return;
+      Violation violation{found.code, found.text, {seen.by, seen.at, key}};
+      for (const std::int64_t number : found.numbers) violation.values.emplace_back(std::to_string(number));
+      tally_.broken(found.property, seen.record, [&] { return violation; });
     };
   }
   void sent(const Seen& seen, const std::string& key, const Port::Entry& e) {

@@ -14,7 +14,7 @@
 #include "check/clients/availability.hpp"
 #include "check/commands.hpp"
 #include "check/goals.hpp"
-#include "check/history/explain.hpp"
+#include "check/history/expected_responses.hpp"
 #include "check/key_index.hpp"
 #include "check/log_suffix.hpp"
 #include "check/remembered_value.hpp"

@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "check/violation.hpp"
+#include "check/clients/time_text.hpp"
 
 namespace faultline {
 namespace {
@@ -172,10 +172,10 @@ class StallFinder {
     stalls.push_back({id, outage, until,
                       fmt::format("no {}{} succeeded from {} on, although clients tried until {}",
                                   scope_of(id) == Scope::Client ? "operation of " : "", name_of(id),
-                                  text_of(outage.front()->invoked), end_text(until)),
+                                  text_of_time(outage.front()->invoked), end_text(until)),
                       overdue});
   }
-  static std::string end_text(Time end) { return end == Time::max() ? "the end" : text_of(end); }
+  static std::string end_text(Time end) { return end == Time::max() ? "the end" : text_of_time(end); }
 
   /// If clients end with only one kind of operation, such as final reads, its older outage explains that of the
   /// service.
@@ -196,7 +196,7 @@ class StallFinder {
     if (hanging.empty()) return;
     const ClientAttempt* o = std::ranges::min(hanging, {}, &ClientAttempt::invoked);
     const std::string text = fmt::format("the {} of {} at {} still had no response at {}", name_of(o->kind),
-                                         name_of(o->client), text_of(o->invoked), end_text(o->ended));
+                                         name_of(o->client), text_of_time(o->invoked), end_text(o->ended));
     stalls.push_back({o->client, {o}, o->ended, text});
   }
 

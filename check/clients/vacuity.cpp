@@ -7,10 +7,9 @@
 #include <utility>
 
 #include "check/clients/availability.hpp"
-#include "check/history/history_verdict.hpp"
+#include "check/clients/time_text.hpp"
 #include "check/history/models.hpp"
 #include "check/history/workloads/workloads.hpp"
-#include "check/violation.hpp"
 
 namespace faultline {
 namespace {
@@ -73,22 +72,15 @@ std::string why_reads_miss(const ObservedHistory& h, const AcknowledgedWrites& w
   if (reads.empty()) return "no read succeeded that began after an acknowledged write" + h.usual_error(is_later_read);
   const Time last_read = std::ranges::max(reads);
   const Time last_write = std::ranges::max(writes, {}, [](const auto* o) { return o->invoked.at; })->invoked.at;
-  const std::string why = "no read succeeded after " + text_of(last_read);
+  const std::string why = "no read succeeded after " + text_of_time(last_read);
   if (last_read < h.healed && h.healed <= last_write)
-    return fmt::format("{}, so none shows the state after the last fault at {}", why, text_of(h.healed));
+    return fmt::format("{}, so none shows the state after the last fault at {}", why, text_of_time(h.healed));
   const auto unread = std::ranges::count_if(writes, [&](const auto* o) { return o->invoked.at >= last_read; });
   if (std::cmp_less(unread, std::min(many_failures, writes.size() / 2))) return "";  // a run may end with a few writes
-  return has_ceased(reads, last_write) ? why + ", although writes continued until " + text_of(last_write) : "";
+  return has_ceased(reads, last_write) ? why + ", although writes continued until " + text_of_time(last_write) : "";
 }
 
 }  // namespace
-
-std::string why_vacuous(const RequestCounts& counts) {
-  if (counts.requests == 0 || counts.served > 0) return "";
-  const std::string why = counts.requests == 1 ? "the only request was not served"
-                                               : fmt::format("none of the {} requests was served", counts.requests);
-  return counts.refused == 0 ? why : fmt::format("{}; the service rejected or gave up {}", why, counts.refused);
-}
 
 std::string why_vacuous(const ObservedHistory& h) {
   AcknowledgedWrites writes;

@@ -1,7 +1,8 @@
 // vacuity.hpp: decides whether a run without a violation has shown anything.
 //
-// A service that does nothing satisfies every safety property. So some request must have been served, and where the
-// clients' history is the only view of the system, reads must have observed its writes.
+// A service that does nothing satisfies every safety property. So some request must have been served
+// (request_counts.hpp), and where the clients' history is the only view of the system, reads must have observed its
+// writes.
 #pragma once
 #include <functional>
 #include <string>
@@ -9,12 +10,6 @@
 #include "check/history/model.hpp"
 
 namespace faultline {
-
-struct RequestCounts {
-  std::uint64_t requests = 0, served = 0, refused = 0;
-};
-/// Why the run is vacuous, or the empty string.
-std::string why_vacuous(const RequestCounts&);
 
 struct ObservedHistory {
   using Filter = std::function<bool(const history::Operation&)>;
@@ -25,6 +20,7 @@ struct ObservedHistory {
   Filter needs_final_read;                                ///< of a write
   std::function<std::string(const Filter&)> usual_error;  ///< of these operations, as the end of a sentence
 };
+/// Why the run is vacuous, or the empty string.
 std::string why_vacuous(const ObservedHistory&);
 
 bool is_acknowledged_write(const history::Operation&, const history::Model&);

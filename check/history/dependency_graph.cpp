@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <deque>
 
-#include "check/strong_components.hpp"
+#include "sim/core/strong_components.hpp"
 
 namespace faultline::history {
 

@@ -1,7 +1,6 @@
 #include "check/history/explain.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "sim/scenario/json_text.hpp"
 
@@ -37,17 +36,6 @@ std::string order_text(const History& h, const std::vector<Placed>& order) {
 }
 
 }  // namespace
-
-std::string expected_responses(const Obstacle& obstacle) {
-  constexpr std::size_t most_responses = 3;
-  std::set<std::string> seen;
-  std::string text;
-  for (const Possible& possible : obstacle.possible)
-    if (seen.insert(possible.response).second && seen.size() <= most_responses)
-      text += (text.empty() ? "; expected " : " or ") + json_text::shorten(possible.response, 60);
-  const bool is_complete = seen.size() <= most_responses && obstacle.states == obstacle.possible.size();
-  return text.empty() || is_complete ? text : text + ", for example";
-}
 
 std::string explain(const History& h, const Linearizability& l) {
   if (!l.obstacle) return "";

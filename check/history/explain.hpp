@@ -2,6 +2,7 @@
 #pragma once
 #include <string>
 
+#include "check/history/expected_responses.hpp"
 #include "check/history/linearizable.hpp"
 
 namespace faultline::history {
@@ -9,9 +10,6 @@ namespace faultline::history {
 /// Of a violation: which operation fits nowhere, what was lost or invented, the states that were possible before it
 /// with what each would have answered, and the end of a longest order. Each line ends with a newline.
 std::string explain(const History&, const Linearizability&);
-
-/// What the blocked operation could have returned, as the end of a sentence: "; expected 1 or 2". Empty if unknown.
-std::string expected_responses(const Obstacle&);
 
 /// A picture as an SVG document: a lane for each client, a bar for each operation, the order as numbered points, the
 /// state below. Of a violation the 30 operations before its end, with the one that fits nowhere in red; else the

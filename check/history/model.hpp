@@ -116,6 +116,11 @@ struct Model {
   std::optional<std::string> unfit_initial(const Value&) const;
 };
 
+/// Has the operation returned, and is its answer a refusal, as that of a cas that did not match?
+bool was_refused(const Operation&, const Model&);
+/// Would the operation change the object if it succeeded? A dequeue does not count, because it may find nothing.
+bool is_write(const Operation&, const Model&);
+
 namespace detail {
 
 /// Calls `see` with each value of a state, in order, as a Value.

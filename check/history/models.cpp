@@ -219,6 +219,18 @@ const Function* Model::find(std::string_view function) const {
   return nullptr;
 }
 
+bool was_refused(const Operation& o, const Model& model) {
+  return o.outcome == Outcome::Returned && model.find(o.function)->returns == Returns::Success &&
+         o.result == Value(false);
+}
+
+bool is_write(const Operation& o, const Model& model) {
+  const Function& f = *model.find(o.function);
+  if (!takes_steps(f.takes)) return !f.pure && (f.takes != Takes::Nothing || f.returns != Returns::Value);
+  return std::ranges::any_of(*o.argument.as<Value::List>(),
+                             [](const Value& step) { return step.as<Value::List>()->front() != Value("r"); });
+}
+
 std::optional<std::string> Model::unfit(const std::string& function, const Value& argument) const {
   const Function* f = find(function);
   if (!f) {

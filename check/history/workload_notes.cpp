@@ -1,6 +1,6 @@
 #include "check/history/workload_notes.hpp"
 
-#include "check/clients/history_line.hpp"
+#include "check/history/read/history_line.hpp"
 
 namespace faultline::history {
 

@@ -4,7 +4,7 @@
 #include <limits>
 
 #include "check/history/run_rules.hpp"
-#include "check/history/workloads/workloads.hpp"
+#include "check/history/workloads/file_models.hpp"
 #include "check/measure/detection.hpp"
 #include "check/measure/waits.hpp"
 #include "check/statistics.hpp"

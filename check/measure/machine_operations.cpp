@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "check/history/history_verdict.hpp"
+#include "check/history/model.hpp"
 #include "check/machine_history.hpp"
 
 namespace faultline {

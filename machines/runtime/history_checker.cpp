@@ -7,8 +7,8 @@
 
 #include "check/checks_of_clients.hpp"
 #include "check/excuses.hpp"
-#include "check/history/history_verdict.hpp"
 #include "check/history/models.hpp"
+#include "check/history/verdict/history_verdict.hpp"
 #include "check/history/workloads/workloads.hpp"
 #include "machines/runtime/history_events.hpp"
 #include "machines/runtime/history_lacks.hpp"

@@ -6,7 +6,7 @@
 #include <charconv>
 #include <sstream>
 
-#include "check/clients/history_line.hpp"
+#include "check/history/read/history_line.hpp"
 #include "check/history/read_history.hpp"
 #include "check/history/run_rules.hpp"
 #include "sim/core/json.hpp"

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "check/clients/vacuity.hpp"
-#include "check/history/history_verdict.hpp"
+#include "check/history/verdict/history_verdict.hpp"
 #include "check/history/workloads/workloads.hpp"
 #include "sim/core/json.hpp"
 

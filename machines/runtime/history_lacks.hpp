@@ -1,6 +1,6 @@
 // history_lacks.hpp: what the history of a run of machines fails to show.
 #pragma once
-#include "check/history/history_verdict.hpp"
+#include "check/history/verdict/history_verdict.hpp"
 #include "machines/runtime/history_events.hpp"
 #include "sim/engine/facts.hpp"
 

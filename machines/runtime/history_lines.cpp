@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "check/clients/history_line.hpp"
+#include "check/history/read/history_line.hpp"
 #include "check/history/run_rules.hpp"
 #include "machines/runtime/computer_of_group.hpp"
 #include "machines/runtime/machine_setup.hpp"

@@ -1,4 +1,4 @@
-#include "check/strong_components.hpp"
+#include "sim/core/strong_components.hpp"
 
 #include <array>
 #include <catch2/catch.hpp>

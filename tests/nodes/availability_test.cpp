@@ -3,8 +3,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "check/clients/history_line.hpp"
 #include "check/goals.hpp"
+#include "check/history/read/history_line.hpp"
 #include "check/history/workloads/workloads.hpp"
 #include "check/progress.hpp"
 #include "machines/runtime/history_checker.hpp"

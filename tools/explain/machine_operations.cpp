@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "check/clients/history_line.hpp"
 #include "check/clients/history_notes.hpp"
+#include "check/history/read/history_line.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/trace/text.hpp"
 

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "check/expected.hpp"
-#include "check/history/verdict_text.hpp"
+#include "check/history/verdict/verdict_text.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/report/json_version.hpp"
 

@@ -1,6 +1,7 @@
 // The requests and responses in operations.json of etcd's robustness tests (tests/robustness/model in etcd).
-#include "check/history/etcd_model.hpp"
 #include "check/history/read/timed_operations.hpp"
+
+#include "check/history/etcd_model.hpp"
 
 namespace faultline::history {
 namespace {

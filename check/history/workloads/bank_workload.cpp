@@ -2,12 +2,13 @@
 // a read may leave out an account, and nothing says which transfers a read must show.
 //
 // In bank-full, all accounts have a known opening balance, so final reads must also show the acknowledged transfers.
+#include "check/history/workloads/workloads.hpp"
+
 #include <algorithm>
 #include <utility>
 
 #include "check/history/collections/collections.hpp"
 #include "check/history/workloads/transfer.hpp"
-#include "check/history/workloads/workloads.hpp"
 
 namespace faultline::history {
 namespace bank_workload {

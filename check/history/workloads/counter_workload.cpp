@@ -2,11 +2,12 @@
 // returned. Jepsen has no negative amounts. Here they lower the bounds in the same way.
 //
 // Maelstrom's g-counter and pn-counter only converge. So only their final reads count, but these must be exact.
+#include "check/history/workloads/workloads.hpp"
+
 #include <algorithm>
 #include <iterator>
 
 #include "check/history/collections/collections.hpp"
-#include "check/history/workloads/workloads.hpp"
 
 namespace faultline::history {
 namespace counter_workload {

@@ -3,9 +3,9 @@
 //
 // A lease may expire at any time, so two clients may both believe that they hold the lock. That is safe as long as
 // tokens grow with each grant, and the server does not confirm the release of a holder that it has replaced.
-#include <algorithm>
-
 #include "check/history/workloads/workloads.hpp"
+
+#include <algorithm>
 
 namespace faultline::history {
 namespace {

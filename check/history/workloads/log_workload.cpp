@@ -1,12 +1,16 @@
 // A log with offsets: send(message) returns an offset, and poll(offset) returns [offset message] pairs from there on.
 // Beyond the rules of OffsetLog, final polls must return every message that was acknowledged or polled before.
 // They may come in batches, and an empty one marks the end of the log.
+#include "check/history/workloads/workloads.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <limits>
 
 #include "check/history/collections/collections.hpp"
 #include "check/history/workloads/offset_log.hpp"
-#include "check/history/workloads/workloads.hpp"
+#include "sim/core/json.hpp"
 
 namespace faultline::history {
 namespace {
@@ -88,10 +92,12 @@ class LogHistoryCheck {
       if (found.holds) return;
       const Operation& o = all_[i];
       const bool is_of_run = o.returned.line == 0 && o.returned.at != Moment::untimed;
-      const Detail time = is_of_run ? Detail(o.returned.at) : Detail(to_text(o.returned));
+      const std::string time = is_of_run ? json::to_text(o.returned.at.time_since_epoch()) : to_text(o.returned);
+      std::vector<std::int64_t> numbers = found.numbers;
+      numbers.resize(3);  // the most that a text has places for
       blame(found.code, found.message, i,
-            " is inconsistent: " +
-                found.violation("client " + std::to_string(o.client), time, to_text(o.key)).sentence());
+            " is inconsistent: " + fmt::format(fmt::runtime(found.text), "client " + std::to_string(o.client), time,
+                                               to_text(o.key), numbers[0], numbers[1], numbers[2]));
     };
   }
 

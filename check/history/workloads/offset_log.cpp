@@ -4,12 +4,6 @@
 
 namespace faultline::history {
 
-Violation LogFinding::violation(Detail client, Detail time, std::string key) const {
-  Violation result{code, text, {std::move(client), std::move(time), std::move(key)}};
-  for (const std::int64_t number : numbers) result.values.emplace_back(std::to_string(number));
-  return result;
-}
-
 void OffsetLog::place(std::int64_t offset, std::int64_t message, const Report& report) {
   const std::int64_t first_message = message_at_.try_emplace(offset, message).first->second;
   const std::int64_t first_offset = offset_of_.try_emplace(message, offset).first->second;

@@ -7,8 +7,6 @@
 #include <set>
 #include <vector>
 
-#include "check/violation.hpp"
-
 namespace faultline::history {
 
 /// One rule, applied to one message of a response.
@@ -19,8 +17,6 @@ struct LogFinding {
   const char* text;  ///< has places for the client, the time, the log's key and `numbers`
   std::vector<std::int64_t> numbers;
   std::int64_t message = 0;  ///< that was overwritten, duplicated, skipped or the like
-
-  Violation violation(Detail client, Detail time, std::string key) const;
 };
 
 class OffsetLog {

@@ -4,10 +4,11 @@
 // Jepsen assumes that the test has drained the queue, and reports every undelivered element as lost. This checker is
 // inconclusive if the element may still be queued, or if a dequeue without a response may have removed it. Unlike
 // Jepsen, it rejects the delivery of an element whose enqueue failed or had not begun.
+#include "check/history/workloads/workloads.hpp"
+
 #include <algorithm>
 
 #include "check/history/collections/collections.hpp"
-#include "check/history/workloads/workloads.hpp"
 
 namespace faultline::history {
 namespace {

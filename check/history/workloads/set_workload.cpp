@@ -4,10 +4,11 @@
 //
 // Jepsen accepts two errors that this judge does not: an element that nobody added, and a stale read that Maelstrom
 // marks as final but that is not the last one.
+#include "check/history/workloads/workloads.hpp"
+
 #include <algorithm>
 
 #include "check/history/collections/collections.hpp"
-#include "check/history/workloads/workloads.hpp"
 
 namespace faultline::history {
 namespace set_workload {

@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "check/history/model.hpp"
+#include "check/history/workloads/file_models.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline::history {
@@ -72,12 +73,6 @@ struct WorkloadVerdict {
     if (breach.elements.size() < most_named) breach.elements.push_back(element);
   }
 };
-
-/// The names of models(), and those of the workloads.
-std::vector<std::string> names_of_file_models();
-/// The model with which a file is read; nothing if there is none of this name. Beside its own functions, a set has
-/// Maelstrom's `broadcast` and a bank has Jepsen's `read`. So ask judge_workload() before linearizable().
-std::optional<Model> file_model(std::string_view name);
 
 /// What a read of nil means. Stores create an object at its first write, so this is 0 for a counter, an empty list for
 /// a set, and otherwise nil.

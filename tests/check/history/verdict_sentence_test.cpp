@@ -1,8 +1,8 @@
 // The one line in which a violation of a history is told by its values.
 #include <catch2/catch.hpp>
 
-#include "check/history/history_verdict.hpp"
 #include "check/history/models.hpp"
+#include "check/history/verdict/history_verdict.hpp"
 
 namespace faultline::history::testing {
 namespace {

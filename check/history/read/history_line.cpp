@@ -1,4 +1,4 @@
-#include "check/clients/history_line.hpp"
+#include "check/history/read/history_line.hpp"
 
 #include <spdlog/fmt/fmt.h>
 

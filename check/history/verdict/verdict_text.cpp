@@ -1,4 +1,4 @@
-#include "check/history/verdict_text.hpp"
+#include "check/history/verdict/verdict_text.hpp"
 
 #include <sstream>
 

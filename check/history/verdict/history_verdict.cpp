@@ -1,4 +1,4 @@
-#include "check/history/history_verdict.hpp"
+#include "check/history/verdict/history_verdict.hpp"
 
 #include <algorithm>
 #include <sstream>
@@ -6,7 +6,7 @@
 #include <set>
 #include "check/history/explain.hpp"
 #include "check/history/isolation/isolation_levels.hpp"
-#include "check/history/verdict_text.hpp"
+#include "check/history/verdict/verdict_text.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::history {
@@ -224,18 +224,6 @@ Linearizability linearizable_with_success(const History& history, const Model& m
   l.judged = 0;
   l.why = "no operation succeeded";
   return l;
-}
-
-bool was_refused(const Operation& o, const Model& model) {
-  return o.outcome == Outcome::Returned && model.find(o.function)->returns == Returns::Success &&
-         o.result == Value(false);
-}
-
-bool is_write(const Operation& o, const Model& model) {
-  const Function& f = *model.find(o.function);
-  if (!takes_steps(f.takes)) return !f.pure && (f.takes != Takes::Nothing || f.returns != Returns::Value);
-  return std::ranges::any_of(*o.argument.as<Value::List>(),
-                             [](const Value& step) { return step.as<Value::List>()->front() != Value("r"); });
 }
 
 }  // namespace faultline::history

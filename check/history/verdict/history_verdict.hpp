@@ -30,9 +30,4 @@ HistoryVerdict judge_history(const History&, const Model& model, Isolation level
 /// an object that only refuses has shown nothing.
 Linearizability linearizable_with_success(const History&, const Model&, const SearchLimits&);
 
-/// Has the operation returned, and is its answer a refusal, as that of a cas that did not match?
-bool was_refused(const Operation&, const Model&);
-/// Would the operation change the object if it succeeded? A dequeue does not count, because it may find nothing.
-bool is_write(const Operation&, const Model&);
-
 }  // namespace faultline::history
