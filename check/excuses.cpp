@@ -4,20 +4,13 @@
 #include <set>
 #include <utility>
 
+#include "check/downgrades.hpp"
 #include "sim/core/words.hpp"
 
 namespace faultline {
 namespace {
 
 thread_local std::optional<std::uint64_t> position_being_judged;
-
-/// Null if the violation stands. A gap comes first, because a campaign must not end well after it.
-const RunExcuse* excuse_for(const Finding& f, std::span<const RunExcuse> excuses) {
-  for (const RunExcuse::Cause cause : {RunExcuse::Cause::Gap, RunExcuse::Cause::Disk})
-    for (const RunExcuse& excuse : excuses)
-      if (excuse.cause == cause && (!f.certain_at || excuse.record <= *f.certain_at)) return &excuse;
-  return nullptr;
-}
 
 }  // namespace
 
@@ -29,16 +22,10 @@ JudgedPosition::~JudgedPosition() { position_being_judged = outer_; }
 std::optional<std::uint64_t> JudgedPosition::current() { return position_being_judged; }
 
 void excuse_violations(std::vector<Finding>& findings, std::span<const RunExcuse> excuses) {
-  for (Finding& f : findings) {
-    for (const RunExcuse& each : excuses)
-      std::erase_if(f.later, [&](const LaterViolation& later) { return each.record <= later.record; });
-    const RunExcuse* const excuse = f.verdict == Verdict::Violated ? excuse_for(f, excuses) : nullptr;
-    if (!excuse) continue;
-    f.verdict = Verdict::Inconclusive;
-    f.reason = excuse->cause == RunExcuse::Cause::Gap ? Reason::Gap : Reason::BrokenAssumption;
-    f.is_excused = true;
-    f.text += "; that proves nothing, because " + excuse->text;
-  }
+  for (const RunExcuse& excuse : excuses)
+    for (Finding& f : findings)
+      std::erase_if(f.later, [&](const LaterViolation& later) { return excuse.record <= later.record; });
+  apply_downgrades(DowngradeStage::Excuses, findings, {.excuses = excuses});
 }
 
 void attach_missing_features(std::vector<Finding>& findings, std::span<const MissingFeature> features) {

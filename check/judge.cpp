@@ -4,6 +4,7 @@
 
 #include "check/assumptions.hpp"
 #include "check/checker_error.hpp"
+#include "check/downgrades.hpp"
 #include "check/excuses.hpp"
 #include "check/mark_findings.hpp"
 #include "check/progress.hpp"
@@ -139,7 +140,6 @@ std::string Judge::key_of(const Module& module) const {
 
 /// The facts for the processes that run this module. Other processes are no part of its system.
 RunFacts Judge::facts_for(const Place& place, const RunFacts& run) const {
-  if (deployment_.is_uniform()) return run;
   RunFacts own = run;
   if (place.stack->root().algorithm->port == deployment_.main()->root().algorithm->port) {
     own.processes = deployment_.members(processes_);
@@ -265,16 +265,6 @@ RunFacts with_former_names(RunFacts run) {
   return run;
 }
 
-/// Makes properties inconclusive that are ok although clients made no request.
-void excuse_idle(std::vector<Finding>& findings) {
-  for (Finding& f : findings) {
-    if (!f.module.empty() || f.verdict != Verdict::Ok) continue;
-    f.verdict = Verdict::Inconclusive;
-    f.reason = Reason::NotExercised;
-    f.text = "no request was made";
-  }
-}
-
 /// The property READABLE: modules can read all messages that the network has not changed.
 Finding readable(const RunFacts& run) {
   Finding f{.check = "READABLE", .kind = PropertyKind::Safety, .verdict = Verdict::Ok, .judged = 1};
@@ -321,13 +311,10 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
   for (Level level : {Level::Outermost, Level::Service, Level::Inner}) {
     for (auto& [_, place] : places_) {
       if (place.level != level) continue;
-      for (Finding& f : findings(place, facts_for(place, run))) {
+      auto of_module = deployment_.is_uniform() ? findings(place, run) : findings(place, facts_for(place, run));
+      apply_downgrades(DowngradeStage::Module, of_module, {.may_retire = place.may_retire});
+      for (Finding& f : of_module) {
         if (level != Level::Outermost) f.module = place.name;
-        if (place.may_retire && f.kind == PropertyKind::Liveness && f.verdict == Verdict::Violated) {
-          f.verdict = Verdict::Inconclusive;
-          f.reason = Reason::Retired;
-          f.text += "; that proves nothing, because an instance may be retired before it is done";
-        }
         const bool is_broken = f.kind == PropertyKind::Safety && f.verdict == Verdict::Violated;
         if (is_broken && run.liars > run.tolerated_liars) {
           f.broken_assumptions = Needs::Honest;
@@ -337,8 +324,9 @@ std::vector<Finding> Judge::finish(const RunFacts& facts) {
       }
     }
   }
-  if (!was_asked_ && !deployment_.main()->root().algorithm->port->request_infos.empty()) excuse_idle(all);
-  progress_->judge(all, run);
+  const auto lack = progress_->find_lack_among(all, run);
+  const bool is_idle = !was_asked_ && !deployment_.main()->root().algorithm->port->request_infos.empty();
+  apply_downgrades(DowngradeStage::Service, all, {.lack = lack ? &*lack : nullptr, .is_idle = is_idle});
   add_mark_findings(marks_, run, all);
   all.push_back(readable(run));
   attach_missing_features(all, run.missing_features);

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "check/assumptions.hpp"
+#include "check/downgrades.hpp"
 #include "check/forgetful.hpp"
 #include "check/marks_of_machines.hpp"
-#include "check/premature.hpp"
 #include "check/stopped_run.hpp"
 #include "check/unasked_properties.hpp"
 #include "sim/process/handler_call.hpp"
@@ -59,18 +59,8 @@ bool is_repeatable(const Deployment& deployment) {
 }
 
 /// Makes the findings of all checkers that may forget inconclusive. `why` says why no second run has decided them.
-void doubt_forgetful_checkers(JudgedRun& run, const std::string& why) {
-  for (Finding& f : run.findings) {
-    const auto checker = make_checker(f.port, run.facts.processes);
-    if (!dynamic_cast<const ForgetfulChecker*>(checker.get())) continue;
-    f = {.module = f.module,
-         .port = f.port,
-         .label = f.label,
-         .check = f.check,
-         .kind = f.kind,
-         .reason = Reason::Undecided,
-         .text = "a checker needed old events that it had discarded, and " + why};
-  }
+void doubt_forgetful_checkers(JudgedRun& run, std::string_view why) {
+  apply_downgrades(DowngradeStage::Rerun, run.findings, {.why_no_rerun = why, .facts = &run.facts});
 }
 
 /// Calls `run` with a judge whose checkers may forget. If they have forgotten too much, the findings come from a second
@@ -183,11 +173,7 @@ class Extension {
   static bool is_late_progress(const Finding& f) { return f.reason == Reason::NoProgress && f.needs_time; }
   /// The longer run has reached its limit of events, or was interrupted.
   static void leave_undecided(Finding& f, const JudgedRun& longer) {
-    const bool is_mute = f.module.empty() && longer.ended == EndReason::Limit && longer.counts.indications == 0;
-    f.verdict = Verdict::Inconclusive;
-    f.reason = is_mute ? Reason::NoProgress : Reason::TooShort;
-    f.text += "; the run was extended to " + json::to_text(longer.facts.end.time_since_epoch()) +
-              (is_mute ? ", and nothing was ever served" : ", and that was too short to tell");
+    apply_downgrades(DowngradeStage::Extension, {&f, 1}, {.extension = &longer});
   }
   void decide(Finding& f, const JudgedRun& longer) const {
     const Finding* later = find_same(f, longer);
@@ -213,14 +199,7 @@ class Extension {
 
 }  // namespace
 
-void excuse_unfinished(std::vector<Finding>& findings) {
-  for (Finding& f : findings) {
-    if (f.kind != PropertyKind::Liveness || f.verdict != Verdict::Violated) continue;
-    f.verdict = Verdict::Inconclusive;
-    f.reason = Reason::TooShort;
-    f.text = "the run ended early";
-  }
-}
+void excuse_unfinished(std::vector<Finding>& findings) { apply_downgrades(DowngradeStage::EarlyEnd, findings, {}); }
 
 namespace {
 
@@ -236,20 +215,7 @@ class ReplayJudge final : public Observer {
   void crash(ProcessId p, Time at) override { judge_.crash(p, at); }
   void restart(ProcessId p, Time at) override { judge_.restart(p, at); }
 
-  /// A recorded run cannot go on. If its clients make more requests than the protocol can serve, the last ones have no
-  /// answer at the end. That violates nothing if the protocol still worked, and no later request had overtaken them.
-  void excuse_overload(JudgedRun& run) const {
-    if (run.facts.end - last_indication_ >= patience(run.facts)) return;
-    for (Finding& f : run.findings) {
-      if (!f.module.empty() || f.kind != PropertyKind::Liveness || f.verdict != Verdict::Violated) continue;
-      if (f.last_reached > f.missing_since) continue;
-      f.verdict = Verdict::Inconclusive;
-      f.reason = Reason::TooShort;
-      f.text +=
-          "; but all earlier requests were served, the protocol still worked at the end, and a recorded run cannot be "
-          "extended";
-    }
-  }
+  bool was_serving_at_end(const RunFacts& run) const { return run.end - last_indication_ < patience(run); }
 
  private:
   Judge& judge_;
@@ -315,6 +281,12 @@ JudgedRun run_to_its_end(const Scenario& scenario, const Deployment& deployment,
   return result;
 }
 
+void conclude_findings(JudgedRun& run, const Scenario& scenario) {
+  apply_downgrades(DowngradeStage::Result, run.findings, {.facts = &run.facts, .scenario = &scenario});
+  remove_unasked_properties(run.findings, scenario);
+  name_machines_of_marks(scenario, run.findings);
+}
+
 }  // namespace
 
 JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const JudgedRunOptions& options) {
@@ -323,9 +295,7 @@ JudgedRun judged_run(const Scenario& scenario, Deployment deployment, const Judg
   });
   if (options.go_on != GoOn::Never && result.ended == EndReason::Until)
     Extension(scenario, deployment, options, result).decide();
-  doubt_premature_violations(result.findings, scenario, result.facts);
-  remove_unasked_properties(result.findings, scenario);
-  name_machines_of_marks(scenario, result.findings);
+  conclude_findings(result, scenario);
   return result;
 }
 
@@ -334,9 +304,7 @@ JudgedRun judged_run_up_to(Time stop, const Scenario& scenario, const Deployment
   JudgedRun result = with_judge(scenario, deployment, options, [&](Judge& judge, const JudgedRunOptions& own) {
     return run_to_its_end(scenario, deployment, judge, own, scenario.until - stop);
   });
-  doubt_premature_violations(result.findings, scenario, result.facts);
-  remove_unasked_properties(result.findings, scenario);
-  name_machines_of_marks(scenario, result.findings);
+  conclude_findings(result, scenario);
   return result;
 }
 
@@ -358,7 +326,8 @@ JudgedReplay judged_replay(const Scenario& scenario, Deployment deployment, std:
   if (result.divergence) return result;
   result.schedule = replay.schedule();
   result.run = judge_ended(replay, judge, true);
-  observer.excuse_overload(result.run);
+  apply_downgrades(DowngradeStage::Result, result.run.findings,
+                   {.was_serving_at_recording_end = observer.was_serving_at_end(result.run.facts)});
   if (options.after) options.after(judge);
   return result;
 }

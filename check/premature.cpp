@@ -1,7 +1,5 @@
 #include "check/premature.hpp"
 
-#include <spdlog/fmt/fmt.h>
-
 #include <algorithm>
 
 #include "check/checks_of_clients.hpp"
@@ -34,17 +32,6 @@ bool may_be_premature(std::string_view check, std::optional<std::uint64_t> recor
   if (check == check_of_recovery || (is_of_history && requires_only_convergence(scenario))) return true;
   if (record && *record < run.early_finish->record) return false;
   return std::ranges::any_of(scenario.machines, is_of_history ? has_special_final_reads : may_run_final_check);
-}
-
-void doubt_premature_violations(std::vector<Finding>& findings, const Scenario& scenario, const RunFacts& run) {
-  for (Finding& f : findings) {
-    if (f.verdict != Verdict::Violated || !may_be_premature(f.check, f.certain_at, scenario, run)) continue;
-    f.verdict = Verdict::Inconclusive;
-    f.reason = Reason::Undecided;
-    f.is_premature = true;
-    f.text += fmt::format(R"(; but the final-read phase began early, at {}, so remove "finish_from" to decide that)",
-                          text_of(run.early_finish->at));
-  }
 }
 
 }  // namespace faultline

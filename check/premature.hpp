@@ -14,7 +14,4 @@ bool requires_only_convergence(const Scenario&);
 /// the trace at which it was certain, or nothing for the end.
 bool may_be_premature(std::string_view check, std::optional<std::uint64_t> record, const Scenario&, const RunFacts&);
 
-/// Makes these violations inconclusive.
-void doubt_premature_violations(std::vector<Finding>&, const Scenario&, const RunFacts&);
-
 }  // namespace faultline

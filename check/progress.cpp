@@ -5,6 +5,7 @@
 
 #include "check/clients/availability.hpp"
 #include "check/clients/request_counts.hpp"
+#include "check/downgrades.hpp"
 #include "check/goals.hpp"
 #include "sim/core/json.hpp"
 
@@ -194,18 +195,21 @@ std::optional<ServiceProgress::Lack> ServiceProgress::find_lack(const RunFacts& 
 }
 
 void ServiceProgress::judge(std::vector<Finding>& findings, const RunFacts& run) const {
+  if (const auto lack = find_lack_among(findings, run))
+    apply_downgrades(DowngradeStage::Service, findings, {.lack = &*lack});
+}
+
+std::optional<LackOfProgress> ServiceProgress::find_lack_among(std::vector<Finding>& findings,
+                                                               const RunFacts& run) const {
   const auto inner = std::ranges::find_if(findings, [](const Finding& f) { return !f.module.empty(); });
-  if (std::any_of(findings.begin(), inner, [](const Finding& f) { return f.reason == Reason::NoProgress; })) return;
+  if (std::any_of(findings.begin(), inner, [](const Finding& f) { return f.reason == Reason::NoProgress; })) return {};
   const auto overdue =
       std::find_if(findings.begin(), inner, [&](const Finding& f) { return has_no_excuse_in_run(f, run); });
-  if (served_ == 0 && overdue != inner) {
-    overdue->reason = Reason::NoProgress;
-    overdue->broken_assumptions = Needs::None;
-    overdue->text = overdue->violation->sentence() + ", and nothing was ever served";
-    return;
-  }
+  if (served_ == 0 && overdue != inner)
+    return LackOfProgress{&*overdue, overdue->violation->sentence() + ", and nothing was ever served", overdue->record,
+                          overdue->needs_time};
   auto lack = find_lack(run);
-  if (!lack) return;
+  if (!lack) return {};
   auto finding = std::find_if(findings.begin(), inner, [&](const Finding& f) {
     return f.port == port_.name && f.kind == PropertyKind::Liveness;
   });
@@ -215,13 +219,9 @@ void ServiceProgress::judge(std::vector<Finding>& findings, const RunFacts& run)
                                       .check = std::string(progress_property.check),
                                       .kind = progress_property.kind});
   } else if (finding->verdict != Verdict::Ok && finding->reason != Reason::NotExercised) {
-    return;
+    return {};
   }
-  finding->verdict = Verdict::Inconclusive;
-  finding->reason = Reason::NoProgress;
-  finding->text = std::move(lack->text);
-  finding->record = lack->record;
-  finding->needs_time = lack->may_end && run.extension == Duration{};
+  return LackOfProgress{&*finding, std::move(lack->text), lack->record, lack->may_end && run.extension == Duration{}};
 }
 
 }  // namespace faultline

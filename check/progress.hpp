@@ -46,6 +46,14 @@ inline constexpr Property progress_property{"ALL1", "PROGRESS", PropertyKind::Li
 /// Did the run have no fault, and lose no message?
 bool is_undisturbed(const RunFacts&);
 
+/// The finding that is to say "no progress", and the new values of its fields.
+struct LackOfProgress {
+  const Finding* finding;
+  std::string text;
+  std::optional<std::uint64_t> record;
+  bool needs_time;
+};
+
 class ServiceProgress {
  public:
   /// `members` of the processes take part in the protocol.
@@ -56,6 +64,8 @@ class ServiceProgress {
   /// If the service has made no progress, says so in the first liveness property of the port, unless that has failed
   /// already. A port without such a property gets a new finding.
   void judge(std::vector<Finding>&, const RunFacts&) const;
+  /// The first half of judge(): selects or adds that finding, but changes none. The rule is in check/downgrades.cpp.
+  std::optional<LackOfProgress> find_lack_among(std::vector<Finding>&, const RunFacts&) const;
 
  private:
   struct Client {

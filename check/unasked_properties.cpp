@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/checks_of_clients.hpp"
+#include "check/downgrades.hpp"
 #include "check/history/run_rules.hpp"
 
 namespace faultline {
@@ -28,16 +29,7 @@ void remove_unasked_properties(std::vector<Finding>& findings, const Scenario& s
     return f.reason == Reason::NotExercised && is_opt_in(f) && !scenario.expect.properties.contains(f.check) &&
            std::ranges::none_of(scenario.machines, [&](const auto& group) { return does_group_ask_for(group, f); });
   });
-  for (Finding& f : findings) {
-    if (f.reason == Reason::NotExercised && is_opt_in(f) && f.check == "AGREES") {
-      f.reason = Reason::NoProgress;  // or a misspelt text would let a campaign pass
-      f.text = R"(fewer than two machines of a group logged a line with the text of "agree")";
-    }
-    if (f.reason != Reason::NotExercised || f.check != check_of_client_history) continue;
-    if (history::rules_of_run(scenario).model.empty()) continue;
-    f.reason = Reason::NoProgress;
-    f.text = "no client with a history has started";
-  }
+  apply_downgrades(DowngradeStage::Requested, findings, {.scenario = &scenario});
 }
 
 }  // namespace faultline

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "check/downgrades.hpp"
 #include "check/machine_history.hpp"
 #include "check/measure/machine_operations.hpp"
 #include "check/measure/recorder.hpp"
@@ -260,20 +261,16 @@ Replayed replay_run(const Loaded& loaded, std::vector<Recording> recordings, con
 }
 
 void judge_against(const Expect& expect, RunResult& result) {
-  result.verdict = verdict(result.findings);
+  result.verdict = verdict_of_run(result, result.is_damaged);
   result.surprises = surprises(expect, result.findings);
   if (result.ended == EndReason::Interrupted) {
-    if (result.verdict == Verdict::Ok) result.verdict = Verdict::Inconclusive;
     result.surprises.push_back("the run was interrupted");
   } else if (result.measured) {
     result.limits = judge_limits(expect.limits, *result.measured, result.counts.overdue);
     for (const LimitFinding& limit : result.limits)
       if (!limit.holds) result.surprises.push_back(limit.sentence());
   }
-  if (result.is_damaged && result.verdict != Verdict::Violated) {
-    result.verdict = Verdict::Inconclusive;
-    result.surprises.push_back("a recording is damaged");
-  }
+  if (result.is_damaged && result.verdict != Verdict::Violated) result.surprises.push_back("a recording is damaged");
   result.expected = result.surprises.empty();
 }
 
