@@ -104,11 +104,13 @@ Tally::Entry& Tally::entry(std::string_view check) {
 std::vector<Finding> Tally::findings(std::string_view name, std::span<const Property> properties, Needs needs,
                                      const RunFacts& run) const {
   std::vector<Finding> all;
+  all.reserve(properties.size());
+  const Entry untouched{};
   std::size_t used = 0;
   for (const Property& property : properties) {
     const Entry* known = find(property.check);
     used += known != nullptr;
-    const Entry e = known ? *known : Entry{};
+    const Entry& e = known ? *known : untouched;
     Finding f{.port = std::string(name),
               .label = std::string(property.label),
               .check = std::string(property.check),

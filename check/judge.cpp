@@ -288,7 +288,8 @@ std::vector<Finding> Judge::findings(Place& place, const RunFacts& run) {
   const auto add = [&](Checker* checker, std::string_view name, std::span<const Property> properties) {
     auto some = checker ? final_tally(*checker, name, run).findings(name, properties, place.needs, run)
                         : findings_without_checker(name, properties);
-    std::move(some.begin(), some.end(), std::back_inserter(all));
+    if (all.empty()) all = std::move(some);
+    else std::move(some.begin(), some.end(), std::back_inserter(all));
   };
   const Algorithm& algorithm = *place.algorithm;
   const PortInfo& port = *algorithm.port;

@@ -32,7 +32,12 @@ class RaftChecker final : public ForgetfulChecker {
     else if (auto* began = o.as<Raft::Began>()) see(o, *began);
     else if (auto* compact = o.as<ReplicatedLog::Compact>()) snapshots_.note_snapshot(o.process, compact->index);
   }
-  Tally finish(const RunFacts&) override { return std::move(tally_); }
+  Tally finish(const RunFacts&) override {
+    tally_.judged("RAFT-APPEND", appends_);
+    tally_.judged("RAFT-MATCH", matches_);
+    tally_.judged("RAFT-SAFETY", commits_);
+    return std::move(tally_);
+  }
 
  private:
   using Number = std::uint32_t;  // distinguishes the entries that have the same log index
@@ -113,7 +118,7 @@ class RaftChecker final : public ForgetfulChecker {
     snapshots_.note_member(o.process);
     Log& log = log_of(o);
     const bool leads = is_leader(o.process, e.term);
-    if (leads) tally_.judged("RAFT-APPEND");
+    if (leads) ++appends_;
     if (e.index <= log.last()) {
       if (leads)
         tally_.broken("RAFT-APPEND", o.record, [&] {
@@ -134,7 +139,7 @@ class RaftChecker final : public ForgetfulChecker {
     for (Number i = 0; i < entries.size(); ++i) {
       const Entry& known = entries[i];
       if (known.term != e.term) continue;
-      tally_.judged("RAFT-MATCH");
+      ++matches_;
       if (known.hash == hash && known.before == before) return i;
       tally_.broken("RAFT-MATCH", o.record, [&] {
         const Level& previous = levels_[e.index - 1];
@@ -153,7 +158,7 @@ class RaftChecker final : public ForgetfulChecker {
   }
   void see(const Observation& o, const Raft::Truncated& e) {
     Log& log = log_of(o);
-    tally_.judged("RAFT-APPEND");
+    ++appends_;
     if (is_leader(o.process, e.term))
       tally_.broken("RAFT-APPEND", o.record, [&] {
         return Violation{"leader-deleted",
@@ -205,10 +210,10 @@ class RaftChecker final : public ForgetfulChecker {
   void see(const Observation& o, const Raft::Committed& e) {
     Log& log = log_of(o);
     const auto forgotten = std::min(e.index, log.entries.first());  // up to there, the log has the committed entries
-    if (forgotten > log.committed) tally_.judged("RAFT-SAFETY", forgotten - log.committed);
+    if (forgotten > log.committed) commits_ += forgotten - log.committed;
     for (auto i = std::max(log.committed, forgotten) + 1; i <= e.index && i <= log.last(); ++i) {
       Level& level = levels_[i];
-      tally_.judged("RAFT-SAFETY");
+      ++commits_;
       if (level.committed == unknown) {
         level.committed = log.entries[i];
         level.commit_term = e.term;
@@ -246,6 +251,7 @@ class RaftChecker final : public ForgetfulChecker {
   std::uint64_t committed_ = 0;              // the highest index that any process has committed
   SnapshotPositions snapshots_;
   bool has_given_up_ = false;
+  std::uint64_t appends_ = 0, matches_ = 0, commits_ = 0;  // counted here, because the tally searches by name
   Tally tally_;
 };
 

@@ -123,7 +123,7 @@ class StoreChecker final : public ForgetfulChecker {
     const auto get = request->content.as<KeyValue::Get>();
     const auto siblings = response.as<Siblings>();
     if (!get || !siblings) return;
-    got(o, *request, get->key, *siblings);
+    got(o, *request, get->key, *siblings, response);
     tally_.judged("NOCREATE");
     for (const std::string& text : siblings->texts)
       if (!keys_[get->key].texts.contains(text))
@@ -148,9 +148,10 @@ class StoreChecker final : public ForgetfulChecker {
     if (key.puts.empty() || key.puts.back().began <= request.at)
       key.puts.push_back({o.process, false, &value, request.at, o.at});
   }
-  void got(const Observation& o, const Request& request, const std::string& name, const Siblings& siblings) {
+  void got(const Observation& o, const Request& request, const std::string& name, const Siblings& siblings,
+           const Payload& response) {
     Key& key = keys_[name];
-    Get get{request.at, o.record, RememberedValue(siblings), key.deletes.end()};
+    Get get{request.at, o.record, RememberedValue(response), key.deletes.end()};
     for (const std::string& value : siblings.texts) {
       const auto entry = key.texts.find(value);
       if (entry == key.texts.end()) continue;
