@@ -1,10 +1,10 @@
 // Infers the dependencies between transactions that append to lists. A read shows the order of all elements of a list.
 // So the longest list that was read from a key gives the order of all observed appends to this key.
+#include "check/history/transaction_values.hpp"
+
 #include <algorithm>
 #include <deque>
 #include <set>
-
-#include "check/history/transaction_values.hpp"
 
 namespace faultline::history {
 namespace lists {

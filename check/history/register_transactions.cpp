@@ -5,10 +5,10 @@
 //   - If transactions take effect in the order of each client, or of real time, then one that comes later in that order
 //     finds or writes the same version or a newer one. Edges that need this rule say so (Edge::ordered_by), because
 //     weaker isolation levels do not promise it.
+#include "check/history/transaction_values.hpp"
+
 #include <algorithm>
 #include <set>
-
-#include "check/history/transaction_values.hpp"
 
 namespace faultline::history {
 namespace registers {

@@ -1,8 +1,9 @@
+#include "check/history/explain.hpp"
+
 #include <algorithm>
 #include <map>
 #include <set>
 
-#include "check/history/explain.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 

@@ -1,8 +1,9 @@
+#include "check/history/formats.hpp"
+
 #include <algorithm>
 #include <map>
 #include <stdexcept>
 
-#include "check/history/formats.hpp"
 #include "check/history/models.hpp"
 #include "sim/core/json.hpp"
 

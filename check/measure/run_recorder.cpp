@@ -1,7 +1,8 @@
 // run_recorder.cpp: RunRecorder, which passes the records of a run to the other recorders and joins their results.
+#include "check/measure/recorder.hpp"
+
 #include <algorithm>
 
-#include "check/measure/recorder.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/scenario/link_rules.hpp"
 

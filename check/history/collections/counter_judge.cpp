@@ -4,12 +4,13 @@
 // With different amounts this is the problem of subset sums, so the search may have to go back, and has a limit. But
 // of several adds of one amount it only tries the most urgent ones, and it uses an add without answer only for a read.
 // If it does not end soon, counter_guess.hpp looks for a likely order.
+#include "check/history/collections/collections.hpp"
+
 #include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <numeric>
 
-#include "check/history/collections/collections.hpp"
 #include "check/history/collections/combinations.hpp"
 #include "check/history/collections/counter_guess.hpp"
 #include "check/history/collections/counter_position.hpp"

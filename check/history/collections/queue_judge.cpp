@@ -6,12 +6,12 @@
 //
 // This is exact if the pairs are certain. If a value is enqueued several times they may be a guess, and then a failure
 // is no verdict.
+#include "check/history/collections/collections.hpp"
+
 #include <algorithm>
 #include <deque>
 #include <map>
 #include <set>
-
-#include "check/history/collections/collections.hpp"
 
 namespace faultline::history {
 namespace queue_judge {

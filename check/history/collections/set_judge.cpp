@@ -5,10 +5,11 @@
 //
 // An element that is removed gets a search of its own, which has only two states. If a read of the whole set overlaps
 // such updates, the orders of two elements may not fit together although others would. Then there is no verdict.
+#include "check/history/collections/collections.hpp"
+
 #include <algorithm>
 #include <map>
 
-#include "check/history/collections/collections.hpp"
 #include "check/history/collections/precedences.hpp"
 #include "check/history/models.hpp"
 #include "check/history/search.hpp"

@@ -1,6 +1,7 @@
+#include "check/history/formats.hpp"
+
 #include <algorithm>
 
-#include "check/history/formats.hpp"
 #include "check/history/read/log_lines.hpp"
 #include "check/history/read/records.hpp"
 
