@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/history/workload_notes.hpp"
+#include "check/history/read/workload_notes.hpp"
 #include "sim/fault/lasting.hpp"
 #include "sim/process/type_names.hpp"
 

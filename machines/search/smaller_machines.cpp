@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "check/history/workload_notes.hpp"
+#include "check/history/read/workload_notes.hpp"
 #include "faults/shrink.hpp"
 
 namespace faultline::smaller_machines {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/history/workload_notes.hpp"
+#include "check/history/read/workload_notes.hpp"
 #include "machines/workloads/wire_values.hpp"
 #include "sim/core/json.hpp"
 #include "sim/scenario/machine_text.hpp"

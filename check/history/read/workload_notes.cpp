@@ -1,4 +1,4 @@
-#include "check/history/workload_notes.hpp"
+#include "check/history/read/workload_notes.hpp"
 
 #include "check/history/read/history_line.hpp"
 
