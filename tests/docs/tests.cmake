@@ -16,11 +16,11 @@ target_link_libraries(spin_lock PRIVATE faultline::faultline)
 set_target_properties(spin_lock PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
 # Checks that docs/reference/matrix.md equals the output of `faultline matrix`.
-# The quick test `tools` checks the content.
+# The test `tools` checks the content.
 add_test(NAME matrix_page
   COMMAND sh -c "$<TARGET_FILE:faultline> matrix | diff docs/reference/matrix.md - >&2"
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-set_tests_properties(matrix_page PROPERTIES LABELS documents)
+set_tests_properties(matrix_page PROPERTIES LABELS release)
 
 # The schema of scenario files is what the command prints.
 add_test(NAME scenario_schema
@@ -37,7 +37,7 @@ set_tests_properties(algorithms_page PROPERTIES LABELS "quick;one_build")
 add_test(NAME examples_page COMMAND sh -c "tools/manual/scenario_index | diff docs/reference/examples.md - >&2"
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 add_test(NAME docs_site COMMAND ${CMAKE_CURRENT_LIST_DIR}/site)
-set_tests_properties(examples_page docs_site PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+set_tests_properties(examples_page docs_site PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
 
 # page_test(NAME LABELS PAGE... [NEEDS LANGUAGE]): the fenced "$ commands" of the pages print what the pages show.
 set(tutorial_pages)
@@ -55,17 +55,17 @@ endfunction()
 # The transcripts contain the full outputs that a page only summarizes.
 set(transcripts tests/docs/transcripts)
 page_test(readme quick README.md)
-page_test(models "quick;one_build" docs/guide/models.md)
-page_test(verdicts quick docs/reference/verdicts.md ${transcripts}/verdicts.md docs/guide/fuzzing.md)
-page_test(tutorial "quick;one_build" docs/tutorial.md docs/studies/gossip.md docs/guide/histories.md
+page_test(models "slow;one_build" docs/guide/models.md)
+page_test(verdicts slow docs/reference/verdicts.md ${transcripts}/verdicts.md docs/guide/fuzzing.md)
+page_test(tutorial "slow;one_build" docs/tutorial.md docs/studies/gossip.md docs/guide/histories.md
   docs/reference/consistency.md docs/reference/history-formats.md docs/guide/byzantine.md docs/studies/byzantine.md
   ${transcripts}/histories.md)
-page_test(own_protocol "quick;one_build" docs/guide/own_protocol.md ${transcripts}/lock.md)
-page_test(questions "quick;one_build" docs/studies/questions.md docs/studies/consensus.md ${transcripts}/studies.md)
-page_test(stores "quick;one_build" docs/studies/availability.md docs/studies/coding.md)
-page_test(clients "quick;one_build" docs/guide/clients.md docs/studies/detectors.md)
-page_test(results "quick;one_build" docs/guide/results.md docs/guide/resuming.md)
-page_test(transports documents docs/studies/transports.md)
+page_test(own_protocol "slow;one_build" docs/guide/own_protocol.md ${transcripts}/lock.md)
+page_test(questions "slow;one_build" docs/studies/questions.md docs/studies/consensus.md ${transcripts}/studies.md)
+page_test(stores "slow;one_build" docs/studies/availability.md docs/studies/coding.md)
+page_test(clients "slow;one_build" docs/guide/clients.md docs/studies/detectors.md)
+page_test(results "slow;one_build" docs/guide/results.md docs/guide/resuming.md)
+page_test(transports release docs/studies/transports.md)
 page_test(any_language "slow;one_build" docs/guide/any_language.md NEEDS go)
 set_tests_properties(any_language PROPERTIES RESOURCE_LOCK go)
 
@@ -79,7 +79,7 @@ foreach(program chain reference_examples)
   target_compile_options(${program} PRIVATE ${FAULTLINE_COLD_FLAGS})
   set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 endforeach()
-page_test(authors "quick;one_build" docs/reference/api.md docs/reference/traits.md ${transcripts}/authors.md)
+page_test(authors "slow;one_build" docs/reference/api.md docs/reference/traits.md ${transcripts}/authors.md)
 add_test(NAME docs_entries COMMAND ${CMAKE_CURRENT_LIST_DIR}/entries)
 set_tests_properties(docs_entries PROPERTIES LABELS "quick;one_build")
 
@@ -93,13 +93,13 @@ endforeach()
 
 # All other commands of the documents and of the help. Some of the long ones build, so nothing runs beside them.
 add_test(NAME docs COMMAND ${CMAKE_CURRENT_LIST_DIR}/commands ${PROJECT_BINARY_DIR} --tutorial ${tutorial_pages})
-set_tests_properties(docs PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 1800 COST 400)
+set_tests_properties(docs PROPERTIES LABELS "slow;one_build" RESOURCE_LOCK mpi TIMEOUT 1800 COST 400)
 add_test(NAME docs_long COMMAND ${CMAKE_CURRENT_LIST_DIR}/commands ${PROJECT_BINARY_DIR} --long)
-set_tests_properties(docs_long PROPERTIES LABELS documents RUN_SERIAL ON TIMEOUT 3600)
+set_tests_properties(docs_long PROPERTIES LABELS release RUN_SERIAL ON TIMEOUT 3600)
 
 # The two scripts fail if a document is wrong.
 add_test(NAME docs_self_check COMMAND ${CMAKE_CURRENT_LIST_DIR}/self_check)
-set_tests_properties(docs_self_check PROPERTIES LABELS "quick;one_build" TIMEOUT 600)
+set_tests_properties(docs_self_check PROPERTIES LABELS "slow;one_build" TIMEOUT 600)
 
 # Links, anchors, pictures and the index.
 add_test(NAME docs_links COMMAND ${CMAKE_CURRENT_LIST_DIR}/links)

@@ -9,15 +9,15 @@ target_link_libraries(test_faults PRIVATE faultline_machines)  # the planner is 
 foreach(half one other)
   # A tenth of the fixed seeds, and all of them for a changed algorithm.
   add_test(NAME conformance_${half}_slice COMMAND test_faults [${half}-slice] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(conformance_${half}_slice PROPERTIES LABELS quick COST 600)
+  set_tests_properties(conformance_${half}_slice PROPERTIES LABELS slow COST 600)
 
   # All fixed seeds, and how often each property was judged.
   add_test(NAME conformance_${half}_half COMMAND test_faults [${half}-half] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(conformance_${half}_half PROPERTIES LABELS conformance)
+  set_tests_properties(conformance_${half}_half PROPERTIES LABELS search)
 endforeach()
 
 # Other seeds in each round.
 foreach(kind conformance survival)
   add_test(NAME ${kind}_new_seeds COMMAND test_faults_nightly [${kind}] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(${kind}_new_seeds PROPERTIES LABELS new-seeds)
+  set_tests_properties(${kind}_new_seeds PROPERTIES LABELS search)
 endforeach()

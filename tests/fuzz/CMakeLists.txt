@@ -9,4 +9,4 @@ target_link_libraries(fuzz_decode PRIVATE ${parser_libraries})
 target_link_options(fuzz_decode PRIVATE -fsanitize=fuzzer)
 add_test(NAME fuzz COMMAND ${CMAKE_COMMAND} -D fuzzer=$<TARGET_FILE:fuzz_decode>
   -D work=${PROJECT_BINARY_DIR}/fuzz -D seconds=15 -P ${CMAKE_CURRENT_SOURCE_DIR}/check.cmake)
-set_tests_properties(fuzz PROPERTIES LABELS parsers)
+set_tests_properties(fuzz PROPERTIES LABELS sanitize)

@@ -1,6 +1,6 @@
 # The simulated kernel of machines.
 if(NOT FAULTLINE_MACHINES)
-  add_custom_target(test_linux)  # the part sanitize-engine builds it
+  add_custom_target(test_linux)  # CI builds it by name
   add_test(NAME linux COMMAND sh -c "echo 'skipped: machines need Linux on x86-64'; exit 77")
   set_tests_properties(linux PROPERTIES LABELS quick SKIP_RETURN_CODE 77)
   return()
@@ -20,6 +20,7 @@ set_target_properties(linux_cases PROPERTIES UNITY_BUILD OFF)
 file(GLOB linux_test_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*_test.cpp)
 faultline_test_executable(linux nightly kernel ${linux_test_sources} ${CMAKE_CURRENT_LIST_DIR}/cluster.cpp)
 add_dependencies(test_linux linux_cases)
+add_dependencies(quick_tests test_linux)
 add_test(NAME linux COMMAND sh -c [["$0" '[possible]' && exec "$0" "$@"]] $<TARGET_FILE:test_linux>
   ${excluded_cases} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(linux PROPERTIES LABELS quick SKIP_RETURN_CODE 77 TIMEOUT 300)

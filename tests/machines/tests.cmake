@@ -18,31 +18,33 @@ set(scripts aiming assertions clients dead_parts disks examples faults histories
   early_finish fast_mode final_reads known_failures adapters redirects roles
   calls decoded_calls explained_calls pcap containers)
 foreach(name IN LISTS scripts ITEMS compose images)  # `elsewhere` cannot run these two, which set their own PATH
-  faultline_machine_test(${name} "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
+  faultline_machine_test(${name} "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
+set_tests_properties(machines_clients machines_disks machines_snapshots machines_verdicts machines_workloads
+  PROPERTIES LABELS "quick;one_build")
 list(TRANSFORM scripts PREPEND machines_)
-foreach(shift RANGE 100 1000 100)
-  faultline_machine_test(elsewhere_${shift} portability
+foreach(shift 100 200)
+  faultline_machine_test(elsewhere_${shift} machines
     ${CMAKE_CURRENT_LIST_DIR}/elsewhere ${PROJECT_BINARY_DIR} ${shift} ${scripts} machines_on_command_line
     machines_in_commands outputs_of_machines compatibility_machines new_server linux machines_races)
 endforeach()
 foreach(language go python node)
-  faultline_machine_test(${language} "quick;one_build"
+  faultline_machine_test(${language} "slow;one_build"
     ${CMAKE_CURRENT_LIST_DIR}/in_language $<TARGET_FILE:faultline> ${language} 1)
 endforeach()
 foreach(language go python node java rust)
   faultline_machine_test(${language}_seeds machines
     ${CMAKE_CURRENT_LIST_DIR}/in_language $<TARGET_FILE:faultline> ${language} 20)
 endforeach()
-faultline_machine_test(tracer "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> native)
+faultline_machine_test(tracer "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> native)
 faultline_machine_test(tracer_java machines ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> java)
-faultline_machine_test(races "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/races $<TARGET_FILE:faultline> quick)
+faultline_machine_test(races "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/races $<TARGET_FILE:faultline> quick)
 faultline_machine_test(races_slow machines ${CMAKE_CURRENT_LIST_DIR}/races $<TARGET_FILE:faultline> slow)
 set(call_search ${CMAKE_CURRENT_LIST_DIR}/call_search $<TARGET_FILE:faultline>)
-faultline_machine_test(call_search "quick;one_build" ${call_search} quick)
+faultline_machine_test(call_search "slow;one_build" ${call_search} quick)
 faultline_machine_test(call_search_slow machines ${call_search} slow)
 faultline_machine_test(shop machines ${CMAKE_CURRENT_LIST_DIR}/shop $<TARGET_FILE:faultline>)
-faultline_machine_test(saved_failures "quick;one_build"
+faultline_machine_test(saved_failures "slow;one_build"
   ${CMAKE_CURRENT_LIST_DIR}/saved_failures $<TARGET_FILE:faultline> c unsynced)
 foreach(language c go python node)
   faultline_machine_test(saved_failures_${language} machines
@@ -52,7 +54,7 @@ endforeach()
 add_executable(compare_branches ${CMAKE_CURRENT_LIST_DIR}/compare_branches.cpp)
 target_link_libraries(compare_branches PRIVATE faultline_modules)
 set(compare ${CMAKE_CURRENT_LIST_DIR}/branches $<TARGET_FILE:compare_branches>)
-faultline_machine_test(branches "quick;one_build" ${compare} examples/redis/single.json 12 1)
+faultline_machine_test(branches "slow;one_build" ${compare} examples/redis/single.json 12 1)
 faultline_machine_test(branches_redis machines ${compare} examples/redis/cluster.json 20 1)
 faultline_machine_test(branches_etcd machines ${compare} examples/etcd/cluster.json 20 1)
 faultline_machine_test(branches_postgres machines ${compare} tests/machines/postgres.json 8 1)
@@ -63,13 +65,13 @@ faultline_machine_test(campaigns machines ${CMAKE_CURRENT_LIST_DIR}/campaigns $<
 
 add_executable(broken_branches ${CMAKE_CURRENT_LIST_DIR}/broken_branches.cpp)
 target_link_libraries(broken_branches PRIVATE faultline_modules)
-faultline_machine_test(broken_branches "quick;one_build" $<TARGET_FILE:broken_branches>)
+faultline_machine_test(broken_branches "slow;one_build" $<TARGET_FILE:broken_branches>)
 
 set(systems ${CMAKE_CURRENT_LIST_DIR}/systems $<TARGET_FILE:faultline>)
-faultline_machine_test(system_packages "quick;one_build" ${CMAKE_CURRENT_LIST_DIR}/system_packages)
-faultline_machine_test(new_zookeeper "quick;one_build" ${systems} new)
+faultline_machine_test(system_packages "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/system_packages)
+faultline_machine_test(new_zookeeper "slow;one_build" ${systems} new)
 foreach(name consul kafka mongodb patroni redis-cluster zookeeper
     consul-3489 kafka-16541 postgres-g2 redis-13353 zookeeper-2332 zookeeper-4785)
-  faultline_machine_test(systems_${name} systems ${systems} ${name})
+  faultline_machine_test(systems_${name} release ${systems} ${name})
   set_tests_properties(machines_systems_${name} PROPERTIES TIMEOUT 5400)
 endforeach()

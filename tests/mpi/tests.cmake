@@ -8,11 +8,10 @@ if(TARGET faultline-mpi)
       kill_late too_short machines saved_failures too_fine without_mpi)
     add_test(NAME mpi_${case} COMMAND ${CMAKE_CURRENT_LIST_DIR}/check ${case} $<TARGET_FILE:faultline-mpi>
       $<TARGET_FILE:faultline>)
-    set_tests_properties(mpi_${case} PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 120
+    set_tests_properties(mpi_${case} PROPERTIES LABELS "slow;one_build" RESOURCE_LOCK mpi TIMEOUT 120
       SKIP_RETURN_CODE 77 COST 500)
   endforeach()
-  set_tests_properties(mpi_cluster mpi_cluster_plan mpi_fuzz_kill mpi_plan mpi_kill_first mpi_kill_over_tcp mpi_recovery
-    mpi_kill_late mpi_saved_failures PROPERTIES LABELS "slow;one_build")
+  set_tests_properties(mpi_partition mpi_finishes_early mpi_too_few PROPERTIES LABELS "quick;one_build")
 else()
   add_test(NAME mpi COMMAND sh -c "echo 'skipped: this build has no ranks (FAULTLINE_MPI is off)'; exit 77")
   set_tests_properties(mpi PROPERTIES LABELS quick SKIP_RETURN_CODE 77)
@@ -26,7 +25,7 @@ if(TARGET faultline-mpi)
     foreach(case IN LISTS ARGN)
       add_test(NAME mpi_${case} COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/spread ${case} $<TARGET_FILE:${program}-mpi>
         $<TARGET_FILE:${program}>)
-      set_tests_properties(mpi_${case} PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 120 COST 500)
+      set_tests_properties(mpi_${case} PROPERTIES LABELS "slow;one_build" RESOURCE_LOCK mpi TIMEOUT 120 COST 500)
     endforeach()
   endfunction()
   spread_tests(faultline sweep sweep_resumes sweep_of_other_build seeds seeds_of_files spread_misuse completion)
@@ -36,6 +35,6 @@ if(TARGET faultline-mpi)
   spread_tests(dice sweep_crash sweep_kill sweep_stop seeds_crash seeds_kill)
   add_test(NAME mpi_spread_programs COMMAND ${PROJECT_SOURCE_DIR}/tests/nodes/needs cpp ${CMAKE_CURRENT_LIST_DIR}/spread
     spread_programs $<TARGET_FILE:faultline-mpi> $<TARGET_FILE:faultline>)
-  set_tests_properties(mpi_spread_programs PROPERTIES LABELS "quick;one_build" RESOURCE_LOCK mpi TIMEOUT 300
+  set_tests_properties(mpi_spread_programs PROPERTIES LABELS "slow;one_build" RESOURCE_LOCK mpi TIMEOUT 300
     SKIP_RETURN_CODE 77)
 endif()

@@ -7,7 +7,7 @@ add_test(NAME outputs_of_programs
   COMMAND ${PROJECT_SOURCE_DIR}/tests/nodes/needs c ${check} programs $<TARGET_FILE:faultline>)
 add_test(NAME outputs_of_machines COMMAND ${check} machines $<TARGET_FILE:faultline>)
 set_tests_properties(outputs outputs_of_programs outputs_of_machines
-  PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+  PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
 
 # Without ranks, the test `mpi` is skipped with its reason.
 if(TARGET faultline-mpi)

@@ -8,4 +8,4 @@ if(FAULTLINE_PLANTED)
 endif()
 add_test(NAME specs_nightly COMMAND ${CMAKE_CURRENT_LIST_DIR}/with_tlc $<TARGET_FILE:faultline>
   ${planted_program})
-set_tests_properties(specs_nightly PROPERTIES LABELS tlc SKIP_RETURN_CODE 77 TIMEOUT 1200)
+set_tests_properties(specs_nightly PROPERTIES LABELS search SKIP_RETURN_CODE 77 TIMEOUT 1200)

@@ -3,14 +3,15 @@ set(alone ${CMAKE_CURRENT_LIST_DIR}/alone ${PROJECT_BINARY_DIR} ${CMAKE_CXX_COMP
 add_test(NAME headers COMMAND ${alone} changed)
 add_test(NAME suite COMMAND ${CMAKE_CURRENT_LIST_DIR}/self_check ${PROJECT_BINARY_DIR})
 add_test(NAME setup COMMAND ${CMAKE_CURRENT_LIST_DIR}/setup_check)
-set_tests_properties(headers suite setup PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+set_tests_properties(headers suite setup PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
+set_tests_properties(setup PROPERTIES LABELS "quick;one_build")
 # It uses all cores, which would disturb the real time of ranks.
 set_tests_properties(headers PROPERTIES RESOURCE_LOCK mpi)
 
-add_test(NAME first_run COMMAND ${CMAKE_CURRENT_LIST_DIR}/first_run $<TARGET_FILE:faultline>)
-set_tests_properties(first_run PROPERTIES LABELS first-run)
+add_test(NAME digests COMMAND ${CMAKE_CURRENT_LIST_DIR}/digests $<TARGET_FILE:faultline>)
+set_tests_properties(digests PROPERTIES LABELS digests)
 
 foreach(files headers sources)
   add_test(NAME all_${files} COMMAND ${alone} ${files})
-  set_tests_properties(all_${files} PROPERTIES LABELS ${files})
+  set_tests_properties(all_${files} PROPERTIES LABELS release)
 endforeach()

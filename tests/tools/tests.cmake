@@ -1,4 +1,4 @@
-faultline_test(tools tools)
+faultline_test(tools tools SLOW)
 faultline_slow_cases(tools)
 set_tests_properties(tools PROPERTIES COST 400)  # ctest starts the most expensive tests first
 
@@ -13,24 +13,24 @@ target_link_libraries(test_tools PRIVATE test_binary_path faultline_simulator ZL
 # The page of a run, in a browser.
 add_test(NAME page_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/page_in_browser $<TARGET_FILE:faultline>
   $<TARGET_FILE:test_tools>)
-set_tests_properties(page_in_browser PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+set_tests_properties(page_in_browser PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
 
 add_test(NAME stored_page_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/stored_page_in_browser $<TARGET_FILE:faultline>)
-set_tests_properties(stored_page_in_browser PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+set_tests_properties(stored_page_in_browser PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
 add_test(NAME charts_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/charts_in_browser $<TARGET_FILE:faultline>)
-set_tests_properties(charts_in_browser PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77)
+set_tests_properties(charts_in_browser PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
 
 # Where the public histories are absent, this test says so and is skipped.
 add_test(NAME histories_public COMMAND test_tools [public-histories] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-set_tests_properties(histories_public PROPERTIES LABELS quick SKIP_REGULAR_EXPRESSION "skipped: ")
+set_tests_properties(histories_public PROPERTIES LABELS slow SKIP_REGULAR_EXPRESSION "skipped: ")
 
 add_test(NAME history_inputs COMMAND ${CMAKE_CURRENT_LIST_DIR}/history_inputs.py $<TARGET_FILE:faultline>)
 set_tests_properties(history_inputs PROPERTIES LABELS quick)
 
 add_test(NAME machines_on_command_line COMMAND ${CMAKE_CURRENT_LIST_DIR}/machines.py $<TARGET_FILE:faultline>)
-set_tests_properties(machines_on_command_line PROPERTIES LABELS "quick;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)
+set_tests_properties(machines_on_command_line PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)
 
 # The hidden cases that run machines. Where this computer cannot, the test says so and is skipped.
 add_test(NAME machines_in_commands WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
   COMMAND ${PROJECT_SOURCE_DIR}/tests/machines/needs $<TARGET_FILE:faultline> $<TARGET_FILE:test_tools> [machines])
-set_tests_properties(machines_in_commands PROPERTIES LABELS quick SKIP_RETURN_CODE 77)
+set_tests_properties(machines_in_commands PROPERTIES LABELS slow SKIP_RETURN_CODE 77)

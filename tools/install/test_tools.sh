@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A part of tools/setup: installs the programs that the tests run.
+# A part of tools/setup: installs the programs that the long parts of the tests run.
 
 lint_packages=(git python3 clang-tidy-22 shellcheck flake8 mypy eslint node-typescript)
 test_packages=(
@@ -12,7 +12,7 @@ test_packages=(
   chromium zsh fish                                                      # the page, and completion
   clang-format-19                                                        # tools/format
   clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libclang-rt-19-dev-wasm32     # programs in WebAssembly
-  # For the parts clang and parsers. It can upgrade the C library, which after a build invalidates the compiler cache.
+  # For the presets clang and fuzz. It can upgrade the C library, which after a build invalidates the compiler cache.
   libclang-rt-19-dev
   python3-mpi4py                                                         # tests/libmpi
   libsqlite3-dev                                                         # tests/machines/disk_campaigns
