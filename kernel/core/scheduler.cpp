@@ -10,6 +10,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/files/parts.hpp"
 #include "kernel/ptrace/tracer.hpp"
+#include "kernel/stop_number.hpp"
 #include "sim/core/units.hpp"
 
 namespace faultline::nodes::os {
@@ -18,9 +19,6 @@ namespace {
 constexpr Duration cost_of_stop = 1us;  // so that a loop of calls lets time pass
 constexpr Duration pause_of_spinner = 1ms;
 constexpr int stops_in_turn = 16;  // on average
-
-/// CallRecord::number of the stops that are no calls.
-enum StopNumber : long { SignalStop = -1, InstructionStop = -2, SpinStop = -3, LastStop = -4, ProbeStop = -5 };
 
 bool is_suspended(const Thread& thread) { return thread.process.is_stopped || thread.traced_by != 0; }
 

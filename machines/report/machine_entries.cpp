@@ -7,15 +7,15 @@
 #include "check/checks_of_clients.hpp"
 #include "machines/report/assumption_entries.hpp"
 #include "tools/explain/hit_calls.hpp"
+#include "tools/trace/stored_notes.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::explain {
 namespace {
 
-/// In the trace format, only the note of a preemption identifies its thread.
 Topic topic_of_remark(const MachineRemark& remark) {
   if (!remark.is_stall) return Topic::Change;
-  return remark.text.find(") stalls for ") == std::string::npos ? Topic::Stall : Topic::Preemption;
+  return remark.is_preemption ? Topic::Preemption : Topic::Stall;
 }
 
 /// A stall that ends in a crash has opened the window for that crash, so such stalls replace all others.
@@ -40,9 +40,8 @@ std::string with_harmless_assertions(std::string note, const std::vector<MarkCou
   for (const MarkCount& mark : marks) {
     const auto is_broken_namesake = [&](const MarkCount& m) { return m.name == mark.name && m.first_broken; };
     if (mark.kind != MarkKind::Sometimes || std::ranges::any_of(marks, is_broken_namesake)) continue;
-    const std::string words = fmt::format("assertion \"{}\" is false", printable(mark.name));
-    if (const std::size_t at = note.find(words); at != std::string::npos)
-      note.insert(at + words.size(), R"( (no violation, because it is a "sometimes"))");
+    if (const auto end = end_of_false_assertion(note, printable(mark.name)))
+      note.insert(*end, R"( (no violation, because it is a "sometimes"))");
   }
   return note;
 }
@@ -115,15 +114,13 @@ void add_held_mpi_messages(const Run& run, Timeline& timeline) {
 
 /// An error leaves the outcome of a write unknown, just as a missing response does.
 std::string with_error_response(const RunLog& log, const MachineOperations::Told& operation) {
-  constexpr std::string_view unknown = "no response";
   constexpr std::size_t longest_error = 80;
-  if (log.calls.empty() || !operation.text.ends_with(unknown)) return operation.text;
+  if (log.calls.empty() || operation.open_invocation.empty()) return operation.text;
   for (const MachineOperations::Brief& brief : log.operations->in_brief()) {
     if (brief.invoked != operation.record || !brief.ended) continue;
     const Time ended = log.events[log.event_of(brief.ended)].at;
     if (const RunLog::Call* call = find_error_response(log, brief.client, operation.asked_at, ended))
-      return fmt::format(R"({}the error "{}", so its outcome is unknown)",
-                         operation.text.substr(0, operation.text.size() - unknown.size()),
+      return fmt::format(R"({} and gets the error "{}", so its outcome is unknown)", operation.open_invocation,
                          shortened(call->response, longest_error));
   }
   return operation.text;

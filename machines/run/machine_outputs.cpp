@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <ostream>
 
+#include "kernel/stop_number.hpp"
 #include "sim/core/safe_text.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/trace/text.hpp"
@@ -25,9 +26,7 @@ std::string stamp_of_line(Time at) {
 }
 
 /// Such as rdtsc, which is no system call.
-bool is_stop_at_instruction(const nodes::CallRecord& stop) {
-  return stop.number < 0 && stop.text.ends_with("instruction");
-}
+bool is_stop_at_instruction(const nodes::CallRecord& stop) { return stop.number == nodes::os::InstructionStop; }
 
 /// At the end of the input, such as that of /dev/null, only a signal ends the wait.
 void wait_for_enter_or_signal() {

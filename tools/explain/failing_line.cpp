@@ -5,6 +5,7 @@
 
 #include "check/checks_of_clients.hpp"
 #include "sim/fault/call_pattern.hpp"
+#include "tools/trace/stored_notes.hpp"
 
 namespace faultline::tools::explain {
 namespace {
@@ -34,12 +35,10 @@ std::string stem_of_word(std::string_view word) {
 
 /// The note of an assertion has its details, which the finding lacks.
 std::optional<FailingLine> find_note_of_assertion(const RunLog& log, const Finding& finding) {
-  const std::string name = '"' + finding.mark + '"';
   for (std::size_t event = 0; !finding.mark.empty() && event < log.events.size(); ++event) {
     const RunLog::Event& e = log.events[event];
     const std::string text = e.kind == Kind::Note ? log.text_of(event) : "";
-    if (text.find(name) != std::string::npos && text.find(name + " is true") == std::string::npos)
-      return FailingLine{text, e.process, e.at};
+    if (is_note_of_failed_assertion(text, finding.mark)) return FailingLine{text, e.process, e.at};
   }
   return {};
 }
@@ -67,8 +66,7 @@ std::string program_line_at(const RunLog& log, std::size_t event) {
   const RunLog::Event& e = log.events[event];
   if (e.kind != Kind::Note || !log.types.texts()[e.type].empty()) return "";
   const std::string line = log.text_of(event);
-  const bool is_remark = line.starts_with('[') && line.ends_with(']');
-  return is_remark || line.starts_with('\t') || line.starts_with("  ") ? "" : line;
+  return is_own_note(line) || line.starts_with('\t') || line.starts_with("  ") ? "" : line;
 }
 
 std::optional<FailingLine> find_failing_line(const Run& run) {

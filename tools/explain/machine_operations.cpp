@@ -116,13 +116,16 @@ MachineOperations::Told MachineOperations::told(std::size_t operation) const {
   const std::string& client = places_.clients.at(o.client);
   const std::string server = server_of(operation);
   const std::string call = printable(without_middle(call_in_words(o)));
-  if (o.outcome == history::Outcome::Unknown || !place.ended)
-    return {place.invoked,
-            o.invoked.at,
-            place.machine,
-            client + " invokes " + call + (server.empty() ? "" : " on " + server) + " and gets no response",
-            places_.impossible == operation,
-            o.invoked.at};
+  if (o.outcome == history::Outcome::Unknown || !place.ended) {
+    const std::string invocation = client + " invokes " + call + (server.empty() ? "" : " on " + server);
+    return {.record = place.invoked,
+            .at = o.invoked.at,
+            .client = place.machine,
+            .text = invocation + " and gets no response",
+            .is_impossible = places_.impossible == operation,
+            .asked_at = o.invoked.at,
+            .open_invocation = invocation};
+  }
   const std::string by = server.empty() ? "" : " by " + server;
   std::string text = call + " by " + client;
   if (o.outcome == history::Outcome::Failed) text += " fails" + (server.empty() ? "" : " at " + server);

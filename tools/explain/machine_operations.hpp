@@ -20,6 +20,7 @@ class MachineOperations final : public Sink {
     std::string text;  ///< such as: db0 acknowledges write("k0", 3) of client1
     bool is_impossible = false;
     Time asked_at{};
+    std::string open_invocation{};  ///< if its outcome is unknown, such as: client1 invokes write("k0", 3) on db0
   };
   /// An operation in a few words, for a diagram.
   struct Brief {

@@ -1,7 +1,6 @@
 #include "tools/page/story_lines.hpp"
 
 #include <algorithm>
-#include <regex>
 #include <set>
 #include <tuple>
 
@@ -9,6 +8,7 @@
 #include "tools/page/families/values.hpp"
 #include "tools/report/report.hpp"
 #include "tools/system/system_under_test.hpp"
+#include "tools/trace/rewording.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::story_lines {
@@ -27,28 +27,10 @@ std::string share(std::uint64_t some, std::uint64_t all, const std::string& noun
 }
 
 std::string with_plain_moments(const std::string& text, const RunLog& log) {
-  static const std::regex times(
-      R"(\(from ([0-9]{1,10}(?:\.[0-9]+)?)([num]?)s to ([0-9]{1,10}(?:\.[0-9]+)?)([num]?)s\))");
-  std::smatch found;
-  if (log.operations || !std::regex_search(text, found, times)) return text;
-  const auto plain = [&](std::size_t group) {
-    const std::map<std::string, double> seconds{{"n", 1e-9}, {"u", 1e-6}, {"m", 1e-3}, {"", 1}};
-    const std::chrono::duration<double> since(std::stod(found.str(group)) * seconds.at(found.str(group + 1)));
-    return moment(Time{std::chrono::round<Duration>(since)});
-  };
-  return found.prefix().str() + "(from " + plain(1) + " to " + plain(3) + ")" + with_plain_moments(found.suffix(), log);
+  return log.operations ? text : with_operation_times(text, moment);
 }
 
-std::string with_blank_before_units(std::string_view text) {
-  static const std::regex quote_or_duration(R"(("[^"]*")|\b([0-9]+)(ns|us|ms|s|min|h)\b)");
-  std::string result;
-  std::match_results<std::string_view::const_iterator> found;
-  while (std::regex_search(text.begin(), text.end(), found, quote_or_duration)) {
-    result += found.prefix().str() + (found[1].matched ? found.str(1) : found.str(2) + " " + found.str(3));
-    text.remove_prefix(static_cast<std::size_t>(found.position() + found.length()));
-  }
-  return result.append(text);
-}
+std::string with_blank_before_units(std::string_view text) { return with_spaced_units(text); }
 
 Time time_of_violation(const Violation& violation, const RunLog::Event& step) {
   std::optional<ProcessId> process;

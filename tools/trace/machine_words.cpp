@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <regex>
 
 #include "sim/core/codec.hpp"
 #include "sim/engine/machine_messages.hpp"
@@ -10,46 +9,41 @@
 #include "sim/process/type.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/read.hpp"
+#include "tools/trace/rewording.hpp"
+#include "tools/trace/stored_notes.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline {
 namespace {
 
-/// Turns "sends IpPacket::Data" into "sends data". A text in quotes behind it stays.
-std::string with_packets_in_words(std::string sentence) {
-  constexpr std::pair<std::string_view, std::string_view> words[] = {
-      {"SynAck", "a SYN-ACK"}, {"Syn", "a SYN"}, {"Datagram", "a datagram"}, {"Data", "data"},
-      {"Ack", "an ACK"},       {"Fin", "a FIN"}, {"Reset", "a reset"},       {"Unreachable", "\"port unreachable\""}};
-  for (const auto& [type, word] : words) {
-    const std::string name = "IpPacket::" + std::string(type);
-    for (std::size_t at = sentence.find(name); at != sentence.npos; at = sentence.find(name, at + 1))
-      if (std::ranges::count(std::string_view(sentence).substr(0, at), '"') % 2 == 0)
-        sentence.replace(at, name.size(), word);
-  }
-  return sentence;
+/// Rounds the length to three digits, such as "41.9ms".
+MachineRemark remark_on(const StallNote& stall) {
+  Duration unit(1);
+  while (stall.lasts / unit >= 1000) unit *= 10;
+  const std::string length = time_text((stall.lasts + unit / 2) / unit * unit);
+  return {.text = stall.thread + " stalls for " + length + " " + stall.place,
+          .is_stall = true,
+          .lasts = stall.lasts,
+          .is_preemption = stall.is_preemption};
 }
 
-constexpr std::string_view before_losses = "the disk lost ";
-
-/// The list of SimulatedDisk::lose_power(), with the largest loss first. It has all data before all names, so no data
-/// is lost if it begins with a name.
-std::string losses_by_weight(const std::string& list) {
-  for (const std::string_view name : {"the new name ", "the removal of ", "the rename to "})
-    if (list.starts_with(name)) return "only directory changes: " + list;
-  static const std::regex comma(
-      R"(, (?=\d+ (of \d+ )?changes? of |the (new name|removal of|rename to) |and \d+ more$))");
-  static const std::regex size(R"(\((\d{1,18}) bytes? from offset )");
-  const auto weight = [](const std::string& loss) {
-    if (loss.starts_with("the data of a failed sync")) return ~0ULL;
-    std::smatch found;
-    return std::regex_search(loss, found, size) ? std::stoull(found[1]) : 0;
-  };
-  std::vector<std::string> losses(std::sregex_token_iterator(list.begin(), list.end(), comma, -1), {});
-  std::ranges::stable_sort(losses, std::greater(), weight);
-  std::string text;
-  for (const std::string& loss : losses) text += (text.empty() ? "" : ", ") + loss;
-  return text;
+/// Names the largest loss first.
+MachineRemark remark_on(DiskLossNote note) {
+  using Loss = DiskLossNote::Loss;
+  const bool keeps_data = !note.losses.empty() && note.losses.front().kind == Loss::Kind::DirectoryEntry;
+  std::ranges::stable_sort(note.losses, std::greater(),
+                           [](const Loss& loss) { return std::pair(loss.kind == Loss::Kind::FailedSync, loss.bytes); });
+  std::string list;
+  for (const Loss& loss : note.losses) list += (list.empty() ? "" : ", ") + loss.description;
+  return {(keeps_data ? "the disk lost only directory changes: " : "the disk lost ") + list};
 }
+
+MachineRemark remark_on(const UpgradeNote& note) {
+  const std::string upgrade = "upgrade " + std::to_string(note.number);
+  return {.text = "the commands of " + upgrade + " start", .upgrade = upgrade};
+}
+
+MachineRemark remark_on(const MalformedNote& note) { return {note.text, note.is_stall}; }
 
 }  // namespace
 
@@ -77,22 +71,7 @@ std::string MachineNames::of(ProcessId p) const { return find(p).value_or(proces
 
 std::string MachineNames::put_into(const std::string& sentence) const {
   if (names_.empty()) return sentence;
-  static const std::regex processes(R"(\b[Pp]rocess (\d{1,9})\b|\b[Pp]rocesses ((?:\d{1,9}, )*\d{1,9} and \d{1,9})\b)");
-  static const std::regex number(R"(\d+)");
-  const std::size_t first_quote = sentence.find('"');
-  const std::size_t last_quote = sentence.rfind('"');
-  std::string text;
-  std::size_t copied = 0;
-  for (std::sregex_iterator found(sentence.begin(), sentence.end(), processes), end; found != end; ++found) {
-    const auto at = static_cast<std::size_t>(found->position());
-    if (at > first_quote && at < last_quote) continue;
-    text += sentence.substr(copied, at - copied);
-    const std::string list = found->str(1) + found->str(2);
-    for (std::sregex_iterator id(list.begin(), list.end(), number); id != end; ++id)
-      text += id->prefix().str() + of(ProcessId{static_cast<std::uint32_t>(std::stoul(id->str()))});
-    copied = at + static_cast<std::size_t>(found->length());
-  }
-  return with_packets_in_words(text + sentence.substr(copied));
+  return with_packets_in_words(with_process_names(sentence, [this](ProcessId p) { return of(p); }));
 }
 
 std::string MachineNames::capitalize(const std::string& sentence) const {
@@ -130,7 +109,7 @@ std::optional<std::string> text_of_mpi_frame(const Record& r) {
   return message ? std::optional(message->frame.text) : std::nullopt;
 }
 
-bool is_kill_record(const Record& r) { return r.kind == Kind::Crash && r.body == "killed by the plan"; }
+bool is_kill_record(const Record& r) { return r.kind == Kind::Crash && is_kill_cause(r.body); }
 
 std::optional<std::string> line_of_machine_log(const Record& r) {
   if (r.kind == Kind::Note && !machine_event_in(r.body)) return std::string(r.body);
@@ -141,31 +120,10 @@ std::optional<std::string> line_of_machine_log(const Record& r) {
   return {};
 }
 
-/// Turns "stalls for 41873204ns" into "stalls for 41.9ms".
-static MachineRemark remark_on_stall(const std::string& text) {
-  static const std::regex length(" stalls for ([0-9]+[a-z]+) ");
-  std::smatch found;
-  const auto exact = std::regex_search(text, found, length) ? json::duration_from(found.str(1)) : std::nullopt;
-  if (!exact) return {text, true};
-  Duration unit(1);
-  while (*exact / unit >= 1000) unit *= 10;
-  return {
-      found.prefix().str() + " stalls for " + time_text((*exact + unit / 2) / unit * unit) + " " + found.suffix().str(),
-      true, *exact};
-}
-
 std::optional<MachineRemark> remark_for_story(std::string_view note) {
-  const bool is_stall = is_stall_note(note);
-  if (!note.ends_with(']') ||
-      !(is_stall || note.starts_with("[the disk lost ") || note.starts_with("[the commands of upgrade ")))
-    return {};
-  const std::string text(note.substr(1, note.size() - 2));
-  if (is_stall) return remark_on_stall(text);
-  static const std::regex upgrade(R"(the commands of (upgrade \d{1,9}) start)");
-  if (std::smatch found; std::regex_match(text, found, upgrade))
-    return MachineRemark{.text = text, .upgrade = found[1]};
-  if (!text.starts_with(before_losses)) return MachineRemark{text, false};
-  return MachineRemark{std::string(before_losses) + losses_by_weight(text.substr(before_losses.size())), false};
+  const std::optional<StoredNote> stored = read_stored_note(note);
+  if (!stored) return {};
+  return std::visit([](const auto& values) { return remark_on(values); }, *stored);
 }
 
 bool is_routine_of_machine(const Record& r) {
