@@ -8,8 +8,10 @@ set_tests_properties(setup PROPERTIES LABELS "quick;one_build")
 # It uses all cores, which would disturb the real time of ranks.
 set_tests_properties(headers PROPERTIES RESOURCE_LOCK mpi)
 
+add_test(NAME core_alone COMMAND ${CMAKE_CURRENT_LIST_DIR}/core_alone $<TARGET_FILE:faultline>)
 add_test(NAME digests COMMAND ${CMAKE_CURRENT_LIST_DIR}/digests $<TARGET_FILE:faultline>)
-set_tests_properties(digests PROPERTIES LABELS digests)
+set_tests_properties(core_alone digests PROPERTIES LABELS digests RUN_SERIAL ON)  # both build the preset quick
+set_tests_properties(digests PROPERTIES DEPENDS core_alone)
 
 foreach(files headers sources)
   add_test(NAME all_${files} COMMAND ${alone} ${files})
