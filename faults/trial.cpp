@@ -129,17 +129,6 @@ bool TrialOptions::wants(std::string_view check) const {
   return properties.empty() || std::ranges::find(properties, check) != properties.end();
 }
 
-std::string place_without_keys(std::string_view module) {
-  std::string place;
-  int depth = 0;
-  for (char c : module) {
-    if (c == ']') --depth;
-    if (depth <= 0) place += c;
-    if (c == '[') ++depth;
-  }
-  return place;
-}
-
 std::string name_of(const Failure& f) {
   if (is_check_of_marks(f.check)) return f.check + " \"" + f.code + '"';
   return f.module.empty() ? f.check : f.module + ": " + f.check;

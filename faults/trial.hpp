@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "check/judged_run.hpp"
+#include "check/module_place.hpp"
 #include "faults/summary/hit_servers.hpp"
 #include "faults/summary/tried.hpp"
 
@@ -92,8 +93,5 @@ struct Trial {
 
 /// Runs the scenario with its own seed. Throws std::invalid_argument if the scenario does not fit its protocol.
 Trial try_scenario(const Scenario&, const TrialOptions& = {});
-
-/// "ConsensusTotalOrder.consensus[]" for "ConsensusTotalOrder.consensus[17]".
-std::string place_without_keys(std::string_view module);
 
 }  // namespace faultline

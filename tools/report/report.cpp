@@ -8,6 +8,7 @@
 
 #include "check/excuses.hpp"
 #include "check/expected.hpp"
+#include "check/module_place.hpp"
 #include "sim/core/units.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/command_line/measured_text.hpp"
