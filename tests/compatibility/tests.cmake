@@ -25,4 +25,4 @@ if(FAULTLINE_MPI)
   set_tests_properties(compatibility_declarations PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
 endif()
 
-set_tests_properties(compatibility_unchanged compatibility_stored PROPERTIES LABELS "quick;one_build")
+set_tests_properties(compatibility_unchanged PROPERTIES LABELS "quick;one_build")

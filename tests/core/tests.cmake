@@ -1,1 +1,2 @@
 faultline_test(core sim)
+faultline_slow_cases(core)

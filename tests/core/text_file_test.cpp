@@ -42,7 +42,7 @@ TEST_CASE("Each way to save a text gives that text") {
   CHECK(decoded_both_ways("\ufeffone\r\n\ufefftwo\ufeff") == "one\ntwo\ufeff");
 }
 
-TEST_CASE("A character or the end of a line may lie across two pieces of a stream") {
+TEST_CASE("A character or the end of a line may lie across two pieces of a stream", "[slow]") {
   for (const std::size_t piece : {std::size_t{1} << 15, std::size_t{1} << 16})
     for (std::size_t before = piece - 7; before <= piece; ++before) {
       const std::string text = std::string(before, 'x') + "\U0001f600\n\ny";

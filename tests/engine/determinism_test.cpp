@@ -205,6 +205,7 @@ Latencies latencies_of(const std::string& members) {
 }  // namespace
 
 TEST_CASE("one lost message, one pause or one process more leaves the latency of all other messages", "[engine]") {
+  know_protocols();
   const Latencies before = latencies_of(R"("processes": 4)");
   REQUIRE(before.size() > 600);
   for (const char* change :
@@ -311,7 +312,7 @@ struct Restless {
 };
 }  // namespace
 
-TEST_CASE("a run in which time stands still ends with a sentence", "[engine][no_sanitize]") {
+TEST_CASE("a run in which time stands still ends with a sentence", "[engine][no_sanitize][slow]") {
   know<Restless>();
   Scenario s;
   s.processes.count = 2, s.until = at(1s);

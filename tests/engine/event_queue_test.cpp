@@ -103,7 +103,7 @@ void compare(const Mix& mix, std::size_t pending, int steps) {
 
 }  // namespace
 
-TEST_CASE("events come in the oracle's order, from one pending to two hundred thousand", "[queue]") {
+TEST_CASE("events come in the oracle's order, from one pending to two hundred thousand", "[queue][slow]") {
   for (const Mix& mix : mixes) {
     compare(mix, 1, 2'000);
     compare(mix, 100, 20'000);

@@ -129,7 +129,7 @@ std::int64_t bytes_of_idle(const std::string& algorithm) {
 
 }  // namespace
 
-TEST_CASE("no event allocates memory in steady state", "[engine][memory][no_sanitize]") {
+TEST_CASE("no event allocates memory in steady state", "[engine][memory][no_sanitize][slow]") {
   CHECK(allocations_of(of(20, "Player")) == 0);
   Scenario lossy = of(20, "Player");
   auto& link = lossy.network.base;
@@ -149,7 +149,7 @@ TEST_CASE("an idle process costs at most 1 KB", "[engine][memory][no_sanitize]")
   }
 }
 
-TEST_CASE("a hundred thousand processes run by default", "[engine][memory]") {
+TEST_CASE("a hundred thousand processes run by default", "[engine][memory][slow]") {
   Scenario s = of(100'000, "Player");
   s.until = Time(std::chrono::milliseconds(20));
   s.faults.push_back({Time(std::chrono::milliseconds(10)), {}, PartitionFault{{RandomTarget{50'000}}}});

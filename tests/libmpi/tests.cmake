@@ -7,7 +7,7 @@ function(faultline_libmpi_test name labels script)
   set_tests_properties(libmpi_${name} PROPERTIES LABELS "${labels}" SKIP_RETURN_CODE 77 TIMEOUT 900)
 endfunction()
 
-faultline_libmpi_test(verdicts "quick;one_build" verdicts.py)
+faultline_libmpi_test(verdicts "slow;one_build" verdicts.py)
 faultline_libmpi_test(compare "slow;one_build" compare.py 5)
 faultline_libmpi_test(compare_in_campaigns machines compare.py 150)
 set_tests_properties(libmpi_compare libmpi_compare_in_campaigns PROPERTIES RESOURCE_LOCK mpi)

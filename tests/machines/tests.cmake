@@ -20,8 +20,7 @@ set(scripts aiming assertions clients dead_parts disks examples faults histories
 foreach(name IN LISTS scripts ITEMS compose images)  # `elsewhere` cannot run these two, which set their own PATH
   faultline_machine_test(${name} "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
-set_tests_properties(machines_clients machines_disks machines_snapshots machines_verdicts machines_workloads
-  PROPERTIES LABELS "quick;one_build")
+set_tests_properties(machines_disks machines_verdicts PROPERTIES LABELS "quick;one_build")
 list(TRANSFORM scripts PREPEND machines_)
 foreach(shift 100 200)
   faultline_machine_test(elsewhere_${shift} machines

@@ -113,7 +113,7 @@ void restart(Subject& s, Draws& draws) {
 
 }  // namespace
 
-TEST_CASE("100 000 changed messages, states, payloads and disks do no harm", "[mutation]") {
+TEST_CASE("100 000 changed messages, states, payloads and disks do no harm", "[mutation][slow]") {
   std::vector<std::unique_ptr<Subject>> subjects;
   for (const auto& stack : all_stacks()) subjects.push_back(std::make_unique<Subject>(stack, 1));
   Draws draws(Key(1, stream("mutation test")));

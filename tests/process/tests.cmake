@@ -1,2 +1,3 @@
 faultline_test(process protocols)
+faultline_slow_cases(process)
 target_link_libraries(test_process PRIVATE test_actors)

@@ -17,7 +17,7 @@ TEST_CASE("Every algorithm of the catalogue makes a stack by default", "[value]"
   }
 }
 
-TEST_CASE("In the middle of any run, a process decoded from its bytes is the process", "[value]") {
+TEST_CASE("In the middle of any run, a process decoded from its bytes is the process", "[value][slow]") {
   std::size_t trips = 0;
   const auto stacks = all_stacks();
   const auto seeds = 1000 / stacks.size() + 1;

@@ -143,7 +143,7 @@ TEST_CASE("Hostile files give problems or a scenario, in under 200 MB", "[slow]"
   std::printf("hostile files: at most %ld MB\n", worst.kilobytes / 1000);
 }
 
-TEST_CASE("Of damaged scenarios some are still scenarios and most are not") {
+TEST_CASE("Of damaged scenarios some are still scenarios and most are not", "[slow]") {
   int good = 0;
   for (std::uint64_t seed = 0; seed < 1000; ++seed)
     good += std::holds_alternative<Scenario>(read_scenario(damaged(seed), "d.json"));

@@ -75,7 +75,7 @@ template <class Visit> void each_value_schema(const nlohmann::json& s, const std
 
 }  // namespace
 
-TEST_CASE("Every scenario in scenarios/ passes the schema and the reader, and writing it is stable") {
+TEST_CASE("Every scenario in scenarios/ passes the schema and the reader, and writing it is stable", "[slow]") {
   const auto paths = files();
   REQUIRE(paths.size() >= 3);
   std::vector<std::string> texts;
@@ -95,7 +95,7 @@ TEST_CASE("Every scenario in scenarios/ passes the schema and the reader, and wr
   }
 }
 
-TEST_CASE("Whatever can be written passes the schema") {
+TEST_CASE("Whatever can be written passes the schema", "[slow]") {
   std::vector<std::string> texts;
   for (std::uint64_t seed = 0; seed < 300; ++seed) texts.push_back(to_json(test::random_scenario(seed)));
   const auto refused = schema_complaints(texts);

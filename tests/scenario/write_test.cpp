@@ -22,7 +22,7 @@ Scenario read(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("Reading what was written gives the same scenario") {
+TEST_CASE("Reading what was written gives the same scenario", "[slow]") {
   for (std::uint64_t seed = 0; seed < 2000; ++seed) {
     const Scenario scenario = test::random_scenario(seed);
     const std::string text = to_json(scenario);

@@ -152,6 +152,7 @@ TEST_CASE("docs/reference/outside.md says of each algorithm what its scenario sh
 }
 
 TEST_CASE("every property is violated in some scenario, or docs/reference/outside.md says why it cannot be") {
+  know_protocols();
   std::set<std::string> properties, violated, excused;
   for (const PortInfo* port : catalog().ports())
     for (const Property& p : port->properties) properties.emplace(p.check);

@@ -30,7 +30,7 @@ Scenario read(const std::string& text, const std::string& place) {
 
 }  // namespace
 
-TEST_CASE("what once went wrong goes right, with every seed") {
+TEST_CASE("what once went wrong goes right, with every seed", "[slow]") {
   std::size_t count = 0;
   for (const auto& file : std::filesystem::directory_iterator("tests/scenarios/regressions")) {
     if (file.is_directory()) continue;  // the next case has these
@@ -59,7 +59,7 @@ TEST_CASE("an answer that comes after the end of a run is found by extending the
   CHECK(count > 0);
 }
 
-TEST_CASE("a replicated log does not fill a slow link with repetitions") {
+TEST_CASE("a replicated log does not fill a slow link with repetitions", "[slow]") {
   const std::string log = GENERATE("Raft", "MultiPaxos");
   const std::string parameters = log == "Raft" ? "{}" : R"({"MultiPaxos.timeout": "600ms"})";
   std::string workload;

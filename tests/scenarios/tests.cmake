@@ -1,1 +1,2 @@
 faultline_test(scenarios check)
+faultline_slow_cases(scenarios)

@@ -4,7 +4,7 @@
 lint_packages=(git python3 clang-tidy-22 shellcheck flake8 mypy eslint node-typescript)
 test_packages=(
   "${lint_packages[@]}"                                                  # the tests of tools/lint
-  procps python3-fastjsonschema python3-pip ca-certificates
+  procps python3-pip ca-certificates
   python3-pandas                                                         # docs/guide/results.md
   python3-clang-19 libclang-19-dev                                       # tests/compatibility/declarations.py
   mkdocs                                                                 # tools/manual/site
