@@ -4,7 +4,7 @@ import functools
 import os
 import re
 
-from clang.cindex import AccessSpecifier, CursorKind as Kind, Diagnostic, Index
+from clang.cindex import AccessSpecifier, CursorKind as Kind, Diagnostic, Index, conf
 
 SCOPES = {Kind.STRUCT_DECL, Kind.CLASS_DECL, Kind.CLASS_TEMPLATE, Kind.ENUM_DECL}
 FUNCTIONS = {Kind.FUNCTION_DECL, Kind.CXX_METHOD, Kind.CONSTRUCTOR}
@@ -30,6 +30,13 @@ def calls(function, name):
             yield f"{name}({types}) const"
 
 
+def functions_named_by(using):
+    overloads = using.referenced
+    found = (conf.lib.clang_getOverloadedDecl(overloads, index)
+             for index in range(conf.lib.clang_getNumOverloadedDecls(overloads)))
+    return [cursor for cursor in found if cursor.kind == Kind.FUNCTION_DECL]
+
+
 def declarations(scope, prefix=""):
     """Yields the description and cursor of each declaration that a program can use."""
     position = 0
@@ -45,6 +52,8 @@ def declarations(scope, prefix=""):
         elif cursor.kind in FUNCTIONS and not cursor.is_deleted_method():
             name = prefix + "constructor" if cursor.kind == Kind.CONSTRUCTOR else name  # its type may be renamed
             yield from ((call, cursor) for call in calls(cursor, name))
+        elif cursor.kind == Kind.USING_DECLARATION:
+            yield from ((call, function) for function in functions_named_by(cursor) for call in calls(function, name))
         elif cursor.kind in ORDERED:
             position += 1
             yield f"{spelling(cursor.type)} {name} at position {position}", cursor

@@ -54,6 +54,12 @@ class Breaks(unittest.TestCase):
         self.expect({"a": header(includes="b"), "b": header(STALL)}, {"a": header(), "b": header(STALL)},
                     "a.hpp must include b.hpp, because it offered faultline::Stall")
 
+    def test_a_using_declaration_keeps_a_function(self):
+        release = "namespace old_place { inline void show_all(int) {} }"
+        today = "inline void show_all(int) {} namespace old_place { using faultline::show_all; }"
+        self.expect(release, today)
+        self.expect(release, today.replace("(int)", "(char*)"), "no longer declares void faultline::old_place::")
+
     def test_a_function_needs_a_definition(self):
         self.expect("void show();", "void show();", "no library defines void faultline::show()")
 
