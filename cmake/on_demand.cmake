@@ -5,7 +5,7 @@
 #
 #   core         sim/, and the command `run`
 #   a directory  tools, machines or protocols, with the libraries that it links
-#   a name       the algorithm of that name, and each checker that mentions it
+#   a name       the algorithm of that name, each checker that mentions it, and what all checkers share
 #
 # A source brings along what it includes. A header X.hpp is implemented by X.cpp, and by each source without a header of
 # its own that includes X.hpp first and in a block by itself. Any other source comes with the rest of its directory.
@@ -59,6 +59,9 @@ foreach(source IN LISTS library_sources)
     string(REGEX MATCHALL "algorithm<[^()]*>\\(\\)|\"[A-Z][A-Za-z0-9]*\"" names_in_${source} "${text}")
   elseif(source IN_LIST checker_sources)
     string(REGEX MATCHALL "[A-Z][A-Za-z0-9]*" names_in_${source} "${text}")
+    if(NOT text MATCHES know_checker)
+      list(APPEND shared_by_checkers ${source})
+    endif()
   elseif(EXISTS ${header} OR source MATCHES "/tools/(command/[a-z_]*|module|.*/main).cpp$")
     # Only its own header or a request brings it.
   elseif(first_include MATCHES "\"(.*)\"\n\n")
@@ -83,6 +86,7 @@ function(roots_of result need)
   elseif(need STREQUAL protocols)
     set(roots ${algorithm_sources} ${checker_sources})
   else()
+    set(roots ${shared_by_checkers})
     foreach(source IN LISTS algorithm_sources checker_sources)
       if(";${names_in_${source}};" MATCHES "[^A-Za-z0-9]${need}[^A-Za-z0-9]")
         list(APPEND roots ${source})

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <system_error>
 
-#include "sim/scenario/deploy.hpp"
+#include "check/check.hpp"
 #include "sim/scenario/read.hpp"
 #include "tools/run/extend.hpp"
 #include "tools/run/load.hpp"
@@ -85,6 +85,15 @@ bool may_replace_default(const Protocol& protocol, const BuildNeeds& names) {
          });
 }
 
+/// A verdict ignores an inner module without a checker, so a checker that the build has missed could hide a violation.
+bool lacks_checker(const std::string& name) {
+  const Algorithm* const algorithm = catalog().algorithm(name);
+  const PortInfo* const port = catalog().port(name);
+  const bool has_properties =
+      (algorithm != nullptr && !algorithm->properties.empty()) || (port != nullptr && !port->properties.empty());
+  return has_properties && make_checker(name, 1) == nullptr;
+}
+
 bool names_program(const Protocol& protocol) {
   return std::ranges::any_of(protocol.parameters, [](const auto& entry) { return entry.first.ends_with("program"); });
 }
@@ -99,6 +108,7 @@ void build_for_scenario(const Scenario& scenario) {
   // A remote client is found by searching the catalog too.
   if (scenario.processes.clients > 0 || may_replace_default(protocol, needs)) needs.insert("protocols");
   build_if_missing(needs);
+  if (std::ranges::any_of(needs, lacks_checker)) build_if_missing({"protocols"});
 }
 
 bool is_file_with_machines(const std::string& file) {
