@@ -90,6 +90,12 @@ is_pipeline && !/^  bool has_(machines|real_programs)|describe_target\(/ &&
   report("system-kind", "add an operation to TargetDescription or SystemUnderTest instead of testing the kind of system")
 }
 
+# Two files read our own sentences. The other two match C++ type names and the output of programs.
+cpp && folder in rank && code_of($0) ~ /<regex>|std::[a-z_]*regex/ &&
+  FILENAME !~ /^tools\/trace\/(stored_notes|rewording|text)\.cpp$|^machines\/runtime\/machine_checker\.cpp$/ {
+  report("regex", "pass values instead of parsing a message; tools/trace/stored_notes.hpp reads the notes of a trace")
+}
+
 keeps_determinism {
   code = code_of($0)
   if (code ~ /unordered_/) report("unordered", "its order differs between libraries: use map or set")

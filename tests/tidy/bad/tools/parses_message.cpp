@@ -1,0 +1,3 @@
+#include <regex>  // bad: regex
+const std::regex stall(" stalls for ");  // bad: regex
+const char* const name = "std::regex";
