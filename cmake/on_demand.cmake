@@ -4,7 +4,7 @@
 # a batch of sources. Unity groups never span batches, so a later request recompiles nothing. A line contains:
 #
 #   core         sim/, and the command `run`
-#   a directory  tools, machines or protocols, with the libraries that it links
+#   a directory  tools (with check, faults, explore and nodes), machines (with kernel), or protocols (with the checkers)
 #   a name       the algorithm of that name, each checker that mentions it, and what all checkers share
 #
 # A source brings along what it includes. A header X.hpp is implemented by X.cpp, and by each source without a header of
@@ -43,6 +43,7 @@ sources_below(library_sources protocols check faults explore nodes tools)
 sources_below(machine_sources kernel machines compat/machines)
 sources_below(compat_sources compat)
 sources_below(checker_sources check/checkers)
+sources_below(protocol_sources protocols)
 list(REMOVE_ITEM compat_sources ${machine_sources})
 list(REMOVE_ITEM library_sources ${top}/nodes/workload_names.cpp)  # it is part of faultline_sim
 set(algorithm_sources)
@@ -54,7 +55,7 @@ foreach(source IN LISTS library_sources)
   string(REGEX REPLACE "cpp$" "hpp" header ${source})
   cmake_path(GET source PARENT_PATH directory)
   string(REGEX MATCH "#include [^\n]*\n\n?" first_include "${text}")
-  if(source MATCHES "/protocols/" AND text MATCHES "\ntemplate const Algorithm&")
+  if(source IN_LIST protocol_sources AND text MATCHES "\ntemplate const Algorithm&")
     list(APPEND algorithm_sources ${source})
     string(REGEX MATCHALL "algorithm<[^()]*>\\(\\)|\"[A-Z][A-Za-z0-9]*\"" names_in_${source} "${text}")
   elseif(source IN_LIST checker_sources)
@@ -80,11 +81,11 @@ function(roots_of result need)
       ${top}/tools/on_demand/on_demand.cpp)
   elseif(need STREQUAL tools)
     set(roots ${library_sources} ${compat_sources})
-    list(REMOVE_ITEM roots ${algorithm_sources} ${checker_sources})
+    list(REMOVE_ITEM roots ${protocol_sources} ${checker_sources})
   elseif(need STREQUAL machines)
     set(roots ${machine_sources})
   elseif(need STREQUAL protocols)
-    set(roots ${algorithm_sources} ${checker_sources})
+    set(roots ${protocol_sources} ${checker_sources})
   else()
     set(roots ${shared_by_checkers})
     foreach(source IN LISTS algorithm_sources checker_sources)
