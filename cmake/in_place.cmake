@@ -14,3 +14,7 @@ find_dependency(ZLIB)
 include("${CMAKE_CURRENT_LIST_DIR}/faultline-targets.cmake")
 include("@PROJECT_SOURCE_DIR@/cmake/program.cmake")
 ]])
+if(FAULTLINE_PARTIAL)  # a program that linked it would replace itself with `faultline` to build more
+  file(WRITE ${in_place}/faultline-config.cmake
+    "message(FATAL_ERROR [[This build is partial. Run: ${PROJECT_SOURCE_DIR}/tools/setup quick faultline]])")
+endif()

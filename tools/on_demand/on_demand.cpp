@@ -8,6 +8,7 @@
 #include <system_error>
 
 #include "check/check.hpp"
+#include "sim/core/characters.hpp"
 #include "sim/scenario/read.hpp"
 #include "tools/run/extend.hpp"
 #include "tools/run/load.hpp"
@@ -112,10 +113,10 @@ void build_for_scenario(const Scenario& scenario) {
 }
 
 bool is_file_with_machines(const std::string& file) {
-  std::error_code none;
-  if (!std::filesystem::is_regular_file(file, none)) return false;
-  if (file.ends_with(".yaml") || file.ends_with(".yml")) return true;
-  if (!file.ends_with(".json")) return false;
+  std::string ending = std::filesystem::path(file).extension();
+  std::ranges::transform(ending, ending.begin(), lower_case_of);
+  if (ending == ".yaml" || ending == ".yml") return true;
+  if (ending != ".json") return false;
   const auto text = read_file(file);
   if (!std::holds_alternative<std::string>(text)) return false;
   const auto sources = sources_of(std::get<std::string>(text), file);
@@ -129,11 +130,17 @@ bool is_stream(const std::string& argument) {
   return argument == "-" || std::filesystem::is_other(argument, none) || argument.starts_with("/dev/stdin");
 }
 
-/// Commands other than `run` may choose from the whole catalog, unless their system consists of machines.
+/// Commands other than `run` may choose from the whole catalog, unless all their files describe machines.
 void build_for_command(const std::vector<std::string>& arguments) {
   if (std::ranges::any_of(arguments, is_stream)) return build_everything();
-  if (std::ranges::any_of(arguments, is_file_with_machines)) return build_if_missing({"machines", "tools"});
-  if (arguments.empty() || arguments.front() != "run") build_everything();
+  std::vector<std::string> files;
+  std::error_code none;
+  for (const std::string& argument : arguments)
+    if (std::filesystem::is_regular_file(argument, none)) files.push_back(argument);
+  if (!files.empty() && std::ranges::all_of(files, is_file_with_machines))
+    return build_if_missing({"machines", "tools"});
+  if (arguments.empty() || arguments.front() != "run" || std::ranges::any_of(files, is_file_with_machines))
+    build_everything();
 }
 
 }  // namespace
