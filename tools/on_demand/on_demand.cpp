@@ -2,13 +2,13 @@
 
 #include <unistd.h>
 
+#include <cctype>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <system_error>
 
 #include "check/check.hpp"
-#include "sim/core/characters.hpp"
 #include "sim/scenario/read.hpp"
 #include "tools/run/extend.hpp"
 #include "tools/run/load.hpp"
@@ -114,7 +114,7 @@ void build_for_scenario(const Scenario& scenario) {
 
 bool is_file_with_machines(const std::string& file) {
   std::string ending = std::filesystem::path(file).extension();
-  std::ranges::transform(ending, ending.begin(), lower_case_of);
+  std::ranges::transform(ending, ending.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   if (ending == ".yaml" || ending == ".yml") return true;
   if (ending != ".json") return false;
   const auto text = read_file(file);
