@@ -8,8 +8,8 @@
 #include "tools/command_line/problems.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/mpi/spread.hpp"
+#include "tools/mpi/system_on_ranks.hpp"
 #include "tools/run/load.hpp"
-#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -70,7 +70,7 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
     std::shared_ptr<void> leftovers;
     const auto work = [&](const std::string& encoded) {
       Workers::Work made = make_work(encoded, target);
-      if (target.scenario) leftovers = system_of(*target.scenario).guard_workers();
+      if (target.scenario) leftovers = guard_workers_of(*target.scenario);
       return made;
     };
     const auto limits = [&] { return options_for_target({}, target).limits; };

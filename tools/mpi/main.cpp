@@ -17,6 +17,7 @@
 #include "faults/process/task_error.hpp"
 #include "mpi_backend/transport.hpp"
 #include "mpi_backend/watchdog.hpp"
+#include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
@@ -30,7 +31,6 @@
 #include "tools/mpi/seeds.hpp"
 #include "tools/mpi/spread.hpp"
 #include "tools/nodes/programs.hpp"
-#include "tools/system/modules.hpp"
 #include "tools/trace/text.hpp"
 #include "tools/version_text.hpp"
 
@@ -270,7 +270,7 @@ int main(int argc, char** argv, const std::string& called) {
   if (!is_plan && !is_completion) continue_in_child(*has_result);
   know_protocols();
   know_checkers();
-  for (const auto know : modules().catalogs) know();
+  know_nodes();
   Console console = standard_console();
   console.program = quoted(simulator_of(called.empty() ? argv[0] : called));
   if (is_completion) {

@@ -14,8 +14,8 @@
 #include "tools/load/machine_inputs.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/load/scenario_warnings.hpp"
+#include "tools/mpi/system_on_ranks.hpp"
 #include "tools/run/load.hpp"
-#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -30,7 +30,7 @@ std::variant<Loaded, std::vector<Problem>> load_without_machines(const std::stri
                                                                  const std::vector<std::string>& sets) {
   auto read = load(file, sets);
   const auto* loaded = std::get_if<Loaded>(&read);
-  const auto why = loaded ? system_of(loaded->scenario).why_not(SystemUse::RunOnRanks) : std::nullopt;
+  const auto why = loaded ? why_not_on_ranks(loaded->scenario) : std::nullopt;
   if (!why) return read;
   return std::vector{Problem{loaded->file, 0, 0, {}, *why}};
 }
