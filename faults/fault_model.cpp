@@ -31,19 +31,15 @@ std::vector<const Algorithm*> algorithms_of(const Layer& layer) {
 Chaos allowed_in(Model model) {
   switch (model) {  // late   lost   ends
     case Model::FailStop:
-      return {.late = false, .lost = false, .ends = true};
     case Model::Synchronous:
       return {.late = false, .lost = false, .ends = true};
     case Model::FailNoisy:
       return {.late = true, .lost = true, .ends = true};
     case Model::FailSilent:
-      return {.late = true, .lost = true, .ends = false};
     case Model::CrashStop:
-      return {.late = true, .lost = true, .ends = false};
     case Model::FailArbitrary:
+    case Model::FailRecovery:  // no process has to recover
       return {.late = true, .lost = true, .ends = false};
-    case Model::FailRecovery:
-      return {.late = true, .lost = true, .ends = false};  // no process has to recover
   }
   throw std::logic_error("no such system model");
 }

@@ -238,7 +238,7 @@ class MachineSystem : public OnSimulatedKernel<SystemUnderTest> {
   std::optional<std::string> summary(const Scenario& scenario) const override { return machines_text(scenario); }
   std::string load_text(const Scenario& scenario) const override {
     const auto has_written = [](const MachineGroup& group) { return group.workload && group.workload->requests; };
-    const std::string until = ", until " + time_text(scenario.until);
+    std::string until = ", until " + time_text(scenario.until);
     if (std::ranges::none_of(scenario.machines, has_written)) return until;
     return ", " + counted(scenario.workload.size() + count_written_requests(scenario), "request") + until;
   }
