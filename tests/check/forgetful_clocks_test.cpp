@@ -156,7 +156,7 @@ TEST_CASE("of old events, the checkers of clocks keep only a fingerprint of each
   }
 }
 
-TEST_CASE("the checkers of snapshots and convergent objects do not grow with a run", "[memory][no_sanitize]") {
+TEST_CASE("the checkers of snapshots and convergent objects do not grow with a run", "[memory][no_sanitize][slow]") {
   for (const auto make : {bank, replicas}) {
     const std::size_t brief = std::max({make(1000).bytes(), make(1170).bytes(), make(1340).bytes()});
     CHECK(make(13'400).bytes() < brief * 5 / 4);
@@ -246,7 +246,7 @@ TEST_CASE("a message of a clock is kept until it arrives, if no later one overta
   CHECK(checkers.see(p0, LogicalClock::Deliver{p1, word(0), {3 * many}}).outcome() == "CLOCK");
 }
 
-TEST_CASE("a mistake about a forgotten transfer or snapshot is found") {
+TEST_CASE("a mistake about a forgotten transfer or snapshot is found", "[slow]") {
   CHECK(bank(many).outcome().empty());
   CHECK(bank(many).see(p1, Bank::Received{p0, 1, 1}).outcome() == "SNAP-TOTAL");
   CHECK(bank(many).see(p0, Bank::Sent{p1, 1, 1}).outcome() == "SNAP-TOTAL again");

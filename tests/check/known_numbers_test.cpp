@@ -149,7 +149,7 @@ TEST_CASE("Raft is without a leader for as long as the time-outs say") {
   CHECK(mean(all) == Approx(150 + (1000 - 150) / 5.0 - 75 / 2.0 + 4.8).epsilon(0.03));
 }
 
-TEST_CASE("elections take as long as in figure 16 of the Raft paper") {
+TEST_CASE("elections take as long as in figure 16 of the Raft paper", "[slow]") {
   // Ongaro and Ousterhout, USENIX ATC 2014, section 9.3. Their messages were slower, and some of their servers could
   // not win. That matters most for the shortest time-outs.
   CHECK(downtimes(150, 150, 20).front() > 10'000);                      // "consistently took longer than 10 seconds"

@@ -1,4 +1,5 @@
 faultline_test(check check)
+faultline_slow_cases(check)
 add_test(NAME check_nightly COMMAND test_check_nightly WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(check_nightly PROPERTIES LABELS "slow;one_build")
 

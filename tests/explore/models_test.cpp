@@ -117,7 +117,7 @@ TEST_CASE("atomic commit and two-phase commit have as many states as their speci
   check_commit<5>();
 }
 
-TEST_CASE("two-phase commit with seven participants has 296,448 states", "[no_sanitize]") {
+TEST_CASE("two-phase commit with seven participants has 296,448 states", "[no_sanitize][slow]") {
   check_commit<6>();
   check_commit<7>();
   CHECK(states(TwoPhase<7>{}) == 296'448);

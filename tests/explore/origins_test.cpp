@@ -69,7 +69,7 @@ TEST_CASE("origins stay in memory if their file is full") {
   CHECK(origins.memory() == 8 * 3000);
 }
 
-TEST_CASE("origins of a large search are saved, and lead to the wrong state", "[no_sanitize]") {
+TEST_CASE("origins of a large search are saved, and lead to the wrong state", "[no_sanitize][slow]") {
   const testing::Folder folder;
   SearchOptions options;
   options.file = folder / "search";

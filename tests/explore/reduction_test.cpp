@@ -53,7 +53,7 @@ TEST_CASE("a leader cannot be exchanged with other processes") {
   CHECK(e.symmetries <= 1);  // processes 1 and 2 may be alike, and process 0 is the coordinator
 }
 
-TEST_CASE("the partial order and the local graph keep every history, and every end of a run") {
+TEST_CASE("the partial order and the local graph keep every history, and every end of a run", "[slow]") {
   const std::string write_and_read = "{'request': 'Write', 'by': 0, 'at': 0}, {'request': 'Read', 'by': 1, 'at': 0}";
   const std::string proposals = "{'request': 'Propose', 'at': 0}";
   const std::pair<Scenario, FaultBudget> systems[] = {

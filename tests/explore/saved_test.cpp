@@ -111,7 +111,8 @@ TEST_CASE_METHOD(WithSavedTree, "a saved search goes on only with its own build 
   }
 }
 
-TEST_CASE_METHOD(WithSavedTree, "a saved search with a flipped bit, a cut or more bytes is refused and kept") {
+TEST_CASE_METHOD(WithSavedTree, "a saved search with a flipped bit, a cut or more bytes is refused and kept",
+                 "[slow]") {
   const std::string whole = testing::read(options.file);
   const auto check_refusal = [&](const std::string& bytes) {
     folder.write("search", bytes);

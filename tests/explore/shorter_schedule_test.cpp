@@ -65,7 +65,7 @@ TEST_CASE("a beginning of the schedule shows a violation of liveness that the wh
   CHECK(verdict(judged_run(saved, deploy(saved)).findings) == Verdict::Violated);
 }
 
-TEST_CASE("a search crashes all processes but those that it spares") {
+TEST_CASE("a search crashes all processes but those that it spares", "[slow]") {
   know<WaitsForEcho>();
   const auto is_violated_without = [](std::uint32_t spared) {
     ExploreOptions options;

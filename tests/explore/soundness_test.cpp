@@ -44,7 +44,7 @@ std::string draw_scenario(Draws& draws) {
 
 }  // namespace
 
-TEST_CASE_METHOD(WithFragileAlgorithms, "no run of a random scenario fails if the search says ok") {
+TEST_CASE_METHOD(WithFragileAlgorithms, "no run of a random scenario fails if the search says ok", "[slow]") {
   Draws draws(Key(Catch::rngSeed(), stream("soundness")));  // --rng-seed gives other scenarios
   int ok = 0, found = 0, only_runs_fail = 0;
   for (int i = 0; i < 200; ++i) {

@@ -76,7 +76,7 @@ TEST_CASE("A campaign makes its least number of runs, however late it is") {
   CHECK(fuzz(target, {.runs = 5, .time = 0ms, .least_runs = 30}).runs == 5);
 }
 
-TEST_CASE("An adaptive time limit allows slow tasks after a slow first one, and still ends a hang") {
+TEST_CASE("An adaptive time limit allows slow tasks after a slow first one, and still ends a hang", "[slow]") {
   const auto compute = [](std::string_view task) {
     const std::clock_t end = std::clock() + CLOCKS_PER_SEC / 5;
     while (std::clock() < end || task == "hang") continue;
@@ -91,7 +91,7 @@ TEST_CASE("An adaptive time limit allows slow tasks after a slow first one, and 
   }
 }
 
-TEST_CASE("what a campaign finds does not depend on how many look for it, and who answers first") {
+TEST_CASE("what a campaign finds does not depend on how many look for it, and who answers first", "[slow]") {
   const FuzzTarget target = target_of("FloodingConsensus", true);
   for (Strategy strategy : all_strategies) {
     FuzzOptions options{.seed = 5, .runs = 150, .strategy = strategy, .keep_going = true};
@@ -131,7 +131,7 @@ TEST_CASE("a run that kills its process is a failure with its seed, and the camp
   CHECK(report.runs == 20);
 }
 
-TEST_CASE("so is one that never ends, one that wants all memory, and a handler that throws") {
+TEST_CASE("so is one that never ends, one that wants all memory, and a handler that throws", "[slow]") {
   FuzzOptions options{.runs = 2, .jobs = 1};
   options.limits = {.time = 300ms, .memory = std::uint64_t{256} << 20};
   auto the_one = [](const FuzzReport& report) {
@@ -201,7 +201,7 @@ TEST_CASE("a scenario as target keeps what it says, and gets faults inside its m
   CHECK(fuzz(target, {.runs = 100, .jobs = 2}).bugs.empty());
 }
 
-TEST_CASE("small changes of a plan stay inside the model") {
+TEST_CASE("small changes of a plan stay inside the model", "[slow]") {
   for (const char* name :
        {"EagerReliableBroadcast", "AllAckUniformReliableBroadcast", "LeaderDrivenConsensus", "Raft"}) {
     const FuzzTarget target = target_of(name);

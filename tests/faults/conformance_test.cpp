@@ -50,7 +50,7 @@ TEST_CASE("inside its model every algorithm keeps every property: a slice of the
   require_slice(1);
 }
 
-TEST_CASE("a changed file names its algorithms, and every algorithm has such a file") {
+TEST_CASE("a changed file names its algorithms, and every algorithm has such a file", "[slow]") {
   const auto algorithms_in = [](const std::string& file) {
     std::string names;
     for (const Algorithm* algorithm : our_algorithms())
@@ -220,7 +220,7 @@ TEST_CASE("half of all is found to be no majority") {
 TEST_CASE("broadcast that nobody relays is found not to be reliable") {
   CHECK(report_on<BasicOnly>(300).properties.at("AGREE").violated > 0);
 }
-TEST_CASE("broadcast that ignores a crash in the middle of a broadcast is found not to be reliable") {
+TEST_CASE("broadcast that ignores a crash in the middle of a broadcast is found not to be reliable", "[slow]") {
   CHECK(report_on<LazyBeyondMeasure>(200).properties.at("AGREE").violated > 0);
 }
 TEST_CASE("a network that loses, doubles and overtakes is found not to be a perfect link") {

@@ -18,7 +18,7 @@ Deployment stack_of(const Scenario& s) { return deploy(s); }
 
 }  // namespace
 
-TEST_CASE("a random scenario is the same for the same seed, and its file gives it back") {
+TEST_CASE("a random scenario is the same for the same seed, and its file gives it back", "[slow]") {
   for (const Algorithm* algorithm : our_algorithms()) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
       const GenerateOptions options{.swarm = seed > 50};

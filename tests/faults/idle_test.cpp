@@ -144,7 +144,7 @@ void check_is_not_ok(const Algorithm& algorithm, const Scenario& s, Refuse refus
 
 }  // namespace
 
-TEST_CASE("for each port, an algorithm that does nothing or only refuses is not ok") {
+TEST_CASE("for each port, an algorithm that does nothing or only refuses is not ok", "[slow]") {
   constexpr std::uint64_t wanted = 2, most_seeds = 100;
   know_checkers();
   const auto by_port = test::algorithms_by_port();

@@ -111,7 +111,7 @@ TEST_CASE("a store that lacks a holder makes no progress") {
         "RESP: none of the 40 requests was served; the service rejected or gave up 40");
 }
 
-TEST_CASE("a store that refuses only some keys makes no progress") {
+TEST_CASE("a store that refuses only some keys makes no progress", "[slow]") {
   const auto store = [](int keys, const std::string& crash, const std::string& loss = "0%") {
     std::string puts;
     for (int i = 0; i < 100; ++i)

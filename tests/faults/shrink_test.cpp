@@ -120,7 +120,7 @@ TEST_CASE("losses by chance become lines that lose the same messages, and nothin
   CHECK(with_losses_named(named) == named);
 }
 
-TEST_CASE("what is shrunk fails in the same way, with a tenth of the events") {
+TEST_CASE("what is shrunk fails in the same way, with a tenth of the events", "[slow]") {
   our_algorithms();
   know_checkers();
   FuzzTarget target;
@@ -159,7 +159,7 @@ TEST_CASE("shrinking ends after the given number of trials, and the failure stay
   CHECK(shrunk.failure.is_like(bug.failure));
 }
 
-TEST_CASE("shrinking never makes a run larger, wherever it stops") {
+TEST_CASE("shrinking never makes a run larger, wherever it stops", "[slow]") {
   our_algorithms();
   know_checkers();
   FuzzTarget target;

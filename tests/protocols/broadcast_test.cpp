@@ -46,7 +46,7 @@ std::size_t broken(const Subject& subject, std::string_view check, std::uint64_t
 
 }  // namespace
 
-TEST_CASE("inside its model every broadcast keeps every property of its port") {
+TEST_CASE("inside its model every broadcast keeps every property of its port", "[slow]") {
   for (const Subject& subject : subjects()) {
     DYNAMIC_SECTION(subject.text()) {
       Chaos total;

@@ -50,7 +50,7 @@ void require_convergence(const std::string& replication, const std::string& cras
 
 }  // namespace
 
-TEST_CASE("whole states and deltas make all replicas the same, also if processes crash and restart") {
+TEST_CASE("whole states and deltas make all replicas the same, also if processes crash and restart", "[slow]") {
   const auto replication = GENERATE("StateReplication", "DeltaReplication");
   require_convergence(replication, R"({"at": "400ms", "fault": "crash", "target": 0, "for": "200ms"},
     {"at": "900ms", "fault": "crash", "target": [2, 3], "for": "300ms"},

@@ -89,7 +89,7 @@ std::vector<Replica> random_states(const Algorithm& type, std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("merging is commutative, associative and idempotent for every data type") {
+TEST_CASE("merging is commutative, associative and idempotent for every data type", "[slow]") {
   for (const Algorithm* type : data_types()) {
     INFO(type->name);
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {

@@ -92,7 +92,7 @@ double measured_life(const ErasureCode& code, std::uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("an object lives as long as the Markov model says") {
+TEST_CASE("an object lives as long as the Markov model says", "[slow]") {
   if (testing::skip_without_erasure_codes()) return;
   know_protocols();
   constexpr int runs = 100;  // so the standard error is 10 %

@@ -107,7 +107,7 @@ TEST_CASE("rumours with feedback and a counter have the residue and the traffic 
   }
 }
 
-TEST_CASE("however a process loses interest, the residue is e to the power of minus the traffic") {
+TEST_CASE("however a process loses interest, the residue is e to the power of minus the traffic", "[slow]") {
   for (const char* feedback : {"true", "false"}) {
     for (const char* counter : {"true", "false"}) {
       INFO("feedback " << feedback << ", counter " << counter);
@@ -190,7 +190,7 @@ TEST_CASE("anti-entropy with digests finds one missing message among a thousand 
 
 // ---- gossip with partial views -----------------------------------------------------------------------
 
-TEST_CASE("lightweight probabilistic broadcast reaches processes that joined later, with small views") {
+TEST_CASE("lightweight probabilistic broadcast reaches processes that joined later, with small views", "[slow]") {
   constexpr std::uint32_t processes = 200;
   Scenario s = broadcasts(processes, 5);
   s.until = Time(10s);

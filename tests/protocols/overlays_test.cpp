@@ -49,7 +49,7 @@ std::set<std::uint32_t> holders_found(TimedWorld& world) {
 
 }  // namespace
 
-TEST_CASE("the mean path of a Chord lookup is about half of log2 N, as published by Stoica et al.") {
+TEST_CASE("the mean path of a Chord lookup is about half of log2 N, as published by Stoica et al.", "[slow]") {
   const std::uint32_t n = GENERATE(16U, 64U, 256U);
   Choice choice = without_heartbeats("Chord");
   choice.parameters["Chord.base"] = std::to_string(n);

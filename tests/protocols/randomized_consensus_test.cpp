@@ -91,7 +91,7 @@ std::size_t run_at_random(World& run, const Contender& contender, std::uint64_t 
 
 }  // namespace
 
-TEST_CASE("inside its model randomized consensus decides one proposed value, once, even at those who crash") {
+TEST_CASE("inside its model randomized consensus decides one proposed value, once, even at those who crash", "[slow]") {
   for (const Contender& contender : contenders) {
     DYNAMIC_SECTION(contender.algorithm << " " << contender.coin) {
       std::size_t crashes = 0;

@@ -1,4 +1,5 @@
 faultline_test(protocols check)  # some cases use the checkers
+faultline_slow_cases(protocols)
 
 add_executable(own_names ${CMAKE_CURRENT_LIST_DIR}/own_names.cpp)
 target_link_libraries(own_names PRIVATE faultline::faultline)

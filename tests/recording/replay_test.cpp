@@ -44,7 +44,7 @@ ScenarioRun scheduled(const RecordedRun& recorded, const Outcome& replay, Judge&
 
 }  // namespace
 
-TEST_CASE("every scenario can run apart, and its recordings are replayed exactly and judged as it expects") {
+TEST_CASE("every scenario can run apart, and its recordings are replayed exactly and judged as it expects", "[slow]") {
   for (const auto& [file, scenario] : scenarios()) {
     if (scenario.processes.count > 10 || scenario.until > Time(std::chrono::seconds(40)) || file.find('/') != file.npos)
       continue;
@@ -138,7 +138,7 @@ std::uint64_t digest_of_replay(const Scenario& s) {
 
 }  // namespace
 
-TEST_CASE("a run has the same digest whether one simulator has all processes or each process has its own") {
+TEST_CASE("a run has the same digest whether one simulator has all processes or each process has its own", "[slow]") {
   std::size_t scheduled = 0, recorded = 0;
   for (const auto& [file, written] : scenarios()) {
     const bool is_long = written.processes.count > 10 || written.until > Time(std::chrono::seconds(40));

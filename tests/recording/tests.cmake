@@ -1,1 +1,2 @@
 faultline_test(recording check)
+faultline_slow_cases(recording)

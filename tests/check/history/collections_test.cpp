@@ -137,7 +137,8 @@ TEST_CASE("long histories of sets, queues and counters take linear work, also if
   check(Counter(), {{"add", "add", "read"}, 0, 5}, nullptr);
 }
 
-TEST_CASE("a counter with many different amounts and many adds without answer has its order found in linear work") {
+TEST_CASE("a counter with many different amounts and many adds without answer has its order found in linear work",
+          "[slow]") {
   for (const std::int64_t amounts : {10, 100, 1'000'000}) {
     const Workload w{{"add", "add", "add", "read", "read"}, 1, amounts, amounts == 100 ? 100'000U : 20'000U, 10};
     const History h = history_of<Counter>(1, w);

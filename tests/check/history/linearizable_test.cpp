@@ -82,7 +82,7 @@ template <class M> void compare_with_permutations(std::uint64_t histories) {
 
 }  // namespace
 
-TEST_CASE("every model is judged as by trying every order") {
+TEST_CASE("every model is judged as by trying every order", "[slow]") {
   compare_with_permutations<Register>(6000);
   compare_with_permutations<CasRegister>(6000);
   compare_with_permutations<KeyValue>(4000);

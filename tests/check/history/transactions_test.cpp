@@ -258,7 +258,7 @@ TEST_CASE("strong session snapshot isolation allows write skew, but no client ma
   CHECK(isolation_named("strong-session-serializable") == Isolation::SessionSerializable);
 }
 
-TEST_CASE("a hundred thousand transactions are judged in linear time") {
+TEST_CASE("a hundred thousand transactions are judged in linear time", "[slow]") {
   History h;
   std::map<Value, Value::List> lists;
   Draws draws(Key(1, stream("many")));

@@ -110,7 +110,7 @@ void compare(const char* name, Verdict (*definition)(const History&), const auto
 
 }  // namespace workloads_test
 
-TEST_CASE("a set that converges is judged as its definition says") {
+TEST_CASE("a set that converges is judged as its definition says", "[slow]") {
   const auto element = [](const History& h, Draws&) { return Value(h.operations.size()); };
   const auto answer = [](const History& h, Draws& draws) {
     Value::List elements;
