@@ -174,7 +174,8 @@ static void detach(void) {
 static void overflows_buffer(void) { buffered_send(), buffered_send(), receive_large(), receive_large(); }
 static void detaches_early(void) { buffered_send(), detach(), receive_large(); }
 static void reuses_buffer(void) {
-  buffered_send(), receive_large(), sleep(1), buffered_send(), receive_large(), detach();
+  for (int round = 0; round < 5; ++round) buffered_send(), receive_large(), MPI_Barrier(WORLD);
+  detach();
 }
 
 static void watches_clock(void) {

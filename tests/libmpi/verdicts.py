@@ -122,7 +122,7 @@ def test_ready_and_buffered_sends_keep_their_rules():
     assert "MPI_Rsend(tag 0) of rank 0" in violations(run("early_ready_send", code=1))["CALLS"]
     assert "MPI_ERR_BUFFER" in violations(run("overflows_buffer", code=1))["CALLS"]
     assert "rank0 waits in MPI_Buffer_detach" in violations(run("detaches_early", code=1))["FINISHES"]
-    assert run("reuses_buffer", code=0) == {}
+    assert run("reuses_buffer", code=0) == {} and fuzz("reuses_buffer", code=0, runs=50)["runs"] == 50
 
 
 def test_long_waits():

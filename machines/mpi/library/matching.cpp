@@ -35,15 +35,16 @@ bool is_of_collective(const Envelope& message) { return message.context % 2 == 1
 void deliver(Frame& frame, const std::function<void(Frame&)>& take) {
   const Envelope& message = frame.envelope;
   if (!is_of_collective(message)) ++received_counts[message.sender];
+  std::string stamp;
+  if (message.kind == Envelope::Kind::Buffered) append_value(stamp, std::chrono::steady_clock::now());
   if (message.reply != 0)
     send_reply(FrameKind::Acknowledgement, message,
-               is_of_collective(message) ? "received" : "received tag " + std::to_string(message.tag));
+               is_of_collective(message) ? "received" : "received tag " + std::to_string(message.tag), stamp);
   take(frame);
 }
 
 /// The message begins with the time of its send, because a rank handles messages later than they arrive.
 void check_ready_send(Frame& frame, const PostedReceive* receive) {
-  constexpr std::chrono::milliseconds clock_margin{1};  // machines run a little ahead of each other
   std::string_view data = frame.data;
   const auto sent_at = take_value<std::chrono::steady_clock::time_point>(data);
   frame.data = std::string(data);
@@ -67,6 +68,17 @@ void send_message(const Communicator& comm, MessagePattern to, FrameKind kind, c
     data.insert(0, stamp);
   }
   send_frame(kind, receiver, text, {envelope, std::move(data)});
+}
+
+void send_buffered_message(const Communicator& comm, MessagePattern to, const std::string& text, std::string data,
+                           std::function<void(std::chrono::steady_clock::time_point)> on_match) {
+  const int receiver = comm.world_rank_of(to.peer);
+  Envelope envelope{.context = to.context, .source = comm.rank, .tag = to.tag, .kind = Envelope::Kind::Buffered};
+  envelope.reply = expect_reply([done = std::move(on_match)](std::string_view stamp) {
+    done(take_value<std::chrono::steady_clock::time_point>(stamp));
+  });
+  ++sent_counts[receiver];
+  send_frame(FrameKind::Message, receiver, text, {envelope, std::move(data)});
 }
 
 void post_receive(MessagePattern pattern, const void* owner, std::function<void(Frame&)> take) {

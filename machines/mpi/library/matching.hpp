@@ -1,5 +1,6 @@
 // matching.hpp: pairs messages with receives, each in the order in which they came (MPI 3.1, section 3.5).
 #pragma once
+#include <chrono>
 #include <optional>
 
 #include "machines/mpi/library/communicator.hpp"
@@ -16,6 +17,12 @@ struct MessagePattern {
 /// that receive must have been posted already.
 void send_message(const Communicator&, MessagePattern, FrameKind, const std::string& text, std::string data,
                   std::function<void()> on_match, bool is_ready = false);
+
+/// Calls `on_match` with the time at which a receive has matched the message, which the news of it may follow by far.
+void send_buffered_message(const Communicator&, MessagePattern, const std::string& text, std::string data,
+                           std::function<void(std::chrono::steady_clock::time_point)> on_match);
+/// Machines run so far ahead of each other.
+inline constexpr std::chrono::milliseconds clock_margin{1};
 
 /// `take` may be called at once. `owner` identifies the receive for cancel_receive().
 void post_receive(MessagePattern, const void* owner, std::function<void(Frame&)> take);

@@ -15,7 +15,33 @@ struct AttachedBuffer {
   void* address = nullptr;
   int size = 0;
   std::size_t used = 0;  ///< by messages above the eager limit, until their receives match them
+  std::vector<std::pair<std::chrono::steady_clock::time_point, std::size_t>> freed{};  ///< since require_room() began
 } attached_buffer;
+
+/// The buffer may have room although the acknowledgements are still under way. So this waits for them, and counts those
+/// of receives that came in time.
+void require_room(std::size_t size) {
+  using Clock = std::chrono::steady_clock;
+  constexpr std::chrono::seconds longest_delay{30};  // a campaign delays a message by 20 s at most, by default
+  const Clock::time_point now = Clock::now();
+  const auto fits = [&] {
+    std::size_t used = attached_buffer.used;
+    for (const auto& [at, bytes] : attached_buffer.freed) used += at > now + clock_margin ? bytes : 0;
+    return std::cmp_less_equal(used + size, attached_buffer.size);
+  };
+  attached_buffer.freed.clear();
+  while (!fits() && attached_buffer.used > 0 && Clock::now() - now < longest_delay) poll(fits);
+  require(fits(), ErrBuffer, "the buffer of MPI_Buffer_attach is missing, too small or full");
+}
+
+void occupy_buffer(const Communicator& comm, MessagePattern to, const std::string& text, std::string data) {
+  const std::size_t size = data.size();
+  attached_buffer.used += size;
+  send_buffered_message(comm, to, text, std::move(data), [size](std::chrono::steady_clock::time_point at) {
+    attached_buffer.used -= size;
+    attached_buffer.freed.emplace_back(at, size);
+  });
+}
 
 struct ProbedMessage : Object {
   static constexpr const char* kind = "message";
@@ -87,15 +113,10 @@ class Transfer {
     request->is_done = mode_ == Mode::Buffered || (mode_ != Mode::Synchronous && is_eager);
     std::function<void()> on_match;
     if (!request->is_done) on_match = [request] { request->is_done = true; };
-    if (mode_ == Mode::Buffered) {
-      const std::size_t size = data.size();
-      const auto fits = [size] { return std::cmp_less_equal(attached_buffer.used + size, attached_buffer.size); };
-      require(fits() || poll_once(fits), ErrBuffer, "the buffer of MPI_Buffer_attach is missing, too small or full");
-      if (!is_eager) attached_buffer.used += size;
-      if (!is_eager) on_match = [size] { attached_buffer.used -= size; };
-    }
+    if (mode_ == Mode::Buffered) require_room(data.size());
     const std::string text =
         "tag " + std::to_string(pattern_.tag) + (data.empty() ? "" : ": " + buffer_.describe(data));
+    if (mode_ == Mode::Buffered && !is_eager) return occupy_buffer(*comm_, pattern_, text, std::move(data));
     send_message(*comm_, pattern_, FrameKind::Message, text, std::move(data), std::move(on_match),
                  mode_ == Mode::Ready);
   }

@@ -192,11 +192,6 @@ bool poll(const std::function<bool()>& is_done) {
   return is_done();
 }
 
-bool poll_once(const std::function<bool()>& is_done) {
-  block(current_call().name, 0ns);
-  return is_done();
-}
-
 void pace_clock_reads() {
   constexpr int reads_per_pause = 1000;  // so that a loop that counts its iterations is not slowed down much
   thread_local std::chrono::steady_clock::time_point began{}, last_read{};

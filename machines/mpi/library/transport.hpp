@@ -25,10 +25,16 @@ bool is_buffered(std::size_t bytes, int world_rank);
 
 /// The beginning of each payload.
 struct Envelope {
-  enum class Kind : std::int32_t { Message, Reply, Window, Ready };  // NOLINT(performance-enum-size): no padding
-  std::uint64_t context = 0;                                         ///< identifies the communicator or window
-  std::uint64_t reply = 0;  ///< from expect_reply(); 0 if the sender expects none
-  std::int32_t source = 0;  ///< in the communicator
+  enum class Kind : std::int32_t {
+    Message,
+    Reply,
+    Window,
+    Ready,
+    Buffered
+  };  // NOLINT(performance-enum-size): no padding
+  std::uint64_t context = 0;  ///< identifies the communicator or window
+  std::uint64_t reply = 0;    ///< from expect_reply(); 0 if the sender expects none
+  std::int32_t source = 0;    ///< in the communicator
   std::int32_t tag = 0;
   std::int32_t sender = 0;  ///< in the world; send_frame() sets it
   Kind kind{};
@@ -53,8 +59,6 @@ void report(nodes::FrameHeader, const std::string& text);
 void wait_until(const std::function<bool()>& is_done, const std::string& activity);
 /// Handles what has arrived, and returns `is_done`. A loop of fruitless calls lets more and more time pass.
 bool poll(const std::function<bool()>& is_done);
-/// The same as poll(), but it always looks, and never pauses.
-bool poll_once(const std::function<bool()>& is_done);
 /// Call it after reading the clock. A loop that does nothing else lets more and more time pass.
 void pace_clock_reads();
 /// Handles the frames that this rank has sent to itself.
