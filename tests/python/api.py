@@ -25,6 +25,12 @@ class Api(Project):
         self.assertIn('"seed": 7', again.stdout)
         self.assertEqual(faultline.run(file, env={"WORD": "no"}).verdict, "violated")
 
+    def test_an_override_that_looks_like_json_stays_a_string_where_one_is_needed(self):
+        for text in '"q"', "null", "[x]", "[1]", "true":
+            file = self.write("s.json", {"until": "1s", "machines": {"a": {
+                "command": ["sh", "-c", 'test "$ONE" = "$OTHER"'], "environment": {"OTHER": text}}}})
+            self.assertTrue(faultline.run(file, overrides={"machines.a.environment.ONE": text, "faults": "[]"}), text)
+
     def test_a_violated_run_has_its_property_and_timeline(self):
         self.write("server.sh", BUGGY_SERVER)
         run = faultline.run(self.write("s.json", RESTARTED))

@@ -55,6 +55,13 @@ class Plugin(Project):
         build(FIXED_SERVER, "other-cache")
         self.assertEqual(self.pytest("--faultline-runs=5", "--faultline-nearby=2"), {"test_it": None})
 
+    def test_the_summary_of_a_campaign_comes_back_from_a_worker_of_xdist(self):
+        self.write("server.sh", FIXED_SERVER)
+        self.write("s.json", SERVER)
+        self.write("test_a.py", "def test_it(faultline): faultline.fuzz('s.json', runs=2)")
+        self.assertEqual(self.pytest("-p", "xdist.plugin", "-n", "2"), {"test_it": None})
+        self.assertIn("test_it: ok: no failure in 2 runs", self.output)
+
     def test_a_note_about_the_compose_file_is_a_warning(self):
         service = {"mem_limit": "1g", "x-faultline": {"command": "true"}}
         self.write("compose.yaml", {"services": {"a": service}, "x-faultline": {"until": "1s"}})

@@ -51,7 +51,7 @@ class Project(unittest.TestCase):
         self.output = done.stdout
         messages = {}
         for case in xml.etree.ElementTree.parse("r.xml").iter("testcase"):
-            self.assertIn([outcome.tag for outcome in case], ([], ["failure"]), done.stdout)
+            self.assertIn([child.tag for child in case if child.tag != "properties"], ([], ["failure"]), done.stdout)
             messages[case.get("name")] = case.findtext("failure")
         self.assertEqual(done.returncode, any(messages.values()))
         return messages

@@ -17,7 +17,7 @@ test_packages=(
   python3-mpi4py                                                         # tests/libmpi
   libsqlite3-dev                                                         # tests/machines/disk_campaigns
   default-jre-headless maven                                             # tests/machines/systems
-  tshark python3-pytest python3-venv patchelf                            # pcap export, and the Python package
+  tshark python3-pytest python3-pytest-xdist python3-venv patchelf       # pcap export, and the Python package
   valgrind time                                                          # bench/instructions, bench/peers
   debootstrap dpkg-dev file                                              # the Debian packages
 )

@@ -1,8 +1,9 @@
 """build_wheel.py PROGRAM DIRECTORY: the implementation of tools/wheel. Prints the path of the wheel.
 
 pip installs the program as PREFIX/bin/faultline, and every library that it needs, except glibc, in
-PREFIX/lib/faultline. The program finds them by its RPATH, which unlike LD_LIBRARY_PATH does not reach child processes
-or simulated machines. Because only glibc comes from the host, the newest glibc symbol determines the manylinux tag.
+PREFIX/libexec/faultline (`pip install --target` would drop PREFIX/lib). The program finds them by its RPATH, which
+unlike LD_LIBRARY_PATH does not reach child processes or simulated machines. Because only glibc comes from the host, the
+newest glibc symbol determines the manylinux tag.
 """
 import base64
 import hashlib
@@ -113,7 +114,7 @@ def build(program: pathlib.Path, directory: pathlib.Path) -> pathlib.Path:
     members = {f"faultline/{file.name}": file.read_bytes()
                for file in [*sorted(package.glob("*.py")), package / "py.typed"]}
     for soname, file in sorted(libraries.items()):
-        members[f"{name}.data/data/lib/faultline/{soname}"] = file.read_bytes()
+        members[f"{name}.data/data/libexec/faultline/{soname}"] = file.read_bytes()
     for title, notice in notices_of(libraries).items():
         members[f"{name}.dist-info/bundled-libraries/{title}"] = notice
     members[f"{name}.dist-info/METADATA"] = METADATA.format(version=identity[1]).encode()
@@ -126,7 +127,7 @@ def build(program: pathlib.Path, directory: pathlib.Path) -> pathlib.Path:
         stripped, draft = pathlib.Path(work, "faultline"), pathlib.Path(work, "draft")
         output_of("strip", "-o", stripped, program)
         # Unlike DT_RUNPATH, DT_RPATH also applies to the dependencies of the libraries.
-        output_of("patchelf", "--force-rpath", "--set-rpath", "$ORIGIN/../lib/faultline", stripped)
+        output_of("patchelf", "--force-rpath", "--set-rpath", "$ORIGIN/../libexec/faultline", stripped)
         write_wheel(draft, {f"{name}.data/scripts/faultline": stripped.read_bytes(), **members},
                     f"{name}.dist-info/RECORD")
         return draft.replace(directory / f"{name}-{tag}.whl")

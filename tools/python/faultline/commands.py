@@ -1,6 +1,7 @@
 """Starts `faultline run` and `faultline fuzz`."""
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import importlib.metadata
 import json
@@ -30,10 +31,32 @@ def find_program() -> str:
         for file in distribution.files or []:
             if file.parts[-2:] == ("bin", "faultline") and os.path.isfile(file.locate()):
                 return os.path.normpath(file.locate())
+    beside_package = os.path.join(os.path.dirname(os.path.dirname(__file__)), "bin", "faultline")
+    if os.path.isfile(beside_package):  # pip install --target records other paths than it uses
+        return beside_package
     program = shutil.which("faultline")
     if not program:
         raise Error("the program faultline is not in PATH; install the wheel, or set FAULTLINE to the program's path")
     return program
+
+
+def _setting(target: Path, path: str, value: object, env: Mapping[str, str] | None) -> str:
+    """The argument of --set. A string that looks like JSON is passed as JSON only if the key accepts that."""
+    quoted = f"{path}={json.dumps(value)}"
+    if not isinstance(value, str) or value.lstrip().startswith('"'):
+        return quoted
+    plain = f"{path}={value}"
+    if not value.lstrip().startswith(("[", "{")) and value.strip() not in ("null", "true", "false"):
+        return plain
+
+    def is_valid(setting: str) -> bool:
+        command = [find_program(), "check", os.fspath(target), "--set", setting]
+        with contextlib.suppress(OSError):
+            return subprocess.run(command, env={**os.environ, **(env or {})}, stdin=subprocess.DEVNULL,
+                                  capture_output=True).returncode == 0
+        return False
+
+    return quoted if not is_valid(plain) and is_valid(quoted) else plain
 
 
 def _execute(subcommand: str, target: Path, options: Mapping[str, object], overrides: Mapping[str, object] | None,
@@ -46,7 +69,7 @@ def _execute(subcommand: str, target: Path, options: Mapping[str, object], overr
         if value is not None:
             words += [option, str(value)]
     for path, value in (overrides or {}).items():
-        words += ["--set", f"{path}={value if isinstance(value, str) else json.dumps(value)}"]
+        words += ["--set", _setting(target, path, value, env)]
     words += args
     variables = "".join(f"{name}={shlex.quote(value)} " for name, value in (env or {}).items())
     command = f"{variables}faultline {shlex.join(words)}"

@@ -15,7 +15,7 @@ from .results import Campaign, Run
 
 Result = TypeVar("Result", Run, Campaign)
 LONGEST_DIRECTORY_NAME = 100  # well below NAME_MAX
-SUMMARIES = pytest.StashKey[list[str]]()
+SUMMARY_PROPERTY = "faultline"  # the properties of a test also reach the controller of pytest-xdist
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -30,10 +30,12 @@ def pytest_addoption(parser: pytest.Parser) -> None:
                   default="regressions")
 
 
-def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+def pytest_terminal_summary(terminalreporter: Any) -> None:
     """A green test says nothing about how much was searched."""
-    for line in config.stash.get(SUMMARIES, []):
-        terminalreporter.write_line(line)
+    for report in [*terminalreporter.getreports("passed"), *terminalreporter.getreports("failed")]:
+        for name, summary in report.user_properties if report.when == "call" else []:
+            if name == SUMMARY_PROPERTY:
+                terminalreporter.write_line(f"{report.nodeid}: {summary}")
 
 
 def _directory_name(test: str) -> str:
@@ -75,9 +77,7 @@ class Tester:
         self._failures = (self._directory / str(request.config.getini("faultline_failures")) / request.path.stem /
                           _directory_name(request.node.nodeid.partition("::")[2]))
         self._campaigns = 0
-        self._test = request.node.nodeid
-        no_summaries: list[str] = []
-        self._summaries = request.config.stash.setdefault(SUMMARIES, no_summaries)
+        self._properties = request.node.user_properties
 
     def run(self, scenario: commands.Path, *, seed: int | None = None, overrides: Mapping[str, object] | None = None,
             env: Mapping[str, str] | None = None, args: Sequence[str] = ()) -> Run:
@@ -106,7 +106,7 @@ class Tester:
             os.path.relpath(self._directory / scenario), runs=runs, duration=duration, seed=seed,
             jobs=options.faultline_jobs, model=model, out=os.path.relpath(saved), overrides=overrides, env=env,
             args=args))
-        self._summaries.append(f"{self._test}: {campaign}")
+        self._properties.append((SUMMARY_PROPERTY, str(campaign)))
         return campaign
 
     def _replay(self, file: str, scenario: str, env: Mapping[str, str] | None) -> None:
