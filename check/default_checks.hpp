@@ -1,5 +1,6 @@
 // default_checks.hpp: the violations of machines that need no key in the scenario, and that earlier releases lacked.
 #pragma once
+#include <algorithm>
 #include <chrono>
 
 namespace faultline::default_checks {
@@ -11,7 +12,10 @@ inline constexpr const char* keeps_failing = "keeps-failing";      ///< was inco
 inline constexpr const char* never_healthy = "never-healthy-again";
 inline constexpr const char* never_serves = "never-serves-again";
 
-/// With Scenario::must_recover, an outage that lasts until the end is a violation if it is so long.
-inline constexpr std::chrono::seconds longest_final_outage{5};
+/// With Scenario::must_recover, an outage that lasts until the end is a violation if it is so long. A restart may take
+/// longer than the first start, because it recovers data.
+inline std::chrono::nanoseconds final_outage_limit(std::chrono::nanoseconds slowest_start) {
+  return std::max<std::chrono::nanoseconds>(std::chrono::seconds(5), 2 * slowest_start);
+}
 
 }  // namespace faultline::default_checks

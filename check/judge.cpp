@@ -111,6 +111,7 @@ void Judge::add(const Stack& stack, const Layer& layer, const std::string& path,
   if (!places_.contains(key)) {
     const Needs needs =
         needs_of(layer) | Needs::Honest | Needs::FewDown | (may_recover(stack.root()) ? Needs::None : Needs::Stop);
+    const Algorithm& source = source_of_properties(algorithm);
     Place place{&stack,
                 &algorithm,
                 name,
@@ -118,7 +119,7 @@ void Judge::add(const Stack& stack, const Layer& layer, const std::string& path,
                 may_retire,
                 needs,
                 make_checker(algorithm.port->name),
-                algorithm.properties.empty() ? nullptr : make_checker(algorithm.name)};
+                source.properties.empty() ? nullptr : make_checker(source.name)};
     if (may_forget_) allow_forgetting(place);
     for (const StatusChange& change : status_changes_) report(place, change);
     places_.emplace(key, std::move(place));
@@ -297,10 +298,10 @@ std::vector<Finding> Judge::findings(Place& place, const RunFacts& run) {
     if (all.empty()) all = std::move(some);
     else std::move(some.begin(), some.end(), std::back_inserter(all));
   };
-  const Algorithm& algorithm = *place.algorithm;
-  const PortInfo& port = *algorithm.port;
+  const Algorithm& source = source_of_properties(*place.algorithm);
+  const PortInfo& port = *place.algorithm->port;
   if (!place.family || place.family == &place) add(place.checker.get(), port.name, port.properties);
-  if (place.family != &place) add(place.own.get(), algorithm.name, algorithm.properties);
+  if (place.family != &place) add(place.own.get(), source.name, source.properties);
   return all;
 }
 

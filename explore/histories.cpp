@@ -31,7 +31,7 @@ void Histories::add_modules(const Layer& layer, const std::string& path, const s
   const Algorithm& algorithm = *layer.algorithm;
   if (depth == 0 || algorithm.port->usage == Usage::Inner) {
     modules_.push_back({&layer, process_.at(path), path, depth == 0 ? "" : name, depth == 1});
-    for (const auto& properties : {algorithm.port->properties, algorithm.properties})
+    for (const auto& properties : {algorithm.port->properties, source_of_properties(algorithm).properties})
       for (const Property& p : properties) {
         judged_[std::string(p.check)] = 0;
         if (p.kind == PropertyKind::Liveness) liveness_.emplace(p.check);
@@ -182,7 +182,7 @@ std::vector<Finding> Histories::findings_of(const History& history, std::optiona
   const Needs of_all = Needs::Honest | (may_recover(stack_->root()) ? Needs::None : Needs::Stop);
   for (std::uint32_t module = 0; module < modules_.size(); ++module) {
     const Layer& layer = *modules_[module].layer;
-    const Algorithm& a = *layer.algorithm;
+    const Algorithm& a = source_of_properties(*layer.algorithm);
     for (const auto& [name, properties] :
          {std::pair(a.port->name, a.port->properties), std::pair(a.name, a.properties)}) {
       const auto checker =

@@ -33,6 +33,9 @@ struct RunOutcome {
   ServersInRun servers{};
   bool needs_full_run = false;
   SnapshotUsage snapshots{};
+  std::vector<KilledLoop> killed_loops{};
+  bool has_stalled = false, has_served = false;
+  std::string unchecked{};
 };
 
 PlannedRun planned_run_in(std::string_view bytes) {
@@ -66,6 +69,10 @@ std::string work(const FuzzTarget& target, const PlannedRun& planned, const Scen
   outcome.open = trial.open ? trial.open : trial.why_idle;
   outcome.servers = trial.servers;
   outcome.gaps = std::move(trial.gaps);
+  outcome.killed_loops = std::move(trial.killed_loops);
+  outcome.unchecked = std::move(trial.unchecked);
+  outcome.has_served = !trial.has_stalled && trial.counts.indications > 0;
+  outcome.has_stalled = trial.has_stalled && trial.failures.empty();
   if (outcome.open || !trial.failures.empty()) outcome.host_files = std::move(trial.host_files);
   outcome.is_cut = trial.is_cut && trial.failures.empty();
   return codec::encode(outcome);
@@ -200,6 +207,13 @@ class Campaign {
     report_.digest = mix(report_.digest + draw_step) ^ outcome.digest;
     if (!outcome.failures.empty()) add(outcome, run);
     if (outcome.open) add_open(outcome, run);
+    report_.stalled += outcome.has_stalled;
+    report_.served += outcome.has_served;
+    if (report_.unchecked.empty()) report_.unchecked = outcome.unchecked;
+    if (report_.killed_loops.empty() && !outcome.killed_loops.empty()) {
+      report_.killed_loops = outcome.killed_loops;
+      report_.recipe_of_killed_loops = planned(run).recipe;
+    }
     for (const std::string& gap : outcome.gaps) ++report_.gaps[gap];
     for (const auto& [role, was_taken] : outcome.servers.roles) report_.roles[role] += was_taken ? 1 : 0;
     if (run == 0) first_servers_ = outcome.servers;
@@ -286,9 +300,22 @@ Workers::Work work_with_snapshots(const FuzzTarget& target, std::vector<std::str
       return confirmed.size() > before;
     };
     RunOutcome outcome = codec::decode<RunOutcome>(cache->run(task, has_new_failure)).value();
+    // The files of snapshots may have filled the host's disk.
+    using enum OpenResult::Why;
+    if (outcome.open && (outcome.open->why == NotJudged || outcome.open->why == CannotStart) && cache->drop_snapshots())
+      outcome = codec::decode<RunOutcome>(cache->run_from_start(task)).value();
     outcome.snapshots = cache->take_usage();
     return codec::encode(outcome);
   };
+}
+
+bool is_vacuous(const FuzzReport& report) {
+  // Of the built-in algorithms, a store that needs all its processes stalls most: less often than it serves.
+  constexpr std::uint64_t most_stalled_per_served = 3;
+  std::uint64_t showing_little = report.idle + report.cut + report.only_known;
+  for (const OpenRuns& open : report.open) showing_little += open.times;
+  return showing_little == report.runs || !report.unchecked.empty() ||
+         report.stalled > most_stalled_per_served * report.served;
 }
 
 FuzzReport fuzz(const FuzzTarget& target, const FuzzOptions& given) {

@@ -55,7 +55,16 @@ struct FuzzReport {
   double first_run_seconds = 0;
   std::map<std::string, std::uint64_t> roles{};  ///< the number of runs in which a machine took each declared role
   std::uint64_t storms = 0;                      ///< among `runs`
+  std::uint64_t stalled = 0;                     ///< runs without a failure whose service made no progress
+  std::uint64_t served = 0;                      ///< other runs with an indication
+  std::vector<KilledLoop> killed_loops{};        ///< in the first run that had any
+  Recipe recipe_of_killed_loops{};
+  std::string unchecked{};  ///< the first Trial::unchecked
 };
+
+/// Whether the runs prove too little to pass: none could have violated a property, one property can never be decided,
+/// or the service nearly never worked.
+bool is_vacuous(const FuzzReport&);
 
 /// Runs a campaign with its own workers. No other thread may run then.
 FuzzReport fuzz(const FuzzTarget&, const FuzzOptions&);

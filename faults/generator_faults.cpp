@@ -174,6 +174,7 @@ void add_everything(SwarmPlan& plan) {
   add_workload(plan);
   plan.keep_faults();
   add_random_faults(plan);
+  add_late_requests(plan);
 }
 
 void add_random_faults(SwarmPlan& plan) {

@@ -122,4 +122,16 @@ void add_workload(SwarmPlan& plan) {
   std::ranges::stable_sort(plan.scenario.workload, {}, [](const Work& work) { return work.first(); });
 }
 
+/// The same request at every process, halfway between the last fault and the end.
+void add_late_requests(SwarmPlan& plan) {
+  const PortInfo& port = plan.port();
+  if (port.traits.late_common_value.empty() || plan.brief) return;
+  const RequestInfo& request = port.request_infos.front();
+  Work work;
+  work.request = short_name(*request.type);
+  work.at = *plan.deadline + (plan.scenario.until - *plan.deadline) / 2;
+  work.fields.emplace(request.payload_field, json::encode(std::string(port.traits.late_common_value)));
+  plan.scenario.workload.push_back(work);
+}
+
 }  // namespace faultline::patterns

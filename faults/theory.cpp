@@ -40,7 +40,7 @@ bool needs_accurate_detector(const Algorithm& algorithm) {
 
 /// Calls `visit` with the name of each safety property of the port and of the algorithm.
 template <class Visit> void for_each_safety_property(const Algorithm& algorithm, const Visit& visit) {
-  for (const auto& properties : {algorithm.port->properties, algorithm.properties})
+  for (const auto& properties : {algorithm.port->properties, source_of_properties(algorithm).properties})
     for (const Property& p : properties)
       if (p.kind == PropertyKind::Safety) visit(std::string(p.check));
 }

@@ -87,6 +87,11 @@ bool has_no_end(const JudgedRun& run, const Scenario& s) {
   return half <= s.until.time_since_epoch() / 1000 || half <= (run.facts.end - last_cause) / 10;
 }
 
+bool can_never_be_decided(const Finding& f, const RunFacts& run) {
+  if (!f.module.empty() || f.verdict != Verdict::Inconclusive) return false;
+  return f.reason == Reason::NoChecker || (f.violation && f.broken_assumptions == Needs::Synchrony && !run.bound);
+}
+
 Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescription& target,
                const TrialOptions& options) {
   Trial trial;
@@ -101,6 +106,8 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescr
   trial.is_cut = run.ended == EndReason::Limit;
   for (const Finding& finding : run.findings) {
     if (!options.wants(finding.check)) continue;
+    if (trial.unchecked.empty() && can_never_be_decided(finding, run.facts))
+      trial.unchecked = finding.check + ": " + finding.text;
     const bool is_cut = trial.is_cut && finding.kind == PropertyKind::Liveness;
     if (has_served && !is_cut && !finding.port.empty()) trial.judged += finding.judged;
     if (is_check_of_marks(finding.check) && !options.properties.empty()) trial.judged += finding.judged;
@@ -111,6 +118,7 @@ Trial trial_of(const JudgedRun& run, const Scenario& scenario, const TargetDescr
   if (target.uses_host_processes) {
     trial.open = target.why_unfinished(run, options);
     trial.gaps = run.facts.gaps;
+    trial.killed_loops = run.facts.killed_loops;
     trial.host_files = run.facts.host_files;
   }
   if (options.wants("FAILURE") && !trial.open) {

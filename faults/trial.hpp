@@ -95,6 +95,8 @@ struct Trial {
   Time final_phase{};                             ///< its actual start, for machines
   std::vector<Failure> suspected{};               ///< violations that an early finish may have caused
   bool needs_full_run = false;  ///< it finished early, and a run without Scenario::finish_from may decide more
+  std::vector<KilledLoop> killed_loops{};
+  std::string unchecked{};  ///< a property that no run can decide, because its checker or a delay bound is missing
 };
 
 /// Runs the scenario with its own seed. Throws std::invalid_argument if the scenario does not fit its protocol.

@@ -60,6 +60,9 @@ std::uint64_t Machine::recorded_stops() const { refuse_platform(); }
 const std::vector<std::string>& Machine::gaps() const { refuse_platform(); }
 std::vector<std::string> Machine::absent_calls() const { refuse_platform(); }
 std::vector<std::string> Machine::host_files() const { refuse_platform(); }
+std::vector<std::string> Machine::changed_host_files() const { refuse_platform(); }
+std::map<std::string, std::uint64_t> Machine::killed_loops() const { refuse_platform(); }
+bool Machine::is_at_preemption_point() const { refuse_platform(); }
 std::set<std::pair<std::string, std::string>> Machine::programs() const { refuse_platform(); }
 void Machine::record_calls(std::vector<CallRecord>*) { refuse_platform(); }
 ForkResult Machine::fork(const std::vector<Machine*>&) { refuse_platform(); }

@@ -184,6 +184,11 @@ std::vector<std::string> Machine::absent_calls() const {
   return {parts_->kernel.absent_calls.begin(), parts_->kernel.absent_calls.end()};
 }
 std::vector<std::string> Machine::host_files() const { return parts_->kernel.files->host_files(); }
+std::vector<std::string> Machine::changed_host_files() const { return parts_->kernel.files->changed_host_files(); }
+std::map<std::string, std::uint64_t> Machine::killed_loops() const { return parts_->kernel.killed_loops; }
+bool Machine::is_at_preemption_point() const {
+  return std::ranges::any_of(parts_->kernel.threads, &os::Thread::is_at_preemption_point);
+}
 std::set<std::pair<std::string, std::string>> Machine::programs() const { return parts_->kernel.files->programs(); }
 std::uint64_t Machine::recorded_stops() const { return parts_->kernel.recorded_stops; }
 void Machine::record_calls(std::vector<CallRecord>* records) { parts_->kernel.scheduler->records = records; }

@@ -292,6 +292,13 @@ class Machine {
   std::vector<std::string> absent_calls() const;
   /// The regular files of the host that programs have opened or run, and the folders whose names were read.
   std::vector<std::string> host_files() const;
+  /// Those of the mapped or executed files that have changed on the host since.
+  std::vector<std::string> changed_host_files() const;
+  /// By program name: an address in the first busy loop for which it was killed, as MachineSetup::preemption_points
+  /// takes it.
+  std::map<std::string, std::uint64_t> killed_loops() const;
+  /// Whether the latest turn of a thread has ended at one of MachineSetup::preemption_points.
+  bool is_at_preemption_point() const;
   /// Each executed binary or script that comes from the host: its path on the machine, and the host file behind it.
   std::set<std::pair<std::string, std::string>> programs() const;
   /// From now on, each stop is appended to `records`. Null ends that.

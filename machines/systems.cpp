@@ -13,6 +13,7 @@
 #include "machines/report/machine_page.hpp"
 #include "machines/report/machine_summary.hpp"
 #include "machines/report/machines_report.hpp"
+#include "machines/run/busy_loops.hpp"
 #include "machines/run/call_comparison.hpp"
 #include "machines/run/machine_outputs.hpp"
 #include "sim/core/words.hpp"
@@ -111,6 +112,7 @@ template <class Base> class OnSimulatedKernel : public Base {
   void warn_after_run(const Scenario& scenario, const RunResult& result, const Console& console) const override {
     if (result.seed == scenario.seed) warn_of_unread_files(scenario, result.facts, console);
     warn_of_other_digest(scenario, result.digest, console);
+    if (!result.expected) warn_of_future_certificate(scenario, result.facts, console);
   }
 
   void print_hints(const Scenario& scenario, const RunResult& result, const Console& console) const override {
@@ -216,6 +218,10 @@ class MachineSystem : public OnSimulatedKernel<SystemUnderTest> {
     return MachineNames(scenario).all();
   }
   const PortInfo* service_port(const Deployment& /*deployment*/) const override { return nullptr; }
+  std::vector<std::string> settings_for_loops(const Scenario& scenario,
+                                              const std::vector<KilledLoop>& killed) const override {
+    return find_preemption_settings(scenario, killed);
+  }
   std::unique_ptr<RunProbe> make_probe(const Scenario& scenario) const override {
     return std::make_unique<MachineProbe>(scenario);
   }

@@ -8,6 +8,8 @@ namespace {
 /// Shutting down takes a few lines. A program that logs more than this after an error has probably survived the error.
 constexpr std::uint32_t most_lines_after_cause = 16;
 
+constexpr std::size_t most_bytes_of_frames = 1000;
+
 bool line_has_any(std::string_view line, std::initializer_list<std::string_view> texts) {
   return std::ranges::any_of(texts, [&](std::string_view text) { return line.find(text) != line.npos; });
 }
@@ -41,10 +43,17 @@ bool LastWords::follows_exception(std::string_view line) {
   return line.substr(indent).starts_with("at ") || line.substr(indent).starts_with("... ");
 }
 
+void LastWords::add_frame(std::string_view line) {
+  const bool is_of_library = line_has_any(
+      line, {"/lib/python", "site-packages", "<frozen ", "node_modules", "node:", "at java.", "runtime/", "/pkg/mod/"});
+  if (!is_of_library && frames.size() < most_bytes_of_frames) frames += line;
+}
+
 void LastWords::see_outside_panic(std::string_view line) {
   const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
   if (line.substr(indent).starts_with("+-")) return;  // Python draws a border around an exception group
   if (line.substr(indent).starts_with("| ")) line.remove_prefix(indent + 2);
+  if (is_in_traceback ? line.starts_with("  File ") : !error.empty() && follows_exception(line)) add_frame(line);
   if (line.empty() || follows_exception(line)) return;
   const bool is_indented = line.starts_with(' ') || line.starts_with('\t');
   const auto track = [&](std::string& kept, std::uint32_t& age, bool is_new) {
@@ -52,9 +61,13 @@ void LastWords::see_outside_panic(std::string_view line) {
     if (is_new) kept = line;
     if (age > most_lines_after_cause) kept.clear();
   };
+  if (!is_in_traceback && !line.starts_with("Caused by: ") &&
+      (names_exception(line) || line.starts_with("Traceback (")))
+    frames.clear();
   track(error, error_age, names_exception(line) || (is_in_traceback && !is_indented));
   track(logged_error, logged_error_age, has_error_level(line));
   if (!is_indented) is_in_traceback = line.starts_with("Traceback (most recent call last)");
+  if (error.empty() && !is_in_traceback) frames.clear();
   if (!error.empty()) words = error;
   else words = logged_error.empty() ? line : logged_error;
   if (line == words || later == words) later.clear();
@@ -63,6 +76,9 @@ void LastWords::see_outside_panic(std::string_view line) {
 
 void LastWords::see(std::string_view line) {
   if (is_panic) {
+    if (line.starts_with("goroutine ") && !frames.empty())
+      frames.resize(most_bytes_of_frames, ' ');  // Go adds the others
+    if (line.starts_with('\t')) add_frame(line);
     std::string& panic = later.empty() ? words : later;
     if (panic.ends_with(':')) panic.append(" ").append(line);    // Rust prints the place, and then the message
     else if (line_has_any(line, {"panicked at"})) later = line;  // it can survive the panic of a thread

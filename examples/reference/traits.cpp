@@ -45,6 +45,9 @@ struct Lease {
 struct OwnCoin {
   static constexpr About about{.title = "Own Coin", .unfit_for_liars = "(N - 1) / 3"};
 };
+struct OwnTable {
+  static constexpr About about{.title = "Own Table", .adopts_properties_of = "Kademlia"};
+};
 struct SelfRepair {
   static constexpr About about{.title = "Self-Repair", .is_self_stabilizing = true};
 };
@@ -65,6 +68,9 @@ struct Beacon {
 };
 struct Vote {
   static constexpr PortTraits traits{.needs_all_up = true, .rival_values = {"yes", "no"}};
+};
+struct Directory {
+  static constexpr PortTraits traits{.late_common_value = "home"};
 };
 struct Ledger {
   static constexpr ParameterTraits usual[] = {{.name = "batch", .tries = {"1", "64"}}};

@@ -65,5 +65,7 @@ SwarmPlan plan_given_scenario(Scenario&, std::uint64_t seed, const GenerateOptio
 void choose_network(SwarmPlan&);
 // ../generator_workload.cpp
 void add_workload(SwarmPlan&);
+/// Call it after the faults, which would otherwise aim at these requests.
+void add_late_requests(SwarmPlan&);
 
 }  // namespace faultline::patterns

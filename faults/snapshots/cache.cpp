@@ -43,6 +43,12 @@ std::string Cache::run_from_start(std::string_view task) const {
   return execute_here(task, job_.prepare(task).scenario);
 }
 
+bool Cache::drop_snapshots() {
+  const bool had_any = !snapshots_.empty();
+  clear();
+  return had_any;
+}
+
 SnapshotUsage Cache::take_usage() { return std::exchange(usage_, {}); }
 
 std::string Cache::execute_here(std::string_view task, Scenario scenario) const {

@@ -28,6 +28,8 @@ class Cache {
   /// that of a run from the start instead. A difference counts as a mismatch, and turns snapshots off.
   std::string run(std::string_view task, const std::function<bool(const std::string&)>& needs_confirmation = {});
   std::string run_from_start(std::string_view task) const;
+  /// Returns whether there were any.
+  bool drop_snapshots();
   /// Returns the usage since the last call.
   SnapshotUsage take_usage();
 

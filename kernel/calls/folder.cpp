@@ -75,6 +75,7 @@ long enter_folder(Call& call, const PathEnd& end) {
 long put_current_folder(Call& call) {
   if (call.process.folder->links == 0) return -ENOENT;
   const std::string path = FileTree::path_of(*call.process.folder) + '\0';
+  if (path.size() > PATH_MAX) return -ENAMETOOLONG;
   if (path.size() > call.args[1]) return -ERANGE;
   call.tracee.write(call.args[0], path);
   return std::ssize(path);

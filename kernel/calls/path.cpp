@@ -152,6 +152,7 @@ long read_link_at(Call& call, int folder, Address path, Address buffer, int size
   if (size <= 0) return -EINVAL;
   const PathEnd end = existing_at(call, folder, path, AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH);
   if (!end.inode || !end.inode->is_link()) return call.tracee.read_text(path).empty() ? -ENOENT : -EINVAL;
+  if (end.inode->target.size() >= PATH_MAX) return -ENAMETOOLONG;  // a link in /proc to a deep directory
   const std::string target = end.inode->target.substr(0, size);
   call.tracee.write(buffer, target);
   return std::ssize(target);

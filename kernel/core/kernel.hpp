@@ -50,7 +50,8 @@ struct Kernel {
   std::uint64_t recorded_stops = 0;
   std::vector<std::string> gaps;
   std::set<std::string> gaps_without_advice;
-  std::set<std::string> absent_calls;  ///< see Machine::absent_calls()
+  std::set<std::string> absent_calls;                 ///< see Machine::absent_calls()
+  std::map<std::string, std::uint64_t> killed_loops;  ///< see Machine::killed_loops()
   std::set<std::string> missing_features;
   std::string why_inexact;             ///< see Machine::why_inexact()
   std::set<int> signalled_commands;    ///< by Machine::signal_command(), which may cut their last lines

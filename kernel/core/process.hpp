@@ -93,6 +93,7 @@ struct Thread {
   std::shared_ptr<ThreadSignals> signals{};
   std::optional<FutexWait> futex{};
   Address cleared_at_end = 0, robust_list = 0;
+  bool is_at_preemption_point = false;
   bool is_spinning = false;  ///< then `wait` is only a pause, and the thread is not in a call
   bool is_stalled = false;   ///< the same, but no signal ends this pause
   PollingBackoff polling{};

@@ -29,15 +29,6 @@ bool is_jit_compiler(const Thread& thread) {
   return name == "C1 CompilerThre" || name == "C2 CompilerThre" || name.starts_with("JVMCI");
 }
 
-std::string advice_for_long_computation(const Process& process, Address loop) {
-  std::ostringstream text;
-  text << "give it less work, or let it sleep between parts of the work";
-  if (loop != 0)
-    text << R"(. If it loops until another thread acts, add "preempt_at": ")" << process.name << ":0x" << std::hex
-         << loop << "\" to its machine";
-  return text.str();
-}
-
 /// Turns the watchdog on at the first turn, so that a machine in which no thread runs makes no real call.
 class WatchedWork {
  public:
@@ -175,6 +166,7 @@ void Scheduler::give_turn(Thread& thread) {
   const Duration used = kernel_.clocks.now - begin + (turn.kind == Turn::Kind::Spins ? pause_of_spinner : 0ms);
   thread.cpu_time += used;
   process.cpu_time += used;
+  thread.is_at_preemption_point = turn.kind == Turn::Kind::Preempted;
 
   switch (turn.kind) {
     case Turn::Kind::Call:
@@ -197,7 +189,8 @@ void Scheduler::give_turn(Thread& thread) {
     case Turn::Kind::Endless:
       kernel_.note_gap(
           process.name + " computed for long without a system call, or with only a few, so Faultline ended it",
-          advice_for_long_computation(process, turn.loop));
+          "give it less work, or let it sleep between parts of the work");
+      if (turn.loop != 0) kernel_.killed_loops.emplace(process.name, turn.loop);
       break;
     case Turn::Kind::Ended:
       kernel_.note_gap("something outside the simulation ended " + process.name);

@@ -255,6 +255,10 @@ void SimulatedDisk::change_names(std::vector<NameEdit> edits) {
   } else if (target.before && !edits.front().after) {  // a rename replaces its target
     note_flush(*target.after);
   }
+  // Python renames its bytecode caches into place without a sync, and cannot import a torn one. That bug would end most
+  // campaigns on Python programs, and hide their own.
+  if (edits.size() > 1 && target.after && target.folder->name == python_cache_directory)
+    make_data_durable(*target.after, count_);
   names_.push_back({count_, kernel_.clocks.now, std::move(edits)});
 }
 

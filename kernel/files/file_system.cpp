@@ -48,7 +48,11 @@ void save_file_of_machine(const FileBytes& bytes, const std::filesystem::path& p
   const int saved = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, (mode & 0777) | 0600);
   if (saved < 0) throw std::filesystem::filesystem_error("cannot save a file", path, {errno, std::generic_category()});
   const std::unique_ptr<const int, void (*)(const int*)> closer(&saved, [](const int* open) { close(*open); });
-  bytes.copy_to(saved);
+  try {
+    bytes.copy_to(saved);
+  } catch (const StoreError& error) {
+    throw std::filesystem::filesystem_error("cannot save a file", path, {error.number, std::generic_category()});
+  }
 }
 
 /// Follows no symbolic link below `target`, because an earlier call may have saved one there.
@@ -233,6 +237,16 @@ void FileSystem::save_files(const std::string& folder) const {
     throw std::runtime_error("Faultline may not read a prepared file of the machine " + parts_->kernel.setup.name +
                              ".");
   }
+}
+
+std::vector<std::string> FileSystem::changed_host_files() const {
+  std::vector<std::string> changed;
+  std::set<std::string> executed;
+  for (const auto& [_, host_path] : parts_->programs) executed.insert(host_path);
+  for (const auto& [path, version] : parts_->host_file_versions)
+    if ((parts_->mapped_paths.contains(path) || executed.contains(path)) && version_of_host_file(path) != version)
+      changed.push_back(path);
+  return changed;
 }
 
 std::vector<std::string> FileSystem::host_files() const {

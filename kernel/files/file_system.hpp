@@ -68,6 +68,7 @@ class FileSystem {
   void empty_tmpfs();
   void save_files(const std::string& folder) const;
   std::vector<std::string> host_files() const;
+  std::vector<std::string> changed_host_files() const;
   std::set<std::pair<std::string, std::string>> programs() const;
 
   struct Parts;

@@ -40,6 +40,15 @@ std::shared_ptr<OpenFile> open_named_file(Kernel& kernel, const PathEnd& end, co
   return file;
 }
 
+/// Linux has no such limit. Here, functions that walk the tree recurse for each level.
+constexpr std::size_t deepest_directory = 5000;
+
+std::size_t depth_of(InodePtr folder) {
+  std::size_t depth = 0;
+  for (; folder && !folder->name.empty(); folder = folder->parent.lock()) ++depth;
+  return depth;
+}
+
 }  // namespace
 
 LastLink FileSystem::Parts::last_link_of_open(int flags) {
@@ -57,7 +66,10 @@ void FileSystem::Parts::require_free(const Process& process, const PathEnd& end,
   if (end.exists()) throw Errno{EEXIST};
   if (end.has_slash && !is_for_folder) throw Errno{ENOENT};
   require_changeable(process, *end.folder);
-  if (is_for_folder && FileTree::path_of(end).size() >= PATH_MAX) throw Errno{ENAMETOOLONG};
+  if (is_for_folder && depth_of(end.folder) >= deepest_directory) {
+    kernel.note_gap("a program nested more than " + std::to_string(deepest_directory) + " directories");
+    throw Errno{ENAMETOOLONG};
+  }
   disk.require_space(end.folder->volume);
 }
 
@@ -86,7 +98,10 @@ void FileSystem::Parts::prepare_for_reading(const Inode& file) {
     throw Errno{EACCES};
   }
   store.descriptor(host_path);
-  host_files.insert(host_path);
+  if (!host_files.insert(host_path).second) return;
+  HostFileVersion version = version_of_host_file(host_path);
+  version.size = file.bytes->size();  // from the lookup, which may be much earlier
+  host_file_versions.emplace(host_path, version);
 }
 
 std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const PathEnd& end, int flags, mode_t mode) {

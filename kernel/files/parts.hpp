@@ -34,6 +34,7 @@ struct FileSystem::Parts {
   FileTree tree;
   SimulatedDisk disk;
   std::set<std::string> host_files;
+  std::map<std::string, HostFileVersion> host_file_versions;  ///< when each of them was first read
   std::set<std::pair<std::string, std::string>> programs;
   std::map<std::string, std::string> mapped_paths;    ///< on the machine, by names in the store and paths of the host
   std::map<int, std::weak_ptr<LockWait>> lock_waits;  ///< by process, for finding deadlocks

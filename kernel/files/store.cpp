@@ -24,8 +24,10 @@ constexpr const char* mark_of_store = "store";
 constexpr const char* stores_of_branches = "/branches";
 
 [[noreturn]] void fail_in_store(const std::string& action) {
-  throw std::runtime_error("Faultline cannot " + action + ": " + std::generic_category().message(errno) +
-                           ". TMPDIR names the directory for the files of machines.");
+  const int error = errno;
+  throw StoreError("Faultline cannot " + action + ": " + std::generic_category().message(error) +
+                       ". TMPDIR names the directory for the files of machines.",
+                   error);
 }
 
 /// Follows no link. The mark goes last, so that another process can finish this if the present one is killed.
@@ -239,6 +241,12 @@ void Store::prepare_to_run(const std::string& name) {
   for (int tries = 0; tries < 5000 && flock(reading, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK; ++tries)
     usleep(1000);
   close(reading);
+}
+
+HostFileVersion version_of_host_file(const std::string& path) {
+  struct stat status{};
+  if (lstat(path.c_str(), &status) != 0) return {};
+  return {status.st_ino, static_cast<std::uint64_t>(status.st_size), status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
 }
 
 FileBytes::FileBytes(Store& store, std::string text) : store_(store), text_(std::move(text)), size_(text_.size()) {

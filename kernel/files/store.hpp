@@ -1,16 +1,22 @@
 // store.hpp: the bytes of files. This is the only part of files/ that changes something on the host.
 //
-// If the host fails, such as because its disk is full, these functions throw std::runtime_error.
+// If the host fails, such as because its disk is full, these functions throw StoreError.
 #pragma once
 #include <sys/types.h>
 
 #include <map>
+#include <stdexcept>
 #include "kernel/basics.hpp"
 #include "kernel/files/ranges.hpp"
 
 namespace faultline::nodes::os {
 
 class Janitor;
+
+struct StoreError : std::runtime_error {
+  StoreError(const std::string& message, int error_number) : std::runtime_error(message), number(error_number) {}
+  int number;  ///< the errno
+};
 
 /// A temporary folder with the files of one machine. It is locked as long as it is in use.
 ///
@@ -65,6 +71,14 @@ class Store {
   std::uint64_t count_ = 0;
   std::vector<std::pair<std::string, int>> open_;  ///< the one that was used last is at the end
 };
+
+/// Differs once a file of the host is written, replaced or removed.
+struct HostFileVersion {
+  std::uint64_t number = 0, size = 0;
+  std::int64_t modified_seconds = 0, modified_nanoseconds = 0;
+  bool operator==(const HostFileVersion&) const = default;
+};
+HostFileVersion version_of_host_file(const std::string& path);
 
 /// The bytes of one regular file. They are a text, or a file of the host, until they are first changed.
 class FileBytes {

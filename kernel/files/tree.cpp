@@ -114,8 +114,8 @@ InodePtr FileTree::find(const InodePtr& folder, std::string_view name, Process* 
     return found == entries.end() ? nullptr : found->second;
   }
   if (folder->host_folder.empty() || name.starts_with(Store::prefix)) return nullptr;
-  // Caches come and go with native runs, but installed libraries take too long to compile in each run.
-  if (name == python_cache_directory && !is_in_python_library(path_of(*folder))) return nullptr;
+  const bool is_prepared = !folder->is_of_host && folder->host_folder != kernel_.setup.here;
+  if (!is_prepared && is_hidden_cache(folder->host_folder, name)) return nullptr;
   const std::string host_path = path_below(folder->host_folder, name);
   InodePtr inode = import_entry(folder, std::string(name), host_path);
   if (!inode) return nullptr;

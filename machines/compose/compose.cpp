@@ -7,9 +7,7 @@
 #include <filesystem>
 
 #include "machines/compose/project.hpp"
-#include "machines/host/certificates.hpp"
 #include "sim/core/confinement.hpp"
-#include "sim/scenario/calendar_date.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "tools/load/file_kind.hpp"
 #include "tools/load/read_text.hpp"
@@ -108,6 +106,7 @@ class Translator {
 
  private:
   template <class Step> void attempt(const Step& step) {
+    if (project_.expansions.bytes > json_text::max_bytes) return;  // that error has been reported
     try {
       step();
     } catch (const Error& error) {
@@ -239,8 +238,7 @@ class Translator {
     all.set("machines", std::move(machines));
     all.set("until", string_at(all, std::string(default_until)));
     all.set("must_recover", plain_at(all, "true"));
-    if (const auto day = first_day_of_certificates(project_.path_of(".")))
-      all.set("date", string_at(all, format_calendar_date(*day)));
+    all.set("date", string_at(all, "certificates"));
     if (const Tree* settings = project_.root.find(extension_key)) apply_settings(all, *settings);
     return all;
   }

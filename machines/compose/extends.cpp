@@ -71,17 +71,44 @@ void merge_into_base(Tree& base, const Tree& own, bool joins_lists) {
   }
 }
 
+std::size_t bytes_of_tree(const Tree& tree) {
+  std::size_t bytes = sizeof tree + tree.key.size() + tree.text.size();
+  for (const Tree& child : tree.children) bytes += bytes_of_tree(child);
+  return bytes;
+}
+
 void move_to_place(Tree& tree, Place place) {
   tree.place = place;
   for (Tree& child : tree.children) move_to_place(child, place);
 }
 
+void rebase_path(Tree* path, const std::string& directory) {
+  if (!path || !path->is_scalar() || path->text.find_first_of("/~{") == 0) return;
+  path->text = (directory.starts_with('/') ? "" : "./") + directory + "/" + path->text;
+}
+
+/// Only a program that begins with a dot is relative to the file.
+void rebase_program(Tree& command, const std::string& directory) {
+  Tree& first = command.is_list() && !command.children.empty() ? command.children.front() : command;
+  if (first.text.starts_with("./") || first.text.starts_with("../")) rebase_path(&first, directory);
+}
+
+/// For a value in x-faultline, at any depth.
+void rebase_setting(Tree& value, const std::string& directory) {
+  constexpr std::string_view here = "{here}";
+  const std::string moved = directory.starts_with('/') ? directory : std::string(here) + "/" + directory;
+  for (auto at = value.text.find(here); at != std::string::npos; at = value.text.find(here, at + moved.size()))
+    value.text.replace(at, here.size(), moved);
+  for (Tree& child : value.children) rebase_setting(child, directory);
+  const bool has_commands = value.key == "commands" || value.key == "setup" || value.key == "finally";
+  if (has_commands && value.is_list())
+    for (Tree& command : value.children) rebase_program(command, directory);
+  else if (has_commands || value.key == "command") rebase_program(value, directory);
+}
+
 /// Makes the paths of a service in `directory` relative to the extending file.
 void rebase_paths(Tree& service, const std::string& directory) {
-  const auto rebase = [&](Tree* path) {
-    if (!path || !path->is_scalar() || path->text.find_first_of("/~") == 0) return;
-    path->text = (directory.starts_with('/') ? "" : "./") + directory + "/" + path->text;
-  };
+  const auto rebase = [&](Tree* path) { rebase_path(path, directory); };
   if (Tree* files = service.member("env_file")) {
     rebase(files);
     for (Tree& entry : files->children) rebase(entry.is_map() ? entry.member("path") : &entry);
@@ -92,8 +119,14 @@ void rebase_paths(Tree& service, const std::string& directory) {
       if (entry.find("type") && entry.find("type")->text == "bind") rebase(entry.member("source"));
     }
   }
-  if (const Tree* settings = service.find(extension_key))
-    reject(*settings, " in another directory, where its paths would change; move it to the extending service");
+  Tree* const settings = service.member(extension_key);
+  if (!settings) return;
+  rebase(settings->member("image"));
+  if (Tree* here = settings->member("here")) return rebase(here);
+  rebase_setting(*settings, directory);
+  rebase(settings->member("root"));
+  if (Tree* files = settings->member("files"))
+    for (Tree& source : files->children) rebase(&source);
 }
 
 const Tree& root_of_other_file(const std::string& path, const Tree& use, Project& project) {
@@ -146,6 +179,9 @@ Tree extended_service(const Tree& service, const Tree& root, const std::filesyst
   if (!file && !neighbour) reject(name, ", but this file has no such service");
   Tree merged = file ? base_in_file(name, *file, directory, project, depth + 1)
                      : extended_service(*neighbour, root, directory, project, depth + 1);
+  project.expansions.bytes += bytes_of_tree(merged);
+  if (project.expansions.bytes > json_text::max_bytes)
+    throw Error{extends->place, "found services whose \"extends\" expand to more than 16 MiB"};
   merged.key.clear();
   if (Tree* settings = merged.member(extension_key); settings && settings->find("ignore"))
     if (!settings->find("ignore")->is_list()) settings->erase("ignore");  // it omits only the base

@@ -13,6 +13,8 @@ struct Place {
   std::size_t line = 1, column = 1;
 };
 
+inline constexpr std::size_t most_keys = 5000;  ///< of a map, which is searched linearly
+
 struct Tree {
   /// A Plain scalar had no quotes, so it may be a number or a boolean.
   enum class Kind : std::uint8_t { Null, Plain, String, List, Map };

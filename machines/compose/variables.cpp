@@ -13,7 +13,7 @@ constexpr auto nowhere = std::string_view::npos;
 constexpr std::string_view decimal_digits = "0123456789";
 
 std::string_view name_at_start(std::string_view text) {
-  if (text.find_first_of(decimal_digits) == 0) return {};
+  if (text.substr(0, 1).find_first_of(decimal_digits) == 0) return {};
   return text.substr(0, text.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"));
 }
 
@@ -196,6 +196,9 @@ void read_env_file(const std::string& file, bool is_raw, const Lookup& outer, Va
   const auto read = read_text_file(file);
   if (const auto* problem = std::get_if<Problem>(&read))
     throw Error{{problem->line, problem->column}, problem->message, file};
+  expansions.bytes += std::get<std::string>(read).size();
+  if (expansions.bytes > json_text::max_bytes)
+    throw Error{{}, "this file expands the project to more than 16 MiB, because each use of it counts", file};
   const Lookup lookup = [&](const std::string& name) {
     const auto value = outer(name);
     return value || !variables.contains(name) ? value : variables.at(name);
@@ -204,6 +207,7 @@ void read_env_file(const std::string& file, bool is_raw, const Lookup& outer, Va
   for (std::string_view rest = std::get<std::string>(read); !rest.empty();) {
     const std::string_view before = rest;
     take_assignment(rest, is_raw, interpolator, variables);
+    if (variables.size() > most_keys) throw Error{interpolator.place, "found more than 5,000 variables", file};
     const std::string_view taken = before.substr(0, before.size() - rest.size());
     interpolator.place.line += static_cast<std::size_t>(std::ranges::count(taken, '\n'));
   }

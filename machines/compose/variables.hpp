@@ -16,7 +16,7 @@ using Variables = std::map<std::string, std::string>;
 /// What all interpolations of a project have in common.
 struct Expansions {
   std::set<std::string> unset{};  ///< variables that have neither a value nor a default
-  std::size_t bytes = 0;          ///< of the values that replaced references
+  std::size_t bytes = 0;          ///< of the values that replaced references, of env files, and of extended services
 };
 
 /// Replaces $NAME, ${NAME...} and $$ in all values, but not in keys. Throws an Error.

@@ -131,6 +131,7 @@ class TreeBuilder final : public YAML::EventHandler {
     if (!map.key) {
       if (!value.is_scalar()) reject(value, " as a key; put quotes around a string that begins with {");
       if (!map.keys.insert(value.text).second) reject(value, " twice as a key of one map; keep one of them");
+      if (map.keys.size() > most_keys) throw Error{value.place, "found more than 5,000 keys in one map"};
       map.key = std::move(value);
       return;
     }

@@ -50,7 +50,7 @@ std::vector<std::string> features_of_processor() {
 /// Of the names in it, without the temporary folders of machines, which programs do not see.
 std::string hash_of_host_folder(const std::string& path) {
   std::set<std::string> names = HostView().names(path);
-  if (!is_in_python_library(path)) names.erase(std::string(python_cache_directory));
+  std::erase_if(names, [&](const std::string& name) { return is_hidden_cache(path, name); });
   std::string listing;
   for (const std::string& name : names)
     if (!name.starts_with("faultline-store-")) listing += name + "/";

@@ -8,6 +8,8 @@
 #include <set>
 #include <sstream>
 
+#include "sim/scenario/calendar_date.hpp"
+#include "sim/scenario/certificates.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/shell_path.hpp"
@@ -80,6 +82,17 @@ void warn_of_unread_files(const Scenario& scenario, const RunFacts& run, const C
   complain("warning: this run differs from the saved one, which also read " + printable(unread.front()) + more +
                "; has the scenario been moved or changed, or does a symlink point elsewhere?",
            console);
+}
+
+void warn_of_future_certificate(const Scenario& scenario, const RunFacts& run, const Console& console) {
+  for (const std::string& file : run.host_files) {
+    const auto day = first_day_of_certificate(file);
+    if (day <= scenario.date) continue;
+    console.out.flush();
+    return complain("warning: the certificate " + printable(file) +
+                        R"( may not be valid yet on the machines; set "date": ")" + format_calendar_date(*day) + "\"",
+                    console);
+  }
 }
 
 void warn_of_other_digest(const Scenario& scenario, std::uint64_t digest, const Console& console) {

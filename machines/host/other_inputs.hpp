@@ -18,5 +18,7 @@ void warn_of_other_digest(const Scenario&, std::uint64_t digest, const Console&)
 
 /// Returns a value for --set that puts the shell's PATH before the saved one, or "" if that would change nothing.
 std::string setting_for_shell_path(const HostFacts& saved);
+/// Warns if the run has read a TLS certificate that begins after the date of the machines.
+void warn_of_future_certificate(const Scenario&, const RunFacts&, const Console&);
 
 }  // namespace faultline::tools

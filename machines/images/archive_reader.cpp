@@ -3,17 +3,31 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <filesystem>
 
 #include "machines/pack/libarchive.hpp"
 
 namespace faultline::tools {
+
+void ExpansionLimit::add_output(std::uint64_t bytes) {
+  // Layers of programs expand about threefold, and small ones with a preallocated database far more.
+  constexpr std::uint64_t most_expansion = 100, always_allowed_bytes = 256 << 20;
+  const std::uint64_t most = std::max(always_allowed_bytes, most_expansion * input_);
+  if (bytes > most - output_)
+    throw std::runtime_error("it expands to more than 256 MiB and 100 times its size, which is the limit");
+  output_ += bytes;
+}
 
 #if __has_include(<archive.h>)
 
 constexpr std::size_t archive_reader_block_size = 1 << 16;
 
 ArchiveReader::ArchiveReader(const std::string& file, Format format)
-    : archive_(LIBARCHIVE(archive_read_new)(), LIBARCHIVE(archive_read_free)) {
+    : archive_(LIBARCHIVE(archive_read_new)(), LIBARCHIVE(archive_read_free)),
+      is_raw_(format == Format::Raw) {
+  std::error_code missing;  // libarchive reports that
+  const std::uintmax_t size = std::filesystem::file_size(file, missing);
+  expansion_.add_input(missing ? 0 : size);
   archive* const in = archive_.get();
   check(LIBARCHIVE(archive_read_support_filter_gzip)(in));
   check(LIBARCHIVE(archive_read_support_filter_zstd)(in));
@@ -28,6 +42,7 @@ std::optional<ArchiveReader::Entry> ArchiveReader::next() {
   const long result = check(LIBARCHIVE(archive_read_next_header)(archive_.get(), &header));
   if (result == ARCHIVE_EOF) return std::nullopt;
   if (result == ARCHIVE_RETRY) throw std::runtime_error("a tar header is damaged");
+  expansion_.add_output(LIBARCHIVE(archive_entry_size)(header));  // 0 for a raw stream
   const auto text = [](const char* value) { return std::string(value ? value : ""); };
   return Entry{.path = text(LIBARCHIVE(archive_entry_pathname)(header)),
                .mode = LIBARCHIVE(archive_entry_mode)(header),
@@ -41,6 +56,7 @@ std::string ArchiveReader::read() {
   std::string part(archive_reader_block_size, '\0');
   const long size = check(LIBARCHIVE(archive_read_data)(archive_.get(), part.data(), part.size()));
   if (size < 0) throw std::runtime_error("the content of a tar entry is damaged");
+  if (is_raw_) expansion_.add_output(size);
   part.resize(size);
   return part;
 }
@@ -62,7 +78,7 @@ std::string ArchiveReader::read() { throw std::runtime_error(libarchive_is_missi
 
 void ArchiveReader::save(const std::string& path) {
   const auto require = [&](bool succeeded) {
-    if (!succeeded) throw std::runtime_error("cannot write " + path + ": " + std::strerror(errno));
+    if (!succeeded) throw ImageWriteError(path);
   };
   const std::unique_ptr<FILE, int (*)(FILE*)> out(std::fopen(path.c_str(), "wxe"), std::fclose);
   require(out != nullptr);

@@ -2,7 +2,9 @@
 #pragma once
 #include <sys/types.h>
 
+#include <cerrno>
 #include <cstdint>
+#include <cstring>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +12,28 @@
 struct archive;
 
 namespace faultline::tools {
+
+/// The fault of the cache and not of the image, so it is no std::runtime_error.
+class ImageWriteError : public std::exception {
+ public:
+  /// Takes the cause from errno.
+  explicit ImageWriteError(const std::string& path) : message_("cannot write " + path + ": " + std::strerror(errno)) {}
+  const char* what() const noexcept override { return message_.c_str(); }
+
+ private:
+  std::string message_;
+};
+
+/// Keeps a small input from filling the disk.
+class ExpansionLimit {
+ public:
+  void add_input(std::uint64_t bytes) { input_ += bytes; }
+  /// Throws std::runtime_error beyond the limit.
+  void add_output(std::uint64_t bytes);
+
+ private:
+  std::uint64_t input_ = 0, output_ = 0;
+};
 
 class ArchiveReader {
  public:
@@ -37,6 +61,8 @@ class ArchiveReader {
   long check(long result) const;
 
   std::shared_ptr<archive> archive_;
+  bool is_raw_ = false;
+  ExpansionLimit expansion_;
 };
 
 }  // namespace faultline::tools

@@ -14,6 +14,7 @@
 #include <iostream>
 #include <sstream>
 
+#include "machines/images/archive_reader.hpp"
 #include "machines/images/image_layers.hpp"
 #include "machines/images/sha256.hpp"
 #include "nodes/wasm/wasmtime.hpp"
@@ -59,8 +60,7 @@ struct ImageScratch {
 };
 
 void write_image_file(const ImagePath& path, const std::string& text) {
-  if (!(std::ofstream(path) << text << std::flush))
-    throw std::runtime_error("cannot write " + path.string() + ": " + std::strerror(errno));
+  if (!(std::ofstream(path) << text << std::flush)) throw ImageWriteError(path);
 }
 
 Image cached_image(const ImagePath& directory) {
@@ -173,6 +173,8 @@ std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::
       rename(scratch.path / "reference", record);
       std::cerr << "cached the image " << reference << "; to fetch it again, delete " << record.string() << "\n";
       return cached_image(directory);
+    } catch (const ImageWriteError&) {
+      throw;
     } catch (const std::exception& error) {
       failures += (failures.empty() ? "" : "; ") + command[0] + ": " + error.what();
     }
@@ -181,6 +183,10 @@ std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::
   return "cannot obtain the image " + reference + " (" + failures + "); run `docker pull --platform linux/amd64 " +
          reference + "` and " + image_command_text(commands[0]) + ", or " + image_command_text(commands[1]) +
          ", and add `x-faultline: {image: ./image.tar}` to the service";
+}
+
+std::string blame_image_cache(const std::exception& error) {
+  return std::string("cannot use the image cache: ") + error.what() + "; set XDG_CACHE_HOME to another directory";
 }
 
 }  // namespace
@@ -194,10 +200,12 @@ std::variant<Image, std::string> obtain_image(const std::string& reference, cons
     cache = image_cache();
     if (source.empty()) return fetch_image(cache, with_default_tag(reference), is_built, may_download);
   } catch (const std::exception& error) {
-    return std::string("cannot use the image cache: ") + error.what() + "; set XDG_CACHE_HOME to another directory";
+    return blame_image_cache(error);
   }
   try {
     return cached_image(unpack_image(cache, reference, source));
+  } catch (const ImageWriteError& error) {
+    return blame_image_cache(error);
   } catch (const std::exception& error) {
     return "cannot read the image " + (reference.empty() ? "" : reference + " ") + "from " + source + ": " +
            error.what() + "; write it with `docker save` or `skopeo copy`, for linux/amd64";

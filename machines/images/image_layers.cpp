@@ -147,7 +147,7 @@ void decompress_layer(const std::string& file, const std::string& digest, const 
     out << part;
     return part;
   });
-  if (!out.flush()) throw std::runtime_error("cannot write " + target + ": " + std::strerror(errno));
+  if (!out.flush()) throw ImageWriteError(target);
   if (actual != digest)
     throw std::runtime_error("it does not match its digest, or is compressed with neither gzip nor zstd");
 }
@@ -158,9 +158,14 @@ void apply_image_layers(const ImageSource& source, const ImageManifest& manifest
                         const std::filesystem::path& scratch) {
   std::filesystem::create_directory(root);
   LayerWriter writer(root);
+  ExpansionLimit expansion;  // an image may list a layer many times
+  std::set<std::string> digests;
   for (const auto& [file, digest] : manifest.layers) {
     try {
-      decompress_layer(source.file(file, scratch / "blob"), digest, scratch / "layer.tar");
+      const std::filesystem::path blob = source.file(file, scratch / "blob");
+      decompress_layer(blob, digest, scratch / "layer.tar");
+      if (digests.insert(digest).second) expansion.add_input(file_size(blob));
+      expansion.add_output(file_size(scratch / "layer.tar"));
       writer.apply(scratch / "layer.tar");
     } catch (const std::runtime_error& error) {
       throw std::runtime_error("layer " + file + ": " + error.what());

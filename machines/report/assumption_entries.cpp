@@ -70,17 +70,4 @@ void add_ext4_comparison(const Run& run, Timeline& timeline) {
   if (comparison) timeline.push_back(*comparison);
 }
 
-void add_bytecode_advice(const Run& run, Timeline& timeline) {
-  const auto quotes_corrupt_bytecode = [](const Finding& finding) {
-    const auto contains = [&](const char* error) { return finding.text.find(error) != std::string::npos; };
-    return finding.verdict == Verdict::Violated && (contains("marshal data") || contains("EOF read where"));
-  };
-  const std::vector<DiskLoss>& losses = run.result.facts.disk_losses;
-  if (losses.empty() || std::ranges::none_of(run.result.findings, quotes_corrupt_bytecode)) return;
-  timeline.push_back(
-      run.entry(Topic::Assumption, run.log.event_of(losses.front().record + 1),
-                "Python does not sync its .pyc files, so a power loss can corrupt them; to look for other "
-                "bugs, set PYTHONDONTWRITEBYTECODE=1 in \"environment\""));
-}
-
 }  // namespace faultline::tools::explain

@@ -11,7 +11,4 @@ void add_boot_variations(const Run&, Timeline&);
 /// contain the client operations.
 void add_ext4_comparison(const Run&, Timeline&);
 
-/// Explains a crash on a corrupt bytecode cache, which any Python program with modules of its own can meet.
-void add_bytecode_advice(const Run&, Timeline&);
-
 }  // namespace faultline::tools::explain

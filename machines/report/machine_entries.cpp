@@ -149,7 +149,6 @@ void add_machine_entries(const Run& run, Timeline& timeline) {
     add_log_lines(run, run.focus->event, timeline);
   add_client_operations(run, timeline);
   add_ext4_comparison(run, timeline);
-  add_bytecode_advice(run, timeline);
 }
 
 }  // namespace faultline::tools::explain

@@ -57,7 +57,8 @@ template <bool IsRequest> class Http1Reader {
   bool read_head(bool has_no_body) {
     while (rest().starts_with("\r\n")) used_ += 2;
     const std::size_t end = rest().find("\r\n\r\n");
-    if (end == std::string_view::npos) return false;
+    if (rest().find("\n\n") < end) stop();  // some clients accept a head with bare line feeds, but Beast does not
+    if (end == std::string_view::npos || is_stopped_) return false;
     std::string head(rest().substr(0, end + 4));
     used_ += head.size();
     // Beast wants a blank behind the status even if no reason follows. Other clients do not.
@@ -92,6 +93,7 @@ template <bool IsRequest> class Http1Reader {
     used_ = 0;
   }
 
+  bool is_stopped() const { return is_stopped_; }
   bool is_between_messages() const { return !is_stopped_ && !message && rest().empty(); }
 
   std::unique_ptr<Http1Message<IsRequest>> message;  ///< null until its head is complete
@@ -117,14 +119,10 @@ class Http1Decoder final : public Decoder {
 
   void received(std::string_view bytes, Messages& out) override {
     responses_.add(bytes);
-    while (true) {
-      const bool is_new = !responses_.message;
-      if (is_new && !responses_.read_head(!unanswered_.empty() && unanswered_.front() == Method::Head)) return;
-      const bool is_complete = responses_.read_body();
-      if (is_new) report_response(*responses_.message, out);
-      if (!is_complete) return;
-      responses_.message.reset();
-    }
+    read_responses(out);
+    if (!responses_.is_stopped() || unanswered_.empty()) return;
+    if (responses_reported_ < requests_reported_) out.push_back(undecoded_response(responses_reported_));
+    stop();
   }
 
   std::string rejection() const override {
@@ -134,6 +132,17 @@ class Http1Decoder final : public Decoder {
 
  private:
   enum class Method : std::uint8_t { Head, Connect, Other };
+
+  void read_responses(Messages& out) {
+    while (true) {
+      const bool is_new = !responses_.message;
+      if (is_new && !responses_.read_head(!unanswered_.empty() && unanswered_.front() == Method::Head)) return;
+      const bool is_complete = responses_.read_body();
+      if (is_new) report_response(*responses_.message, out);
+      if (!is_complete) return;
+      responses_.message.reset();
+    }
+  }
 
   bool begin_request() {
     if (unanswered_.size() == most_remembered) requests_.stop();
@@ -166,6 +175,7 @@ class Http1Decoder final : public Decoder {
   void stop() {
     requests_.stop();
     responses_.stop();
+    unanswered_.clear();
   }
 
   Http1Reader<true> requests_;

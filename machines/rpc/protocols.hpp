@@ -9,6 +9,11 @@ inline constexpr std::size_t longest_unit = std::size_t{64} * 1024;
 /// The most unanswered calls, or prepared statements, that a decoder remembers.
 inline constexpr std::size_t most_remembered = 4096;
 
+/// Stands for a response that has arrived, but with which the connection has left what the decoder understands.
+inline Message undecoded_response(std::uint64_t call) {
+  return {.call = call, .is_response = true, .summary = "(not decoded)"};
+}
+
 inline constexpr std::string_view http2_preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
 /// The codes with which a PostgreSQL client can begin.

@@ -61,11 +61,14 @@ class RespDecoder final : public Decoder {
   }
 
   void received(std::string_view bytes, Messages& out) override {
+    if (replies_.is_stopped()) return;
     while (const auto reply = replies_.take(bytes)) {
       if (answered_ == calls_) replies_.stop();
       else out.push_back(response_message(answered_++, text_of_resp_reply(*reply), is_error(*reply)));
     }
-    if (replies_.is_stopped()) commands_.stop();
+    if (!replies_.is_stopped()) return;
+    if (answered_ < calls_) out.push_back(undecoded_response(answered_));
+    commands_.stop();
   }
 
   std::string rejection() const override {

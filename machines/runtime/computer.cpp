@@ -2,10 +2,12 @@
 
 #include <utility>
 
+#include "sim/core/words.hpp"
 #include "sim/engine/links.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "sim/process/context.hpp"
+#include "tools/system/program_changed.hpp"
 
 namespace faultline {
 namespace {
@@ -180,6 +182,12 @@ std::uint64_t Computer::memory_bytes_of_run() const {
 }
 
 void Computer::add_facts(RunFacts& facts) const {
+  if (const auto changed = machine_.changed_host_files(); !changed.empty())
+    throw tools::ProgramChanged("a file that " + name_ +
+                                " uses has changed while it ran, so there is no verdict: " + enumerate(changed));
+  for (const auto& [program, address] : machine_.killed_loops())
+    facts.killed_loops.push_back({name_, program, address});
+  facts.ends_at_preemption_point = facts.ends_at_preemption_point || machine_.is_at_preemption_point();
   for (const RunExcuse& gap : gaps_) facts.gaps.push_back(gap.text);
   if (!gaps_.empty() && can_affect_verdict()) facts.excuses.insert(facts.excuses.end(), gaps_.begin(), gaps_.end());
   facts.missing_features.insert(facts.missing_features.end(), missing_features_.begin(), missing_features_.end());

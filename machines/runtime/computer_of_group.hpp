@@ -71,6 +71,8 @@ class ComputerOfGroup final : public Computer {
   std::map<std::string, Time> roles_since{};  ///< as `leads_since`, for the other roles
   std::optional<Duration> termination{};      ///< the grace period of a TerminateFault that its next step carries out
   bool is_terminating = false;                ///< until its commands start again
+  bool has_finished = false;                  ///< its commands have once ended for good, by themselves and with success
+  Duration first_start_took{};                ///< until a server was ready
 
  private:
   void set_timer(Context&, Duration after, const MachineWake&) const override;

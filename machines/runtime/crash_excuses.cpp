@@ -11,8 +11,15 @@
 namespace faultline {
 
 void MachineStep::note_received(const nodes::Packet& packet) {
-  if (packet.kind != nodes::Packet::Kind::Data && packet.kind != nodes::Packet::Kind::Datagram) return;
-  if (group_of_process(scenario(), process_at_address(packet.from)).is_client) {
+  using Kind = nodes::Packet::Kind;
+  if (packet.kind != Kind::Data && packet.kind != Kind::Datagram && packet.kind != Kind::Syn) return;
+  const MachineGroup& sender = group_of_process(scenario(), process_at_address(packet.from));
+  if (packet.kind == Kind::Syn) {  // a gateway is a client too
+    if (!sender.is_client && &sender != &group_ && computer_.machine().is_listening())
+      state_.startup.has_heard_client = true;
+    return;
+  }
+  if (sender.is_client) {
     state_.startup.has_heard_client = true;
     return;
   }
@@ -27,7 +34,7 @@ void MachineStep::note_sent(const nodes::Packet& packet) {
 
 bool MachineStep::is_crash(const MachinePrograms::Running& ended, int status) const {
   if (has_stopped_for_disk(ended, status)) return false;
-  return WIFSIGNALED(status) || (ended.errors.explains(status) && !awaits_dependency());
+  return WIFSIGNALED(status) || (ended.errors.explains(status, time_of_run()) && !awaits_dependency());
 }
 
 /// Databases stop on purpose by a panic or abort() if they cannot trust their disk.

@@ -16,7 +16,7 @@ bool MachineStep::awaits_health() const { return state_.health.timers > 0 && !st
 
 bool MachineStep::repeats_health_checks() const { return scenario().must_recover && !group_.is_client; }
 
-/// Repeats are rare because each starts a program, but several must fit into default_checks::longest_final_outage.
+/// Repeats are rare because each starts a program, but several must fit into default_checks::final_outage_limit().
 Duration MachineStep::time_to_next_health_check() const {
   constexpr Duration between_repeats = std::chrono::seconds(2);
   if (state_.health.has_passed) return between_repeats;
@@ -37,7 +37,7 @@ void MachineStep::check_health(const MachineTimer::Health& timer) {
   MachinePrograms::Health& health = state_.health;
   if (timer.number != health.timers || computer_.has_lost_programs) return;
   if (health.has_passed && !repeats_health_checks()) return;
-  const bool has_ended = state_.living.empty() && state_.restarting.empty() && !state_.stop;
+  const bool has_ended = state_.living.empty() && state_.restarting.empty() && !state_.stop && !state_.recovery;
   if (computer_.was_ready && (has_ended || state_.has_come_to_finals)) {
     stop_health_check();
     health.has_passed = true;
@@ -67,6 +67,7 @@ void MachineStep::stop_health_check() {
 
 void MachineStep::pass_health_check() {
   stop_health_check();
+  state_.recovery.reset();
   state_.health.failure.clear();
   if (!std::exchange(state_.health.has_passed, true)) ctx_.note("[the health check passed]");
   ctx_.report(MachineReport::Waits{});

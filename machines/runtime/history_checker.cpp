@@ -166,7 +166,7 @@ struct MachineHistoryChecker::State {
             .lasting = is_server_down      ? "a server is down"
                        : has_lasting_fault ? "a fault is still active"
                                            : "",
-            .limit = has_default_limit ? default_checks::longest_final_outage : rules->recovers_within,
+            .limit = has_default_limit ? default_checks::final_outage_limit(run.slowest_start) : rules->recovers_within,
             .end = end,
             .usual_error = all->usual_error([&](const history::Operation& o) { return o.invoked.at >= calm; }),
             .finale = rules->finale,

@@ -118,7 +118,7 @@ void JobChecker::finish(const RunFacts& run, Tally& tally) const {
   if (judged == 0) return;
   if (has_failure_)
     return tally.open_by_cause(check_of_finish, Reason::NoProgress, "ended-early",
-                               [] { return "MPI_Abort or a failed command has ended the job early"; });
+                               [] { return "a command has failed or aborted before all could finish"; });
   tally.judged(check_of_finish, judged);
   const bool is_deadlock = run.quiescent && run.fair;
   const std::string machines = describe_machines(run, is_deadlock);

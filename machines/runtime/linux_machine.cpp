@@ -29,7 +29,8 @@ template <class P> struct MachineOfPort {
             MachineReport::BecameReady, MachineReport::BeganUpgrade, MachineReport::Upgraded,
             MachineReport::WroteForbiddenText, HistoryReport::Declared, HistoryReport::Line,
             HistoryReport::CommandEnded, MachineReport::SanitizerReported, MachineReport::WroteAgreedText,
-            MachineReport::JobAborted, MpiReport::Called, MachineReport::WasHealthy, MachineReport::WroteExclusiveText>;
+            MachineReport::JobAborted, MpiReport::Called, MachineReport::WasHealthy, MachineReport::WroteExclusiveText,
+            MachineReport::MustServeAgain>;
 
   MachinePrograms programs;
 

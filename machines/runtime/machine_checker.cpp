@@ -31,8 +31,7 @@ namespace {
 std::string cause_on_machine(const std::string& machine, const std::string& what, std::string output) {
   constexpr const char* digits = "0123456789";
   std::string cause = machine.substr(0, machine.find_last_not_of(digits) + 1) + " " + what;
-  static const std::regex source_line(
-      R"(\.(c|cc|cpp|h|hpp|go|rs|java|scala|kt|js|ts|py|rb|erl)(:|\\?"?, line )\d{1,6})");
+  static const std::regex source_line(R"((\.(c|cc|cpp|h|hpp|go|rs|java|scala|kt|js|ts|py|rb|erl):|, line )\d{1,6})");
   for (std::sregex_iterator line(output.begin(), output.end(), source_line), end; line != end; ++line)
     cause += line->str();
   std::ranges::replace_if(output, [](unsigned char c) { return std::ispunct(c) != 0; }, ' ');
@@ -40,6 +39,13 @@ std::string cause_on_machine(const std::string& machine, const std::string& what
   for (std::string word; words >> word;)
     if (word.find_first_of(digits) == std::string::npos) cause.append(" ").append(word);
   return cause;
+}
+
+Violation as_unhandled_error(const Violation& end) {
+  return {default_checks::unhandled_error,
+          "{}; its log shows an unhandled error, which \"accept_crashes\" can accept",
+          {end.sentence()},
+          end.cause};
 }
 
 template <class Port> class MachineChecker final : public Checker {
@@ -73,6 +79,11 @@ template <class Port> class MachineChecker final : public Checker {
       machine.awaited = e->what;
     } else if (o.as<MachineReport::BecameReady>()) {
       machine.missing_text.clear();
+      machine.must_serve_again = false;
+      machine.must_listen_since.reset();
+    } else if (const auto* e = o.as<MachineReport::MustServeAgain>()) {
+      machine.must_serve_again = true;
+      if (e->has_listened) machine.must_listen_since = o.at;
     } else if (const auto* e = o.as<MachineReport::WasHealthy>()) {
       machine.healthy_at = e->is_last ? std::nullopt : std::optional(o.at);
     } else if (o.as<MachineReport::BeganUpgrade>()) {
@@ -164,6 +175,8 @@ template <class Port> class MachineChecker final : public Checker {
     std::optional<Time> healthy_at{};    // its last health check that passed, while these are repeated
     // Since its last start again.
     std::vector<FailedRun> failures{};
+    bool must_serve_again = false;
+    std::optional<Time> must_listen_since{};
   };
 
   /// Later failures mostly follow from the first one, so they are not counted.
@@ -192,21 +205,22 @@ template <class Port> class MachineChecker final : public Checker {
     if (end.was_told) return;
     if (are_clients && !end.is_setup) tally_.judged(check);
     if (end.is_final) --machine.unfinished_finals;
-    if (end.status == 0) {
+    if (end.status == 0 && (are_clients || !end.is_crash)) {
       if (!end.is_setup && !end.is_final && machine.succeeded.insert(end.command).second) --machine.unfinished;
       if (end.is_setup) machine.retried.reset();
       return;
     }
     const std::string what = (end.is_final ? "the final command " : "") + end.program + " on " + machine.name + " " +
                              words_for_status(end.status);
-    Violation failure{WIFEXITED(end.status) ? "command-failed" : "command-crashed",
-                      "{} at {}{}",
-                      {what, o.at, end.last_words},
-                      cause_on_machine(machine.name, end.program + " " + words_for_status(end.status), end.last_words)};
+    Violation failure{
+        WIFEXITED(end.status) ? "command-failed" : "command-crashed",
+        "{} at {}{}",
+        {what, o.at, end.last_words},
+        cause_on_machine(machine.name, end.program + " " + words_for_status(end.status), end.last_words + end.frames)};
     if (end.is_accepted && !end.restarts) return;
+    if (end.status == 0 && !end.restarts) return keep_first(o, as_unhandled_error(failure));
     if (are_clients || !end.restarts) return keep_first(o, failure);
-    if (end.is_crash && WIFEXITED(end.status)) failure.code = default_checks::unhandled_error;
-    if (end.is_crash) keep_first(o, failure);
+    if (end.is_crash) keep_first(o, WIFEXITED(end.status) ? as_unhandled_error(failure) : failure);
     else if (!end.is_accepted) machine.failures.push_back({o.at, o.record});
     machine.retried = std::move(failure);
     machine.restarting.insert(end.command);
@@ -230,14 +244,22 @@ template <class Port> class MachineChecker final : public Checker {
     for (Time next = run.end; first != machine.failures.begin(); next = (--first)->at)
       if (first[-1].at < run.last_disturbance || next - first[-1].at >= grace(run)) break;
     if (machine.failures.end() - first < least_failures) return nullptr;
-    return machine.failures.back().at - first->at >= std::max(recovers_within_, default_response_bound) ? &*first
-                                                                                                        : nullptr;
+    const Duration length = machine.failures.back().at - first->at;
+    const Duration usual_gap = length / (machine.failures.end() - first - 1);
+    if (machine.restarting.empty() && run.end - machine.calm_since.value_or(run.end) > 2 * usual_gap)
+      return nullptr;  // it is over
+    // It may be waiting for another server's restart.
+    return length >= std::max({recovers_within_, Duration(default_response_bound), 2 * run.slowest_start}) ? &*first
+                                                                                                           : nullptr;
   }
 
   /// Requires that all faults are over. The oldest crash loop comes first, because it may cause the other outages.
   void judge_final_outages(const RunFacts& run) {
     std::multimap<std::uint64_t, Violation> outages;  // by record
-    const Duration longest = std::max<Duration>(recovers_within_, default_checks::longest_final_outage);
+    const Duration longest = std::max(recovers_within_, default_checks::final_outage_limit(run.slowest_start));
+    const auto is_overdue = [&](std::optional<Time> since) {
+      return since && run.end - std::max(*since, run.last_disturbance) >= longest;
+    };
     for (const auto& [_, machine] : machines_) {
       if (const FailedRun* first = find_crash_loop(machine, run))
         outages.emplace(first->record,
@@ -245,7 +267,12 @@ template <class Port> class MachineChecker final : public Checker {
                                   "{} has failed again and again since {}, with no fault active; last, {}",
                                   {machine.name, first->at, machine.retried->sentence()},
                                   machine.retried->cause});
-      else if (machine.healthy_at && run.end - std::max(*machine.healthy_at, run.last_disturbance) >= longest)
+      else if (is_overdue(machine.must_listen_since))
+        outages.emplace(UINT64_MAX, Violation{default_checks::never_serves,
+                                              "{} started again at {}, and at {} it had still not listened on a port",
+                                              {machine.name, *machine.must_listen_since, run.end},
+                                              cause_on_machine(machine.name, "does not listen", "")});
+      else if (is_overdue(machine.healthy_at))
         outages.emplace(UINT64_MAX, Violation{default_checks::never_healthy,
                                               "{} was last healthy at {}, and at {} it was still waiting for {}",
                                               {machine.name, *machine.healthy_at, run.end,
@@ -264,6 +291,7 @@ template <class Port> class MachineChecker final : public Checker {
     if (are_clients ? machine.unfinished > 0 && !machine.has_ever_started : !machine.has_started)
       return " had not started";
     if (!machine.missing_text.empty()) return " had never logged \"" + machine.missing_text + "\"";
+    if (machine.must_serve_again) return R"( had neither listened nor logged "ready" since its last start)";
     if (machine.is_upgrading) return " had not started the commands of its upgrade";
     return machine.unfinished_finals > 0 ? " had not finished its final commands" : "";
   }

@@ -92,7 +92,8 @@ void MachineLog::see_line(Context& ctx, const nodes::MachineOutput::Text& line, 
   } else {
     ctx.note(line.text);
     if (writer.last && !line.text.empty()) writer.last->see(line.text);
-    if (writer.errors && !line.text.empty()) writer.errors->see(line.text);
+    if (writer.errors && !line.text.empty())
+      writer.errors->see(line.text, writer.begins_write, ctx.step().equipment->now());
     if (writer.last && writer.role != CommandRole::Final) leader.see(line.text);
   }
   look_for_texts(ctx, line.text, writer);
@@ -140,13 +141,13 @@ void MachineLog::see_line_of_sdk(Context& ctx, const nodes::MachineOutput::Text&
     return ctx.step().mark(ctx.module(), MarkSite{read.mark, read.name}, read.outcome);
   }
   ctx.note(line.text);
-  if (read.kind == Kind::Setup && is_main_writer(writer)) has_said_ready = true;
+  if (read.kind == Kind::Setup && is_main_writer(writer)) note_ready();
   if (read.kind != Kind::Wrong) look_for_texts(ctx, line.text, writer);
   else if (!line.is_cut) ctx.report(MachineReport::WroteWrongMark{read.text + ": " + nodes::shortened(line.text)});
 }
 
 void MachineLog::look_for_texts(Context& ctx, std::string_view line, Writer writer) {
-  if (is_main_writer(writer) && !ready.empty() && line.find(ready) != line.npos) has_said_ready = true;
+  if (is_main_writer(writer) && !ready.empty() && line.find(ready) != line.npos) note_ready();
   for (const std::string& text : forbidden)
     if (const std::size_t at = text.empty() ? line.npos : line.find(text); at != line.npos) {
       note_witness(ctx);

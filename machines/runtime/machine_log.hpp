@@ -28,6 +28,7 @@ struct MachineLog {
     nodes::LastWords* last = nullptr;  ///< null if it has ended
     CommandRole role{};
     UnhandledErrorWatch* errors = nullptr;  ///< likewise
+    bool begins_write = true;               ///< no other line precedes this one in the same write
   };
   /// Throws std::runtime_error if it cannot fill the placeholders of a text.
   static MachineLog of_machine(const EquipmentOfRun&, ProcessId);
@@ -46,8 +47,13 @@ struct MachineLog {
   std::vector<std::string> agreed{};
   std::string group{};
   std::optional<MachineRole> exclusive{};
+  std::uint64_t ready_lines = 0;  ///< how often it has said so
 
  private:
+  void note_ready() {
+    has_said_ready = true;
+    ++ready_lines;
+  }
   void see_line(Context&, const nodes::MachineOutput::Text&, Writer);
   void see_line_of_sdk(Context&, const nodes::MachineOutput::Text&, Writer);
   void look_for_rules(Context&, const std::string& line) const;

@@ -74,7 +74,6 @@ void MachineStep::boot() {
   const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
   const std::size_t finals = group_.final_commands.size();
   const auto deadline = history::rules_of_run(scenario()).recovers_within;
-  state_.must_get_ready_again = scenario().must_recover && computer_.was_ready && !group_.is_client && !group_.health;
   computer_.machine().empty_tmpfs();
   ctx_.report(
       MachineReport::Booted{.machine = computer_.name(),
@@ -82,7 +81,7 @@ void MachineStep::boot() {
                             .final_commands = static_cast<std::uint32_t>(finals - computer_.ended_finals.size()),
                             .need_not_end = group_.is_client && (finals > 0 || !group_.history.model.empty()),
                             .forbids_texts = !group_.forbidden.empty(),
-                            .ready = computer_.was_ready && !state_.must_get_ready_again ? "" : state_.log.ready,
+                            .ready = computer_.was_ready ? "" : state_.log.ready,
                             .must_finish = group_.must_finish,
                             .must_not_deadlock = computer_.must_not_deadlock(),
                             .recovers_within = deadline.value_or(Duration{})});
@@ -115,6 +114,7 @@ void MachineStep::start_main_commands() {
   state_.has_come_to_commands = true;
   if (has_only_finals_left()) return;
   take_due_upgrade();
+  state_.started_at = time_of_run();
   state_.succeeded.clear();
   state_.log.has_said_ready = false;
   const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
@@ -138,6 +138,7 @@ void MachineStep::start(std::uint32_t command) {
   state_.running[std::get<int>(started)] = running;
   if (role != CommandRole::Final) state_.startup = {};
   if (role != CommandRole::Main) return;
+  if (state_.living.empty()) begin_recovery();
   state_.living.insert(std::get<int>(started));
   computer_.finish.enter(FinishProgress::Stage::Starting, time_of_run());
   if (!group_.is_client) computer_.note_serving();
@@ -175,7 +176,11 @@ MachineLog::Writer MachineStep::writer_of(const nodes::MachineOutput::Text& line
 void MachineStep::carry_out(nodes::MachineOutput output) {
   has_new_input_ = false;
   take_health_output(output);
-  for (const auto& line : output.texts) state_.log.see(ctx_, line, writer_of(line));
+  for (const auto& line : output.texts) {
+    MachineLog::Writer writer = writer_of(line);
+    writer.begins_write = &line == &output.texts.front();  // the machine stops after each write
+    state_.log.see(ctx_, line, writer);
+  }
   for (const auto& line : output.unfinished) state_.log.see_unfinished(ctx_, line, writer_of(line));
   for (nodes::Packet& packet : output.packets) {
     note_sent(packet);
@@ -198,19 +203,32 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
   if (has_new_input_) go_on();
 }
 
+/// A server that has shown a sign of service must show it again after each start. A job that has finished need not.
+void MachineStep::begin_recovery() {
+  if (!scenario().must_recover || group_.is_client || !computer_.was_ready || computer_.has_finished) return;
+  if (state_.recovery || !(group_.health || computer_.has_listened || !group_.ready.empty())) return;
+  state_.recovery = {state_.log.ready_lines};
+  if (!group_.health) ctx_.report(MachineReport::MustServeAgain{computer_.has_listened});
+}
+
+void MachineStep::note_if_serving_again() {
+  if (!state_.recovery || group_.health) return;
+  if (state_.log.ready_lines == state_.recovery->ready_lines && !computer_.machine().is_listening()) return;
+  state_.recovery.reset();
+  ctx_.report(MachineReport::BecameReady{});
+}
+
 void MachineStep::note_if_ready() {
   if (!computer_.has_listened && !state_.living.empty()) computer_.has_listened = computer_.machine().is_listening();
-  if (state_.must_get_ready_again &&
-      (state_.log.has_said_ready || state_.living.empty() || computer_.machine().is_listening())) {
-    state_.must_get_ready_again = false;
-    ctx_.report(MachineReport::BecameReady{});
-  }
+  note_if_serving_again();
   if (computer_.was_ready) return;
   const CommandNumbers main = numbers_of_version(group_, computer_.upgrades);
   const bool is_done = state_.succeeded.size() == main.end - main.begin && state_.daemons.empty();
   const bool seems_ready = is_done || (!group_.is_client && computer_.has_listened);
   if (group_.health) computer_.was_ready = state_.health.has_passed;
   else computer_.was_ready = state_.log.has_said_ready || (group_.ready.empty() && seems_ready);
+  if (computer_.was_ready && !group_.is_client && !is_done)
+    computer_.first_start_took = time_of_run() - state_.started_at;
   if (computer_.was_ready && !group_.ready.empty()) ctx_.report(MachineReport::BecameReady{});
   if (computer_.was_ready && !group_.is_client && scenario().sync_when_ready) sync_all_disks(ctx_);
 }
@@ -269,15 +287,20 @@ void MachineStep::report_end(const MachinePrograms::Running& ended, int status, 
   const std::vector<PlacedMachine> all = placed_machines(scenario());
   const std::string program = name_of_machine_program(path, all.at(index(ctx_.self())), all);
   ctx_.note("[" + program + " " + words_for_status(status) + (leaves_daemon ? ", and its children go on]" : "]"));
-  const bool is_accepted = status != 0 && !group_.is_client && !is_final &&
+  const bool has_crashed = is_crash(ended, status);
+  const bool is_accepted = (status != 0 || has_crashed) && !group_.is_client && !is_final &&
                            accepts_crash(program + " " + words_for_status(status) + last_words);
   ctx_.report(MachineReport::Ended{command, program, status, last_words, restarts, is_setup, leaves_daemon, is_final,
-                                   is_stopped && !is_status_of_bug(status), !is_accepted && is_crash(ended, status),
-                                   is_accepted});
-  if (status != 0) computer_.is_witness = true;
+                                   is_stopped && !is_status_of_bug(status), !is_accepted && has_crashed, is_accepted,
+                                   ended.last.frames});
+  if (status != 0 || has_crashed) computer_.is_witness = true;
   if (group_.mpi && !is_setup && (status != 0 || computer_.mpi.is_initialized)) abort_job();
   if (is_final) computer_.ended_finals.insert(command);
   if (role == CommandRole::Main && status == 0 && !is_stopped) state_.succeeded.insert(command);
+  if (role == CommandRole::Main && status == 0 && !is_stopped && state_.living.empty()) {
+    note_if_serving_again();
+    computer_.has_finished = computer_.has_finished || (!state_.recovery && !restarts);
+  }
   if (restarts) state_.restarting.insert(command);
   note_if_nothing_runs();
   if (restarts) ctx_.set_timer(plan_restart(ctx_, computer_, command, status != 0), MachineTimer::Again{command});

@@ -38,6 +38,9 @@ struct MachinePrograms {
     bool has_called_server = false, has_heard_client = false;
     std::optional<Time> first_response{};  ///< from a server
   };
+  struct Recovery {
+    std::uint64_t ready_lines;  ///< MachineLog::ready_lines at its beginning
+  };
   /// The main commands were told to end.
   struct Stop {
     std::optional<Time> kills_at;  ///< nothing: they have got SIGKILL
@@ -63,7 +66,8 @@ struct MachinePrograms {
   PacketSender sender;
   Health health;
   Startup startup;
-  bool must_get_ready_again = false;  ///< after a restart, with Scenario::must_recover
+  Time started_at{};                 ///< of the main commands
+  std::optional<Recovery> recovery;  ///< it has started again, and shown no sign of service since
 };
 
 class MachineStep {
@@ -103,6 +107,8 @@ class MachineStep {
   void note_if_nothing_runs();
   void report_end(const MachinePrograms::Running&, int status, const std::string& last_words, bool leaves_daemon);
   void note_if_ready();
+  void begin_recovery();
+  void note_if_serving_again();
 
   // ---- crash_excuses.cpp defines these
   void note_received(const nodes::Packet&);

@@ -61,6 +61,10 @@ struct MachineReport {
     std::string what;
   };
   struct BecameReady {};
+  /// A server without a health check has started again. Only with Scenario::must_recover.
+  struct MustServeAgain {
+    bool has_listened;  ///< before. Otherwise its only sign of service is "ready", which it may log only once
+  };
   /// A health check has passed. Only with Scenario::must_recover.
   struct WasHealthy {
     bool is_last = false;  ///< there are no more checks, because the commands have ended
@@ -100,6 +104,7 @@ struct MachineReport {
     bool was_told = false;     ///< Faultline has told it to end, and no signal that means a bug ended it
     bool is_crash = false;     ///< by a signal or an unhandled error that nothing excuses (unhandled_error.hpp)
     bool is_accepted = false;  ///< by MachineGroup::accepted_crashes
+    std::string frames{};      ///< LastWords::frames
   };
   /// The last of those processes has ended.
   struct DaemonEnded {

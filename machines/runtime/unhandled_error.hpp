@@ -7,16 +7,24 @@
 #include <optional>
 #include <string_view>
 
+#include "sim/core/types.hpp"
+
 namespace faultline {
 
 struct UnhandledErrorWatch {
-  std::optional<std::int32_t> exit_code{};  ///< that follows the latest such message
-  std::uint32_t lines_left = 0;             ///< after so many more, the program has survived it
-  bool begins_traceback = false;            ///< the last line did
+  static constexpr std::int32_t any_exit_code = -1;  ///< after the error of a thread other than the main one
+  struct Message {
+    std::int32_t exit_code;  ///< that follows it
+    Time at;
+    std::uint32_t later_lines = 0;
+  };
+  std::optional<Message> latest{};
+  bool begins_traceback = false;  ///< the last line did
 
-  void see(std::string_view line);
+  /// `begins_write`: no other line precedes it in the same write.
+  void see(std::string_view line, bool begins_write, Time now);
   /// `status` is as wait4 gives it.
-  bool explains(int status) const;
+  bool explains(int status, Time now) const;
 };
 
 }  // namespace faultline

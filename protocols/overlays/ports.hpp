@@ -22,8 +22,11 @@ struct KeyLookup {
   static constexpr std::string_view source = "Stoica et al., SIGCOMM 2001";
   static constexpr std::string_view summary = "Finds the process that owns a key, as in a distributed hash table.";
   static constexpr std::string_view by_default = "Chord";
+  static constexpr PortTraits traits{.late_common_value = "common"};
   static constexpr Property properties[] = {
-      {"KL1", "LOOKUP-TERM", PropertyKind::Liveness, "Every lookup of a correct process eventually returns."}};
+      {"KL1", "LOOKUP-TERM", PropertyKind::Liveness, "Every lookup of a correct process eventually returns."},
+      {"KL2", "LOOKUP-AGREE", PropertyKind::Liveness,
+       "Once the membership is stable, all lookups of one key return the same process."}};
 };
 
 /// Search in an unstructured overlay, where the location of a file is unrelated to the connections.

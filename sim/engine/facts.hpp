@@ -30,6 +30,12 @@ struct MissingFeature {
   std::uint64_t record = 0;  ///< position in the trace of the first request
 };
 
+/// A loop without syscalls, for which the simulated kernel has killed a program.
+struct KilledLoop {
+  std::string machine{}, program{};
+  std::uint64_t address = 0;  ///< of one of its instructions
+};
+
 /// A power loss in which the disk of a machine lost something.
 struct DiskLoss {
   std::uint64_t record = 0;      ///< position in the trace of the last record before the note about the loss
@@ -139,6 +145,9 @@ struct RunFacts {
   /// stack has a bound.
   std::uint32_t most_down = 0, tolerated_down = 0;
   std::optional<std::uint64_t> too_many_down_from{};  ///< position in the trace of the first crash beyond the bound
+  Duration slowest_start{};  ///< the longest that a server took to become ready for the first time
+  std::vector<KilledLoop> killed_loops{};
+  bool ends_at_preemption_point = false;  ///< a thread is still in a loop that "preempt_at" names
 };
 
 /// How often things happened.

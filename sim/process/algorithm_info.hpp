@@ -108,6 +108,8 @@ struct About {
   /// The largest number of processes that may be down or recovering at a time. The hook `is_recovering` says when a
   /// recovery has ended; without it, a restart ends it. Empty: any number.
   Formula down_at_once{};
+  /// The name of another algorithm of its port, whose own properties and checker apply to this one too.
+  std::string_view adopts_properties_of{};
 };
 
 enum class PropertyKind : std::uint8_t { Safety, Liveness };
@@ -304,6 +306,8 @@ class Catalog {
   std::vector<DeclaredEvent> events_;
 };
 Catalog& catalog();
+/// The algorithm whose own properties apply to `a`: the known one that About::adopts_properties_of names, or else `a`.
+const Algorithm& source_of_properties(const Algorithm& a);
 /// Makes algorithms known: know<MyBroadcast, MyDetector>().
 template <class... M> void know() { (catalog().add(algorithm<M>()), ...); }
 

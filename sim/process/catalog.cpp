@@ -97,6 +97,11 @@ void Catalog::add(const Algorithm& a) {
     if (other->is_built_in) insert_unless_hidden(*other);
 }
 
+const Algorithm& source_of_properties(const Algorithm& a) {
+  const Algorithm* const source = catalog().algorithm(a.about.adopts_properties_of);
+  return source != nullptr ? *source : a;
+}
+
 bool Catalog::has_own_properties(std::string_view name) const {
   const PortInfo* const p = port(name);
   const Algorithm* const a = algorithm(name);

@@ -151,7 +151,25 @@ struct Resolver {
     }
     path.pop_back();
     set_parameters(made);
+    if (!algorithm.about.adopts_properties_of.empty()) check_adoption(algorithm);
     return &made;
+  }
+
+  /// Without these checks, the adopted properties would be missing or never exercised, and every run ok.
+  void check_adoption(const Algorithm& a) {
+    const auto reject = [&](const std::string& why) {
+      problems.push_back({"algorithm", std::string(a.name) + " cannot adopt the properties of " +
+                                           std::string(a.about.adopts_properties_of) + ": " + why});
+    };
+    auto sources = catalog().providing(*a.port);
+    std::erase_if(sources, [](const Algorithm* other) { return other->properties.empty(); });
+    const Algorithm& source = source_of_properties(a);
+    if (!a.properties.empty()) return reject("it has properties of its own");
+    if (sources.empty()) return reject("no algorithm of " + std::string(a.port->name) + " has properties of its own");
+    if (std::ranges::count(sources, &source) == 0) return reject("expected one of: " + list(names(sources)));
+    for (const Type* report : source.reports)
+      if (std::ranges::count(a.reports, report) == 0)
+        reject("their checker reads the report " + std::string(report->name) + "; add it to Reports, and report it");
   }
 
   void set_parameters(Layer& layer) {

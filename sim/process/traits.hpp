@@ -49,6 +49,9 @@ struct PortTraits {
   ShortList<std::string_view, 2> rival_values{};
   /// These hold for each algorithm of the port that has a parameter of such a name and has no About::parameters.
   std::span<const ParameterTraits> usual_parameters{};
+  /// For a port whose properties compare equal requests after the last fault: a text for the Payload of the request.
+  /// In a run that is long enough, each process then requests it.
+  std::string_view late_common_value{};
 };
 
 /// What a command, a request, an indication or a report does. It is about the first field of the struct.

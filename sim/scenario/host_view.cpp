@@ -117,4 +117,9 @@ bool is_in_python_library(std::string_view path) {
   return false;
 }
 
+bool is_hidden_cache(std::string_view directory, std::string_view name) {
+  if (name == python_cache_directory) return !is_in_python_library(directory);
+  return name == ".pytest_cache" || name == ".mypy_cache" || name == ".ruff_cache";
+}
+
 }  // namespace faultline

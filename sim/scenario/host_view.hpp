@@ -66,8 +66,11 @@ class HostRecording {
 /// What a snapshot stores instead of the content of a file that the run did not read.
 std::string omitted_file_text(std::uint64_t size);
 
-/// Whether this path belongs to a Python installation or virtual environment. Machines see bytecode caches only there.
+/// Whether this path belongs to a Python installation or virtual environment.
 bool is_in_python_library(std::string_view path);
+/// Whether machines do not see this entry of a host directory. Caches come and go with native runs, but installed
+/// libraries take too long to compile in each run. So do prepared directories other than the project, which show all.
+bool is_hidden_cache(std::string_view directory, std::string_view name);
 inline constexpr std::string_view python_cache_directory = "__pycache__";
 
 }  // namespace faultline

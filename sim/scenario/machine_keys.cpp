@@ -156,7 +156,7 @@ MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload) {
       machine_key(
           "preempt_at", group.preemption_points, Is::code_addresses,
           "Code addresses at which a thread yields, for busy loops that make no syscall. Up to four per program. "
-          "The report of a terminated loop suggests the value.",
+          "Faultline adds them by itself, but each then costs a run.",
           {.scope = Adapter, .examples = R"("server:0x401a2c")"}),
       machine_key("stalls", group.stalls, Is::stalls, "Suspends threads at random, as on an overloaded host.",
                   {.is_written = group.stalls.any(), .examples = R"({"one_in": 500, "for": "100ms"})"}),

@@ -6,12 +6,11 @@
 #include <sstream>
 
 #include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines.hpp"
 #include "sim/scenario/write_parts.hpp"
 
 namespace faultline {
 namespace {
-
-constexpr std::size_t most_preemption_points = 4;  // the debug registers of x86-64
 
 constexpr std::string_view schema_of_duration = R"({"allOf": [{"$ref": "#/definitions/duration"}]})";
 constexpr std::string_view schema_of_length = R"({"allOf": [{"$ref": "#/definitions/length"}]})";

@@ -13,6 +13,7 @@
 namespace faultline {
 
 inline constexpr std::uint32_t most_machines = 1'000;
+inline constexpr std::size_t most_preemption_points = 4;  ///< for each program: the debug registers of x86-64
 inline constexpr std::uint32_t first_address_of_machines = 0x0a'00'00'01;
 inline std::uint32_t address_of_process(ProcessId p) { return first_address_of_machines + index(p); }
 /// Commands start in this folder, and relative paths of "files" lie in it.

@@ -27,11 +27,12 @@ std::optional<std::size_t> bytecode_stamp_offset(std::string_view bytecode) {
 }  // namespace
 
 std::string source_of_bytecode(const std::string& path) {
-  if (!path.ends_with(".pyc") || !is_in_python_library(path)) return {};
+  if (!path.ends_with(".pyc")) return {};
   const std::filesystem::path file = path;
+  const bool is_in_cache = file.parent_path().filename() == python_cache_directory;
+  if (!is_in_cache && !is_in_python_library(path)) return {};
   const std::string name = file.filename();
-  return (file.parent_path().filename() == python_cache_directory ? "../" : "") + name.substr(0, name.find('.')) +
-         ".py";
+  return (is_in_cache ? "../" : "") + name.substr(0, name.find('.')) + ".py";
 }
 
 std::optional<std::uint32_t> bytecode_stamp(std::string_view bytecode) {

@@ -1,4 +1,4 @@
-// python_bytecode.hpp: keeps the bytecode caches of installed Python libraries valid without real file times.
+// python_bytecode.hpp: keeps the bytecode caches of Python valid without real file times.
 //
 // Python accepts a .pyc file only if the *stamp* in its header is the time of its source. A machine sees a valid cache
 // with the fixed time of all host files as its stamp. In a snapshot, which may be copied without its times, the stamp
@@ -10,7 +10,7 @@
 
 namespace faultline {
 
-/// Returns the source's path relative to the cache's directory, or "" unless this is the cache of an installed library.
+/// Returns the source's path relative to the cache's directory, or "" unless this is a bytecode cache.
 std::string source_of_bytecode(const std::string& path);
 
 /// Returns nothing if the header is truncated, or if Python validates this cache by content.

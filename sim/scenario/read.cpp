@@ -2,6 +2,7 @@
 
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/calendar_date.hpp"
+#include "sim/scenario/certificates.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "sim/scenario/migration.hpp"
 #include "sim/scenario/reader.hpp"
@@ -81,8 +82,13 @@ void ScenarioReader::scenario(Value root) {
              {"sync_when_ready", only_machines(flag(out_.sync_when_ready))},
              {"must_recover", only_machines(flag(out_.must_recover))},
              {"date", only_machines([this](Value v) {
+                if (v.is(JsonType::String) && v.string() == "certificates") {
+                  if (!out_.machines.empty()) out_.date = first_day_of_certificates(out_.machines.front().here);
+                  return;
+                }
                 if (v.is(JsonType::String)) out_.date = parse_calendar_date(v.string());
-                if (!out_.date) wrong(v, R"(, where a date from 2021 to 2099 is expected, such as "2027-01-31")");
+                if (!out_.date)
+                  wrong(v, R"(, where "certificates" or a date from 2021 to 2099 is expected, such as "2027-01-31")");
               })},
              {"randomize", only_machines([this](Value v) { boot_variations(v); })},
              {"workload", unless_machines(each(out_.workload, "objects", entry(&ScenarioReader::work)),

@@ -213,7 +213,10 @@ inline void hold(Script<SessionStore>& h) {
   h.at(30, p0, SessionStore::Execute{KeyValue::Get{"k"}}).at(40, p0, SessionStore::Found{"a"});
 }
 inline void hold(Script<FileSearch>& h) { h.at(10, p0, FileSearch::Search{7}).at(20, p0, FileSearch::Hit{7, p1}); }
-inline void hold(Script<KeyLookup>& h) { h.at(10, p0, KeyLookup::Lookup{a}).at(20, p0, KeyLookup::Found{p1, 1}); }
+inline void hold(Script<KeyLookup>& h) {
+  h.at(100, p0, KeyLookup::Lookup{a}).at(110, p0, KeyLookup::Found{p1, 1});
+  h.at(120, p1, KeyLookup::Lookup{a}).at(130, p1, KeyLookup::Found{p1, 0});
+}
 /// Links process 0 to each of the two others.
 template <class P> void connect_star(Script<P>& h) {
   h.at(0, p0, typename P::Neighbors{{p1, p2}});

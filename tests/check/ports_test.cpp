@@ -254,8 +254,10 @@ bool violate(Script<FileSearch>& h, std::string_view check) {
   return check == "NODUP" || check == "NOCREATE";
 }
 bool violate(Script<KeyLookup>& h, std::string_view check) {
-  h.at(10, p0, KeyLookup::Lookup{a});
-  return check == "LOOKUP-TERM";
+  h.at(100, p0, KeyLookup::Lookup{a});
+  if (check == "LOOKUP-TERM") return true;
+  h.at(110, p0, KeyLookup::Found{p0, 0}).at(120, p1, KeyLookup::Lookup{a}).at(130, p1, KeyLookup::Found{p1, 0});
+  return check == "LOOKUP-AGREE";
 }
 bool violate(Script<ShortestPathRouting>& h, std::string_view check) {
   connect_star(h);

@@ -17,7 +17,8 @@ set(scripts aiming assertions clients dead_parts disks examples faults histories
   story story_in_browser unsupported verdicts visible_files workloads
   early_finish fast_mode final_reads known_failures adapters redirects roles
   calls decoded_calls explained_calls pcap containers default_checks output_rules)
-foreach(name IN LISTS scripts ITEMS compose images wrong_services)  # too slow for `elsewhere`, or with their own PATH
+# Those that are not in `scripts` are too slow for `elsewhere`, or have their own PATH or mounts.
+foreach(name IN LISTS scripts ITEMS compose images small_disk wrong_services)
   faultline_machine_test(${name} "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
 set_tests_properties(machines_disks machines_verdicts PROPERTIES LABELS "quick;one_build")

@@ -74,5 +74,13 @@ TEST_CASE("a recent error does not hide the last line", "[last_words]") {
         R"(, after it wrote "ValueError: torn")");
 }
 
+TEST_CASE("the program's own frames of the latest error are kept", "[last_words]") {
+  const std::string python = "Traceback (most recent call last):\n  File a\n    f()\n  File /lib/python3/b\nKeyError\n";
+  CHECK(after_log(python + python).frames == "  File a");
+  CHECK(after_log("IOException: 1\n\tat a\nIOException: 2\n\tat java.b\n\tat c\n\tat d").frames == "\tat c\tat d");
+  const std::string go = after_log("panic: x\ngoroutine 1\n\truntime/a\n\tb.go:2\ngoroutine 2\n\tc.go:3").frames;
+  CHECK_THAT(go, Catch::StartsWith("\tb.go:2") && !Catch::Contains("c.go"));
+}
+
 }  // namespace
 }  // namespace faultline::nodes

@@ -69,6 +69,20 @@ TEST_CASE("an early HTTP response completes its request") {
   CHECK(c.receives("HTTP/1.1 413 Large\r\nContent-Length: 0\r\n\r\n") == "0 PUT /a| ab\n0 error: 413");
 }
 
+TEST_CASE("a response that has arrived but cannot be decoded says so once") {
+  const std::string get = "GET /a HTTP/1.1\r\n\r\n";
+  const std::pair<std::string, std::string> calls[] = {
+      {get, "HTTP/1.1 200 OK\nContent-Length: 0\n\n"},
+      {get, "HTTP/1.1 200 OK\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n"},
+      {encode_resp_command({"GET", "a"}), "$?\r\n;1\r\na\r\n;0\r\n"}};
+  for (const auto& [request, response] : calls) {
+    DecodedConnection c;
+    CHECK_FALSE(c.sends(request).empty());
+    CHECK(c.receives(response) == "0 (not decoded)");
+    CHECK((c.sends(request) + c.receives(response)).empty());
+  }
+}
+
 TEST_CASE("an upgrade or a tunnel ends the decoding of HTTP") {
   for (const auto& [method, status] : {std::pair<std::string, std::string>{"GET", "101"}, {"CONNECT", "200"}}) {
     DecodedConnection c;

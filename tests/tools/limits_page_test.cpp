@@ -7,6 +7,7 @@
 
 #include "check/history/linearizable.hpp"
 #include "faults/trial.hpp"
+#include "machines/rpc/protocols.hpp"
 #include "machines/runtime/antithesis_line.hpp"
 #include "machines/runtime/long_lines.hpp"
 #include "machines/workloads/wire_format.hpp"
@@ -130,10 +131,19 @@ std::map<std::string, LimitTrial> limit_trials(const Folder& folder) {
       {"expansion of variables in a Compose project",
        {[=, &folder](N n) {
           constexpr N part = 1 << 16;
-          folder.write(".env", "PART=" + std::string(part, 'x') + "\nREST=" + std::string(n % part, 'x'));
-          return compose(project + "x-a: [" + times_over("$PART, ", n / part) + "$REST]\n");
+          const std::string variables = "ONE=x\nPART=" + std::string(part, 'x');
+          folder.write(".env", variables);
+          n -= variables.size();
+          return compose(project + "x-a: [" + times_over("$PART, ", n / part) + times_over("$ONE", n % part) + "]\n");
         },
         "16 MiB"}},
+      {"keys of a map in a Compose file",
+       {[=](N n) {
+          std::string keys = "x-a:\n";
+          for (N i = 0; i < n; ++i) keys += "  k" + to_string(i) + ": 1\n";
+          return compose(project + keys);
+        },
+        "5,000 keys"}},
       {"entries in the indexes of an image",
        {[=, &folder](N n) {
           const std::string entry = R"({"platform": {"os": "windows"}})";
@@ -277,6 +287,10 @@ TEST_CASE("each limit on runs and searches is the one that the program declares"
       {"ranges of possible sums of a `pn-counter`",
        number_in_source("check/history/workloads/possible_sums.hpp", "most_ranges = ")},
       {"steps to find these sums", number_in_source("check/history/workloads/possible_sums.hpp", "most_steps = ")},
+      {"expanded size of an image", number_in_source("machines/images/archive_reader.cpp", "always_allowed_bytes = ")},
+      {"nested directories on a machine", number_in_source("kernel/files/opening.cpp", "deepest_directory = ")},
+      {"size of a line or header block that a decoder reads", rpc::longest_unit},
+      {"unanswered calls on a decoded connection", rpc::most_remembered},
       {"runs that `serve` keeps", tools::RunServer::most_kept}};
   const auto limits = limits_on_page("Runs and searches");
   CHECK(limits.size() == declared.size());

@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
+#include "sim/scenario/json_text.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/load/checker_guard.hpp"
@@ -74,7 +75,7 @@ int Check::run(Console& console) {
     } else if (problems) {
       print_problems(*problems, console);
     } else if (print_) {
-      console.out << std::get<Loaded>(read).text;
+      console.out << json_text::plain(std::get<Loaded>(read).text);
     } else if (!quiet_) {
       console.out << file_name(file) << ": " << console.paint(Style::Good, "ok") << '\n';
     }

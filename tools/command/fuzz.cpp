@@ -32,6 +32,7 @@
 #include "tools/report/junit.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/load.hpp"
+#include "tools/system/needed_settings.hpp"
 #include "tools/system/system_under_test.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
@@ -39,10 +40,17 @@
 namespace faultline::tools {
 namespace {
 
+struct LoopsWereKilled {
+  Scenario scenario;
+  std::vector<KilledLoop> loops;
+};
+
 class FuzzRun {
  public:
-  FuzzRun(const FuzzArguments& arguments, const FuzzTarget& target, Console& console)
-      : arguments_(arguments),
+  /// With `stops_at_loops`, run() throws LoopsWereKilled unless it has found a failure before.
+  FuzzRun(const FuzzArguments& arguments, const FuzzTarget& target, bool stops_at_loops, Console& console)
+      : stops_at_loops_(stops_at_loops),
+        arguments_(arguments),
         target_(target),
         description_(describe_target(target)),
         console_(console),
@@ -64,6 +72,7 @@ class FuzzRun {
     console_.show_progress("");
     bool written = true;
     write_down_new(report);
+    stop_at_killed_loops(report);
     refuse_changed_programs(programs);
     say_what_was_found();
     const auto began = std::chrono::steady_clock::now();
@@ -76,11 +85,9 @@ class FuzzRun {
     else print_campaign(campaign_, console_);
     if (report.without_memory > 0) complain(no_verdict_for_memory(report.lack_of_memory), console_);
     const bool is_in_vain = complain_of_absent_marks();
-    std::uint64_t showing_little = report.idle + report.cut + report.only_known;
-    for (const OpenRuns& open : report.open) showing_little += open.times;
     const bool lacks_verdict =
         report.without_memory + count_runs_without_verdict(report) + report.snapshots.mismatches > 0;
-    const bool is_open = is_in_vain || report.interrupted || showing_little == report.runs || lacks_verdict;
+    const bool is_open = is_in_vain || report.interrupted || is_vacuous(report) || lacks_verdict;
     const ExitCode code = !report.bugs.empty() ? not_expected : is_open ? open_question : as_expected;
     if (!arguments_.junit.empty()) written = write_or_complain(arguments_.junit, junit(code), console_) && written;
     return written ? code : bad_input;
@@ -106,10 +113,15 @@ class FuzzRun {
     options.stop = &Interrupt::asked();
     options.progress = [this](const FuzzReport& all) {
       write_down_new(all);
+      stop_at_killed_loops(all);
       if (all.runs > 0 && !std::exchange(has_described_first_run_, true)) describe_first_run(all);
       if (console_.wants_progress()) console_.show_progress(progress_line(all));
     };
     return options_for_target(options, target_);
+  }
+  void stop_at_killed_loops(const FuzzReport& all) const {
+    if (stops_at_loops_ && !all.killed_loops.empty() && all.bugs.empty() && !all.interrupted)
+      throw LoopsWereKilled{target_.make(all.recipe_of_killed_loops), all.killed_loops};
   }
   void say_what() {
     if (arguments_.json) return;
@@ -239,6 +251,7 @@ class FuzzRun {
     return junit_report("faultline fuzz " + title_, campaign_tests(campaign_, code, console_));
   }
 
+  const bool stops_at_loops_;
   const FuzzArguments& arguments_;
   const FuzzTarget& target_;
   const TargetDescription& description_;
@@ -287,7 +300,7 @@ class Fuzz final : public Command {
 
 std::unique_ptr<Command> fuzz_command() { return std::make_unique<Fuzz>(); }
 
-static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
+static int fuzz_named_target(FuzzArguments arguments, bool stops_at_loops, Console& console) {
   if (!are_properties(arguments.properties, console)) return bad_input;
   const auto target = find_target(arguments, console);
   if (!target) return bad_input;
@@ -311,7 +324,15 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
     folder.emplace(arguments.out);
   }
   try {
-    return FuzzRun(arguments, *target, console).run();
+    return FuzzRun(arguments, *target, stops_at_loops, console).run();
+  } catch (const LoopsWereKilled& killed) {
+    console.show_progress("");
+    const NeededSettings needed{system_of(killed.scenario).settings_for_loops(killed.scenario, killed.loops)};
+    complain(needed.values.empty() ? "note: preemption does not end a long computation; starting again without it"
+                                   : needed.note(),
+             console);
+    arguments.sets.insert(arguments.sets.end(), needed.values.begin(), needed.values.end());
+    return fuzz_named_target(arguments, !needed.values.empty(), console);
   } catch (const MachineCannotStart& error) {
     console.show_progress("");
     complain(arguments.target + ": " + error.what(), console);
@@ -321,7 +342,8 @@ static int fuzz_named_target(const FuzzArguments& arguments, Console& console) {
 
 int fuzz(const FuzzArguments& arguments, Console& console) {
   try {
-    return fuzz_named_target(arguments, console);
+    // A campaign on ranks, or of the standard input, cannot start again.
+    return fuzz_named_target(arguments, !arguments.between && arguments.target != "-", console);
   } catch (const std::exception& error) {
     const auto lack = lack_of_memory_in(error);
     if (!lack && !dynamic_cast<const CheckerError*>(&error)) throw;

@@ -39,7 +39,7 @@ void FuzzBudget::apply(FuzzOptions& options) const {
 }
 
 void FuzzBudget::apply(ShrinkOptions& options, std::size_t failures_left) const {
-  constexpr std::chrono::milliseconds shortest{2000};
+  constexpr std::chrono::milliseconds shortest{100};
   if (!limits_shrinking_) return;
   const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(began_ + *time_ - Clock::now());
   const auto share = left / static_cast<std::int64_t>(failures_left) * 2 / 3;  // the baseline takes half as long again

@@ -95,6 +95,9 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   if (report.idle > 0)
     console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.idle, "run")
                 << " no property could have been violated, or the service made no progress\n";
+  if (!report.unchecked.empty() && report.open.empty())
+    console.out << console.paint(Style::Doubt, "warning: ") << "no run can decide " << printable(report.unchecked)
+                << '\n';
   if (report.cut > 0)
     console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.cut, "run")
                 << " liveness was not checked, because there were too many events; shorten \"until\"\n";

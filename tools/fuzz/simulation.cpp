@@ -34,7 +34,7 @@ CampaignResult run_campaign(const FuzzTarget& target, const CampaignSettings& se
                                           .jobs = settings.jobs,
                                           .second_seed = independent_second_seed(settings.seed)});
   if (report.bugs.empty()) {
-    const bool is_judged = report.judged > 0 && report.without_memory == 0;
+    const bool is_judged = !is_vacuous(report) && report.without_memory == 0;
     return {is_judged ? Verdict::Ok : Verdict::Inconclusive, report.runs, "", "", {}};
   }
   const Bug& bug = report.bugs.front();

@@ -51,6 +51,21 @@ const std::vector<Concept>& concepts() {
        "process, each of which reaches only some of the others.",
        "faultline run scenarios/two-stories.json",
        "docs/guide/byzantine.md"},
+      {{"TLA+", "TLC", "model checking"},
+       "Faultline checks the protocol's own code in every run within a fault budget, so it needs no separate "
+       "specification. A plain model, with states and actions as in TLA+, is a C++ struct.",
+       "faultline explore scenarios/split-vote.json --prevent PTERM --no-luck",
+       "docs/guide/exploring.md"},
+      {{"distribution"},
+       "A latency, think time or interval is a constant such as \"5ms\", a uniform range such as [\"1ms\", \"5ms\"], "
+       "or an object that names another distribution.",
+       "faultline describe network.latency",
+       "docs/reference/scenario.md"},
+      {{"churn"},
+       "Processes keep leaving and joining. A fault \"crash\" with \"for\", \"every\" and a random target restarts one "
+       "process after another.",
+       "faultline describe crash",
+       "docs/reference/faults.md"},
       {{"assertion", "invariant"},
        "A protocol states an internal invariant with ctx.always, and a coverage goal for the fuzzer with "
        "ctx.sometimes. The summary of a campaign lists the assertions that no run reached.",

@@ -144,7 +144,7 @@ std::string describe_algorithm(const Algorithm& a) {
                  {"remote_client", client ? client->name : ""},
                  {"needs", in_words(a.about.needs)},
                  {"properties", properties_of(a.port->properties)},
-                 {"own_properties", properties_of(a.properties)},
+                 {"own_properties", properties_of(source_of_properties(a).properties)},
                  {"uses", uses},
                  {"parameters", parameters},
                  {"messages_sent", names_of(a.messages)},

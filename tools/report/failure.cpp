@@ -69,7 +69,7 @@ bool may_have_property(const Algorithm& algorithm, const std::string& property) 
   for (std::vector<const Algorithm*> open{&algorithm}; !open.empty();) {
     const Algorithm* const next = open.back();
     open.pop_back();
-    if (has(next->port->properties) || has(next->properties)) return true;
+    if (has(next->port->properties) || has(source_of_properties(*next).properties)) return true;
     for (const PartInfo& part : next->parts)
       for (const Algorithm* below : catalog().providing(*part.port))
         if (!below->about.is_only_outermost && seen.insert(below).second) open.push_back(below);

@@ -60,6 +60,9 @@ std::string outage_text(const RunResult& result, const Outage& outage) {
   const MachineNames& machines = result.machine_names;
   std::string who = "all clients";
   if (outage.client) who = machines.find(*outage.client).value_or("client of " + process_name(*outage.client));
+  if (result.plan.empty() && outage.to < result.measured->end)
+    return who + ": the longest gap between responses is " + rounded(outage.length()) + ", from " +
+           rounded(outage.from);
   return who + ": no response for " + rounded(outage.length()) + " from " + rounded(outage.from) +
          (outage.to < result.measured->end ? "" : ", to the end") + cause_text(result, outage);
 }
@@ -174,11 +177,13 @@ void print_measurements(const RunResult& result, const Console& console) {
   if (!m.unmeasured.empty()) print_wrapped("no latencies, because " + m.unmeasured, Style::Doubt, console);
   if (!m.operations.empty()) {
     print_operations(m, result.machine_names, console);
-    if (const double rate = answers_per_second(m); rate >= 1)
+    const OperationSummary all = summarize_all(m);
+    const bool has_responses = all.latency.max > Duration{} || all.open + all.unknown > 0;  // unlike a broadcast
+    if (const double rate = answers_per_second(m); has_responses && rate >= 1)
       console.out << "  " << counted(static_cast<std::uint64_t>(rate + 0.5), "response") << " per second\n";
     print_costly_defaults();
     for (const std::string& sentence : explain_outage(result)) print_wrapped(sentence, Style::Doubt, console);
-    print_outages(result, console);
+    if (has_responses) print_outages(result, console);
     print_longest_queue(result.longest_queue, console);
   }
   print_deliveries(m, console);

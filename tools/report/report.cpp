@@ -311,7 +311,7 @@ void print_details(const Loaded& loaded, const RunResult& result, const Console&
         "; " + counted(c.overdue, "request") + " due but never issued, because clients waited for earlier responses";
   const Unanswered open = unanswered(result);
   if (open.requests)
-    work += "; " + counted(open.requests, "request") + " unanswered, for " +
+    work += "; " + counted(open.requests, "request") + " pending at the end, the oldest for " +
             approximate(std::chrono::duration<double>(result.facts.end - open.since).count());
   if (system.service_port(loaded.deployment) != nullptr) table.row({{"work", Style::Dim}, {work}});
   table.row({{"ended", Style::Dim}, {time_text(result.facts.end) + ", " + how_run_ended(result)}});

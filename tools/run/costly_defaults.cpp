@@ -71,18 +71,23 @@ class LatencyProber {
   std::uint64_t events_left_ = events_of_all_probes;
 };
 
-/// "p90 is 8.12 ms instead of 29.5 ms" for the percentile that gains the most, if it becomes at most the part `least`.
-std::optional<std::string> gain_text(const Waits& with_default, const Waits& other, double least) {
-  std::optional<std::string> text;
+struct LatencyGain {
+  std::string text;       ///< "p90 is 8.12 ms instead of 29.5 ms"
+  bool is_about_missing;  ///< the second time is that of a request without a response, and so no latency
+};
+
+/// For the percentile that gains the most, if it becomes at most the part `least`.
+std::optional<LatencyGain> gain_text(const Waits& with_default, const Waits& other, double least) {
+  std::optional<LatencyGain> gain;
   for (const std::string name : {"p50", "p90", "p99"}) {
     const Percentile &before = with_default.at(name), &after = other.at(name);
     if (before.time == Duration{} || after.is_lower_bound) continue;
     const double part = static_cast<double>(after.time.count()) / static_cast<double>(before.time.count());
     if (part > least) continue;
     least = part;
-    text = name + " is " + rounded(after.time) + " instead of " + rounded(before);
+    gain = {name + " is " + rounded(after.time) + " instead of " + rounded(before), before.is_lower_bound};
   }
-  return text;
+  return gain;
 }
 
 /// The parameters of one algorithm that the scenario leaves at a default above 0, by name.
@@ -121,7 +126,7 @@ class CostlyDefaults {
     if (!other || other->stores_per_answer > 0.9 * with_defaults_->stores_per_answer) return;
     if (const auto gain = gain_text(with_defaults_->waits, other->waits, 2.0 / 3))
       sentences.push_back("the default " + name + " = " + parameter.by_default() +
-                          " dominates the latency, because it makes the disk work. With " + value + ", " + *gain +
+                          " dominates the latency, because it makes the disk work. With " + value + ", " + gain->text +
                           when_);
   }
 
@@ -151,7 +156,7 @@ class CostlyDefaults {
   }
 
   /// Another time gives another run, in which a latency may be shorter by chance. So it must gain half.
-  std::optional<std::string> gain_of_times(const std::optional<LatencyProbe>& other) const {
+  std::optional<LatencyGain> gain_of_times(const std::optional<LatencyProbe>& other) const {
     return other ? gain_text(with_defaults_->waits, other->waits, 0.5) : std::nullopt;
   }
 
@@ -173,13 +178,17 @@ class CostlyDefaults {
       if (time > longest) continue;
       const auto alone = times.size() == 1 ? gain : gain_of_times(probe({{name, values[name]}}));
       if (!alone) continue;
-      sentences.push_back("the default " + name + " = " + json::to_text(time) + " dominates the latency. With " +
-                          json::to_text(scaled(time)) + ", " + *alone + when_);
+      sentences.push_back(
+          "the default " + name + " = " + json::to_text(time) +
+          (alone->is_about_missing ? " leaves requests without a response. With " : " dominates the latency. With ") +
+          json::to_text(scaled(time)) + ", " + alone->text + when_);
       return;
     }
     if (gain)
-      sentences.push_back("the defaults " + enumerate(defaults) + " dominate the latency. With " + enumerate(others) +
-                          ", " + *gain + when_);
+      sentences.push_back(
+          "the defaults " + enumerate(defaults) +
+          (gain->is_about_missing ? " leave requests without a response. With " : " dominate the latency. With ") +
+          enumerate(others) + ", " + gain->text + when_);
   }
 
   LatencyProber prober_;

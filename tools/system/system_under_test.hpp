@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/engine/facts.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/process/deployment.hpp"
 #include "sim/scenario/problem.hpp"
@@ -126,6 +127,11 @@ class SystemUnderTest {
   virtual std::shared_ptr<RunTimeline> make_timeline(const Scenario& /*scenario*/) const { return {}; }
   /// Returns an object whose destructor removes what killed worker processes have left on the host.
   virtual std::shared_ptr<void> guard_workers() const { return {}; }
+  /// The values for --set with which a run of the scenario needs to kill none of these loops. None if there are none.
+  virtual std::vector<std::string> settings_for_loops(const Scenario& /*scenario*/,
+                                                      const std::vector<KilledLoop>& /*killed*/) const {
+    return {};
+  }
   virtual void warn_before_run(const Scenario& /*scenario*/, const Console& /*console*/) const {}
   virtual void warn_after_run(const Scenario& /*scenario*/, const RunResult& /*result*/,
                               const Console& /*console*/) const {}

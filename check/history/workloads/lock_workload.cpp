@@ -146,7 +146,7 @@ void check_fenced_lock(const History& history, const OperationsByKey& by_key, Wo
     lock.check(operations);
     if (const Operation* busy = find_busy_after_release(history, operations))
       result.why = "undecided: " + described(*busy) +
-                   " found the lock busy after a confirmed release, and has not passed to another client since";
+                   " found the lock busy after a confirmed release, and no other client has acquired it since";
     if (lock.has_takeover() && !was_ever_busy)
       result.why =
           "undecided: no acquire found a lock busy, so either each lease had expired or the lock excludes nobody";

@@ -17,7 +17,8 @@ struct HoldFault {
   static constexpr FaultAbout about{
       .name = "hold",
       .summary =
-          "Messages wait until the fault ends. Then they arrive all at once, in the order in which they were sent.",
+          "Messages that are sent during the fault wait until it ends, and then arrive all at once, in order. Those "
+          "already in flight arrive as usual.",
       .counts = "messages held",
       .lasts = true,
       .afterwards = "After this time the messages arrive, all at once."};

@@ -11,6 +11,7 @@
 #include <utime.h>
 
 #include <initializer_list>
+#include <string>
 
 #include "tests/linux/cases/case.hpp"
 
@@ -49,6 +50,21 @@ COMPARED(files_removed_names) {
   SHOW(dup2(creat("first", 0600), 50) + link("first", "other") + unlink("other"));
   SHOW(readlink("/proc/self/fd/50", path, sizeof path - 1) > 0);
   std::puts(std::strrchr(path, '/'));
+}
+
+COMPARED(files_deeper_than_path_max) {
+  const std::string name(200, 'd');
+  int depth = 0;
+  for (; depth < 30 && mkdir(name.c_str(), 0755) == 0 && chdir(name.c_str()) == 0;) ++depth;
+  SHOW(depth);
+  SHOW(write(creat("first", 0600), "text", 4) + rename("first", "second"));
+  show_file_status("second");
+  char path[2 * 4096] = {};
+  SHOW(syscall(SYS_getcwd, path, sizeof path));
+  SHOW(readlink("/proc/self/cwd", path, sizeof path));
+  SHOW(unlink("second"));
+  while (depth > 0 && chdir("..") == 0 && rmdir(name.c_str()) == 0) --depth;
+  SHOW(depth);
 }
 
 SIMULATED(files_direct) {

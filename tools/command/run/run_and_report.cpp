@@ -36,6 +36,7 @@
 #include "tools/run/trace_output.hpp"
 #include "tools/run/verify.hpp"
 #include "tools/system/modules.hpp"
+#include "tools/system/needed_settings.hpp"
 #include "tools/system/system_under_test.hpp"
 #include "tools/trace/live_names.hpp"
 #include "tools/trace/text.hpp"
@@ -102,6 +103,12 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (text && !is_again) print_header(loaded, seed, console), console.out.flush();
 
   RunResult result = run_guarded(loaded, options);
+  if (!result.facts.killed_loops.empty() && result.ended != EndReason::Interrupted) {
+    Scenario seeded = loaded.scenario;
+    seeded.seed = seed;
+    NeededSettings needed{system.settings_for_loops(seeded, result.facts.killed_loops)};
+    if (!needed.values.empty() && trace.finish(result)) throw needed;
+  }
   const bool is_regression = arguments.regression && is_saved_failure(loaded.scenario);
   const auto regression =
       is_regression ? run_extensions().check_regression(arguments, loaded, result, console) : RegressionReport{};
@@ -145,6 +152,9 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
     if (!unavailable.empty()) complain(unavailable, console);
   }
   if (arguments.quiet && !arguments.json) warn_of_gaps(result.facts.gaps, console);
+  for (const auto& [role, machines] : result.facts.roles)
+    if (arguments.quiet && std::ranges::all_of(machines, [](const auto& machine) { return machine.second.empty(); }))
+      complain("warning: no machine took the role " + printable(role) + "; compare its string with the logs", console);
   if (!was_stopped) system.warn_after_run(loaded.scenario, result, console);
   for (const std::string& problem : outputs->problems()) complain(problem, console);
   for (const auto& problem : {no_history, no_table})
@@ -259,15 +269,26 @@ int refuse(const NotLoaded& why, Console& console, TestCase& test) {
   return why.code;
 }
 
-/// A regression test checks the programs that the shell would run, whereas a replay uses the saved ones.
-int run_with_chosen_path(RunArguments arguments, const Loaded& loaded, Console& console, TestCase& test) {
-  const std::string set = arguments.regression ? system_of(loaded.scenario).regression_setting(loaded.scenario) : "";
-  if (set.empty()) return run_loaded(arguments, loaded, console, test);
-  auto read = try_to_load(arguments.file, [&] { return load_text(loaded.text, loaded.file, {set}); });
+int run_with_settings(RunArguments arguments, const Loaded& loaded, const std::vector<std::string>& sets,
+                      Console& console, TestCase& test) {
+  auto read =
+      sets.empty() ? loaded : try_to_load(arguments.file, [&] { return load_text(loaded.text, loaded.file, sets); });
   if (const auto* why = std::get_if<NotLoaded>(&read)) return refuse(*why, console, test);
-  arguments.sets.push_back(set);
+  arguments.sets.insert(arguments.sets.end(), sets.begin(), sets.end());
   std::get<Loaded>(read).notes = loaded.notes;
-  return run_loaded(arguments, std::get<Loaded>(read), console, test);
+  try {
+    return run_loaded(arguments, std::get<Loaded>(read), console, test);
+  } catch (const NeededSettings& needed) {
+    complain(needed.note(), console);
+    return run_with_settings(arguments, std::get<Loaded>(read), needed.values, console, test);
+  }
+}
+
+/// A regression test checks the programs that the shell would run, whereas a replay uses the saved ones.
+int run_with_chosen_path(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
+  const std::string set = arguments.regression ? system_of(loaded.scenario).regression_setting(loaded.scenario) : "";
+  return run_with_settings(arguments, loaded, set.empty() ? std::vector<std::string>{} : std::vector{set}, console,
+                           test);
 }
 
 /// Writes the report for --junit, if it is asked for. Returns the exit code of the command.

@@ -1,31 +1,26 @@
-#include "machines/host/certificates.hpp"
+#include "sim/scenario/certificates.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
 
 #include "sim/scenario/calendar_date.hpp"
+#include "sim/scenario/request_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
-/// The first bytes of the first certificate in a PEM file.
-std::string head_of_certificate(const std::filesystem::path& file) {
-  constexpr std::string_view digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+/// The first certificate of a PEM file in DER, or nothing.
+std::string first_certificate(const std::filesystem::path& file) {
   constexpr std::string_view marker = "-----BEGIN CERTIFICATE-----";
-  std::string text(std::size_t{1} << 14, '\0'), bytes;
+  constexpr std::size_t longest_head = 1 << 15;  // room for a key before the certificate
+  std::string text(longest_head, '\0');
   std::ifstream(file).read(text.data(), std::ssize(text));
   if (text.find(marker) == std::string::npos) return {};
-  std::uint32_t bits = 0, count = 0;
-  for (const char c : text.substr(text.find(marker) + marker.size())) {
-    if (digits.find(c) == digits.npos) continue;
-    bits = bits << 6 | static_cast<std::uint32_t>(digits.find(c));
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    bytes += static_cast<char>(bits >> count);
-  }
-  return bytes;
+  text.erase(0, text.find(marker) + marker.size());
+  text.resize(std::min(text.size(), text.find('-')));
+  std::erase_if(text, [](char c) { return c == '\n' || c == '\r'; });
+  return request_text::from_base64(text).value_or("");
 }
 
 /// "notBefore" is the first UTCTime of a certificate: the tag 0x17, the length 13, and YYMMDDhhmmssZ (RFC 5280).
@@ -43,17 +38,25 @@ void find_latest_start(const std::filesystem::path& directory, int levels, std::
     const std::filesystem::path& path = entry.path();
     const bool is_foreign = path.filename().string().starts_with('.') || path.filename() == "node_modules";
     if (entry.is_directory(error) && levels > 0 && !is_foreign) find_latest_start(path, levels - 1, latest);
-    else if ((path.extension() == ".pem" || path.extension() == ".crt") && entry.is_regular_file(error))
-      latest = std::max(latest, day_of_start(head_of_certificate(path)));
+    else latest = std::max(latest, first_day_of_certificate(path));
   }
 }
 
 }  // namespace
 
-std::optional<std::int32_t> first_day_of_certificates(const std::string& directory) {
-  std::optional<std::int32_t> latest;
-  find_latest_start(directory, 2, latest);
-  return latest >= parse_calendar_date("2023-11-14") ? std::optional(*latest + 1) : std::nullopt;
+std::optional<std::int32_t> first_day_of_certificate(const std::string& file) {
+  std::error_code error;
+  const bool has_ending =
+      file.ends_with(".pem") || file.ends_with(".crt") || file.ends_with(".cer") || file.ends_with(".cert");
+  if (!has_ending || !std::filesystem::is_regular_file(file, error)) return {};
+  const auto day = day_of_start(first_certificate(file));
+  return day >= parse_calendar_date("2023-11-14") ? std::optional(*day + 1) : std::nullopt;
 }
 
-}  // namespace faultline::tools
+std::optional<std::int32_t> first_day_of_certificates(const std::string& directory) {
+  std::optional<std::int32_t> latest;
+  find_latest_start(directory, 3, latest);
+  return latest;
+}
+
+}  // namespace faultline
