@@ -72,8 +72,7 @@ template <class Port> class MachineChecker final : public Checker {
                  .healthy_at = machine.healthy_at};
       recovers_within_ = e->recovers_within;
     } else if (const auto* e = o.as<MachineReport::Started>()) {
-      if (machine.restarting.erase(e->command) > 0)  // the time of a backoff is no sign of recovery
-        machine.calm_since = std::max(machine.calm_since.value_or(o.at), o.at - usual_restart_delay);
+      if (machine.restarting.erase(e->command) > 0) see_end_of_backoff(o.at - usual_restart_delay, machine);
       see_start(*e, machine);
     } else if (const auto* e = o.as<MachineReport::Waits>()) {
       machine.awaited = e->what;
@@ -153,6 +152,7 @@ template <class Port> class MachineChecker final : public Checker {
   struct FailedRun {
     Time at;
     std::uint64_t record;
+    std::optional<Time> backoff_end{};
   };
 
   /// A machine since its last start.
@@ -182,6 +182,12 @@ template <class Port> class MachineChecker final : public Checker {
   /// Later failures mostly follow from the first one, so they are not counted.
   void keep_first(const Observation& o, const Violation& violation) {
     tally_.broken_by_cause(check, o.record, violation);
+  }
+
+  /// The time of a backoff is no sign of recovery.
+  static void see_end_of_backoff(Time at, Seen& machine) {
+    machine.calm_since = std::max(machine.calm_since.value_or(at + usual_restart_delay), at);
+    if (!machine.failures.empty() && !machine.failures.back().backoff_end) machine.failures.back().backoff_end = at;
   }
 
   void see_start(const MachineReport::Started& start, Seen& machine) {
@@ -242,7 +248,7 @@ template <class Port> class MachineChecker final : public Checker {
     if (!machine.retried || has_recovered(machine, run)) return nullptr;
     auto first = machine.failures.end();
     for (Time next = run.end; first != machine.failures.begin(); next = (--first)->at)
-      if (first[-1].at < run.last_disturbance || next - first[-1].at >= grace(run)) break;
+      if (first[-1].at < run.last_disturbance || next - first[-1].backoff_end.value_or(next) >= grace(run)) break;
     if (machine.failures.end() - first < least_failures) return nullptr;
     const Duration length = machine.failures.back().at - first->at;
     const Duration usual_gap = length / (machine.failures.end() - first - 1);
