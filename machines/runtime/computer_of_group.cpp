@@ -207,7 +207,9 @@ bool ComputerOfGroup::can_affect_verdict() const {
 void ComputerOfGroup::add_facts(RunFacts& facts) const {
   Computer::add_facts(facts);
   facts.last_disturbance = std::max(facts.last_disturbance, last_upgrade_);
-  facts.slowest_start = std::max(facts.slowest_start, first_start_took);
+  const bool is_still_awaited = was_called && !was_ready && restarts.empty() && !spans_.empty() && !spans_.back().to;
+  facts.slowest_start =
+      std::max(facts.slowest_start, is_still_awaited ? run().now().time_since_epoch() : first_start_took);
   facts.disk_losses.insert(facts.disk_losses.end(), disk_losses_.begin(), disk_losses_.end());
   facts.server_spans.insert(facts.server_spans.end(), spans_.begin(), spans_.end());
   for (const auto& [role, times] : roles_taken_) facts.roles[role][process_] = times;

@@ -73,6 +73,7 @@ class ComputerOfGroup final : public Computer {
   bool is_terminating = false;                ///< until its commands start again
   bool has_finished = false;                  ///< its commands have once ended for good, by themselves and with success
   Duration first_start_took{};                ///< until a server was ready
+  bool was_called = false;                    ///< another machine has tried to connect to it
 
  private:
   void set_timer(Context&, Duration after, const MachineWake&) const override;

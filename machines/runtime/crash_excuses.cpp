@@ -12,15 +12,15 @@ namespace faultline {
 
 void MachineStep::note_received(const nodes::Packet& packet) {
   using Kind = nodes::Packet::Kind;
+  if (packet.kind == Kind::Syn) computer_.was_called = true;
   if (packet.kind != Kind::Data && packet.kind != Kind::Datagram && packet.kind != Kind::Syn) return;
   const MachineGroup& sender = group_of_process(scenario(), process_at_address(packet.from));
   if (packet.kind == Kind::Syn) {  // a gateway is a client too
-    if (!sender.is_client && &sender != &group_ && computer_.machine().is_listening())
-      state_.startup.has_heard_client = true;
+    if (&sender != &group_ && computer_.machine().is_listening()) state_.startup.has_caller = true;
     return;
   }
-  if (sender.is_client) {
-    state_.startup.has_heard_client = true;
+  if (sender.is_client) {  // a request in the backlog counts only once it is accepted
+    if (packet.kind == Kind::Datagram || !state_.startup.has_caller) state_.startup.has_heard_client = true;
     return;
   }
   computer_.finish.heard_server = time_of_run();

@@ -264,7 +264,7 @@ template <class Port> class MachineChecker final : public Checker {
     std::multimap<std::uint64_t, Violation> outages;  // by record
     const Duration longest = std::max(recovers_within_, default_checks::final_outage_limit(run.slowest_start));
     const auto is_overdue = [&](std::optional<Time> since) {
-      return since && run.end - std::max(*since, run.last_disturbance) >= longest;
+      return since && (run.quiescent || run.end - std::max(*since, run.last_disturbance) >= longest);
     };
     for (const auto& [_, machine] : machines_) {
       if (const FailedRun* first = find_crash_loop(machine, run))

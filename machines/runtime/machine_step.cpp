@@ -186,6 +186,9 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
     note_sent(packet);
     state_.sender.send(ctx_, computer_, std::move(packet));
   }
+  for (const auto& event : output.events)
+    if (event.kind == nodes::MachineOutput::Event::Kind::Accepts && state_.startup.has_caller)
+      state_.startup.has_heard_client = true;
   for (const auto& data : output.channel) take_frame(data);
   for (const auto& [program, summary] : output.sanitizer_reports) {
     computer_.is_witness = true;

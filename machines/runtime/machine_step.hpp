@@ -37,6 +37,7 @@ struct MachinePrograms {
   struct Startup {
     bool has_called_server = false, has_heard_client = false;
     std::optional<Time> first_response{};  ///< from a server
+    bool has_caller = false;               ///< another group has connected to it
   };
   struct Recovery {
     std::uint64_t ready_lines;  ///< MachineLog::ready_lines at its beginning

@@ -22,6 +22,7 @@ constexpr RuntimeMessage runtime_messages[] = {
     {"Node.js v", "", 1},                         // after the stack
     {"error: Uncaught ", "", 1},                  // Deno
     {"PHP Fatal error: ", "", 255},               // with log_errors
+    {"[", "] PHP Fatal error: ", 255},            // with error_log
     {"Fatal error: ", "", 255},                   // PHP without it
     {"Crash dump is being written to: ", "", 1},  // Erlang
     {"\tfrom ", "<main>'", 1},                    // the outermost frame of Ruby
