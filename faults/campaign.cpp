@@ -222,6 +222,7 @@ class Campaign {
     report_.repeated_in_full += in_full_.erase(run);
     planner_.learn(outcome.feedback);
     report_.features = planner_.count_features();
+    report_.tried.calls.syscalls = planner_.tried_syscalls();
   }
   /// Data loss at a restart is common, and must not hide a race with the same symptom.
   void add(const RunOutcome& outcome, std::uint64_t run) {

@@ -3,6 +3,7 @@
 #include <stdexcept>
 
 #include "kernel/machine.hpp"
+#include "sim/core/function_coverage.hpp"
 
 namespace faultline::nodes {
 namespace {
@@ -43,6 +44,13 @@ std::size_t Machine::reset_connections(const std::vector<std::uint32_t>&) { refu
 bool Machine::is_listening() const { refuse_platform(); }
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Machine::watch_file_changes(std::function<bool(const MachineOutput::Event&)>) { refuse_platform(); }
+// NOLINTNEXTLINE(performance-unnecessary-value-param)
+void Machine::watch_syscalls(std::function<bool(SyscallEvent&)>) { refuse_platform(); }
+bool Machine::disturb_syscall(const SyscallFault&, Duration) { refuse_platform(); }
+void Machine::release_syscalls() { refuse_platform(); }
+std::uint64_t Machine::count_injected_errors() const { refuse_platform(); }
+std::unique_ptr<CoverageMeter> Machine::measure_coverage() { refuse_platform(); }
+void Machine::listen(std::uint16_t) { refuse_platform(); }
 std::string Machine::ext4_objection() const { refuse_platform(); }
 void Machine::set_disk(const DiskCondition&) { refuse_platform(); }
 std::uint32_t Machine::flip_disk_bits(std::uint32_t, Draws) { refuse_platform(); }

@@ -9,6 +9,7 @@
 #include "kernel/core/pipe.hpp"
 #include "kernel/core/scheduler.hpp"
 #include "kernel/core/signals.hpp"
+#include "kernel/coverage/coverage_files.hpp"
 #include "kernel/files/parts.hpp"
 #include "kernel/net/inet_socket.hpp"
 #include "kernel/net/network.hpp"
@@ -79,6 +80,9 @@ int Machine::start(const Command& command) {
   os::Kernel& kernel = parts_->kernel;
   os::Process& process = os::start_process(kernel, command);
   process.command = parts_->commands++;
+  if (command.is_main) kernel.scheduler->tap().add_command(process.command);
+  if (command.is_main && kernel.setup.counts_for_coverage)
+    kernel.tracer->trap_functions(*kernel.find_thread(process.id));
   if (command.has_input) {
     os::PipeEnds pipe = os::make_pipe(SIZE_MAX / 2);
     process.descriptors.add({std::move(pipe.reading)});
@@ -105,6 +109,7 @@ void Machine::write_to_channel(std::string_view bytes) {
 }
 
 int Machine::connect(std::uint32_t address, std::uint16_t port) { return parts_->connections.connect(address, port); }
+void Machine::listen(std::uint16_t port) { parts_->connections.listen(port); }
 void Machine::send(int connection, std::string_view bytes) { parts_->connections.send(connection, bytes); }
 void Machine::close(int connection) { parts_->connections.close(connection); }
 
@@ -127,6 +132,15 @@ std::size_t Machine::reset_connections(const std::vector<std::uint32_t>& peers) 
   return hit.size();
 }
 
+void Machine::watch_syscalls(std::function<bool(SyscallEvent&)> watch) {
+  parts_->kernel.scheduler->tap().watch = std::move(watch);
+}
+bool Machine::disturb_syscall(const SyscallFault& fault, Duration delay) {
+  return parts_->kernel.scheduler->tap().disturb(fault, delay);
+}
+void Machine::release_syscalls() { parts_->kernel.scheduler->tap().release(); }
+std::uint64_t Machine::count_injected_errors() const { return parts_->kernel.scheduler->tap().injected_errors(); }
+
 void Machine::kill_programs() {
   std::vector<MachineOutput::Text>& texts = parts_->kernel.output.texts;
   const std::size_t whole_lines = texts.size();
@@ -146,6 +160,7 @@ void Machine::signal_command(int command, int signal) {
 std::string Machine::lose_power() {
   os::Kernel& kernel = parts_->kernel;
   for (os::Thread& thread : kernel.threads) thread.robust_list = 0;  // without power, nothing can release a mutex
+  kernel.scheduler->tap().forget_failed_syncs();
   kill_programs();
   // So a file with an id from before may name the new process itself, another one, or none.
   kernel.last_id = kernel.setup.first_pid - 1 + static_cast<int>(parts_->ids_at_boot.below(3));
@@ -201,6 +216,7 @@ std::uint64_t Machine::memory_bytes(const std::vector<Machine*>& machines) {
 }
 const std::string& Machine::why_inexact() const { return parts_->kernel.why_inexact; }
 
+std::unique_ptr<CoverageMeter> Machine::measure_coverage() { return os::make_coverage_meter(); }
 std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string& folder) {
   return os::write_cores(parts_->kernel, folder);
 }

@@ -19,6 +19,12 @@
 #include "sim/core/types.hpp"
 #include "sim/scenario/machine_options.hpp"
 
+namespace faultline {
+class CoverageMeter;
+struct SyscallEvent;
+struct SyscallFault;
+}  // namespace faultline
+
 namespace faultline::nodes {
 
 /// A file of each machine whose lines become MachineOutput::texts. Programs may truncate it, and that does nothing.
@@ -76,6 +82,8 @@ struct MachineSetup {
   std::optional<std::uint32_t> uid{}, gid{};  ///< of all programs; nothing: those of an ordinary user
   std::vector<std::string> tmpfs{};           ///< directories in memory, which hide what the root has there
   std::optional<Duration> boot_time{};        ///< on the wall clock, since 1970; nothing: 14 November 2023
+  bool preempts_processes = false;            ///< see ThreadStalls::between_processes
+  bool counts_for_coverage = false;           ///< see Machine::measure_coverage()
 };
 
 struct Command {
@@ -86,6 +94,7 @@ struct Command {
   /// Its standard input is a pipe that give_input() fills, and its standard output is not cut into lines. Otherwise it
   /// reads from /dev/null.
   bool has_input = false;
+  bool is_main = false;  ///< only these commands count for Machine::watch_syscalls() and measure_coverage()
 };
 
 /// The program of a command is missing on the machine, cannot be run, or the like. The text is a sentence for users.
@@ -146,7 +155,8 @@ struct MachineOutput {
       Creates,
       Unlinks,
       Calls,
-      Returns
+      Returns,
+      Syscall
     };
     Kind kind;
     std::string text;  ///< as in sim/fault/machine_event.hpp; for a stall, a sentence
@@ -236,6 +246,9 @@ class Machine {
   // ---- connections of TCP that belong to no process. kill_programs() and lose_power() end them without a Transfer
   /// Returns the number of the connection. The address is that of another machine.
   int connect(std::uint32_t address, std::uint16_t port);
+  /// Accepts connections at the port, each with a Transfer of the kind Connected. Port 0 closes it, and all
+  /// connections.
+  void listen(std::uint16_t port);
   /// The bytes wait until the connection can take them.
   void send(int connection, std::string_view bytes);
   /// As a program closes a socket: what TCP has taken may still arrive.
@@ -251,6 +264,15 @@ class Machine {
   void break_stream(int connection, std::string_view last_bytes);
   /// Resets all open connections with these addresses, and returns their number.
   std::size_t reset_connections(const std::vector<std::uint32_t>& peers);
+
+  // ---- faults of syscalls
+  /// If `watch` returns true, the machine stops with an event, and holds the thread until release_syscalls().
+  void watch_syscalls(std::function<bool(SyscallEvent&)> watch);
+  /// Applies the fault to the held syscall. Returns false if there is none, or if Linux cannot do that there.
+  bool disturb_syscall(const SyscallFault&, Duration delay);
+  void release_syscalls();
+  /// Of those faults, the number after which a program may stop on purpose: errors, short writes of files, and kills.
+  std::uint64_t count_injected_errors() const;
 
   // ---- the disk
   /// `watch` is called for each write, truncation, creation and unlink on the disk. Only if it returns true does the
@@ -313,6 +335,8 @@ class Machine {
   const std::string& why_inexact() const;
 
   // ---- debugging
+  /// Measures which functions the machines with MachineSetup::counts_for_coverage enter, without changing their runs.
+  static std::unique_ptr<CoverageMeter> measure_coverage();
   struct StoppedProcess {
     std::string program;  ///< a path of the host, for gdb
     int id;               ///< as programs see it

@@ -16,6 +16,7 @@
 #include "machines/run/busy_loops.hpp"
 #include "machines/run/call_comparison.hpp"
 #include "machines/run/machine_outputs.hpp"
+#include "sim/core/function_coverage.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/explain/explainer.hpp"
@@ -225,6 +226,7 @@ class MachineSystem : public OnSimulatedKernel<SystemUnderTest> {
   std::unique_ptr<RunProbe> make_probe(const Scenario& scenario) const override {
     return std::make_unique<MachineProbe>(scenario);
   }
+  std::shared_ptr<CoverageMeter> measure_coverage() const override { return nodes::Machine::measure_coverage(); }
   std::shared_ptr<RunTimeline> make_timeline(const Scenario& scenario) const override {
     return make_run_timeline(scenario, RunLog::Scope::Outline);
   }

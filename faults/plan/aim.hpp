@@ -1,5 +1,7 @@
 // aim.hpp: the plain values by which the strategy `aimed` describes a run. docs/guide/fuzzing.md explains the strategy.
 #pragma once
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/fault/trigger.hpp"
@@ -36,6 +38,31 @@ struct TimeScale {
   Time ready{};             ///< the time of that answer
 };
 
+/// A place in the system at which the systematic search injects faults (search/site_search.hpp).
+struct SiteName {
+  enum class Kind : std::uint8_t { Call, Syscall, Action };
+  Kind kind{};
+  std::string group{};
+  std::string pattern{};     ///< of the trigger, or the name of the action
+  std::string peer{};        ///< of a call: the group that serves it
+  std::uint64_t place = 0;   ///< of a syscall: a hash of its call stack
+  std::uint64_t repeat = 0;  ///< above 0 if the search has listed the site again, for other settings
+  auto operator<=>(const SiteName&) const = default;
+};
+
+/// One time that a run has come to a site.
+struct SiteVisit {
+  Time at{};
+  ProcessId process = nobody;
+  std::uint64_t nth = 1;  ///< see fault_at_syscall()
+};
+
+struct SitePair {
+  SiteName site{};
+  std::string fault{};               ///< its name in the summary
+  std::optional<SiteVisit> visit{};  ///< nothing: the first one on the trunk
+};
+
 /// One change of a scenario: faults and requests at a moment of its run, and after that moment.
 struct FaultAim {
   std::uint64_t seed = 0;
@@ -45,6 +72,7 @@ struct FaultAim {
   std::uint32_t style = 0;           ///< in a tree of runs (search/tree.hpp): the index of the run's style
   std::uint32_t turn = 0;            ///< in a tree of runs: the number of earlier branches of the trunk
   std::uint32_t step = 0;            ///< in a tree of runs: the number of earlier turns of the style
+  std::optional<SitePair> pair{};    ///< in a tree of runs: what the systematic search tries
 };
 
 /// A random scenario and its changes.

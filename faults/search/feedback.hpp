@@ -25,6 +25,20 @@ struct BranchFeedback {
   std::uint64_t boot_work = 0;  ///< until `ready`
   std::uint64_t own_work = 0;   ///< since the run's last branch point, or else since its start
   bool has_calls = false;       ///< between services, at which faults can aim
+  bool has_hit_site = false;    ///< the fault of its SitePair took effect
+};
+
+/// A site that a run has come to, and what the fault model allows there.
+struct FoundSite {
+  struct Fault {
+    std::string name;
+    std::uint32_t rank;  ///< the lowest goes first
+  };
+  SiteName name{};
+  std::vector<Fault> faults{};
+  std::vector<SiteVisit> visits{};          ///< the tries use them in turn; empty: they branch from the trunk
+  std::uint64_t count = 0;                  ///< of all its visits
+  std::vector<std::string> alternatives{};  ///< that its group has used
 };
 
 struct RunFeedback {
@@ -36,6 +50,7 @@ struct RunFeedback {
   bool allows_storms = false;  ///< the system model lets messages be late or lost
   bool has_invariants = false;
   StateSurvey states{};  ///< of a storm
+  std::vector<FoundSite> sites{};
 };
 
 struct ObservedRun {

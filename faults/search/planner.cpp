@@ -13,7 +13,8 @@ constexpr std::uint64_t most_changes_at_once = 3;    // so that the run still re
 constexpr std::size_t most_events_in_aim = 64;       // keeps recipes small
 constexpr std::uint64_t most_storms = 32;            // in one lineage, because each run generates all of them again
 constexpr std::uint64_t percent_of_new_storms = 5;
-constexpr std::uint64_t race_episodes = 24;  // about every second one finds a simple lost update
+constexpr std::uint64_t race_episodes = 24;       // about every second one finds a simple lost update
+constexpr std::size_t most_aims_before_site = 4;  // a deeper site would take too many faults to explain
 
 std::vector<SearchWeights> weight_rows_for(const FuzzOptions& options) {
   if (const SearchWeights* own = describe_target(options).weights) return {*own};
@@ -93,6 +94,7 @@ void SearchPlanner::learn_moments(Recipe recipe, const RunFeedback& feedback, Dr
   }
   const auto run =
       std::make_shared<const SearchCorpus::Run>(SearchCorpus::Run{std::move(recipe), survey.events, scale});
+  if (tree_ && count_mutations(run->recipe) < most_aims_before_site) tree_->add_sites(feedback.sites, run);
   const auto& aimed = run->recipe.aimed;
   if (!aimed || !aimed->insists) {
     // Clients that give up early cannot tell a dead service from a slow one.

@@ -40,6 +40,9 @@ class SearchPlanner {
   std::uint64_t plan_race_episodes();
   Guidance guidance_of(std::uint64_t run) const { return weights_of(run).guidance; }
   std::uint64_t count_features() const { return corpus_.size() + states_.size(); }
+  std::vector<TriedSyscall> tried_syscalls() const {
+    return tree_ ? tree_->tried_syscalls() : std::vector<TriedSyscall>();
+  }
 
  private:
   const SearchWeights& weights_of(std::uint64_t run) const { return rows_[run % rows_.size()]; }

@@ -24,11 +24,11 @@ SearchTree::SearchTree(const std::vector<RunStyle>& styles, const Recipe& first_
     Account account{style, work_to_start_run + after_boot / (style.is_long ? 1 : episodes_per_long_run)};
     if (style.origin == RunStyle::Origin::Boot) account.work += boot_work_;
     const std::uint64_t runs_per_turn = style.origin == RunStyle::Origin::Feature ? 1 + siblings_at_feature : 1;
-    if (style.origin != RunStyle::Origin::Trunk || style.is_long)
+    const bool is_of_calls = style.origin == RunStyle::Origin::Call;
+    if ((style.origin != RunStyle::Origin::Trunk && !is_of_calls) || style.is_long)
       account.charge(runs_per_turn * account.work / first_interval_divisor);
-    if (style.needs_calls && !first.has_calls) account.pass = UINT64_MAX;
-    if (!style.needs_calls && first.has_calls)
-      account.charge(account.work / first_interval_divisor);  // calls come first
+    if (is_of_calls && !first.has_calls) account.pass = UINT64_MAX;
+    if (!is_of_calls && first.has_calls) account.charge(account.work / first_interval_divisor);  // calls come first
     accounts_.push_back(account);
   }
 }
@@ -51,9 +51,15 @@ void SearchTree::learn(const Recipe& recipe, const BranchFeedback& feedback) {
   Account& account = accounts_.at(recipe.aimed->aims.back().style);
   account.work += work_to_start_run + feedback.own_work;
   ++account.runs;
+  if (account.style.origin == RunStyle::Origin::Syscall && feedback.has_hit_site)
+    syscalls_.note_effect(recipe.aimed->aims.back().pair.value());
   if (account.style.origin != RunStyle::Origin::Boot || !feedback.can_be_trunk) return;
   next_trunk_ = {.seed = recipe.seed, .varies_boot = true, .ready = feedback.ready};
   account.work += feedback.boot_work;  // the trunk boots again
+}
+
+void SearchTree::add_sites(const std::vector<FoundSite>& sites, const std::shared_ptr<const SearchCorpus::Run>& run) {
+  for (const FoundSite& site : sites) (site.name.kind == SiteName::Kind::Call ? calls_ : syscalls_).add(site, run);
 }
 
 /// A style that needs a feature forfeits its turn while the corpus is empty.
@@ -69,6 +75,14 @@ void SearchTree::plan_next_style(std::uint64_t seed, SearchCorpus& corpus, Draws
     case RunStyle::Origin::Feature:
       if (const SearchCorpus::Entry* entry = corpus.pick(draws)) branch_at_feature(aim, *entry, draws);
       break;
+    case RunStyle::Origin::Call: {
+      auto next = calls_.next();
+      planned_.push_back(next ? branch_at_site(aim, std::move(*next)) : branch_from_trunk(aim));
+      break;
+    }
+    case RunStyle::Origin::Syscall:
+      if (auto next = syscalls_.next()) planned_.push_back(branch_at_site(aim, std::move(*next)));
+      break;
     case RunStyle::Origin::Boot:
       planned_.push_back(
           {.seed = seed, .changes = {}, .aimed = AimedRecipe{.is_calm = true, .aims = {aim}, .varies_boot = true}});
@@ -83,6 +97,16 @@ Recipe SearchTree::branch_from_trunk(FaultAim aim) {
   aim.turn = trunk_.branches++;
   const AimedRecipe aimed{.is_calm = true, .aims = {aim}, .varies_boot = trunk_.varies_boot};
   return {.seed = trunk_.seed, .changes = {}, .aimed = aimed};
+}
+
+Recipe SearchTree::branch_at_site(FaultAim aim, SiteSearch::Try next) {
+  aim.pair = std::move(next.pair);
+  if (!next.parent) return branch_from_trunk(std::move(aim));
+  aim.moment = {.at = aim.pair->visit.value().at};
+  aim.scale = next.parent->scale;
+  Recipe recipe = next.parent->recipe;
+  recipe.aimed->aims.push_back(std::move(aim));
+  return recipe;
 }
 
 /// The turn has paid for repeating the parent's episode. The siblings cost extra, as does the boot of an old trunk.

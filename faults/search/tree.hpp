@@ -2,7 +2,8 @@
 //
 // A trunk is a seed with boot settings and no random faults. Most runs follow the current trunk up to a branch point,
 // draw new random numbers from there, and end after one short episode of faults. Others branch again from an earlier
-// run, where it reached a rare feature. A few boot on their own, and thereby measure the boot of a future trunk. All
+// run, where it reached a rare feature. The systematic search branches at its
+// sites (site_search.hpp). A few runs boot on their own, and thereby measure the boot of a future trunk. All
 // are ordinary scenarios: a worker may resume their common prefix from a snapshot, but the plan never depends on that.
 //
 // Each style of run gets a fixed share of the campaign's work, by stride scheduling. So every style is tried early,
@@ -10,7 +11,7 @@
 #pragma once
 #include <deque>
 
-#include "faults/search/corpus.hpp"
+#include "faults/search/site_search.hpp"
 
 namespace faultline {
 
@@ -25,6 +26,8 @@ class SearchTree {
   Recipe choose_race_episode(std::uint64_t seed);
   /// Takes the feedback of a run that the tree has chosen.
   void learn(const Recipe&, const BranchFeedback&);
+  void add_sites(const std::vector<FoundSite>&, const std::shared_ptr<const SearchCorpus::Run>&);
+  std::vector<TriedSyscall> tried_syscalls() const { return syscalls_.tried_syscalls(); }
 
  private:
   struct Trunk {
@@ -45,6 +48,7 @@ class SearchTree {
 
   void plan_next_style(std::uint64_t seed, SearchCorpus&, Draws&);
   Recipe branch_from_trunk(FaultAim);
+  Recipe branch_at_site(FaultAim, SiteSearch::Try);
   void branch_at_feature(FaultAim, const SearchCorpus::Entry&, Draws&);
 
   std::vector<Account> accounts_;  // by style
@@ -53,6 +57,8 @@ class SearchTree {
   std::optional<Trunk> next_trunk_;
   std::deque<Recipe> planned_;
   std::uint64_t runs_ = 0;
+  SiteSearch calls_{1};     // random combinations follow the single tries
+  SiteSearch syscalls_{3};  // with other visits, and other times for the power loss
 };
 
 }  // namespace faultline

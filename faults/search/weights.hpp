@@ -23,12 +23,13 @@ struct RunStyle {
     Trunk,    ///< branches from the current trunk
     Feature,  ///< branches from an earlier run, at a rare feature
     Boot,     ///< has a seed and boot settings of its own
+    Call,     ///< tries the next fault at a service call, or else branches from the current trunk
+    Syscall,  ///< the same for syscalls and operator actions, or else forfeits its turn
   };
   Origin origin{};
   std::uint64_t share = 0;   ///< of the campaign's work
   bool is_long = false;      ///< lasts as long as the scenario, instead of one episode
   bool finds_races = false;  ///< preempts threads on the trunk, and stops no machine
-  bool needs_calls = false;  ///< gets no turn unless the first run has calls between services
 };
 
 /// How many storms there are for each other run.

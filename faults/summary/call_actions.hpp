@@ -13,9 +13,9 @@ enum class CallAction : std::uint8_t { Lose, KillBefore, PauseBefore, KillAfter,
 inline constexpr std::array<std::string_view, 8> names_of_call_actions{
     "lose response", "kill before", "pause before", "kill after", "pause after", "fail", "delay", "SIGTERM"};
 
-/// About how many runs a campaign needs to try each action at each of these calls once.
+/// About how many runs a campaign needs to try each pair once. Other styles get a third or half of the runs.
 inline std::uint64_t runs_to_try_all_pairs(const TriedCalls& calls) {
-  return calls.faults.size() * names_of_call_actions.size() * 3 / 2;  // other styles get a third of the runs
+  return calls.faults.size() * names_of_call_actions.size() * 3 / 2 + calls.syscalls.size() * 2;
 }
 /// A campaign without an explicit budget continues for those runs, but at most for so long.
 inline constexpr std::chrono::minutes longest_default_call_search{10};

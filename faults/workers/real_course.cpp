@@ -4,6 +4,7 @@
 
 #include "check/history/read/workload_notes.hpp"
 #include "sim/fault/lasting.hpp"
+#include "sim/fault/syscall_site.hpp"
 #include "sim/process/type_names.hpp"
 
 namespace faultline {
@@ -31,6 +32,20 @@ void RealCourseWatch::add(const Record& r) {
 void RealCourseWatch::observe(const Observation& o) {
   if (std::ranges::count(wait_types_, o.type->id) > 0 && machines_.at(index(o.process)).group->is_client)
     last_waits_[o.process] = o.at;
+}
+
+void RealCourseWatch::observe_syscall(const SyscallEvent& syscall) {
+  const auto is_of_disk = [](const Fault& fault) { return std::holds_alternative<DiskFault>(fault.what); };
+  if (!syscall.disk_error.empty()) {
+    if (auto failed = open_syscalls_.extract({syscall.process, syscall.tid})) {
+      failed.mapped().error = syscall.disk_error;
+      course.failed_syscalls.push_back(std::move(failed.mapped()));
+    }
+  } else if (changes_disk(syscall.kind) && std::ranges::any_of(scenario_.faults, is_of_disk)) {
+    const std::string pattern = pattern_of_syscall(syscall.text);
+    open_syscalls_[{syscall.process, syscall.tid}] = {
+        syscall.process, pattern, {}, syscall.at, syscall.nth_match(pattern)};
+  }
 }
 
 void RealCourseWatch::finish(Time last_disturbance) {

@@ -29,6 +29,14 @@ struct RealCourse {
 
   Time clients_begin{};  ///< when the first client stopped waiting for its servers
   Time final_phase{};    ///< as in Trial
+  /// A syscall that a DiskFault has made fail, with the arguments of fault_at_syscall().
+  struct FailedSyscall {
+    ProcessId process{};
+    std::string pattern{}, error{};
+    Time at{};
+    std::uint64_t nth = 0;
+  };
+  std::vector<FailedSyscall> failed_syscalls{};
 };
 
 class RealCourseWatch final : public Sink, public Observer {
@@ -37,6 +45,7 @@ class RealCourseWatch final : public Sink, public Observer {
   explicit RealCourseWatch(const Scenario&);
   void add(const Record&) override;
   void observe(const Observation&) override;
+  void observe_syscall(const SyscallEvent&) override;
   /// Adds the disturbances that have no records. With RunFacts::last_disturbance, the course is never calm earlier than
   /// RECOVERS takes it to be.
   void finish(Time last_disturbance);
@@ -54,6 +63,7 @@ class RealCourseWatch final : public Sink, public Observer {
   std::map<ProcessId, std::size_t> of_machine_;   // of a machine that is down
   std::map<ProcessId, Time> last_waits_;          // by client
   std::vector<std::uint32_t> wait_types_;
+  std::map<std::pair<ProcessId, int>, RealCourse::FailedSyscall> open_syscalls_;  // by thread
 };
 
 }  // namespace faultline

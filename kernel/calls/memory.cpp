@@ -65,7 +65,7 @@ long map_memory(Call& call) {
   }
   const long result = map_real_file(call, real_path, is_writable, call.args);
   if (result < 0) return result;
-  if ((call.args[2] & PROT_EXEC) != 0) call.kernel.tracer->prepare_code(call.thread, result);
+  if ((call.args[2] & PROT_EXEC) != 0) call.kernel.tracer->prepare_code(call.thread, result, mapping->path());
   AddressSpace& memory = memory_of(call.process);
   memory.files[{real_path, is_shared, is_writable}] = std::move(mapping);
   if (memory.files.size() >= memory.files_before_cleaning) forget_unmapped_files(memory, call.tracee);

@@ -198,6 +198,7 @@ void load_program(Kernel& kernel, Thread& thread, const std::string& path, std::
   const FoundProgram found = find_binary(kernel, process, binary, arguments);
   const std::string real_path = kernel.files->prepare_to_execute(process, found);
   const bool is_alone = count_threads(kernel, process) == 1 && thread.tracee.id() == process.real_id;
+  const bool has_traps = thread.tracee.traps != nullptr;
   const long result = is_alone ? kernel.tracer->execute(thread, real_path, arguments, environment)
                                : execute_in_new_process(kernel, thread, real_path, arguments, environment);
   if (result != 0) throw Errno{static_cast<int>(-result)};
@@ -208,6 +209,7 @@ void load_program(Kernel& kernel, Thread& thread, const std::string& path, std::
   process.environment = std::move(environment);
   replace_executed_path(thread.tracee, process);
   thread.name = last_part_of_path(path).substr(0, 15);
+  if (has_traps) kernel.tracer->trap_functions(thread);
 }
 
 Process& start_process(Kernel& kernel, const Command& command) {

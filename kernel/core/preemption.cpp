@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kernel/calls/memory.hpp"
 #include "kernel/core/stalls.hpp"
 
 namespace faultline::nodes::os {
@@ -38,6 +39,17 @@ bool is_input_syscall(long number) {
   return std::ranges::count(inputs, number) > 0;
 }
 
+/// Anonymous mappings are not tracked, but only a fork without exec can share them.
+bool may_share_memory(const Process& a, const Process& b) {
+  if (!a.is_first && !a.has_executed && a.program == b.program) return true;
+  if (!a.memory || !b.memory) return false;
+  const auto is_common = [&](const auto& file) {
+    return std::get<1>(file.first) && b.memory->files.contains(file.first);
+  };
+  return std::ranges::any_of(a.memory->files, is_common) ||
+         (!a.memory->segments.empty() && !b.memory->segments.empty());
+}
+
 }  // namespace
 
 Preemption::Preemption(Kernel& kernel) : kernel_(kernel), draws_(kernel.draws(stream("preemption"))) {}
@@ -55,7 +67,10 @@ void Preemption::note_stop(const Thread& thread, long number, long result) {
 /// Background threads that only sleep, like those of Redis, do not count.
 bool Preemption::has_active_sibling(const Thread& thread) const {
   return std::ranges::any_of(kernel_.threads, [&](const Thread& other) {
-    return &other != &thread && &other.process == &thread.process && (!other.wait || last_stops_.contains(other.id));
+    if (&other == &thread || (other.wait && !last_stops_.contains(other.id))) return false;
+    const Process &own = thread.process, &theirs = other.process;
+    return &theirs == &own ||
+           (kernel_.setup.preempts_processes && (may_share_memory(own, theirs) || may_share_memory(theirs, own)));
   });
 }
 

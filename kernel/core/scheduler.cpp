@@ -83,6 +83,7 @@ void Scheduler::forget(const Thread& thread) {
   if (current_ == &thread) current_ = nullptr;
   if (caller_ == &thread) caller_ = nullptr;
   preemption_.forget(thread);
+  tap_.forget(thread);
 }
 
 /// Returns when the next alarm is due.
@@ -207,12 +208,15 @@ void Scheduler::make_call(Thread& thread) {
   Call call{kernel_, thread, thread.process, tracee, number, tracee.arguments()};
   const bool has_waited = call.has_waited();
   const std::string text = records ? text_of_call(call) : std::string();
-  const long result = call.dispatch();
+  const SimulatedDisk& disk = kernel_.files->parts().disk;
+  const std::uint64_t failed_calls = disk.failed_calls;
+  const long result = has_waited ? call.dispatch() : tap_.dispatch(call);
   if (result == Call::waits) {
     if (has_waited) kernel_.clocks.now += cost_of_stop;  // so that no wait can keep the time from passing
     else record(thread, number, result, records ? text + " waits" : text);
     return;
   }
+  if (result < 0 && disk.failed_calls > failed_calls) tap_.report_disk_error(call, static_cast<int>(-result));
   record(thread, number, result, records ? text + " = " + text_of_result(result) : text);
   thread.wait.reset();
   thread.progress = 0;
@@ -236,7 +240,7 @@ void Scheduler::make_call_with_stall(Thread& thread, Stalls::Stall stall) {
   const auto number = static_cast<long>(thread.tracee.registers.orig_rax);
   const Deadline end = kernel_.clocks.after(stall.lasts);
   if (stall.is_before_call) {
-    thread.wait = Wait{.deadline = end, .then = [](Call& call) { return call.dispatch(); }};
+    thread.wait = Wait{.deadline = end, .then = [this](Call& call) { return tap_.dispatch(call); }};
   } else {
     make_call(thread);
     if (thread.wait || thread.has_ended || thread.process.status) return;

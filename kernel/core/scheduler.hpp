@@ -3,6 +3,7 @@
 #include "kernel/core/fast_syscalls.hpp"
 #include "kernel/core/preemption.hpp"
 #include "kernel/core/stalls.hpp"
+#include "kernel/core/syscall_tap.hpp"
 #include "kernel/ptrace/backtrace.hpp"
 
 namespace faultline::nodes::os {
@@ -27,6 +28,7 @@ class Scheduler {
   Thread* caller() const { return caller_; }
 
   Backtracer& backtracer() { return backtracer_; }
+  SyscallTap& tap() { return tap_; }
 
   std::vector<CallRecord>* records = nullptr;
 
@@ -49,6 +51,7 @@ class Scheduler {
   Preemption preemption_;
   Backtracer backtracer_;
   FastSyscalls fast_syscalls_{kernel_};
+  SyscallTap tap_{kernel_};
   Thread* current_ = nullptr;
   Thread* caller_ = nullptr;
   std::vector<Thread*> ready_;

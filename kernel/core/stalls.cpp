@@ -7,9 +7,9 @@ namespace {
 
 constexpr std::uint32_t samples_for_stall = 16;  // on average
 
-/// The call and its callers, by the chain of frame pointers. Without one, the stack pointer tells callers apart. It is
-/// of no use in Go, whose stacks move, but Go has frame pointers.
-std::uint64_t place_of_call(const Tracee& tracee) {
+}  // namespace
+
+std::uint64_t place_of_call(const Tracee& tracee, Address stack) {
   constexpr int most_callers = 6;
   constexpr Address largest_frame = 1 << 16;
   struct Frame {
@@ -26,12 +26,10 @@ std::uint64_t place_of_call(const Tracee& tracee) {
       at = frame.outer;
     }
   } catch (const Errno&) {
-    if (callers == 0) return mix(place + registers.rsp);
+    if (callers == 0) return mix(place + stack);
   }
-  return callers < 2 ? mix(place + registers.rsp) : place;
+  return callers < 2 ? mix(place + stack) : place;
 }
-
-}  // namespace
 
 bool is_time_for_stalls(const Kernel& kernel) {
   const MachineSetup& setup = kernel.setup;
@@ -70,7 +68,7 @@ std::optional<Stalls::Stall> Stalls::draw_at_call(const Thread& thread) {
   if (!is_on() || --countdown() > 0) return std::nullopt;
   wind_up();
   const MachineSetup& setup = kernel_.setup;
-  const std::uint64_t here = ++samples_by_place_[place_of_call(thread.tracee)];
+  const std::uint64_t here = ++samples_by_place_[place_of_call(thread.tracee, thread.tracee.registers.rsp)];
   const std::uint64_t usual = std::max<std::uint64_t>(++samples_ / samples_by_place_.size(), 1);
   // A place with the usual number of samples stalls at mean_gap() of stalls_one_in of them.
   if (draws_.below(here * setup.stalls_one_in) >= usual * mean_gap()) return std::nullopt;

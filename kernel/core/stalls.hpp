@@ -7,6 +7,10 @@
 
 namespace faultline::nodes::os {
 
+/// A hash of the call and its callers, by the chain of frame pointers. Without one, the position on the `stack` tells
+/// callers apart. It is of no use in Go, whose stacks move, but Go has frame pointers.
+std::uint64_t place_of_call(const Tracee&, Address stack);
+
 bool is_time_for_stalls(const Kernel&);
 /// Requires is_time_for_stalls(). The stall ends by MachineSetup::stalls_to.
 Duration draw_stall_length(const Kernel&, Draws&);

@@ -1,13 +1,15 @@
 #include "kernel/elf/source_line.hpp"
 
+#include <filesystem>
+
 #if __has_include(<elfutils/libdw.h>)
 #include <dlfcn.h>
 #include <elfutils/libdw.h>
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <filesystem>
 #include <fstream>
+#include <map>
 
 #include "kernel/elf/elf_file.hpp"
 
@@ -21,41 +23,64 @@ void* libdw_handle() {
 }
 #define LIBDW(function) reinterpret_cast<decltype(&(function))>(dlsym(libdw_handle(), #function))
 
-std::uint64_t linked_address_of(const std::string& path, std::uint64_t offset) {
-  std::ifstream file(path, std::ios::binary);
-  const ElfFile elf(file);
-  for (const Elf64_Shdr& section : elf.sections())
-    if ((section.sh_flags & SHF_EXECINSTR) != 0 && offset - section.sh_offset < section.sh_size)
-      return section.sh_addr + offset - section.sh_offset;
-  return 0;
-}
-
-/// clang writes no table of address ranges, so this asks each compilation unit.
-std::string find_source_line(Dwarf* dwarf, Dwarf_Addr address) {
-  Dwarf_Die unit{};
-  for (Dwarf_CU* cu = nullptr; LIBDW(dwarf_get_units)(dwarf, cu, &cu, nullptr, nullptr, &unit, nullptr) == 0;) {
-    if (LIBDW(dwarf_haspc)(&unit, address) <= 0) continue;
-    Dwarf_Line* const line = LIBDW(dwarf_getsrc_die)(&unit, address);
-    const char* const file = line ? LIBDW(dwarf_linesrc)(line, nullptr, nullptr) : nullptr;
-    if (int number = 0; file && LIBDW(dwarf_lineno)(line, &number) == 0)
-      return std::filesystem::path(file).filename().string() + ":" + std::to_string(number);
-  }
-  return {};
-}
-
 }  // namespace
 
-std::string source_line_at(const std::string& path, std::uint64_t offset) {
-  const int descriptor = libdw_handle() ? open(path.c_str(), O_RDONLY | O_CLOEXEC) : -1;
-  if (descriptor < 0) return {};
-  Dwarf* const dwarf = LIBDW(dwarf_begin)(descriptor, DWARF_C_READ);
-  std::string line = dwarf ? find_source_line(dwarf, linked_address_of(path, offset)) : "";
-  LIBDW(dwarf_end)(dwarf);
-  close(descriptor);
-  return line;
+struct SourceLines::Units {
+  /// clang writes no table of address ranges, so this asks each compilation unit.
+  explicit Units(const std::string& path)
+      : descriptor(open(path.c_str(), O_RDONLY | O_CLOEXEC)),
+        dwarf(LIBDW(dwarf_begin)(descriptor, DWARF_C_READ)) {
+    if (!dwarf) return;
+    std::ifstream file(path, std::ios::binary);
+    sections = ElfFile(file).sections();
+    Dwarf_Die unit{};
+    for (Dwarf_CU* cu = nullptr; LIBDW(dwarf_get_units)(dwarf, cu, &cu, nullptr, nullptr, &unit, nullptr) == 0;) {
+      Dwarf_Addr base = 0, begin = 0, end = 0;
+      for (std::ptrdiff_t next = LIBDW(dwarf_ranges)(&unit, 0, &base, &begin, &end); next > 0;
+           next = LIBDW(dwarf_ranges)(&unit, next, &base, &begin, &end))
+        by_end.try_emplace(end, unit);
+    }
+  }
+  Units(const Units&) = delete;
+  Units& operator=(const Units&) = delete;
+  ~Units() {
+    LIBDW(dwarf_end)(dwarf);
+    if (descriptor >= 0) close(descriptor);
+  }
+
+  std::uint64_t linked_address_of(std::uint64_t offset) const {
+    for (const Elf64_Shdr& section : sections)
+      if ((section.sh_flags & SHF_EXECINSTR) != 0 && offset - section.sh_offset < section.sh_size)
+        return section.sh_addr + offset - section.sh_offset;
+    return 0;
+  }
+
+  int descriptor;
+  Dwarf* dwarf;
+  std::vector<Elf64_Shdr> sections;
+  std::map<Dwarf_Addr, Dwarf_Die> by_end;  ///< of each of their address ranges
+};
+
+SourceLines::SourceLines(const std::string& path) : units_(libdw_handle() ? std::make_shared<Units>(path) : nullptr) {}
+
+std::pair<std::string, std::uint32_t> SourceLines::at(std::uint64_t offset) const {
+  if (!units_) return {};
+  const Dwarf_Addr address = units_->linked_address_of(offset);
+  const auto unit = units_->by_end.upper_bound(address);
+  if (unit == units_->by_end.end()) return {};
+  Dwarf_Line* const line = LIBDW(dwarf_getsrc_die)(&unit->second, address);
+  const char* const file = line ? LIBDW(dwarf_linesrc)(line, nullptr, nullptr) : nullptr;
+  if (int number = 0; file && LIBDW(dwarf_lineno)(line, &number) == 0) return {file, number};
+  return {};
 }
 
 }  // namespace faultline::nodes::os
 #else
-std::string faultline::nodes::os::source_line_at(const std::string&, std::uint64_t) { return {}; }
+faultline::nodes::os::SourceLines::SourceLines(const std::string&) {}
+std::pair<std::string, std::uint32_t> faultline::nodes::os::SourceLines::at(std::uint64_t) const { return {}; }
 #endif
+
+std::string faultline::nodes::os::source_line_at(const std::string& path, std::uint64_t offset) {
+  const auto [file, line] = SourceLines(path).at(offset);
+  return file.empty() ? "" : std::filesystem::path(file).filename().string() + ":" + std::to_string(line);
+}

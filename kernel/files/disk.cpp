@@ -271,12 +271,16 @@ void SimulatedDisk::change_xattrs(const InodePtr& inode, ExtendedAttributes attr
   names_.push_back({++count_, kernel_.clocks.now, {}, inode, std::move(attributes)});
 }
 
+void SimulatedDisk::overwrite_unnoticed(Inode& file, std::uint64_t offset, std::string_view bytes) {
+  file.bytes->write(offset, bytes);
+  if (const auto watch = watch_of(file)) watch->known.write(offset, bytes);
+}
+
 void SimulatedDisk::flip_bit(const InodePtr& file, std::uint64_t offset, int bit) {
   failures.insert("rot");
   std::string byte = file->bytes->read(offset, 1);
   byte[0] = static_cast<char>(byte[0] ^ 1 << bit);
-  file->bytes->write(offset, byte);
-  if (const auto watch = watch_of(*file)) watch->known.write(offset, byte);
+  overwrite_unnoticed(*file, offset, byte);
   if (!file->unsynced) return;
   for (DataChange& change : *file->unsynced) {
     for (auto& [begin, bytes] : change.old_bytes)
@@ -298,10 +302,11 @@ long SimulatedDisk::sync(Call& call, const SyncScope& scope, long result) {
   else if (const auto watch = watch_of(*inode)) watch->record_differences();
   const std::string path = inode ? FileTree::path_of(*inode) : "all files";
   kernel_.scheduler->stop_at(EventKind::Syncs, path);
-  return call.delay(time_of_sync(), [this, scope, result, path, last = count_](Call& ended) -> long {
-    if (fails()) {
+  const int injected = error_of_next_sync;
+  return call.delay(time_of_sync(), [this, scope, result, path, injected, last = count_](Call& ended) -> long {
+    if (const int error = injected != 0 ? injected : fails() ? EIO : 0; error != 0) {
       if (scope.inode) fail_sync(scope.inode, last, scope.range);
-      return ended.number == SYS_sync ? 0 : -EIO;
+      return ended.number == SYS_sync ? 0 : -error;
     }
     if (condition.forgets > Duration{}) late_.push_back({kernel_.clocks.now + condition.forgets, scope, last});
     else make_durable(scope, last);

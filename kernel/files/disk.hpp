@@ -38,6 +38,7 @@ class SimulatedDisk {
   std::uint64_t failed_calls = 0;                                     ///< see Machine::count_failed_disk_calls()
   std::function<bool(const MachineOutput::Event&)> watch_of_changes;  ///< see Machine::watch_file_changes()
   std::string ext4_objection;                                         ///< see Machine::ext4_objection()
+  int error_of_next_sync = 0;
 
   // ---- changes. Those that can fail throw Errno
   /// Returns how many bytes it has written. A full disk takes only those that need no new block.
@@ -63,6 +64,8 @@ class SimulatedDisk {
   /// The writes up to the change `last` stay in the page cache, and no sync saves them (files/failed_sync.cpp).
   void fail_sync(const InodePtr& file, std::uint64_t last = UINT64_MAX, ByteRange synced = {0, FileBytes::largest});
   void sync_at_once(const SyncScope& = {});
+  /// Drops the pages of fail_sync() from the page cache, so that reads see what the disk has.
+  void evict_unwritten();
   void finish_late_syncs();
   std::string lose_power();  ///< files/power_loss.cpp defines it
   /// Inverts a bit on the disk, so that no loss of power brings the right one back.
@@ -97,6 +100,8 @@ class SimulatedDisk {
   /// Call it before the change, with the bytes as they are.
   void record_change(const InodePtr& file, const FileBytes& before, ByteRange, std::uint64_t new_size);
   void touch(Inode&);
+  /// Changes the page cache without a DataChange, also for the watch of a mapping.
+  void overwrite_unnoticed(Inode& file, std::uint64_t offset, std::string_view bytes);
   void report_change(MachineOutput::Event::Kind, Volume, std::string path);
   void note_flush(Inode& file);
   /// The two halves of lose_power(). They describe each loss in `losses`. lose_names() returns the number of the first

@@ -61,6 +61,25 @@ void SimulatedDisk::fail_sync(const InodePtr& file, std::uint64_t last, ByteRang
   with_unwritten_[file->number] = file;
 }
 
+/// A page that was changed again is dirty, and stays.
+void SimulatedDisk::evict_unwritten() {
+  notice_mapped_changes();
+  for (const auto& [_, weak] : with_unwritten_) {
+    const InodePtr file = weak.lock();
+    if (!file) continue;
+    std::erase_if(file->unwritten, [&](const auto& page) {
+      const auto touches = [&](const DataChange& change) {
+        return change.range.begin < page.first + FileBytes::block && page.first < change.range.end;
+      };
+      if (file->unsynced && std::ranges::any_of(*file->unsynced, touches)) return false;
+      std::string old = page.second;
+      old.resize(file->bytes->read(page.first, FileBytes::block).size());
+      if (!old.empty()) overwrite_unnoticed(*file, page.first, old);
+      return true;
+    });
+  }
+}
+
 void SimulatedDisk::lose_unwritten(std::vector<std::string>& losses) {
   for (const auto& entry : std::exchange(with_unwritten_, {})) {
     const InodePtr file = entry.second.lock();

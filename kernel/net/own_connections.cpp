@@ -1,5 +1,9 @@
 #include "kernel/net/own_connections.hpp"
 
+#include <cstring>
+
+#include "kernel/net/endpoint.hpp"
+
 namespace faultline::nodes::os {
 
 int OwnConnections::connect(std::uint32_t address, std::uint16_t port) {
@@ -22,6 +26,19 @@ int OwnConnections::connect(std::uint32_t address, std::uint16_t port) {
   return number;
 }
 
+void OwnConnections::listen(std::uint16_t port) {
+  if (port == 0) return close_all();
+  listener_ = make_tcp_socket(network_, AF_INET);
+  listener_->options->reuses_address = 1;
+  try {
+    listener_->bind(network_.kernel.init, name_of(Endpoint::at(INADDR_ANY, port), AF_INET));
+    listener_->listen(network_.kernel.init, Socket::most_backlog);
+  } catch (const Errno& error) {
+    listener_.reset();
+    throw CannotStart("cannot listen on port " + std::to_string(port) + ": " + std::strerror(error.number));
+  }
+}
+
 void OwnConnections::send(int number, std::string_view bytes) {
   if (const auto found = open_.find(number); found != open_.end()) found->second.unsent.add(bytes);
 }
@@ -31,10 +48,13 @@ void OwnConnections::close(int number) {
 }
 
 void OwnConnections::close_all() {
+  listener_.reset();
   while (!open_.empty()) close(open_.begin()->first);
 }
 
 void OwnConnections::transfer() {
+  while (const auto accepted = listener_ ? accept_bare_connection(*listener_) : nullptr)
+    open_.emplace(next_number_++, Open{accepted});
   for (auto at = open_.begin(); at != open_.end();) {
     auto& [number, open] = *at++;
     if (!transfer(number, open)) close(number);

@@ -1,6 +1,7 @@
 // own_connections.hpp: the connections of Machine::connect(), which belong to no process.
 #pragma once
 #include "kernel/net/connection.hpp"
+#include "kernel/net/socket.hpp"
 
 namespace faultline::nodes::os {
 
@@ -10,6 +11,7 @@ class OwnConnections {
   explicit OwnConnections(Network::Parts& network) : network_(network) {}
 
   int connect(std::uint32_t address, std::uint16_t port);
+  void listen(std::uint16_t port);
   void send(int number, std::string_view bytes);
   void close(int number);
   void close_all();
@@ -27,6 +29,7 @@ class OwnConnections {
 
   Network::Parts& network_;
   std::map<int, Open> open_;
+  std::shared_ptr<Socket> listener_;
   int next_number_ = 0;
 };
 

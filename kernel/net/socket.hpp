@@ -96,6 +96,8 @@ class Socket : public Description, public std::enable_shared_from_this<Socket> {
   void describe(struct stat&) const override;
   std::string name() const override { return "socket:[" + std::to_string(inode) + "]"; }
 
+  /// Wakes an edge-triggered epoll, which after a short transfer would wait for more data or room.
+  void add_edge() { ++wakes; }
   std::uint64_t cookie() const { return inode; }
 
   const int family, type, protocol;
@@ -115,6 +117,9 @@ class Socket : public Description, public std::enable_shared_from_this<Socket> {
 };
 
 std::shared_ptr<Socket> make_tcp_socket(Network::Parts&, int family);
+class Connection;
+/// Takes the next ready connection of a listening TCP socket, without making a socket for it. Null if there is none.
+std::shared_ptr<Connection> accept_bare_connection(Socket& listener);
 std::shared_ptr<Socket> make_udp_socket(Network::Parts&, int family);
 std::shared_ptr<Socket> make_local_socket(Network::Parts&, int type);
 std::array<std::shared_ptr<Socket>, 2> make_local_pair(Network::Parts&, int type, const Process&);

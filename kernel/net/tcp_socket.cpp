@@ -32,12 +32,18 @@ class TcpSocket : public InetSocket {
     backlog_->most = backlog;
   }
 
+  std::shared_ptr<Connection> take_ready_connection() {
+    if (backlog_->ready.empty()) return nullptr;
+    std::shared_ptr<Connection> first = std::move(backlog_->ready.front());
+    backlog_->ready.pop_front();
+    return first;
+  }
+
   std::shared_ptr<Socket> accept(std::string& name) override {
     if (!backlog_) throw Errno{EINVAL};
     if (backlog_->ready.empty()) return nullptr;
     const auto socket = std::make_shared<TcpSocket>(network, family);
-    socket->connection_ = std::move(backlog_->ready.front());
-    backlog_->ready.pop_front();
+    socket->connection_ = take_ready_connection();
     const ConnectionKey& key = socket->connection_->key;
     socket->options = socket->connection_->options;
     socket->own = Endpoint::at(key.address, key.port);
@@ -208,6 +214,10 @@ class TcpSocket : public InetSocket {
 
 std::shared_ptr<Socket> make_tcp_socket(Network::Parts& network, int family) {
   return std::make_shared<TcpSocket>(network, family);
+}
+
+std::shared_ptr<Connection> accept_bare_connection(Socket& listener) {
+  return dynamic_cast<TcpSocket&>(listener).take_ready_connection();
 }
 
 }  // namespace faultline::nodes::os

@@ -50,7 +50,8 @@ void read_region(const Tracee& tracee, const MemoryRegion& region, Pages pages,
   if (pages == Pages::Used && region.size() >= shadow_size) return;
   const auto read_pages = [&](Address from, std::size_t count) {
     try {
-      use(from, tracee.read(from, count * page));
+      use(from,
+          pages == Pages::Modified ? tracee.read_with_traps(from, count * page) : tracee.read(from, count * page));
       return true;
     } catch (const Errno&) {
       return false;

@@ -14,6 +14,8 @@
 #include <sstream>
 #include <utility>
 
+#include "kernel/coverage/function_traps.hpp"
+
 namespace faultline::nodes::os {
 namespace {
 
@@ -60,6 +62,8 @@ Tracee Tracee::adopt(pid_t id, const Tracee& parent) {
   if (parent.held_in_clone_ != 0) child.set_signal_mask(child.signal_mask() & ~parent.held_in_clone_);
   child.calls_with_trapped_cpuid = parent.calls_with_trapped_cpuid;
   child.blocks_faults_ = parent.blocks_faults_;
+  child.traps = parent.traps;
+  child.stack_at_exec = parent.stack_at_exec;
   if ((parent.clone_flags_ & CLONE_SIGHAND) != 0) child.fault_action_ = parent.fault_action_;
   else *child.fault_action_ = *parent.fault_action_;
   return child;
@@ -108,7 +112,23 @@ Stop Tracee::go(int request, int signal, int watchdog_ticks) {
   if (has_ended_) return {Stop::Kind::Ended};
   if (bytes_of(registers) != bytes_of(real_registers_)) trace_request(PTRACE_SETREGS, id_, 0, &registers);
   trace_request(request, id_, 0, signal);
-  return wait(watchdog_ticks);
+  const Stop stop = wait(watchdog_ticks);
+  return traps && stop.signal == SIGTRAP && remove_hit_trap() ? go(request, 0, watchdog_ticks) : stop;
+}
+
+bool Tracee::remove_hit_trap() {
+  const Address entry = registers.rip - 1, word = entry & ~Address{7};
+  std::array<char, sizeof(Address)> code{};
+  if (signal_info().si_code != SI_KERNEL || trace_request(PTRACE_PEEKTEXT, id_, word, code.data()) != 0) return false;
+  const auto first_byte = code[entry - word] == FunctionTraps::int3 ? traps->enter(entry) : std::nullopt;
+  if (!first_byte) return false;
+  code[entry - word] = *first_byte;
+  write_code(word, {code.data(), code.size()});
+  registers.rip = entry;
+  if (is_at_breakpoint()) registers.eflags |= resume_flag;  // it has fired before the trap
+  // The trap has unblocked SIGTRAP. Programs block it only together with all other signals.
+  if ((signal_mask() & set_of(SIGABRT)) != 0) block_trap(true);
+  return true;
 }
 
 Stop Tracee::resume(int signal) {
@@ -249,6 +269,7 @@ long Tracee::run(long number, const Arguments& values) {
   if (number == SYS_execve && result == 0) {
     call_instruction_ = 0;
     breakpoints_.clear();
+    stack_at_exec = registers.rsp;
     const Address handler = fault_action_->has_handler() ? SignalAction::by_default : fault_action_->handler;
     fault_action_ = std::make_shared<SignalAction>(SignalAction{.handler = handler});
     return 0;
@@ -272,6 +293,12 @@ void Tracee::repeat_call(long number) {
 // ---- memory
 
 std::string Tracee::read(Address address, std::size_t size) const {
+  std::string bytes = read_with_traps(address, size);
+  if (traps) traps->hide(address, bytes);
+  return bytes;
+}
+
+std::string Tracee::read_with_traps(Address address, std::size_t size) const {
   constexpr std::size_t piece = 1 << 20;  // so that a wrong size fails before it has taken much memory
   std::string bytes;
   while (bytes.size() < size) {

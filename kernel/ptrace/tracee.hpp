@@ -11,6 +11,8 @@
 
 namespace faultline::nodes::os {
 
+class FunctionTraps;  // coverage/function_traps.hpp
+
 constexpr std::uint64_t resume_flag = 0x1'0000;  ///< in eflags: the next instruction ignores its breakpoint
 
 /// Why a thread has stopped.
@@ -43,6 +45,7 @@ class Tracee {
   bool has_ended() const { return has_ended_; }
   bool is_before_call() const { return is_before_call_; }
   user_regs_struct registers{};  ///< changes take effect when the thread goes on
+  Address stack_at_exec = 0;
 
   // ---- running
   Stop resume(int signal = 0);  ///< the watchdog stops it after 5 to 10 ms
@@ -57,6 +60,7 @@ class Tracee {
   bool set_breakpoints(const std::vector<Address>&);
   const std::vector<Address>& breakpoints() const { return breakpoints_; }
   bool is_at_breakpoint() const;
+  std::shared_ptr<FunctionTraps> traps;  ///< null unless coverage is measured
 
   // ---- at a stop of the kind Call
   std::uint64_t filter_data() const;  ///< SECCOMP_RET_DATA of the rule that stopped it
@@ -70,6 +74,7 @@ class Tracee {
 
   // ---- memory. These throw Errno{EFAULT}
   std::string read(Address, std::size_t size) const;
+  std::string read_with_traps(Address, std::size_t size) const;
   std::string read_text(Address) const;
   void write(Address, std::string_view bytes) const;
   template <class T> T get(Address address) const {
@@ -101,6 +106,8 @@ class Tracee {
  private:
   Stop go(int request, int signal = 0, int watchdog_ticks = 0);
   Stop wait(int watchdog_ticks);
+  /// At a stop with SIGTRAP. Returns false unless the thread has hit one of `traps`, and can now enter its function.
+  bool remove_hit_trap();
   pid_t wait_for_status(int& status, int watchdog_ticks);
   void set_arguments(const Arguments&);
   long finish_call();

@@ -7,6 +7,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "kernel/coverage/function_traps.hpp"
 #include "kernel/files/file_system.hpp"
 #include "kernel/ptrace/host_limits.hpp"
 #include "kernel/ptrace/instructions.hpp"
@@ -229,6 +230,7 @@ long Tracer::execute(Thread& thread, const std::string& real_path, const std::ve
                               copy_texts_to_scratch(shared, environment)});
   if (result != 0) return result;
   tracee.answer(0);
+  tracee.traps.reset();
 
   constexpr std::uint64_t code_of_64_bits = 0x33;
   const std::string name = arguments.empty() ? "a program" : arguments[0];
@@ -247,11 +249,23 @@ long Tracer::execute(Thread& thread, const std::string& real_path, const std::ve
   return 0;
 }
 
-void Tracer::prepare_code(Thread& thread, Address address) {
+void Tracer::prepare_code(Thread& thread, Address address, const std::string& path) {
   trap_cpuid(thread.tracee);
+  for (const MemoryRegion& region : regions_of(thread.tracee)) {
+    if (address < region.from || region.to <= address) continue;
+    state_->hide_random_device(thread.tracee, thread.process.name, region);
+    if (thread.tracee.traps && !region.is_shared)
+      thread.tracee.traps->set(thread.tracee, region, std::filesystem::path(path).filename());
+  }
+}
+
+/// The program is the first mapping with code. A second one would be its dynamic loader.
+void Tracer::trap_functions(Thread& thread) {
+  if (!is_coverage_measured()) return;
+  thread.tracee.traps = std::make_shared<FunctionTraps>();
   for (const MemoryRegion& region : regions_of(thread.tracee))
-    if (region.from <= address && address < region.to)
-      state_->hide_random_device(thread.tracee, thread.process.name, region);
+    if (region.has_file() && region.is_executable && !region.is_shared)
+      return thread.tracee.traps->set(thread.tracee, region, thread.process.name);
 }
 
 Turn Tracer::run(Thread& thread, int signal, std::int64_t free_clock_reads, Probe* probe) {

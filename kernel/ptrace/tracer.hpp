@@ -58,8 +58,10 @@ class Tracer {
 
   /// Call this when the host has denied memory. That is a gap if a host limit such as `ulimit -v` may be the cause.
   void note_denied_memory(const Process&);
-  /// Call this after a private mapping of code from a file, at this address.
-  void prepare_code(Thread&, Address);
+  /// Call this after a private mapping of code from a file, at this address. `path` is that on the machine.
+  void prepare_code(Thread&, Address, const std::string& path);
+  /// If coverage is measured, that includes the thread's program from now on, and all that it loads or starts.
+  void trap_functions(Thread&);
 
   /// Puts bytes where the real kernel can read them during the current call of any process, and returns the address.
   Address copy_to_scratch(std::string_view bytes);

@@ -98,6 +98,13 @@ std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
     std::vector<std::string> texts = group.forbidden;
     texts.insert(texts.end(), {group.leader, group.follower, group.ready, group.root, group.directory});
     if (group.health) texts.insert(texts.end(), group.health->command.begin(), group.health->command.end());
+    for (const auto& [name, action] : group.actions)
+      texts.insert(texts.end(), action.command.begin(), action.command.end());
+    for (const std::string& used : group.used_alternatives) {
+      const MachineAlternative& alternative = group.alternatives.at(used);
+      texts.insert(texts.end(), alternative.arguments.begin(), alternative.arguments.end());
+      for (const auto& [name, value] : alternative.environment) texts.emplace_back(value);
+    }
     for (const auto& [name, role] : group.roles) texts.insert(texts.end(), {role.begins, role.ends});
     for (const MachineCommand& command : all_commands_of(group))
       texts.insert(texts.end(), command.begin(), command.end());

@@ -49,6 +49,10 @@ std::string describe_boot_variation(BootVariation variation, const Run& run) {
 void add_boot_variations(const Run& run, Timeline& timeline) {
   for (const BootVariation variation : run.scenario.randomize)
     timeline.push_back({.topic = Topic::Assumption, .text = describe_boot_variation(variation, run)});
+  for (const MachineGroup& group : run.scenario.machines)
+    for (const std::string& name : group.used_alternatives)
+      timeline.push_back({.topic = Topic::Assumption,
+                          .text = fmt::format(R"({} uses the alternative "{}")", group.name, printable(name))});
 }
 
 void add_ext4_comparison(const Run& run, Timeline& timeline) {

@@ -22,7 +22,8 @@ std::optional<TriggerEvent> trigger_event_of(nodes::MachineOutput::Event::Kind k
       {Kind::Renames, TriggerEvent::Renames}, {Kind::Accepts, TriggerEvent::Accepts},
       {Kind::Writes, TriggerEvent::Writes},   {Kind::Truncates, TriggerEvent::Truncates},
       {Kind::Creates, TriggerEvent::Creates}, {Kind::Unlinks, TriggerEvent::Unlinks},
-      {Kind::Calls, TriggerEvent::Calls},     {Kind::Returns, TriggerEvent::Returns}};
+      {Kind::Calls, TriggerEvent::Calls},     {Kind::Returns, TriggerEvent::Returns},
+      {Kind::Syscall, TriggerEvent::Syscall}};
   for (const auto& [known, event] : events)
     if (known == kind) return event;
   return {};

@@ -5,6 +5,7 @@
 
 #include "machines/rpc/call_tap.hpp"
 #include "machines/runtime/machine_setup.hpp"
+#include "sim/fault/syscall_site.hpp"
 #include "sim/process/context.hpp"
 #include "sim/scenario/divergence.hpp"
 #include "sim/scenario/host_names.hpp"
@@ -38,6 +39,7 @@ ComputerOfGroup::ComputerOfGroup(EquipmentOfRun& run, const nodes::MachineSetup&
       calls_(std::make_shared<rpc::CallTap>(machine(), run, process_)) {
   is_witness = group_.is_client || must_not_deadlock();
   report_file_changes(process_);
+  machine().watch_syscalls([this](SyscallEvent& syscall) { return see_syscall(syscall); });
   if (!group_.leader.empty()) roles_taken_.try_emplace("leader");
   for (const auto& [role, _] : group_.roles) roles_taken_.try_emplace(role);
 }
@@ -91,6 +93,7 @@ std::string ComputerOfGroup::lose_power(Time monotonic) {
   lose_roles();
   end_span(true);
   termination.reset();
+  due_actions.clear();
   is_terminating = false;
   std::string lost = Computer::lose_power(monotonic);
   calls_->lose_power();
@@ -103,6 +106,7 @@ bool ComputerOfGroup::kill(Context& ctx) {
   end_span(true);
   has_lost_programs = true;
   termination.reset();
+  due_actions.clear();
   is_terminating = false;
   at(ctx);
   calls_->kill();
@@ -132,6 +136,13 @@ std::uint64_t ComputerOfGroup::disturb(Context& ctx, const Fault& fault, std::si
     return 0;
   }
   if (const auto* call = std::get_if<CallFault>(&fault.what)) return calls_->begin_fault(*call, line) ? 1 : 0;
+  if (const auto* syscall = std::get_if<SyscallFault>(&fault.what))
+    return own.disturb_syscall(*syscall, fault.lasts.value_or(Duration{})) ? 1 : 0;
+  if (const auto* action = std::get_if<ActionFault>(&fault.what)) {
+    if (has_lost_programs || !is_set_up || !group_.actions.contains(action->action)) return 0;
+    due_actions.push_back(action->action);
+    return 1;
+  }
   if (const auto* reset = std::get_if<ResetFault>(&fault.what)) {
     std::vector<std::uint32_t> peers;
     for (const PlacedMachine& peer : placed_machines(run().scenario()))
@@ -145,7 +156,26 @@ std::uint64_t ComputerOfGroup::disturb(Context& ctx, const Fault& fault, std::si
   return 1;
 }
 
-void ComputerOfGroup::before_running() { calls_->begin_step(); }
+bool ComputerOfGroup::see_syscall(SyscallEvent& syscall) {
+  syscall.at = run().now();
+  syscall.process = process_;
+  syscall.is_at_leader = leads_since.has_value();
+  const Time millisecond = std::chrono::floor<std::chrono::milliseconds>(syscall.at);
+  if (std::exchange(millisecond_of_syscalls_, millisecond) != millisecond) recent_syscalls_.clear();
+  if (syscall.disk_error.empty()) recent_syscalls_.push_back(syscall.text);
+  syscall.recent = recent_syscalls_;
+  if (!run().on_syscall || !run().on_syscall(syscall)) return false;
+  step_of_held_syscall_ = run().current_record();
+  return true;
+}
+
+/// A fault at a held syscall begins only after the handler of the step has returned.
+void ComputerOfGroup::before_running() {
+  calls_->begin_step();
+  if (!step_of_held_syscall_ || step_of_held_syscall_ == run().current_record()) return;
+  step_of_held_syscall_.reset();
+  machine().release_syscalls();
+}
 
 std::optional<Duration> ComputerOfGroup::handle_loss(ProcessId from, std::string_view bytes) {
   return group_.mpi ? mpi.handle_loss(from, bytes) : std::nullopt;

@@ -73,6 +73,7 @@ class ComputerOfGroup final : public Computer {
   bool is_terminating = false;                ///< until its commands start again
   bool has_finished = false;                  ///< its commands have once ended for good, by themselves and with success
   Duration first_start_took{};                ///< until a server was ready
+  std::vector<std::string> due_actions{};     ///< of ActionFaults, which its next step starts
   bool was_called = false;                    ///< another machine has tried to connect to it
 
  private:
@@ -83,6 +84,7 @@ class ComputerOfGroup final : public Computer {
   bool can_affect_verdict() const override;
   bool uses(const ComputerOfGroup&) const;
   void end_span(bool was_stopped);
+  bool see_syscall(SyscallEvent&);
 
   const MachineGroup& group_;
   const ProcessId process_;
@@ -92,6 +94,9 @@ class ComputerOfGroup final : public Computer {
   std::vector<ServerSpan> spans_;
   std::vector<DiskLoss> disk_losses_;
   std::map<std::string, std::vector<Time>> roles_taken_;
+  std::vector<std::string> recent_syscalls_;  // since `millisecond_of_syscalls_`
+  Time millisecond_of_syscalls_{};
+  std::optional<std::uint64_t> step_of_held_syscall_;  // by its record
 };
 
 }  // namespace faultline

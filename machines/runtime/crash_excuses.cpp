@@ -39,8 +39,16 @@ bool MachineStep::is_crash(const MachinePrograms::Running& ended, int status) co
 
 /// Databases stop on purpose by a panic or abort() if they cannot trust their disk.
 bool MachineStep::has_stopped_for_disk(const MachinePrograms::Running& running, int status) const {
+  if (has_stopped_for_injected_error(running, status)) return true;
   return group_.restart != MachineGroup::Restart::No && (WIFEXITED(status) || WTERMSIG(status) == SIGABRT) &&
          computer_.machine().count_failed_disk_calls() > running.failed_disk_calls;
+}
+
+/// A job that exits with 0 has just finished.
+bool MachineStep::has_stopped_for_injected_error(const MachinePrograms::Running& running, int status) const {
+  const bool may_be_deliberate = WIFEXITED(status) || WTERMSIG(status) == SIGABRT || WTERMSIG(status) == SIGKILL;
+  return !group_.is_client && (status != 0 || computer_.has_listened) && may_be_deliberate &&
+         !running.errors.has_runtime_fault && computer_.machine().count_injected_errors() > running.injected_errors;
 }
 
 /// Many programs wait for their database by failing to start. A database that is starting up may still respond.

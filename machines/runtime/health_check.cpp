@@ -98,11 +98,7 @@ void MachineStep::take_health_output(nodes::MachineOutput& output) {
     if (end->status == 0) pass_health_check();
     else fail_health_check(words_for_status(end->status));
   }
-  std::erase_if(output.texts, is_of_attempt);
-  std::erase_if(output.unfinished, is_of_attempt);
-  std::erase_if(output.crashes, is_of_attempt);
-  std::erase_if(output.ends, is_of_attempt);
-  std::erase(output.emptied, *health.attempt);
+  erase_output_of(*health.attempt, output);
 }
 
 }  // namespace faultline

@@ -33,6 +33,9 @@ std::map<std::string, std::string> environment_of(const PlacedMachine& machine, 
   variables["ANTITHESIS_OUTPUT_DIR"] = nodes::sdk_output_directory;
   for (const auto& [name, value] : machine.group->environment)
     variables[name] = fill_placeholders_on_machine(value, machine, all);
+  for (const std::string& used : machine.group->used_alternatives)
+    for (const auto& [name, value] : machine.group->alternatives.at(used).environment)
+      variables[name] = fill_placeholders_on_machine(value, machine, all);
   if (machine.group->mpi) add_variables_of_rank(variables, machine, all);
   return variables;
 }
@@ -70,6 +73,7 @@ void set_timed_settings(nodes::MachineSetup& setup, const MachineGroup& group) {
   setup.stalls_from = group.stalls.from;
   setup.stalls_to = group.stalls.to;
   setup.preemption_steps = group.stalls.preempts ? group.stalls.steps : 0;
+  setup.preempts_processes = group.stalls.between_processes;
 }
 
 nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
@@ -97,6 +101,7 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   if (group.mpi) add_libmpi(setup);
   set_timed_settings(setup, group);
   setup.stops_at_events = true;
+  setup.counts_for_coverage = is_under_test(group);
   setup.disk_model = scenario.disk_model;
   apply_boot_variations(setup, scenario, p);
   for (const std::string& name : group.accepted_syscalls)
@@ -110,6 +115,7 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   std::vector<std::vector<std::string>> commands;
   for (const MachineCommand& written : all_commands_of(group)) commands.push_back(arguments_of(written, machine, all));
   if (group.health) commands.push_back(arguments_of(group.health->command, machine, all));
+  for (const auto& [_, action] : group.actions) commands.push_back(arguments_of(action.command, machine, all));
   if (group.root.empty()) add_host_paths(setup, scenario.host, commands, environment_of(machine, all));
   else setup.root = on_host(group.root);
   return setup;

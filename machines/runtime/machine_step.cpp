@@ -124,11 +124,19 @@ void MachineStep::start_main_commands() {
 
 void MachineStep::start(std::uint32_t command) {
   const CommandRole role = role_of_command(group_, command);
-  const MachineCommand written = all_commands_of(group_).at(command);
-  const auto started = computer_.start(
-      ctx_, command, starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), written); }));
+  const bool is_first = command == numbers_of_version(group_, computer_.upgrades).begin && role == CommandRole::Main;
+  MachineCommand written = all_commands_of(group_).at(command);
+  if (is_first)
+    for (const std::string& name : group_.used_alternatives)
+      std::ranges::copy(group_.alternatives.at(name).arguments, std::back_inserter(written));
+  nodes::Command program = starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), written); });
+  program.is_main = role == CommandRole::Main;
+  program.has_input = is_first && group_.adapter_port != 0;
+  const auto started = computer_.start(ctx_, command, program);
   ctx_.report(MachineReport::Started{command, role == CommandRole::Setup, role == CommandRole::Final});
-  const MachinePrograms::Running running{command, {}, {}, computer_.machine().count_failed_disk_calls()};
+  const nodes::Machine& machine = computer_.machine();
+  const MachinePrograms::Running running{
+      command, {}, {}, machine.count_failed_disk_calls(), machine.count_injected_errors()};
   if (const auto* why = std::get_if<std::string>(&started)) {
     constexpr int as_in_a_shell = 127 << 8;
     ctx_.note("[" + *why + "]");
@@ -136,6 +144,7 @@ void MachineStep::start(std::uint32_t command) {
   }
   has_new_input_ = true;
   state_.running[std::get<int>(started)] = running;
+  if (program.has_input) state_.adapter.command = std::get<int>(started);
   if (role != CommandRole::Final) state_.startup = {};
   if (role != CommandRole::Main) return;
   if (state_.living.empty()) begin_recovery();
@@ -172,10 +181,21 @@ MachineLog::Writer MachineStep::writer_of(const nodes::MachineOutput::Text& line
   return {&running->last, role_of_command(group_, running->command), &running->errors};
 }
 
+void MachineStep::erase_output_of(int started, nodes::MachineOutput& output) {
+  const auto is_of_command = [&](const auto& one) { return one.command == started; };
+  std::erase_if(output.texts, is_of_command);
+  std::erase_if(output.unfinished, is_of_command);
+  std::erase_if(output.crashes, is_of_command);
+  std::erase_if(output.ends, is_of_command);
+  std::erase(output.emptied, started);
+}
+
 /// Lines come before packets, because a program usually logs what it is going to tell others.
 void MachineStep::carry_out(nodes::MachineOutput output) {
   has_new_input_ = false;
   take_health_output(output);
+  take_action_output(output);
+  take_adapter_output(output);
   for (const auto& line : output.texts) {
     MachineLog::Writer writer = writer_of(line);
     writer.begins_write = &line == &output.texts.front();  // the machine stops after each write
@@ -199,9 +219,10 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
   for (const int started : output.emptied) note_end_of_last_process(started);
   if (state_.has_come_to_commands && !computer_.has_lost_programs) {
     note_if_ready();
+    start_due_actions();
     follow_agenda();
   }
-  if (awaits_health()) computer_.finish.enter(FinishProgress::Stage::Starting, time_of_run());
+  if (awaits_health() || has_running_action()) computer_.finish.enter(FinishProgress::Stage::Starting, time_of_run());
   else publish_stage();
   if (has_new_input_) go_on();
 }
@@ -253,6 +274,11 @@ void MachineStep::note_end(const nodes::MachineOutput::End& end) {
   const bool leaves_daemon = end.leaves_others && end.status == 0 && !group_.is_client && !state_.stop &&
                              role_of_command(group_, ended.command) == CommandRole::Main &&
                              group_.restart != MachineGroup::Restart::Always;
+  if (end.leaves_others && !leaves_daemon &&
+      has_stopped_for_injected_error(ended, end.status)) {  // as a service manager does
+    computer_.at(ctx_).signal_command(end.command, SIGKILL);
+    has_new_input_ = true;
+  }
   if (leaves_daemon) state_.daemons[end.command] = ended;
   if (!end.leaves_others) note_end_of_last_process(end.command);
   report_end(ended, end.status, ended.last.clause(), leaves_daemon);
@@ -265,6 +291,10 @@ void MachineStep::note_end_of_last_process(int started) {
   const auto daemon = state_.daemons.extract(started);
   if (!daemon) return;
   ctx_.report(MachineReport::DaemonEnded{daemon.mapped().command});
+  if (!state_.stop && has_stopped_for_injected_error(daemon.mapped(), 0)) {
+    state_.restarting.insert(daemon.mapped().command);
+    ctx_.set_timer(usual_restart_delay, MachineTimer::Again{daemon.mapped().command});
+  }
   note_if_nothing_runs();
 }
 
@@ -283,9 +313,12 @@ void MachineStep::report_end(const MachinePrograms::Running& ended, int status, 
   const CommandRole role = role_of_command(group_, command);
   const bool is_setup = role == CommandRole::Setup, is_final = role == CommandRole::Final;
   const bool is_stopped = role == CommandRole::Main && (state_.stop || computer_.mpi.has_left);
-  const bool restarts = !is_final && !is_stopped &&
-                        (status != 0 ? group_.restart != MachineGroup::Restart::No
-                                     : group_.restart == MachineGroup::Restart::Always && !is_setup);
+  const bool has_stopped_for_error =
+      role == CommandRole::Main && !leaves_daemon && has_stopped_for_injected_error(ended, status);
+  const bool restarts =
+      !is_final && !is_stopped &&
+      (has_stopped_for_error || (status != 0 ? group_.restart != MachineGroup::Restart::No
+                                             : group_.restart == MachineGroup::Restart::Always && !is_setup));
   const std::string path = all_commands_of(group_).at(command).front();
   const std::vector<PlacedMachine> all = placed_machines(scenario());
   const std::string program = name_of_machine_program(path, all.at(index(ctx_.self())), all);

@@ -32,6 +32,7 @@ struct MachinePrograms {
     nodes::LastWords last;
     UnhandledErrorWatch errors{};
     std::uint64_t failed_disk_calls = 0;  ///< of the machine, before it started
+    std::uint64_t injected_errors = 0;    ///< likewise
   };
   /// The traffic since a main command last started.
   struct Startup {
@@ -53,6 +54,24 @@ struct MachinePrograms {
     nodes::LastWords last;
     std::string failure;  ///< the latest one that was logged
   };
+  struct Action {
+    std::string name;
+    nodes::LastWords last{};
+    bool is_running = true;
+  };
+  /// The command that serves MachineGroup::adapter_port.
+  struct Adapter {
+    struct Request {
+      std::int32_t connection;
+      std::string line;
+    };
+    std::optional<std::int32_t> command;
+    bool is_ready = false;
+    std::string unread;                                    ///< of its stdout
+    std::map<std::int32_t, std::string> partial_requests;  ///< by connection
+    std::vector<Request> waiting;
+    std::optional<std::int32_t> served;  ///< the connection whose request it has
+  };
   std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()
   std::map<std::int32_t, Running> daemons;  ///< the same, of those with MachineReport::Ended::leaves_daemon
   std::set<std::int32_t> living;            ///< the same numbers, of the main commands that still have a process
@@ -67,8 +86,10 @@ struct MachinePrograms {
   PacketSender sender;
   Health health;
   Startup startup;
-  Time started_at{};                 ///< of the main commands
-  std::optional<Recovery> recovery;  ///< it has started again, and shown no sign of service since
+  Time started_at{};                       ///< of the main commands
+  std::optional<Recovery> recovery;        ///< it has started again, and shown no sign of service since
+  std::map<std::int32_t, Action> actions;  ///< by the number of Machine::start()
+  Adapter adapter;
 };
 
 class MachineStep {
@@ -102,6 +123,8 @@ class MachineStep {
   MachinePrograms::Running* find_running(int started);
   MachineLog::Writer writer_of(const nodes::MachineOutput::Text&);
   void carry_out(nodes::MachineOutput);
+  /// For a command that is no part of the system under test, so that no checker sees it.
+  static void erase_output_of(int started, nodes::MachineOutput&);
   void note_crash(const nodes::MachineOutput::Crash&);
   void note_end(const nodes::MachineOutput::End&);
   void note_end_of_last_process(int started);
@@ -116,6 +139,7 @@ class MachineStep {
   void note_sent(const nodes::Packet&);
   bool is_crash(const MachinePrograms::Running&, int status) const;
   bool has_stopped_for_disk(const MachinePrograms::Running&, int status) const;
+  bool has_stopped_for_injected_error(const MachinePrograms::Running&, int status) const;
   bool awaits_dependency() const;
   bool accepts_crash(const std::string& report) const;
 
@@ -146,6 +170,18 @@ class MachineStep {
   void fail_health_check(const std::string& how);
   /// Removes what belongs to the attempt.
   void take_health_output(nodes::MachineOutput&);
+
+  // ---- operator_actions.cpp defines these
+  void start_due_actions();
+  bool has_running_action() const;
+  /// Removes what belongs to the actions.
+  void take_action_output(nodes::MachineOutput&);
+
+  // ---- served_adapter.cpp defines these
+  /// Passes requests to the adapter and responses to the clients, and removes the responses from the log.
+  void take_adapter_output(nodes::MachineOutput&);
+  void take_adapter_line(const std::string& line);
+  void take_adapter_transfer(const nodes::MachineOutput::Transfer&);
 
   // ---- the ranks of an MPI job. machines/mpi/rank_step.cpp defines these
   void take_frame(const nodes::MachineOutput::ChannelData&);

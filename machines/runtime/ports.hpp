@@ -119,6 +119,10 @@ struct MachineReport {
   struct SanitizerReported {
     std::string program, summary;
   };
+  struct ActionEnded {
+    std::string name;
+    bool has_succeeded;
+  };
   struct WasGivenUp {};  ///< Computer::give_up() has ended its programs
   struct JobAborted {};  ///< its programs are killed, because a rank has failed or called MPI_Abort
   struct WroteWrongMark {

@@ -2,6 +2,7 @@
 
 #include <sys/wait.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace faultline {
@@ -30,6 +31,20 @@ constexpr RuntimeMessage runtime_messages[] = {
     {"#<Thread:", " with exception", any_code},   // Ruby
 };
 
+/// What the runtime of Go or the allocator of glibc prints about a bug.
+constexpr std::string_view runtime_faults[] = {"panic: runtime error: ",
+                                               "panic: assignment to entry in nil map",
+                                               "panic: interface conversion: ",
+                                               "fatal error: ",
+                                               "[signal SIG",
+                                               "free(): ",
+                                               "malloc(): ",
+                                               "realloc(): ",
+                                               "double free or corruption",
+                                               "corrupted size",
+                                               "corrupted double-linked list",
+                                               "*** stack smashing"};
+
 /// Exit handlers run in this time. A program that goes on for longer has survived the error, unless it stays quiet.
 constexpr Duration longest_shutdown = std::chrono::seconds(1);
 constexpr std::uint32_t most_later_lines = 16;
@@ -50,6 +65,9 @@ std::optional<std::int32_t> exit_code_after(std::string_view line) {
 }  // namespace
 
 void UnhandledErrorWatch::see(std::string_view line, bool begins_write, Time now) {
+  has_runtime_fault = has_runtime_fault || std::ranges::any_of(runtime_faults, [&](std::string_view start) {
+                        return line.starts_with(start);
+                      });
   // A handler in the outermost frame prints the same frames, but `logging` writes its message together with them.
   const bool follows_header =
       std::exchange(begins_traceback, begins_write && line.ends_with("Traceback (most recent call last):"));

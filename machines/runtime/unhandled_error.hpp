@@ -19,7 +19,8 @@ struct UnhandledErrorWatch {
     std::uint32_t later_lines = 0;
   };
   std::optional<Message> latest{};
-  bool begins_traceback = false;  ///< the last line did
+  bool begins_traceback = false;   ///< the last line did
+  bool has_runtime_fault = false;  ///< Go has reported a nil pointer or the like, which is never deliberate
 
   /// `begins_write`: no other line precedes it in the same write.
   void see(std::string_view line, bool begins_write, Time now);

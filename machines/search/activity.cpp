@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "machines/runtime/ports.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "sim/process/type_names.hpp"
@@ -61,18 +62,20 @@ std::string_view steady_part_of_path(std::string_view path) {
 }
 
 MachineActivityWatch::MachineActivityWatch(const Scenario& scenario, std::uint64_t seed)
-    : finale_(finale_of(scenario)),
+    : scenario_(scenario),
       types_with_data_(types_named(packet_of_stream)),
       draws_(Key(seed, stream("survey"))),
       calls_(scenario) {
   for (const PlacedMachine& machine : placed_machines(scenario))
     groups_.push_back({machine.group->name, machine.group->is_client, is_under_test(*machine.group)});
   for (const std::uint32_t type : types_named(packet_of_datagram)) types_with_data_.push_back(type);
+  for (const MachineGroup& group : scenario.machines)
+    for (const auto& [name, _] : group.actions) actions_.try_emplace(name);
 }
 
 void MachineActivityWatch::add(const Record& r) {
   if (r.kind == Kind::Fault) has_fault_begun_ = true;
-  if (r.process == nobody || r.at >= finale_) return;
+  if (r.process == nobody || r.at >= finale_of(scenario_)) return;
   const Group& group = groups_.at(index(r.process));
   if (r.kind == Kind::Note && group.is_under_test) add_note(r);
   if (r.kind != Kind::Send || r.peer == r.process) return;
@@ -88,11 +91,25 @@ void MachineActivityWatch::add_note(const Record& r) {
     return;
   }
   if (!seen) add_event(TriggerEvent::Logs, r.body, r.at, r.process);
-  else if (!is_file_change(seen->event)) add_event(seen->event, seen->text, r.at, r.process);
+  else if (!is_file_change(seen->event) && seen->event != TriggerEvent::Syscall)
+    add_event(seen->event, seen->text, r.at, r.process);
+}
+
+void MachineActivityWatch::observe(const Observation& o) {
+  if (const auto* ended = o.as<MachineReport::ActionEnded>()) {
+    ++actions_[ended->name].ended;
+    actions_[ended->name].succeeded += ended->has_succeeded ? 1 : 0;
+  }
+}
+
+void MachineActivityWatch::observe_syscall(const SyscallEvent& syscall) {
+  const Group& group = groups_.at(index(syscall.process));
+  if (syscall.at < finale_of(scenario_) && group.is_under_test && syscall.disk_error.empty())
+    syscalls_.see(syscall, group.name);
 }
 
 void MachineActivityWatch::observe_file_change(const FileChange& change) {
-  if (change.at < finale_ && groups_.at(index(change.process)).is_under_test)
+  if (change.at < finale_of(scenario_) && groups_.at(index(change.process)).is_under_test)
     add_event(change.event, change.path, change.at, change.process);
 }
 
@@ -108,7 +125,7 @@ void MachineActivityWatch::add_event(TriggerEvent event, std::string_view text, 
 }
 
 void MachineActivityWatch::observe_mark(const MarkObservation& mark) {
-  if (mark.site->kind == MarkKind::Sometimes && mark.outcome == MarkOutcome::True && mark.at < finale_)
+  if (mark.site->kind == MarkKind::Sometimes && mark.outcome == MarkOutcome::True && mark.at < finale_of(scenario_))
     see_feature(Aspect::Event, hash_of(mark.site->name), mark.at, mark.process);
 }
 
@@ -123,7 +140,7 @@ std::optional<Time> MachineActivityWatch::beginning_of_clients() const {
   for (const auto& [group, first] : first_packets_) all.push_back(first);
   if (all.empty()) return std::nullopt;
   std::ranges::sort(all);
-  const Time late = all.front() + (finale_ - all.front()) / 2;
+  const Time late = all.front() + (finale_of(scenario_) - all.front()) / 2;
   return *(std::ranges::upper_bound(all, late) - 1);
 }
 

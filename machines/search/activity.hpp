@@ -5,6 +5,7 @@
 #include "faults/plan/machine_activity.hpp"
 #include "faults/search/aim_survey.hpp"
 #include "machines/search/call_watch.hpp"
+#include "machines/search/syscall_watch.hpp"
 #include "sim/engine/observer.hpp"
 
 namespace faultline {
@@ -19,13 +20,16 @@ std::string_view steady_part_of_path(std::string_view path);
 
 class MachineActivityWatch final : public Sink, public Observer {
  public:
-  /// `seed` chooses among the moments of a feature.
+  /// The scenario must outlive it. `seed` chooses among the moments of a feature.
   explicit MachineActivityWatch(const Scenario&, std::uint64_t seed = 0);
   void add(const Record&) override;
-  void observe(const Observation&) override {}
+  void observe(const Observation&) override;
   void observe_mark(const MarkObservation&) override;
   void observe_file_change(const FileChange&) override;
   void observe_call(const CallEvent& call) override { calls_.see(call); }
+  void observe_syscall(const SyscallEvent&) override;
+  const SyscallWatch& syscalls() const { return syscalls_; }
+  const std::map<std::string, TriedAction>& operator_actions() const { return actions_; }
   MachineActivity sample() const;
   std::size_t count_started_client_groups() const { return first_packets_.size(); }
   /// The features: each `sometimes` assertion that held, and each kind of log line or event that followed a fault.
@@ -43,7 +47,7 @@ class MachineActivityWatch final : public Sink, public Observer {
   void see_feature(Aspect, std::uint64_t hash, Time, ProcessId);
   std::optional<Time> beginning_of_clients() const;
 
-  const Time finale_;
+  const Scenario& scenario_;   // whose end changes when a snapshot resumes as a longer run
   std::vector<Group> groups_;  // by process
   std::vector<std::uint32_t> types_with_data_;
   std::vector<Time> answers_, packets_;
@@ -53,6 +57,8 @@ class MachineActivityWatch final : public Sink, public Observer {
   Draws draws_;
   SightingSampler sampler_;
   CallWatch calls_;
+  SyscallWatch syscalls_;
+  std::map<std::string, TriedAction> actions_;
 };
 
 /// Appends the kinds of a run with faults that `known` lacks, up to a limit.

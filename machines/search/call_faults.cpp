@@ -79,7 +79,6 @@ bool is_allowed_at_call(const MachinePlan& plan, CallAction action, const KindOf
   return plan.has_kind(rule.kind) && (rule.kind != about_kill.name || plan.model.restarts);
 }
 
-/// Later runs add only calls that need a fault, so the order of the other pairs stays the same during a campaign.
 std::vector<CallPair> allowed_pairs(const MachinePlan& plan, bool needs_fault) {
   std::vector<CallPair> pairs;
   for (std::size_t i = 0; i < call_action_rules.size(); ++i)
@@ -151,14 +150,27 @@ void add_combination(MachinePlan& plan, std::vector<CallPair> pairs) {
 
 }  // namespace
 
-bool add_call_faults(MachinePlan& plan, std::uint32_t step) {
+FoundSite as_found_site(const MachinePlan& plan, const KindOfCall& kind) {
+  FoundSite site{{SiteName::Kind::Call, kind.name.caller, kind.name.pattern, kind.name.callee}};
+  for (std::uint32_t i = 0; i < names_of_call_actions.size(); ++i)
+    if (is_allowed_at_call(plan, static_cast<CallAction>(i), kind))
+      site.faults.push_back({std::string(names_of_call_actions[i]), i});
+  return site;
+}
+
+void add_call_fault(MachinePlan& plan, const SitePair& pair) {
+  const KindOfCall kind{{pair.site.group, pair.site.peer, pair.site.pattern}};
+  const auto action = std::ranges::find(names_of_call_actions, pair.fault) - names_of_call_actions.begin();
+  add_single_pair(plan, {&kind, static_cast<CallAction>(action)});
+}
+
+bool add_call_combination(MachinePlan& plan, std::uint32_t step) {
   const std::vector<CallPair> pairs = allowed_pairs(plan, false);
   if (pairs.empty()) return false;
   // An expired lease does harm only if a rival has work just then, so every second later run repeats such a pause.
   std::vector<CallPair> repeated = pairs;
   std::erase_if(repeated, [&](const CallPair& pair) { return !aims_at_lease(plan, pair); });
-  if (step < pairs.size()) add_single_pair(plan, pairs[step]);
-  else if (step % 2 == 0 && !repeated.empty()) add_single_pair(plan, repeated[step / 2 % repeated.size()]);
+  if (step % 2 == 0 && !repeated.empty()) add_single_pair(plan, repeated[step / 2 % repeated.size()]);
   else add_combination(plan, pairs);
   return true;
 }

@@ -1,13 +1,14 @@
 // call_faults.hpp: the systematic search for the bugs of applications, whose critical moments are their calls.
 //
 // The first run of a campaign shows the kinds of call between groups. Later runs try each CallAction at each kind, one
-// pair per run, and then random combinations of pairs. Each fault is tied to its call by a trigger, so a saved failure
-// survives changes of timing.
+// pair per run (faults/search/site_search.hpp), and then random combinations of pairs. Each fault is tied to its call
+// by a trigger, so a saved failure survives changes of timing.
 //
 // A system whose servers declare a leader or role is a replicated store. It gets no such runs, because its own patterns
 // find more in the same time.
 #pragma once
 #include "faults/plan/machine_activity.hpp"
+#include "faults/search/feedback.hpp"
 #include "faults/summary/call_actions.hpp"
 
 namespace faultline {
@@ -26,8 +27,11 @@ namespace patterns {
 
 class MachinePlan;
 
-/// Adds the faults of the search's run number `step`, from 0. Returns false if the fault model allows none.
-bool add_call_faults(MachinePlan&, std::uint32_t step);
+/// Returns the call with the actions that the plan allows there.
+FoundSite as_found_site(const MachinePlan&, const KindOfCall&);
+void add_call_fault(MachinePlan&, const SitePair&);
+/// For the turns after the single pairs, of which `step` is the number. Returns false if the fault model allows none.
+bool add_call_combination(MachinePlan&, std::uint32_t step);
 
 }  // namespace patterns
 }  // namespace faultline

@@ -15,7 +15,7 @@ constexpr Duration longest_outlasted_lease = std::chrono::minutes(2);
 
 }  // namespace
 
-CallWatch::CallWatch(const Scenario& scenario) : finale_(finale_of(scenario)) {
+CallWatch::CallWatch(const Scenario& scenario) : scenario_(scenario) {
   const std::vector<MachineGroup>& groups = scenario.machines;
   for (std::size_t caller = 0; caller < groups.size(); ++caller) {
     groups_.insert(groups_.end(), groups[caller].count, caller);
@@ -27,7 +27,7 @@ CallWatch::CallWatch(const Scenario& scenario) : finale_(finale_of(scenario)) {
 
 /// Only a call with a response counts, because that confirms the protocol.
 void CallWatch::see(const CallEvent& call) {
-  if (!call.is_response || call.at >= finale_) return;
+  if (!call.is_response || call.at >= finale_of(scenario_)) return;
   const auto groups = searched_.find({groups_.at(index(call.caller)), groups_.at(index(call.callee))});
   if (groups == searched_.end()) return;
   if (call.lease <= longest_outlasted_lease) longest_lease_ = std::max(longest_lease_, call.lease);

@@ -20,8 +20,8 @@ class CallWatch {
     std::size_t order;
   };
 
-  const Time finale_;
-  std::vector<std::size_t> groups_;                                   // by process
+  const Scenario& scenario_;         // whose end changes when a snapshot resumes as a longer run
+  std::vector<std::size_t> groups_;  // by process
   std::map<std::pair<std::size_t, std::size_t>, CallName> searched_;  // by the groups of caller and callee
   std::map<CallName, Seen> kinds_;
   Duration longest_lease_{};

@@ -24,7 +24,7 @@ class MachinePlan : public Plan {
   MachinePlan(Scenario&, std::uint64_t seed, const MachinePlanOptions&);
   bool can_have_faults() const { return !kinds.empty() && longest >= 10ms; }
   bool has_kind(std::string_view kind) const { return std::ranges::count(kinds, kind) > 0; }
-  /// The same for "call" and "terminate", which `kinds` contains only if the fault model lists its kinds.
+  /// The same for "call", "syscall" and "terminate", which `kinds` contains only if the fault model lists its kinds.
   bool has_call_kind(std::string_view kind) const { return !lists_kinds_ || has_kind(kind); }
   std::vector<std::string> allowed_of(std::initializer_list<std::string_view>) const;
 
@@ -88,16 +88,23 @@ bool add_interrupted_recovery(MachinePlan&);
 bool add_isolated_leader(MachinePlan&);
 bool add_isolated_responder(MachinePlan&);
 bool add_majority_change(MachinePlan&);
+bool add_operator_actions(MachinePlan&);
+void add_operator_action(MachinePlan&, const MachineGroup&, const std::string& name, bool is_interrupted);
 bool add_quick_stops(MachinePlan&);
 bool add_stop_of_all(MachinePlan&);
 bool add_stops_at_event(MachinePlan&);
 bool add_stops_at_response(MachinePlan&);
 bool add_thread_races(MachinePlan&);
 bool add_stalls(MachinePlan&);
+bool add_stalled_return(MachinePlan&);
 bool add_tolerated_damage(MachinePlan&);
 void add_any_bad_disk(MachinePlan&);
 bool add_few_faults(MachinePlan&);
 void add_immediate_fault(MachinePlan&, ProcessId);
+
+/// Of the group's `tolerated` disk faults, those that random plans inject. Any that loses data needs a healthy
+/// majority.
+std::vector<std::string> random_damages_of(const MachineGroup&);
 
 // random_faults.cpp
 /// Adds the faults of a long run.

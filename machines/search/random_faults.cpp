@@ -93,6 +93,7 @@ void add_machine_patterns(MachinePlan& plan, bool has_bad_disk) {
     const MachinePattern pattern = prefers_stops ? add_stops : plan.weighted(table);
     if (!pattern(plan) || (pattern != add_few_faults && plan.chance(also_single_faults))) add_few_faults(plan);
   }
+  if (plan.has_kind(ActionFault::about.name) && plan.half()) add_operator_actions(plan);
   if (!plan.added().empty()) return;
   add_stalls(plan);
   add_tolerated_damage(plan);
@@ -109,7 +110,7 @@ void finish_machine_plan(MachinePlan& plan) {
 
 bool may_damage_disks_of(const MachineGroup& group, const Scenario& scenario) {
   const auto is_of_disk = [](const Fault& fault) { return std::holds_alternative<DiskFault>(fault.what); };
-  return is_under_test(group) && !group.tolerated.empty() && group.count >= 3 &&
+  return is_under_test(group) && !patterns::random_damages_of(group).empty() &&
          std::ranges::none_of(scenario.faults, is_of_disk);
 }
 
@@ -119,10 +120,12 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const
   const bool has_links = scenario.processes.count > 1;
   const auto may_damage = [&](const MachineGroup& group) { return may_damage_disks_of(group, scenario); };
   const auto may_stall = [](const MachineGroup& group) { return is_under_test(group) && !group.stalls.preempts; };
+  const auto has_actions = [](const MachineGroup& group) { return !group.actions.empty(); };
   std::vector<std::string> kinds;
   const auto add_if = [&](bool is_possible, std::string_view kind) {
     if (is_possible && (model.only.empty() || std::ranges::count(model.only, kind) > 0)) kinds.emplace_back(kind);
   };
+  add_if(std::ranges::any_of(scenario.machines, has_actions), ActionFault::about.name);
   add_if(model.late, ClockFault::about.name);
   add_if(model.restarts || model.crashes > 0, CrashFault::about.name);
   add_if(has_links && model.lost, CutFault::about.name);
@@ -133,9 +136,10 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const
   add_if(model.late, PauseFault::about.name);
   add_if(model.late, SlowFault::about.name);
   add_if(model.late && std::ranges::any_of(scenario.machines, may_stall), name_of_stalls);
-  if (!model.only.empty()) {  // otherwise they depend on the calls that the first run shows
+  if (!model.only.empty()) {  // otherwise they depend on the sites that the first run shows
     add_if(has_links && (model.lost || model.late), CallFault::about.name);
     add_if(has_links && model.restarts, TerminateFault::about.name);
+    add_if(model.restarts || model.late, SyscallFault::about.name);
   }
   return kinds;
 }

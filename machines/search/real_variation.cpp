@@ -174,9 +174,10 @@ class RealVariation {
   /// A fix may remove the awaited event, such as a truncation, but the program still sends packets and writes files.
   void broaden(FaultTrigger& trigger) {
     if (follows_other_fault(trigger)) return;
-    trigger.text.clear();
+    trigger.text.resize(trigger.event == TriggerEvent::Syscall ? std::min(trigger.text.find(' '), trigger.text.size())
+                                                               : 0);
     trigger.nth = 1 + draws_.below(trigger.nth);
-    if (is_call_event(trigger.event)) return;  // any call to the same service
+    if (is_held_event(trigger.event)) return;  // any call to the same service, or that syscall on any file
     if (one_in(2)) wait_for_packet(trigger);
     else if (is_file_change(trigger.event) && !one_in(4)) trigger.event = TriggerEvent::Writes;
   }
@@ -194,7 +195,7 @@ class RealVariation {
     if (follows_other_fault(trigger)) return;
     const std::uint64_t skipped = draws_.below(1 + draws_.below(most_events));
     trigger.nth = trigger.nth > skipped && one_in(2) ? trigger.nth - skipped : trigger.nth + skipped;
-    if (one_in(2) && !is_call_event(trigger.event)) trigger.delay = trigger.delay / 2 + up_to(trigger.delay);
+    if (one_in(2) && !is_held_event(trigger.event)) trigger.delay = trigger.delay / 2 + up_to(trigger.delay);
   }
 
   Scenario scenario_;

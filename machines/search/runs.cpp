@@ -4,6 +4,7 @@
 #include "machines/search/activity.hpp"
 #include "machines/search/call_faults.hpp"
 #include "machines/search/plan.hpp"
+#include "machines/search/syscall_faults.hpp"
 #include "sim/engine/equipment.hpp"
 #include "sim/scenario/machines.hpp"
 
@@ -56,10 +57,44 @@ bool restart_hides_races(const FuzzTarget& target, const MachineActivity& activi
          std::ranges::count(kinds_of_machine_faults(*target.scenario, target.custom), name_of_stalls) > 0;
 }
 
+/// The sites from `first` on. The calls of the first run are tried on every trunk, and all others where they were seen.
+std::vector<FoundSite> found_sites(const patterns::MachinePlan& plan, const MachineActivityWatch& watch,
+                                   bool is_first_run, Time first, Time final_phase) {
+  std::vector<FoundSite> sites;
+  for (const KindOfCall& kind : plan.activity.calls) {
+    sites.push_back(as_found_site(plan, kind));
+    if (!is_first_run) sites.back().visits = {{.at = first}};
+  }
+  for (const MachineGroup& group : plan.scenario.machines)
+    for (const auto& [name, _] : group.actions)
+      if (plan.has_kind(ActionFault::about.name))
+        sites.push_back({{SiteName::Kind::Action, group.name, name}, {{"run", 0}}});
+  for (auto& [name, seen] : watch.syscalls().between(first, final_phase)) {
+    sites.push_back(as_found_site(plan, name, std::move(seen)));
+    sites.back().alternatives =
+        std::ranges::find(plan.scenario.machines, name.group, &MachineGroup::name)->used_alternatives;
+  }
+  return sites;
+}
+
+bool has_hit_site(const Recipe& recipe, const Scenario& scenario, const TriedByRun& tried) {
+  if (!recipe.aimed || recipe.aimed->aims.empty()) return false;
+  const std::optional<SitePair>& pair = recipe.aimed->aims.back().pair;
+  for (std::size_t line = 0; pair && pair->visit && line < std::min(scenario.faults.size(), tried.plan.size());
+       ++line) {
+    const Fault& fault = scenario.faults[line];
+    const bool is_of_pair = fault.when && fault.when->text == pair->site.pattern &&
+                            fault.at > pair->visit->at - std::chrono::milliseconds(1);
+    if (is_of_pair && tried.plan[line].had_effect) return true;
+  }
+  return false;
+}
+
 /// Keeps only the features at which another episode can begin, and that the run has not inherited from its parent.
-RunFeedback feedback_of_machines(const Scenario& given, const Recipe& recipe, Scenario scenario, const Trial& trial,
+RunFeedback feedback_of_machines(const FuzzTarget& target, const Recipe& recipe, Scenario scenario, const Trial& trial,
                                  MachineActivityWatch& watch, const WorkMeter& meter) {
-  const MachinePlanOptions options{watch.sample()};
+  const Scenario& given = *target.scenario;
+  const MachinePlanOptions options{watch.sample(), target.custom};
   const Time branch = last_branch_point(scenario, given);
   patterns::MachinePlan plan(scenario, scenario.seed, options);
   if (branch > Time{}) plan.set_boot_end(recipe.aimed->aims.back().scale.ready);
@@ -69,12 +104,17 @@ RunFeedback feedback_of_machines(const Scenario& given, const Recipe& recipe, Sc
                                   .can_be_trunk = has_passed && plan.ready < first_random_fault(scenario, given),
                                   .boot_work = meter.until(plan.ready),
                                   .own_work = meter.since(scenario.seed == recipe.seed ? branch : Time{}),
-                                  .has_calls = !options.activity.calls.empty()}};
+                                  .has_calls = !options.activity.calls.empty(),
+                                  .has_hit_site = has_hit_site(recipe, scenario, trial.tried)}};
   const Time first = std::max(branch, plan.ready);
   const Time last = std::min(*plan.deadline - plan.tenth() / 2, trial.final_phase);
   feedback.survey.sightings = watch.take_sightings();
   std::erase_if(feedback.survey.sightings,
                 [&](const Sighting& seen) { return seen.moment.at < first || seen.moment.at >= last; });
+  // The branches of a failing run would fail in the same way, and a campaign outside the model tests only bad disks.
+  const bool is_first_run = !recipe.activity;
+  if (is_first_run || trial.failures.empty())
+    feedback.sites = found_sites(plan, watch, is_first_run, first, target.outside ? first : trial.final_phase);
   return feedback;
 }
 
@@ -82,6 +122,9 @@ TriedCalls tried_calls(const Scenario& run, const Scenario& given, const TriedBy
                        const MachineActivity& activity) {
   TriedCalls calls{.longest_lease = activity.longest_lease};
   for (const KindOfCall& kind : activity.calls) calls.faults.try_emplace(kind.name);
+  for (const MachineGroup& group : run.machines)
+    for (const auto& [name, _] : group.alternatives)
+      calls.alternatives[name] |= std::ranges::count(group.used_alternatives, name) > 0 ? 1U : 0U;
   for (std::size_t line = given.faults.size(); line < std::min(run.faults.size(), tried.plan.size()); ++line) {
     const Fault& fault = run.faults[line];
     const auto pair = tried.plan[line].had_effect ? as_call_fault(fault, run) : std::nullopt;
@@ -116,8 +159,9 @@ ObservedRun observe_machine_run(const FuzzTarget& target, const PlannedRun& plan
   if (has_stalls(scenario))  // they are a key of a group, and not in the fault list
     trial.tried.plan.push_back({tried_kind_of_stalls, watch.has_thread_stalled()});
   if (scenario.machines != target.scenario->machines && watch.has_thread_stalled()) trial.servers.were_hit = true;
-  RunFeedback feedback = feedback_of_machines(*target.scenario, planned.recipe, scenario, trial, watch, meter);
+  RunFeedback feedback = feedback_of_machines(target, planned.recipe, scenario, trial, watch, meter);
   trial.tried.calls = tried_calls(scenario, *target.scenario, trial.tried, *feedback.activity);
+  trial.tried.calls.operator_actions = watch.operator_actions();
   feedback.restart_hides_races = planned.recipe.activity && restart_hides_races(target, *planned.recipe.activity);
   return {std::move(trial), std::move(feedback)};
 }

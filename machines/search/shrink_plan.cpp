@@ -11,6 +11,7 @@
 #include "machines/search/mpi_job.hpp"
 #include "machines/search/shrink_options.hpp"
 #include "machines/search/smaller_machines.hpp"
+#include "sim/fault/syscall_site.hpp"
 
 namespace faultline::shrinking {
 namespace {
@@ -101,6 +102,7 @@ void keep_one_kind_of_stall(ShrinkDriver& driver, std::size_t group) {
   if (const ThreadStalls& both = driver.best().machines[group].stalls; !both.preempts || both.one_in == 0) return;
   const auto remove_preemption = [&](Scenario& s) {
     s.machines[group].stalls.preempts = false;
+    s.machines[group].stalls.between_processes = false;
     s.machines[group].stalls.steps = ThreadStalls{}.steps;
   };
   if (!driver.attempt(remove_preemption)) driver.attempt([&](Scenario& s) { s.machines[group].stalls.one_in = 0; });
@@ -127,6 +129,34 @@ void remove_upgrades(ShrinkDriver& driver) {
                      driver.seeds_if_stuck());
     };
     removals::try_ranges([&] { return driver.best().machines[group].upgrades.size(); }, remove);
+  }
+}
+
+void remove_alternatives(ShrinkDriver& driver) {
+  for (std::size_t group = 0; group < driver.best().machines.size(); ++group)
+    for (const std::string& name : std::vector(driver.best().machines[group].used_alternatives))
+      driver.attempt([&](Scenario& s) { std::erase(s.machines[group].used_alternatives, name); }, driver.early_seeds());
+}
+
+/// Replaces the periods of disk errors by the syscalls that they have hit, of which remove_faults() then keeps those
+/// that matter. If there are many, the first ones are the likeliest cause.
+void name_failed_syscalls(ShrinkDriver& driver) {
+  constexpr std::size_t most_named = 16;
+  const std::vector<RealCourse::FailedSyscall> failed = driver.course().failed_syscalls;
+  const auto only_fails_syscalls = [](const Fault& fault) {
+    const auto* const disk = std::get_if<DiskFault>(&fault.what);
+    return disk && fault.name.empty() &&
+           *disk == DiskFault{.target = disk->target, .full = disk->full, .errors = disk->errors};
+  };
+  if (failed.empty() || std::ranges::none_of(driver.best().faults, only_fails_syscalls)) return;
+  for (const std::size_t count : std::set{std::size_t{1}, std::min(failed.size(), most_named)}) {
+    const auto replace = [&](Scenario& s) {
+      std::erase_if(s.faults, only_fails_syscalls);
+      for (const auto& call : std::span(failed).first(count))
+        s.faults.push_back(fault_at_syscall(SyscallFault{call.error}, call.process, call.pattern, call.at, call.nth));
+      std::ranges::stable_sort(s.faults, {}, &Fault::at);
+    };
+    if (driver.attempt(replace, driver.early_seeds())) return remove_faults(driver);
   }
 }
 
@@ -310,9 +340,9 @@ ShrinkPlan machine_plan() {
     else if (driver.course().requests.empty())  // otherwise reduce_workloads() has removed the idle time
       driver.apply({shorten_faults, halve_fault_times, end_soon_after_faults});
   };
-  return {.first = {remove_irrelevant, reduce_faults_cheaply, shorten_outages, end_soon_after_faults,
-                    with_budget({remove_more_faults}), with_budget({reduce_workloads}, stages_for_requests),
-                    remove_boot_variations, limit_further_rounds},
+  return {.first = {remove_irrelevant, reduce_faults_cheaply, name_failed_syscalls, remove_alternatives,
+                    shorten_outages, end_soon_after_faults, with_budget({remove_more_faults}),
+                    with_budget({reduce_workloads}, stages_for_requests), remove_boot_variations, limit_further_rounds},
           .each_round = {round},
           .when_stuck = {round},
           .last = {reset_triggers, remove_reseeds, remove_fast_mode, lift_budget, try_default_ext4,

@@ -2,6 +2,9 @@
 
 #include "machines/search/call_faults.hpp"
 #include "machines/search/plan.hpp"
+#include "machines/search/syscall_faults.hpp"
+#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines.hpp"
 #include "sim/scenario/reseed.hpp"
 
 namespace faultline {
@@ -20,7 +23,7 @@ constexpr Duration delay_after_feature = 1us;  // one syscall
 
 /// A campaign begins with one episode of each row, the harshest first. A pattern that the system or the fault model
 /// rules out passes its turn to the next row. Tuned on the published bugs of docs/measured/published_bugs.md.
-constexpr std::array<EpisodeStyle, 11> episode_styles{{
+constexpr std::array<EpisodeStyle, 12> episode_styles{{
     {add_stop_of_all, 10, points_on_trunk},
     {add_majority_change, 10, 3},
     {add_stops_at_response, 10, points_on_trunk},
@@ -31,8 +34,25 @@ constexpr std::array<EpisodeStyle, 11> episode_styles{{
     {add_interrupted_catch_up, 10, 3},
     {add_interrupted_recovery, 10, 5},
     {add_quick_stops, 4, points_on_trunk},
+    {add_stalled_return, 12, 3},
     {add_few_faults, 10, points_on_trunk},
 }};
+
+/// A setup, an adapter or a final command may know the keys of the scenario.
+void vary_key_counts(MachinePlan& plan) {
+  constexpr Odds varied{1, 2};
+  constexpr std::uint32_t factor = 4, most_keys = 16;  // the final reads ask every server for every key
+  const auto may_know_keys = [](const MachineGroup& group) {
+    return !group.setup.empty() || may_run_final_check(group);
+  };
+  if (std::ranges::any_of(plan.scenario.machines, may_know_keys)) return;
+  for (MachineGroup& group : plan.scenario.machines) {
+    auto& workload = group.workload;
+    if (!workload || uses_adapter(*workload) || !uses_several_keys(workload->kind) || workload->requests) continue;
+    if (workload->keys > 1 && workload->active_keys == 0 && plan.chance(varied))
+      workload->keys = plan.half() ? 1 : std::max(workload->keys, std::min(factor * workload->keys, most_keys));
+  }
+}
 
 /// Varies what Linux does not promise. Only clock skew is a fault, which the model must allow.
 void vary_boot(MachinePlan& plan) {
@@ -46,6 +66,11 @@ void vary_boot(MachinePlan& plan) {
     }
   if (plan.chance(synced)) s.sync_when_ready = true;
   if (plan.chance(fast) && !s.fast_from) s.fast_from = Time{};
+  for (MachineGroup& group : s.machines)
+    if (group.used_alternatives.empty())
+      for (const auto& [name, _] : group.alternatives)
+        if (plan.half()) group.used_alternatives.push_back(name);
+  vary_key_counts(plan);
 }
 
 /// Applies one aim of a recipe to the scenario of its parent.
@@ -70,18 +95,20 @@ class BranchBuilder {
       return;
     }
     (this->*style.add_faults)();
+    add_missing_stops_after_errors(plan_, given_.faults.size());
     finish_machine_plan(plan_);
     if (!style.kind.is_long && !given_.finish_from) plan_.scenario.finish_from = end_of_load();
   }
 
   void episode_on_trunk() {
-    constexpr Odds thread_stalls{1, 5}, also_single_faults{1, 8};
+    constexpr Odds thread_stalls{1, 5}, also_single_faults{1, 8}, also_actions{1, 2};
     const int points = episode_styles.at(aim_.style).branch_points;
     begin_on_trunk(points);
     // Restarts expose what a stall left half done, so the stalls come first, if the pattern leaves room.
     const bool stalls = points == points_on_trunk && plan_.chance(thread_stalls) && add_stalls(plan_);
     if (stalls && plan_.is_brief) plan_.begin_episode(in_whole_milliseconds(plan_.ready + plan_.tenth() / 4));
     const MachinePattern pattern = add_disk_faults(plan_, has_bad_disk_) ? nullptr : add_first_possible_pattern();
+    if (plan_.has_kind(ActionFault::about.name) && plan_.chance(also_actions)) add_operator_actions(plan_);
     if (pattern == add_thread_races) return;  // other faults would hide a lost update
     if (pattern != add_few_faults && plan_.chance(also_single_faults)) add_few_faults(plan_);
   }
@@ -90,21 +117,36 @@ class BranchBuilder {
   void episode_at_feature() {
     constexpr Odds immediate{3, 4};
     const Time at = aim_.moment.at + delay_after_feature;
-    std::vector<Fault>& faults = plan_.scenario.faults;
-    while (faults.size() > given_.faults.size() && faults.back().at >= at) faults.pop_back();
-    plan_.keep_faults();
-    plan_.model.crashes = 0;  // the parent may have used them
+    keep_faults_before(at);
     branch_at(at);
     plan_.begin_episode(at);
     if (plan_.chance(immediate)) add_immediate_fault(plan_, aim_.moment.process);
     else add_few_faults(plan_);
   }
 
-  /// The faults wait for their calls from the end of the boot on, so that the run can end soon.
+  /// The faults wait for their calls from the end of the boot on, so that the run can end soon. A call that only an
+  /// earlier episode has made needs the faults of that episode.
   void episode_at_calls() {
-    branch_at(plan_.ready);
-    plan_.begin_episode(plan_.ready);
-    if (!add_call_faults(plan_, aim_.step)) add_few_faults(plan_);
+    const bool has_parent = aim_.pair && aim_.pair->visit;
+    if (has_parent) keep_faults_before(Time::max());
+    else branch_at(plan_.ready);
+    plan_.begin_episode(has_parent ? aim_.pair->visit->at : plan_.ready);
+    if (aim_.pair) add_call_fault(plan_, *aim_.pair);
+    else if (!add_call_combination(plan_, aim_.step)) add_few_faults(plan_);
+  }
+
+  /// Without a reseed, the run is that of its parent until the syscall.
+  void episode_at_syscall() {
+    const SitePair& pair = aim_.pair.value();
+    if (pair.site.kind == SiteName::Kind::Action) {
+      begin_on_trunk(points_on_trunk);
+      const auto group = std::ranges::find(plan_.scenario.machines, pair.site.group, &MachineGroup::name);
+      return add_operator_action(plan_, *group, pair.site.pattern, false);
+    }
+    keep_faults_before(pair.visit.value().at + 1ns);
+    make_room_for_syscall_fault(plan_, pair);
+    plan_.begin_episode(pair.visit->at);
+    add_syscall_fault(plan_, pair);
   }
 
   void long_run_on_trunk() {
@@ -124,6 +166,13 @@ class BranchBuilder {
   }
 
  private:
+  void keep_faults_before(Time at) {
+    std::vector<Fault>& faults = plan_.scenario.faults;
+    while (faults.size() > given_.faults.size() && faults.back().at >= at) faults.pop_back();
+    plan_.keep_faults();
+    plan_.model.crashes = 0;  // the parent may have used them
+  }
+
   void branch_at(Time at) {
     if (std::ranges::count(given_.reseeds, at, &ScenarioReseed::at) == 0)
       set_reseed(plan_.scenario, at, plan_.any_seed());
@@ -178,13 +227,14 @@ class BranchBuilder {
 };
 
 /// These follow the episodes on the trunk. Long runs find what needs many faults, or shows long after a fault.
-/// If an application makes calls, they get 70 % of the work.
-constexpr std::array<BranchBuilder::Style, 5> other_styles{{
+/// Syscalls get half of the work until all are tried. If an application makes calls, these get at least 60 %.
+constexpr std::array<BranchBuilder::Style, 6> other_styles{{
     {&BranchBuilder::episode_at_feature, {.origin = RunStyle::Origin::Feature, .share = 13}},
     {&BranchBuilder::long_run_on_trunk, {.origin = RunStyle::Origin::Trunk, .share = 4, .is_long = true}},
     {&BranchBuilder::long_run_from_boot, {.origin = RunStyle::Origin::Boot, .share = 13, .is_long = true}},
     {&BranchBuilder::episode_during_boot, {.origin = RunStyle::Origin::Boot, .share = 1}},
-    {&BranchBuilder::episode_at_calls, {.origin = RunStyle::Origin::Trunk, .share = 300, .needs_calls = true}},
+    {&BranchBuilder::episode_at_calls, {.origin = RunStyle::Origin::Call, .share = 430}},
+    {&BranchBuilder::episode_at_syscall, {.origin = RunStyle::Origin::Syscall, .share = 143}},
 }};
 
 BranchBuilder::Style machine_style(std::size_t index) {

@@ -7,6 +7,9 @@
 
 #include "machines/workloads/wire_values.hpp"
 #include "nodes/foreign_json.hpp"
+#include "nodes/last_words.hpp"
+#include "sim/engine/machine_cannot_start.hpp"
+#include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/template_reader.hpp"
 
 namespace faultline::workloads {
@@ -102,6 +105,33 @@ std::string result_of(Kind kind, const WireOperation& operation, const std::opti
   return stored.text;
 }
 
+class Format final : public WireFormat {
+ public:
+  explicit Format(const MachineWorkload& workload) : kind_(workload.kind), timeout_(workload.timeout) {}
+
+  std::string request(const WireOperation& operation, std::string_view host) const override {
+    const NameAndPort server = split_name_and_port(host).value();
+    return adapter_request(operation, {server.name, 0, server.port}, timeout_) + '\n';
+  }
+
+  WireAnswer read_answer(const WireOperation& operation, std::string_view received, bool is_closed) const override {
+    if (!received.ends_with('\n')) return partial_answer(received, is_closed);
+    received.remove_suffix(1);
+    try {
+      WireAnswer answer = read_adapter_response(kind_, operation, received);
+      answer.is_reusable = true;
+      return answer;
+    } catch (const std::invalid_argument& expected) {
+      throw MachineCannotStart(fmt::format("an adapter printed `{}` in response to {}, expected {}",
+                                           nodes::shortened(received), operation.function, expected.what()));
+    }
+  }
+
+ private:
+  Kind kind_;
+  Duration timeout_;
+};
+
 }  // namespace
 }  // namespace adapter_protocol
 
@@ -133,6 +163,10 @@ WireAnswer read_adapter_response(MachineWorkload::Kind kind, const WireOperation
   WireAnswer answer = type == "info" && is_writing_operation(operation) ? unknown_answer(error) : failed_answer(error);
   answer.is_refusal = field_of(root, "rejected") == "true";
   return answer;
+}
+
+std::shared_ptr<const WireFormat> make_adapter_format(const MachineWorkload& workload) {
+  return std::make_shared<adapter_protocol::Format>(workload);
 }
 
 }  // namespace faultline::workloads

@@ -17,4 +17,7 @@ std::optional<AdapterGreeting> read_adapter_greeting(std::string_view line);
 /// response to this operation. A value of the wrong type must not reach the checker, which would blame the server.
 WireAnswer read_adapter_response(MachineWorkload::Kind, const WireOperation&, std::string_view line);
 
+/// The same lines over TCP, for an adapter that a server runs. A line that is no response throws MachineCannotStart.
+std::shared_ptr<const WireFormat> make_adapter_format(const MachineWorkload&);
+
 }  // namespace faultline::workloads

@@ -2,12 +2,14 @@
 
 #include <stdexcept>
 
+#include "machines/workloads/adapter_protocol.hpp"
 #include "machines/workloads/http_format.hpp"
 #include "machines/workloads/resp_format.hpp"
 
 namespace faultline::workloads {
 
 std::shared_ptr<const WireFormat> make_wire_format(const MachineWorkload& workload) {
+  if (workload.is_adapter_remote) return make_adapter_format(workload);
   std::vector<TemplateProblem> problems;
   const bool is_resp = workload.http.empty();
   auto format = is_resp ? make_resp_format(workload.kind, read_resp_templates(workload, problems))

@@ -5,49 +5,16 @@
 #include "machines/runtime/computer_of_group.hpp"
 #include "machines/runtime/early_finish.hpp"
 #include "machines/runtime/history_lines.hpp"
-#include "machines/runtime/machine_packets.hpp"
 #include "machines/runtime/machine_setup.hpp"
 #include "machines/runtime/ports.hpp"
 #include "machines/runtime/readiness.hpp"
-#include "machines/workloads/adapter_process.hpp"
-#include "machines/workloads/final_reads.hpp"
-#include "machines/workloads/random_requests.hpp"
-#include "machines/workloads/recovery_probes.hpp"
-#include "machines/workloads/server_exchange.hpp"
+#include "machines/workloads/padded_values.hpp"
 #include "machines/workloads/wire_values.hpp"
 #include "machines/workloads/workload_events.hpp"
+#include "machines/workloads/workload_progress.hpp"
 #include "sim/process/algorithm.hpp"
 
 namespace faultline {
-
-struct WorkloadAlarm {
-  Time at;
-};
-
-struct WorkloadProgress {
-  static constexpr bool runs_program = true;  ///< see Algorithm::runs_program
-  /// What the client does at `due`.
-  enum class Next : std::uint8_t { Start, Request, FinalRead, TimeOut, Nothing, Retry };
-
-  Next next = Next::Start;
-  Time due{};
-  Time succeeded_at{};
-  std::optional<ProcessId> awaited;  ///< for may_start()
-  std::set<Time> alarms;             ///< that have not fired
-  std::uint32_t server = 0;          ///< that gets the next request
-  std::uint32_t failures = 0;        ///< since the last success
-  bool is_hurried = false;           ///< the open request has less than the "timeout" of the workload
-  std::uint32_t retries = 0;         ///< of the open request
-  bool may_have_effect = false;      ///< an earlier attempt of the open request
-  Time prompt_until{};               ///< an adapter's later error for the open request may be its own timeout
-  workloads::SeenValues seen;
-  std::vector<workloads::FinalReads> final_reads;  ///< by server; empty before the first final read
-  std::optional<Time> idle_from;                   ///< between its last request and its first final read
-  workloads::RecoveryProbes probes;
-  workloads::ServerExchange exchange;  ///< with an adapter, it only describes the operation
-  workloads::AdapterProcess adapter;
-  PacketSender sender;
-};
 
 namespace workloads {
 
@@ -74,7 +41,7 @@ class WorkloadStep {
     declare_history(ctx_, std::move(servers), std::move(machines));
     ctx_.report(MachineReport::Waits{"the time of its \"start\""});
     state_.server = plan_.number % count_servers();
-    if (uses_adapter(plan_.workload)) state_.adapter.start(ctx_, computer_, plan_);
+    if (runs_adapter()) state_.adapter.start(ctx_, computer_, plan_);
     wait(Next::Start, Time{plan_.self.group->start});
     go_on(computer_.go_on(ctx_));
   }
@@ -113,6 +80,7 @@ class WorkloadStep {
       computer_.workload = std::make_shared<WorkloadPlan>(run().scenario(), ctx_.self(), run().now());
     return *computer_.workload;
   }
+  bool runs_adapter() const { return !plan_.wire; }
   std::uint32_t count_servers() const { return static_cast<std::uint32_t>(plan_.servers.size()); }
   void move_on(std::uint32_t servers) { state_.server = (state_.server + servers) % count_servers(); }
 
@@ -159,7 +127,7 @@ class WorkloadStep {
   }
 
   WireAnswer time_out() {
-    if (!uses_adapter(plan_.workload)) return state_.exchange.time_out(computer_.at(ctx_));
+    if (!runs_adapter()) return state_.exchange.time_out(computer_.at(ctx_));
     state_.adapter.start(ctx_, computer_, plan_);
     constexpr std::string_view why = "no response from the adapter in time";
     return is_writing_operation(state_.exchange.operation) ? unknown_answer(why) : failed_answer(why);
@@ -276,7 +244,7 @@ class WorkloadStep {
       else if (read.function != "dequeue" || answer.result == "null") reads.complete_next();
       // The newest keys are the likeliest to be lost, so each server is asked for them before time can run out.
       if (plan_.workload.active_keys > 0) move_on(1);
-    } else if (state_.exchange.has_responded || uses_adapter(plan_.workload)) {
+    } else if (state_.exchange.has_responded || runs_adapter()) {
       reads.postpone_next();
       if (reads.has_untried()) state_.failures = 0;  // the server may serve the next key at once
     }
@@ -292,11 +260,12 @@ class WorkloadStep {
                    std::to_string(now_.time_since_epoch() / std::chrono::microseconds(1));
     state_.retries = 0;
     state_.may_have_effect = false;
+    operation.value = with_padded_values(operation.value, plan_.workload.value_bytes);
     send(std::move(operation), timeout);
   }
 
   void send(WireOperation operation, Duration timeout) {
-    if (uses_adapter(plan_.workload)) {
+    if (runs_adapter()) {
       state_.exchange = {
           .server = state_.server, .peer = plan_.servers[state_.server], .operation = std::move(operation)};
       state_.adapter.send(computer_.at(ctx_), state_.exchange.operation, state_.exchange.peer, timeout);
@@ -313,7 +282,7 @@ class WorkloadStep {
     if (answer.kind == WireAnswer::Kind::Failed && state_.may_have_effect) answer.kind = WireAnswer::Kind::Unknown;
     const bool may_retry =
         state_.retries < plan_.workload.retries && !has_only_final_reads() && now_ < end_of_requests();
-    if (answer.kind == WireAnswer::Kind::Ok || !may_retry) return end_operation(answer, was_cut);
+    if (answer.kind == WireAnswer::Kind::Ok || !may_retry) return end_operation(std::move(answer), was_cut);
     state_.may_have_effect = answer.kind == WireAnswer::Kind::Unknown;
     ++state_.retries;
     ++state_.failures;
@@ -321,8 +290,10 @@ class WorkloadStep {
     wait(Next::Retry, now_ + least_pause + back_off());
   }
 
-  void end_operation(const WireAnswer& answer, bool was_cut) {
+  void end_operation(WireAnswer answer, bool was_cut) {
     WireOperation operation = state_.exchange.operation;
+    for (std::string* json : {&operation.value, &answer.result})
+      *json = without_padding(*json, plan_.workload.value_bytes);
     const std::string& node = state_.exchange.peer.name;
     const bool has_adapter_replied = state_.adapter.stage == AdapterProcess::Stage::Idle;
     const OperationContact contact{.server = server_with_port(state_.exchange.server),

@@ -59,7 +59,7 @@ WorkloadPlan::WorkloadPlan(const Scenario& scenario, ProcessId p, Time now)
     : machines(placed_machines(scenario)),
       self(machines.at(index(p))),
       workload(self.group->workload.value()),
-      wire(uses_adapter(workload) ? nullptr : make_wire_format(workload)),
+      wire(uses_adapter(workload) && !workload.is_adapter_remote ? nullptr : make_wire_format(workload)),
       key(Key(seed_at(scenario, now), stream("workload of machines"))
               .of(self.group - scenario.machines.data(), self.index)),
       servers(servers_of_workload(workload, machines)),

@@ -21,7 +21,7 @@ struct WorkloadPlan {
   std::vector<PlacedMachine> machines;
   PlacedMachine self;
   const MachineWorkload& workload;
-  std::shared_ptr<const WireFormat> wire;  ///< null with an adapter
+  std::shared_ptr<const WireFormat> wire;  ///< null if the client runs an adapter
   std::uint32_t number = 0;                ///< among the clients of all workloads
   Key key;                                 ///< of its random numbers
   std::vector<WorkloadServer> servers;

@@ -22,6 +22,7 @@ class Scheduler;
 struct CallEvent;
 struct Engine;
 struct FileChange;
+struct SyscallEvent;
 
 class Equipment {
  public:
@@ -112,6 +113,7 @@ class EquipmentOfRun {
   /// Passes a file change to the run's observer. Returns whether a trigger awaits it, so that the machine must stop.
   std::function<bool(const FileChange&)> on_file_change;
   std::function<bool(const CallEvent&)> on_call;  ///< the same for a call
+  std::function<bool(const SyscallEvent&)> on_syscall;
 
   // ---- for Scenario::finish_from (run_phases.cpp)
   void attach(Engine& engine) { engine_ = &engine; }

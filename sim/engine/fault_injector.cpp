@@ -112,8 +112,11 @@ void FaultInjector::begin(const ResolvedTargets& resolved) {
   if (auto* groups = groups_of(fault)) groups->resize(resolved.targets.size());
   std::size_t number = 0;
   for_each_target(fault, [&](Target& target, std::string_view) { target = resolved.targets[number++]; });
-  if (auto* call = std::get_if<CallFault>(&fault.what); call && fault.when)
-    call->target = engine_.triggers->processes_of(i, EventRole::Process);
+  const auto hit_caller = [&](auto* held) {
+    if (held && fault.when) held->target = engine_.triggers->processes_of(i, EventRole::Process);
+  };
+  hit_caller(std::get_if<CallFault>(&fault.what));
+  hit_caller(std::get_if<SyscallFault>(&fault.what));
   lines_[i].resolved = fault;
   lines_[i].in_force = true;
   lines_[i].began_at = now;

@@ -21,6 +21,7 @@ struct Observation {
 };
 
 enum class TriggerEvent : std::uint8_t;
+struct SyscallEvent;
 
 /// A program of a machine has changed a file on its disk. The path is valid only during the call.
 struct FileChange {
@@ -68,6 +69,8 @@ class Observer {
   virtual void observe_file_change(const FileChange&) {}
   /// The same for every decoded request and response.
   virtual void observe_call(const CallEvent&) {}
+  /// The same for every syscall at which a fault could be injected.
+  virtual void observe_syscall(const SyscallEvent&) {}
   /// Asked once, before the run. Only then is observe_state() called.
   virtual bool wants_states() const { return false; }
   virtual void observe_state(const StateObservation&) {}

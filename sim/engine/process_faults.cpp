@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "sim/engine/engine.hpp"
+#include "sim/fault/syscall_site.hpp"
 
 namespace faultline {
 
@@ -64,6 +65,11 @@ void ProcessRunner::connect_equipment() {
     if (engine.options.observer) engine.options.observer->observe_call(call);
     const TriggerEvent event = call.is_response ? TriggerEvent::Returns : TriggerEvent::Calls;
     return engine.triggers && engine.triggers->awaits(event, call.caller, call.request, call.callee);
+  };
+  equipment_.on_syscall = [&engine = engine_](const SyscallEvent& syscall) {
+    if (engine.options.observer) engine.options.observer->observe_syscall(syscall);
+    return engine.triggers && syscall.disk_error.empty() &&
+           engine.triggers->stops_at_syscall(syscall.process, syscall.text);
   };
 }
 

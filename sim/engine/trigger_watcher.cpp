@@ -7,6 +7,7 @@
 #include "sim/engine/engine.hpp"
 #include "sim/fault/call_pattern.hpp"
 #include "sim/fault/machine_event.hpp"
+#include "sim/fault/syscall_site.hpp"
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/check_triggers.hpp"
 
@@ -229,6 +230,15 @@ bool TriggerWatcher::awaits(TriggerEvent event, ProcessId p, std::string_view te
   });
 }
 
+bool TriggerWatcher::stops_at_syscall(ProcessId p, std::string_view text) {
+  const Seen seen{TriggerEvent::Syscall, no_cause, p, nobody, 0, text};
+  const bool fires = std::ranges::any_of(waiting_for(seen.event), [&](const Watch* watched) {
+    return watched->report.seen + 1 == watched->report.needed && !is_too_late(*watched) && counts(*watched, seen);
+  });
+  if (!fires) see(seen);
+  return fires;
+}
+
 bool TriggerWatcher::is_too_late(const Watch& watched) const {
   const Time now = engine_.scheduler.now();
   return now > engine_.scenario.until || now > watched.trigger->latest.value_or(now);
@@ -248,6 +258,7 @@ bool TriggerWatcher::counts(const Watch& watched, const Seen& seen) const {
 /// A value may carry another value, with the id of its type before it. So this also searches the content for the id.
 bool TriggerWatcher::has_right_content(const Watch& watched, const Seen& seen) const {
   if (is_call_event(seen.event)) return matches_call(watched.trigger->text, seen.content);
+  if (seen.event == TriggerEvent::Syscall) return matches_syscall(watched.trigger->text, seen.content);
   if (!shows_text(seen.type, seen.content, watched.trigger->text)) return false;
   if (watched.trigger->what.empty()) return seen.event != TriggerEvent::Answers || seen.is_answer;
   return std::ranges::any_of(watched.types, [&](std::uint32_t type) {

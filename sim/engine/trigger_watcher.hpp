@@ -30,6 +30,9 @@ class TriggerWatcher final : public Sink {
   std::vector<bool> waiting_lines() const;
   /// Whether a trigger would count this event of a machine now.
   bool awaits(TriggerEvent, ProcessId, std::string_view text, ProcessId peer = nobody) const;
+  /// Whether a trigger fires at this syscall, which is then counted with its note. Any other is counted now, because
+  /// stopping at it would change the run.
+  bool stops_at_syscall(ProcessId, std::string_view text);
 
   void add(const Record&) override;
 

@@ -13,6 +13,7 @@ inline bool lasts_until_heal(const Fault& fault) {
   if (const auto* disk = std::get_if<DiskFault>(&fault.what))
     return disk->slow > 1 || disk->full || disk->errors > 0 || disk->forgets > Duration{};
   if (const auto* call = std::get_if<CallFault>(&fault.what)) return call->effect == CallFault::Effect::Delay;
+  if (const auto* syscall = std::get_if<SyscallFault>(&fault.what)) return syscall->is_delay();
   if (const auto* dns = std::get_if<DnsFault>(&fault.what)) return !dns->moves() || fault.lasts || fault.until;
   return about(fault).lasts;
 }

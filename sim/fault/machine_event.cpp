@@ -7,9 +7,9 @@ namespace {
 
 constexpr auto first_machine_event = static_cast<std::size_t>(TriggerEvent::Syncs);
 constexpr std::array<std::string_view, number_of_trigger_events - first_machine_event> heads_of_machine_events{
-    "[begins a sync: ",    "[completes a sync: ",   "[renames a file: ", "[accepts a connection: ",
-    "[writes to a file: ", "[truncates a file: ",   "[creates a file: ", "[unlinks a file: ",
-    "[sends a call to ",   "[gets a response from "};
+    "[begins a sync: ",    "[completes a sync: ",    "[renames a file: ", "[accepts a connection: ",
+    "[writes to a file: ", "[truncates a file: ",    "[creates a file: ", "[unlinks a file: ",
+    "[sends a call to ",   "[gets a response from ", "[is about to call "};
 
 }  // namespace
 

@@ -38,6 +38,7 @@ constexpr std::array<EventWords, number_of_trigger_events> event_words{{
     {"unlinks", "unlinks a file", ""},
     {"calls", "is about to send a call", "is about to send "},
     {"returns", "gets the response to a call", "gets the response to "},
+    {"syscall", "is about to make a syscall", "is about to call "},
 }};
 
 std::string as_ordinal(std::uint64_t n) {
@@ -62,9 +63,9 @@ std::string event_in_words(const FaultTrigger& trigger) {
   if (is_event_of_fault(trigger.event)) return "the fault \"" + trigger.what + "\" " + std::string(words.without_what);
   std::string text = any_one_of(trigger.process) + " ";
   const std::string quoted = trigger.text.empty() ? "" : "\"" + trigger.text + "\"";
-  const std::string what = is_call_event(trigger.event) ? quoted : Vocabulary::current().message_type(trigger.what);
+  const std::string what = is_held_event(trigger.event) ? quoted : Vocabulary::current().message_type(trigger.what);
   text += what.empty() ? std::string(words.without_what) : std::string(words.before_what) + what;
-  if (!quoted.empty() && !is_call_event(trigger.event)) text += " with " + quoted;
+  if (!quoted.empty() && !is_held_event(trigger.event)) text += " with " + quoted;
   const bool is_outgoing = trigger.event == TriggerEvent::Sends || trigger.event == TriggerEvent::Calls;
   if (!means_all_processes(trigger.peer)) text += (is_outgoing ? " to " : " from ") + any_one_of(trigger.peer);
   return text;

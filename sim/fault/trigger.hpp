@@ -41,6 +41,7 @@ enum class TriggerEvent : std::uint8_t {
   // The same holds for calls to a peer (machines/rpc/call_tap.hpp). Their `text` is a pattern (call_pattern.hpp).
   Calls,    ///< a program has written a request, which has not left its machine yet
   Returns,  ///< the response has arrived, and the program has not read it yet
+  Syscall,  ///< a thread is about to make one. Only the one at which a trigger fires is noted (syscall_site.hpp)
 };
 
 struct FaultTrigger {
@@ -76,6 +77,8 @@ std::optional<EventRole> event_role_of(const Target&);
 std::string_view name_of(TriggerEvent);
 constexpr bool is_message_event(TriggerEvent e) { return e == TriggerEvent::Sends || e == TriggerEvent::Receives; }
 constexpr bool is_call_event(TriggerEvent e) { return e == TriggerEvent::Calls || e == TriggerEvent::Returns; }
+/// Whether a call or syscall is held at the event, so that a fault can change its result.
+constexpr bool is_held_event(TriggerEvent e) { return is_call_event(e) || e == TriggerEvent::Syscall; }
 constexpr bool has_peer(TriggerEvent e) { return is_message_event(e) || is_call_event(e); }
 constexpr bool is_event_of_fault(TriggerEvent e) { return e == TriggerEvent::Begins || e == TriggerEvent::Ends; }
 /// Is FaultTrigger::what the name of a type?
@@ -85,7 +88,7 @@ constexpr bool has_type(TriggerEvent e) {
 constexpr bool is_event_of_machine(TriggerEvent e) { return e >= TriggerEvent::Syncs; }
 constexpr bool is_file_change(TriggerEvent e) { return e >= TriggerEvent::Writes && e <= TriggerEvent::Unlinks; }
 constexpr bool has_content(TriggerEvent e) { return has_type(e) || e == TriggerEvent::Logs || is_event_of_machine(e); }
-inline constexpr std::size_t number_of_trigger_events = static_cast<std::size_t>(TriggerEvent::Returns) + 1;
+inline constexpr std::size_t number_of_trigger_events = static_cast<std::size_t>(TriggerEvent::Syscall) + 1;
 
 /// "3ms after process 1 sends a Vote for the 2nd time", or "when ..." without a delay.
 std::string in_words(const FaultTrigger&);

@@ -45,6 +45,8 @@ struct MachineWorkload {
   std::uint32_t active_keys = 0;                   ///< the width of a window that slides over the keys; 0: no window
   std::uint32_t retries =
       0;  ///< how often a request that has not succeeded is sent again, as part of the same operation
+  std::uint32_t value_bytes = 0;   ///< values are padded to random sizes of up to this; 0: they are not
+  bool is_adapter_remote = false;  ///< the servers run the adapter (MachineGroup::adapter_port)
   bool operator==(const MachineWorkload&) const = default;
 };
 
@@ -70,8 +72,9 @@ struct ThreadStalls {
   std::uint32_t one_in = 0;  ///< of the calls and the looks at the clock; 0: none
   Duration longest{};
   Time from{}, to = Time::max();
-  bool preempts = false;         ///< threads also stall between syscalls
-  std::uint32_t steps = 16'000;  ///< each machine's budget of single steps for that; about half a CPU second
+  bool preempts = false;           ///< threads also stall between syscalls
+  std::uint32_t steps = 16'000;    ///< each machine's budget of single steps for that; about half a CPU second
+  bool between_processes = false;  ///< `preempts` also a thread whose only rivals are processes that share its memory
   bool any() const { return one_in > 0 || preempts; }
   bool operator==(const ThreadStalls&) const = default;
 };
@@ -101,6 +104,20 @@ struct HealthCheck {
 struct MachineUser {
   std::uint32_t uid = 0, gid = 0;
   bool operator==(const MachineUser&) const = default;
+};
+
+/// A command of an operator, which an ActionFault runs beside the other commands of a machine.
+struct MachineAction {
+  MachineCommand command{};
+  bool restarts = false;  ///< after its success, the other commands restart gracefully
+  bool operator==(const MachineAction&) const = default;
+};
+
+/// Settings with which the system must be correct too.
+struct MachineAlternative {
+  std::map<std::string, std::string> environment{};  ///< overrides that of the group
+  std::vector<std::string> arguments{};              ///< follow those of the first command
+  bool operator==(const MachineAlternative&) const = default;
 };
 
 /// Machines that run the same commands. Each is one process of the scenario. The groups take the ids in their order.
@@ -143,6 +160,10 @@ struct MachineGroup {
   std::vector<std::string> accepted_crashes{};  ///< a crash whose report has one of these texts is an ordinary exit
   std::vector<std::string> tmpfs{};             ///< directories that are empty whenever the commands start
   std::optional<MachineRole> exclusive{};       ///< at most one machine may have this role, for each "{key}"
+  std::map<std::string, MachineAction> actions{};
+  std::map<std::string, MachineAlternative> alternatives{};
+  std::vector<std::string> used_alternatives{};
+  std::uint32_t adapter_port = 0;  ///< the first command is an adapter, which gets the requests to this port
   bool operator==(const MachineGroup&) const = default;
 };
 

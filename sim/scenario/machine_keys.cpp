@@ -76,6 +76,10 @@ MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload) {
           R"(Instead of fixed "keys", random requests use this many consecutive keys, and that window advances by )"
           R"(one key per "think".)",
           {.scope = Workload, .least = 1, .most = most_keys}),
+      machine_key("value_bytes", workload.value_bytes, Is::integer,
+                  "The server gets each value as a string that is padded to a random size of up to this many bytes, "
+                  "so that its logs roll over. Default: no padding.",
+                  {.scope = Workload, .least = 1, .most = 1 << 16}),
       machine_key("think", workload.think, Is::duration,
                   "The mean time between a response and the next request. Default: $default.", {.scope = Workload}),
       machine_key("timeout", workload.timeout, Is::length, "The request timeout. Default: $default.",
@@ -144,6 +148,19 @@ MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload) {
                   {.is_written = !group.upgrades.empty(),
                    .definition = "machine_upgrades",
                    .examples = R"({"at": "5s", "every": "2s", "command": "./new-server"})"}),
+      machine_key(
+          "actions", group.actions, Is::actions,
+          R"(Operator commands by name, which the fault "action" runs on a machine. The fuzzer schedules them.)",
+          {.examples = R"({"save": "redis-cli bgsave"})"}),
+      machine_key("alternatives", group.alternatives, Is::alternatives,
+                  "Other settings by name. The fuzzer tries random combinations of them.",
+                  {.examples = R"({"small": {"arguments": ["--log-size", "1M"]}})"}),
+      machine_key("use_alternatives", group.used_alternatives, Is::alternative_names,
+                  R"(The "alternatives" that apply. Default: none.)", {.examples = R"("small")"}),
+      machine_key("adapter_port", group.adapter_port, Is::integer,
+                  "The first command is an adapter with an embedded store. It gets the requests that workloads without "
+                  "a client of their own send to this port.",
+                  {.least = 1, .most = 65535}),
       machine_key(
           "tolerates", group.tolerated, Is::disk_faults,
           "The disk faults that the system claims to tolerate in this group. Violations that follow them are not "

@@ -111,6 +111,8 @@ MachineKey machine_key(std::string_view name, T& field, const MachineValueOf<T>&
 MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload);
 MachineKeys machine_keys_of(MachineFile&);
 MachineKeys machine_keys_of(HealthCheck&);
+MachineKeys machine_keys_of(MachineAction&);
+MachineKeys machine_keys_of(MachineAlternative&);
 MachineKeys machine_keys_of(MachineUpgrade&);
 MachineKeys machine_keys_of(ThreadStalls&);
 MachineKeys machine_keys_of(MpiSettings&);

@@ -24,6 +24,26 @@ MachineKeys machine_keys_of(HealthCheck& check) {
   };
 }
 
+MachineKeys machine_keys_of(MachineAction& action) {
+  using Is = MachineValues;
+  return {
+      machine_key(key_of_program, action.command, Is::program, "", {.required = true, .definition = "machine_command"}),
+      machine_key("restart", action.restarts, Is::flag,
+                  "After the command has succeeded, the machine's commands get SIGTERM and start again. Default: "
+                  "$default."),
+  };
+}
+
+MachineKeys machine_keys_of(MachineAlternative& alternative) {
+  using Is = MachineValues;
+  return {
+      machine_key("environment", alternative.environment, Is::environment,
+                  "Variables that are added to those of the group, or replace them."),
+      machine_key("arguments", alternative.arguments, Is::arguments,
+                  "Arguments that are appended to the group's first command."),
+  };
+}
+
 MachineKeys machine_keys_of(MachineUpgrade& upgrade) {
   using Is = MachineValues;
   return {
@@ -46,6 +66,8 @@ MachineKeys machine_keys_of(ThreadStalls& stalls) {
                   {.least = 1, .most = 1'000'000'000}),
       machine_key("preempt", stalls.preempts, Is::flag,
                   "Threads also stall between syscalls, which exposes races. Default: $default."),
+      machine_key("between_processes", stalls.between_processes, Is::flag,
+                  R"("preempt" also applies to processes that share memory. Default: $default.)"),
       machine_key("steps", stalls.steps, Is::integer,
                   R"(Each machine's budget of single steps and breakpoint hits for "preempt". Default: $default.)",
                   {.least = 1, .most = most_steps}),

@@ -113,6 +113,52 @@ constinit const MachineValueOf<std::optional<HealthCheck>> MachineValues::health
     },
     [](const std::optional<HealthCheck>& value) { return write_machine_object(value.value()); });
 
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::arguments(
+    {R"({"type": "array", "items": {"description": "One argument.", "type": ["string", "number"]}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) {
+      r.list(v, "arguments", [&](Value argument) { out.push_back(r.machine_text(argument)); });
+    },
+    [](const Texts& value) { return writing::array(value, json_text::quote); });
+
+constinit const MachineValueOf<MachineValues::Actions> MachineValues::actions(
+    {R"({"type": "object", "additionalProperties": {"description": "What the operator runs.",
+        "anyOf": [{"$ref": "#/definitions/machine_command"}, {"type": "object",
+        "description": "A command and its options.", "properties": $keys, "additionalProperties": false,
+        "required": $required}]}})",
+     default_machine_keys<MachineAction>},
+    [](ScenarioReader& r, Value v, Actions& out, Rule) {
+      if (!v.is(JsonType::Object))
+        return r.wrong(v, R"(, where a map from names to commands is expected, such as {"save": "redis-cli bgsave"})");
+      for (const Value entry : v.children()) {
+        MachineAction& action = out[entry.name()];
+        if (entry.is(JsonType::Object)) r.object(entry, "an action", members(r, machine_keys_of(action)));
+        else action.command = r.machine_command(entry);
+      }
+    },
+    [](const Actions& value) {
+      writing::Object o;
+      for (const auto& [key, action] : value)
+        o.put(key, action.restarts ? write_machine_object(action) : write_command(action.command));
+      return o.text();
+    });
+
+constinit const MachineValueOf<MachineValues::Alternatives> MachineValues::alternatives(
+    {R"({"type": "object", "additionalProperties": {"description": "The settings of an alternative.",
+        "type": "object", "properties": $keys, "additionalProperties": false}})",
+     default_machine_keys<MachineAlternative>},
+    [](ScenarioReader& r, Value v, Alternatives& out, Rule) {
+      if (!v.is(JsonType::Object))
+        return r.wrong(v, R"(, where a map from names to settings is expected, )"
+                          R"(such as {"small": {"arguments": ["--log-size", "1M"]}})");
+      for (const Value entry : v.children())
+        r.object(entry, "an alternative", members(r, machine_keys_of(out[entry.name()])));
+    },
+    [](const Alternatives& value) {
+      writing::Object o;
+      for (const auto& [key, alternative] : value) o.put(key, write_machine_object(alternative));
+      return o.text();
+    });
+
 constinit const MachineValueOf<MachineGroup> MachineValues::upgrades(
     {R"({"anyOf": [{"$ref": "#/definitions/machine_upgrade"}, {"description": "Several upgrades.", "type": "array",
         "items": {"$ref": "#/definitions/machine_upgrade"}}],

@@ -223,6 +223,11 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::group_names(
     [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of a group"); },
     write_text_or_list);
 
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::alternative_names(
+    {R"({"type": ["string", "array"], "items": {"description": "The name of an alternative.", "type": "string"}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of an alternative"); },
+    write_text_or_list);
+
 constinit const MachineValueOf<MachineValues::Texts> MachineValues::syscall_names(
     {R"({"type": ["string", "array"], "items": {"description": "The Linux name of a syscall.", "type": "string"}})"},
     [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of a syscall"); },

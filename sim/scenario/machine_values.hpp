@@ -21,6 +21,8 @@ struct MachineValues {
   using Files = std::map<std::string, MachineFile>;
   using Roles = std::map<std::string, MachineRole>;
   using Weights = std::map<std::string, std::uint32_t>;
+  using Actions = std::map<std::string, MachineAction>;
+  using Alternatives = std::map<std::string, MachineAlternative>;
 
   // ---- machine_values.cpp: numbers, times and strings
   static const Kind<bool> flag;
@@ -50,6 +52,9 @@ struct MachineValues {
   static const Kind<Files> files;
   static const Kind<std::string> file_text, resp, http;
   static const Kind<std::optional<HealthCheck>> health;
+  static const Kind<Texts> arguments, alternative_names;
+  static const Kind<Actions> actions;
+  static const Kind<Alternatives> alternatives;
   static const Kind<MachineGroup> upgrades;  ///< their check needs the size of the group
   static const Kind<ThreadStalls> stalls;
   static const Kind<std::optional<MpiSettings>> mpi;

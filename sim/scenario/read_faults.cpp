@@ -13,7 +13,8 @@ using json_text::JsonType;
 namespace {
 
 template <class F>
-concept HasOneTarget = std::is_same_v<decltype(F::target), Target> && !std::is_same_v<F, CallFault>;
+concept HasOneTarget =
+    std::is_same_v<decltype(F::target), Target> && !std::is_same_v<F, CallFault> && !std::is_same_v<F, SyscallFault>;
 
 /// A number that changes nothing is the baseline of a sweep, such as "slow": 1.
 template <class T>

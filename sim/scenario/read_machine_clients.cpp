@@ -28,6 +28,12 @@ bool can_retire_keys(MachineWorkload::Kind kind) {
   return uses_several_keys(kind) && kind != MachineWorkload::Kind::Bank && kind != MachineWorkload::Kind::Lock;
 }
 
+/// The others compute with their values, or append them to each other.
+bool has_opaque_values(MachineWorkload::Kind kind) {
+  using enum MachineWorkload::Kind;
+  return kind == Register || kind == Set || kind == Queue || kind == ListAppend;
+}
+
 /// The value at the pointer, which begins at `at`, or else the last one on the way to it.
 json_text::Value innermost_value_at(json_text::Value at, std::string_view pointer) {
   for (const std::string& key : json_text::split_pointer(pointer)) {
@@ -67,9 +73,9 @@ void ScenarioReader::check_workload(Value v, const MachineGroup& group) {
   if (clients.size() > 1)
     return problem(v.find(clients[1])->key(), "found " + json_text::quote(clients[1]) + " beside " +
                                                   json_text::quote(clients[0]) + "; keep one of them");
-  if (group.commands.empty() && needs_adapter(workload.kind))
+  if (group.commands.empty() && needs_adapter(workload.kind) && !workload.is_adapter_remote)
     return problem(v, words_for_workload(workload) + R"( has no built-in client, so it needs an adapter in "command")");
-  if (clients.empty())
+  if (clients.empty() && !workload.is_adapter_remote)
     return problem(v, R"(a workload needs "resp": true for a server like Redis, "http" with its requests, or an )"
                       R"(adapter in "command")");
   if (const auto keys = v.find("keys"); keys && !uses_several_keys(workload.kind))
@@ -78,6 +84,9 @@ void ScenarioReader::check_workload(Value v, const MachineGroup& group) {
     problem(active->key(),
             R"(found "active_keys", but )" + words_for_workload(workload) + " needs fixed keys; remove this key");
   else if (active && v.find("keys")) problem(active->key(), R"(found "active_keys" beside "keys"; keep one of them)");
+  if (const auto bytes = v.find("value_bytes"); bytes && !has_opaque_values(workload.kind))
+    problem(bytes->key(),
+            R"(found "value_bytes", but the values of )" + words_for_workload(workload) + " cannot be padded");
   if (!uses_adapter(workload) && !check_templates(*v.find(clients[0]), workload)) return;
   const std::vector<std::string> offered = functions_with_template(workload);
   if (const auto mix = v.find("mix"))

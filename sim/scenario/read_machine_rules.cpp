@@ -135,6 +135,15 @@ void ScenarioReader::check_names_of_groups(Value v) {
   }
   if (problems_.size() + more_ > before) return;
   refuse_cycle_of_groups(v);
+  for (const MachineGroup& group : out_.machines) {
+    if (!group.workload || !group.workload->is_adapter_remote) continue;
+    for (const std::string& to : group.workload->to)
+      if (const auto server = split_name_and_port(to);
+          group_with_name(server->name, out_)->adapter_port != server->port)
+        problem(*v.find(group.name)->find("to"),
+                "found " + json_text::quote(to) +
+                    R"(, which is no "adapter_port"; for any other server, add "resp", "http" or "command")");
+  }
   for (const MachineGroup& group : out_.machines)
     if (group.workload && group.workload->requests)
       if (const auto requests = v.find(group.name)->find("requests"))

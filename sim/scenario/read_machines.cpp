@@ -36,6 +36,15 @@ std::string path_on_machine(const std::string& path) {
   return all;
 }
 
+/// Whether the group has a workload but no client for it, and another group may run its adapter.
+bool needs_remote_adapter(json_text::Value group, json_text::Value all) {
+  if (!group.is(JsonType::Object) || !group.find("workload")) return false;
+  if (group.find("resp") || group.find("http") || group.find(key_of_program)) return false;
+  for (const json_text::Value other : all.children())
+    if (other.is(JsonType::Object) && other.find("adapter_port")) return true;
+  return false;
+}
+
 }  // namespace
 
 bool ScenarioReader::has_command_as_protocol(Value root) {
@@ -53,6 +62,7 @@ void ScenarioReader::machines(Value v) {
     group.name = member.name();
     if (const std::string why = why_no_name_of_group(group.name); !why.empty())
       problem(member.key(), "found " + quoted_name(group.name) + " as a name; " + why);
+    if (needs_remote_adapter(member, v)) group.workload.emplace().is_adapter_remote = true;
     named_group(member, group);
     count += group.count;
     if (count > most_machines) return problem(member.key(), "found more than 1,000 machines in all");
@@ -136,7 +146,7 @@ void ScenarioReader::named_group(Value v, MachineGroup& out) {
   const auto has = [&](std::string_view key) { return v.is(JsonType::Object) && v.find(key); };
   out.is_numbered = has("count");
   out.is_client = has("workload") || has("history");
-  if (has("workload")) out.workload.emplace();
+  if (has("workload") && !out.workload) out.workload.emplace();
   machine_group(v, "a group of machines", out, true);
   if (problems_.size() + more_ == before) check_client(v, out);
   if (problems_.size() + more_ == before && out.mpi) finish_mpi_group(v, out);
@@ -170,6 +180,9 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
     problem(v.find("commands")->key(), R"(found "commands" beside "command"; keep one of them)");
   if (v.find("follower") && !v.find("leader"))
     problem(v.find("follower")->key(), R"(found "follower" without "leader", which says when a leadership begins)");
+  for (const std::string& name : out.used_alternatives)
+    if (!out.alternatives.contains(name))
+      problem(*v.find("use_alternatives"), "found " + quoted_name(name) + R"(, which is not among "alternatives")");
 }
 
 void ScenarioReader::line_of_log(Value v, std::string& out) {

@@ -51,6 +51,7 @@ SIMULATOR = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [
 ]
 
 MACHINES = [
+    Output("fuzz", "--coverage", "missed.txt", [MACHINE, "--runs", "2", "--jobs", "1"], has_json=True),
     Output("run", "--logs", "logs", [MACHINE], kind="logs", has_json=True),
     Output("run", "--files", "files", [MACHINE], kind="folder"),
     Output("run", "--core", "cores", [MACHINE], kind="folder"),

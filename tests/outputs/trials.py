@@ -34,6 +34,8 @@ def expect_form(data, name):
         expect(data.startswith(b"\x7fELF"), f"{name} is no core file")
     elif name.endswith(".tar.gz"):
         expect(b"scenario.json" in gzip.decompress(data), f"{name} contains no scenario")
+    elif name.endswith(".txt"):
+        expect(expect_text(data, name).startswith("Functions that no run entered\n"), f"{name} is no list")
     elif name.endswith(".html"):
         expect(expect_text(data, name).rstrip().endswith("</html>"), f"{name} is not whole")
     else:

@@ -97,6 +97,13 @@ class Server(User):
         self.assertIn("my-store-HISTORY.json", self.type(script.replace("10s", "10m"), 1))
         self.assertEqual(self.failures_in("fuzz.xml"), 1)
 
+    def test_a_store_loses_a_write_until_it_has_the_fix_of_its_comment(self):
+        run, _, fuzz, _ = self.new("store", "my-store")
+        self.type(run)
+        self.assertIn("my-store-HISTORY.json", self.type(fuzz.replace("10s", "10m"), 1))
+        self.edit("store.py", "= NORMAL", "= FULL")
+        self.assertIn("no failure", self.type(fuzz.replace("--for 10s", "--runs 40")))
+
 
 class Installed(User):
     def test_a_protocol_is_built_with_the_package(self):

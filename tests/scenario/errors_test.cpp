@@ -94,19 +94,20 @@ TEST_CASE("Unknown and missing keys are named, with the one that was probably me
        "f.json:2:13: /storage/xyz~1~0: \"storage\" has no key \"xyz/~\" (keys: write, flush, torn and checksums)"},
       {fault(R"("at": "1s", "fault": "crsh", "target": 1)"),
        "f.json:2:34: /faults/0/fault: found \"crsh\", which is not a fault type; did you mean \"crash\"? (types: "
-       "away, bridge, buggify, call, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, "
+       "action, away, bridge, buggify, call, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, "
        "majority-ring, "
        "partition, "
        "pause, "
-       "replay, reset, restart, resume, slow, star and terminate)"},
+       "replay, reset, restart, resume, slow, star, syscall and terminate)"},
       {fault(R"("at": "1s", "fault": "heal", "for": "1s")"),
        "f.json:2:42: /faults/0/for: a heal fault has no key \"for\" (keys: at, fault, when, name, every and times)"},
       {fault(R"("at": "1s", "target": 1)"),
-       "f.json:2:12: /faults/0: a fault needs the key \"fault\", which specifies its type: away, bridge, buggify, "
+       "f.json:2:12: /faults/0: a fault needs the key \"fault\", which specifies its type: action, away, bridge, "
+       "buggify, "
        "call, clock, "
        "corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, majority-ring, partition, pause, replay, "
        "reset, restart, "
-       "resume, slow, star or terminate"},
+       "resume, slow, star, syscall or terminate"},
       {fault(R"("at": "1s", "fault": "crash", "target": "rack_a")"),
        "f.json:2:53: /faults/0/target: found \"rack_a\"; there is no group or region of that name; did you mean "
        "\"rack-a\"? (there are: rack-a, rack-b, all, leader and random)"},
@@ -210,11 +211,12 @@ TEST_CASE("A misspelt key or kind is read as what was probably meant, so that al
            "f.json:1:33: /untill: a scenario has no key \"untill\"; did you mean \"until\"?" + scenario_keys + "\n" +
            "f.json:1:67: /faults/0/at: found \"2s\", which is after the end of the run (\"until\" is 1s)\n"
            "f.json:1:82: /faults/0/fault: found \"crsh\", which is not a fault type; did you mean \"crash\"? (types: "
-           "away, bridge, buggify, call, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, "
+           "action, away, bridge, buggify, call, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, "
+           "link, "
            "majority-ring, "
            "partition, pause, "
            "replay, "
-           "reset, restart, resume, slow, star and terminate)\n"
+           "reset, restart, resume, slow, star, syscall and terminate)\n"
            "f.json:1:90: /faults/0/targets: a crash fault has no key \"targets\"; did you mean \"target\"? (keys: at, "
            "fault, target, keeps_power, within_bound, for, when, until, name, every, times and in_turn)\n"
            "f.json:1:101: /faults/0/targets: found 7; there are 2 processes, ids are 0 to 1"},

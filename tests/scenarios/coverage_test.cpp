@@ -118,7 +118,8 @@ TEST_CASE("every kind of fault and target and every feature of the network is in
     if (!s.clocks.empty()) features.insert("clocks");
     if (s.network.uplink) features.insert("uplink");
   }
-  const std::string text = contents("examples/shop/faults.json");  // scenarios/ has only host-independent runs
+  // scenarios/ has only host-independent runs.
+  const std::string text = contents("examples/shop/faults.json") + contents("examples/redis/full-disk.json");
   for_each_fault_kind([&]<class F>() {
     if (F::about.needs_machines && text.find(R"("fault": ")" + std::string(F::about.name) + '"') != std::string::npos)
       features.emplace(F::about.name);

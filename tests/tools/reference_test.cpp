@@ -149,7 +149,8 @@ TEST_CASE("each kind of fault has an example in faults.md that a scenario accept
     std::string system = R"("processes": 5, "protocol": ")" + protocol + '"';
     for_each_fault_kind([&]<class F>() {
       if (F::about.needs_machines && blocks[i].find(R"("fault": ")" + std::string(F::about.name)) != std::string::npos)
-        system = R"("machines": {"api": {"command": "true"}, "db": {"count": 2, "command": "true"}})";
+        system = R"("machines": {"api": {"command": "true"},
+                                 "db": {"count": 2, "command": "true", "actions": {"compact": "true"}}})";
     });
     const std::string head = "{" + system + R"(, "until": "10s", "faults": [)";
     const std::string file = folder.write(std::to_string(i) + ".json", head + blocks[i] + "]}");

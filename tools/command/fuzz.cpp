@@ -18,6 +18,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/fuzz/coverage_report.hpp"
 #include "tools/fuzz/fuzz_budget.hpp"
 #include "tools/fuzz/fuzz_report.hpp"
 #include "tools/fuzz/fuzz_target.hpp"
@@ -68,8 +69,10 @@ class FuzzRun {
     say_what();
     const std::uint64_t programs = target_.scenario ? hash_of_programs(*target_.scenario) : 0;
     FuzzReport& report = campaign_.report;
+    std::shared_ptr<CoverageMeter> meter = start_coverage();
     report = arguments_.campaign(target_, options());
     console_.show_progress("");
+    const auto coverage = meter ? std::exchange(meter, {})->read() : std::vector<CoveredBinary>();
     bool written = true;
     write_down_new(report);
     stop_at_killed_loops(report);
@@ -81,6 +84,7 @@ class FuzzRun {
     refuse_changed_programs(programs);
     for (const OpenRuns& open : report.open) written = keep(open) && written;
     summarize_what_was_tried();
+    if (!arguments_.coverage.empty()) written = report_coverage(coverage) && written;
     if (arguments_.json) console_.out << campaign_json(campaign_) << '\n';
     else print_campaign(campaign_, console_);
     if (report.without_memory > 0) complain(no_verdict_for_memory(report.lack_of_memory), console_);
@@ -118,6 +122,18 @@ class FuzzRun {
       if (console_.wants_progress()) console_.show_progress(progress_line(all));
     };
     return options_for_target(options, target_);
+  }
+  std::shared_ptr<CoverageMeter> start_coverage() const {
+    if (arguments_.coverage.empty()) return {};
+    auto meter = target_.scenario ? system_of(*target_.scenario).measure_coverage() : nullptr;
+    require(meter != nullptr, R"(--coverage needs a scenario with "machines", or a Compose file)");
+    return meter;
+  }
+  bool report_coverage(const std::vector<CoveredBinary>& coverage) const {
+    if (!arguments_.json) print_coverage(coverage, console_);
+    if (lacks_lines_for_lcov(coverage, arguments_.coverage))
+      complain("warning: LCOV needs debug information, which no binary has; another file name gives a list", console_);
+    return write_or_complain(arguments_.coverage, coverage_file_text(coverage, arguments_.coverage), console_);
   }
   void stop_at_killed_loops(const FuzzReport& all) const {
     if (stops_at_loops_ && !all.killed_loops.empty() && all.bugs.empty() && !all.interrupted)
@@ -286,7 +302,13 @@ class Fuzz final : public Command {
                 "  4  a checker crashed or threw, or a bug in Faultline\n"};
   }
 
-  void declare(Options& options) override { declare_fuzz(options, arguments_, "one per core"); }
+  void declare(Options& options) override {
+    declare_fuzz(options, arguments_, "one per core");
+    options.option(
+        "--coverage", Argument::output("FILE", Writes::File), arguments_.coverage,
+        "Write the functions of Linux binaries that no run entered to this file, in LCOV's format if it ends "
+        "in .info or .lcov");
+  }
 
   int run(Console& console) override {
     check_usage(arguments_);

@@ -38,6 +38,7 @@ struct FuzzArguments {
   MpiOptions mpi{};
   std::vector<std::string> program_arguments{};  ///< of an MPI program, which is `target`
   bool only_searches = false;
+  std::string coverage{};  ///< file to write; empty: none
 };
 
 /// Declares the arguments and options. `default_jobs` is what the help says of --jobs.

@@ -49,7 +49,7 @@ std::vector<std::string> example_systems() {
 bool is_example_system(const std::string& kind) { return std::ranges::count(example_systems(), kind) != 0; }
 
 std::vector<std::string> project_kinds() {
-  std::vector<std::string> kinds = {"scenario", "protocol", "server", "app"};
+  std::vector<std::string> kinds = {"scenario", "protocol", "server", "store", "app"};
   for (const std::string& system : example_systems()) kinds.push_back(system);
   return kinds;
 }
@@ -192,6 +192,9 @@ void print_next_commands(const std::string& kind, const std::string& name, const
   if (kind == "scenario")
     console.out << "Then change" << file << ". `" << console.program << " describe scenario` explains its keys.\n";
   if (kind == "protocol") console.out << "Then replace the port, the checker and the algorithm in protocol.cpp.\n";
+  if (kind == "store")
+    console.out << "fuzz finds a lost write, and a comment in store.py names the fix.\n"
+                << "Then put your own store into store.py, or into a program in any other language.\n";
   if (kind == "server")
     console.out << "server.pl stands in for your server. Put yours into \"command\" in" << file << ",\n"
                 << "its port into \"to\", and its requests into \"http\".\n";
@@ -199,29 +202,31 @@ void print_next_commands(const std::string& kind, const std::string& name, const
 
 class NewProject final : public Command {
   CommandHelp help() const override {
-    return {.name = "new",
-            .topic = Topic::Run,
-            .summary = "Creates a project for a scenario, a protocol, a real server or an application",
-            .details =
-                "The project runs as generated. A scenario, protocol or server includes the script ci.sh for CI, "
-                "and an app includes a pytest file. A system such as kafka includes the script run, which downloads "
-                "its packages. The command prints the next steps, and never overwrites a file.",
-            .examples =
-                "  faultline new scenario failover\n"
-                "  faultline new protocol tickets\n"
-                "  faultline new server my-store\n"
-                "  faultline new app shop\n"
-                "  faultline new kafka my-kafka\n",
-            .exit_codes =
-                "  0  the project was created\n"
-                "  2  usage error, or the directory is not empty or cannot be created; nothing was changed\n"};
+    return {
+        .name = "new",
+        .topic = Topic::Run,
+        .summary = "Creates a project for a scenario, protocol, server, embedded store or application",
+        .details =
+            "The project runs as generated. A scenario, protocol, server or store includes the script ci.sh for "
+            "CI, and an app includes a pytest file. A system such as kafka includes the script run, which downloads "
+            "its packages. The command prints the next steps, and never overwrites a file.",
+        .examples =
+            "  faultline new scenario failover\n"
+            "  faultline new protocol tickets\n"
+            "  faultline new server my-store\n"
+            "  faultline new app shop\n"
+            "  faultline new kafka my-kafka\n",
+        .exit_codes =
+            "  0  the project was created\n"
+            "  2  usage error, or the directory is not empty or cannot be created; nothing was changed\n"};
   }
 
   void declare(Options& options) override {
     options.argument(Argument::word("KIND", [] { return project_kinds(); }), kind_,
                      "scenario: a JSON file for the built-in protocols; protocol: a CMake project with a protocol and "
-                     "its checker; server: a scenario that runs an unmodified Linux binary; app: a Compose file "
-                     "with an API, its database, a worker and an audit; " +
+                     "its checker; server: a scenario that runs an unmodified Linux binary; store: an adapter "
+                     "for an embedded database such as SQLite; app: a Compose file with an API, its database, a worker "
+                     "and an audit; " +
                          enumerate(example_systems(), "or") + ": a cluster of that system");
     options.argument(Argument::output("NAME", Writes::NewFolder), name_,
                      "The name of the directory, its scenario and its program, such as my-store");

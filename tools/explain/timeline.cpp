@@ -82,6 +82,10 @@ class TimelineBuilder {
     const std::string text = fault ? system_.fault_sentence(*fault) + trigger_in_run(*fault, *report) : shown.text;
     Entry& entry = add(Topic::Fault, event, text, first);
     if (const auto hit = find_hit_call(run_, line)) entry.text = hit->sentence;
+    if (const auto* syscall = fault ? std::get_if<SyscallFault>(&fault->what) : nullptr) {
+      entry.process = report->when.process;
+      entry.text = fmt::format("on {}, {} {}", run_.name(entry.process), syscall_before(event), syscall->predicate());
+    }
     const std::string were_down = list_processes(processes_, run_.result.machine_names, span.missed) +
                                   (span.missed.size() == 1 ? " was down" : " were down");
     if (!span.missed.empty() && span.missed.size() == shown.hit.size()) {
@@ -99,6 +103,12 @@ class TimelineBuilder {
     leader_hit_ = entry.at;
     if (shown.hit.size() > 1) entry.context += ". The leader was among them";
     else entry.context += fmt::format(". {} was the leader", ending.empty() ? "It" : subject(*leader));
+  }
+
+  /// Such as "fsync /data/wal", for the fault that this event begins.
+  std::string syscall_before(std::size_t event) const {
+    const auto found = run_.log.held_syscalls.upper_bound(event);
+    return found == run_.log.held_syscalls.begin() ? "a syscall" : printable(std::prev(found)->second);
   }
 
   void add_end_of_fault(std::size_t event, std::uint64_t line) {

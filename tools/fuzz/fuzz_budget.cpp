@@ -59,6 +59,10 @@ std::string FuzzBudget::estimate(const FuzzReport& report) const {
         "trying each fault at {} of call takes about {}, for at most {} minutes; --for or --runs sets a limit",
         counted(calls, "kind"), counted(runs_to_try_all_pairs(report.tried.calls), "run"),
         longest_default_call_search.count());
+  if (runs_to_try_all_pairs(report.tried.calls) > least_runs_ && least_runs_ > 0)
+    return fmt::format(
+        "it goes on until each fault was tried at each syscall, for at most {} minutes; --for or --runs sets a limit",
+        longest_default_call_search.count());
   const double total = report.first_run_seconds * static_cast<double>(least_runs_);
   if (total <= seconds()) return "";
   return fmt::format("the first run took {} with its boot, so {} runs may take {}; --for or --runs sets a limit",

@@ -11,6 +11,7 @@
 #include "tools/fuzz/open_runs.hpp"
 #include "tools/fuzz/tried_calls_report.hpp"
 #include "tools/fuzz/tried_report.hpp"
+#include "tools/fuzz/tried_syscalls_report.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
@@ -92,6 +93,7 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   console.out << '\n';
   if (campaign.kept.empty() && report.tried.runs > 0) print_tried(campaign.tried, console);
   print_tried_calls(campaign.tried.calls, console);
+  if (campaign.kept.empty()) print_tried_syscalls(campaign.tried.calls, console);
   if (report.idle > 0)
     console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.idle, "run")
                 << " no property could have been violated, or the service made no progress\n";

@@ -48,10 +48,13 @@ template <class F> std::string why_never_drawn(const CustomModel& model) {
     return model.crashes > 0 || model.restarts ? "" : R"(it needs "crashes" or "restarts")";
   } else if constexpr (std::is_same_v<F, CallFault>) {
     return model.lost || model.late ? "" : R"(it needs "lost": true or "late": true)";
+  } else if constexpr (std::is_same_v<F, SyscallFault>) {
+    return model.restarts || model.late ? "" : R"(it needs "restarts" or "late": true)";
   } else if constexpr (std::is_same_v<F, TerminateFault>) {
     return model.restarts ? "" : R"(it needs "restarts")";
-  } else if constexpr (std::is_same_v<F, DiskFault> || std::is_same_v<F, StateCorruptionFault>) {
-    return {};  // it depends on "tolerates" of the machines, or on the algorithm
+  } else if constexpr (std::is_same_v<F, DiskFault> || std::is_same_v<F, ActionFault> ||
+                       std::is_same_v<F, StateCorruptionFault>) {
+    return {};  // it depends on "tolerates" or "actions" of the machines, or on the algorithm
   } else if constexpr (requires { F::breaks; }) {
     std::vector<std::string> keys;
     for (const Breaks breaks : F::breaks) {

@@ -5,6 +5,7 @@
 
 #include "sim/core/words.hpp"
 #include "tools/fuzz/tried_calls_report.hpp"
+#include "tools/fuzz/tried_syscalls_report.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -101,6 +102,7 @@ nlohmann::ordered_json tried_json(const TriedSummary& tried) {
   for (const TriedSummary::LineRow& line : tried.plan)
     all["plan"].push_back({{"text", line.sentence}, {"had_effect", line.had_effect}});
   if (!tried.calls.faults.empty()) all["calls"] = tried_calls_json(tried.calls);
+  add_tried_syscalls_json(tried.calls, all);
   return all;
 }
 

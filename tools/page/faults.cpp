@@ -39,6 +39,7 @@ std::vector<ProcessId> hit_by(const Fault& fault, std::uint32_t processes) {
 
 bool is_momentary(const Fault& fault) {
   if (const auto* call = std::get_if<CallFault>(&fault.what)) return call->effect != CallFault::Effect::Delay;
+  if (const auto* syscall = std::get_if<SyscallFault>(&fault.what)) return !syscall->is_delay();
   return std::visit(
       [&](const auto& f) {
         if constexpr (requires(ProcessCondition& c) { f.change(c, 0); }) {

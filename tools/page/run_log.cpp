@@ -123,6 +123,8 @@ void RunLog::add(const Record& r) {
   if (operations) operations->add(r);
   if (auto remark = r.kind == Kind::Note ? remark_for_story(r.body) : std::nullopt)
     remarks.emplace(events.size(), *std::move(remark));
+  if (const auto seen = r.kind == Kind::Note ? machine_event_in(r.body) : std::nullopt)
+    if (seen->event == TriggerEvent::Syscall) held_syscalls[events.size()] = seen->text;
   if (scope == Scope::Outline) return add_to_outline(r);
   if (scope == Scope::Payloads) payloads_.emplace_back(r.type, r.kind == Kind::Store || packet_of(r) ? "" : r.body);
   const bool is_note_of_fault = r.kind == Kind::Note && r.cause && r.cause.process == nobody;

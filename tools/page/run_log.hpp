@@ -133,7 +133,8 @@ class RunLog final : public Sink, public Observer {
   std::optional<Window> window;                  ///< set it before the run; the log has no states outside of it
   std::map<std::size_t, MachineRemark> remarks;  ///< by event
   Scope scope = Scope::Events;
-  std::vector<Call> calls;  ///< in the order of their requests
+  std::vector<Call> calls;                           ///< in the order of their requests
+  std::map<std::size_t, std::string> held_syscalls;  ///< at which a trigger has fired, by the event that follows
 
   /// Call this before the run, if the states of its processes cannot be read.
   void omit_states() { has_states_ = false; }

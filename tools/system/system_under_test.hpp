@@ -23,6 +23,7 @@
 
 namespace faultline {
 
+class CoverageMeter;
 class MachineNames;
 struct ClientOperation;
 
@@ -127,6 +128,8 @@ class SystemUnderTest {
   virtual std::shared_ptr<RunTimeline> make_timeline(const Scenario& /*scenario*/) const { return {}; }
   /// Returns an object whose destructor removes what killed worker processes have left on the host.
   virtual std::shared_ptr<void> guard_workers() const { return {}; }
+  /// Null if the system's functions cannot be observed.
+  virtual std::shared_ptr<CoverageMeter> measure_coverage() const { return {}; }
   /// The values for --set with which a run of the scenario needs to kill none of these loops. None if there are none.
   virtual std::vector<std::string> settings_for_loops(const Scenario& /*scenario*/,
                                                       const std::vector<KilledLoop>& /*killed*/) const {

@@ -1,23 +1,17 @@
-"""Compacts the history or defragments a random member, about twice a second."""
-import contextlib
+"""maintain.py compact|defragment HOST: runs that operator command at one member."""
 import json
-import random
-import time
-from http.client import HTTPConnection, HTTPException
+import sys
+from http.client import HTTPConnection
 from typing import Any
 
 
 def post(path: str, body: dict[str, Any]) -> Any:
-    connection = HTTPConnection(f"etcd{random.randrange(3)}", 2379, timeout=0.5)
+    connection = HTTPConnection(sys.argv[2], 2379, timeout=0.5)
     connection.request("POST", f"/v3/{path}", json.dumps(body))
     return json.load(connection.getresponse())
 
 
-end = time.monotonic() + 7
-while time.monotonic() < end:
-    time.sleep(random.random())
-    with contextlib.suppress(OSError, HTTPException, ValueError, KeyError):
-        if random.randrange(2):
-            post("maintenance/defragment", {})
-        else:
-            post("kv/compaction", {"revision": post("kv/range", {"key": "AA=="})["header"]["revision"]})
+if sys.argv[1] == "defragment":
+    post("maintenance/defragment", {})
+else:
+    post("kv/compaction", {"revision": post("kv/range", {"key": "AA=="})["header"]["revision"]})

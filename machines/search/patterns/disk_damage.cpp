@@ -20,7 +20,7 @@ DiskFault bad_disk(MachinePlan& plan, std::string_view word, const Nodes& target
 /// A program notices most damage only when it restarts. If the others restart too, the damaged server may be elected.
 void add_damage(MachinePlan& plan, const MachineGroup& group, ProcessId p) {
   constexpr Odds no_restart{1, 8};
-  const DiskFault disk = bad_disk(plan, plan.one_of(group.tolerated), {p});
+  const DiskFault disk = bad_disk(plan, std::string(plan.one_of(random_damages_of(group))), {p});
   const Time at = plan.beginning();
   const bool is_instant = disk.rot > 0 || disk.wiped;
   const Duration lasts =
@@ -36,6 +36,12 @@ void add_damage(MachinePlan& plan, const MachineGroup& group, ProcessId p) {
 
 }  // namespace
 
+std::vector<std::string> random_damages_of(const MachineGroup& group) {
+  std::vector<std::string> words = group.tolerated;
+  if (group.count < 3) std::erase_if(words, [](const std::string& word) { return word != "full" && word != "errors"; });
+  return words;
+}
+
 /// Call this at most once for a plan, so that the damaged servers remain a minority.
 bool add_tolerated_damage(MachinePlan& plan) {
   constexpr Odds twice{1, 3};
@@ -44,7 +50,7 @@ bool add_tolerated_damage(MachinePlan& plan) {
   for (const MachineGroup& group : plan.scenario.machines)
     if (may_damage_disks_of(group, plan.scenario)) groups.push_back(&group);
   const MachineGroup& group = *plan.one_of(groups);
-  const std::size_t count = plan.between(1, (group.count - 1) / 2);
+  const std::size_t count = plan.between(1, std::max((group.count - 1) / 2, 1U));
   for (const ProcessId p : plan.thinned(plan.machines_of(group), count))
     for (auto times = plan.chance(twice) ? 2 : 1; times > 0; --times) add_damage(plan, group, p);
   return true;

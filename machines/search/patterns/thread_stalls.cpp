@@ -35,6 +35,32 @@ bool add_stalls(MachinePlan& plan) {
   return has_added;
 }
 
+/// A server that returns from a pause or partition finds old and new messages at once, while its threads still believe
+/// in the old state. Short, dense stalls vary the order in which they learn of the change.
+bool add_stalled_return(MachinePlan& plan) {
+  constexpr Odds partitioned{1, 3}, preempts{1, 4};
+  constexpr Duration before_return = 2ms, after_return = 150ms;
+  const std::vector<std::string> kinds = plan.allowed_of({PauseFault::about.name, PartitionFault::about.name});
+  if (plan.size() < 2 || kinds.empty() || !plan.has_kind(name_of_stalls)) return false;
+  const std::string& kind = plan.chance(partitioned) ? kinds.back() : kinds.front();
+  const Duration away = with_two_digits(plan.between(plan.longest / 5, plan.longest / 2));
+  ThreadStalls stalls{.one_in = plan.power_of_two(4, 32),
+                      .longest = plan.one_of(std::vector<Duration>{2ms, 5ms, 20ms})};
+  Time at = plan.any_time();
+  stalls.from = at + away - before_return;
+  stalls.between_processes = stalls.preempts = plan.chance(preempts);
+  stalls.steps /= stalls.preempts ? plan.size() : 1;
+  for (auto count = plan.between(1, 4); count > 0 && at + away + after_return <= *plan.deadline; --count) {
+    plan.add_absence({at}, away, plan.roles.empty() ? Target{plan.thinned(plan.nodes, 1)} : plan.any_role(), kind);
+    at = in_whole_milliseconds(at + away + after_return);
+  }
+  stalls.to = at;
+  if (stalls.to <= stalls.from) return false;
+  for (MachineGroup& group : plan.scenario.machines)
+    if (is_under_test(group) && !group.stalls.any()) group.stalls = stalls;
+  return true;
+}
+
 /// A group with stalls of its own keeps them, and is also preempted during their period.
 bool add_thread_races(MachinePlan& plan) {
   constexpr Odds only_at_syscalls{1, 4};
@@ -57,6 +83,7 @@ bool add_thread_races(MachinePlan& plan) {
     if (!group.stalls.any()) group.stalls = stalls;
     group.stalls.preempts = true;
     group.stalls.steps = steps;
+    group.stalls.between_processes = true;
   }
   return true;
 }
