@@ -84,13 +84,11 @@ class MachinePlan : public Plan {
 using MachinePattern = bool (*)(MachinePlan&);
 bool add_boot_fault(MachinePlan&);
 bool add_interrupted_catch_up(MachinePlan&);
-bool add_interrupted_recovery(MachinePlan&);
 bool add_isolated_leader(MachinePlan&);
 bool add_isolated_responder(MachinePlan&);
 bool add_majority_change(MachinePlan&);
 bool add_operator_actions(MachinePlan&);
 void add_operator_action(MachinePlan&, const MachineGroup&, const std::string& name, bool is_interrupted);
-bool add_quick_stops(MachinePlan&);
 bool add_stop_of_all(MachinePlan&);
 bool add_stops_at_event(MachinePlan&);
 bool add_stops_at_response(MachinePlan&);

@@ -12,7 +12,7 @@ namespace {
 /// If the drawn pattern is impossible, the next one takes its place.
 bool add_cluster_pattern(MachinePlan& plan) {
   const std::vector<Weighted<MachinePattern>> table{
-      {1, add_stop_of_all}, {1, add_quick_stops}, {1, add_majority_change}, {1, add_isolated_leader}};
+      {1, add_stop_of_all}, {1, add_majority_change}, {1, add_isolated_leader}};
   const std::size_t first = plan.weighted_row(table);
   for (std::size_t i = 0; i < table.size(); ++i)
     if (table[(first + i) % table.size()].value(plan)) return true;

@@ -121,8 +121,8 @@ TEST_CASE("a branch at a feature equals its parent until then, and mostly hits t
   CHECK(immediate > children / 2);
 }
 
-TEST_CASE("episodes isolate a responding server, and interrupt a recovery or a catch-up at a disk change", "[tree]") {
-  int isolations = 0, recoveries = 0, catch_ups = 0;
+TEST_CASE("episodes isolate a responding server, and interrupt a catch-up at a disk change", "[tree]") {
+  int isolations = 0, catch_ups = 0;
   for (const auto& [_, s] : runs_of_tree(tree_target())) {
     if (s.faults.empty()) continue;
     const Fault& first = s.faults.front();
@@ -134,11 +134,9 @@ TEST_CASE("episodes isolate a responding server, and interrupt a recovery or a c
              fault.at == first.at + first.lasts.value();
     };
     const auto interruptions = std::ranges::count_if(s.faults, interrupts);
-    recoveries += interruptions == 1 && s.faults.size() == 2 ? 1 : 0;
     catch_ups += interruptions == 2 && s.faults.size() == 4 ? 1 : 0;
   }
   CHECK(isolations > 10);
-  CHECK(recoveries > 10);
   CHECK(catch_ups > 10);
 }
 
