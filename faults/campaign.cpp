@@ -141,8 +141,9 @@ class Campaign {
   bool is_stopped() const { return options_.stop && *options_.stop; }
   bool is_late() const {
     const auto spent = RealClock::now() - began_;
+    const TriedCalls& tried = report_.tried.calls;
     const bool has_untried_calls = options_.least_runs > 0 && spent < longest_default_call_search &&
-                                   report_.runs < runs_to_try_all_pairs(report_.tried.calls);
+                                   (tried.pairs_left > 0 || report_.runs < runs_to_try_all_pairs(tried));
     if (options_.time_with_failure && !report_.bugs.empty() && spent >= *options_.time_with_failure) return true;
     return options_.time && report_.runs >= options_.least_runs && !has_untried_calls && spent >= *options_.time;
   }
@@ -223,6 +224,7 @@ class Campaign {
     planner_.learn(outcome.feedback);
     report_.features = planner_.count_features();
     report_.tried.calls.syscalls = planner_.tried_syscalls();
+    report_.tried.calls.pairs_left = planner_.count_call_pairs_left();
   }
   /// Data loss at a restart is common, and must not hide a race with the same symptom.
   void add(const RunOutcome& outcome, std::uint64_t run) {

@@ -40,7 +40,8 @@ void Machine::close(int) { refuse_platform(); }
 void Machine::watch_streams(StreamWatch) { refuse_platform(); }  // NOLINT(performance-unnecessary-value-param)
 void Machine::release_stream(int) { refuse_platform(); }
 void Machine::break_stream(int, std::string_view) { refuse_platform(); }
-std::size_t Machine::reset_connections(const std::vector<std::uint32_t>&) { refuse_platform(); }
+void Machine::close_stream(int) { refuse_platform(); }
+std::size_t Machine::end_connections(const std::function<bool(std::uint32_t)>&, bool) { refuse_platform(); }
 bool Machine::is_listening() const { refuse_platform(); }
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Machine::watch_file_changes(std::function<bool(const MachineOutput::Event&)>) { refuse_platform(); }
@@ -63,6 +64,7 @@ std::vector<std::string> Machine::disk_failures() const { refuse_platform(); }
 void Machine::finish_late_syncs() { refuse_platform(); }
 void Machine::sync_disk() { refuse_platform(); }
 void Machine::save_files(const std::string&) const { refuse_platform(); }
+std::optional<std::string> Machine::read_file(const std::string&) const { refuse_platform(); }
 std::uint64_t Machine::digest() const { refuse_platform(); }
 std::uint64_t Machine::recorded_stops() const { refuse_platform(); }
 const std::vector<std::string>& Machine::gaps() const { refuse_platform(); }

@@ -108,7 +108,9 @@ void Machine::write_to_channel(std::string_view bytes) {
   parts_->kernel.channel_received += bytes.size();
 }
 
-int Machine::connect(std::uint32_t address, std::uint16_t port) { return parts_->connections.connect(address, port); }
+int Machine::connect(std::uint32_t address, std::uint16_t port) {
+  return parts_->connections.connect(parts_->kernel.setup.present_address(address), port);
+}
 void Machine::listen(std::uint16_t port) { parts_->connections.listen(port); }
 void Machine::send(int connection, std::string_view bytes) { parts_->connections.send(connection, bytes); }
 void Machine::close(int connection) { parts_->connections.close(connection); }
@@ -120,15 +122,25 @@ void Machine::release_stream(int connection) {
 }
 
 void Machine::break_stream(int connection, std::string_view last_bytes) {
-  if (const auto stream = parts_->kernel.network->parts().find_stream(connection)) stream->break_with(last_bytes);
+  if (const auto stream = parts_->kernel.network->parts().find_stream(connection))
+    stream->break_with(last_bytes.empty() ? std::nullopt : std::optional(last_bytes));
 }
 
-std::size_t Machine::reset_connections(const std::vector<std::uint32_t>& peers) {
+void Machine::close_stream(int connection) {
+  if (const auto stream = parts_->kernel.network->parts().find_stream(connection)) stream->break_with("");
+}
+
+std::size_t Machine::end_connections(const std::function<bool(std::uint32_t)>& is_chosen, bool is_orderly) {
+  const os::Network::Parts& network = parts_->kernel.network->parts();
   std::vector<std::shared_ptr<os::Connection>> hit;
-  for (const auto& [key, connection] : parts_->kernel.network->parts().connections)
-    if (connection->state == os::Connection::State::Open && std::ranges::count(peers, key.peer_address) > 0)
+  for (const auto& [key, connection] : network.connections)
+    if (connection->state == os::Connection::State::Open && !network.is_own(key.peer_address) &&
+        is_chosen(key.peer_address))
       hit.push_back(connection);
-  for (const auto& connection : hit) connection->abort(ECONNRESET);
+  for (const auto& connection : hit) {
+    if (is_orderly) connection->shutdown(true, true);
+    else connection->abort(ECONNRESET);
+  }
   return hit.size();
 }
 
@@ -187,6 +199,9 @@ std::vector<std::string> Machine::disk_failures() const { return parts_->kernel.
 void Machine::finish_late_syncs() { parts_->kernel.files->finish_late_syncs(); }
 void Machine::sync_disk() { parts_->kernel.files->sync_disk(); }
 void Machine::save_files(const std::string& folder) const { parts_->kernel.files->save_files(folder); }
+std::optional<std::string> Machine::read_file(const std::string& path) const {
+  return parts_->kernel.files->read_file(path);
+}
 
 bool Machine::is_listening() const {
   return std::ranges::any_of(parts_->kernel.network->parts().tcp_ports,

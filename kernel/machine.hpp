@@ -4,6 +4,7 @@
 // of its functions, and of the files and the processor of the host. This is the only header of kernel/ that other
 // folders include. One thread must make all calls to a machine, and destroy it, because ptrace belongs to a thread.
 #pragma once
+#include <algorithm>
 #include <functional>
 #include <map>
 #include <memory>
@@ -79,11 +80,23 @@ struct MachineSetup {
   bool has_channel = false;  ///< the device of kernel/channel.hpp
   /// The names that only DNS resolves, even if they are among `hosts`. The lookup of one without addresses fails.
   std::map<std::string, std::vector<std::uint32_t>> dns_names{};
-  std::optional<std::uint32_t> uid{}, gid{};  ///< of all programs; nothing: those of an ordinary user
-  std::vector<std::string> tmpfs{};           ///< directories in memory, which hide what the root has there
-  std::optional<Duration> boot_time{};        ///< on the wall clock, since 1970; nothing: 14 November 2023
-  bool preempts_processes = false;            ///< see ThreadStalls::between_processes
-  bool counts_for_coverage = false;           ///< see Machine::measure_coverage()
+  std::optional<std::uint32_t> uid{}, gid{};             ///< of all programs; nothing: those of an ordinary user
+  std::vector<std::string> tmpfs{};                      ///< directories in memory, which hide what the root has there
+  std::optional<Duration> boot_time{};                   ///< on the wall clock, since 1970; nothing: 14 November 2023
+  bool preempts_processes = false;                       ///< see ThreadStalls::between_processes
+  bool counts_for_coverage = false;                      ///< see Machine::measure_coverage()
+  bool refuses_connections = false;                      ///< from other machines, whatever listens
+  bool may_move = false;                                 ///< `address` may change, so /etc/hosts lacks its own name too
+  std::map<std::uint32_t, std::uint32_t> moved_hosts{};  ///< the present address, by that in `hosts`
+  struct Forward {
+    std::uint32_t address;  ///< as in `hosts`
+    std::uint16_t port;
+  };
+  std::map<std::uint16_t, Forward> forwards{};  ///< where TCP to a port of 127.0.0.1 leads, unless a program uses it
+
+  std::uint32_t present_address(std::uint32_t of_host) const {
+    return moved_hosts.contains(of_host) ? moved_hosts.at(of_host) : of_host;
+  }
 };
 
 struct Command {
@@ -244,7 +257,7 @@ class Machine {
   void signal_command(int command, int signal);
 
   // ---- connections of TCP that belong to no process. kill_programs() and lose_power() end them without a Transfer
-  /// Returns the number of the connection. The address is that of another machine.
+  /// Returns the number of the connection. The address is that of another machine in MachineSetup::hosts.
   int connect(std::uint32_t address, std::uint16_t port);
   /// Accepts connections at the port, each with a Transfer of the kind Connected. Port 0 closes it, and all
   /// connections.
@@ -262,8 +275,14 @@ class Machine {
   /// Discards unsent and unread data, and resets the connection. The program reads `last_bytes` and the end of the
   /// stream, or gets ECONNRESET if there are none.
   void break_stream(int connection, std::string_view last_bytes);
-  /// Resets all open connections with these addresses, and returns their number.
-  std::size_t reset_connections(const std::vector<std::uint32_t>& peers);
+  /// The same, but the program reads only the end of the stream.
+  void close_stream(int connection);
+  /// Resets or closes all open connections with the chosen addresses of other machines, and returns their number.
+  std::size_t end_connections(const std::function<bool(std::uint32_t)>& is_chosen, bool is_orderly);
+  /// Only for released programs.
+  std::size_t reset_connections(const std::vector<std::uint32_t>& peers) {
+    return end_connections([&](std::uint32_t peer) { return std::ranges::count(peers, peer) > 0; }, false);
+  }
 
   // ---- faults of syscalls
   /// If `watch` returns true, the machine stops with an event, and holds the thread until release_syscalls().
@@ -297,6 +316,8 @@ class Machine {
   void empty_tmpfs();
   /// Copies the files that the machine has, and the host has not, into a folder of the host.
   void save_files(const std::string& folder) const;
+  /// The content of a file that a program has written. The path must contain no symbolic link.
+  std::optional<std::string> read_file(const std::string& path) const;
 
   // ---- what has happened
   /// Does a program listen on a port of TCP?

@@ -16,6 +16,7 @@
 #include "machines/run/busy_loops.hpp"
 #include "machines/run/call_comparison.hpp"
 #include "machines/run/machine_outputs.hpp"
+#include "machines/run/suite_rehearsal.hpp"
 #include "sim/core/function_coverage.hpp"
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines.hpp"
@@ -222,6 +223,10 @@ class MachineSystem : public OnSimulatedKernel<SystemUnderTest> {
   std::vector<std::string> settings_for_loops(const Scenario& scenario,
                                               const std::vector<KilledLoop>& killed) const override {
     return find_preemption_settings(scenario, killed);
+  }
+  std::optional<std::string> prepare_campaign(Scenario& scenario, bool ignores_failing_tests,
+                                              Console& console) const override {
+    return rehearse_suite(scenario, ignores_failing_tests, console);
   }
   std::unique_ptr<RunProbe> make_probe(const Scenario& scenario) const override {
     return std::make_unique<MachineProbe>(scenario);

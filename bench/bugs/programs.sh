@@ -18,3 +18,11 @@ go_program() {
   require_program go 'go.mod names the version' || return
   built_program "$1" env CGO_ENABLED=0 go -C "$2" build -buildvcs=false -o
 }
+
+# npm_packages NAME@VERSION...: a directory with node_modules.
+npm_packages() { cached_packages npm '' "$@"; }
+
+unpack_npm() {
+  require_program npm 'apt install npm' || return
+  npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$1" "${@:2}"
+}

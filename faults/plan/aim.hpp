@@ -45,7 +45,7 @@ struct SiteName {
   std::string group{};
   std::string pattern{};     ///< of the trigger, or the name of the action
   std::string peer{};        ///< of a call: the group that serves it
-  std::uint64_t place = 0;   ///< of a syscall: a hash of its call stack
+  std::uint64_t place = 0;   ///< of a syscall: a hash of its call stack; of a call: 1 during the boot
   std::uint64_t repeat = 0;  ///< above 0 if the search has listed the site again, for other settings
   auto operator<=>(const SiteName&) const = default;
 };

@@ -41,7 +41,7 @@ struct MachineActivity {
   std::optional<Time> clients_begin{};  ///< when the last group of clients sent its first packet
   std::vector<RankMessage> messages{};
   Time job_end{};                   ///< of the last message or log line of an MPI job
-  std::vector<KindOfCall> calls{};  ///< those of is_searched_call(), in the order of their first occurrence
+  std::vector<KindOfCall> calls{};  ///< and connections between groups, in the order of their first occurrence
   Duration longest_lease{};         ///< that one of them has set
 };
 

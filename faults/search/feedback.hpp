@@ -26,6 +26,7 @@ struct BranchFeedback {
   std::uint64_t own_work = 0;   ///< since the run's last branch point, or else since its start
   bool has_calls = false;       ///< between services, at which faults can aim
   bool has_hit_site = false;    ///< the fault of its SitePair took effect
+  bool has_call_sites = false;  ///< also those that are tried only alone, such as a dependency's outage
 };
 
 /// A site that a run has come to, and what the fault model allows there.

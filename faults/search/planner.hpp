@@ -44,6 +44,8 @@ class SearchPlanner {
     return tree_ ? tree_->tried_syscalls() : std::vector<TriedSyscall>();
   }
 
+  std::uint64_t count_call_pairs_left() const { return tree_ ? tree_->count_call_pairs_left() : 0; }
+
  private:
   const SearchWeights& weights_of(std::uint64_t run) const { return rows_[run % rows_.size()]; }
   void remember_system(const RunFeedback&);

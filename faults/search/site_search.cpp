@@ -12,6 +12,8 @@ constexpr std::ptrdiff_t most_places_of_pattern = 6, most_patterns_of_place = 30
 constexpr std::ptrdiff_t similar_sites_per_rank = 3, largest_demotion = 2;
 /// A second try comes after the first tries of the next rank.
 constexpr std::uint32_t ranks_per_try = 2;
+/// Each fault at a call has a rank of its own, so this puts a call that needs a fault behind the likeliest half.
+constexpr std::uint32_t demotion_of_later_call = 7;
 
 }  // namespace
 
@@ -44,7 +46,10 @@ void SiteSearch::add(const FoundSite& found, const std::shared_ptr<const SearchC
   alternatives.insert(found.alternatives.begin(), found.alternatives.end());
   if (is_known && alternatives.size() == before) return;
   if (is_known) name.repeat = alternatives.size();
-  if (name.kind == SiteName::Kind::Syscall && count_mutations(run->recipe) > 0) ++*demotion;
+  if (count_mutations(run->recipe) > 0)
+    *demotion += name.kind == SiteName::Kind::Call      ? demotion_of_later_call
+                 : name.kind == SiteName::Kind::Syscall ? 1
+                                                        : 0;
   Site& site = sites_[name] = {found.visits, found.visits.empty() ? nullptr : run, {}};
   for (const FoundSite::Fault& fault : found.faults) {
     site.effects[fault.name] = 0;

@@ -26,6 +26,8 @@ class SiteSearch {
   void add(const FoundSite&, const std::shared_ptr<const SearchCorpus::Run>&);
   std::optional<Try> next();
   void note_effect(const SitePair&);
+  std::uint64_t count_pairs() const { return pairs_; }
+  bool has_waiting() const { return !waiting_.empty(); }
   std::vector<TriedSyscall> tried_syscalls() const;
 
  private:

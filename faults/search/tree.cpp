@@ -8,6 +8,8 @@ namespace {
 constexpr std::uint64_t work_to_start_run = 500;    // resuming a snapshot takes about as long as so many syscalls
 constexpr std::uint64_t episodes_per_long_run = 5;  // an estimate, until episodes have been measured
 constexpr std::uint64_t siblings_at_feature = 4;    // they share the work of reaching the feature again
+/// While pairs of call and fault are waiting, only one run in so many is chosen by the shares.
+constexpr std::uint64_t runs_per_other_run = 3;
 /// Episodes on the trunk come first. Each other style begins after this part of its usual interval.
 constexpr std::uint64_t first_interval_divisor = 4;
 /// Every worker boots every trunk, and longer campaigns have more workers. So a trunk's minimum number of branches is
@@ -18,7 +20,8 @@ constexpr std::uint64_t trunk_life_divisor = 8, shortest_trunk_life = 16, longes
 
 SearchTree::SearchTree(const std::vector<RunStyle>& styles, const Recipe& first_run, const BranchFeedback& first)
     : boot_work_(first.boot_work),
-      trunk_{.seed = first_run.seed, .ready = first.ready} {
+      trunk_{.seed = first_run.seed, .ready = first.ready},
+      combines_calls_(first.has_calls) {
   const std::uint64_t after_boot = first.own_work - first.boot_work;
   for (const RunStyle& style : styles) {
     Account account{style, work_to_start_run + after_boot / (style.is_long ? 1 : episodes_per_long_run)};
@@ -27,7 +30,7 @@ SearchTree::SearchTree(const std::vector<RunStyle>& styles, const Recipe& first_
     const bool is_of_calls = style.origin == RunStyle::Origin::Call;
     if ((style.origin != RunStyle::Origin::Trunk && !is_of_calls) || style.is_long)
       account.charge(runs_per_turn * account.work / first_interval_divisor);
-    if (is_of_calls && !first.has_calls) account.pass = UINT64_MAX;
+    if (is_of_calls && !first.has_call_sites) account.pass = UINT64_MAX;
     if (!is_of_calls && first.has_calls) account.charge(account.work / first_interval_divisor);  // calls come first
     accounts_.push_back(account);
   }
@@ -53,6 +56,7 @@ void SearchTree::learn(const Recipe& recipe, const BranchFeedback& feedback) {
   ++account.runs;
   if (account.style.origin == RunStyle::Origin::Syscall && feedback.has_hit_site)
     syscalls_.note_effect(recipe.aimed->aims.back().pair.value());
+  if (account.style.origin == RunStyle::Origin::Call && recipe.aimed->aims.back().pair) ++tried_call_pairs_;
   if (account.style.origin != RunStyle::Origin::Boot || !feedback.can_be_trunk) return;
   next_trunk_ = {.seed = recipe.seed, .varies_boot = true, .ready = feedback.ready};
   account.work += feedback.boot_work;  // the trunk boots again
@@ -64,8 +68,11 @@ void SearchTree::add_sites(const std::vector<FoundSite>& sites, const std::share
 
 /// A style that needs a feature forfeits its turn while the corpus is empty.
 void SearchTree::plan_next_style(std::uint64_t seed, SearchCorpus& corpus, Draws& draws) {
-  const auto account = std::ranges::min_element(accounts_, {}, &Account::pass);
-  account->charge(account->mean_work());
+  const auto is_of_calls = [](const Account& each) { return each.style.origin == RunStyle::Origin::Call; };
+  const bool is_free_turn = calls_.has_waiting() && (runs_ + 1) % runs_per_other_run != 0;
+  const auto account = is_free_turn ? std::ranges::find_if(accounts_, is_of_calls)
+                                    : std::ranges::min_element(accounts_, {}, &Account::pass);
+  if (!is_free_turn) account->charge(account->mean_work());
   const FaultAim aim{
       .seed = draws.next(), .style = static_cast<std::uint32_t>(account - accounts_.begin()), .step = account->turns++};
   switch (account->style.origin) {
@@ -75,11 +82,10 @@ void SearchTree::plan_next_style(std::uint64_t seed, SearchCorpus& corpus, Draws
     case RunStyle::Origin::Feature:
       if (const SearchCorpus::Entry* entry = corpus.pick(draws)) branch_at_feature(aim, *entry, draws);
       break;
-    case RunStyle::Origin::Call: {
-      auto next = calls_.next();
-      planned_.push_back(next ? branch_at_site(aim, std::move(*next)) : branch_from_trunk(aim));
+    case RunStyle::Origin::Call:
+      if (auto next = calls_.next()) planned_.push_back(branch_at_site(aim, std::move(*next)));
+      else if (combines_calls_) planned_.push_back(branch_from_trunk(aim));
       break;
-    }
     case RunStyle::Origin::Syscall:
       if (auto next = syscalls_.next()) planned_.push_back(branch_at_site(aim, std::move(*next)));
       break;

@@ -28,6 +28,7 @@ class SearchTree {
   void learn(const Recipe&, const BranchFeedback&);
   void add_sites(const std::vector<FoundSite>&, const std::shared_ptr<const SearchCorpus::Run>&);
   std::vector<TriedSyscall> tried_syscalls() const { return syscalls_.tried_syscalls(); }
+  std::uint64_t count_call_pairs_left() const { return calls_.count_pairs() - tried_call_pairs_; }
 
  private:
   struct Trunk {
@@ -57,6 +58,8 @@ class SearchTree {
   std::optional<Trunk> next_trunk_;
   std::deque<Recipe> planned_;
   std::uint64_t runs_ = 0;
+  std::uint64_t tried_call_pairs_ = 0;
+  bool combines_calls_;
   SiteSearch calls_{1};     // random combinations follow the single tries
   SiteSearch syscalls_{3};  // with other visits, and other times for the power loss
 };

@@ -10,8 +10,9 @@ namespace faultline {
 
 /// A kind of call from one group of machines to another.
 struct CallName {
-  std::string caller{}, callee{};
-  std::string pattern{};  ///< see sim/fault/call_pattern.hpp
+  std::string caller{}, callee{};  ///< without a caller, it stands for the callee's whole service
+  std::string pattern{};    ///< see sim/fault/call_pattern.hpp; empty: it stands for the connections between the two
+  bool is_of_boot = false;  ///< the caller makes it while it first starts
   auto operator<=>(const CallName&) const = default;
 };
 
@@ -27,13 +28,20 @@ struct TriedAction {
 };
 
 struct TriedCalls {
-  /// For each kind that was seen: how often each CallAction took effect at it, by the action's number.
+  /// For each kind that was seen: how often each possible CallAction took effect at it, by the action's number.
   std::map<CallName, std::map<std::uint8_t, std::uint64_t>> faults{};
   Duration longest_pause{};                               ///< at a call
   Duration longest_lease{};                               ///< that a call has set
   std::vector<TriedSyscall> syscalls{};                   ///< only of a campaign, whose planner lists them
   std::map<std::string, TriedAction> operator_actions{};  ///< by name
   std::map<std::string, std::uint64_t> alternatives{};    ///< the runs that used each, by name
+  std::uint64_t pairs_left = 0;  ///< of a campaign: the pairs in `faults` whose turn has not come
+
+  std::uint64_t count_pairs() const {
+    std::uint64_t count = 0;
+    for (const auto& [_, actions] : faults) count += actions.size();
+    return count;
+  }
 
   void add(const TriedCalls& other) {
     for (const auto& [call, actions] : other.faults) {

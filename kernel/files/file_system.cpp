@@ -239,6 +239,16 @@ void FileSystem::save_files(const std::string& folder) const {
   }
 }
 
+std::optional<std::string> FileSystem::read_file(const std::string& path) const {
+  InodePtr inode = parts_->tree.root;
+  for (const std::filesystem::path& name : std::filesystem::path(path).relative_path()) {
+    const auto entry = inode->entries.find(name.native());
+    if (entry == inode->entries.end() || !entry->second) return {};
+    inode = entry->second;
+  }
+  return inode->bytes ? std::optional(inode->bytes->read(0, inode->bytes->size())) : std::nullopt;
+}
+
 std::vector<std::string> FileSystem::changed_host_files() const {
   std::vector<std::string> changed;
   std::set<std::string> executed;

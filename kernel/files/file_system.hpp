@@ -67,6 +67,7 @@ class FileSystem {
   std::uint64_t count_failed_disk_calls() const;
   void empty_tmpfs();
   void save_files(const std::string& folder) const;
+  std::optional<std::string> read_file(const std::string& path) const;
   std::vector<std::string> host_files() const;
   std::vector<std::string> changed_host_files() const;
   std::set<std::pair<std::string, std::string>> programs() const;

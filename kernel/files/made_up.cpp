@@ -17,7 +17,7 @@ void make_up_etc(FileTree& tree, Kernel& kernel, const InodePtr& folder) {
   };
   std::string hosts = "127.0.0.1 localhost\n";
   for (const auto& [name, address] : kernel.setup.hosts) {
-    if (kernel.setup.dns_names.contains(name) && address != kernel.setup.address) continue;
+    if (kernel.setup.dns_names.contains(name) && (address != kernel.setup.address || kernel.setup.may_move)) continue;
     for (const int shift : {24, 16, 8, 0}) hosts += std::to_string(address >> shift & 255) + (shift > 0 ? "." : " ");
     hosts += name + "\n";
   }

@@ -65,7 +65,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
   // ---- for Machine::release_stream() and Machine::break_stream()
   void release();
-  void break_with(std::string_view last_bytes);
+  void break_with(std::optional<std::string_view> last_bytes);
 
   // ---- for the network
   void take(const Packet&);

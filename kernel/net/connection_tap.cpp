@@ -23,12 +23,12 @@ void Connection::release() {
   schedule();
 }
 
-void Connection::break_with(std::string_view last_bytes) {
-  if (received_.size() > 0) last_bytes = {};  // the program would take them for the response that it has not read
+void Connection::break_with(std::optional<std::string_view> last_bytes) {
+  const bool would_confuse = received_.size() > 0 && last_bytes && !last_bytes->empty();  // with the unread response
   abort(0);
   received_ = {};
-  received_.add(last_bytes);
-  has_fin_ = !last_bytes.empty();
+  has_fin_ = last_bytes && !would_confuse;
+  if (has_fin_) received_.add(*last_bytes);
   error = has_fin_ ? 0 : ECONNRESET;
   ++wakes;
   holds_ = 1;

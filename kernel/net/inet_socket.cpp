@@ -68,6 +68,11 @@ InetSocket::Route InetSocket::route_to(std::string_view name) const {
   const bool is_bound_to_ip4 = !own.is_ip6, is_bound_to_ip6 = own.is_ip6 && (!own.is_any() || options->is_ip6_only);
   if (to.is_any() && is_bound_to_ip4) to = {own.is_any() ? INADDR_LOOPBACK : own.address, to.port};
   if (to.is_any()) to.address = to.is_ip6 ? Endpoint::ip6_loopback : INADDR_LOOPBACK;
+  const MachineSetup& setup = network.kernel.setup;
+  const auto forward = setup.forwards.find(to.port);
+  if (forward != setup.forwards.end() && type == SOCK_STREAM && !to.is_ip6 && to.is_loopback() &&
+      !network.tcp_ports.contains(to.port))
+    to = Endpoint::at(setup.present_address(forward->second.address), forward->second.port);
   if (to.is_ip6 && is_bound_to_ip4) throw Errno{EAFNOSUPPORT};
   if (!to.is_ip6 && is_bound_to_ip6) throw Errno{ENETUNREACH};
   if (type == SOCK_DGRAM && (to.address == INADDR_BROADCAST || IN_MULTICAST(to.address))) {

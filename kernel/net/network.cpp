@@ -87,7 +87,8 @@ bool Network::Parts::is_own(std::uint32_t address) const {
 }
 
 bool Network::Parts::is_machine(std::uint32_t address) const {
-  return std::ranges::count(kernel.setup.hosts, address, &MachineSetup::Host::address) != 0;
+  return std::ranges::count(kernel.setup.hosts, address, &MachineSetup::Host::address) != 0 ||
+         std::ranges::any_of(kernel.setup.moved_hosts, [&](const auto& moved) { return moved.second == address; });
 }
 
 void Network::Parts::send(Packet packet) {
@@ -122,7 +123,8 @@ Network::~Network() { drop_rights(*parts_); }
 void Network::receive(const Packet& packet) {
   if (packet.checksum != checksum_of(packet) || packet.to != parts_->kernel.setup.address) return;
   if (parts_->is_own(packet.from) || !parts_->is_machine(packet.from)) return;
-  parts_->deliver(packet);
+  if (parts_->kernel.setup.refuses_connections && packet.kind == Packet::Kind::Syn) refuse_segment(*parts_, packet);
+  else parts_->deliver(packet);
 }
 
 void Network::lose_power() {

@@ -104,6 +104,11 @@ class Translator {
     return result;
   }
 
+  void add_defaults_for_suite(Translation& translation) {
+    attempt([&] { add_test_defaults(*translation.scenario.member("machines"), project_); });
+    translation.notes = notes();
+  }
+
  private:
   template <class Step> void attempt(const Step& step) {
     if (project_.expansions.bytes > json_text::max_bytes) return;  // that error has been reported
@@ -286,7 +291,15 @@ LoadResult load_compose_file(const std::string& bytes, const std::string& file,
   const auto text = text_of_file(bytes, file);
   if (const auto* problem = std::get_if<Problem>(&text)) return std::vector{*problem};
   Translator translator(file);
-  const Translation translation = translator.run(std::get<std::string>(text), file);
+  Translation translation = translator.run(std::get<std::string>(text), file);
+  LoadResult result = std::vector<Problem>();
+  if (translator.errors.empty()) result = load_scenario(readable_json_of(translation.scenario));
+  // Only the loaded scenario shows a suite that an option has added.
+  if (const auto* loaded = std::get_if<Loaded>(&result);
+      loaded && std::ranges::any_of(loaded->scenario.machines, is_suite)) {
+    translator.add_defaults_for_suite(translation);
+    result = load_scenario(readable_json_of(translation.scenario));
+  }
   std::vector<Problem> problems;
   for (const Error& error : translator.errors) {
     const Problem problem{
@@ -294,7 +307,6 @@ LoadResult load_compose_file(const std::string& bytes, const std::string& file,
     if (std::ranges::count(problems, problem) == 0) problems.push_back(problem);  // an anchor repeats its errors
   }
   if (!problems.empty()) return problems;
-  LoadResult result = load_scenario(readable_json_of(translation.scenario));
   if (auto* loaded = std::get_if<Loaded>(&result)) {
     for (const std::string& note : translation.notes) loaded->notes.push_back("note: " + note);
     return result;

@@ -68,6 +68,10 @@ Tree tmpfs_of_service(const Service&, const Project&);
 /// Throws an Error if machines share a writable volume, and notes shared bind mounts.
 void check_shared_volumes(Project&);
 
+// test_defaults.cpp
+/// Adds "ports" and "managed" to the groups, which are members of `machines` and have their x-faultline.
+void add_test_defaults(Tree& machines, Project&);
+
 // relations.cpp
 /// Adds "aliases" and "after" to the groups, which are members of `machines`.
 void relate_groups(Tree& machines, Project&);

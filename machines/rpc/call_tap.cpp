@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "machines/rpc/lease.hpp"
+#include "machines/rpc/summary.hpp"
 #include "machines/runtime/machine_setup.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/fault/call_pattern.hpp"
@@ -11,20 +12,54 @@
 #include "sim/scenario/machines.hpp"
 
 namespace faultline::rpc {
+namespace {
+
+/// GraphQL and JSON-RPC report their errors with the status 200, in a body that may follow its header later.
+void count_errors_in_bytes(std::string_view bytes, CallErrors& errors) {
+  const std::string text = in_upper_case(bytes);
+  if (text.find("CONTENT-ENCODING:") != std::string::npos) errors.has_opaque = true;
+  for (std::size_t at = text.find("ERROR"); at != std::string::npos; at = text.find("ERROR", at + 1))
+    ++errors.others["the word"];
+}
+
+void count_error(const std::string& pattern, const Message& response, CallErrors& errors) {
+  const std::string outcome = response.summary.substr(0, response.summary.find(' '));
+  if (response.is_opaque) errors.has_opaque = true;
+  else if (response.is_error)
+    ++(outcome.starts_with('5') ? errors.of_server : errors.others)[pattern + " got " + outcome];
+}
+
+}  // namespace
 
 CallTap::CallTap(nodes::Machine& machine, EquipmentOfRun& run, ProcessId self)
     : machine_(machine),
       run_(run),
-      self_(self) {
+      self_(self),
+      group_(group_of_process(run.scenario(), self)) {
   machine.watch_streams([this](const nodes::StreamData& data) { return see(data); });
+}
+
+/// Replicas exchange streams rather than calls, and the operations of other clients are in their history.
+bool CallTap::follows_any_protocol(ProcessId callee) const {
+  return group_.suite || (!group_.is_client && &group_ != &group_of_process(run_.scenario(), callee));
+}
+
+bool CallTap::has_open_call() const {
+  return std::ranges::any_of(streams_, [](const auto& stream) { return !stream.second.open.empty(); });
 }
 
 std::vector<nodes::MachineOutput::Event> CallTap::see(const nodes::StreamData& data) {
   if (data.kind == nodes::StreamData::Kind::Closed) {
-    streams_.erase(data.connection);
+    const auto closed = streams_.extract(data.connection);
+    if (!group_.suite) return {};
+    if (!closed) ++errors_.of_server["a connection failed"];
+    else
+      for (const auto& [_, call] : closed.mapped().open) ++errors_.of_server[call.pattern + " got no response"];
     return {};
   }
   Stream& stream = streams_[data.connection];
+  if (!stream.decoder) stream.decoder = make_decoder(follows_any_protocol(process_at_address(data.peer)));
+  if (group_.suite && data.kind == nodes::StreamData::Kind::Received) count_errors_in_bytes(data.bytes, errors_);
   Messages messages;
   if (data.kind == nodes::StreamData::Kind::Sent) stream.decoder->sent(data.bytes, messages);
   else stream.decoder->received(data.bytes, messages);
@@ -43,11 +78,13 @@ std::optional<nodes::MachineOutput::Event> CallTap::report(const Message& messag
   constexpr std::size_t most_open_calls = 1024;  // some commands never get a response
   if (!message.is_response) {
     if (stream.open.size() == most_open_calls) stream.open.erase(stream.open.begin());
-    stream.open[message.call] = {calls_++, message.summary, pattern_of_call(message.name)};
+    stream.open[message.call] = {calls_++, message.summary,
+                                 message.is_opaque ? message.name : pattern_of_call(message.name)};
   }
   const auto found = stream.open.find(message.call);
   if (found == stream.open.end()) return {};
   const OpenCall call = message.is_response ? std::move(stream.open.extract(found).mapped()) : found->second;
+  if (group_.suite && message.is_response) count_error(call.pattern, message, errors_);
   const CallEvent event{.at = run_.now(),
                         .record = run_.current_record(),
                         .caller = self_,
@@ -80,7 +117,8 @@ bool CallTap::begin_fault(const CallFault& fault, std::size_t line) {
   }
   const auto stream = streams_.find(connection);
   const bool rejects = fault.effect == CallFault::Effect::Fail && stream != streams_.end();
-  machine_.break_stream(connection, rejects ? stream->second.decoder->rejection() : "");
+  if (fault.effect == CallFault::Effect::Close) machine_.close_stream(connection);
+  else machine_.break_stream(connection, rejects ? stream->second.decoder->rejection() : "");
   return true;
 }
 

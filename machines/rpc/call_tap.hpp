@@ -6,8 +6,10 @@
 // response yet. A fault that begins in between therefore acts exactly before or after the call.
 #pragma once
 #include <map>
+#include <utility>
 
 #include "kernel/machine.hpp"
+#include "machines/rpc/call_errors.hpp"
 #include "machines/rpc/decoder.hpp"
 #include "sim/engine/equipment.hpp"
 
@@ -27,22 +29,29 @@ class CallTap {
   void kill();
   void lose_power();
 
+  bool has_open_call() const;
+  /// What has gone wrong with the calls of a test suite, since this was last called.
+  CallErrors take_errors() { return std::exchange(errors_, {}); }
+
  private:
   struct OpenCall {
     std::uint64_t id;
     std::string summary, pattern;
   };
   struct Stream {
-    std::unique_ptr<Decoder> decoder = make_decoder();
+    std::unique_ptr<Decoder> decoder;
     std::map<std::uint64_t, OpenCall> open{};  // by Message::call
   };
 
   std::vector<nodes::MachineOutput::Event> see(const nodes::StreamData&);
   std::optional<nodes::MachineOutput::Event> report(const Message&, Stream&, ProcessId callee);
+  bool follows_any_protocol(ProcessId callee) const;
 
   nodes::Machine& machine_;
   EquipmentOfRun& run_;
   const ProcessId self_;
+  const MachineGroup& group_;
+  CallErrors errors_;
   std::map<int, Stream> streams_;  // by connection
   std::uint64_t calls_ = 0;
   std::vector<int> held_;               // until the next step; the last one is that of the latest event

@@ -70,18 +70,18 @@ Detected detect_protocol(std::string_view start) {
 
 class DetectingDecoder final : public Decoder {
  public:
+  explicit DetectingDecoder(bool follows_any) : follows_any_(follows_any) {}
+
   void sent(std::string_view bytes, Messages& out) override {
     if (is_detecting_) detect(bytes, out);
     if (chosen_) chosen_->sent(bytes, out);
+    follow_switch(out);
   }
 
   void received(std::string_view bytes, Messages& out) override {
+    if (is_detecting_ && !bytes.empty()) detect_greeting(bytes, out);
     if (chosen_) chosen_->received(bytes, out);
-    if (!is_detecting_ || bytes.empty()) return;
-    // Only an HTTP/2 server speaks first, with a few short frames. Their length begins with a zero byte.
-    constexpr std::size_t longest_greeting = 1024;
-    greeting_ += bytes.substr(0, longest_greeting);
-    is_detecting_ = greeting_.front() == '\0' && greeting_.size() < longest_greeting;
+    follow_switch(out);
   }
 
   std::string rejection() const override { return chosen_ ? chosen_->rejection() : ""; }
@@ -92,25 +92,45 @@ class DetectingDecoder final : public Decoder {
     start_ += take_bytes(bytes, longest_unit - start_.size());
     const Detected protocol = detect_protocol(start_);
     if (protocol == Detected::NotYet && start_.size() < longest_unit) return;
+    if (protocol == Detected::Http2) choose(make_http2_decoder(), out);
+    else if (!greeting_.empty()) choose(nullptr, out);
+    else if (protocol == Detected::Http1) choose(make_http1_decoder(), out);
+    else if (protocol == Detected::Postgres) choose(make_postgres_decoder(), out);
+    else choose(protocol == Detected::Resp ? make_resp_decoder() : nullptr, out);
+  }
+
+  /// An HTTP/2 server may speak first too, with a few short frames. Their length begins with a zero byte.
+  void detect_greeting(std::string_view bytes, Messages& out) {
+    constexpr std::size_t longest_greeting = 1024;
+    const std::string all = greeting_ + std::string(bytes.substr(0, longest_greeting));
+    if (start_.empty() && is_mysql_greeting(all)) choose(make_mysql_decoder(), out);
+    else if (all.front() != '\0' || all.size() >= longest_greeting) choose(nullptr, out);
+    else greeting_ = all;
+  }
+
+  void choose(std::unique_ptr<Decoder> decoder, Messages& out) {
     is_detecting_ = false;
     const std::string start = std::move(start_), greeting = std::move(greeting_);
-    if (protocol == Detected::Http2) chosen_ = make_http2_decoder();
-    else if (!greeting.empty()) return;
-    else if (protocol == Detected::Http1) chosen_ = make_http1_decoder();
-    else if (protocol == Detected::Postgres) chosen_ = make_postgres_decoder();
-    else if (protocol == Detected::Resp) chosen_ = make_resp_decoder();
+    chosen_ = decoder || !follows_any_ ? std::move(decoder) : make_opaque_decoder(0);
     if (!chosen_) return;
     chosen_->received(greeting, out);
     chosen_->sent(start, out);
   }
 
+  void follow_switch(const Messages& out) {
+    if (!out.empty()) calls_ = std::max(calls_, out.back().call + 1);
+    if (follows_any_ && chosen_ && chosen_->has_switched()) chosen_ = make_opaque_decoder(calls_);
+  }
+
+  const bool follows_any_;
   bool is_detecting_ = true;
   std::string start_, greeting_;  ///< of the client and the server
   std::unique_ptr<Decoder> chosen_;
+  std::uint64_t calls_ = 0;
 };
 
 }  // namespace
 
-std::unique_ptr<Decoder> make_decoder() { return std::make_unique<DetectingDecoder>(); }
+std::unique_ptr<Decoder> make_decoder(bool follows_any) { return std::make_unique<DetectingDecoder>(follows_any); }
 
 }  // namespace faultline::rpc

@@ -28,7 +28,8 @@ struct Message {
   /// Of a request: the prefix of `summary` that names the operation, such as `POST /orders/17`, `SET lock`,
   /// `insert into orders values ($1)` or `/shop.Bank/Charge`. The summary continues with a space or "?", if at all.
   std::string name{};
-  bool is_error = false;  ///< of a response
+  bool is_error = false;   ///< of a response
+  bool is_opaque = false;  ///< of an unknown protocol, so `name` contains no id, and a response may be an error
   bool operator==(const Message&) const = default;
 };
 using Messages = std::vector<Message>;
@@ -42,9 +43,12 @@ class Decoder {
   /// The bytes with which a server would reject the latest request as temporarily unavailable, before it closes the
   /// connection. Empty if the client could take them for anything else, such as the response to an earlier request.
   virtual std::string rejection() const = 0;
+  /// Whether the connection has switched to another protocol.
+  virtual bool has_switched() const { return false; }
 };
 
-/// A decoder for a new connection, which detects HTTP/1.1, HTTP/2 with gRPC, RESP or PostgreSQL from the first bytes.
-std::unique_ptr<Decoder> make_decoder();
+/// A decoder for a new connection, which detects HTTP/1.1, HTTP/2 with gRPC, RESP, PostgreSQL or MySQL from the first
+/// bytes. With `follows_any`, it takes the turns of all other protocols for calls.
+std::unique_ptr<Decoder> make_decoder(bool follows_any = false);
 
 }  // namespace faultline::rpc

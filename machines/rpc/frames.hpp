@@ -21,6 +21,10 @@ inline std::uint64_t big_endian(std::string_view bytes) {
   return number;
 }
 
+inline std::uint64_t little_endian(std::string_view bytes) {
+  return big_endian(std::string(bytes.rbegin(), bytes.rend()));
+}
+
 inline std::string big_endian_bytes(std::uint64_t number, std::size_t count) {
   std::string bytes;
   while (count-- > 0) bytes += static_cast<char>(number >> (8 * count));
@@ -30,6 +34,7 @@ inline std::string big_endian_bytes(std::uint64_t number, std::size_t count) {
 struct FrameFormat {
   std::size_t header_size, length_offset, length_size;
   std::size_t header_bytes_in_length = 0;
+  bool is_little_endian = false;
 };
 
 struct WireFrame {
@@ -45,7 +50,8 @@ class FrameSplitter {
     if (frame_.header.size() < format.header_size) {
       frame_.header += take_bytes(bytes, format.header_size - frame_.header.size());
       if (frame_.header.size() < format.header_size) return {};
-      const std::uint64_t length = big_endian(frame_.header.substr(format.length_offset, format.length_size));
+      const std::string field = frame_.header.substr(format.length_offset, format.length_size);
+      const std::uint64_t length = format.is_little_endian ? little_endian(field) : big_endian(field);
       is_broken_ = length < format.header_bytes_in_length;
       missing_ = frame_.size = length - format.header_bytes_in_length;
     }

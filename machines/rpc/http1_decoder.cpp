@@ -130,6 +130,8 @@ class Http1Decoder final : public Decoder {
     return "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
   }
 
+  bool has_switched() const override { return requests_.is_stopped() && responses_.is_stopped(); }
+
  private:
   enum class Method : std::uint8_t { Head, Connect, Other };
 

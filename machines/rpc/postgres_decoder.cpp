@@ -43,6 +43,8 @@ class PostgresDecoder final : public Decoder {
     return big_endian_bytes(fields.size() + 4, 4).insert(0, 1, 'E').append(fields);
   }
 
+  bool has_switched() const override { return is_stopped_; }
+
  private:
   struct Statement {
     std::string text{};

@@ -25,5 +25,10 @@ std::unique_ptr<Decoder> make_http1_decoder();
 std::unique_ptr<Decoder> make_http2_decoder();
 std::unique_ptr<Decoder> make_postgres_decoder();
 std::unique_ptr<Decoder> make_resp_decoder();
+/// Whether the first bytes of a server are those of MySQL or MariaDB.
+bool is_mysql_greeting(std::string_view);
+std::unique_ptr<Decoder> make_mysql_decoder();
+/// For any protocol: a call is what the client writes until the server writes.
+std::unique_ptr<Decoder> make_opaque_decoder(std::uint64_t first_call);
 
 }  // namespace faultline::rpc

@@ -132,6 +132,7 @@ void Computer::wake_at(Context& ctx, Time wanted) {
 
 void Computer::report_file_changes(ProcessId self) {
   machine_.watch_file_changes([this, self](const nodes::MachineOutput::Event& change) {
+    note_file_change(change.text);
     return run_.on_file_change &&
            run_.on_file_change({run_.now(), self, trigger_event_of(change.kind).value(), change.text});
   });

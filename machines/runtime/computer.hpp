@@ -79,6 +79,7 @@ class Computer : public Equipment {
   virtual void set_timer(Context&, Duration after, const MachineWake&) const = 0;
   /// Called before the programs run.
   virtual void before_running() {}
+  virtual void note_file_change(const std::string& /*path*/) {}
   /// If not, its gaps excuse no violation.
   virtual bool can_affect_verdict() const { return true; }
 

@@ -27,6 +27,7 @@ std::map<std::string, std::vector<std::uint32_t>> dns_addresses(const Scenario& 
 
 nodes::MachineSetup with_dns_names(nodes::MachineSetup setup, const Scenario& scenario) {
   setup.dns_names = dns_addresses(scenario, {});
+  setup.may_move = has_move(scenario);
   return setup;
 }
 
@@ -124,8 +125,42 @@ bool ComputerOfGroup::wipe_disk() {
 
 void ComputerOfGroup::set_condition(const ProcessCondition& condition) {
   Computer::set_condition(condition);
-  machine().amend(
-      [&](nodes::MachineSetup& setup) { setup.dns_names = dns_addresses(run().scenario(), condition.host_names); });
+  machine().amend([&](nodes::MachineSetup& setup) { setup.refuses_connections = condition.refuses_connections; });
+  changed_names_ = condition.host_names;
+  update_addresses();
+}
+
+void ComputerOfGroup::update_addresses() {
+  machine().amend([&](nodes::MachineSetup& setup) {
+    setup.moved_hosts = moved_hosts_;
+    setup.address = setup.present_address(address_of_process(process_));
+    setup.dns_names = dns_addresses(run().scenario(), changed_names_);
+    for (auto& [_, addresses] : setup.dns_names)
+      for (std::uint32_t& address : addresses) address = setup.present_address(address);
+  });
+}
+
+void ComputerOfGroup::move() {
+  machine().end_connections([](std::uint32_t) { return true; }, false);
+  const std::uint32_t first = address_of_process(process_);
+  const std::uint32_t next = first + (1 + moves_++ % most_distinct_moves) * address_step_of_move;
+  for (const auto& [p, _] : run().all()) {
+    find(run(), p)->moved_hosts_[first] = next;
+    find(run(), p)->update_addresses();
+  }
+}
+
+bool ComputerOfGroup::begin_call_fault(const CallFault& fault, std::size_t line) {
+  if (!calls_->begin_fault(fault, line)) return false;
+  if (fault.effect == CallFault::Effect::Delay || !was_called) return true;  // a worker may retry much later
+  for (const auto& [p, _] : run().all())
+    if (ComputerOfGroup& other = *find(run(), p); other.group_.suite && other.calls_->has_open_call())
+      ++other.faults_within_calls;
+  return true;
+}
+
+void ComputerOfGroup::note_file_change(const std::string& path) {
+  if (group_.suite && path.ends_with(".xml")) xml_files.insert(path);
 }
 
 std::uint64_t ComputerOfGroup::disturb(Context& ctx, const Fault& fault, std::size_t line, bool begins) {
@@ -135,7 +170,7 @@ std::uint64_t ComputerOfGroup::disturb(Context& ctx, const Fault& fault, std::si
     calls_->end_fault(line);
     return 0;
   }
-  if (const auto* call = std::get_if<CallFault>(&fault.what)) return calls_->begin_fault(*call, line) ? 1 : 0;
+  if (const auto* call = std::get_if<CallFault>(&fault.what)) return begin_call_fault(*call, line) ? 1 : 0;
   if (const auto* syscall = std::get_if<SyscallFault>(&fault.what))
     return own.disturb_syscall(*syscall, fault.lasts.value_or(Duration{})) ? 1 : 0;
   if (const auto* action = std::get_if<ActionFault>(&fault.what)) {
@@ -144,10 +179,16 @@ std::uint64_t ComputerOfGroup::disturb(Context& ctx, const Fault& fault, std::si
     return 1;
   }
   if (const auto* reset = std::get_if<ResetFault>(&fault.what)) {
-    std::vector<std::uint32_t> peers;
-    for (const PlacedMachine& peer : placed_machines(run().scenario()))
-      if (peer.process != process_ && covers(resolved(reset->peer), peer.process)) peers.push_back(peer.address);
-    return own.reset_connections(peers);
+    const auto is_peer = [&](std::uint32_t at) { return covers(resolved(reset->peer), process_at_address(at)); };
+    return own.end_connections(is_peer, reset->is_orderly);
+  }
+  if (std::holds_alternative<OutageFault>(fault.what)) {
+    own.end_connections([](std::uint32_t) { return true; }, true);
+    return 1;
+  }
+  if (std::holds_alternative<MoveFault>(fault.what)) {
+    move();
+    return 1;
   }
   const bool has_commands =
       finish.stage == FinishProgress::Stage::Running || finish.stage == FinishProgress::Stage::Unready;

@@ -29,6 +29,8 @@ class ComputerOfGroup final : public Computer {
   void note_idle() { end_span(false); }
   /// An upgrade begins or ends now. That is a disturbance of the run.
   void note_upgrade() { last_upgrade_ = run().now(); }
+  Time last_upgrade() const { return last_upgrade_; }
+  rpc::CallTap& calls() const { return *calls_; }
   /// Its log has begun a role of its group, or "leader".
   void take_role(const std::string& role);
   /// Ends its leadership and its other roles, because its programs have ended.
@@ -75,21 +77,31 @@ class ComputerOfGroup final : public Computer {
   Duration first_start_took{};                ///< until a server was ready
   std::vector<std::string> due_actions{};     ///< of ActionFaults, which its next step starts
   bool was_called = false;                    ///< another machine has tried to connect to it
+  std::set<std::string> xml_files{};          ///< that its test suite has written, for JUnit reports
+  /// The faults that have broken a call of a server while a call of its test suite was open.
+  std::uint64_t faults_within_calls = 0;
 
  private:
   void set_timer(Context&, Duration after, const MachineWake&) const override;
   void note_excuses() override;
   void before_running() override;
+  void note_file_change(const std::string& path) override;
   void note_failed_disk(const std::string& fault);
   bool can_affect_verdict() const override;
   bool uses(const ComputerOfGroup&) const;
   void end_span(bool was_stopped);
   bool see_syscall(SyscallEvent&);
+  bool begin_call_fault(const CallFault&, std::size_t line);
+  void move();
+  void update_addresses();
 
   const MachineGroup& group_;
   const ProcessId process_;
   const std::shared_ptr<rpc::CallTap> calls_;
   bool has_failed_disk_ = false;
+  std::uint32_t moves_ = 0;
+  std::map<std::uint32_t, std::uint32_t> moved_hosts_;  // as in MachineSetup
+  HostNames changed_names_;                             // by dns faults
   Time last_upgrade_{};
   std::vector<ServerSpan> spans_;
   std::vector<DiskLoss> disk_losses_;

@@ -28,6 +28,8 @@ void MachineStep::note_received(const nodes::Packet& packet) {
 }
 
 void MachineStep::note_sent(const nodes::Packet& packet) {
+  if (state_.suite.run && (packet.kind == nodes::Packet::Kind::Syn || packet.kind == nodes::Packet::Kind::Datagram))
+    state_.suite.run->has_used_server = true;
   if (packet.kind != nodes::Packet::Kind::Syn || state_.startup.has_called_server) return;
   state_.startup.has_called_server = !group_of_process(scenario(), process_at_address(packet.to)).is_client;
 }

@@ -30,7 +30,7 @@ template <class P> struct MachineOfPort {
             MachineReport::WroteForbiddenText, HistoryReport::Declared, HistoryReport::Line,
             HistoryReport::CommandEnded, MachineReport::SanitizerReported, MachineReport::WroteAgreedText,
             MachineReport::JobAborted, MpiReport::Called, MachineReport::WasHealthy, MachineReport::WroteExclusiveText,
-            MachineReport::MustServeAgain, MachineReport::ActionEnded>;
+            MachineReport::MustServeAgain, MachineReport::ActionEnded, MachineReport::SuiteEnded>;
 
   MachinePrograms programs;
 

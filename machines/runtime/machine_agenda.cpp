@@ -27,6 +27,7 @@ void MachineStep::publish_stage() {
     if (awaited != nobody && group_of_process(scenario(), awaited).workload) return AfterWorkload;
     const bool will_restart = !state_.restarting.empty() || state_.stop || computer_.upgrades < group_.upgrades.size();
     if (!state_.has_come_to_commands || computer_.has_lost_programs || will_restart) return Starting;
+    if (group_.suite) return is_suite_done() ? Ended : Running;
     if (state_.living.empty()) return Ended;
     return group_.ready.empty() || state_.log.has_said_ready ? Running : Unready;
   };
@@ -145,6 +146,7 @@ void MachineStep::set_agenda_timer() {
   for (const MachineUpgrade& upgrade : group_.upgrades) consider(time_of_upgrade(upgrade));
   if (!group_.final_commands.empty()) consider(final_phase());
   if (may_finish_early(*ctx_.step().equipment)) consider(now + finish_poll_interval);
+  if (group_.suite) consider(now + std::chrono::milliseconds(100));
   if (state_.stop && state_.stop->kills_at) consider(*state_.stop->kills_at);
   if (next == Time::max()) return;
   // A fast clock ends each wait too early, so without a shortest wait the time might never come.

@@ -15,6 +15,7 @@
 #include "machines/runtime/job_checker.hpp"
 #include "machines/runtime/ports.hpp"
 #include "machines/runtime/restart_delay.hpp"
+#include "machines/runtime/suite_violation.hpp"
 
 namespace faultline {
 
@@ -69,7 +70,8 @@ template <class Port> class MachineChecker final : public Checker {
                  .calm_since = o.at,
                  .longest_calm = machine.longest_calm,
                  .calm_before = machine.calm_before,
-                 .healthy_at = machine.healthy_at};
+                 .healthy_at = machine.healthy_at,
+                 .is_suite = e->is_suite};
       recovers_within_ = e->recovers_within;
     } else if (const auto* e = o.as<MachineReport::Started>()) {
       if (machine.restarting.erase(e->command) > 0) see_end_of_backoff(o.at - usual_restart_delay, machine);
@@ -95,6 +97,11 @@ template <class Port> class MachineChecker final : public Checker {
       see_forbidden_text(o, *e, machine);
     } else if (const auto* e = o.as<MachineReport::Ended>()) {
       see_end(o, *e, machine);
+    } else if (const auto* e = o.as<MachineReport::SuiteEnded>()) {
+      if (e->outcome == MachineReport::SuiteEnded::Outcome::Excused) return;
+      tally_.judged(check);
+      machine.passed_from = e->began;
+      if (const auto violation = violation_of_suite(*e, o.at)) keep_first(o, *violation);
     } else if (const auto* e = o.as<MachineReport::ChildCrashed>()) {
       const std::string what = "the child " + e->program + " on " + machine.name + " " + words_for_status(e->status);
       keep_first(o, {"child-crashed",
@@ -173,6 +180,8 @@ template <class Port> class MachineChecker final : public Checker {
     Duration longest_calm{};             // the longest time since that failure for which it was up, before it went down
     Duration calm_before{};              // how long it had been calm when that failure came
     std::optional<Time> healthy_at{};    // its last health check that passed, while these are repeated
+    bool is_suite = false;
+    std::optional<Time> passed_from{};  // the beginning of its suite's last run that counts
     // Since its last start again.
     std::vector<FailedRun> failures{};
     bool must_serve_again = false;
@@ -208,7 +217,7 @@ template <class Port> class MachineChecker final : public Checker {
 
   /// A command of a server that restarts may end with an error, but a crash is always a bug.
   void see_end(const Observation& o, const MachineReport::Ended& end, Seen& machine) {
-    if (end.was_told) return;
+    if (end.was_told || (machine.is_suite && !end.is_setup)) return;
     if (are_clients && !end.is_setup) tally_.judged(check);
     if (end.is_final) --machine.unfinished_finals;
     if (end.status == 0 && (are_clients || !end.is_crash)) {
@@ -290,8 +299,11 @@ template <class Port> class MachineChecker final : public Checker {
   }
 
   /// Empty if the machine has come as far as it should.
-  static std::string what_is_undone(const Seen& machine) {
+  static std::string what_is_undone(const Seen& machine, const RunFacts& run) {
     if (!machine.awaited.empty()) return " was still waiting for " + machine.awaited;
+    if (machine.is_suite && !machine.passed_from) return " had not finished its tests";
+    if (machine.is_suite)
+      return machine.passed_from < run.last_disturbance ? " had not run its tests after the last fault" : "";
     const bool must_end = are_clients && !machine.need_not_end;
     if (must_end && machine.unfinished > 0) return machine.has_started ? " had not ended" : " had not started";
     if (are_clients ? machine.unfinished > 0 && !machine.has_ever_started : !machine.has_started)
@@ -313,7 +325,7 @@ template <class Port> class MachineChecker final : public Checker {
       tally_.open_by_cause(check, Reason::NoProgress, machine.retried->cause, [&] {
         return machine.retried->sentence() + ", and it was still failing when the run ended";
       });
-    else if (const std::string undone = what_is_undone(machine); !undone.empty())
+    else if (const std::string undone = what_is_undone(machine, run); !undone.empty())
       tally_.open_by_cause(check, Reason::NoProgress, cause_on_machine(machine.name, undone, ""),
                            [&] { return machine.name + undone + " when the run ended" + advice_for(machine); });
   }

@@ -26,6 +26,24 @@ std::vector<std::string> assignments_of_variables(const std::map<std::string, st
   return assignments;
 }
 
+/// Tells the test runners that we know to write a JUnit report, and which test to run.
+void add_variables_of_suite(std::map<std::string, std::string>& variables, const TestSuite& suite,
+                            std::span<const PlacedMachine> all) {
+  variables["PYTEST_ADDOPTS"].insert(0, "--junitxml=" + std::string(folder_of_machines) + "/junit.xml ");
+  variables["GOFLAGS"].insert(0, "-count=1 ");  // or else Go repeats its first result
+  for (const PlacedMachine& server : all)
+    if (is_under_test(*server.group) && !server.group->ports.empty())
+      variables.emplace("FAULTLINE_URL",
+                        "http://localhost:" + std::to_string(split_ports(server.group->ports[0])->first));
+  if (suite.only.empty()) return;
+  std::string function = suite.only.substr(0, suite.only.find_first_of("[ "));  // without its parameters
+  function.erase(0, function.rfind('.') + 1);                                   // and without its class
+  function.resize(std::min(function.find('/'), function.size()));
+  variables["FAULTLINE_TEST"] = suite.only;
+  variables["PYTEST_ADDOPTS"] += " -k " + function;
+  variables["GOFLAGS"] += " -run=^" + function + "$";
+}
+
 std::map<std::string, std::string> environment_of(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
   std::map<std::string, std::string> variables = default_variables_of_machine(machine.name);
   if (!machine.group->root.empty()) variables["PATH"] = search_path_in_root;
@@ -36,6 +54,7 @@ std::map<std::string, std::string> environment_of(const PlacedMachine& machine, 
   for (const std::string& used : machine.group->used_alternatives)
     for (const auto& [name, value] : machine.group->alternatives.at(used).environment)
       variables[name] = fill_placeholders_on_machine(value, machine, all);
+  if (machine.group->suite) add_variables_of_suite(variables, *machine.group->suite, all);
   if (machine.group->mpi) add_variables_of_rank(variables, machine, all);
   return variables;
 }
@@ -61,7 +80,9 @@ const MachineGroup& group_of_process(const Scenario& scenario, ProcessId p) {
   throw std::runtime_error("this algorithm runs the key \"machines\" of a scenario, and there is none");
 }
 
-ProcessId process_at_address(std::uint32_t address) { return ProcessId{address - first_address_of_machines}; }
+ProcessId process_at_address(std::uint32_t address) {
+  return ProcessId{(address - first_address_of_machines) % address_step_of_move};
+}
 
 std::vector<std::string> default_environment_of_machine(const std::string& name, const HostFacts&) {
   return assignments_of_variables(default_variables_of_machine(name));
@@ -82,6 +103,10 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   const PlacedMachine& machine = all.at(index(p));
   nodes::MachineSetup setup{.name = machine.name, .address = machine.address, .cpus = group.cpus};
   for (const PlacedMachine& other : all) setup.hosts.push_back({other.name, other.address});
+  for (const PlacedMachine& server : all)
+    for (const std::string& pair : group.is_client ? server.group->ports : std::vector<std::string>())
+      if (const auto [local, port] = split_ports(pair).value(); server.process != p)
+        setup.forwards.insert({local, {server.address, port}});
   const HostView host = host_view_of(scenario.host);
   const auto on_host = [&](const std::string& written) {
     return host.view_path(path_from_here(fill_placeholders(written, machine, all), group));

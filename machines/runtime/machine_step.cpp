@@ -84,7 +84,8 @@ void MachineStep::boot() {
                             .ready = computer_.was_ready ? "" : state_.log.ready,
                             .must_finish = group_.must_finish,
                             .must_not_deadlock = computer_.must_not_deadlock(),
-                            .recovers_within = deadline.value_or(Duration{})});
+                            .recovers_within = deadline.value_or(Duration{}),
+                            .is_suite = is_suite(group_)});
   if (group_.is_client) declare_history(ctx_);
   computer_.finish = {.heard_server = computer_.finish.heard_server};
   if (state_.log.has_history) computer_.finish.witness = std::make_shared<ProgramWitness>();
@@ -112,7 +113,7 @@ void MachineStep::start_from(std::size_t command) {
 
 void MachineStep::start_main_commands() {
   state_.has_come_to_commands = true;
-  if (has_only_finals_left()) return;
+  if (has_only_finals_left() || group_.suite) return;
   take_due_upgrade();
   state_.started_at = time_of_run();
   state_.succeeded.clear();
@@ -220,6 +221,7 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
   if (state_.has_come_to_commands && !computer_.has_lost_programs) {
     note_if_ready();
     start_due_actions();
+    if (group_.suite) follow_suite();
     follow_agenda();
   }
   if (awaits_health() || has_running_action()) computer_.finish.enter(FinishProgress::Stage::Starting, time_of_run());
@@ -274,8 +276,9 @@ void MachineStep::note_end(const nodes::MachineOutput::End& end) {
   const bool leaves_daemon = end.leaves_others && end.status == 0 && !group_.is_client && !state_.stop &&
                              role_of_command(group_, ended.command) == CommandRole::Main &&
                              group_.restart != MachineGroup::Restart::Always;
+  const bool is_of_suite = group_.suite && role_of_command(group_, ended.command) == CommandRole::Main;
   if (end.leaves_others && !leaves_daemon &&
-      has_stopped_for_injected_error(ended, end.status)) {  // as a service manager does
+      (is_of_suite || has_stopped_for_injected_error(ended, end.status))) {  // as a service manager does
     computer_.at(ctx_).signal_command(end.command, SIGKILL);
     has_new_input_ = true;
   }
@@ -323,6 +326,13 @@ void MachineStep::report_end(const MachinePrograms::Running& ended, int status, 
   const std::vector<PlacedMachine> all = placed_machines(scenario());
   const std::string program = name_of_machine_program(path, all.at(index(ctx_.self())), all);
   ctx_.note("[" + program + " " + words_for_status(status) + (leaves_daemon ? ", and its children go on]" : "]"));
+  if (group_.suite && role == CommandRole::Main) {
+    const bool is_excused = (is_stopped || !end_suite_run(status, last_words)) && status != 0;
+    if (status == 0) state_.succeeded.insert(command);
+    state_.suite.run.reset();
+    return ctx_.report(
+        MachineReport::Ended{command, program, status, last_words, false, false, false, false, is_excused});
+  }
   const bool has_crashed = is_crash(ended, status);
   const bool is_accepted = (status != 0 || has_crashed) && !group_.is_client && !is_final &&
                            accepts_crash(program + " " + words_for_status(status) + last_words);

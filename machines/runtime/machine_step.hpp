@@ -1,9 +1,11 @@
 // machine_step.hpp: what a machine that runs programs does in one step (linux_machine.cpp).
 #pragma once
+#include "machines/rpc/call_errors.hpp"
 #include "machines/runtime/command_numbers.hpp"
 #include "machines/runtime/computer_of_group.hpp"
 #include "machines/runtime/machine_log.hpp"
 #include "machines/runtime/machine_packets.hpp"
+#include "machines/runtime/ports.hpp"
 
 namespace faultline {
 
@@ -72,6 +74,30 @@ struct MachinePrograms {
     std::vector<Request> waiting;
     std::optional<std::int32_t> served;  ///< the connection whose request it has
   };
+  /// The runs of MachineGroup::suite.
+  struct Suite {
+    struct Run {
+      Time began;
+      std::uint64_t faults, faults_within_calls;  ///< at its beginning
+      bool is_after_recovery;
+      std::uint32_t signals = 0;  ///< that it has got, because it is overdue
+      bool has_used_server = false;
+    };
+    struct Usual {
+      Duration length;
+      rpc::CallErrors errors;
+      std::vector<std::string> passed;  ///< by the JUnit report
+      std::int32_t status;
+    };
+    std::optional<Run> run;
+    std::optional<Usual> usual;  ///< from the first run that has passed
+    std::uint32_t runs = 0, passes_in_a_row = 0;
+    Time last_end{};                  ///< of a run, or of the wait before the first
+    bool has_met_fault = false;       ///< the last run has
+    bool may_have_left_data = false;  ///< since a run has failed, none has passed
+    bool has_tried_again = false, has_failed = false;
+    std::string awaited;  ///< as in MachineReport::Waits
+  };
   std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()
   std::map<std::int32_t, Running> daemons;  ///< the same, of those with MachineReport::Ended::leaves_daemon
   std::set<std::int32_t> living;            ///< the same numbers, of the main commands that still have a process
@@ -90,6 +116,7 @@ struct MachinePrograms {
   std::optional<Recovery> recovery;        ///< it has started again, and shown no sign of service since
   std::map<std::int32_t, Action> actions;  ///< by the number of Machine::start()
   Adapter adapter;
+  Suite suite;
 };
 
 class MachineStep {
@@ -176,6 +203,23 @@ class MachineStep {
   bool has_running_action() const;
   /// Removes what belongs to the actions.
   void take_action_output(nodes::MachineOutput&);
+
+  // ---- suite_runs.cpp defines these
+  struct SuiteResult {
+    bool has_passed = false;
+    std::string how;  ///< as in MachineReport::SuiteEnded
+    std::vector<std::string> passed{}, failed{};
+  };
+  SuiteResult read_suite_result(int status, const std::string& last_words) const;
+  void follow_suite();
+  FaultsSoFar faults_for_suite() const;
+  std::string what_suite_awaits() const;
+  bool is_suite_due() const;
+  bool is_suite_done() const;
+  void interrupt_overdue_suite();
+  MachineReport::SuiteEnded::Outcome judge_failed_suite(const rpc::CallErrors&, const std::string& error_of_server);
+  /// Returns whether the run is a violation.
+  bool end_suite_run(int status, const std::string& last_words);
 
   // ---- served_adapter.cpp defines these
   /// Passes requests to the adapter and responses to the clients, and removes the responses from the log.

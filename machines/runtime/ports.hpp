@@ -55,6 +55,7 @@ struct MachineReport {
     std::string ready{};  ///< the text that it must log
     bool must_finish = false, must_not_deadlock = false;
     Duration recovers_within{};  ///< 0: the scenario has no limit
+    bool is_suite = false;
   };
   /// It cannot start yet. The text is such as `db1 to log "ready"`, and empty when the wait is over.
   struct Waits {
@@ -122,6 +123,25 @@ struct MachineReport {
   struct ActionEnded {
     std::string name;
     bool has_succeeded;
+  };
+  /// One run of a test suite has ended.
+  struct SuiteEnded {
+    enum class Outcome : std::uint8_t {
+      Passed,         ///< with no fault during it or shortly before
+      Excused,        ///< it shows nothing, whether it has passed or not
+      Failed,         ///< before any fault
+      FailedAgain,    ///< the same, but an earlier run had passed
+      UsedNoServer,   ///< it has passed without sending a packet
+      FailedLater,    ///< although the system has had time to recover
+      FailedSilently  ///< during a fault, which none of its calls has shown
+    };
+    Outcome outcome;
+    Time began;
+    std::string how;                   ///< such as: ended with exit code 1, after it wrote "..."
+    std::vector<std::string> tests{};  ///< that have failed, by the JUnit report
+    std::string error{};               ///< of a server, which the first run did not get
+    bool follows_failure = false;      ///< an excused run has failed before, and may have left data behind
+    bool has_passed_test = false;      ///< by the JUnit report
   };
   struct WasGivenUp {};  ///< Computer::give_up() has ended its programs
   struct JobAborted {};  ///< its programs are killed, because a rank has failed or called MPI_Abort

@@ -64,10 +64,12 @@ std::string_view steady_part_of_path(std::string_view path) {
 MachineActivityWatch::MachineActivityWatch(const Scenario& scenario, std::uint64_t seed)
     : scenario_(scenario),
       types_with_data_(types_named(packet_of_stream)),
+      types_of_connect_(types_named("IpPacket::Syn")),
       draws_(Key(seed, stream("survey"))),
       calls_(scenario) {
   for (const PlacedMachine& machine : placed_machines(scenario))
-    groups_.push_back({machine.group->name, machine.group->is_client, is_under_test(*machine.group)});
+    groups_.push_back(
+        {machine.group->name, machine.group->is_client, is_under_test(*machine.group), is_suite(*machine.group)});
   for (const std::uint32_t type : types_named(packet_of_datagram)) types_with_data_.push_back(type);
   for (const MachineGroup& group : scenario.machines)
     for (const auto& [name, _] : group.actions) actions_.try_emplace(name);
@@ -79,6 +81,9 @@ void MachineActivityWatch::add(const Record& r) {
   const Group& group = groups_.at(index(r.process));
   if (r.kind == Kind::Note && group.is_under_test) add_note(r);
   if (r.kind != Kind::Send || r.peer == r.process) return;
+  if (std::ranges::count(types_of_connect_, r.type) > 0) calls_.see_connection(r.process, r.peer, r.at);
+  if (group.is_client && !first_client_packet_) first_client_packet_ = r.at;
+  if (group.is_warming_up) return;
   if (group.is_client) first_packets_.try_emplace(group.name, r.at);
   else if (std::ranges::count(types_with_data_, r.type) > 0)
     (groups_.at(index(r.peer)).is_client ? answers_ : packets_).push_back(r.at);
@@ -96,6 +101,7 @@ void MachineActivityWatch::add_note(const Record& r) {
 }
 
 void MachineActivityWatch::observe(const Observation& o) {
+  if (o.as<MachineReport::SuiteEnded>()) groups_.at(index(o.process)).is_warming_up = false;
   if (const auto* ended = o.as<MachineReport::ActionEnded>()) {
     ++actions_[ended->name].ended;
     actions_[ended->name].succeeded += ended->has_succeeded ? 1 : 0;
@@ -156,7 +162,9 @@ MachineActivity MachineActivityWatch::sample() const {
       activity.kinds.push_back(
           {kind.first, kind.second, sample_of_times(later, 8), is_of_boot ? times.size() : later.size(), is_of_boot});
     }
-  calls_.add_to(activity, activity.answers.empty() ? begin : activity.answers.front());
+  const bool awaits_answer = !activity.answers.empty() && std::ranges::none_of(scenario_.machines, is_suite);
+  calls_.add_to(activity, awaits_answer ? activity.answers.front() : begin);
+  calls_.add_boot_to(activity, first_client_packet_.value_or(Time{}));
   return activity;
 }
 

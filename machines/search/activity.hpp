@@ -40,6 +40,7 @@ class MachineActivityWatch final : public Sink, public Observer {
   struct Group {
     std::string name;
     bool is_client, is_under_test;
+    bool is_warming_up;  ///< the first run of a test suite gets no faults
   };
 
   void add_note(const Record&);
@@ -49,7 +50,8 @@ class MachineActivityWatch final : public Sink, public Observer {
 
   const Scenario& scenario_;   // whose end changes when a snapshot resumes as a longer run
   std::vector<Group> groups_;  // by process
-  std::vector<std::uint32_t> types_with_data_;
+  std::vector<std::uint32_t> types_with_data_, types_of_connect_;
+  std::optional<Time> first_client_packet_;
   std::vector<Time> answers_, packets_;
   std::map<std::string, Time> first_packets_;  // by the name of a group of clients
   std::map<std::pair<TriggerEvent, std::string>, std::vector<Time>> moments_;

@@ -1,6 +1,7 @@
 // call_watch.hpp: learns the kinds of call of a run, for the search of call_faults.hpp.
 #pragma once
 #include <map>
+#include <set>
 
 #include "faults/plan/machine_activity.hpp"
 #include "sim/engine/observer.hpp"
@@ -11,8 +12,11 @@ class CallWatch {
  public:
   explicit CallWatch(const Scenario&);
   void see(const CallEvent&);
-  /// Adds the calls from `begin` on, so that no fault aims at a call that only the boot makes.
+  void see_connection(ProcessId from, ProcessId to, Time at);
+  /// Adds all connections, and the calls from `begin` on.
   void add_to(MachineActivity&, Time begin) const;
+  /// Adds the calls before `end` as kinds of their own.
+  void add_boot_to(MachineActivity&, Time end) const;
 
  private:
   struct Seen {
@@ -20,9 +24,11 @@ class CallWatch {
     std::size_t order;
   };
 
-  const Scenario& scenario_;         // whose end changes when a snapshot resumes as a longer run
-  std::vector<std::size_t> groups_;  // by process
-  std::map<std::pair<std::size_t, std::size_t>, CallName> searched_;  // by the groups of caller and callee
+  void add(ProcessId from, ProcessId to, std::string_view pattern, Time at);
+
+  const Scenario& scenario_;                                // whose end changes when a snapshot resumes as a longer run
+  std::vector<std::size_t> groups_;                         // by process
+  std::set<std::pair<std::size_t, std::size_t>> searched_;  // the groups of caller and callee
   std::map<CallName, Seen> kinds_;
   Duration longest_lease_{};
 };

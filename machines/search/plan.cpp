@@ -92,7 +92,9 @@ MachinePlan::MachinePlan(Scenario& s, std::uint64_t seed, const MachinePlanOptio
   if (working_clients.empty()) working_clients = clients;
 
   const Time booted = activity.clients_begin.value_or(Time{s.until.time_since_epoch() / 10});
-  divide_time(activity.answers.empty() ? in_whole_milliseconds(booted) : activity.answers.front());
+  if (std::ranges::any_of(s.machines, is_suite))  // its first request follows the handshake, and may be the only one
+    divide_time(std::chrono::ceil<std::chrono::milliseconds>(booted));
+  else divide_time(activity.answers.empty() ? in_whole_milliseconds(booted) : activity.answers.front());
 }
 
 /// The recovery gets as long as the longest fault, because TCP's backoff may last as long again as a partition.
@@ -113,9 +115,18 @@ void MachinePlan::extend_run(Duration by) {
   divide_time(ready);
 }
 
-/// Only a history shows that the system has recovered, and the run waits for the end of all stalls.
+Duration MachinePlan::make_room_to_outlast(Duration timeout) {
+  const Duration wait = time_to_outlast(timeout);
+  if (wait <= longest) return with_two_digits(longest);
+  extend_run(wait / 2 * 5);  // faults end within the first 56 % of the added time, and use 3/4 of that
+  return wait;
+}
+
+/// Only a history or a test suite shows that the system has recovered, and the run waits for the end of all stalls.
 bool MachinePlan::can_end_early() const {
-  const auto is_witness = [](const MachineGroup& group) { return has_history(group) && has_final_phase(group); };
+  const auto is_witness = [](const MachineGroup& group) {
+    return group.suite || (has_history(group) && has_final_phase(group));
+  };
   const auto keeps_stalling = [&](const MachineGroup& group) {
     return group.stalls.any() && group.stalls.to >= *deadline;
   };
@@ -269,6 +280,10 @@ Duration MachinePlan::log_uniform(Duration low, Duration high) {
 Duration MachinePlan::length_from(Time at) {
   const Duration most = std::clamp<Duration>(*deadline - at, 1ms, longest);
   return half() ? with_two_digits(between(most / 3, most)) : log_uniform(10ms, most);
+}
+
+const MachineGroup& MachinePlan::group_named(const std::string& name) const {
+  return *std::ranges::find(scenario.machines, name, &MachineGroup::name);
 }
 
 Nodes MachinePlan::machines_of(const MachineGroup& group) const {

@@ -12,6 +12,13 @@
 namespace faultline::patterns {
 using namespace std::chrono_literals;
 
+/// Of HTTP clients, job queues and locks, which no call may show.
+inline constexpr Duration usual_timeout = 30s;
+/// Leaves others half of the timeout to act after it has expired.
+inline Duration time_to_outlast(Duration timeout) {
+  return std::chrono::ceil<std::chrono::milliseconds>(timeout / 2 * 3);
+}
+
 /// The start of a fault: a time, or an event from that time on.
 struct Moment {
   Time at;
@@ -24,7 +31,8 @@ class MachinePlan : public Plan {
   MachinePlan(Scenario&, std::uint64_t seed, const MachinePlanOptions&);
   bool can_have_faults() const { return !kinds.empty() && longest >= 10ms; }
   bool has_kind(std::string_view kind) const { return std::ranges::count(kinds, kind) > 0; }
-  /// The same for "call", "syscall" and "terminate", which `kinds` contains only if the fault model lists its kinds.
+  /// The same for the faults of the systematic search, such as "call", which `kinds` contains only if the fault model
+  /// lists its kinds.
   bool has_call_kind(std::string_view kind) const { return !lists_kinds_ || has_kind(kind); }
   std::vector<std::string> allowed_of(std::initializer_list<std::string_view>) const;
 
@@ -32,6 +40,8 @@ class MachinePlan : public Plan {
   void set_boot_end(Time);
   /// Makes the run longer, and with it the time for faults.
   void extend_run(Duration);
+  /// Returns the length of a fault that outlasts the timeout, and extends the run if its usual faults are shorter.
+  Duration make_room_to_outlast(Duration timeout);
   /// Moves `ready` to this time. The plan becomes brief if the run can end early; otherwise it uses the remaining time.
   void begin_episode(Time);
   /// A tenth of the time between the boot and the final-read phase. It is the unit of the plan's times.
@@ -58,6 +68,7 @@ class MachinePlan : public Plan {
   Duration length_from(Time);
   Duration short_downtime() { return log_uniform(5ms, std::min<Duration>(longest / 4, 500ms)); }
 
+  const MachineGroup& group_named(const std::string&) const;
   Nodes machines_of(const MachineGroup&) const;
   Nodes few_servers();
   Target any_role() { return roles.size() == 1 ? roles.front() : one_of(roles); }

@@ -115,7 +115,6 @@ bool may_damage_disks_of(const MachineGroup& group, const Scenario& scenario) {
 }
 
 std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const std::optional<CustomModel>& custom) {
-  if (std::ranges::none_of(scenario.machines, is_under_test)) return {};
   const CustomModel model = custom.value_or(CustomModel{.restarts = true, .late = true, .lost = true});
   const bool has_links = scenario.processes.count > 1;
   const auto may_damage = [&](const MachineGroup& group) { return may_damage_disks_of(group, scenario); };
@@ -125,6 +124,13 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const
   const auto add_if = [&](bool is_possible, std::string_view kind) {
     if (is_possible && (model.only.empty() || std::ranges::count(model.only, kind) > 0)) kinds.emplace_back(kind);
   };
+  const bool has_managed = std::ranges::any_of(scenario.machines, &MachineGroup::is_managed);
+  if (std::ranges::none_of(scenario.machines, is_under_test)) {
+    const auto servers = std::ranges::count(scenario.machines, false, &MachineGroup::is_client);
+    add_if(servers > 1 && (model.lost || model.late), CallFault::about.name);
+    add_if(has_managed && model.restarts, OutageFault::about.name);
+    return kinds;
+  }
   add_if(std::ranges::any_of(scenario.machines, has_actions), ActionFault::about.name);
   add_if(model.late, ClockFault::about.name);
   add_if(model.restarts || model.crashes > 0, CrashFault::about.name);
@@ -140,6 +146,8 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const
     add_if(has_links && (model.lost || model.late), CallFault::about.name);
     add_if(has_links && model.restarts, TerminateFault::about.name);
     add_if(model.restarts || model.late, SyscallFault::about.name);
+    add_if(has_managed && model.restarts, OutageFault::about.name);
+    add_if(scenario.must_recover && model.restarts, MoveFault::about.name);
   }
   return kinds;
 }
@@ -148,7 +156,7 @@ Scenario with_machine_faults(const Scenario& base, std::uint64_t seed, const Mac
   Scenario scenario = base;
   scenario.seed = seed;
   patterns::MachinePlan plan(scenario, seed, options);
-  if (plan.can_have_faults()) patterns::add_machine_patterns(plan, options.has_bad_disk);
+  if (plan.can_have_faults() && !plan.nodes.empty()) patterns::add_machine_patterns(plan, options.has_bad_disk);
   patterns::finish_machine_plan(plan);
   return scenario;
 }

@@ -60,11 +60,10 @@ bool restart_hides_races(const FuzzTarget& target, const MachineActivity& activi
 /// The sites from `first` on. The calls of the first run are tried on every trunk, and all others where they were seen.
 std::vector<FoundSite> found_sites(const patterns::MachinePlan& plan, const MachineActivityWatch& watch,
                                    bool is_first_run, Time first, Time final_phase) {
-  std::vector<FoundSite> sites;
-  for (const KindOfCall& kind : plan.activity.calls) {
-    sites.push_back(as_found_site(plan, kind));
-    if (!is_first_run) sites.back().visits = {{.at = first}};
-  }
+  std::vector<FoundSite> sites = found_call_sites(plan);
+  if (!is_first_run) std::erase_if(sites, [](const FoundSite& site) { return site.name.place != 0; });  // of the boot
+  for (FoundSite& site : sites)
+    if (!is_first_run) site.visits = {{.at = first}};
   for (const MachineGroup& group : plan.scenario.machines)
     for (const auto& [name, _] : group.actions)
       if (plan.has_kind(ActionFault::about.name))
@@ -104,7 +103,7 @@ RunFeedback feedback_of_machines(const FuzzTarget& target, const Recipe& recipe,
                                   .can_be_trunk = has_passed && plan.ready < first_random_fault(scenario, given),
                                   .boot_work = meter.until(plan.ready),
                                   .own_work = meter.since(scenario.seed == recipe.seed ? branch : Time{}),
-                                  .has_calls = !options.activity.calls.empty(),
+                                  .has_calls = can_combine_calls(plan),
                                   .has_hit_site = has_hit_site(recipe, scenario, trial.tried)}};
   const Time first = std::max(branch, plan.ready);
   const Time last = std::min(*plan.deadline - plan.tenth() / 2, trial.final_phase);
@@ -115,21 +114,34 @@ RunFeedback feedback_of_machines(const FuzzTarget& target, const Recipe& recipe,
   const bool is_first_run = !recipe.activity;
   if (is_first_run || trial.failures.empty())
     feedback.sites = found_sites(plan, watch, is_first_run, first, target.outside ? first : trial.final_phase);
+  feedback.branch.has_call_sites = std::ranges::count(feedback.sites, SiteName::Kind::Call,
+                                                      [](const FoundSite& site) { return site.name.kind; }) > 0;
   return feedback;
 }
 
-TriedCalls tried_calls(const Scenario& run, const Scenario& given, const TriedByRun& tried,
-                       const MachineActivity& activity) {
-  TriedCalls calls{.longest_lease = activity.longest_lease};
-  for (const KindOfCall& kind : activity.calls) calls.faults.try_emplace(kind.name);
+/// The pair of the systematic search counts as a whole, and the faults of a combination one by one.
+TriedCalls tried_calls(const Scenario& run, const Scenario& given, const TriedByRun& tried, const Recipe& recipe,
+                       const RunFeedback& feedback) {
+  TriedCalls calls{.longest_lease = feedback.activity->longest_lease};
+  for (const KindOfCall& kind : feedback.activity->calls)
+    if (kind.name.pattern.empty()) calls.faults.try_emplace(kind.name);
+  for (const FoundSite& site : feedback.sites)
+    for (const FoundSite::Fault& fault : site.faults)
+      if (const auto pair = as_call_fault({site.name, fault.name}); site.name.kind == SiteName::Kind::Call)
+        calls.faults[pair.call].try_emplace(static_cast<std::uint8_t>(pair.action));
   for (const MachineGroup& group : run.machines)
     for (const auto& [name, _] : group.alternatives)
       calls.alternatives[name] |= std::ranges::count(group.used_alternatives, name) > 0 ? 1U : 0U;
+  const auto aimed = recipe.aimed && !recipe.aimed->aims.empty() ? recipe.aimed->aims.back().pair : std::nullopt;
+  if (aimed && aimed->site.kind != SiteName::Kind::Call) return calls;
   for (std::size_t line = given.faults.size(); line < std::min(run.faults.size(), tried.plan.size()); ++line) {
     const Fault& fault = run.faults[line];
-    const auto pair = tried.plan[line].had_effect ? as_call_fault(fault, run) : std::nullopt;
-    if (!pair) continue;
-    ++calls.faults[pair->call][static_cast<std::uint8_t>(pair->action)];
+    const auto pair = aimed ? as_call_fault(*aimed) : as_call_fault(fault, run);
+    const bool is_own =
+        aimed ? pair->call.pattern == (fault.when ? fault.when->text : "") : fault.at >= last_branch_point(run, given);
+    if (!pair || !is_own || !tried.plan[line].had_effect) continue;
+    std::uint64_t& count = calls.faults[pair->call][static_cast<std::uint8_t>(pair->action)];
+    count = aimed ? 1 : count + 1;
     if (std::holds_alternative<PauseFault>(fault.what))
       calls.longest_pause = std::max(calls.longest_pause, fault.lasts.value_or(Duration{}));
   }
@@ -160,7 +172,7 @@ ObservedRun observe_machine_run(const FuzzTarget& target, const PlannedRun& plan
     trial.tried.plan.push_back({tried_kind_of_stalls, watch.has_thread_stalled()});
   if (scenario.machines != target.scenario->machines && watch.has_thread_stalled()) trial.servers.were_hit = true;
   RunFeedback feedback = feedback_of_machines(target, planned.recipe, scenario, trial, watch, meter);
-  trial.tried.calls = tried_calls(scenario, *target.scenario, trial.tried, *feedback.activity);
+  trial.tried.calls = tried_calls(scenario, *target.scenario, trial.tried, planned.recipe, feedback);
   trial.tried.calls.operator_actions = watch.operator_actions();
   feedback.restart_hides_races = planned.recipe.activity && restart_hides_races(target, *planned.recipe.activity);
   return {std::move(trial), std::move(feedback)};

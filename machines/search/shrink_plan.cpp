@@ -34,6 +34,7 @@ bool ends_too_early(const ShrinkDriver& driver, const Scenario& candidate) {
   const ObservedFailure& best = driver.best_run();
   if (candidate.until >= best.scenario.until) return false;
   if (std::ranges::any_of(best.scenario.machines, &MachineGroup::must_finish)) return true;
+  if (std::ranges::any_of(best.scenario.machines, is_suite)) return true;  // a fixed system needs the time to pass
   for (const char* outage :
        {"stopped-serving", default_checks::never_serves, default_checks::never_healthy, default_checks::keeps_failing})
     if (best.failure.code == outage) return true;
@@ -136,6 +137,16 @@ void remove_alternatives(ShrinkDriver& driver) {
   for (std::size_t group = 0; group < driver.best().machines.size(); ++group)
     for (const std::string& name : std::vector(driver.best().machines[group].used_alternatives))
       driver.attempt([&](Scenario& s) { std::erase(s.machines[group].used_alternatives, name); }, driver.early_seeds());
+}
+
+/// The suite then reaches its second run earlier, so a fault at a call may have to wait for a later one.
+void keep_only_failing_test(ShrinkDriver& driver) {
+  const Failure failure = driver.best_run().failure;
+  if (!failure.code.starts_with("tests-") || failure.cause.empty()) return;
+  driver.attempt([&](Scenario& s) {
+    for (MachineGroup& group : s.machines)
+      if (group.suite) group.suite->only = failure.cause;
+  });
 }
 
 /// Replaces the periods of disk errors by the syscalls that they have hit, of which remove_faults() then keeps those
@@ -304,6 +315,7 @@ bool may_grow(const Scenario& s) {
 
 /// A fault that waits only for its call still finds it after a rebuild has shifted all times.
 void untie_calls_from_time(ShrinkDriver& driver) {
+  if (std::ranges::any_of(driver.best().machines, is_suite)) return;  // its first run must stay free of faults
   driver.ignore_limits();
   driver.attempt([](Scenario& s) {
     for (Fault& fault : s.faults) {
@@ -341,7 +353,7 @@ ShrinkPlan machine_plan() {
       driver.apply({shorten_faults, halve_fault_times, end_soon_after_faults});
   };
   return {.first = {remove_irrelevant, reduce_faults_cheaply, name_failed_syscalls, remove_alternatives,
-                    shorten_outages, end_soon_after_faults, with_budget({remove_more_faults}),
+                    keep_only_failing_test, shorten_outages, end_soon_after_faults, with_budget({remove_more_faults}),
                     with_budget({reduce_workloads}, stages_for_requests), remove_boot_variations, limit_further_rounds},
           .each_round = {round},
           .when_stuck = {round},

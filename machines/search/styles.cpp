@@ -92,7 +92,7 @@ class BranchBuilder {
       plan_.scenario.seed = plan_.any_seed();  // only the schedule can vary
       return;
     }
-    (this->*style.add_faults)();
+    (this->*(plan_.nodes.empty() ? &BranchBuilder::episode_at_calls : style.add_faults))();  // all may be trusted
     add_missing_stops_after_errors(plan_, given_.faults.size());
     finish_machine_plan(plan_);
     if (!style.kind.is_long && !given_.finish_from) plan_.scenario.finish_from = end_of_load();
@@ -126,10 +126,16 @@ class BranchBuilder {
   /// earlier episode has made needs the faults of that episode.
   void episode_at_calls() {
     const bool has_parent = aim_.pair && aim_.pair->visit;
+    const auto pair = aim_.pair ? std::optional(as_call_fault(*aim_.pair)) : std::nullopt;
+    if (pair && pair->call.is_of_boot) {
+      add_call_fault(plan_, *pair);
+      plan_.ready = in_whole_milliseconds(plan_.ready + plan_.tenth());  // the load lasts at least until then
+      return;
+    }
     if (has_parent) keep_faults_before(Time::max());
     else branch_at(plan_.ready);
     plan_.begin_episode(has_parent ? aim_.pair->visit->at : plan_.ready);
-    if (aim_.pair) add_call_fault(plan_, *aim_.pair);
+    if (pair) add_call_fault(plan_, *pair);
     else if (!add_call_combination(plan_, aim_.step)) add_few_faults(plan_);
   }
 

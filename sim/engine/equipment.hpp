@@ -63,6 +63,13 @@ class Equipment {
   virtual std::string why_inexact() const { return {}; }
 };
 
+/// The faults that have begun so far. It says nothing about those that are still to come.
+struct FaultsSoFar {
+  std::uint64_t count = 0;
+  std::optional<Time> quiet_since{};  ///< nothing while one is active
+  Duration longest{};
+};
+
 /// The equipment of all processes of a run. A handler finds it in Step::equipment.
 class EquipmentOfRun {
  public:
@@ -120,6 +127,7 @@ class EquipmentOfRun {
   RunPhases phases() const;
   /// When the last fault or stall ended. Nothing while one is active or can still begin.
   std::optional<Time> calm_since() const;
+  FaultsSoFar faults_so_far() const;
   const std::optional<EarlyFinish>& early_finish() const { return early_finish_; }
   void begin_early_finish() { early_finish_ = EarlyFinish{now(), current_record()}; }
   /// Ends the run after the events of the current instant.

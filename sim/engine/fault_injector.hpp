@@ -6,6 +6,7 @@
 
 #include "sim/core/random.hpp"
 #include "sim/engine/environment.hpp"
+#include "sim/engine/equipment.hpp"
 #include "sim/engine/facts.hpp"
 #include "sim/engine/record.hpp"
 
@@ -43,6 +44,8 @@ class FaultInjector {
 
   /// Whether no line is active or can still begin. A crash or pause without an end shows only at its process.
   bool is_over() const;
+  /// Likewise, it knows of a crash or pause only if that has an end.
+  FaultsSoFar so_far() const;
   std::vector<FaultReport> reports() const;
   /// FaultReport::effects of each line.
   std::vector<std::uint64_t> effects() const {

@@ -32,6 +32,8 @@ bool starts_with_call_pattern(std::string_view text, std::string_view pattern) {
 }  // namespace
 
 bool matches_call(std::string_view pattern, std::string_view summary) {
+  const bool is_undecoded = summary.starts_with("tcp ") || summary.starts_with("tls ");
+  if (is_undecoded && !pattern.starts_with(summary.substr(0, summary.find(' ')))) return false;
   for (; !summary.empty(); take_call_token(summary))
     if (starts_with_call_pattern(summary, pattern)) return true;
   return pattern.empty();

@@ -37,6 +37,7 @@ struct ProcessCondition {
   FaultLine disk_forgets_by;
   HostNames host_names{};                                       ///< that resolve differently than usual
   std::map<std::string, std::size_t, std::less<>> buggified{};  ///< the line of the fault, by branch
+  bool refuses_connections = false;
   bool operator==(const ProcessCondition&) const = default;
 };
 

@@ -66,7 +66,7 @@ class TriggerChecker {
       add({fault.when ? "when" : "until"},
           R"(found a fault that waits for an event, but the "events" of the schedule say when each fault begins)");
     if (fault.until && !about(fault).lasts)
-      add({"until"}, "a " + std::string(about(fault).name) + " fault is instantaneous, so no event can end it");
+      add({"until"}, with_article(about(fault).name) + " fault is instantaneous, so no event can end it");
     if (fault.when) check_trigger(*fault.when, "when", find_line(fault.when->after));
     if (fault.until) check_trigger(*fault.until, "until", &fault);
   }
@@ -108,7 +108,7 @@ class TriggerChecker {
     if (keys.back() != "fault") return;
     if (other == &plan_[line_]) add(keys, "found the name of this fault itself");
     else if (trigger.event == TriggerEvent::Ends && !about(*other).lasts)
-      add(keys, "a " + std::string(about(*other).name) + " fault has no end; use the event \"begins\"");
+      add(keys, with_article(about(*other).name) + " fault has no end; use the event \"begins\"");
   }
 
   void check_peer(const Target& target, const Fault& base, std::vector<std::string> keys) {

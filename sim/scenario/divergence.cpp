@@ -29,11 +29,11 @@ Time of_start_times(std::optional<Time> a, std::optional<Time> b) {
   return a == b ? never : std::min(a.value_or(never), b.value_or(never));
 }
 
-/// A replay collects messages from the start, a Byzantine node is known from the start, and the name in a dns fault is
-/// absent from /etc/hosts.
+/// A replay collects messages from the start, a Byzantine node is known from the start, and the name in a dns fault and
+/// that of a machine that moves are absent from /etc/hosts.
 bool acts_from_start(const Fault& fault) {
   return std::holds_alternative<ReplayFault>(fault.what) || std::holds_alternative<LieFault>(fault.what) ||
-         std::holds_alternative<DnsFault>(fault.what);
+         std::holds_alternative<DnsFault>(fault.what) || std::holds_alternative<MoveFault>(fault.what);
 }
 
 Time first_effect(const Fault& fault) { return acts_from_start(fault) ? Time{} : fault.at; }

@@ -18,11 +18,16 @@ HostNames all_host_names(const Scenario& scenario) {
   return names;
 }
 
+bool has_move(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.faults, [](const Fault& f) { return std::holds_alternative<MoveFault>(f.what); });
+}
+
 HostNames dns_host_names(const Scenario& scenario) {
   std::vector<std::string> wanted;
   for (const MachineGroup& group : scenario.machines) std::ranges::copy(group.aliases, std::back_inserter(wanted));
   for (const Fault& fault : scenario.faults)
     if (const auto* dns = std::get_if<DnsFault>(&fault.what)) wanted.push_back(dns->host);
+  if (has_move(scenario)) return all_host_names(scenario);
   if (wanted.empty()) return {};
   HostNames names = all_host_names(scenario);
   std::erase_if(names, [&](const auto& name) { return std::ranges::count(wanted, name.first) == 0; });

@@ -120,6 +120,14 @@ struct MachineAlternative {
   bool operator==(const MachineAlternative&) const = default;
 };
 
+/// Makes the command of a client a test suite, which runs again and again (docs/reference/suites.md).
+struct TestSuite {
+  std::vector<std::string> ignored{};  ///< the names of tests that may fail
+  std::string only{};                  ///< the name of the one test to run; empty: all
+  bool allows_degraded = false;        ///< a fault excuses a failure even if no call has returned an error
+  bool operator==(const TestSuite&) const = default;
+};
+
 /// Machines that run the same commands. Each is one process of the scenario. The groups take the ids in their order.
 struct MachineGroup {
   enum class Restart : std::uint8_t { No, OnFailure, Always };
@@ -163,7 +171,10 @@ struct MachineGroup {
   std::map<std::string, MachineAction> actions{};
   std::map<std::string, MachineAlternative> alternatives{};
   std::vector<std::string> used_alternatives{};
-  std::uint32_t adapter_port = 0;  ///< the first command is an adapter, which gets the requests to this port
+  std::uint32_t adapter_port = 0;    ///< the first command is an adapter, which gets the requests to this port
+  bool is_managed = false;           ///< it implies `is_trusted`, but random faults include outages
+  std::vector<std::string> ports{};  ///< such as "8080:80": clients reach its port 80 at localhost:8080
+  std::optional<TestSuite> suite{};
   bool operator==(const MachineGroup&) const = default;
 };
 
@@ -176,6 +187,7 @@ inline bool uses_adapter(const MachineWorkload& workload) { return workload.resp
 /// Whether it sends random requests until the final-read phase.
 inline bool is_endless(const MachineWorkload& workload) { return !workload.requests && !workload.most_requests; }
 
+inline bool is_suite(const MachineGroup& group) { return group.suite.has_value(); }
 inline bool has_history(const MachineGroup& group) { return group.workload || !group.history.model.empty(); }
 /// Whether the group makes final reads or runs final commands.
 inline bool has_final_phase(const MachineGroup& group) { return group.workload || !group.final_commands.empty(); }

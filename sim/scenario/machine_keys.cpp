@@ -21,7 +21,7 @@ MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload) {
       machine_key("client", group.is_client, Is::flag,
                   "Marks the machines as clients, which get the highest IDs and are never random targets. Default: "
                   "$default.",
-                  {.scope = Named, .is_written = group.is_client && !has_history(group)}),
+                  {.scope = Named, .is_written = group.is_client && !has_history(group) && !group.suite}),
       machine_key(
           "after", group.after, Is::group_names,
           "Delays the first start until these groups are ready. Default: a client waits for the servers that have "
@@ -36,8 +36,12 @@ MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload) {
                    .examples = R"("set-full", {"model": "list-append", "level": "serializable"})"}),
       machine_key("recovers_within", group.history.recovers_within, Is::optional_length,
                   "The time after the last fault within which the system must respond to clients again. Requires "
-                  R"("workload" or "history".)",
+                  R"("workload", "history" or "suite".)",
                   {.scope = Named}),
+      machine_key("suite", group.suite, Is::suite,
+                  "The command is a test suite, which is both the load and the check. The group is then a client. See "
+                  "docs/reference/suites.md. Default: $default.",
+                  {.scope = Named, .examples = R"(true, {"ignore": "test_upload"})"}),
       machine_key("workload", workload.kind, Is::workload,
                   R"(Each machine is a client with this workload. Requires "to", and "resp", "http" or an adapter in )"
                   R"("command".)",
@@ -130,7 +134,14 @@ MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload) {
                   "Whether a command is restarted after it exits. Default: $default."),
       machine_key("trusted", group.is_trusted, Is::flag,
                   "Marks the group as a dependency that is not under test. Random faults never stop, pause or slow its "
-                  "machines, but still hit the calls and links to them. Default: $default."),
+                  "machines, but still hit the calls and links to them. Default: $default.",
+                  {.is_written = group.is_trusted && !group.is_managed}),
+      machine_key(
+          "managed", group.is_managed, Is::flag,
+          R"(As "trusted", but random faults also include outages, in which it keeps its data. Default: $default.)"),
+      machine_key("ports", group.ports, Is::ports,
+                  R"(TCP ports that the programs of clients also reach on localhost, each as "LOCAL:PORT".)",
+                  {.examples = R"("8080:80")"}),
       machine_key("aliases", group.aliases, Is::host_names,
                   "More host names, which may contain dots. DNS resolves each to all machines that have it.",
                   {.examples = R"("db.internal")"}),

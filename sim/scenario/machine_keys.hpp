@@ -116,6 +116,7 @@ MachineKeys machine_keys_of(MachineAlternative&);
 MachineKeys machine_keys_of(MachineUpgrade&);
 MachineKeys machine_keys_of(ThreadStalls&);
 MachineKeys machine_keys_of(MpiSettings&);
+MachineKeys machine_keys_of(TestSuite&);
 MachineKeys machine_keys_of(HistoryRules&);
 MachineKeys machine_keys_of(MachineRole&);
 MachineKeys machine_keys_of(MachineWorkload::Request&);

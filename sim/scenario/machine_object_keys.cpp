@@ -77,6 +77,17 @@ MachineKeys machine_keys_of(ThreadStalls& stalls) {
   };
 }
 
+MachineKeys machine_keys_of(TestSuite& suite) {
+  using Is = MachineValues;
+  return {
+      machine_key("ignore", suite.ignored, Is::test_names,
+                  "The tests that may fail, by their names in the JUnit report."),
+      machine_key("only", suite.only, Is::name, "The one test that runs. Shrinking sets it. Default: all."),
+      machine_key("allow_degraded", suite.allows_degraded, Is::flag,
+                  "A fault excuses a failing test even if none of its calls returned an error. Default: $default."),
+  };
+}
+
 MachineKeys machine_keys_of(MpiSettings& mpi) {
   using Is = MachineValues;
   return {

@@ -197,6 +197,19 @@ constinit const MachineValueOf<std::optional<MpiSettings>> MachineValues::mpi(
       return value && *value != MpiSettings{} ? write_machine_object(*value) : writing::flag(value.has_value());
     });
 
+constinit const MachineValueOf<std::optional<TestSuite>> MachineValues::suite(
+    {R"({"type": ["boolean", "object"], "properties": $keys, "additionalProperties": false})",
+     default_machine_keys<TestSuite>},
+    [](ScenarioReader& r, Value v, std::optional<TestSuite>& out, Rule) {
+      if (v.is(JsonType::Object)) return r.object(v, R"("suite")", members(r, machine_keys_of(out.emplace())));
+      bool is_on = false;
+      r.flag(is_on)(v);
+      if (is_on) out.emplace();
+    },
+    [](const std::optional<TestSuite>& value) {
+      return value && *value != TestSuite{} ? write_machine_object(*value) : writing::flag(value.has_value());
+    });
+
 constinit const MachineValueOf<MachineValues::Roles> MachineValues::roles(
     {R"({"type": "object",
         "additionalProperties": {"description": "The log strings of a role. A single string stands for \"begins\".",

@@ -43,6 +43,12 @@ struct NameAndPort {
 };
 /// Splits "db:6379". Nothing if the name is empty, or if the port is no number from 1 to 65535.
 std::optional<NameAndPort> split_name_and_port(std::string_view text);
+/// Splits "8080:80".
+inline std::optional<std::pair<std::uint16_t, std::uint16_t>> split_ports(std::string_view text) {
+  const auto second = split_name_and_port(text);
+  const auto first = second ? split_name_and_port("localhost:" + second->name) : std::nullopt;
+  return first && first->name == "localhost" ? std::optional(std::pair{first->port, second->port}) : std::nullopt;
+}
 
 /// The length of the placeholder that the text begins with, or 0. One without a closing brace has the whole text.
 std::size_t length_of_placeholder(std::string_view text);

@@ -281,6 +281,23 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::servers(
     },
     write_text_or_list);
 
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::ports(
+    {R"({"type": ["string", "array"], "pattern": "^[0-9]+:[0-9]+$",
+        "items": {"description": "A port on localhost, and the port of the group.", "type": "string",
+        "pattern": "^[0-9]+:[0-9]+$"}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) {
+      r.distinct_texts(v, out, R"(a pair of ports, such as "8080:80",)", [&](Value item) {
+        if (!split_ports(item.string()))
+          r.wrong(item, R"(, where two ports from 1 to 65535 are expected, such as "8080:80")");
+      });
+    },
+    write_text_or_list);
+
+constinit const MachineValueOf<MachineValues::Texts> MachineValues::test_names(
+    {R"({"type": ["string", "array"], "items": {"description": "The name of a test.", "type": "string"}})"},
+    [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of a test"); },
+    write_text_or_list);
+
 constinit const MachineValueOf<MachineValues::Addresses> MachineValues::code_addresses(
     {R"({"type": ["string", "array"], "pattern": "^.+:0x[0-9a-fA-F]+$",
         "items": {"description": "A program's file name and an address.", "type": "string",

@@ -40,6 +40,7 @@ struct MachineValues {
   static const Kind<TextMap> text_map;  ///< uses `expected` and `item`
   /// One string, or a list of distinct strings.
   static const Kind<Texts> log_texts, group_names, host_names, syscall_names, disk_faults, servers, absolute_paths;
+  static const Kind<Texts> ports, test_names;
   static const Kind<MachineGroup::Restart> restart;
   static const Kind<MachineWorkload::Kind> workload;
   static const Kind<std::optional<MachineUser>> user;
@@ -58,6 +59,7 @@ struct MachineValues {
   static const Kind<MachineGroup> upgrades;  ///< their check needs the size of the group
   static const Kind<ThreadStalls> stalls;
   static const Kind<std::optional<MpiSettings>> mpi;
+  static const Kind<std::optional<TestSuite>> suite;
   static const Kind<HistoryRules> history;
   static const Kind<Roles> roles;
   static const Kind<std::optional<MachineRole>> exclusive_role;

@@ -16,6 +16,8 @@ inline constexpr std::uint32_t most_machines = 1'000;
 inline constexpr std::size_t most_preemption_points = 4;  ///< for each program: the debug registers of x86-64
 inline constexpr std::uint32_t first_address_of_machines = 0x0a'00'00'01;
 inline std::uint32_t address_of_process(ProcessId p) { return first_address_of_machines + index(p); }
+/// Each move adds this to the address of a machine, which stays in 10.0.0.0/16 by starting over after 63 moves.
+inline constexpr std::uint32_t address_step_of_move = 1024, most_distinct_moves = 63;
 /// Commands start in this folder, and relative paths of "files" lie in it.
 inline constexpr std::string_view folder_of_machines = "/data";
 

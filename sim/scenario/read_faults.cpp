@@ -105,7 +105,7 @@ template <class F, bool as_kill> void ScenarioReader::fault_of_kind(Value v, Fau
   bool is_in_turn = false;
   if (HasOneTarget<F>) members.push_back({"in_turn", flag(is_in_turn)});
   const std::size_t before = problems_.size() + more_;
-  object(v, "a " + kind + " fault", members);
+  object(v, with_article(kind) + " fault", members);
   if (problems_.size() + more_ > before) return;
 
   const std::uint32_t count = out_.processes.count, least = F::about.least_processes;

@@ -60,7 +60,7 @@ void ScenarioReader::check_client(Value v, const MachineGroup& group) {
     if (const auto found = v.find(key.name); found && key.rule.scope == KeyScope::Workload)
       problem(found->key(), "found " + json_text::quote(key.name) + R"( without "workload"; only a workload uses it)");
   if (history && group.history.model.empty()) problem(*history, R"("history" needs the key "model", which is missing)");
-  if (const auto limit = v.find("recovers_within"); limit && !history)
+  if (const auto limit = v.find("recovers_within"); limit && !history && !group.suite)
     problem(limit->key(), R"(found "recovers_within" without "workload" or "history", which record the responses)");
 }
 

@@ -148,6 +148,11 @@ void ScenarioReader::named_group(Value v, MachineGroup& out) {
   out.is_client = has("workload") || has("history");
   if (has("workload") && !out.workload) out.workload.emplace();
   machine_group(v, "a group of machines", out, true);
+  if (problems_.size() + more_ == before && out.suite) {
+    for (const char* key : {"workload", "history", "commands", "finally", "upgrade", "restart", "mpi"})
+      if (has(key)) problem(v.find(key)->key(), "found " + quoted_name(key) + R"( beside "suite"; remove one of them)");
+    out.is_client = true;
+  }
   if (problems_.size() + more_ == before) check_client(v, out);
   if (problems_.size() + more_ == before && out.mpi) finish_mpi_group(v, out);
 }
@@ -169,6 +174,7 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
     members.push_back(out.workload && needs_program ? Member{key.name, reject} : MachineValues::member(*this, key));
   }
   object(v, what, members);
+  out.is_trusted = out.is_trusted || out.is_managed;
   out.here = folder_named_in(file_, out.here);
   for (std::size_t i = first_text; i < machine_texts_.size(); ++i) machine_texts_[i].group = out.name;
   if (problems_.size() + more_ > before || out.workload) return;

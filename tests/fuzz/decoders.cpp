@@ -30,7 +30,7 @@ rpc::Messages decode_in_pieces(MakeDecoder make, std::string_view conversation, 
 
 void expect_sound_messages(const rpc::Messages& messages) {
   std::vector<bool> is_answered;
-  for (const auto& [call, is_response, summary, name, is_error] : messages) {
+  for (const auto& [call, is_response, summary, name, is_error, is_opaque] : messages) {
     expect(summary.size() <= rpc::longest_summary, "a summary is too long");
     expect(std::ranges::all_of(summary, [](char c) { return c >= ' ' && c <= '~'; }), "a summary is not ASCII");
     if (is_response) {
@@ -134,9 +134,11 @@ Target decoder_target(std::string_view name, Sample (*sample)(Draws&)) {
           .mutations = 1000};
 }
 
+std::unique_ptr<rpc::Decoder> make_known_decoder() { return rpc::make_decoder(); }
+
 }  // namespace
 
-Target detected_calls_target() { return decoder_target<rpc::make_decoder, false>("detected_calls", any_conversation); }
+Target detected_calls_target() { return decoder_target<make_known_decoder, false>("detected_calls", any_conversation); }
 Target http1_calls_target() {
   return decoder_target<rpc::make_http1_decoder, false>("http1_calls", http1_conversation);
 }

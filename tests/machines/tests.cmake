@@ -43,6 +43,9 @@ faultline_machine_test(races_slow machines ${CMAKE_CURRENT_LIST_DIR}/races $<TAR
 set(call_search ${CMAKE_CURRENT_LIST_DIR}/call_search $<TARGET_FILE:faultline>)
 faultline_machine_test(call_search "slow;one_build" ${call_search} quick)
 faultline_machine_test(call_search_slow machines ${call_search} slow)
+set(suites ${CMAKE_CURRENT_LIST_DIR}/suites $<TARGET_FILE:faultline>)
+faultline_machine_test(suites "slow;one_build" ${suites} quick)
+faultline_machine_test(suites_slow machines ${suites} slow)
 faultline_machine_test(shop machines ${CMAKE_CURRENT_LIST_DIR}/shop $<TARGET_FILE:faultline>)
 faultline_machine_test(saved_failures "slow;one_build"
   ${CMAKE_CURRENT_LIST_DIR}/saved_failures $<TARGET_FILE:faultline> c unsynced)

@@ -39,7 +39,70 @@ DecodedConnection started_postgres() {
   return c;
 }
 
+std::string mysql_packet(char number, const std::string& payload) {
+  return std::string{static_cast<char>(payload.size()), 0, 0, number} + payload;
+}
+
+DecodedConnection started_mysql(const std::string& capabilities) {
+  DecodedConnection c{make_decoder(true)};
+  CHECK(c.receives(mysql_packet(0, "\n10.11.6-MariaDB")).empty());
+  CHECK(c.sends(mysql_packet(1, capabilities + "root")).empty());
+  return c;
+}
+
 }  // namespace
+
+TEST_CASE("a MySQL query or prepared statement is a call, and its first string ends the name") {
+  using namespace std::string_literals;
+  DecodedConnection c = started_mysql("\x01\x02\0\0"s);
+  CHECK(c.receives(mysql_packet(2, "\0"s)).empty());
+  CHECK(c.sends(mysql_packet(0, "\x03select a from t where b = 'x y'")) == "0 select a from t where b =| 'x y'");
+  CHECK(c.decoder->rejection().find("Server shutdown") != std::string::npos);
+  CHECK(c.receives(mysql_packet(1, "\x01") + mysql_packet(2, "column")) == "0 (rows)");
+  CHECK(c.sends(mysql_packet(0, "\x16insert into t values (?)")).empty());
+  CHECK(c.receives(mysql_packet(1, "\0\7\0\0\0"s)).empty());
+  CHECK(c.sends(mysql_packet(0, "\x17\7\0\0\0"s) + mysql_packet(0, "\x19\7\0\0\0"s)) == "1 insert into t values (?)|");
+  CHECK(c.receives(mysql_packet(1, "\xff\x26\x04#23000Duplicate entry")) == "1 error: ERROR 1062 Duplicate entry");
+  CHECK(c.decoder->rejection().empty());
+}
+
+TEST_CASE("the numbers of MySQL's packets may wrap around, also at the end of a result") {
+  using namespace std::string_literals;
+  for (const int packets : {256, 300}) {
+    DecodedConnection c = started_mysql("\x01\x02\0\0"s);
+    std::string result;
+    for (int number = 1; number <= packets; ++number) result += mysql_packet(static_cast<char>(number), "\x01");
+    CHECK(c.sends(mysql_packet(0, "\x03select 1")) == "0 select 1|");
+    CHECK(c.receives(result) == "0 (rows)");
+    CHECK(c.sends(mysql_packet(0, "\x0e")) == "1 PING|");
+    CHECK(c.receives(mysql_packet(1, "\0"s)) == "1 OK");
+  }
+}
+
+TEST_CASE("the turns of any other protocol are calls, also after a switch to TLS or WebSocket") {
+  using namespace std::string_literals;
+  const std::string record = "\x17\x03\x03" + std::string(57, 'x');
+  DecodedConnection text{make_decoder(true)};
+  CHECK(text.sends("get key\r\n") == "0 tcp get| key");
+  CHECK(text.sends("more\r\n").empty());
+  CHECK(text.receives("END\r\n") == "0 END");
+  CHECK(text.receives("unasked\r\n").empty());
+  CHECK(text.sends("\x01\x02\x03") == "1 tcp 0-7 bytes|");
+
+  DecodedConnection mysql = started_mysql("\x01\x0a\0\0"s);
+  CHECK(mysql.sends(record) == "0 tls 56-63 bytes|");
+  CHECK(mysql.receives(record) == "0 (not decoded)");
+
+  DecodedConnection postgres{make_decoder(true)};
+  CHECK(postgres.sends(testing::postgres_bytes::ssl_request()).empty());
+  CHECK(postgres.receives("S").empty());
+  CHECK(postgres.sends(record) == "0 tls 56-63 bytes|");
+
+  DecodedConnection socket{make_decoder(true)};
+  CHECK(socket.sends("GET /chat HTTP/1.1\r\n\r\n") == "0 GET /chat|");
+  CHECK(socket.receives("HTTP/1.1 101 Switching\r\n\r\n") == "0 101");
+  CHECK(socket.sends("\x81\x85mask12345") == "1 tcp 8-15 bytes|");
+}
 
 TEST_CASE("an HTTP request is a call when its body is complete, and returns with the head of its response") {
   DecodedConnection c;

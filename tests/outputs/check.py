@@ -35,7 +35,7 @@ def paths_of_simulator(program, command=()):
 
 def paths_of_ranks(start):
     """Each option whose help names a path. A value that is not known here counts as a path."""
-    no_paths = {"N", "TIME", "NAME", "TEXT", "FACTOR", "PATH=VALUE", "PATH=VALUE,...", "A..B"}
+    no_paths = {"N", "TIME", "NAME", "TEXT", "FACTOR", "PATH=VALUE", "PATH=VALUE,...", "A..B", "COMMAND", "URL"}
     commands = re.findall(r"^  (\w+)  ", printed(*start, "--help").split("Subcommands:")[1], re.M)
     options = {command: printed(*start, command, "--help").split("Options:")[1].split("\n\n")[0]
                for command in commands}

@@ -66,4 +66,4 @@ RANKS = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [
 ]
 
 # Options that name a file which is only read.
-INPUTS = {("fuzz", "--model"), ("fuzz", "--known")}
+INPUTS = {("fuzz", "--model"), ("fuzz", "--known"), ("fuzz", "--openapi")}

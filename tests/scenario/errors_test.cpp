@@ -95,7 +95,7 @@ TEST_CASE("Unknown and missing keys are named, with the one that was probably me
       {fault(R"("at": "1s", "fault": "crsh", "target": 1)"),
        "f.json:2:34: /faults/0/fault: found \"crsh\", which is not a fault type; did you mean \"crash\"? (types: "
        "action, away, bridge, buggify, call, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, "
-       "majority-ring, "
+       "majority-ring, move, outage, "
        "partition, "
        "pause, "
        "replay, reset, restart, resume, slow, star, syscall and terminate)"},
@@ -105,7 +105,8 @@ TEST_CASE("Unknown and missing keys are named, with the one that was probably me
        "f.json:2:12: /faults/0: a fault needs the key \"fault\", which specifies its type: action, away, bridge, "
        "buggify, "
        "call, clock, "
-       "corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, majority-ring, partition, pause, replay, "
+       "corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, majority-ring, move, outage, partition, "
+       "pause, replay, "
        "reset, restart, "
        "resume, slow, star, syscall or terminate"},
       {fault(R"("at": "1s", "fault": "crash", "target": "rack_a")"),
@@ -213,7 +214,7 @@ TEST_CASE("A misspelt key or kind is read as what was probably meant, so that al
            "f.json:1:82: /faults/0/fault: found \"crsh\", which is not a fault type; did you mean \"crash\"? (types: "
            "action, away, bridge, buggify, call, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, "
            "link, "
-           "majority-ring, "
+           "majority-ring, move, outage, "
            "partition, pause, "
            "replay, "
            "reset, restart, resume, slow, star, syscall and terminate)\n"

@@ -293,6 +293,7 @@ class Fuzz final : public Command {
                 "  faultline fuzz scenarios/first.json --for 60s --keep-going\n"
                 "  faultline fuzz FloodingConsensus --model outside --property CAGR\n"
                 "  faultline fuzz node.wasm --workload broadcast\n"
+                "  faultline fuzz compose.yaml --test 'pytest e2e/'\n"
                 "  faultline fuzz --np 5 ./paxos\n",
             .exit_codes =
                 "  0  no failure\n"
@@ -324,7 +325,7 @@ std::unique_ptr<Command> fuzz_command() { return std::make_unique<Fuzz>(); }
 
 static int fuzz_named_target(FuzzArguments arguments, bool stops_at_loops, Console& console) {
   if (!are_properties(arguments.properties, console)) return bad_input;
-  const auto target = find_target(arguments, console);
+  auto target = find_target(arguments, console);
   if (!target) return bad_input;
   const std::string of =
       target->algorithm ? std::string(target->algorithm->name) : target->scenario->protocol.algorithm;
@@ -346,6 +347,13 @@ static int fuzz_named_target(FuzzArguments arguments, bool stops_at_loops, Conso
     folder.emplace(arguments.out);
   }
   try {
+    if (target->scenario) {
+      const Interrupt interrupt;
+      const auto why =
+          system_of(*target->scenario).prepare_campaign(*target->scenario, !arguments.suite.openapi.empty(), console);
+      if (why) complain(*why, console);
+      if (why) return Interrupt::asked() ? open_question : bad_input;
+    }
     return FuzzRun(arguments, *target, stops_at_loops, console).run();
   } catch (const LoopsWereKilled& killed) {
     console.show_progress("");
@@ -365,7 +373,9 @@ static int fuzz_named_target(FuzzArguments arguments, bool stops_at_loops, Conso
 int fuzz(const FuzzArguments& arguments, Console& console) {
   try {
     // A campaign on ranks, or of the standard input, cannot start again.
-    return fuzz_named_target(arguments, !arguments.between && arguments.target != "-", console);
+    FuzzArguments with_suite = arguments;
+    arguments.suite.add_setting(arguments.target, with_suite.sets);
+    return fuzz_named_target(with_suite, !arguments.between && arguments.target != "-", console);
   } catch (const std::exception& error) {
     const auto lack = lack_of_memory_in(error);
     if (!lack && !dynamic_cast<const CheckerError*>(&error)) throw;

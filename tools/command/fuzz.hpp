@@ -9,6 +9,7 @@
 #include "tools/command_line/console.hpp"
 #include "tools/command_line/options.hpp"
 #include "tools/load/mpi_options.hpp"
+#include "tools/load/suite_options.hpp"
 
 namespace faultline::tools {
 
@@ -39,6 +40,7 @@ struct FuzzArguments {
   std::vector<std::string> program_arguments{};  ///< of an MPI program, which is `target`
   bool only_searches = false;
   std::string coverage{};  ///< file to write; empty: none
+  SuiteOptions suite{};
 };
 
 /// Declares the arguments and options. `default_jobs` is what the help says of --jobs.

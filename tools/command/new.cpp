@@ -172,8 +172,8 @@ void print_next_commands(const std::string& kind, const std::string& name, const
     return;
   }
   if (kind == "app") {
-    console.out << "  " << program << " run compose.yaml\n"
-                << "  " << program << " fuzz compose.yaml\n"
+    console.out << "  " << program << " fuzz compose.yaml --test 'pytest e2e.py'\n"
+                << "  " << program << " fuzz audited.yaml\n"
                 << "  pytest\n\n"
                 << "fuzz finds a double charge, and a comment in worker.py names the fix.\n"
                 << "pytest needs the plugin in Faultline's Python wheel, which tools/wheel builds.\n";

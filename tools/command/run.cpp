@@ -3,6 +3,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/standby.hpp"
 #include "tools/load/output_guard.hpp"
+#include "tools/load/suite_options.hpp"
 #include "tools/report/snapshot_report.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/system/modules.hpp"
@@ -41,6 +42,7 @@ class Run final : public Command {
     options.argument(Argument::file("FILE"), paths_,
                      "Scenario files, Compose files or directories; - for stdin. With --np, a command");
     run_.mpi.declare(options);
+    suite_.declare(options);
     options.option("--seed", Argument::number(), run_.seed, "Use this seed instead of the file's");
     options.option("--seeds", Argument::text("A..B"), seeds_, "Run once with each seed from A to B inclusive");
     add_set_option(options, run_.sets);
@@ -77,6 +79,7 @@ class Run final : public Command {
     const bool is_job = run_.mpi.take_command(paths_);
     require(!is_job || !run_.regression, "--regression takes a saved failure, which names its program itself");
     require(!paths_.empty(), "run needs a scenario FILE");
+    suite_.add_setting(paths_.front(), run_.sets);
     require(!run_.machines.stop_at || run_.trace.empty(), "--stop-at and --trace cannot be combined");
     require(!run_.nearby || run_.regression, "--nearby needs --regression");
     if (run_.regression || !run_.junit.empty() || !run_.history.empty()) run_extensions();  // before any output
@@ -109,6 +112,7 @@ class Run final : public Command {
   }
 
   RunArguments run_;
+  SuiteOptions suite_;
   std::vector<std::string> paths_;
   std::string seeds_;
 };

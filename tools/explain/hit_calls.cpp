@@ -50,6 +50,7 @@ std::string sentence_at_call(const Run& run, const Fault& fault, const RunLog::C
                                            : fmt::format("the response from {} to {} for {}", callee, caller, request);
     if (disturbance->effect == CallFault::Effect::Delay) return subject + " is delayed";
     if (disturbance->effect == CallFault::Effect::Fail) return subject + " fails with an injected error";
+    if (disturbance->effect == CallFault::Effect::Close) return subject + " is lost, and its connection is closed";
     return subject + " is lost, and its connection is reset";
   }
   const VocabularyScope names(vocabulary_of(run.result.machine_names));

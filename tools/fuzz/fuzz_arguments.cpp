@@ -37,6 +37,7 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
                    "to which faults are added; a Maelstrom node; or an MPI program");
   options.argument(Argument::text("ARGUMENTS"), arguments.program_arguments, "The arguments of an MPI program");
   arguments.mpi.declare(options);
+  arguments.suite.declare(options);
   options.option("--workload", Argument::one_of("NAME", workload_names()), arguments.workload,
                  "The Maelstrom workload to run, such as broadcast");
   add_set_option(options, arguments.sets);

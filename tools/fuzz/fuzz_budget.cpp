@@ -54,10 +54,10 @@ std::string FuzzBudget::in_words() const {
 }
 
 std::string FuzzBudget::estimate(const FuzzReport& report) const {
-  if (const std::size_t calls = report.tried.calls.faults.size(); calls > 0 && least_runs_ > 0)
+  if (const std::uint64_t pairs = report.tried.calls.count_pairs(); pairs > 0 && least_runs_ > 0)
     return fmt::format(
-        "trying each fault at {} of call takes about {}, for at most {} minutes; --for or --runs sets a limit",
-        counted(calls, "kind"), counted(runs_to_try_all_pairs(report.tried.calls), "run"),
+        "trying {} of call and fault takes about {}, for at most {} minutes; --for or --runs sets a limit",
+        counted(pairs, "pair"), counted(runs_to_try_all_pairs(report.tried.calls), "run"),
         longest_default_call_search.count());
   if (runs_to_try_all_pairs(report.tried.calls) > least_runs_ && least_runs_ > 0)
     return fmt::format(

@@ -121,12 +121,13 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   if (without_verdict > 0)
     console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(without_verdict, "run") << '\n';
   const bool has_vacant_role = std::ranges::any_of(report.roles, [](const auto& runs) { return runs.second == 0; });
+  const std::string left = text_of_pairs_left(campaign.tried.calls, report.seconds);
   if (campaign.kept.size() > 1) print_groups_of_failures(campaign, console);
   if (!campaign.kept.empty())
     console.out << console.paint(Style::Bad, counted(campaign.kept.size(), "failure")) << '\n';
   else if (without_verdict == 0 && (!report.open.empty() || !report.gaps.empty() || has_vacant_role))
-    console.out << console.paint(Style::Doubt, no_failure + ", but see the warnings") << '\n';
-  else if (without_verdict == 0) console.out << console.paint(Style::Good, no_failure) << '\n';
+    console.out << console.paint(Style::Doubt, no_failure + ", but see the warnings") << left << '\n';
+  else if (without_verdict == 0) console.out << console.paint(Style::Good, no_failure) << left << '\n';
 }
 
 std::string campaign_json(const FinishedCampaign& campaign) {

@@ -55,7 +55,8 @@ std::string why_faults_are_missing(const FuzzArguments& arguments, const FuzzTar
   const std::vector<std::string> kinds = fault_kinds(*target.scenario, target.custom);
   const std::vector<std::string> possible = fault_kinds(*target.scenario, {});
   if (possible.empty())
-    return "all machines are clients or trusted, and get no random faults; `run --seeds` tries many seeds";
+    return "all machines are clients or trusted, and no server calls another, so there is no place for a fault; `run "
+           "--seeds` tries many seeds";
   std::string allowed = "; these machines can get " + enumerate(possible);
   if (target.custom && std::ranges::count(target.custom->only, DiskFault::about.name) > 0)
     allowed += R"( (disk needs "tolerates", at least 3 servers unless that is "full" or "errors", and no disk fault )"
@@ -191,7 +192,7 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
     for (const std::string& kind : target->custom->only)
       if (kind == about_kill.name || kind == name_of_stalls || kind == DiskFault::about.name ||
           kind == CallFault::about.name || kind == TerminateFault::about.name || kind == SyscallFault::about.name ||
-          kind == ActionFault::about.name)
+          kind == ActionFault::about.name || kind == OutageFault::about.name || kind == MoveFault::about.name)
         why = "no run would inject the fault " + kind + " of the fault model, because it applies only to machines";
       else if (kind == StateCorruptionFault::about.name && !is_self_stabilizing(*target))
         why = "no run would inject the fault corrupt of the fault model, because the algorithm is not self-stabilizing";

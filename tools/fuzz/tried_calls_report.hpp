@@ -9,6 +9,9 @@ namespace faultline::tools {
 
 /// Prints nothing if the campaign has searched no calls.
 void print_tried_calls(const TriedCalls&, const Console&);
-nlohmann::ordered_json tried_calls_json(const TriedCalls&);
+/// For the last line of a campaign that took so long. Empty if each pair has had its turn.
+std::string text_of_pairs_left(const TriedCalls&, double seconds);
+/// Lists either the calls, or the connections and services.
+nlohmann::ordered_json tried_calls_json(const TriedCalls&, bool of_services);
 
 }  // namespace faultline::tools

@@ -101,7 +101,9 @@ nlohmann::ordered_json tried_json(const TriedSummary& tried) {
     all["faults"].push_back({{"fault", fault.kind}, {"planned", fault.planned}, {"had_effect", fault.had_effect}});
   for (const TriedSummary::LineRow& line : tried.plan)
     all["plan"].push_back({{"text", line.sentence}, {"had_effect", line.had_effect}});
-  if (!tried.calls.faults.empty()) all["calls"] = tried_calls_json(tried.calls);
+  if (auto calls = tried_calls_json(tried.calls, false); !calls.empty()) all["calls"] = std::move(calls);
+  if (auto services = tried_calls_json(tried.calls, true); !services.empty()) all["services"] = std::move(services);
+  if (tried.calls.count_pairs() > 0) all["pairs_left"] = tried.calls.pairs_left;
   add_tried_syscalls_json(tried.calls, all);
   return all;
 }

@@ -232,6 +232,8 @@ const std::map<std::string, std::string>& examples_of_faults() {
       {"lie", R"("target": 0, "to": [1, 2], "says": "other")"},
       {"link", R"("from": 0, "both": true, "latency": "200ms", "loss": "20%", "for": "3s")"},
       {"majority-ring", R"("for": "3s")"},
+      {"move", R"("target": "db0")"},
+      {"outage", R"("target": "db0", "for": "12s")"},
       {"partition", R"("groups": [[0, 1], [2, 3, 4]], "for": "3s")"},
       {"pause", R"("target": "leader", "for": "400ms")"},
       {"replay", R"("from": 0, "count": 5)"},

@@ -135,6 +135,11 @@ class SystemUnderTest {
                                                       const std::vector<KilledLoop>& /*killed*/) const {
     return {};
   }
+  /// Fits the scenario to a campaign, which may take a run. Returns why a campaign would be pointless.
+  virtual std::optional<std::string> prepare_campaign(Scenario& /*scenario*/, bool /*ignores_failing_tests*/,
+                                                      Console& /*console*/) const {
+    return {};
+  }
   virtual void warn_before_run(const Scenario& /*scenario*/, const Console& /*console*/) const {}
   virtual void warn_after_run(const Scenario& /*scenario*/, const RunResult& /*result*/,
                               const Console& /*console*/) const {}

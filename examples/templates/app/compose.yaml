@@ -3,13 +3,14 @@ name: NAME
 
 services:
   api:
-    image: python:3.11-slim
+    build: {dockerfile_inline: FROM python:3.11-slim}
     volumes: ["./api.py:/api.py:ro"]
     command: python3 /api.py
+    ports: ["8000:8000"]
     x-faultline:
       command: python3 -IS {here}/api.py  # -IS starts faster; remove it to import installed packages
   worker:
-    image: python:3.11-slim
+    build: {dockerfile_inline: FROM python:3.11-slim}
     volumes: ["./worker.py:/worker.py:ro"]
     command: python3 /worker.py
     depends_on: [api, payments]
@@ -19,20 +20,7 @@ services:
     image: python:3.11-slim
     volumes: ["./payments.py:/payments.py:ro"]
     command: python3 /payments.py
+    ports: ["8001:8000"]
     x-faultline:
       command: python3 -IS {here}/payments.py
-      trusted: true  # random faults do not stop it
-
-x-faultline:
-  until: 10s
-  machines:
-    customer:  # places orders, and checks that no acknowledged order is lost
-      workload: set
-      to: api:8000
-      think: 500ms
-      http:
-        add: {post: "/orders/{value}"}
-        read: {get: /orders, result: "/*"}
-    audit:
-      client: true
-      finally: python3 -IS {here}/audit.py
+      managed: true  # it keeps its data, but has outages

@@ -80,8 +80,9 @@ void add_fault_of_kind(MachinePlan& plan, const std::string& kind) {
 /// Power losses and partitions are listed twice, which doubles their weight.
 std::vector<std::string> single_kinds(const MachinePlan& plan) {
   std::vector<std::string> kinds = plan.kinds;
-  for (const std::string_view other : {name_of_stalls, DiskFault::about.name, CallFault::about.name,
-                                       TerminateFault::about.name, SyscallFault::about.name, ActionFault::about.name})
+  for (const std::string_view other :
+       {name_of_stalls, DiskFault::about.name, CallFault::about.name, TerminateFault::about.name,
+        SyscallFault::about.name, ActionFault::about.name, OutageFault::about.name, MoveFault::about.name})
     std::erase(kinds, other);
   std::ranges::copy(plan.allowed_of({CrashFault::about.name, PartitionFault::about.name}), std::back_inserter(kinds));
   return kinds;

@@ -8,7 +8,7 @@
 namespace faultline {
 
 struct CallFault {
-  enum class Effect : std::uint8_t { Lose, Fail, Delay };
+  enum class Effect : std::uint8_t { Lose, Fail, Delay, Close };
   Effect effect{};
   Target target{};  ///< the caller, which the engine takes from the trigger
   bool operator==(const CallFault&) const = default;
@@ -26,8 +26,9 @@ struct CallFault {
 
   static void fields(auto&& field) {
     field("effect", &CallFault::effect,
-          {.about = "\"lose\" discards the request or response and resets its connection. \"fail\" discards the "
-                    "request and returns an error, such as HTTP 503. \"delay\" holds the request or response.",
+          {.about = "\"lose\" discards the request or response and resets its connection, and \"close\" closes it "
+                    "in an orderly way instead. \"fail\" discards the request and returns an error, such as HTTP 503. "
+                    "\"delay\" holds the request or response.",
            .required = true});
   }
 
@@ -36,6 +37,7 @@ struct CallFault {
 
   std::string sentence() const {
     if (effect == Effect::Delay) return "the call is delayed";
+    if (effect == Effect::Close) return "the call's connection is closed";
     return effect == Effect::Fail ? "the call fails with an injected error" : "the call's connection breaks";
   }
 };

@@ -10,6 +10,7 @@ namespace faultline {
 
 struct ResetFault {
   Target target, peer;
+  bool is_orderly = false;
   bool operator==(const ResetFault&) const = default;
   operator HealFault&() const { throw_missing_overload(about); }
 
@@ -22,13 +23,15 @@ struct ResetFault {
   static void fields(auto&& field) {
     field("target", &ResetFault::target, {.about = "The machines whose connections are reset.", .required = true});
     field("peer", &ResetFault::peer, {.about = "Only connections with these machines. Default: all."});
+    field("orderly", &ResetFault::is_orderly,
+          {.about = "The target closes them instead, as a server does with idle connections. Default: false."});
   }
 
   void begin(auto& site) const { site.disturb(true); }
 
   std::string sentence() const {
     return "the connections of " + in_words(target) + (peer == Target{} ? "" : " with " + in_words(peer)) +
-           " are reset";
+           (is_orderly ? " are closed" : " are reset");
   }
 };
 

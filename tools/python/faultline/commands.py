@@ -101,13 +101,14 @@ def image_roots(compose_file: Path, env: Mapping[str, str] | None = None) -> dic
 
 def run(scenario: Path, *, seed: int | None = None, regression: bool = False, nearby: int | None = None,
         overrides: Mapping[str, object] | None = None, env: Mapping[str, str] | None = None,
-        args: Sequence[str] = ()) -> Run:
+        args: Sequence[str] = (), test: str | None = None) -> Run:
     """Runs a scenario or Compose file once. A violation is a result, and invalid input raises Error."""
     if os.path.isdir(scenario):
         raise Error(f"{os.fspath(scenario)} is a directory; pass one scenario file")
     if regression and not isinstance(args, str):
         args = ["--regression", *args]
-    result = run_of(*_execute("run", scenario, {"--seed": seed, "--nearby": nearby}, overrides, args, env))
+    options = {"--seed": seed, "--nearby": nearby, "--test": test}
+    result = run_of(*_execute("run", scenario, options, overrides, args, env))
     other_run = shlex.split(result.json.get("regression", {}).get("command") or "")
     if result.timeline or not other_run:
         return result
@@ -119,7 +120,8 @@ def run(scenario: Path, *, seed: int | None = None, regression: bool = False, ne
 def fuzz(target: Path, *, runs: int | None = None, duration: str | None = None, seed: int | None = None,
          jobs: int | None = None, model: Path | None = None, out: Path | None = None,
          overrides: Mapping[str, object] | None = None, env: Mapping[str, str] | None = None,
-         args: Sequence[str] = ()) -> Campaign:
+         args: Sequence[str] = (), test: str | None = None, openapi: Path | None = None) -> Campaign:
     """Injects faults until a property is violated, and saves the shrunk failure in `out`. Raises Error like run()."""
-    options = {"--runs": runs, "--for": duration, "--seed": seed, "--jobs": jobs, "--model": model, "--out": out}
+    options = {"--runs": runs, "--for": duration, "--seed": seed, "--jobs": jobs, "--model": model, "--out": out,
+               "--test": test, "--openapi": openapi}
     return campaign_of(*_execute("fuzz", target, options, overrides, args, env))

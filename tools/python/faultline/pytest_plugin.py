@@ -80,15 +80,17 @@ class Tester:
         self._properties = request.node.user_properties
 
     def run(self, scenario: commands.Path, *, seed: int | None = None, overrides: Mapping[str, object] | None = None,
-            env: Mapping[str, str] | None = None, args: Sequence[str] = ()) -> Run:
+            env: Mapping[str, str] | None = None, args: Sequence[str] = (), test: str | None = None) -> Run:
         """Runs the scenario once, and fails the test unless the run is ok."""
         file = os.path.relpath(self._directory / scenario)
-        return _require_pass(lambda: commands.run(file, seed=seed, overrides=overrides, env=env, args=args))
+        if test:
+            overrides = self._with_directory_of_suite(scenario, overrides)
+        return _require_pass(lambda: commands.run(file, seed=seed, overrides=overrides, env=env, args=args, test=test))
 
     def fuzz(self, scenario: commands.Path, *, runs: int | None = None, duration: str | None = None,
              seed: int | None = None, model: commands.Path | None = None,
              overrides: Mapping[str, object] | None = None, env: Mapping[str, str] | None = None,
-             args: Sequence[str] = ()) -> Campaign:
+             args: Sequence[str] = (), test: str | None = None, openapi: commands.Path | None = None) -> Campaign:
         """Replays the saved failures of this test, and fuzzes once all are fixed. Fails the test unless all is ok."""
         self._campaigns += 1
         saved = self._failures if self._campaigns == 1 else self._failures / str(self._campaigns)
@@ -102,12 +104,21 @@ class Tester:
             seed = options.faultline_seed
         if model is not None and (self._directory / model).is_file():  # otherwise it is a name, such as "outside"
             model = os.path.relpath(self._directory / model)
+        if test:
+            overrides = self._with_directory_of_suite(scenario, overrides)
+        if openapi is not None and (self._directory / openapi).is_file():  # otherwise it is a URL
+            openapi = os.path.relpath(self._directory / openapi)
         campaign = _require_pass(lambda: commands.fuzz(
             os.path.relpath(self._directory / scenario), runs=runs, duration=duration, seed=seed,
             jobs=options.faultline_jobs, model=model, out=os.path.relpath(saved), overrides=overrides, env=env,
-            args=args))
+            args=args, test=test, openapi=openapi))
         self._properties.append((SUMMARY_PROPERTY, str(campaign)))
         return campaign
+
+    def _with_directory_of_suite(self, scenario: commands.Path,
+                                 overrides: Mapping[str, object] | None) -> Mapping[str, object]:
+        here = os.path.relpath(self._directory, (self._directory / scenario).parent)
+        return {"machines.test-suite.here": here, **(overrides or {})}
 
     def _replay(self, file: str, scenario: str, env: Mapping[str, str] | None) -> None:
         jobs = self._options.faultline_jobs

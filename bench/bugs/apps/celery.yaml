@@ -1,0 +1,22 @@
+services:
+  db:
+    extends: {file: services.yaml, service: redis}
+  api:
+    extends: {file: services.yaml, service: app}
+    x-faultline: {command: "{env PYTHON} {here}/tasks.py"}
+  worker:
+    extends: {file: services.yaml, service: app}
+    x-faultline: {command: "{env PYTHON} -m celery -A tasks worker -c 1 -l info"}
+x-faultline:
+  until: 40s
+  machines:
+    customer:
+      workload: set
+      to: api:8000
+      think: 1s
+      http:
+        add: {post: "/jobs/{value}"}
+        read: {get: /jobs, result: "/*"}
+    audit:
+      client: true
+      finally: "{env PYTHON} -IS {here}/audit.py 6"

@@ -1,0 +1,16 @@
+services:
+  db:
+    extends: {file: services.yaml, service: postgres}
+  api:
+    extends: {file: services.yaml, service: app}
+    x-faultline: {command: "node {here}/pgcrash.js"}
+x-faultline:
+  until: 10s
+  machines:
+    customer:
+      workload: set
+      to: api:8000
+      think: 300ms
+      http:
+        add: {post: "/orders/{value}"}
+        read: {get: /orders, result: "/*"}

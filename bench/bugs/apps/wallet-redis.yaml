@@ -1,0 +1,16 @@
+services:
+  db:
+    extends: {file: services.yaml, service: redis}
+  api:
+    extends: {file: services.yaml, service: app}
+    x-faultline: {command: "{env WALLET} redis db:6379"}
+x-faultline:
+  until: 10s
+  machines:
+    customer:
+      workload: counter
+      to: api:8000
+      think: 300ms
+      http:
+        add: {post: "/deposit/{value}"}
+        read: {get: /balance, result: text}

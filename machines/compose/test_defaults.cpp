@@ -1,0 +1,66 @@
+// test_defaults.cpp: what a test suite expects of `docker compose up`, so that it needs no x-faultline.
+#include <algorithm>
+
+#include "machines/compose/project.hpp"
+#include "sim/core/words.hpp"
+#include "sim/scenario/machine_text.hpp"
+
+namespace faultline::tools::compose {
+namespace {
+
+/// Returns "8080:80" for "127.0.0.1:8080:80/tcp" or the long syntax. Empty for UDP, a range, or a random port.
+std::string pair_of_published_port(const Tree& entry) {
+  const auto field = [&](std::string_view key) { return entry.find(key) ? text_of(*entry.find(key)) : ""; };
+  std::string pair = entry.is_map() ? field("published") + ":" + field("target") : text_of(entry);
+  if (pair.ends_with("/tcp")) pair.resize(pair.size() - std::string_view("/tcp").size());
+  if (std::ranges::count(pair, ':') > 1) pair.erase(0, pair.rfind(':', pair.rfind(':') - 1) + 1);
+  return split_ports(pair) && field("protocol") != "udp" ? pair : "";
+}
+
+bool is_dependency_of(const Service& other, const Service& service) {
+  const Tree* const dependencies = other.keys.find("depends_on");
+  return dependencies && std::ranges::count(dependencies->children, service.name(),
+                                            dependencies->is_map() ? &Tree::key : &Tree::text) > 0;
+}
+
+/// The user's own services are those with `build`. Without any, they are those on which no other service depends.
+bool is_stock_service(const Service& service, const Project& project) {
+  const auto is_built = [](const Service& each) { return each.keys.member("build") != nullptr; };
+  const auto builds_image = [&](const Service& each) {
+    const Tree *own = service.keys.find("image"), *built = each.keys.find("image");
+    return is_built(each) && (&each == &service || (own && built && own->text == built->text));
+  };
+  if (std::ranges::any_of(project.services, is_built)) return std::ranges::none_of(project.services, builds_image);
+  return std::ranges::any_of(project.services, [&](const Service& other) { return is_dependency_of(other, service); });
+}
+
+}  // namespace
+
+void add_test_defaults(Tree& machines, Project& project) {
+  std::vector<std::string> managed;
+  for (const Service& service : project.services) {
+    Tree* const group = machines.member(service.group);
+    if (!group || group->find("client") || group->find("suite") || group->find("workload")) continue;
+    if (const Tree* ports = service.keys.find("ports"); ports && !service.settings.member("ports")) {
+      Tree pairs = list_at(*ports);
+      for (const Tree& entry : items_of(*ports)) {
+        const std::string pair = pair_of_published_port(entry);
+        if (pair.empty())
+          project.notes.push_back("the tests cannot reach the port in line " + std::to_string(entry.place.line) +
+                                  " on localhost, because it is no single pair of TCP ports; they can use the name " +
+                                  service.name());
+        else if (std::ranges::count(pairs.children, pair, &Tree::text) == 0)
+          pairs.children.push_back(string_at(entry, pair));
+      }
+      if (!pairs.children.empty()) group->set("ports", std::move(pairs));
+    }
+    if (group->find("trusted") || group->find("managed") || !is_stock_service(service, project)) continue;
+    group->set("managed", plain_at(service.keys, "true"));
+    managed.push_back(service.name());
+  }
+  if (!managed.empty())
+    project.notes.push_back("not under test, but given outages: " + enumerate(managed) +
+                            "; `x-faultline: {managed: false}` changes that");
+}
+
+}  // namespace faultline::tools::compose
