@@ -58,6 +58,7 @@ void add_service_fault(MachinePlan& plan, const CallFaultOfPlan& pair) {
   const Duration lasts = pair.action == CallAction::LongOutage
                              ? plan.make_room_to_outlast(std::max(usual_timeout, plan.activity.longest_lease))
                              : short_outage;
+  if (pair.action == CallAction::Move) plan.extend_run(usual_timeout);  // each call to the old address takes a timeout
   if (callee.is_managed) plan.add_at({at}, lasts, OutageFault{machines});
   else plan.add_at({at}, lasts, CrashFault{machines, true});
   if (pair.action == CallAction::Move) plan.add_at({at + lasts / 2}, {}, MoveFault{machines});
