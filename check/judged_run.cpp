@@ -247,6 +247,7 @@ class JudgeAndSink final : public Observer {
   void observe_file_change(const FileChange& change) override { sink_->observe_file_change(change); }
   void observe_call(const CallEvent& call) override { sink_->observe_call(call); }
   void observe_syscall(const SyscallEvent& syscall) override { sink_->observe_syscall(syscall); }
+  void observe_stack(const StackEvent& stack) override { sink_->observe_stack(stack); }
   void crash(ProcessId p, Time at) override {
     judge_.crash(p, at);
     sink_->crash(p, at);

@@ -123,7 +123,7 @@ void LinearizabilityCheck::judge(Tally& tally, std::string_view property, const 
     return Violation{"no-order",
                      "{}'s {}, invoked at {}, cannot be linearized{}",
                      {asked_[obstacle.blocked].process, to_text(blocked), blocked.invoked.at,
-                      history::expected_responses(obstacle)}};
+                      history::expected_responses(obstacle, blocked)}};
   });
 }
 

@@ -108,7 +108,7 @@ void Disturbances::add(const Fault& f, const Scenario& s) {
     stalls = true;
   } else if (is_one_of<ReplayFault>(f)) {
     duplicates = true;
-  } else if (is_one_of<ClockFault>(f)) {
+  } else if (is_one_of<ClockFault, TimeoutFault>(f)) {
     has_wrong_clocks = true;
   } else if (!is_one_of<HealFault, ResumeFault>(f)) {
     unknown.insert("The scenario's fault \"" + std::string(about(f).name) + "\" was not explored.");

@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "check/program_lacks_memory.hpp"
+#include "faults/plan/continuation.hpp"
 #include "faults/plan/spared.hpp"
 #include "faults/search/known_failures.hpp"
 #include "faults/search/planner.hpp"
@@ -278,6 +279,7 @@ class Campaign {
 
 Scenario FuzzTarget::make(const Recipe& recipe) const {
   Scenario s = describe_target(*this).generate(*this, recipe);
+  if (from) s = continuation_of(*scenario, *from, s);
   if (recipe.in_full) s.finish_from.reset();
   if (!custom || custom->spared.empty()) return s;
   return without_crashes_of(custom->spared, std::move(s), scenario ? scenario->faults : std::vector<Fault>{});

@@ -56,7 +56,7 @@ class NearSearch {
     NearRunOptions left = options;
     for (changes_ = 0; changes_ <= options.changes && !has_ended(); ++changes_) {
       left.changes = changes_;
-      add_changes(left, Time{});
+      add_changes(left, options.from);
     }
     return result_;
   }

@@ -20,6 +20,7 @@ struct NearRunOptions {
   /// Is called before each run. The search ends if it returns false.
   std::function<bool(std::uint64_t runs, std::uint32_t changes)> go_on{};
   std::vector<ProcessId> spared{};  ///< no change crashes these processes
+  Time from{};                      ///< no change is earlier
 };
 
 struct NearRuns {

@@ -4,6 +4,7 @@
 
 #include "kernel/machine.hpp"
 #include "sim/core/function_coverage.hpp"
+#include "sim/core/stack_event.hpp"
 
 namespace faultline::nodes {
 namespace {
@@ -46,6 +47,7 @@ bool Machine::is_listening() const { refuse_platform(); }
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Machine::watch_file_changes(std::function<bool(const MachineOutput::Event&)>) { refuse_platform(); }
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
+void Machine::watch_stacks(std::function<void(StackEvent)>) { refuse_platform(); }
 void Machine::watch_syscalls(std::function<bool(SyscallEvent&)>) { refuse_platform(); }
 bool Machine::disturb_syscall(const SyscallFault&, Duration) { refuse_platform(); }
 void Machine::release_syscalls() { refuse_platform(); }

@@ -147,6 +147,9 @@ std::size_t Machine::end_connections(const std::function<bool(std::uint32_t)>& i
 void Machine::watch_syscalls(std::function<bool(SyscallEvent&)> watch) {
   parts_->kernel.scheduler->tap().watch = std::move(watch);
 }
+void Machine::watch_stacks(std::function<void(StackEvent)> watch) {
+  parts_->kernel.scheduler->watch_of_stacks = std::move(watch);
+}
 bool Machine::disturb_syscall(const SyscallFault& fault, Duration delay) {
   return parts_->kernel.scheduler->tap().disturb(fault, delay);
 }

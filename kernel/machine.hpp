@@ -22,6 +22,7 @@
 
 namespace faultline {
 class CoverageMeter;
+struct StackEvent;
 struct SyscallEvent;
 struct SyscallFault;
 }  // namespace faultline
@@ -358,6 +359,7 @@ class Machine {
   // ---- debugging
   /// Measures which functions the machines with MachineSetup::counts_for_coverage enter, without changing their runs.
   static std::unique_ptr<CoverageMeter> measure_coverage();
+  void watch_stacks(std::function<void(StackEvent)> watch);
   struct StoppedProcess {
     std::string program;  ///< a path of the host, for gdb
     int id;               ///< as programs see it

@@ -9,10 +9,12 @@
 #include "machines/host/missing_inputs.hpp"
 #include "machines/host/other_inputs.hpp"
 #include "machines/regression/machine_regression.hpp"
+#include "machines/report/evidence_entries.hpp"
 #include "machines/report/machine_entries.hpp"
 #include "machines/report/machine_page.hpp"
 #include "machines/report/machine_summary.hpp"
 #include "machines/report/machines_report.hpp"
+#include "machines/report/setup_markdown.hpp"
 #include "machines/run/busy_loops.hpp"
 #include "machines/run/call_comparison.hpp"
 #include "machines/run/machine_outputs.hpp"
@@ -79,6 +81,8 @@ class MachineExplainer final : public explain::Explainer {
   void add_entries(const explain::Run& run, explain::Timeline& timeline) const override {
     explain::add_machine_entries(run, timeline);
   }
+  explain::Timeline list_steps(const explain::Run& run) const override { return explain::list_machine_steps(run); }
+  std::string describe_setup(const explain::Run& run) const override { return explain::describe_machines(run); }
   violation::Notes find_notes(const violation::ViolatedRun& /*run*/, const Finding& /*violated*/) const override {
     return {};
   }
@@ -233,7 +237,8 @@ class MachineSystem : public OnSimulatedKernel<SystemUnderTest> {
   }
   std::shared_ptr<CoverageMeter> measure_coverage() const override { return nodes::Machine::measure_coverage(); }
   std::shared_ptr<RunTimeline> make_timeline(const Scenario& scenario) const override {
-    return make_run_timeline(scenario, RunLog::Scope::Outline);
+    const bool is_short = scenario.expect.verdict == Verdict::Violated && !scenario.host.files.empty();  // as saved
+    return make_run_timeline(scenario, is_short ? RunLog::Scope::Events : RunLog::Scope::Outline);
   }
 
   SystemWords words() const override {

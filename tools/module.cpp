@@ -6,6 +6,7 @@
 #include "nodes/wasm/compile_notice.hpp"
 #include "nodes/wasm/loaded_programs.hpp"
 #include "tools/explain/run_timeline.hpp"
+#include "tools/explain/stop_point.hpp"
 #include "tools/nodes/maelstrom_system.hpp"
 #include "tools/nodes/programs.hpp"
 #include "tools/regression/check_regression.hpp"
@@ -46,7 +47,9 @@ void tools_module(Modules& modules) {
       .write_history = [](const Judge& judge,
                           const std::string& path) { return write_history_file(judge.history(), path); },
       .run_seeds_on_ranks = run_seeds_on_ranks,
-      .without_process = without_process};
+      .without_process = without_process,
+      .locate_stop = locate_stop,
+      .stop_actors = stop_actors};
 }
 
 }  // namespace faultline::tools

@@ -258,11 +258,11 @@ class ServiceChecker final : public Checker {
       return {"no-order",
               "after {}'s {}, which returned at {}, {}'s {} cannot be linearized{}",
               {client, to_text(last), Time{last.returned.at}, requests_[operations_[l.obstacle->blocked]].process,
-               to_text(blocked), history::expected_responses(*l.obstacle)}};
+               to_text(blocked), history::expected_responses(*l.obstacle, blocked)}};
     if (l.obstacle->possible.size() != 1)
       return {"no-order",
               "{}'s {}, invoked at {}, cannot be linearized{}",
-              {client, to_text(last), Time{last.invoked.at}, history::expected_responses(*l.obstacle)}};
+              {client, to_text(last), Time{last.invoked.at}, history::expected_responses(*l.obstacle, blocked)}};
     const auto& [state, response] = l.obstacle->possible.front();
     return {"no-order",
             "{}'s {}, invoked at {}, cannot be linearized: the state was {}, so the expected response was {}",

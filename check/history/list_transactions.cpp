@@ -6,6 +6,8 @@
 #include <deque>
 #include <set>
 
+#include "check/history/expected_responses.hpp"
+
 namespace faultline::history {
 namespace lists {
 
@@ -174,7 +176,8 @@ class Lists {
     for (const Read& read : key.reads) {
       if (!is_prefix(read, longest)) {
         d_.add("incompatible-order", Isolation::ReadUncommitted,
-               "no order of the writes to key " + to_text(*key.key) + " explains both of these reads:\n" +
+               "no order of the writes to key " + to_text(*key.key) + " explains both of these reads" +
+                   late_difference(to_text(Value(*read.list)), to_text(Value(*longest.list))) + ":\n" +
                    text(read.transaction) + "\n" + text(longest.transaction) + "\n",
                {read.transaction, longest.transaction});
         continue;

@@ -29,6 +29,7 @@ struct FuzzTarget {
   /// With `algorithm`: values as in Protocol::parameters, for each random stack that contains their algorithm.
   std::map<std::string, std::string> parameters{};
   std::optional<bool> invariants{};  ///< with `algorithm`: Protocol::invariants
+  std::optional<Time> from{};        ///< with `scenario`: each run equals that of the scenario before this time
 
   /// Returns the scenario of one run.
   Scenario make(const Recipe&) const;

@@ -76,7 +76,14 @@ std::optional<Time> Scheduler::run(Time limit) {
 }
 
 void Scheduler::stop_at(EventKind kind, std::string text) {
-  if (kernel_.setup.stops_at_events) kernel_.output.events.push_back({kind, std::move(text)});
+  if (!kernel_.setup.stops_at_events) return;
+  kernel_.output.events.push_back({kind, std::move(text)});
+  if (kind == EventKind::Stalls || kind == EventKind::Syscall) show_stack();
+}
+
+void Scheduler::show_stack(int signal) {
+  if (watch_of_stacks && caller_)
+    watch_of_stacks({caller_->process.name, signal, [this] { return backtracer_.stack_of(caller_->tracee); }});
 }
 
 void Scheduler::forget(const Thread& thread) {

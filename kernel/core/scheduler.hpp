@@ -22,6 +22,8 @@ class Scheduler {
   void end_turn() { current_ = nullptr; }
   /// With MachineSetup::stops_at_events, run() returns after the current call.
   void stop_at(EventKind, std::string text);
+  /// Shows the stack of caller() to Machine::watch_stacks().
+  void show_stack(int signal = 0);
   /// Call this before a thread is destroyed.
   void forget(const Thread&);
   /// The thread whose call runs, or whose wait is being checked. It may be null.
@@ -31,6 +33,7 @@ class Scheduler {
   SyscallTap& tap() { return tap_; }
 
   std::vector<CallRecord>* records = nullptr;
+  std::function<void(StackEvent)> watch_of_stacks;
 
  private:
   std::optional<Time> ring_alarms();

@@ -7,6 +7,7 @@
 #include <bit>
 #include <cstring>
 
+#include "kernel/core/scheduler.hpp"
 #include "kernel/ptrace/tracer.hpp"
 
 namespace faultline::nodes::os {
@@ -71,6 +72,9 @@ void interrupt_stopped_waits(Kernel& kernel, const Process& process) {
 
 void post_signal(Kernel& kernel, Process& process, PendingSignals& pending, const siginfo_t& info, bool is_blocked) {
   const int signal = info.si_signo;
+  const Thread* const sender = kernel.scheduler->caller();
+  if (signal == SIGABRT && info.si_pid == process.id && sender && &sender->process == &process)
+    kernel.scheduler->show_stack(signal);
   if (stopping_signals & set_of(signal)) drop_signals(kernel, process, set_of(SIGCONT));
   if (signal == SIGCONT) {
     drop_signals(kernel, process, stopping_signals);
@@ -255,6 +259,7 @@ bool take_signal(Kernel& kernel, Thread& thread, int signal) {
   constexpr SignalSet faults =
       set_of(SIGSEGV) | set_of(SIGBUS) | set_of(SIGILL) | set_of(SIGFPE) | set_of(SIGTRAP) | set_of(SIGSYS);
   if ((faults & set_of(signal)) && thread.tracee.signal_info().si_code > 0) {
+    kernel.scheduler->show_stack(signal);
     // The real kernel removes the handler of a fault that is blocked, such as of one inside this handler.
     if (has_handler && thread.tracee.has_real_handler(signal)) begin_handler(thread, signal);
     else process.status = signal;

@@ -15,7 +15,10 @@ struct GoPcHeader {
 };
 /// runtime.functab, with the first field of its successor.
 struct GoFunctionEntry {
-  static constexpr std::uint64_t stride = 8, name_in_details = 4;
+  static constexpr std::uint64_t stride = 8;
+  // The offsets of nameOff, pcfile, pcln and cuOffset in runtime._func.
+  static constexpr std::uint64_t name_in_details = 4, files_in_details = 20, lines_in_details = 24,
+                                 unit_in_details = 32;
   std::uint32_t begin, details, end;
 };
 
@@ -42,6 +45,25 @@ std::optional<std::uint64_t> offset_of_go_text(const GoPcHeader& header, std::st
     if (header.text_start == 0 && text.sh_size - size <= most_padding) return text.sh_offset;
   }
   return {};
+}
+
+/// Decodes a table of runtime.pcvalue: pairs of varints with the changes of the value and of the address.
+std::int64_t go_value_at(std::string_view table, std::uint64_t at, std::uint64_t inside_function) {
+  const auto varint = [&] {
+    std::uint32_t number = 0;
+    for (unsigned shift = 0, byte = 0x80; (byte & 0x80) != 0 && shift < 32; shift += 7) {
+      byte = elf_value_at<std::uint8_t>(table, at++);
+      number |= (byte & 0x7f) << shift;
+    }
+    return std::int64_t{number};
+  };
+  std::int64_t value = -1;
+  for (std::uint64_t end = 0; end <= inside_function && at < table.size(); end += varint()) {
+    const std::int64_t change = varint();
+    if (change == 0 && end > 0) return -1;
+    value += change % 2 == 1 ? ~(change / 2) : change / 2;
+  }
+  return value;
 }
 
 }  // namespace
@@ -79,21 +101,45 @@ void ElfFile::for_each_symbol(const UseFunction& use) {
   }
 }
 
-void ElfFile::for_each_go_function(const UseFunction& use) {
+GoTable ElfFile::go_table() {
   for (const Elf64_Shdr& section : sections_) {
     if (section.sh_type != SHT_PROGBITS) continue;
     const auto header = elf_value_at<GoPcHeader>(read(section.sh_offset, sizeof(GoPcHeader)), 0);
     if (header.magic != GoPcHeader::magic_of_1_18 && header.magic != GoPcHeader::magic_of_1_20) continue;
-    const std::string table = content_of(section);
-    const std::optional<std::uint64_t> text = offset_of_go_text(header, table, sections_);
-    if (!text) continue;
-    for (std::uint64_t i = 0; i < std::min(header.function_count, table.size() / GoFunctionEntry::stride); ++i) {
-      const auto entry = elf_value_at<GoFunctionEntry>(table, header.functions + i * GoFunctionEntry::stride);
-      const auto name =
-          elf_value_at<std::uint32_t>(table, header.functions + entry.details + GoFunctionEntry::name_in_details);
-      use(elf_string_at(table, header.names + name), *text + entry.begin, entry.end - entry.begin);
-    }
+    std::string table = content_of(section);
+    if (const auto text = offset_of_go_text(header, table, sections_)) return {std::move(table), *text};
   }
+  return {};
+}
+
+void ElfFile::for_each_go_function(const UseFunction& use) {
+  const auto [table, text] = go_table();
+  const auto header = elf_value_at<GoPcHeader>(table, 0);
+  for (std::uint64_t i = 0; i < std::min(header.function_count, table.size() / GoFunctionEntry::stride); ++i) {
+    const auto entry = elf_value_at<GoFunctionEntry>(table, header.functions + i * GoFunctionEntry::stride);
+    const auto name =
+        elf_value_at<std::uint32_t>(table, header.functions + entry.details + GoFunctionEntry::name_in_details);
+    use(elf_string_at(table, header.names + name), text + entry.begin, entry.end - entry.begin);
+  }
+}
+
+std::pair<std::string, std::uint32_t> GoTable::line_at(std::uint64_t offset) const {
+  const auto header = elf_value_at<GoPcHeader>(bytes, 0);
+  const auto word = [&](std::uint64_t at) { return elf_value_at<std::uint32_t>(bytes, at); };
+  for (std::uint64_t i = 0; i < std::min(header.function_count, bytes.size() / GoFunctionEntry::stride); ++i) {
+    const auto entry = elf_value_at<GoFunctionEntry>(bytes, header.functions + i * GoFunctionEntry::stride);
+    if (offset - text < entry.begin || offset - text >= entry.end) continue;
+    const std::uint64_t details = header.functions + entry.details;
+    const auto value = [&](std::uint64_t field) {
+      return go_value_at(bytes, header.pc_values + word(details + field), offset - text - entry.begin);
+    };
+    const std::int64_t file = value(GoFunctionEntry::files_in_details), line = value(GoFunctionEntry::lines_in_details);
+    if (file < 0 || line < 0) break;
+    const std::uint64_t number = word(details + GoFunctionEntry::unit_in_details) + file;
+    const std::uint32_t name = word(header.units + number * sizeof(std::uint32_t));
+    return {std::string(elf_string_at(bytes, header.files + name)), static_cast<std::uint32_t>(line)};
+  }
+  return {};
 }
 
 }  // namespace faultline::nodes::os

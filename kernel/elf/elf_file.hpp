@@ -11,6 +11,15 @@
 
 namespace faultline::nodes::os {
 
+/// The table of functions and lines that Go 1.18 and later keep even in a stripped binary.
+struct GoTable {
+  std::string bytes{};     ///< empty if the file has none
+  std::uint64_t text = 0;  ///< the position of the first function in the file
+
+  /// The path and line of the instruction at this offset in the file. Empty outside of Go's functions.
+  std::pair<std::string, std::uint32_t> line_at(std::uint64_t offset) const;
+};
+
 class ElfFile {
  public:
   /// `offset` is the position of the function in the file.
@@ -22,7 +31,7 @@ class ElfFile {
   std::string content_of(const Elf64_Shdr& section) { return read(section.sh_offset, section.sh_size); }
   /// Lists the functions of the static and dynamic symbol tables.
   void for_each_symbol(const UseFunction&);
-  /// Lists the functions of the table that Go 1.18 and later keep even in a stripped binary.
+  GoTable go_table();
   void for_each_go_function(const UseFunction&);
 
  private:

@@ -2,9 +2,9 @@
 
 #include <filesystem>
 
-#if __has_include(<elfutils/libdw.h>)
-#include <dlfcn.h>
-#include <elfutils/libdw.h>
+#include "kernel/elf/libdw.hpp"
+
+#ifdef FAULTLINE_HAS_LIBDW
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -16,12 +16,39 @@
 namespace faultline::nodes::os {
 namespace {
 
-/// It is loaded on first use, because most commands never need it.
-void* libdw_handle() {
-  static void* const library = dlopen("libdw.so.1", RTLD_NOW | RTLD_LOCAL);
-  return library;
+/// Appends the inlined calls at the address, the outermost first. dwarf_getscopes() would skip Rust's namespaces.
+// NOLINTNEXTLINE(misc-no-recursion)
+bool find_inlined_calls(Dwarf_Die parent, Dwarf_Addr address, std::vector<Dwarf_Die>& calls) {
+  static const auto sibling_of = LIBDW(dwarf_siblingof);
+  static const auto has_address = LIBDW(dwarf_haspc);
+  static const auto tag_of = LIBDW(dwarf_tag);
+  Dwarf_Die child{};
+  for (int ended = LIBDW(dwarf_child)(&parent, &child); ended == 0; ended = sibling_of(&child, &child)) {
+    const int tag = tag_of(&child);
+    if (has_address(&child, address) == 1) {
+      if (tag == DW_TAG_inlined_subroutine) calls.push_back(child);
+      find_inlined_calls(child, address, calls);
+      return true;
+    }
+    if ((tag == DW_TAG_namespace || tag == DW_TAG_structure_type) && find_inlined_calls(child, address, calls))
+      return true;
+  }
+  return false;
 }
-#define LIBDW(function) reinterpret_cast<decltype(&(function))>(dlsym(libdw_handle(), #function))
+
+Dwarf_Word number_in(Dwarf_Die& entry, unsigned name) {
+  Dwarf_Attribute attribute{};
+  Dwarf_Word number = 0;
+  LIBDW(dwarf_formudata)(LIBDW(dwarf_attr)(&entry, name, &attribute), &number);
+  return number;
+}
+
+std::string symbol_of(Dwarf_Die& call) {
+  Dwarf_Attribute attribute{};
+  for (const unsigned name : {DW_AT_linkage_name, DW_AT_name})
+    if (const char* text = LIBDW(dwarf_formstring)(LIBDW(dwarf_attr_integrate)(&call, name, &attribute))) return text;
+  return {};
+}
 
 }  // namespace
 
@@ -74,10 +101,30 @@ std::pair<std::string, std::uint32_t> SourceLines::at(std::uint64_t offset) cons
   return {};
 }
 
+std::vector<StackFrame> SourceLines::frames_at(std::uint64_t offset) const {
+  const auto [file, line] = at(offset);
+  std::vector<StackFrame> frames{{.file = file, .line = line}};
+  if (file.empty()) return frames;
+  const Dwarf_Addr address = units_->linked_address_of(offset);
+  Dwarf_Die& unit = units_->by_end.upper_bound(address)->second;
+  std::vector<Dwarf_Die> calls;
+  find_inlined_calls(unit, address, calls);
+  Dwarf_Files* files = nullptr;
+  LIBDW(dwarf_getsrcfiles)(&unit, &files, nullptr);
+  for (auto call = calls.rbegin(); call != calls.rend(); ++call) {
+    frames.back().function = symbol_of(*call);
+    const char* const caller = LIBDW(dwarf_filesrc)(files, number_in(*call, DW_AT_call_file), nullptr, nullptr);
+    frames.push_back(
+        {.file = caller ? caller : "", .line = static_cast<std::uint32_t>(number_in(*call, DW_AT_call_line))});
+  }
+  return frames;
+}
+
 }  // namespace faultline::nodes::os
 #else
 faultline::nodes::os::SourceLines::SourceLines(const std::string&) {}
 std::pair<std::string, std::uint32_t> faultline::nodes::os::SourceLines::at(std::uint64_t) const { return {}; }
+std::vector<faultline::StackFrame> faultline::nodes::os::SourceLines::frames_at(std::uint64_t) const { return {{}}; }
 #endif
 
 std::string faultline::nodes::os::source_line_at(const std::string& path, std::uint64_t offset) {

@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "sim/core/stack_event.hpp"
+
 namespace faultline::nodes::os {
 
 class SourceLines {
@@ -12,6 +14,9 @@ class SourceLines {
   explicit SourceLines(const std::string& path);
   /// The path and line of the instruction at this offset in the file. Empty without debug information or libdw.
   std::pair<std::string, std::uint32_t> at(std::uint64_t offset) const;
+  /// The inlined functions at the offset, the innermost first and with mangled names. The last frame, that of the
+  /// enclosing function, has no name.
+  std::vector<StackFrame> frames_at(std::uint64_t offset) const;
 
  private:
   struct Units;

@@ -3,12 +3,12 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <boost/core/demangle.hpp>
 #include <filesystem>
 #include <fstream>
 
-#include "kernel/elf/elf_file.hpp"
-#include "kernel/elf/source_line.hpp"
+#include "kernel/ptrace/unwind.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -51,6 +51,23 @@ bool follows_call_of(const Tracee& tracee, Address end, Address function) {
   } catch (const Errno&) {
     return false;
   }
+}
+
+/// Rust's legacy symbols are mangled as those of C++, but end in a hash and escape punctuation.
+std::string source_name_of(const std::string& symbol) {
+  constexpr std::string_view rust_hash = "::h0123456789abcdef";
+  constexpr std::pair<const char*, const char*> rust_escapes[] = {{"_$", "$"},    {"$LT$", "<"},  {"$GT$", ">"},
+                                                                  {"$u20$", " "}, {"$u7b$", "{"}, {"$u7d$", "}"},
+                                                                  {"$RF$", "&"},  {"$C$", ","},   {"..", "::"}};
+  if (!symbol.starts_with("_Z")) return symbol;
+  std::string name = boost::core::demangle(symbol.c_str());
+  if (const std::size_t hash = name.rfind("::h");
+      hash != name.npos && name.find_first_not_of("0123456789abcdef", hash + 3) - hash >= rust_hash.size() &&
+      name.size() - hash >= rust_hash.size()) {
+    name.resize(hash);
+    for (const auto& [escape, text] : rust_escapes) boost::replace_all(name, escape, text);
+  }
+  return name.size() > longest_function_name ? name.substr(0, longest_function_name) + "..." : name;
 }
 
 }  // namespace
@@ -96,7 +113,7 @@ std::optional<Backtracer::Frame> Backtracer::frame_at(Address address, const Mem
   if (inside >= symbol.size) return {};
   std::string name = symbol.name.starts_with("_Z") ? boost::core::demangle(symbol.name.c_str()) : symbol.name;
   if (name.size() > longest_function_name) name = name.substr(0, longest_function_name) + "...";
-  return Frame{address - inside, fmt::format("{}+{:#x}", name, inside)};
+  return Frame{address - inside, fmt::format("{}+{:#x}", name, inside), symbol.name};
 }
 
 const std::string& Backtracer::describe_caller(const Tracee& tracee, Address address) {
@@ -127,6 +144,52 @@ std::string Backtracer::describe(const Tracee& tracee, Lines lines) {
     ++callers;
   }
   return text;
+}
+
+Backtracer::Sources& Backtracer::sources_of(const MemoryRegion& code) {
+  const auto [entry, is_new] = sources_.try_emplace(host_path_of(code.path));
+  if (std::ifstream file(entry->first, std::ios::binary); is_new) entry->second.go = ElfFile(file).go_table();
+  return entry->second;
+}
+
+const std::vector<StackFrame>& Backtracer::source_frames_at(Address address, const MemoryRegion& code) {
+  Sources& sources = sources_of(code);
+  const std::uint64_t offset = address - code.from + code.offset;
+  std::vector<StackFrame>& frames = sources.known[offset];
+  if (!frames.empty()) return frames;
+  if (const auto [file, line] = sources.go.line_at(offset); !file.empty()) {
+    frames = {{.file = file, .line = line}};
+  } else {
+    if (!sources.dwarf) sources.dwarf.emplace(host_path_of(code.path));
+    frames = sources.dwarf->frames_at(offset);
+  }
+  frames.back().function = frame_at(address, &code).value_or(Frame{}).symbol;
+  for (StackFrame& frame : frames) {
+    frame.function = source_name_of(frame.function);
+    frame.binary = std::filesystem::path(code.path).filename();
+    frame.offset = offset;
+  }
+  return frames;
+}
+
+std::vector<StackFrame> Backtracer::stack_of(const Tracee& tracee) {
+  const std::vector<MemoryRegion> regions = regions_of(tracee);
+  const auto is_binary = [](const MemoryRegion* r) { return r && r->is_executable && r->has_file() && !r->is_shared; };
+  std::map<Address, std::string> binaries;
+  for (const MemoryRegion* start = nullptr; const MemoryRegion& region : regions) {
+    if (region.offset == 0 && (!start || start->path != region.path)) start = &region;
+    if (is_binary(&region) && start && start->path == region.path) binaries[start->from] = host_path_of(region.path);
+  }
+  const Address rip = tracee.registers.rip;
+  const MemoryRegion* const top = region_containing(regions, rip);
+  const bool is_go = is_binary(top) && !sources_of(*top).go.line_at(rip - top->from + top->offset).first.empty();
+  std::vector<StackFrame> stack;
+  for (const Address call : is_go ? unwind_by_frame_pointers(tracee) : unwind_by_tables(tracee, binaries)) {
+    const MemoryRegion* const code = region_containing(regions, call);
+    if (is_binary(code)) std::ranges::copy(source_frames_at(call, *code), std::back_inserter(stack));
+    else if (stack.empty()) stack.push_back({.offset = call});  // generated code, the vDSO, or a wild jump
+  }
+  return stack;
 }
 
 }  // namespace faultline::nodes::os

@@ -6,6 +6,7 @@
 
 #include "check/checks_of_clients.hpp"
 #include "machines/report/assumption_entries.hpp"
+#include "machines/report/evidence_entries.hpp"
 #include "tools/explain/hit_calls.hpp"
 #include "tools/trace/stored_notes.hpp"
 #include "tools/trace/text.hpp"
@@ -59,8 +60,12 @@ void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
   const RunLog& log = run.log;
   std::map<ProcessId, std::size_t> counts;
   Timeline lines;
+  constexpr Duration before_fault = std::chrono::milliseconds(20);  // earlier lines are mostly about the start
+  const auto fault = std::ranges::find(log.events, Kind::Fault, &RunLog::Event::kind);
+  const bool has_fault = fault != log.events.end() && fault->at <= log.events[focus].at;
   for (std::size_t event = log.events.size(); event-- > 0;) {
     const RunLog::Event& e = log.events[event];
+    if (has_fault && e.at + before_fault < fault->at) break;
     if (e.kind != Kind::Note || e.at > log.events[focus].at || counts[e.process] == lines_per_machine) continue;
     if (!log.types.texts()[e.type].empty() || log.remarks.contains(event)) continue;
     std::string line = log.text_of(event);
@@ -149,6 +154,7 @@ void add_machine_entries(const Run& run, Timeline& timeline) {
     add_log_lines(run, run.focus->event, timeline);
   add_client_operations(run, timeline);
   add_ext4_comparison(run, timeline);
+  add_evidence(run, timeline);
 }
 
 }  // namespace faultline::tools::explain

@@ -10,6 +10,7 @@
 #include <ostream>
 
 #include "kernel/stop_number.hpp"
+#include "machines/run/machine_shell.hpp"
 #include "sim/core/safe_text.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/trace/text.hpp"
@@ -106,6 +107,12 @@ void MachineOutputs::finish(Time at) {
     });
   if (!options_.cores.empty()) write_cores(at);
   if (options_.attach) wait_for_debugger(at);
+  if (const std::string name = options_.machine_with_shell(); !name.empty())
+    for_each_computer(options_.exec.empty() ? "--shell" : "--exec", [&](Computer& computer) {
+      if (computer.name() != name) return;
+      const ProcessId p{static_cast<std::uint32_t>(std::ranges::find(names_, name) - names_.begin())};
+      run_shell(computer, run_->equipment().scenario(), p, options_.exec.substr(options_.exec.find(':') + 1), console_);
+    });
 }
 
 void MachineOutputs::write_cores(Time at) {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "sim/core/stack_event.hpp"
 #include "sim/core/words.hpp"
 #include "sim/engine/links.hpp"
 #include "sim/engine/observer.hpp"
@@ -69,6 +70,11 @@ nodes::MachineSetup Computer::completed(nodes::MachineSetup setup, const Context
 
 Computer& Computer::add(const Context& ctx, std::unique_ptr<Computer> computer) {
   Computer& added = *computer;
+  added.machine_.watch_stacks([&run = added.run_, self = ctx.self()](StackEvent stack) {
+    stack.process = self;
+    stack.at = run.now();
+    if (run.on_stack) run.on_stack(stack);
+  });
   if (watch_of_new_computers) watch_of_new_computers(added);
   equipment_of(ctx).add(ctx.self(), std::move(computer));
   return added;
@@ -118,6 +124,16 @@ nodes::MachineOutput Computer::go_on(Context& ctx) {
 nodes::MachineOutput Computer::wake(Context& ctx, const MachineWake& timer) {
   timers_.erase(timer.at);
   return go_on(ctx);
+}
+
+nodes::MachineOutput Computer::go_on_alone(Time monotonic) {
+  machine_.watch_streams([](const nodes::StreamData&) { return std::vector<nodes::MachineOutput::Event>(); });
+  machine_.watch_syscalls({});
+  machine_.watch_file_changes({});
+  machine_.watch_stacks({});
+  machine_.release_syscalls();
+  machine_.set_time(monotonic, wall_ahead_);
+  return machine_.go_on();
 }
 
 /// The judge takes the longest timer of a run for the pace of the system. Programs set timers of hours that mean

@@ -36,6 +36,8 @@ class Computer : public Equipment {
   nodes::MachineOutput go_on(Context&);
   /// The same for that timer.
   nodes::MachineOutput wake(Context&, const MachineWake&);
+  /// Lets the programs run after the end of the run, which learns nothing of it. Packets are not sent.
+  nodes::MachineOutput go_on_alone(Time monotonic);
   /// Starts the command with this number in its group, and returns the number of Machine::start(). If it cannot start
   /// the first time, that is bad input, and this throws MachineCannotStart. Later it returns why it cannot.
   std::variant<int, std::string> start(const Context&, std::uint32_t number, const nodes::Command&);

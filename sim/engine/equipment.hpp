@@ -22,6 +22,7 @@ class Scheduler;
 struct CallEvent;
 struct Engine;
 struct FileChange;
+struct StackEvent;
 struct SyscallEvent;
 
 class Equipment {
@@ -121,6 +122,7 @@ class EquipmentOfRun {
   std::function<bool(const FileChange&)> on_file_change;
   std::function<bool(const CallEvent&)> on_call;  ///< the same for a call
   std::function<bool(const SyscallEvent&)> on_syscall;
+  std::function<void(const StackEvent&)> on_stack;
 
   // ---- for Scenario::finish_from (run_phases.cpp)
   void attach(Engine& engine) { engine_ = &engine; }

@@ -218,6 +218,9 @@ class FaultInjector::Site final : public FaultSite {
   }
   void count_effect() { injector_.count_effect(line_); }
   void disturb(bool begins) { injector_.count_effect(line_, processes().disturb(process_, cause_, line_, begins)); }
+  void fire_timer(const std::string& type) {
+    if (processes().fire_timer(process_, type)) count_effect();
+  }
   void corrupt_state() {
     const Key key = injector_.key_of(line_, stream("corrupt")).of(index(process_));
     injector_.count_effect(line_, processes().corrupt_state(process_, cause_, Draws(key)));

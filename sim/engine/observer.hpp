@@ -21,6 +21,7 @@ struct Observation {
 };
 
 enum class TriggerEvent : std::uint8_t;
+struct StackEvent;
 struct SyscallEvent;
 
 /// A program of a machine has changed a file on its disk. The path is valid only during the call.
@@ -71,6 +72,7 @@ class Observer {
   virtual void observe_call(const CallEvent&) {}
   /// The same for every syscall at which a fault could be injected.
   virtual void observe_syscall(const SyscallEvent&) {}
+  virtual void observe_stack(const StackEvent&) {}
   /// Asked once, before the run. Only then is observe_state() called.
   virtual bool wants_states() const { return false; }
   virtual void observe_state(const StateObservation&) {}

@@ -4,6 +4,7 @@
 
 #include "sim/engine/engine.hpp"
 #include "sim/fault/syscall_site.hpp"
+#include "sim/process/type_names.hpp"
 
 namespace faultline {
 
@@ -65,6 +66,9 @@ void ProcessRunner::connect_equipment() {
     if (engine.options.observer) engine.options.observer->observe_call(call);
     const TriggerEvent event = call.is_response ? TriggerEvent::Returns : TriggerEvent::Calls;
     return engine.triggers && engine.triggers->awaits(event, call.caller, call.request, call.callee);
+  };
+  equipment_.on_stack = [&engine = engine_](const StackEvent& stack) {
+    if (engine.options.observer) engine.options.observer->observe_stack(stack);
   };
   equipment_.on_syscall = [&engine = engine_](const SyscallEvent& syscall) {
     if (engine.options.observer) engine.options.observer->observe_syscall(syscall);
@@ -179,6 +183,17 @@ void ProcessRunner::pause_or_resume(SimulatedProcess& p, RecordId cause) {
 void ProcessRunner::set_clock_forward(ProcessId id, Duration by) {
   engine_.facts.known.clocks_true = false;
   at(id).own_clock().set_by(by);
+}
+
+bool ProcessRunner::fire_timer(ProcessId id, const std::string& type) {
+  const std::vector<std::uint32_t> types = types_named(type);
+  const bool has_fired = engine_.scheduler.make_first_due([&](const Event& e) {
+    Wire timer;
+    return e.kind == EventKind::Timer && e.to == id && e.incarnation == at(id).incarnation && timer.read(e.bytes) &&
+           (type.empty() || std::ranges::count(types, timer.type) > 0);
+  });
+  if (has_fired) engine_.facts.known.clocks_true = false;
+  return has_fired;
 }
 
 /// Lets the clock run again, and with it the timers that were due while it stood still.

@@ -60,6 +60,7 @@ class ProcessRunner {
   void restart(ProcessId, RecordId cause);
   void set_condition(ProcessId, const ProcessCondition&, RecordId cause);
   void set_clock_forward(ProcessId, Duration by);
+  bool fire_timer(ProcessId, const std::string& type);                  ///< returns false if there is none
   std::uint32_t flip_disk_bits(ProcessId, std::uint32_t count, Draws);  ///< returns how many bits it flipped
   bool wipe_disk(ProcessId);                                            ///< returns false if it was empty
   std::uint64_t corrupt_state(ProcessId, RecordId cause, Draws);        ///< returns how many values it changed

@@ -56,7 +56,8 @@ endfunction()
 set(transcripts tests/docs/transcripts)
 page_test(readme quick README.md)
 page_test(models "slow;one_build" docs/guide/models.md)
-page_test(verdicts slow docs/reference/verdicts.md ${transcripts}/verdicts.md docs/guide/fuzzing.md)
+page_test(verdicts slow docs/reference/verdicts.md ${transcripts}/verdicts.md docs/guide/fuzzing.md
+  docs/guide/debugging.md)
 page_test(tutorial "slow;one_build" docs/tutorial.md docs/studies/gossip.md docs/guide/histories.md
   docs/reference/consistency.md docs/reference/history-formats.md docs/guide/byzantine.md docs/studies/byzantine.md
   ${transcripts}/histories.md)

@@ -45,6 +45,8 @@ SIMULATOR = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [
     Output("export", "--out", "out.json", [TRACE, "--format", "scenario"], (), kind="scenario"),
     Output("history check", "--svg", "out.svg", [HISTORY, "--model", "register"], (), has_json=True),
     Output("shrink", "--out", "out.json", [BAD], kind="scenario"),
+    Output("explain", "--markdown", "out.md", [BAD]),
+    Output("explain", "--passing", "out.json", [BAD], kind="scenario"),
     Output("explore", "--save", "out.search", [LARGE, "--no-reductions", "--threads", "1", "--memory", "1"],
            kind="resumed"),
     Output("explore", "--out", "found", [BAD, "--threads", "1"], kind="failures", has_json=True),

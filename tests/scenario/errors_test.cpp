@@ -98,7 +98,7 @@ TEST_CASE("Unknown and missing keys are named, with the one that was probably me
        "majority-ring, move, outage, "
        "partition, "
        "pause, "
-       "replay, reset, restart, resume, slow, star, syscall and terminate)"},
+       "replay, reset, restart, resume, slow, star, syscall, terminate and timeout)"},
       {fault(R"("at": "1s", "fault": "heal", "for": "1s")"),
        "f.json:2:42: /faults/0/for: a heal fault has no key \"for\" (keys: at, fault, when, name, every and times)"},
       {fault(R"("at": "1s", "target": 1)"),
@@ -108,7 +108,7 @@ TEST_CASE("Unknown and missing keys are named, with the one that was probably me
        "corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, majority-ring, move, outage, partition, "
        "pause, replay, "
        "reset, restart, "
-       "resume, slow, star, syscall or terminate"},
+       "resume, slow, star, syscall, terminate or timeout"},
       {fault(R"("at": "1s", "fault": "crash", "target": "rack_a")"),
        "f.json:2:53: /faults/0/target: found \"rack_a\"; there is no group or region of that name; did you mean "
        "\"rack-a\"? (there are: rack-a, rack-b, all, leader and random)"},
@@ -217,7 +217,7 @@ TEST_CASE("A misspelt key or kind is read as what was probably meant, so that al
            "majority-ring, move, outage, "
            "partition, pause, "
            "replay, "
-           "reset, restart, resume, slow, star, syscall and terminate)\n"
+           "reset, restart, resume, slow, star, syscall, terminate and timeout)\n"
            "f.json:1:90: /faults/0/targets: a crash fault has no key \"targets\"; did you mean \"target\"? (keys: at, "
            "fault, target, keeps_power, within_bound, for, when, until, name, every, times and in_turn)\n"
            "f.json:1:101: /faults/0/targets: found 7; there are 2 processes, ids are 0 to 1"},

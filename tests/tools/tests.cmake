@@ -20,6 +20,17 @@ set_tests_properties(stored_page_in_browser PROPERTIES LABELS "slow;one_build" S
 add_test(NAME charts_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/charts_in_browser $<TARGET_FILE:faultline>)
 set_tests_properties(charts_in_browser PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
 
+add_test(NAME steering_in_browser COMMAND ${CMAKE_CURRENT_LIST_DIR}/steering_in_browser.py $<TARGET_FILE:faultline>)
+set_tests_properties(steering_in_browser PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77 TIMEOUT 300)
+
+add_test(NAME debugging_actors COMMAND ${CMAKE_CURRENT_LIST_DIR}/debugging.py $<TARGET_FILE:faultline>)
+add_executable(debug_lock ${PROJECT_SOURCE_DIR}/examples/lock/lock.cpp)
+target_link_libraries(debug_lock PRIVATE faultline::faultline)
+target_compile_options(debug_lock PRIVATE -O0 -g)
+add_test(NAME debugging_in_gdb
+  COMMAND ${CMAKE_CURRENT_LIST_DIR}/debugging.py $<TARGET_FILE:faultline> $<TARGET_FILE:debug_lock>)
+set_tests_properties(debugging_actors debugging_in_gdb PROPERTIES LABELS "slow;one_build" SKIP_RETURN_CODE 77)
+
 # Where the public histories are absent, this test says so and is skipped.
 add_test(NAME histories_public COMMAND test_tools [public-histories] WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 set_tests_properties(histories_public PROPERTIES LABELS slow SKIP_REGULAR_EXPRESSION "skipped: ")

@@ -108,6 +108,8 @@ class Explore final : public Command {
     options.option("--changes", Argument::number(0, 1000), changes_,
                    "Try only runs that differ from the scenario's run in at most this many message reorderings. Faults "
                    "allowed by --crashes, --restarts and --losses also count as changes");
+    options.option("--from", Argument::time(), from_,
+                   "Start from the state of the scenario's run at this simulated time. It implies --changes 1");
     options.flag("--no-luck", no_luck_, "Use 0 for all random numbers, so that the algorithm is deterministic");
     options.flag("--sample-times", sample_times_,
                  "Accept a verdict that covers only the shortest and longest waits and random timeouts. Default: "
@@ -137,6 +139,7 @@ class Explore final : public Command {
   std::optional<std::uint64_t> crashes_, restarts_, losses_, duplicates_, lies_, timers_, draws_, depth_, rounds_,
       changes_;
   std::uint64_t megabytes_ = 1000;
+  std::optional<Duration> from_;
   unsigned threads_ = std::max(1u, std::thread::hardware_concurrency());
   std::string save_, prevent_;
   bool no_luck_ = false, no_reductions_ = false, sample_times_ = false, trust_ = false;
@@ -145,6 +148,7 @@ class Explore final : public Command {
 
 int Explore::run(Console& console) {
   require(!file_.empty(), "explore needs a SCENARIO file");
+  if (from_ && !changes_) changes_ = 1;
   const int questions = !prevent_.empty() + rounds_.has_value() + changes_.has_value();
   require(questions <= 1, "give only one of --prevent, --rounds and --changes");
   require(questions == 0 || !(duplicates_ || lies_ || timers_ || draws_ || depth_ || json_ || !save_.empty()),
@@ -260,6 +264,8 @@ int Explore::search(const Loaded& scenario, Console& console) {
 }
 
 int Explore::search_near(const Loaded& scenario, Console& console) {
+  const Time from{from_.value_or(Duration{})};
+  if (from >= scenario.scenario.until) throw std::invalid_argument(R"(--from must be before "until")");
   Interrupt interrupt;
   const auto go_on = [&](std::uint64_t runs, std::uint32_t changes) {
     if (runs % 64 == 0) console.show_progress(grouped(runs) + " runs, now with " + counted(changes, "change"));
@@ -268,7 +274,7 @@ int Explore::search_near(const Loaded& scenario, Console& console) {
   const auto number = [](std::optional<std::uint64_t> n) { return static_cast<std::uint32_t>(n.value_or(0)); };
   NearRuns near =
       try_near_runs(scenario.scenario, {number(changes_), number(crashes_ ? crashes_ : restarts_), number(restarts_),
-                                        number(losses_), go_on, spared(scenario.scenario)});
+                                        number(losses_), go_on, spared(scenario.scenario), from});
   console.show_progress("");
   const std::string title = title_text(scenario);
   if (near.violation) {

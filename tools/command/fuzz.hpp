@@ -41,6 +41,7 @@ struct FuzzArguments {
   bool only_searches = false;
   std::string coverage{};  ///< file to write; empty: none
   SuiteOptions suite{};
+  std::optional<Duration> from{};  ///< of simulated time
 };
 
 /// Declares the arguments and options. `default_jobs` is what the help says of --jobs.

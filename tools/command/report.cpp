@@ -9,11 +9,13 @@
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/command_line/standby.hpp"
+#include "tools/explain/text.hpp"
 #include "tools/load/checker_guard.hpp"
 #include "tools/load/mpi_options.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/load/scenario_warnings.hpp"
 #include "tools/page/page.hpp"
+#include "tools/page/page_cause.hpp"
 #include "tools/page/page_options.hpp"
 #include "tools/page/unjudged_run.hpp"
 #include "tools/report/gaps.hpp"
@@ -94,6 +96,9 @@ class Report final : public Command {
     options.option("--seed", Argument::number(), seed_, "Use this seed instead of the scenario's");
     add_set_option(options, sets_);
     window_.declare(options);
+    options.option("--for", Argument::time(), branching_time_,
+                   "Search for the decisive steps of failures for at most this time, after writing a first report. "
+                   "Default: 15s");
     options.flag("--records-only", records_only_, "Show a trace or recordings without executing or checking the run");
     options.flag("--finish", finish_, "For a truncated trace, execute its run to the end, and show and check that run");
   }
@@ -104,6 +109,8 @@ class Report final : public Command {
   int add_scenario(const std::string& file, Console&);
   int add_stored(const std::string& file, Console&);
   int add(const Loaded&, const RunResult&, const RunLog&, Console&, const std::string& note = {});
+  /// Replaces the last run of the page by one that opens at its decisive step.
+  void add_decisive_step(const Loaded&, const RunResult&, const RunLog&, const Console&);
 
   /// An ExitCode if the run was added to the page. Otherwise the reason, which follows "because" in a sentence.
   using Attempt = std::variant<int, std::string>;
@@ -125,6 +132,7 @@ class Report final : public Command {
   bool has_unjudged_run_ = false, has_divergence_ = false;
   std::vector<PageRun> runs_;
   WindowOptions window_;
+  std::optional<Duration> branching_time_;  // for each file, once they are counted
 };
 
 ScenarioRunOptions Report::options_for(RunLog& log, RunProgress& progress, std::uint64_t seed,
@@ -159,7 +167,7 @@ int Report::run(Console& console) {
   require(!records_only_ || std::ranges::all_of(files_, is_past),
           "--records-only is for traces and directories of recordings, because a scenario has no records");
   require(!finish_ || !records_only_, "--finish cannot be combined with --records-only");
-  std::string out = out_;
+  std::string& out = out_;
   if (out.empty()) out = (first == "-" ? "run" : std::filesystem::weakly_canonical(first).stem().string()) + ".html";
   const std::vector<std::string> files = past == files_.end() && !mpi_.ranks ? scenario_files(files_, console) : files_;
   note_output({"--out", out, Writes::Markup});
@@ -167,6 +175,8 @@ int Report::run(Console& console) {
   std::erase_if(scenarios, is_past);
   if (files.size() > 1) note_scenarios(scenarios, sets_);
 
+  branching_time_ =
+      branching_time_.value_or(explain::default_branching_time) / std::max<std::int64_t>(std::ssize(files), 1);
   Interrupt interrupt;
   int worst = as_expected;
   for (const std::string& file : files)
@@ -199,6 +209,19 @@ int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log
   return exit_code(result);
 }
 
+void Report::add_decisive_step(const Loaded& loaded, const RunResult& result, const RunLog& log,
+                               const Console& console) {
+  std::error_code none;
+  if (!std::filesystem::is_other(out_, none) && write_file(out_, page_of(out_, runs_))) return;  // run() reports it
+  console.out.flush();
+  console.show_progress("wrote " + out_ + "; searching for the decisive step, which Ctrl-C skips");
+  const auto leftovers = system_of(loaded.scenario).guard_workers();
+  const explain::Run run{loaded.scenario, result, log, explain::focus_of(loaded.scenario, result, log)};
+  const auto found = explain::find_decisive_step(run, *branching_time_, [] { return !Interrupt::asked(); });
+  console.show_progress("");
+  if (found && found->step) runs_.back() = page_run(loaded, result, log, {}, &*found);
+}
+
 int Report::add_scenario(const std::string& file, Console& console) {
   const auto read = try_to_load(file, [&] { return mpi_.ranks ? mpi_.load(sets_) : load(file, sets_); });
   if (const auto* why = std::get_if<NotLoaded>(&read)) {
@@ -211,7 +234,10 @@ int Report::add_scenario(const std::string& file, Console& console) {
     RunProgress progress(loaded.scenario.until, console);
     ScenarioRunOptions options = options_for(log, progress, seed_.value_or(loaded.scenario.seed), console);
     try {
-      return add(loaded, run_guarded(loaded, options), log, console);
+      const RunResult result = run_guarded(loaded, options);
+      const int code = add(loaded, result, log, console);
+      if (code != bad_input && result.verdict == Verdict::Violated) add_decisive_step(loaded, result, log, console);
+      return code;
     } catch (const MachineCannotStart& error) {
       complain(error.what(), console);
       return int{bad_input};

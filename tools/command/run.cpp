@@ -80,9 +80,11 @@ class Run final : public Command {
     require(!is_job || !run_.regression, "--regression takes a saved failure, which names its program itself");
     require(!paths_.empty(), "run needs a scenario FILE");
     suite_.add_setting(paths_.front(), run_.sets);
-    require(!run_.machines.stop_at || run_.trace.empty(), "--stop-at and --trace cannot be combined");
+    run_.machines.read_stop();
+    require(run_.machines.stop.empty() || run_.trace.empty(), "--stop-at and --trace cannot be combined");
     require(!run_.nearby || run_.regression, "--nearby needs --regression");
-    if (run_.regression || !run_.junit.empty() || !run_.history.empty()) run_extensions();  // before any output
+    if (run_.regression || !run_.junit.empty() || !run_.history.empty() || !run_.machines.stop.empty())
+      run_extensions();  // before any output
     catch_crashes();
     if (!seeds_.empty()) {
       run_.seeds = seeds_from(seeds_);

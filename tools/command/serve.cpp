@@ -19,8 +19,9 @@ class Serve final : public Command {
         .topic = Topic::Run,
         .summary = "Shows and runs the scenarios of a directory in a browser",
         .details =
-            "Open the printed address and choose a scenario to see its HTML report. You can edit the scenario or its "
-            "seed there, rerun it and compare both runs, without changing any file. The server accepts only local "
+            "Open the printed address and choose a scenario to see its HTML report. There you can steer the run from "
+            "any event, edit the scenario or its seed, and compare runs, without changing any file. The server accepts "
+            "only local "
             "connections, and neither reads nor runs files outside the directory. A run that takes more than " +
             json::to_text(WorkLimits{}.time) + " or " + std::to_string(WorkLimits{}.memory >> 30) +
             " GiB is stopped. Ctrl-C stops the server.",

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <ostream>
-#include <sstream>
 
 #include "faults/shrinking/driver.hpp"
 #include "faults/target.hpp"
@@ -13,6 +12,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/explain/text.hpp"
 #include "tools/fuzz/shrunk_failure.hpp"
 #include "tools/fuzz/target_of.hpp"
 #include "tools/load/machine_inputs.hpp"
@@ -79,15 +79,6 @@ int complain_of_no_failure(const Loaded& loaded, const TrialOptions& wanted, con
                ": there is nothing to shrink",
            console);
   return open_question;
-}
-
-void print_steps_of_story(const std::string& story, const Console& console) {
-  constexpr std::string_view first = "  ", further = "     ";
-  std::istringstream steps(story);
-  for (std::string step; std::getline(steps, step);) {
-    const std::vector<std::string> lines = wrapped(step, console.width - further.size());
-    for (std::size_t i = 0; i < lines.size(); ++i) console.out << (i == 0 ? first : further) << lines[i] << '\n';
-  }
 }
 
 int Shrink::run(Console& console) {
@@ -163,7 +154,7 @@ int Shrink::write(const ShrunkFailure& small, Console& console) const {
     return bad_input;
   }
   console.out << console.paint(Style::Bad, name_of(shrunk.failure)) << ": " << readable(shrunk.failure.text) << '\n';
-  print_steps_of_story(small.steps + '\n' + small.notes, console);
+  explain::print_steps(small.steps + '\n' + small.notes, console);
   console.out << size_text(shrunk) << " in " << grouped(shrunk.trials) << " tries\n"
               << console.paint(Style::Bold, console.command_for(out_)) << '\n';
   return as_expected;

@@ -1,11 +1,20 @@
 #include "tools/explain/explainer.hpp"
 
+#include "tools/explain/maintainer_report.hpp"
+#include "tools/explain/state_steps.hpp"
 #include "tools/explain/steps.hpp"
 #include "tools/explain/violation/message_notes.hpp"
 
 namespace faultline::tools::explain {
 
-void Explainer::add_entries(const Run& run, Timeline& timeline) const { add_steps(run, timeline); }
+void Explainer::add_entries(const Run& run, Timeline& timeline) const {
+  add_steps(run, timeline);
+  add_lost_values(run, timeline);
+}
+
+Timeline Explainer::list_steps(const Run& run) const { return list_handler_calls(run); }
+
+std::string Explainer::describe_setup(const Run& run) const { return describe_protocol(run.scenario); }
 
 violation::Notes Explainer::find_notes(const violation::ViolatedRun& run, const Finding& violated) const {
   return violation::find_notes_in_messages(run, violated);

@@ -18,6 +18,10 @@ class Explainer {
   virtual void prepare_log(const Scenario& /*scenario*/, RunLog& /*log*/) const {}
   /// Adds the entries besides faults, crashes, leader changes and violations.
   virtual void add_entries(const Run&, Timeline&) const;
+  /// Lists everything that happens, in order. Any of these steps may be the decisive one (decisive_step.hpp).
+  virtual Timeline list_steps(const Run&) const;
+  /// The sections of a maintainer's report on what was tested, in Markdown.
+  virtual std::string describe_setup(const Run&) const;
   /// Finds the facts in the trace that bear on a violation.
   virtual violation::Notes find_notes(const violation::ViolatedRun&, const Finding& violated) const;
   /// Changes the document that tools/page/web/data.js reads.

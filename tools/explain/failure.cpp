@@ -2,12 +2,10 @@
 
 #include <spdlog/fmt/fmt.h>
 
-#include "check/excuses.hpp"
 #include "faults/workers/real_trial.hpp"
 #include "faults/workers/rehearsal.hpp"
 #include "sim/core/codec.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "tools/explain/steps.hpp"
+#include "tools/explain/logged_run.hpp"
 #include "tools/explain/text.hpp"
 #include "tools/trace/text.hpp"
 
@@ -25,26 +23,14 @@ const Finding* find_finding_of(const Failure& failure, const RunResult& result) 
 }
 
 FailureText rerun_failure(const Scenario& scenario, const Failure& failure) {
-  const Loaded loaded{.file = scenario.name, .text = "", .scenario = scenario, .deployment = deploy(scenario)};
-  RunLog log(scenario, RunLog::Scope::Payloads);
-  ScenarioRunOptions options;
-  options.seed = scenario.seed;
-  options.sinks = {&log};
-  options.measure = true;
-  options.after = [&log](const Judge& judge) { log.see(judge); };
-  options.most_events = TrialOptions{}.most_events;
-  const RunResult result = run_scenario(loaded, options);
-  const std::size_t event = log.event_of(failure.record > 0 ? std::optional(failure.record) : std::nullopt);
+  const explain::LoggedRun run(scenario);
+  const std::size_t event = run.log.event_of(failure.record > 0 ? std::optional(failure.record) : std::nullopt);
   FailureText text{
-      explain::text_lines({scenario, result, log, explain::Focus{failure.check, event, failure.liveness}})};
-  const Finding* const finding = find_finding_of(failure, result);
+      explain::text_lines({scenario, run.result, run.log, explain::Focus{failure.check, event, failure.liveness}})};
+  const Finding* const finding = find_finding_of(failure, run.result);
   if (!finding) return text;
-  if (finding->verdict == Verdict::Violated && finding->text == failure.text) text.digest = result.digest;
-  const violation::Notes notes = explain::notes_on(*finding, loaded, result, log, time_text);
-  if (!notes.summary.empty()) text.notes.push_back("note: " + notes.summary);
-  for (const violation::Note& note : notes.in_order())
-    text.notes.push_back(fmt::format("note: {}: {}", time_text(log.events[note.event].at), note.text));
-  if (!finding->preceded_by.empty()) text.notes.push_back("note: " + readable(note_on_missing_features(*finding)));
+  if (finding->verdict == Verdict::Violated && finding->text == failure.text) text.digest = run.result.digest;
+  text.notes = run.notes_on(*finding);
   return text;
 }
 

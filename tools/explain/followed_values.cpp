@@ -206,9 +206,14 @@ class ValueFollower {
   void mark_retries() {
     std::map<std::string_view, ScoredStep*> firsts;
     for (ScoredStep& s : steps_) {
-      if (!s.step.call || !share_a_term(ids_, s.terms)) continue;
+      const bool has_id = share_a_term(ids_, s.terms);
+      if (!s.step.call || (!has_id && !s.step.fate && !firsts.contains(s.step.text))) continue;
       const auto [first, is_new] = firsts.emplace(s.step.text, &s);
-      if (!is_new) s.nearness = first->second->nearness = relevance::retry;
+      if (is_new) continue;
+      s.nearness = first->second->nearness = relevance::retry;
+      if (has_id) continue;
+      s.is_evidence = true;  // without an id, only the first repetition of a hit call counts
+      firsts.erase(first);
     }
   }
 

@@ -19,4 +19,10 @@ void RunLog::observe_call(const CallEvent& call) {
   }
 }
 
+void RunLog::observe_stack(const StackEvent& stack) {
+  constexpr std::size_t most_stalls = 2'000;  // each takes about a millisecond
+  if (stack.signal == 0 && stacks.size() >= most_stalls) return;
+  stacks.push_back({events.size(), stack.at, stack.process, stack.program, stack.signal, stack.unwind()});
+}
+
 }  // namespace faultline::tools

@@ -14,7 +14,7 @@ class LoggedTimeline final : public RunTimeline {
     if (!log_.events.empty()) log_.see(judge);
   }
   std::vector<std::string> explain(const RunResult& result, const Console* console) const override {
-    const auto focus = explain::first_violation(result, log_);
+    const auto focus = explain::focus_of(scenario_, result, log_);
     if (!focus) return {};
     std::vector<std::string> lines = explain::text_lines({scenario_, result, log_, focus});
     if (console != nullptr) explain::print_timeline(lines, *focus, *console);

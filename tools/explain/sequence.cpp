@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/fault/call_pattern.hpp"
 #include "tools/explain/emphasis.hpp"
 #include "tools/explain/followed_values.hpp"
 #include "tools/trace/text.hpp"
@@ -11,13 +12,16 @@
 namespace faultline::tools::explain {
 namespace {
 
-/// Appends the last `most` entries of a topic, and returns their number.
+/// Appends the heaviest and last `most` entries of a topic, and returns their number.
 std::size_t add_last_rows(const Timeline& timeline, Topic topic, std::size_t last_event, std::size_t most,
                           std::vector<SequenceRow>& rows) {
-  std::size_t count = 0;
-  for (auto entry = timeline.rbegin(); entry != timeline.rend() && count < most; ++entry)
-    if (entry->topic == topic && entry->event <= last_event)
-      rows.insert(rows.end() - std::ptrdiff_t(count++), {*entry});
+  Timeline entries;
+  std::ranges::copy_if(timeline, std::back_inserter(entries), [&](const Entry& entry) {
+    return entry.topic == topic && entry.event <= last_event && entry.kind.empty();  // calls are followed anyway
+  });
+  std::ranges::stable_sort(entries, {}, &Entry::weight);
+  const std::size_t count = std::min(most, entries.size());
+  for (const Entry& entry : std::span(entries).last(count)) rows.push_back({entry});
   return count;
 }
 
@@ -64,26 +68,41 @@ std::optional<Sequence> build_sequence(const Run& run, const Timeline& timeline)
   Sequence sequence;
   const std::size_t faults = add_last_rows(timeline, Topic::Fault, last, most_faults, sequence.rows);
   std::size_t circumstances = 0;
-  for (const Topic topic : {Topic::Failure, Topic::Change, Topic::Assumption, Topic::Preemption, Topic::Stall})
+  for (const Topic topic :
+       {Topic::Failure, Topic::Evidence, Topic::Change, Topic::Assumption, Topic::Preemption, Topic::Stall})
     circumstances += add_last_rows(timeline, topic, last,
                                    std::min(most_of_one_topic, most_circumstances - circumstances), sequence.rows);
   const std::size_t rows = std::max(usual_rows, rows_beside_hits + 2 * faults);
   const auto followed = follow_values(run, rows - faults - circumstances);
   if (!followed || followed->steps.empty()) return {};
   sequence.ids = followed->ids;
-  for (const FollowedStep& step : followed->steps)
+  for (const FollowedStep& step : followed->steps) {
+    std::erase_if(sequence.rows, [&](const SequenceRow& row) {  // a log line may be both
+      return row.entry.topic == Topic::Evidence && row.entry.event == step.event && !step.call;
+    });
     sequence.rows.push_back(row_of_step(step, sequence.ids, followed->end));
+  }
   std::ranges::stable_sort(sequence.rows, {},
                            [](const SequenceRow& r) { return std::pair(r.entry.at, r.entry.event); });
   return sequence;
 }
 
-std::string sentence_of_row(const Run& run, const SequenceRow& row) {
-  const Entry& entry = row.entry;
-  if (entry.topic == Topic::Log) return run.name(entry.process) + ": " + entry.text + entry.context;
-  if (entry.topic != Topic::Call) return entry.text + entry.context;
-  return fmt::format("{} calls {}: {} -> {}{}", run.name(entry.process), run.name(row.callee), entry.text, row.outcome,
-                     entry.context);
+Entry entry_of_row(const Run& run, const SequenceRow& row) {
+  Entry entry = row.entry;
+  if (entry.topic == Topic::Log) entry.text.insert(0, run.name(entry.process) + ": ");
+  if (entry.topic == Topic::Call)
+    entry.text =
+        fmt::format("{} calls {}: {} -> {}", run.name(entry.process), run.name(row.callee), entry.text, row.outcome);
+  entry.text += std::exchange(entry.context, {});
+  return entry;
+}
+
+Entry entry_of_call(const Run& run, const RunLog::Call& call, Time end, std::optional<HitCall::Fate> fate) {
+  const FollowedStep step{&call, call.event, call.sent, call.caller, call.request, call.response, 1, fate};
+  Entry entry = entry_of_row(run, row_of_step(step, {}, end));
+  entry.kind = fmt::format("{} {} {} {}", index(call.caller), index(call.callee), call.pattern,
+                           call.returned ? pattern_of_call(call.response) : "");
+  return entry;
 }
 
 }  // namespace faultline::tools::explain

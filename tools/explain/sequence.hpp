@@ -1,7 +1,7 @@
 // sequence.hpp: the short timeline of a failure among services: its faults, and the calls and log lines that carry its
 // values. The text timeline and the sequence diagram of the HTML report show the same rows.
 #pragma once
-#include "tools/explain/timeline.hpp"
+#include "tools/explain/hit_calls.hpp"
 
 namespace faultline::tools::explain {
 
@@ -20,7 +20,9 @@ struct Sequence {
 /// Returns nothing if the run has no focus, or if follow_values() does not apply.
 std::optional<Sequence> build_sequence(const Run&, const Timeline&);
 
-/// Such as "worker0 calls bank: POST /7 -> 200".
-std::string sentence_of_row(const Run&, const SequenceRow&);
+/// The row with its whole sentence, such as "worker0 calls bank: POST /7 -> 200".
+Entry entry_of_row(const Run&, const SequenceRow&);
+/// The same for any call, of which the response counts only until `end`.
+Entry entry_of_call(const Run&, const RunLog::Call&, Time end, std::optional<HitCall::Fate> = {});
 
 }  // namespace faultline::tools::explain

@@ -4,9 +4,10 @@
 
 #include <algorithm>
 #include <ostream>
+#include <sstream>
 
-#include "tools/command_line/measured_text.hpp"
-#include "tools/explain/sequence.hpp"
+#include "tools/explain/selection.hpp"
+#include "tools/explain/stack_text.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::explain {
@@ -20,29 +21,26 @@ std::optional<Focus> first_violation(const JudgedRun& run, const RunLog& log) {
   return Focus{first->check, log.event_of(first->record), first->kind == PropertyKind::Liveness};
 }
 
+std::optional<Focus> focus_of(const Scenario& scenario, const JudgedRun& run, const RunLog& log) {
+  JudgedRun expected;
+  for (const auto& [name, verdict] : scenario.expect.properties)
+    for (const Finding& f : run.findings)
+      if (verdict == Verdict::Violated && name.substr(name.rfind('.') + 1) == f.check) expected.findings.push_back(f);
+  const std::optional<Focus> focus = first_violation(expected, log);
+  return focus ? focus : first_violation(run, log);
+}
+
 std::vector<std::string> text_lines(const Run& run) {
-  if (!run.focus) return {};
-  // Each topic has its own limit, so that messages or logs never displace a fault. A typical sum fills one screen.
-  std::map<Topic, int> room{{Topic::Fault, 15},     {Topic::Recovery, 15},  {Topic::Change, 15},
-                            {Topic::Stall, 3},      {Topic::Preemption, 4}, {Topic::Leader, 4},
-                            {Topic::Step, 25},      {Topic::Log, 20},       {Topic::Failure, 1},
-                            {Topic::Operation, 12}, {Topic::Anomaly, 1},    {Topic::Assumption, 5}};
-  const Timeline timeline = build_timeline(run);
-  std::vector<std::string> lines;
-  if (const auto sequence = build_sequence(run, timeline)) {
-    for (const SequenceRow& row : sequence->rows)
-      lines.push_back(fmt::format("{}: {}", time_text(row.entry.at), sentence_of_row(run, row)));
-    return lines;
+  std::vector<std::string> texts;
+  for (const TimelineStep& step : select_steps(run)) {
+    std::vector<std::string> lines;
+    for (const Entry& entry : step) {
+      lines.push_back(fmt::format("{}: {}", time_text(entry.at), entry.text));
+      if (entry.stack) std::ranges::copy(brief_stack(*entry.stack), std::back_inserter(lines));
+    }
+    texts.push_back(fmt::format("{}", fmt::join(lines, "\n   ")));
   }
-  const std::size_t last = last_relevant_event(*run.focus, timeline);
-  for (auto entry = timeline.rbegin(); entry != timeline.rend(); ++entry) {
-    if (entry->event > last || room[entry->topic] == 0) continue;
-    --room[entry->topic];
-    lines.push_back(fmt::format("{}: {}{}", time_text(entry->at), entry->text,
-                                entry->topic == Topic::Anomaly ? "; this result is impossible" : ""));
-  }
-  std::ranges::reverse(lines);
-  return lines;
+  return texts;
 }
 
 std::string conclusion(const std::string& property, const std::string& violation) {
@@ -54,10 +52,21 @@ std::vector<std::string> numbered(std::vector<std::string> lines) {
   return lines;
 }
 
+void print_steps(const std::string& text, const Console& console) {
+  constexpr std::string_view first = "  ", further = "     ";
+  std::istringstream in(text);
+  for (std::string line; std::getline(in, line);) {
+    std::string_view indent = line.starts_with(' ') ? further : first;
+    line.erase(0, line.find_first_not_of(' '));
+    for (const std::string& part : wrapped(line, console.width - further.size()))
+      console.out << std::exchange(indent, further) << part << '\n';
+  }
+}
+
 void print_timeline(const std::vector<std::string>& lines, const Focus& focus, const Console& console) {
   if (lines.empty()) return;
   console.heading(fmt::format("Before {} was violated", focus.check));
-  for (const std::string& line : numbered(lines)) print_wrapped(line, Style::Plain, console);
+  for (const std::string& line : numbered(lines)) print_steps(line, console);
   console.out << '\n';
 }
 

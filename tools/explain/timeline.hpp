@@ -28,6 +28,7 @@ enum class Topic : std::uint8_t {
   Assumption,  ///< a behaviour of the platform that the run depends on
   Preemption,  ///< a thread stalls between syscalls
   Call,        ///< a machine calls a service
+  Evidence,    ///< a step that loses a value of the failure, or that shows how a program reacted to a fault
 };
 
 struct Entry {
@@ -39,6 +40,9 @@ struct Entry {
   std::string context{};             ///< continues `text` with what other events show, such as ", for 2 s"
   Time since{};                      ///< when an Operation or Anomaly was invoked
   const Finding* finding = nullptr;  ///< of a Violation
+  int weight = 0;                    ///< among the entries of one topic, heavier and then later ones are kept
+  std::string kind{};                ///< equal for steps that differ only in their values; may be empty
+  const std::vector<StackFrame>* stack = nullptr;  ///< in the RunLog
 };
 using Timeline = std::vector<Entry>;
 
@@ -64,7 +68,7 @@ struct Run {
   std::optional<ProcessId> leader_at(Time) const;
 };
 
-/// Returns the entries in chronological order. They point into Run::result.
+/// Returns the entries in chronological order. They point into Run::result and Run::log.
 Timeline build_timeline(const Run&);
 
 /// The last event that can have contributed to the violation.

@@ -8,6 +8,7 @@
 #include "faults/target.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
+#include "tools/explain/text.hpp"
 #include "tools/fuzz/open_runs.hpp"
 #include "tools/fuzz/tried_calls_report.hpp"
 #include "tools/fuzz/tried_report.hpp"
@@ -59,11 +60,8 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
     console.out << '\n'
                 << console.paint(Style::Bad, name_of(k.bug.failure)) << " in " << counted(k.bug.times, "run")
                 << ", first in run " << grouped(k.bug.first) << '\n';
-    // Without a declared protocol, the violation alone says little about its cause.
-    const bool has_timeline = !k.story.empty() && !(campaign.description && campaign.description->declares_protocol);
-    if (has_timeline) print_indented_lines(k.story, "   ", console);
-    else print_indented_lines(readable(k.shrunk.failure.text), "", console);
-    print_indented_lines(k.notes, "   ", console);
+    explain::print_steps(k.story.empty() ? readable(k.shrunk.failure.text) : k.story, console);
+    explain::print_steps(k.notes, console);
     console.out << "  "
                 << (campaign.only_searches ? "not shrunk; pass the file to `faultline shrink`" : size_text(k.shrunk))
                 << '\n';
@@ -71,6 +69,8 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
       console.out << "  " << console.paint(Style::Doubt, "warning: ") << warning << '\n';
     if (k.file.empty()) continue;
     console.out << "  " << console.paint(Style::Bold, console.command_for(k.file)) << '\n';
+    if (campaign.system().cost.takes_seconds && !campaign.only_searches)
+      console.out << "  to find its decisive step: " << console.program << " explain " << quoted(k.file) << '\n';
     const SystemUnderTest& system = system_of(k.shrunk.scenario);
     std::vector<std::string> names = system.shell_variables(k.shrunk.scenario);
     std::erase_if(names, [](const std::string& name) { return std::getenv(name.c_str()) == nullptr; });

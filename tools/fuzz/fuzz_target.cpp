@@ -199,6 +199,11 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
   }
   if (target->custom && target->custom->minority && !has_servers_with_minority(*target))
     why = R"("minority" in the fault model needs a scenario with "machines", and a group of at least 3 servers in it)";
+  if (arguments.from) {
+    target->from = Time{*arguments.from};
+    if (!target->scenario) why = "--from needs a scenario";
+    else if (target->from >= target->scenario->until) why = R"(--from must be before the scenario's "until")";
+  }
   if (why.empty() && target->custom && target->scenario) why = why_not_spared(*target->custom, *target->scenario);
   if (why.empty()) return target;
   complain(why, console);

@@ -4,7 +4,9 @@
 
 #include "faults/shrinking/rank_timing.hpp"
 #include "faults/target.hpp"
+#include "tools/explain/decisive_step.hpp"
 #include "tools/explain/failure.hpp"
+#include "tools/explain/logged_run.hpp"
 #include "tools/fuzz/target_of.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/system/system_under_test.hpp"
@@ -31,6 +33,15 @@ ShrunkFailure with_explanation(const Shrunk& shrunk, const std::string& title, c
   return result;
 }
 
+/// Runs of seconds need many more than the shrinking has left, so `faultline explain` branches those.
+void add_decisive_step(ShrunkFailure& small, Duration budget, const std::function<bool()>& goes_on) {
+  const explain::LoggedRun logged(small.shrunk.scenario, goes_on);
+  const auto found = explain::find_decisive_step(logged.explained(small.shrunk.failure.check), budget, goes_on);
+  if (!found || !found->is_complete) return;
+  small.notes += (small.notes.empty() ? "" : "\n") + explain::text_of(*found);
+  small.file.about += '\n' + explain::text_of(*found);
+}
+
 }  // namespace
 
 ShrunkFailure explain_shrunk(const Shrunk& shrunk, const std::string& title, const std::function<bool()>& goes_on) {
@@ -53,13 +64,15 @@ ShrunkFailure shrink_and_explain(const Scenario& found, const Failure& failure, 
     return text.digest;
   };
   Shrunk shrunk = shrink(found, failure, options);
-  if (!options.target->cost.takes_seconds && !ends_process(failure) && !failure.is_inconclusive) {
+  const bool is_cheap = !options.target->cost.takes_seconds && !ends_process(failure) && !failure.is_inconclusive;
+  if (is_cheap) {
     if (auto retimed = retime_for_ranks(shrunk.scenario, shrunk.failure, goes_on)) {
       shrunk.scenario = std::move(retimed->scenario);
       shrunk.failure = std::move(retimed->failure);
     }
   }
   ShrunkFailure result = text.digest ? with_explanation(shrunk, title, text) : explain_shrunk(shrunk, title, goes_on);
+  if (is_cheap) add_decisive_step(result, options.time / 4, goes_on);
   if (failure.is_inconclusive) {
     if (options.target->uses_host_processes) result.file = with_host(result.file, result.shrunk.host_files);
     return result;

@@ -18,6 +18,7 @@ test_packages=(
   libsqlite3-dev                                                         # tests/machines/disk_campaigns
   default-jre-headless maven                                             # tests/machines/systems
   tshark python3-pytest python3-pytest-xdist python3-venv patchelf       # pcap export, and the Python package
+  gdb                                                                    # run --gdb
   valgrind time                                                          # bench/instructions, bench/peers
   debootstrap dpkg-dev file                                              # the Debian packages
 )

@@ -11,8 +11,10 @@
 #include "sim/scenario/json_text.hpp"
 #include "tools/command_line/measured_text.hpp"
 #include "tools/explain/explainer.hpp"
+#include "tools/explain/text.hpp"
 #include "tools/page/faults.hpp"
 #include "tools/page/operations.hpp"
+#include "tools/page/page_cause.hpp"
 #include "tools/page/page_data.hpp"
 #include "tools/page/page_lanes.hpp"
 #include "tools/page/page_sequence.hpp"
@@ -125,12 +127,14 @@ ordered_json scenario_json(const std::string& text) {
   return scenario.is_object() ? scenario : ordered_json::object();
 }
 
-ordered_json document(const Loaded& loaded, const RunResult& result, const RunLog& log) {
+ordered_json document(const Loaded& loaded, const RunResult& result, const RunLog& log,
+                      const explain::DecisiveStep* decisive) {
   const Processes& processes = loaded.scenario.processes;
   const VocabularyScope names(vocabulary_of(result.machine_names));
   const std::map<std::uint64_t, ShownFault> faults = show_faults(result.plan, processes.count, log);
-  ordered_json data =
-      common_document(processes, loaded.deployment, *result.measured, log, faults, tell_story(loaded, result, log));
+  Story story = tell_story(loaded, result, log);
+  add_cause({loaded.scenario, result, log, explain::focus_of(loaded.scenario, result, log)}, decisive, story);
+  ordered_json data = common_document(processes, loaded.deployment, *result.measured, log, faults, story);
   data.update({{"name", title_text(loaded)},
                {"system", processes_text(loaded.scenario)},
                {"regions", page_regions(loaded.scenario)},
@@ -224,7 +228,13 @@ PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& lo
 }
 
 PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& log, const std::string& note) {
-  PageRun run = finish_run(document(loaded, result, log), result.machine_names, log, result.measured->end, note);
+  return page_run(loaded, result, log, note, nullptr);
+}
+
+PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& log, const std::string& note,
+                 const explain::DecisiveStep* decisive) {
+  PageRun run =
+      finish_run(document(loaded, result, log, decisive), result.machine_names, log, result.measured->end, note);
   for (const Finding& f : result.findings)
     if (f.verdict == Verdict::Violated) run.broken.push_back(f.check);
   return run;

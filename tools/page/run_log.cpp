@@ -11,6 +11,7 @@
 #include "tools/explain/explainer.hpp"
 #include "tools/explain/outline_limits.hpp"
 #include "tools/explain/state_changes.hpp"
+#include "tools/trace/begins_step.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -29,11 +30,6 @@ std::string type_in_body(const std::string& message) {
   for (const char* member : {"line", "body"})
     if (part) part = JsonBody(*part).get<json::Object>(member);
   return part ? JsonBody(*part).type() : "NodeMessage";
-}
-
-bool begins_step(Kind kind) {
-  return kind == Kind::Start || kind == Kind::Request || kind == Kind::Deliver || kind == Kind::Fire ||
-         kind == Kind::Restart;
 }
 
 /// Escapes all characters that are not ASCII, so that positions are the same in C++ and in JavaScript.

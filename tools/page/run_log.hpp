@@ -7,6 +7,7 @@
 
 #include "check/measure/message_names.hpp"
 #include "kernel/machine.hpp"  // only for released programs
+#include "sim/core/stack_event.hpp"
 #include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
 #include "tools/explain/machine_operations.hpp"
@@ -64,6 +65,15 @@ class RunLog final : public Sink, public Observer {
     bool is_error = false;
   };
 
+  struct ThreadStack {
+    std::size_t event = 0;  ///< the next one
+    Time at{};
+    ProcessId process{};
+    std::string program;
+    int signal = 0;  ///< as in StackEvent
+    std::vector<StackFrame> frames;
+  };
+
   /// The state of a process after the step that ended before event `events`, as JSON in ASCII. `text` is the whole
   /// state if `keep` is empty. Otherwise it replaces `drop` characters at position `keep` of the state before.
   struct StateChange {
@@ -109,6 +119,7 @@ class RunLog final : public Sink, public Observer {
   void add(const Record&) override;
   void observe(const Observation&) override {}
   void observe_call(const CallEvent&) override;
+  void observe_stack(const StackEvent&) override;
   /// Must be called after the run, to complete `operations`.
   void see(const Judge&);
 
@@ -135,6 +146,7 @@ class RunLog final : public Sink, public Observer {
   Scope scope = Scope::Events;
   std::vector<Call> calls;                           ///< in the order of their requests
   std::map<std::size_t, std::string> held_syscalls;  ///< at which a trigger has fired, by the event that follows
+  std::vector<ThreadStack> stacks;
 
   /// Call this before the run, if the states of its processes cannot be read.
   void omit_states() { has_states_ = false; }

@@ -65,6 +65,10 @@ class RunWatcher final : public Sink, public Observer {
     for (Sink* sink : sinks_)
       if (auto* observer = dynamic_cast<Observer*>(sink)) observer->observe_call(call);
   }
+  void observe_stack(const StackEvent& stack) override {
+    for (Sink* sink : sinks_)
+      if (auto* observer = dynamic_cast<Observer*>(sink)) observer->observe_stack(stack);
+  }
 
   /// The operations of machines have no records, and are known only to their checker.
   void see(const Judge& judge) {

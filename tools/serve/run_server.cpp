@@ -15,6 +15,7 @@
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/scenario_files.hpp"
 #include "tools/serve/scenario_entry.hpp"
+#include "tools/serve/steering.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -34,7 +35,7 @@ HttpResponse refusal(unsigned status, const std::string& sentence) {
 
 /// The task of a worker.
 struct RunOrder {
-  std::string folder, file, text, seed;
+  std::string folder, file, text, seed, steps, from, to;
 };
 
 ordered_json problems_json(const std::vector<Problem>& problems, const std::string& file) {
@@ -54,12 +55,19 @@ std::string run_for_page(std::string_view task) {
   const std::string& file = order.file;
   const Confinement confinement(order.folder);
   try {
-    const auto read = load_text(order.text, file);
+    auto read = load_text(order.text, file);
+    std::string text = order.text;
+    if (const auto* base = std::get_if<Loaded>(&read); base && !order.steps.empty()) {
+      text = steered_text(*base, order.steps, number_from(order.seed).value_or(base->scenario.seed));
+      read = load_text(text, file);
+    }
     if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return text_of(problems_json(*problems, file));
     const Loaded& loaded = std::get<Loaded>(read);
     if (changes_machines(loaded))
       return text_of({{"error", "Cannot run, because the browser must not change machines; edit them in the file."}});
     RunLog log;
+    if (const auto from = json::duration_from(order.from), to = json::duration_from(order.to); from && to && from <= to)
+      log.window = {Time{*from}, Time{*to}};
     const std::uint64_t seed = number_from(order.seed).value_or(loaded.scenario.seed);
     PageRun run;
     const auto trouble =
@@ -70,7 +78,10 @@ std::string run_for_page(std::string_view task) {
                     {"verdict", run.verdict},
                     {"seed", run.seed},
                     {"broken", run.broken},
+                    {"steering", {{"text", text}, {"steps", order.steps}, {"requests", possible_requests(loaded)}}},
                     {"data", run.data}});
+  } catch (const std::invalid_argument& e) {
+    return text_of({{"error", std::string("Cannot run, because ") + e.what() + "."}});
   } catch (const std::bad_alloc&) {
     throw;  // the worker ends, and says so
   } catch (const std::exception& e) {
@@ -179,7 +190,8 @@ HttpResponse RunServer::page(const std::vector<std::uint64_t>& ids) const {
                                    {"runs", before},
                                    {"file", last->file},
                                    {"text", last->text},
-                                   {"seed", last->seed}}))};
+                                   {"seed", last->seed},
+                                   {"steering", ordered_json::parse(last->steering)}}))};
 }
 
 void RunServer::start(const std::string& order, HttpServer::Respond respond) {
@@ -191,7 +203,11 @@ void RunServer::start(const std::string& order, HttpServer::Respond respond) {
     const auto found = wanted.is(json_text::JsonType::Object) ? wanted.find(name) : std::nullopt;
     return found && found->is(json_text::JsonType::String) ? found->string() : "";
   };
-  Started run{.file = field("file"), .text = field("text"), .seed = field("seed"), .respond = std::move(respond)};
+  Started run{.file = field("file"),
+              .text = field("text"),
+              .seed = field("seed"),
+              .respond = std::move(respond),
+              .steps = field("steps")};
   const auto refuse = [&run](unsigned status, const std::string& sentence) { run.respond(refusal(status, sentence)); };
   const auto known = files();
   // A name that is no UTF-8 comes back as the list has shown it.
@@ -211,7 +227,8 @@ void RunServer::start(const std::string& order, HttpServer::Respond respond) {
     if (const auto* problem = std::get_if<Problem>(&text)) return refuse(422, to_string(*problem));
     run.text = std::get<std::string>(std::move(text));
   }
-  workers_.give(++last_id_, codec::encode(RunOrder{folder_, path, run.text, run.seed}));
+  workers_.give(++last_id_,
+                codec::encode(RunOrder{folder_, path, run.text, run.seed, run.steps, field("from"), field("to")}));
   started_.emplace(last_id_, std::move(run));
 }
 
@@ -249,7 +266,8 @@ void RunServer::finish(const Answer& answer, Started started) {
                                .verdict = made["verdict"],
                                .broken = made["broken"],
                                .seed = made["seed"],
-                               .data = made["data"]}});
+                               .data = made["data"]},
+                       .steering = text_of(made["steering"])});
   if (kept_.size() > most_kept) kept_.pop_front();
   started.respond(json_response(200, {{"run", answer.id}}));
 }

@@ -3,6 +3,7 @@
 //   GET  /              a page that lists the scenarios
 //   POST /run           runs a scenario: {"file": "first.json", "text": ..., "seed": "7"}. Answers with {"run": 3}, or
 //                       with {"problems": [...]} or {"error": ...}. Without "text" it is the text of the file.
+//                       "steps" is a string with the additions of steering.hpp. "from" and "to" are a time window.
 //   GET  /run/3         the page of that run
 //   GET  /runs/2,3      a page with these runs, to compare them
 //
@@ -36,11 +37,13 @@ class RunServer {
   struct Started {
     std::string file, text, seed;  ///< `file` relative to the folder; `seed` is empty if it is that of the text
     HttpServer::Respond respond;
+    std::string steps{};
   };
   struct Kept {
     std::uint64_t id;
     std::string file, text, seed;
     PageRun run;
+    std::string steering{};  ///< JSON for steering.js
   };
 
   std::vector<std::string> files() const;

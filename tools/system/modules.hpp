@@ -29,10 +29,12 @@ class SystemUnderTest;
 struct Console;
 struct GuardedSeedRuns;
 struct Loaded;
+struct MachineOptions;
 struct Ranks;
 struct RegressionReport;
 struct RunArguments;
 struct RunResult;
+struct ScenarioRunOptions;
 struct SeedRuns;
 
 /// Another kind of file that stands for a scenario.
@@ -53,6 +55,8 @@ struct RunExtensions {
   GuardedSeedRuns (*run_seeds_on_ranks)(const Ranks&, const Loaded&, std::uint64_t first, std::uint64_t last,
                                         const std::function<void(const SeedRuns&)>& progress, bool measure);
   Scenario (*without_process)(const Scenario&, ProcessId);
+  void (*locate_stop)(MachineOptions&, const Loaded&, std::uint64_t seed);
+  std::shared_ptr<void> (*stop_actors)(const RunArguments&, const Loaded&, const Console&, ScenarioRunOptions&);
 };
 
 /// Only the partial program of a clone has these (tools/on_demand/on_demand.cpp). Unless the program already contains

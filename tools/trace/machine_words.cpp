@@ -23,7 +23,8 @@ MachineRemark remark_on(const StallNote& stall) {
   return {.text = stall.thread + " stalls for " + length + " " + stall.place,
           .is_stall = true,
           .lasts = stall.lasts,
-          .is_preemption = stall.is_preemption};
+          .is_preemption = stall.is_preemption,
+          .without_place = stall.thread + " stalls for " + length};
 }
 
 /// Names the largest loss first.

@@ -51,9 +51,10 @@ std::optional<std::string> line_of_machine_log(const Record&);
 struct MachineRemark {
   std::string text;  ///< without its brackets
   bool is_stall = false;
-  Duration lasts{};            ///< of a stall
-  std::string upgrade{};       ///< such as "upgrade 1", if one starts
-  bool is_preemption = false;  ///< the stall is between two syscalls
+  Duration lasts{};             ///< of a stall
+  std::string upgrade{};        ///< such as "upgrade 1", if one starts
+  bool is_preemption = false;   ///< the stall is between two syscalls
+  std::string without_place{};  ///< `text` of a stall whose stack is shown
 };
 std::optional<MachineRemark> remark_for_story(std::string_view note);
 /// Is it the Send of an acknowledgement, or the SetTimer with which a machine goes on? Both are too many to be shown.

@@ -133,8 +133,8 @@ std::string objection_to_read(const History& history, const Model& model, const 
 std::string obstacle_in_words(const History& history, const Obstacle& obstacle, const std::string& explanation) {
   if (obstacle.last != obstacle.blocked) return first_line_of(explanation);
   const Operation& o = history.operations[obstacle.blocked];
-  return answer_in_words(o) + " (" + interval_text(o) + "), which cannot be linearized" + expected_responses(obstacle) +
-         (obstacle.shortest ? "" : " (an earlier response may already be wrong)");
+  return answer_in_words(o) + " (" + interval_text(o) + "), which cannot be linearized" +
+         expected_responses(obstacle, o) + (obstacle.shortest ? "" : " (an earlier response may already be wrong)");
 }
 
 HistoryVerdict verdict_on_object(const History& history, const Model& model, const SearchLimits& limits) {

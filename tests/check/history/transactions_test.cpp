@@ -71,6 +71,19 @@ TEST_CASE("each anomaly of lists has its name and the levels that forbid it") {
   }
 }
 
+TEST_CASE("a message shows where two long lists first differ") {
+  std::vector<std::string> transactions;
+  std::string common;
+  for (int element = 1000; element < 1042; ++element) {
+    transactions.push_back("ok [[:append :x " + std::to_string(element) + "]]");
+    if (element < 1040) common += std::to_string(element) + " ";
+  }
+  transactions.push_back("ok [[:r :x [" + common + "1040 1041]]]");
+  transactions.push_back("ok [[:r :x [" + common + "1041]]]");
+  const Isolated found = isolated(at_once(transactions), model_of<ListAppend>(), Isolation::Serializable);
+  CHECK_THAT(found.anomalies.at(0).story, Contains("... 1038 1039 1041] and ... 1038 1039 1040 1041])"));
+}
+
 TEST_CASE("each anomaly of registers has its name and the levels that forbid it") {
   using enum Isolation;
   struct Case {

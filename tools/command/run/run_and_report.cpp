@@ -99,6 +99,8 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   RunProgress progress(loaded.scenario.until, console);
   if (shows_progress(arguments, loaded, console)) options.sinks.push_back(&progress);
   const auto outputs = system.attach_outputs(arguments.machines, loaded.scenario, console, options);
+  const bool stops_actors = arguments.machines.stop_at && names_of_computers(loaded.scenario).empty();
+  const auto stop = stops_actors ? run_extensions().stop_actors(arguments, loaded, console, options) : nullptr;
   if (recorded) options.sinks.push_back(&recorded->sink());
   if (text && !is_again) print_header(loaded, seed, console), console.out.flush();
 
@@ -240,11 +242,15 @@ int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& c
   return guarded(console, at_once, once, test.message);
 }
 
-int run_loaded(const RunArguments& arguments, const Loaded& loaded, Console& console, TestCase& test) {
+int run_loaded(RunArguments arguments, const Loaded& loaded, Console& console, TestCase& test) {
   arguments.machines.check(loaded);
+  if (!arguments.machines.stop.empty() && !arguments.json && names_of_computers(loaded.scenario).empty())
+    arguments.quiet = true;  // the states are the result
   warn_of_scenario(loaded, console);
   system_of(loaded.scenario).warn_before_run(loaded.scenario, console);
   try {
+    if (!arguments.machines.stop.empty())
+      run_extensions().locate_stop(arguments.machines, loaded, arguments.seed.value_or(loaded.scenario.seed));
     return run_as_asked(arguments, loaded, console, test);
   } catch (const MachineCannotStart& error) {
     test.message = error.what();

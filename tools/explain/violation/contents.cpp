@@ -67,6 +67,8 @@ std::string message_in_words(const Content& content) {
   return shortened(struct_in_words(content.type, parse_content(content.json)), longest);
 }
 
+std::string json_text_in_words(const std::string& json) { return json_in_words(parse_content(json)); }
+
 Content unwrapped(const Content& content) {
   const ContentJson v = parse_content(content.json);
   if (!v.is_object() || v.size() != 1 || !is_payload_json(v.front())) return content;

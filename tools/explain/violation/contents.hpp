@@ -11,6 +11,8 @@ using Values = std::set<std::string>;
 
 /// "Pass (index 0, item [0, 1])", "Vote".
 std::string message_in_words(const Content&);
+/// The same for any JSON value.
+std::string json_text_in_words(const std::string& json);
 /// The command or the response, if the content only wraps one. `Execute{command: Add{amount: 2}}` gives the Add.
 Content unwrapped(const Content&);
 /// The parts of the JSON that are unlikely to stand in another message by chance: texts that are not empty, and lists

@@ -42,13 +42,15 @@ export class Inspector {
     this.goesBack = false;  // to the first cause
     this.marked = -1;       // the event with which the chosen one is compared
     this.shown = "";
+    this.steering = null;  // only with `faultline serve`
   }
 
   draw() {
     const {run, view, box} = this;
     const chosen = view.record >= 0 ? view.record : run.nearest(view.process, view.cursor);
     const key = [
-      view.process, chosen, view.record, this.compares, this.goesBack, this.marked, run.isInWindow(view.cursor)
+      view.process, chosen, view.record, this.compares, this.goesBack, this.marked, run.isInWindow(view.cursor),
+      this.steering && [view.cursor, run.isInWindow(view.from), run.isInWindow(view.to)]
     ].join();
     if (key === this.shown) return;
     if (this.shown.split(",")[1] !== String(chosen)) {
@@ -61,7 +63,8 @@ export class Inspector {
     const about = run.about.has.logs ? [...logBefore(view, chosen), ...this.why(chosen)] :
         this.compares                ? [this.comparison(step)] :
                                        [...this.why(chosen), ...this.state(step)];
-    box.replaceChildren(this.tabs(), ...this.event(chosen), ...this.order(chosen), ...about);
+    box.replaceChildren(
+        this.tabs(), ...this.event(chosen), ...this.steering?.panel(chosen) ?? [], ...this.order(chosen), ...about);
   }
 
   /** Changes how the event is shown, and shows it again. */

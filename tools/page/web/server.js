@@ -3,15 +3,16 @@ import {Editor} from "./editor.js";
 import {findStarters, groupScenarios} from "./families.js";
 import {$, make} from "./make.js";
 import {listLine, runLines} from "./runs.js";
+import {Steering} from "./steering.js";
 import {plural} from "./words.js";
 
 /** Asks the server for a run, and opens its page. Returns what the server says if there is no run. */
-export async function runOnServer(order) {
+export async function runOnServer(order, hash = "") {
   const request = {method: "POST", headers: {"Content-Type": "application/json"}, body: JSON.stringify(order)};
   try {
     const answer = await fetch("/run", request);
     const said = await answer.json();
-    if (said.run) location.assign(`/run/${said.run}`);
+    if (said.run) location.assign(`/run/${said.run}${hash}`);
     return said;
   } catch {
     return {error: "faultline serve does not respond. Is it still running?"};
@@ -24,7 +25,7 @@ const comparisonOfRuns = (a, b) => `/runs/${a},${b}#compare=1,2`;
  * Above the title of a run, or of two: back to the scenarios, change the last run, and compare it with the one before.
  */
 export function serveRun(server, isPair) {
-  const editor = new Editor(server, runOnServer);
+  const editor = new Editor({...server, text: server.steering.text}, runOnServer);
   const before = server.runs.filter(({id, file}) => id < server.run && file === server.file).at(-1);
   const links = [
     make("a", {href: "/"}, "‹ Scenarios"),
@@ -32,6 +33,10 @@ export function serveRun(server, isPair) {
     before && !isPair && make("a", {href: comparisonOfRuns(before.id, server.run)}, "Compare with the last run")
   ];
   document.querySelector("header > div").prepend(make("p", {class: "served"}, ...links.filter(Boolean)));
+  if (isPair) return;
+  const view = globalThis.faultline;
+  if (view.run.about.window) $("missing").hidden = true;  // the window follows the view
+  view.inspector.set({steering: new Steering(server, view, runOnServer), shown: ""});
 }
 
 const FEW_SCENARIOS = 12;  // so few need no families

@@ -1,0 +1,30 @@
+#include "faults/plan/continuation.hpp"
+
+#include <algorithm>
+
+#include "sim/scenario/reseed.hpp"
+
+namespace faultline {
+
+Scenario continuation_of(const Scenario& given, Time from, const Scenario& generated) {
+  Scenario s = given;
+  s.expect = generated.expect;
+  s.until = std::max(given.until, generated.until);
+  if (generated.finish_from) s.finish_from = std::max(from, *generated.finish_from);
+  std::erase_if(s.reseeds, [&](const ScenarioReseed& reseed) { return reseed.at >= from; });
+  set_reseed(s, from, seed_at(generated, from));
+  for (const ScenarioReseed& reseed : generated.reseeds)
+    if (reseed.at > from) set_reseed(s, reseed.at, reseed.seed);
+  for (const Fault& fault : generated.faults)
+    if (fault.at >= from && std::ranges::count(given.faults, fault) == 0) s.faults.push_back(fault);
+  remove_orphans(s.faults);
+  for (const Work& work : generated.workload)
+    if (work.first() >= from && std::ranges::count(given.workload, work) == 0) s.workload.push_back(work);
+  for (std::size_t i = 0; i < s.machines.size(); ++i)
+    if (const ThreadStalls& stalls = generated.machines.at(i).stalls;
+        stalls.from >= from && !s.machines[i].stalls.any())
+      s.machines[i].stalls = stalls;
+  return s;
+}
+
+}  // namespace faultline

@@ -1,0 +1,16 @@
+// unwind.hpp: finds the calls that are active in a stopped thread.
+#pragma once
+#include <map>
+
+#include "kernel/ptrace/tracee.hpp"
+
+namespace faultline::nodes::os {
+
+// Both return the address of the current instruction, and then an address inside each call instruction.
+
+/// Follows rbp, which Go always maintains.
+std::vector<Address> unwind_by_frame_pointers(const Tracee&);
+/// Uses the unwind tables of the host files that are loaded at these addresses. Without libdw, it follows rbp.
+std::vector<Address> unwind_by_tables(const Tracee&, const std::map<Address, std::string>& binaries);
+
+}  // namespace faultline::nodes::os

@@ -1,0 +1,13 @@
+// evidence_entries.hpp: how the programs of machines reacted to the faults: their calls, log lines and signals.
+#pragma once
+#include "tools/explain/timeline.hpp"
+
+namespace faultline::tools::explain {
+
+/// Call this last, because it refers to the faults, stalls and operations in the timeline.
+void add_evidence(const Run&, Timeline&);
+
+/// All calls, log lines and stalls. Repetitions of an earlier kind of log line have no weight.
+Timeline list_machine_steps(const Run&);
+
+}  // namespace faultline::tools::explain

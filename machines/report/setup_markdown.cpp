@@ -1,0 +1,106 @@
+#include "machines/report/setup_markdown.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
+
+#include "machines/runtime/machine_setup.hpp"
+#include "sim/scenario/machine_text.hpp"
+#include "tools/explain/failing_line.hpp"
+#include "tools/explain/maintainer_report.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools::explain {
+namespace {
+
+std::string section_on_disks(const Run& run) {
+  const auto& losses = run.result.facts.disk_losses;
+  const auto beyond = std::ranges::find_if(losses, [](const DiskLoss& loss) { return !loss.ext4_objection.empty(); });
+  std::string text = "No power loss discards data in this run, so the file system's guarantees do not matter.";
+  if (!losses.empty()) text = "Default ext4 (`data=ordered`) can leave each disk in the same state after a power loss.";
+  if (beyond != losses.end())
+    text = "Default ext4 prevents this exact disk state, because it " + printable(beyond->ext4_objection) +
+           ". POSIX allows it, and other file systems may produce it.";
+  return "## File system\n\n" + text + "\n\n";
+}
+
+/// Whether a line has a number with two dots, which an address or a time has not, or one dot and the word "version".
+bool names_version(std::string_view line) {
+  constexpr std::string_view of_number = "0123456789.";
+  for (std::size_t end = 0, begin = 0; begin != line.npos; begin = line.find_first_of("0123456789", end)) {
+    end = line.find_first_not_of(of_number, begin + 1);
+    const auto dots = std::ranges::count(line.substr(begin, end - begin), '.');
+    if (dots == 2 || (dots == 1 && boost::icontains(line.substr(0, begin), "version"))) return true;
+  }
+  return false;
+}
+
+bool is_library_of_program(const std::string& file) {
+  const auto has_any = [&](std::initializer_list<std::string_view> parts) {
+    return std::ranges::any_of(parts, [&](std::string_view part) { return file.find(part) != file.npos; });
+  };
+  return (file.ends_with(".jar") || file.ends_with(".so") || has_any({".so.", ".dist-info/"})) &&
+         !has_any({"/ld-", "/ld.so", "/libc.", "/libm.", "/libgcc", "/libnss", "/lib-dynload/", "/gconv/"});
+}
+
+/// Programs seldom store their version where it can be found, but most log it, and packages have it in their paths.
+std::string section_on_versions(const Run& run) {
+  constexpr std::size_t most_files = 30;
+  std::set<std::string> files;
+  for (const auto& [_, file] : run.result.facts.programs) files.insert(file);
+  for (const std::string& file : run.result.facts.host_files)
+    if (files.size() < most_files && is_library_of_program(file)) files.insert(file);
+  std::vector<std::string> lines;
+  std::set<const MachineGroup*> told;
+  for (std::size_t event = 0; event < run.log.events.size(); ++event)
+    if (const std::string line = program_line_at(run.log, event); names_version(line))
+      if (const ProcessId p = run.log.events[event].process; told.insert(&group_of_process(run.scenario, p)).second)
+        lines.push_back(run.name(p) + " logs: " + printable(line));
+  for (const std::string& file : files) lines.push_back(printable(file));
+  return "## Versions\n\n" + code_block(lines);
+}
+
+std::string section_on_settings(const Run& run) {
+  std::string text = "## Settings\n\n";
+  for (const PlacedMachine& machine : placed_machines(run.scenario)) {
+    std::vector<std::string> lines;
+    if (machine.group->workload) lines.emplace_back("# a client, whose requests are among the steps");
+    for (const MachineCommand& written : all_commands_of(*machine.group)) {
+      if (written.empty()) continue;
+      const nodes::Command command = command_of_machine(run.scenario, machine.process, written);
+      std::string line;
+      for (const std::string& variable : command.environment)
+        if (machine.group->environment.contains(variable.substr(0, variable.find('=')))) line += quoted(variable) + " ";
+      for (const std::string& word : command.arguments) line += quoted(word) + " ";
+      lines.push_back(line.substr(0, line.size() - 1));
+    }
+    for (const nodes::MachineSetup::File& file : setup_of_machine(run.scenario, machine.process).files)
+      if (machine.group->files.contains(file.path))
+        lines.push_back(fmt::format("# {}{}", file.path, file.from.empty() ? ":\n" + file.text : " is " + file.from));
+    text += fmt::format("Host `{}`:\n\n{}", machine.name, code_block(lines));
+  }
+  return text;
+}
+
+std::string section_on_logs(const Run& run) {
+  constexpr std::size_t most_lines = 60;  // half from the first fault on, and half before the violation
+  const RunLog& log = run.log;
+  const auto fault = std::ranges::find(log.events, Kind::Fault, &RunLog::Event::kind);
+  const Time end = run.focus->is_liveness ? Time::max() : log.events[run.focus->event].at;
+  std::vector<std::string> lines;
+  for (auto e = fault == log.events.end() ? log.events.begin() : fault; e != log.events.end() && e->at <= end; ++e)
+    if (e->kind == Kind::Note && log.types.texts()[e->type].empty())
+      lines.push_back(fmt::format("{} {}: {}", time_text(e->at), run.name(e->process),
+                                  printable(log.text_of(static_cast<std::size_t>(e - log.events.begin())))));
+  if (lines.size() > most_lines) *lines.erase(lines.begin() + most_lines / 2, lines.end() - most_lines / 2 - 1) = "...";
+  return lines.empty() ? "" : "## Logs\n\n" + code_block(lines);
+}
+
+}  // namespace
+
+std::string describe_machines(const Run& run) {
+  return section_on_disks(run) + section_on_versions(run) + section_on_settings(run) + section_on_logs(run);
+}
+
+}  // namespace faultline::tools::explain

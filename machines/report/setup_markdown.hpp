@@ -1,0 +1,9 @@
+// setup_markdown.hpp: the sections of a maintainer's report on the programs, settings, disks and logs of machines.
+#pragma once
+#include "tools/explain/timeline.hpp"
+
+namespace faultline::tools::explain {
+
+std::string describe_machines(const Run&);
+
+}  // namespace faultline::tools::explain

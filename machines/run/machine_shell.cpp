@@ -1,0 +1,56 @@
+#include "machines/run/machine_shell.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <iostream>
+
+#include "machines/runtime/machine_setup.hpp"
+#include "tools/command_line/interrupt.hpp"
+#include "tools/trace/text.hpp"
+
+namespace faultline::tools {
+namespace {
+
+/// Prints the output of one line. Returns false if the shell has exited.
+bool run_shell_line(Computer& computer, int shell, const std::string& line, const Console& console) {
+  constexpr std::chrono::seconds longest{60};
+  const std::string end = "faultline: exit status ";
+  nodes::Machine& machine = computer.machine();
+  machine.give_input(shell, "command eval " + quoted(line) + " </dev/null; echo \"" + end + "$?\" >&2\n");
+  for (Time now = machine.now(), deadline = now + longest; now <= deadline;) {
+    const nodes::MachineOutput output = computer.go_on_alone(now);
+    for (const nodes::MachineOutput::Text& text : output.texts) {
+      if (text.command != shell) continue;
+      if (!text.is_error) console.out << text.text << std::flush;
+      else if (text.text != end + "0") console.err << text.text << '\n' << std::flush;
+      if (text.is_error && text.text.find(end) != std::string::npos) return true;
+    }
+    if (Interrupt::asked() || std::ranges::count(output.ends, shell, &nodes::MachineOutput::End::command) > 0)
+      return false;
+    now = output.wakes.value_or(Time::max());
+  }
+  throw std::runtime_error("the command has not ended after " + time_text(longest) +
+                           " of simulated time; it cannot reach other machines");
+}
+
+}  // namespace
+
+void run_shell(Computer& computer, const Scenario& scenario, ProcessId p, const std::string& command,
+               const Console& console) {
+  nodes::Command sh{.arguments = {"sh"}, .environment = {"PATH=/usr/bin:/bin"}};  // for a Maelstrom node
+  if (!scenario.machines.empty()) sh = command_of_machine(scenario, p, {"sh"});
+  sh.arguments = {"sh"};
+  sh.has_input = true;
+  const int shell = computer.machine().start(sh);
+  if (!command.empty()) {
+    run_shell_line(computer, shell, command, console);
+    return;
+  }
+  for (std::string line;;) {
+    if (isatty(STDIN_FILENO) != 0) console.err << computer.name() << "$ " << std::flush;
+    if (!std::getline(std::cin, line) || !run_shell_line(computer, shell, line, console)) return;
+  }
+}
+
+}  // namespace faultline::tools
