@@ -45,7 +45,8 @@ class EvidenceFinder {
     for (const auto& [line, span] : spans_) {
       if (span.from > end_) continue;
       add_logged_error(line, span);
-      if (const auto hit = find_hit_call(run_, line)) add_repetitions(*hit);
+      const auto hit = find_hit_call(run_, line);
+      if (hit && told_kinds_.insert(hit->call->pattern).second) add_repetitions(*hit);
     }
     add_stopped_calls();
     add_failed_calls();
@@ -56,7 +57,7 @@ class EvidenceFinder {
  private:
   void add(Entry entry, Strength strength) {
     if (entry.topic == Topic::Log) {
-      if (!told_lines_.insert(entry.event).second) return;
+      if (!told_kinds_.insert(entry.kind).second) return;
       entry.kind.clear();
       entry.event = std::min(entry.event, last_);  // a violation has the event that begins its step
       std::erase_if(timeline_, [&](const Entry& other) {
@@ -220,7 +221,7 @@ class EvidenceFinder {
   const std::vector<PlacedMachine> machines_ = placed_machines(run_.scenario);
   const std::map<std::uint64_t, FaultSpan> spans_ = find_fault_spans(run_.faults, run_.log);
   const Timeline lines_ = list_log_lines(run_);
-  std::set<std::size_t> told_lines_;
+  std::set<std::string> told_kinds_;  // of log lines and hit calls
   std::set<const RunLog::Call*> told_calls_;
 };
 

@@ -13,6 +13,7 @@
 #include "tools/explain/explainer.hpp"
 #include "tools/explain/logged_run.hpp"
 #include "tools/explain/selection.hpp"
+#include "tools/explain/stack_text.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::explain {
@@ -179,6 +180,8 @@ std::optional<DecisiveStep> find_decisive_step(const Run& run, Duration budget, 
 std::vector<std::string> sentences_of(const DecisiveStep& found) {
   constexpr std::ptrdiff_t counts_on_each_side = 2;
   std::vector<std::string> sentences{sentence_of_result(found)}, counts;
+  if (found.is_complete && found.step && found.step->stack && found.number == 0)
+    sentences.push_back(fmt::format("{}", fmt::join(brief_stack(*found.step->stack), ", ")));
   const std::ptrdiff_t middle =
       std::distance(found.counts.begin(), found.counts.lower_bound(found.doomed.value_or(Time::max())));
   for (std::ptrdiff_t i = -1; const auto& [from, count] : found.counts) {

@@ -24,15 +24,21 @@ constexpr Quota further_entries[] = {{Topic::Call, 4},       {Topic::Change, 13}
                                      {Topic::Operation, 13}, {Topic::Step, 4},       {Topic::Recovery, 13},
                                      {Topic::Step, 13},      {Topic::Log, 13},       {Topic::Evidence, 13}};
 
-/// Of identical steps, such as those of a periodic timer, only the last one stays.
-void fold_repetitions(Timeline& timeline) {
+/// Of identical steps, such as those of a periodic timer or failures of one call, only the last one stays.
+void fold_repetitions(const Run& run, Timeline& timeline) {
+  const auto can_fold = [&](const Entry& entry) {
+    if (entry.topic != Topic::Fault || run.log.events[entry.event].kind != Kind::Fault)
+      return entry.topic == Topic::Step;
+    const auto& what = run.result.plan.at(run.log.events[entry.event].number).what;
+    return std::holds_alternative<SyscallFault>(what) || std::holds_alternative<CallFault>(what);
+  };
   std::map<std::string, std::vector<Time>> times;
   for (const Entry& entry : timeline)
-    if (entry.topic == Topic::Step) times[entry.text].push_back(entry.at);
+    if (can_fold(entry)) times[entry.text].push_back(entry.at);
   std::map<std::string, std::size_t> seen;
   Timeline folded;
   for (Entry& entry : timeline) {
-    const std::size_t count = entry.topic == Topic::Step ? times[entry.text].size() : 1;
+    const std::size_t count = can_fold(entry) ? times[entry.text].size() : 1;
     if (count > 2 && ++seen[entry.text] < count) continue;
     if (count > 2) entry.text += fmt::format(" ({} times since {})", count, time_text(times[entry.text].front()));
     folded.push_back(std::move(entry));
@@ -85,7 +91,7 @@ std::vector<TimelineStep> select_steps(const Run& run) {
   }
   std::erase_if(timeline,
                 [last = last_relevant_event(*run.focus, timeline)](const Entry& e) { return e.event > last; });
-  fold_repetitions(timeline);
+  fold_repetitions(run, timeline);
   EntrySelection selection(timeline);
   for (const Quota& quota : needed_entries) selection.add(quota, true);
   for (const Quota& quota : further_entries) selection.add(quota, false);
