@@ -82,6 +82,7 @@ class MachineExplainer final : public explain::Explainer {
     explain::add_machine_entries(run, timeline);
   }
   explain::Timeline list_steps(const explain::Run& run) const override { return explain::list_machine_steps(run); }
+  void word_steps(const explain::Run& /*run*/, explain::Timeline& /*steps*/) const override {}
   std::string describe_setup(const explain::Run& run) const override { return explain::describe_machines(run); }
   violation::Notes find_notes(const violation::ViolatedRun& /*run*/, const Finding& /*violated*/) const override {
     return {};

@@ -7,7 +7,7 @@
 
 namespace faultline::history {
 
-std::string expected_responses(const Obstacle& obstacle, const Operation& blocked) {
+std::string expected_responses(const Obstacle& obstacle) {
   constexpr std::size_t most_responses = 3;
   std::set<std::string> seen;
   std::string text;
@@ -15,9 +15,12 @@ std::string expected_responses(const Obstacle& obstacle, const Operation& blocke
     if (seen.insert(possible.response).second && seen.size() <= most_responses)
       text += (text.empty() ? "; expected " : " or ") + json_text::shorten(possible.response, 60);
   const bool is_complete = seen.size() <= most_responses && obstacle.states == obstacle.possible.size();
-  if (text.empty()) return text;
-  return text + (is_complete ? "" : ", for example") +
-         late_difference(to_text(blocked.result), obstacle.possible.front().response);
+  return text.empty() || is_complete ? text : text + ", for example";
+}
+
+std::string expected_responses(const Obstacle& obstacle, const Operation& blocked) {
+  if (obstacle.possible.empty()) return "";
+  return expected_responses(obstacle) + late_difference(to_text(blocked.result), obstacle.possible.front().response);
 }
 
 std::string late_difference(std::string_view one, std::string_view other) {

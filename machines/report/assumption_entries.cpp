@@ -63,6 +63,7 @@ void add_ext4_comparison(const Run& run, Timeline& timeline) {
   for (const DiskLoss& loss : run.result.facts.disk_losses) {
     const std::size_t note = run.log.event_of(loss.record + 1);
     if (note > last) break;
+    if (comparison && !loss.ext4_objection.empty()) timeline.push_back(*comparison);  // that loss may suffice
     comparison = run.entry(Topic::Assumption, note, "this can also happen on default ext4");
     if (loss.ext4_objection.empty()) continue;
     comparison->text = fmt::format(

@@ -49,6 +49,7 @@ class EvidenceFinder {
       if (hit && told_kinds_.insert(hit->call->pattern).second) add_repetitions(*hit);
     }
     add_stopped_calls();
+    add_lines_with_values();
     add_failed_calls();
     for (const Entry& entry : Timeline(timeline_))
       if (entry.topic == Topic::Operation || entry.topic == Topic::Anomaly) add_calls_of(entry);
@@ -92,7 +93,7 @@ class EvidenceFinder {
     if (before != lines_.rend() && before->at + longest_crash >= signal->at) add(*before, FatalSignal);
   }
 
-  /// After an injected error, that is the machine's next line. Otherwise it is the first new line with an error.
+  /// After an injected error, that is the machine's next line. Otherwise it is a server's first new error line.
   void add_logged_error(std::uint64_t line, const FaultSpan& span) {
     constexpr Duration reaction_time = 50ms;
     constexpr std::string_view errors[] = {"error",   "fail",  "panic",   "exception", "assert",
@@ -104,7 +105,25 @@ class EvidenceFinder {
           logged.at <= span.from + reaction_time)
         return add(logged, Reaction);
       const auto is_in_line = [&](std::string_view word) { return boost::icontains(logged.text, word); };
-      if (logged.weight > 0 && std::ranges::any_of(errors, is_in_line)) return add(logged, LoggedError);
+      if (logged.weight > 0 && !is_client(logged.process) && std::ranges::any_of(errors, is_in_line))
+        return add(logged, LoggedError);
+    }
+  }
+
+  /// A word with a digit that the failing line shares with only a few lines is probably the value that went wrong.
+  void add_lines_with_values() {
+    constexpr std::size_t shortest_value = 3, most_lines = 3;
+    const auto failing = find_failing_line(run_);
+    for (const std::string& term : terms_of(failing ? failing->text : "")) {
+      if (!has_digit(term) || term.size() < shortest_value) continue;
+      Timeline found;
+      std::ranges::copy_if(lines_, std::back_inserter(found), [&](const Entry& line) {
+        return line.at < failing->at && line.text.find(term) != term.npos &&
+               terms_of(program_line_at(run_.log, line.event)).contains(term) &&
+               failing->text.find(program_line_at(run_.log, line.event)) == term.npos;
+      });
+      if (found.size() > most_lines) continue;
+      for (const Entry& line : found) add(line, LoggedError);
     }
   }
 

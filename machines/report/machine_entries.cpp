@@ -54,12 +54,30 @@ bool is_stack_frame(const RunLog& log, std::size_t event) {
   return line.starts_with('\t') || line.starts_with("    ");
 }
 
+/// Go writes two lines for each frame. Returns their events, except for the first frame outside its runtime.
+std::set<std::size_t> find_further_go_frames(const RunLog& log) {
+  std::set<std::size_t> further;
+  std::map<ProcessId, std::pair<std::size_t, bool>> traces;  // the previous line, and whether a frame is shown
+  for (std::size_t event = 0; event < log.events.size(); ++event) {
+    if (log.events[event].kind != Kind::Note) continue;
+    const std::string line = log.text_of(event);
+    auto& [previous, has_frame] = traces[log.events[event].process];
+    if (line.starts_with("panic: ") || line.starts_with("fatal error: ")) has_frame = false;
+    if (line.starts_with('\t') && line.find(".go:") != line.npos &&
+        (line.find("runtime/") != line.npos || std::exchange(has_frame, true)))
+      further.insert({previous, event});
+    previous = event;
+  }
+  return further;
+}
+
 /// A violation has the event that begins its step, so the lines written in that step count as before the violation.
 void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
   constexpr std::size_t lines_per_machine = 5, longest_line = 160;  // a few machines then fit on a screen
   const RunLog& log = run.log;
   std::map<ProcessId, std::size_t> counts;
   Timeline lines;
+  const std::set<std::size_t> further_frames = find_further_go_frames(log);
   constexpr Duration before_fault = std::chrono::milliseconds(20);  // earlier lines are mostly about the start
   const auto fault = std::ranges::find(log.events, Kind::Fault, &RunLog::Event::kind);
   const bool has_fault = fault != log.events.end() && fault->at <= log.events[focus].at;
@@ -67,7 +85,7 @@ void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
     const RunLog::Event& e = log.events[event];
     if (has_fault && e.at + before_fault < fault->at) break;
     if (e.kind != Kind::Note || e.at > log.events[focus].at || counts[e.process] == lines_per_machine) continue;
-    if (!log.types.texts()[e.type].empty() || log.remarks.contains(event)) continue;
+    if (!log.types.texts()[e.type].empty() || log.remarks.contains(event) || further_frames.contains(event)) continue;
     std::string line = log.text_of(event);
     line.erase(0, line.find_first_not_of('\t'));
     if (line.empty() || (event > 0 && is_stack_frame(log, event) && is_stack_frame(log, event - 1))) continue;

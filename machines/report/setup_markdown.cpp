@@ -4,9 +4,15 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string/replace.hpp>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "machines/runtime/machine_setup.hpp"
 #include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/write.hpp"
 #include "tools/explain/failing_line.hpp"
 #include "tools/explain/maintainer_report.hpp"
 #include "tools/trace/text.hpp"
@@ -15,14 +21,36 @@ namespace faultline::tools::explain {
 namespace {
 
 std::string section_on_disks(const Run& run) {
-  const auto& losses = run.result.facts.disk_losses;
-  const auto beyond = std::ranges::find_if(losses, [](const DiskLoss& loss) { return !loss.ext4_objection.empty(); });
-  std::string text = "No power loss discards data in this run, so the file system's guarantees do not matter.";
-  if (!losses.empty()) text = "Default ext4 (`data=ordered`) can leave each disk in the same state after a power loss.";
-  if (beyond != losses.end())
-    text = "Default ext4 prevents this exact disk state, because it " + printable(beyond->ext4_objection) +
-           ". POSIX allows it, and other file systems may produce it.";
-  return "## File system\n\n" + text + "\n\n";
+  const std::size_t last = last_relevant_event(*run.focus, build_timeline(run));
+  std::string text;
+  for (const DiskLoss& loss : run.result.facts.disk_losses) {
+    const std::size_t note = run.log.event_of(loss.record + 1);
+    if (note > last) break;
+    const RunLog::Event& e = run.log.events[note];
+    text += fmt::format("- At {}, the disk of {} loses data. ", time_text(e.at), run.name(e.process));
+    text += loss.ext4_objection.empty()
+                ? "Default ext4 (`data=ordered`) can leave it in the same state.\n"
+                : fmt::format("POSIX allows this exact state, but default ext4 prevents it, because it {}.\n",
+                              printable(loss.ext4_objection));
+  }
+  if (text.empty()) text = "- No power loss discards data before the violation.\n";
+  if (std::ranges::any_of(run.result.plan, [](const Fault& f) { return std::holds_alternative<SyscallFault>(f.what); }))
+    text +=
+        "- If a sync fails, its pages are never written, and a restarted process no longer reads them. On Linux "
+        "they may stay in the page cache until they are evicted.\n";
+  return "## File system\n\n" + text + "\n";
+}
+
+/// The modules that `go version -m` lists, such as "go.etcd.io/bbolt v1.3.11".
+void add_go_modules(const std::string& program, std::vector<std::string>& lines) {
+  std::ifstream file(program, std::ios::binary);
+  std::set<std::string> modules;
+  for (std::string line; std::getline(file, line);)
+    if (line.starts_with("dep\t") || line.starts_with("mod\t"))
+      if (std::string kind, name, version;
+          std::istringstream(line) >> kind >> name >> version && version.starts_with('v'))
+        modules.insert(printable(fmt::format("  {} {}", name, version)));
+  lines.insert(lines.end(), modules.begin(), modules.end());
 }
 
 /// Whether a line has a number with two dots, which an address or a time has not, or one dot and the word "version".
@@ -57,15 +85,23 @@ std::string section_on_versions(const Run& run) {
     if (const std::string line = program_line_at(run.log, event); names_version(line))
       if (const ProcessId p = run.log.events[event].process; told.insert(&group_of_process(run.scenario, p)).second)
         lines.push_back(run.name(p) + " logs: " + printable(line));
-  for (const std::string& file : files) lines.push_back(printable(file));
+  for (const std::string& file : files) {
+    lines.push_back(printable(file));
+    add_go_modules(file, lines);
+  }
   return "## Versions\n\n" + code_block(lines);
 }
 
 std::string section_on_settings(const Run& run) {
   std::string text = "## Settings\n\n";
+  auto groups = nlohmann::ordered_json::parse(to_json(run.scenario)).at("machines");
   for (const PlacedMachine& machine : placed_machines(run.scenario)) {
     std::vector<std::string> lines;
-    if (machine.group->workload) lines.emplace_back("# a client, whose requests are among the steps");
+    if (machine.group->workload) {
+      auto& settings = groups.at(machine.group->name);
+      for (const char* key : {"requests", "here"}) settings.erase(key);
+      lines.push_back("# a generated client, whose requests are among the steps: " + settings.dump());
+    }
     for (const MachineCommand& written : all_commands_of(*machine.group)) {
       if (written.empty()) continue;
       const nodes::Command command = command_of_machine(run.scenario, machine.process, written);
@@ -80,7 +116,7 @@ std::string section_on_settings(const Run& run) {
         lines.push_back(fmt::format("# {}{}", file.path, file.from.empty() ? ":\n" + file.text : " is " + file.from));
     text += fmt::format("Host `{}`:\n\n{}", machine.name, code_block(lines));
   }
-  return text;
+  return boost::replace_all_copy(text, here_on_machines, ".");
 }
 
 std::string section_on_logs(const Run& run) {
@@ -91,8 +127,9 @@ std::string section_on_logs(const Run& run) {
   std::vector<std::string> lines;
   for (auto e = fault == log.events.end() ? log.events.begin() : fault; e != log.events.end() && e->at <= end; ++e)
     if (e->kind == Kind::Note && log.types.texts()[e->type].empty())
-      lines.push_back(fmt::format("{} {}: {}", time_text(e->at), run.name(e->process),
-                                  printable(log.text_of(static_cast<std::size_t>(e - log.events.begin())))));
+      lines.push_back(fmt::format(
+          "{} {}: {}", time_text(e->at), run.name(e->process),
+          printable(boost::replace_all_copy(log.text_of(std::size_t(e - log.events.begin())), "\t", "  "))));
   if (lines.size() > most_lines) *lines.erase(lines.begin() + most_lines / 2, lines.end() - most_lines / 2 - 1) = "...";
   return lines.empty() ? "" : "## Logs\n\n" + code_block(lines);
 }

@@ -3,10 +3,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <iostream>
 
 #include "machines/runtime/machine_setup.hpp"
-#include "tools/command_line/interrupt.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -26,8 +26,7 @@ bool run_shell_line(Computer& computer, int shell, const std::string& line, cons
       else if (text.text != end + "0") console.err << text.text << '\n' << std::flush;
       if (text.is_error && text.text.find(end) != std::string::npos) return true;
     }
-    if (Interrupt::asked() || std::ranges::count(output.ends, shell, &nodes::MachineOutput::End::command) > 0)
-      return false;
+    if (std::ranges::count(output.ends, shell, &nodes::MachineOutput::End::command) > 0) return false;
     now = output.wakes.value_or(Time::max());
   }
   throw std::runtime_error("the command has not ended after " + time_text(longest) +
@@ -38,6 +37,7 @@ bool run_shell_line(Computer& computer, int shell, const std::string& line, cons
 
 void run_shell(Computer& computer, const Scenario& scenario, ProcessId p, const std::string& command,
                const Console& console) {
+  std::signal(SIGINT, SIG_DFL);  // a command may never yield, and there is no result to finish
   nodes::Command sh{.arguments = {"sh"}, .environment = {"PATH=/usr/bin:/bin"}};  // for a Maelstrom node
   if (!scenario.machines.empty()) sh = command_of_machine(scenario, p, {"sh"});
   sh.arguments = {"sh"};

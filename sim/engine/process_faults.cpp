@@ -187,13 +187,13 @@ void ProcessRunner::set_clock_forward(ProcessId id, Duration by) {
 
 bool ProcessRunner::fire_timer(ProcessId id, const std::string& type) {
   const std::vector<std::uint32_t> types = types_named(type);
-  const bool has_fired = engine_.scheduler.make_first_due([&](const Event& e) {
+  const auto left = engine_.scheduler.make_first_due([&](const Event& e) {
     Wire timer;
     return e.kind == EventKind::Timer && e.to == id && e.incarnation == at(id).incarnation && timer.read(e.bytes) &&
            (type.empty() || std::ranges::count(types, timer.type) > 0);
   });
-  if (has_fired) engine_.facts.known.clocks_true = false;
-  return has_fired;
+  if (left) set_clock_forward(id, *left);
+  return left.has_value();
 }
 
 /// Lets the clock run again, and with it the timers that were due while it stood still.

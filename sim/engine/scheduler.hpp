@@ -99,8 +99,8 @@ class Scheduler {
   }
   /// Removes pending events. This rebuilds the queue.
   void cancel_if(const std::function<bool(Time due, const Event&)>& is_obsolete);
-  /// Makes the earliest matching event due now, and returns whether there is one. This rebuilds the queue.
-  bool make_first_due(const std::function<bool(const Event&)>& matches);
+  /// Makes the earliest matching event due now, and returns the time that was left. This rebuilds the queue.
+  std::optional<Duration> make_first_due(const std::function<bool(const Event&)>& matches);
   /// Whether a timer is due after the end. Such a timer has lost its exact time.
   bool has_timer_after_end();
   Event& event(std::uint32_t slot) { return events_[slot]; }

@@ -21,6 +21,7 @@ class Output(NamedTuple):
 
 
 RECORDED = ("recorded/rank-0.recording", "recorded/rank-1.json")
+REPLAY = 'faults=[{"at": "50ms", "fault": "replay"}]'  # a branch without it passes
 FUZZ = [BAD, "--runs", "2", "--jobs", "1", "--model", "model.json"]
 SWEEP = [GOOD, "--jobs", "1", "--vary", "name=" + re.sub('["\\]\r]', "", TEXT) + ",@sum,-x"]
 FUZZ_OUTPUTS = [
@@ -46,7 +47,7 @@ SIMULATOR = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [
     Output("history check", "--svg", "out.svg", [HISTORY, "--model", "register"], (), has_json=True),
     Output("shrink", "--out", "out.json", [BAD], kind="scenario"),
     Output("explain", "--markdown", "out.md", [BAD]),
-    Output("explain", "--passing", "out.json", [BAD], kind="scenario"),
+    Output("explain", "--passing", "out.json", [BAD, "--set", "network={}", "--set", REPLAY], kind="scenario"),
     Output("explore", "--save", "out.search", [LARGE, "--no-reductions", "--threads", "1", "--memory", "1"],
            kind="resumed"),
     Output("explore", "--out", "found", [BAD, "--threads", "1"], kind="failures", has_json=True),

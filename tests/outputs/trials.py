@@ -36,6 +36,8 @@ def expect_form(data, name):
         expect(b"scenario.json" in gzip.decompress(data), f"{name} contains no scenario")
     elif name.endswith(".txt"):
         expect(expect_text(data, name).startswith("Functions that no run entered\n"), f"{name} is no list")
+    elif name.endswith(".md"):
+        expect(expect_text(data, name).startswith("# ") and data.endswith(b"```\n"), f"{name} is not whole")
     elif name.endswith(".html"):
         expect(expect_text(data, name).rstrip().endswith("</html>"), f"{name} is not whole")
     else:

@@ -48,6 +48,8 @@ TEST_CASE("what fuzz finds is a small scenario that runs as it says, with its st
   CHECK(scenario["name"] == "FloodingConsensus violates CAGR");
   CHECK_THAT(scenario["about"][0].get<std::string>(), Contains("1. "));
   auto steps = scenario["about"].get<std::vector<std::string>>();
+  steps.erase(std::ranges::find_if(steps, [](const std::string& s) { return s.starts_with("decisive: "); }),
+              steps.end());
   while (steps.back().starts_with("note: ")) steps.pop_back();
   CHECK_THAT(steps.back(), Contains("so CAGR is violated"));
   CHECK(call("run " + file).code == 0);  // it is expected there

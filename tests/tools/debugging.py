@@ -50,6 +50,22 @@ def test_the_timeline_follows_the_lost_value_and_branches_find_where_it_is_beyon
     assert "log loses" in report and "keeps_log = false" in report, report
 
 
+def test_a_fault_after_the_violating_record_can_be_decisive():
+    text = on_one_line(faultline("explain", str(ROOT / "scenarios/outside/quorum-store.json")))
+    assert "decisive: a step at 701ms: processes 0 and 1 crash" in text, text  # which completes the wipe
+
+
+def test_an_acknowledgement_loses_no_value():
+    text = faultline("explain", str(ROOT / "scenarios/outside/all-ack-uniform-reliable-broadcast.json"), "--for", "1ns")
+    assert "is violated" in text and "unacknowledged" not in text, text
+
+
+def test_a_timeout_starts_an_election_although_the_handler_reads_the_clock():
+    fault = {"at": "1ms", "fault": "timeout", "target": 2, "type": "ElectionTimeout"}
+    file = written("raft.json", {**RAFT, "faults": [fault]})
+    assert ["PreCandidate" in faultline("run", file, "--stop-at", at, code=3) for at in ("1ms", "2ms")] == [False, True]
+
+
 def test_a_run_without_a_violation_has_no_explanation():
     assert "violates no property" in faultline("explain", written("raft.json", RAFT), code=3)
 

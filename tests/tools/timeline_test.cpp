@@ -59,6 +59,7 @@ TEST_CASE("an outline has the faults of the full log, and none of its messages",
   options.sinks.push_back(&outline);
   RunResult result = run_scenario(loaded, options);
   result.measured->leaderships.clear();
+  log.states.clear();
   const auto lines = [&](const RunLog& of) {
     return explain::text_lines({loaded.scenario, result, of, explain::first_violation(result, of)});
   };

@@ -28,9 +28,15 @@ std::string printed_story_of(const std::string& name, const std::string& check) 
 
 }  // namespace
 
-TEST_CASE("the page opens with the counter that fell, and with the writes that the disk lost", "[violation_story]") {
+TEST_CASE("the page opens at the decisive step, or with the counter that fell and the lost writes",
+          "[violation_story]") {
   const Folder folder;
-  REQUIRE(call("report scenarios/outside/raft-forgets.json -o " + (folder / "page.html")).code == 0);
+  REQUIRE(call("report scenarios/outside/raft-forgets.json -o " + (folder / "branched.html")).code == 0);
+  const nlohmann::json branched = data_of(read(folder / "branched.html"));
+  CHECK_THAT(branched.at("story").at(branched.at("opening").get<std::size_t>()).dump(),
+             Catch::Contains("The decisive step: ") && Catch::Contains("Process 1 crashes"));
+
+  REQUIRE(call("report scenarios/outside/raft-forgets.json --for 1ns -o " + (folder / "page.html")).code == 0);
   const nlohmann::json page = data_of(read(folder / "page.html"));
   CHECK(page.at("headline") == "The value of the counter fell from 107 to 23.");
   CHECK_THAT(page.at("story").at(page.at("opening").get<std::size_t>()).dump(),

@@ -99,7 +99,8 @@ class Explain final : public Command {
       return bad_input;
     if (passing_.empty()) return as_expected;
     const Scenario* const passing = decisive ? decisive->passing() : nullptr;
-    const auto problem = passing ? write_scenario_file(passing_, to_json(*passing)) : "--passing: no branch has passed";
+    const char* const why = decisive ? "--passing: no branch has passed" : "--passing: this run cannot be branched";
+    const auto problem = passing ? write_scenario_file(passing_, to_json(*passing)) : why;
     if (problem) complain(*problem, console);
     return !problem ? as_expected : passing ? bad_input : open_question;
   }

@@ -152,8 +152,8 @@ int Explore::run(Console& console) {
   const int questions = !prevent_.empty() + rounds_.has_value() + changes_.has_value();
   require(questions <= 1, "give only one of --prevent, --rounds and --changes");
   require(questions == 0 || !(duplicates_ || lies_ || timers_ || draws_ || depth_ || json_ || !save_.empty()),
-          "--prevent, --rounds and --changes cannot be combined with --duplicates, --lies, --timers, --draws, --depth, "
-          "--save or --json");
+          "--from, --prevent, --rounds and --changes cannot be combined with --duplicates, --lies, --timers, --draws, "
+          "--depth, --save or --json");
   require(questions == 0 || changes_ || !(crashes_ || restarts_ || losses_),
           "--prevent and --rounds analyze fault-free runs, so they cannot be combined with --crashes, --restarts or "
           "--losses");

@@ -55,9 +55,12 @@ class Bisection {
     const std::vector<TimelineStep> shown = select_steps(run_);
     Timeline main;
     for (const TimelineStep& step : shown) std::ranges::copy(step, std::back_inserter(main));
-    Timeline all = explainer_of(system_of(run_.scenario)).list_steps(run_);
-    const Time end = run_.focus->is_liveness ? run_.log.events.back().at : last_time_of(main);
-    std::erase_if(all, [&](const Entry& step) { return step.at > end; });
+    Timeline all = explainer_.list_steps(run_);
+    // A violation may name an early event, and still depend on a later fault.
+    const Time last = std::max(run_.log.events[run_.focus->event].at, main.empty() ? Time{} : main.back().at);
+    for (Entry& entry : build_timeline(run_))
+      if (entry.topic == Topic::Fault && entry.at > last) main.push_back(std::move(entry));
+    const Time end = run_.log.events.back().at;
     std::set<Time> coarse{Time{}, end + instant};
     for (const Entry& entry : main) coarse.insert(entry.at + instant);
     std::set<Time> fine(std::next(coarse.begin()), coarse.end());
@@ -74,10 +77,6 @@ class Bisection {
   }
 
  private:
-  Time last_time_of(const Timeline& entries) const {
-    return std::max(run_.log.events[run_.focus->event].at, entries.empty() ? Time{} : entries.back().at);
-  }
-
   /// Returns false if the budget is used up.
   bool try_branch(Time from) {
     if (!goes_on_()) return false;
@@ -87,15 +86,15 @@ class Bisection {
         runner_ ? runner_->run(branch, {from}, goes_on_) : try_isolated(target_, branch, options_, goes_on_);
     if (!trial) return false;
     ++count.runs;
-    const auto has_it = [&](const auto& all) {
-      return std::ranges::count(all, run_.focus->check, &Failure::check) > 0;
+    const auto is_it = [&check = run_.focus->check](const Failure& failure) {
+      return failure.check == check || (check == "FAILURE" && ends_process(failure));
     };
-    if (has_it(trial->failures) || has_it(trial->suspected)) ++count.failures;
+    if (std::ranges::any_of(trial->failures, is_it) || std::ranges::any_of(trial->suspected, is_it)) ++count.failures;
     else if (trial->failures.empty() && !trial->open && !count.passing) count.passing = branch;
     return true;
   }
 
-  /// Moves `safe` and `doomed` together until none of the times is between them. Three quarters count as most.
+  /// Moves `safe` and `doomed` together until none of the times is between them. Seven eighths count as most.
   bool narrow(const std::set<Time>& times) {
     for (;;) {
       const auto first = found_.safe ? times.upper_bound(*found_.safe) : times.begin();
@@ -103,9 +102,9 @@ class Bisection {
       if (first == last) return true;
       const Time from = *std::next(first, std::distance(first, last) / 2);
       const DecisiveStep::Count& count = found_.counts[from];
-      while (4 * count.failures < 3 * runs_ && 4 * (count.runs - count.failures) <= runs_)
+      while (8 * count.failures < 7 * runs_ && 8 * (count.runs - count.failures) <= runs_)
         if (!try_branch(from)) return false;
-      (4 * count.failures >= 3 * runs_ ? found_.doomed : found_.safe) = from;
+      (8 * count.failures >= 7 * runs_ ? found_.doomed : found_.safe) = from;
     }
   }
 
@@ -116,12 +115,15 @@ class Bisection {
     std::ranges::copy(all, std::back_inserter(candidates));
     const auto rank = [&](const Entry& e) {
       const bool is_injected = (e.topic == Topic::Fault && !is_only_armed(e)) || e.stack != nullptr;
-      return std::tuple(e.at < found_.doomed, e.at, is_injected, e.topic == Topic::Evidence, e.weight,
-                        e.process == run_.log.events[run_.focus->event].process, e.context.size());
+      return std::tuple(e.at < found_.doomed, e.at, is_injected, e.topic == Topic::Evidence,
+                        run_.log.events[e.event].kind == Kind::Drop, e.weight,
+                        e.process == run_.log.events[run_.focus->event].process);
     };
     const auto best = std::ranges::max_element(candidates, {}, rank);
     if (best == candidates.end() || best->at >= found_.doomed) return;
-    found_.step = *best;
+    Timeline chosen{*best};
+    if (best->text.empty()) explainer_.word_steps(run_, chosen);
+    found_.step = chosen.front();
     for (std::size_t i = 0; i < shown.size(); ++i)
       for (const Entry& entry : shown[i])
         if (entry.event == best->event && entry.at == best->at && found_.number == 0) found_.number = i + 1;
@@ -139,14 +141,17 @@ class Bisection {
     for (const Entry& step : failing)
       if (step.at >= found_.safe) known.insert(step.kind);
     const LoggedRun passing(*found_.passing(), goes_on_);
-    for (Entry& step : explainer_of(system_of(run_.scenario)).list_steps(passing.explained()))
+    const Run run = passing.explained();
+    for (Entry& step : explainer_.list_steps(run))
       if (step.at >= found_.safe && step.weight > 0 && found_.differences.size() < most &&
           known.insert(step.kind).second)
         found_.differences.push_back(std::move(step));
+    explainer_.word_steps(run, found_.differences);
   }
 
   const Run& run_;
   const std::function<bool()> goes_on_;
+  const Explainer& explainer_ = explainer_of(system_of(run_.scenario));
   const TargetDescription& target_ = describe_target(run_.scenario, !run_.result.facts.programs.empty());
   const TrialOptions options_{.liveness = run_.focus->is_liveness};
   const std::uint32_t runs_ = target_.cost.takes_seconds ? 4 : 8;  // from one time
@@ -165,9 +170,10 @@ std::string sentence_of_result(const DecisiveStep& found) {
     return "the decisive step was not found in time; `faultline explain` with a longer --for searches for it";
   if (!found.step) return "no step is decisive: the run fails only as long as its faults last";
   const std::string step =
-      (found.number > 0 ? fmt::format("step {}, ", found.number) : "") + "at " + sentence_of_step(*found.step);
-  if (found.is_complete) return "decisive: " + step;
-  return fmt::format("decisive: a step from {} to {}; the time ran out", time_text(*found.safe), step);
+      (found.number > 0 ? fmt::format("step {}, ", found.number) : "a step ") + "at " + sentence_of_step(*found.step);
+  if (found.is_sharp()) return "decisive: " + step;
+  if (found.is_complete) return "no step is decisive, but the last chance to pass ends with " + step;
+  return fmt::format("the time ran out; the decisive step is between {} and {}", time_text(*found.safe), step);
 }
 
 }  // namespace

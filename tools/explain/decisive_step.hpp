@@ -30,6 +30,8 @@ struct DecisiveStep {
   Timeline differences{};       ///< the first steps of a passing branch from `safe` that the failing run lacks
 
   const Scenario* passing() const { return safe && counts.at(*safe).passing ? &*counts.at(*safe).passing : nullptr; }
+  /// Whether `step` is decisive. It is not if half of the branches fail even before it.
+  bool is_sharp() const { return is_complete && step && 2 * counts.at(safe.value()).failures < counts.at(*safe).runs; }
 };
 
 /// Returns nothing if the run cannot be branched, as with a fixed schedule or a handler that crashes. `goes_on` is

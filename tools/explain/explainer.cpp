@@ -14,6 +14,8 @@ void Explainer::add_entries(const Run& run, Timeline& timeline) const {
 
 Timeline Explainer::list_steps(const Run& run) const { return list_handler_calls(run); }
 
+void Explainer::word_steps(const Run& run, Timeline& steps) const { word_handler_calls(run, steps); }
+
 std::string Explainer::describe_setup(const Run& run) const { return describe_protocol(run.scenario); }
 
 violation::Notes Explainer::find_notes(const violation::ViolatedRun& run, const Finding& violated) const {

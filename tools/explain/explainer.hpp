@@ -20,6 +20,8 @@ class Explainer {
   virtual void add_entries(const Run&, Timeline&) const;
   /// Lists everything that happens, in order. Any of these steps may be the decisive one (decisive_step.hpp).
   virtual Timeline list_steps(const Run&) const;
+  /// Gives some of these steps their text, unless they have it.
+  virtual void word_steps(const Run&, Timeline& steps) const;
   /// The sections of a maintainer's report on what was tested, in Markdown.
   virtual std::string describe_setup(const Run&) const;
   /// Finds the facts in the trace that bear on a violation.

@@ -113,7 +113,8 @@ MachineOperations::Told MachineOperations::told(std::size_t operation) const {
     return {.record = place.invoked,
             .at = o.invoked.at,
             .client = place.machine,
-            .text = invocation + " and gets no response",
+            .text = invocation + (place.ended ? ", which ends without a definite result at " + time_text(place.ended_at)
+                                              : " and gets no response"),
             .is_impossible = places_.impossible == operation,
             .asked_at = o.invoked.at,
             .open_invocation = invocation};

@@ -2,6 +2,7 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include "sim/core/safe_text.hpp"
 #include "tools/cli.hpp"
 #include "tools/explain/explainer.hpp"
 #include "tools/explain/logged_run.hpp"
@@ -63,14 +64,14 @@ std::string maintainer_report(const Run& run, const std::vector<std::string>& no
       "faults. Times are simulated.\n\n## Steps\n\n{}",
       escaped_for_markdown(run.scenario.name.empty() ? finding.check + " is violated" : run.scenario.name),
       escaped_for_markdown(run.result.machine_names.capitalize(readable(finding.text))), version(),
-      steps_in_markdown(run, decisive && decisive->is_complete ? decisive->number : 0));
+      steps_in_markdown(run, decisive && decisive->is_sharp() ? decisive->number : 0));
   std::vector<std::string> remarks = decisive ? sentences_of(*decisive) : std::vector<std::string>();
   remarks.insert(remarks.end(), notes.begin(), notes.end());
   if (!remarks.empty()) text += "## Analysis\n\n";
   for (const std::string& remark : remarks) text += escaped_for_markdown(capitalized(remark)) + ".\n\n";
   text += explainer_of(system_of(run.scenario)).describe_setup(run);
   text.pop_back();
-  return text;
+  return terminal_text(text);
 }
 
 }  // namespace faultline::tools::explain

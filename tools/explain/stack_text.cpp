@@ -43,8 +43,11 @@ std::vector<std::string> brief_stack(const std::vector<StackFrame>& stack) {
   // A stripped library has names only for its exported functions, so of the others just the innermost one is shown.
   std::vector<std::string> lines;
   const bool has_own = !std::ranges::all_of(stack, is_of_runtime);
+  bool has_line = false;
   for (StackFrame frame : stack) {
-    if (lines.size() == most || (has_own && is_of_runtime(frame))) continue;
+    if (has_own && is_of_runtime(frame)) continue;
+    if (lines.size() >= most && (has_line || frame.file.empty())) continue;  // a library may hide the caller's line
+    has_line = has_line || !frame.file.empty();
     if (!lines.empty() && frame.function.empty() && frame.file.empty()) continue;
     frame.file.erase(0, frame.file.rfind('/') + 1);
     if (frame.file.ends_with(".go")) frame.function = without_go_module(frame.function);

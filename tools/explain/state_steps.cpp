@@ -120,22 +120,19 @@ class FieldChanges {
   std::multimap<int, std::string> changes_;  // by rank
 };
 
-Entry entry_of_step(const Run& run, std::size_t event) {
+/// Without `has_fields`, it names only the type of the message, timer or request.
+std::string sentence_of_handler(const Run& run, std::size_t event, bool has_fields) {
   const RunLog::Event& e = run.log.events[event];
   const bool has_input = e.kind != Kind::Request && e.kind != Kind::Restart && e.cause != RunLog::no_event;
-  const violation::Content input = content_of(run.log, has_input && e.number == 0 ? e.cause : event);
-  const auto sentence = [&](const std::string& what) -> std::string {
-    const std::string name = run.name(e.process);
-    if (e.kind == Kind::Request) return fmt::format("{} handles the request {}", name, what);
-    if (e.kind == Kind::Deliver) return fmt::format("{} handles {} from {}", name, what, run.name(e.peer));
-    if (e.kind == Kind::Fire) return fmt::format("{} handles the timer {}", name, what);
-    if (e.kind != Kind::Drop) return name + (e.kind == Kind::Start ? " starts" : " restarts");
-    return fmt::format("{} from {} to {} is lost", violation::message_in_words(content_of(run.log, e.cause)), name,
-                       run.name(e.peer));
-  };
-  Entry entry = run.entry(Topic::Step, event, printable(sentence(violation::message_in_words(input))));
-  entry.kind = sentence(std::string(short_name(input.type)));
-  return entry;
+  const bool is_in_cause = e.kind == Kind::Drop || (has_input && e.number == 0);
+  const violation::Content input = content_of(run.log, is_in_cause ? e.cause : event);
+  const std::string name = run.name(e.process),
+                    what = has_fields ? violation::message_in_words(input) : std::string(short_name(input.type));
+  if (e.kind == Kind::Request) return fmt::format("{} handles the request {}", name, what);
+  if (e.kind == Kind::Deliver) return fmt::format("{} handles {} from {}", name, what, run.name(e.peer));
+  if (e.kind == Kind::Fire) return fmt::format("{} handles the timer {}", name, what);
+  if (e.kind == Kind::Drop) return fmt::format("{} from {} to {} is lost", what, name, run.name(e.peer));
+  return name + (e.kind == Kind::Start ? " starts" : " restarts");
 }
 
 /// Calls `visit` with the event that begins each step that has changed a state, and the states before and after it.
@@ -161,59 +158,80 @@ bool has_effect(const RunLog& log, std::size_t step, Kind kind) {
   return false;
 }
 
-/// A timer that neither sends nor stores only counts time. A client forgets its request when it indicates the response.
-Relevance relevance_of_change(const Run& run, std::size_t event, const std::string& before, const std::string& after,
-                              const Values& followed) {
-  const Kind kind = run.log.events[event].kind;
-  const bool is_tick =
-      kind == Kind::Fire && !has_effect(run.log, event, Kind::Send) && !has_effect(run.log, event, Kind::Store);
-  Relevance relevance = kind == Kind::Restart ? Restarts : is_tick ? ChangesNothing : ChangesState;
-  for (const std::string& value : followed) {
-    const bool had = before.find(value) != value.npos, has = after.find(value) != value.npos;
-    if (had && !has && !has_effect(run.log, event, Kind::Indication)) return LosesValue;
-    if (has && !had) relevance = MovesValue;
+/// For each sender, receiver and followed value, the first event at which it arrived.
+using Handovers = std::map<std::tuple<ProcessId, ProcessId, std::string>, std::size_t>;
+
+Handovers find_handovers(const RunLog& log, const Values& followed) {
+  Handovers all;
+  for (std::size_t event = 0; event < log.events.size(); ++event) {
+    const RunLog::Event& e = log.events[event];
+    if (e.kind != Kind::Deliver || e.cause == RunLog::no_event) continue;
+    const std::string_view message = log.bodies.texts()[log.events[e.cause].body];
+    for (const std::string& value : followed)
+      if (message.find(value) != message.npos) all.try_emplace({e.peer, e.process, value}, event);
   }
-  return relevance;
+  return all;
 }
 
 }  // namespace
 
+// A timer that neither sends nor stores only counts time. It is no loss if a client forgets its request when it
+// indicates the response, or a sender forgets a value when its receiver replies.
 Timeline list_handler_calls(const Run& run) {
-  const Values followed = find_followed_values(run);
+  const RunLog& log = run.log;
   Timeline steps;
-  for (std::size_t event = 0; event < run.log.events.size(); ++event)
-    if (const RunLog::Event& e = run.log.events[event];
+  for (std::size_t event = 0; event < log.events.size(); ++event)
+    if (const RunLog::Event& e = log.events[event];
         begins_step(e.kind) || (e.kind == Kind::Drop && e.cause != RunLog::no_event))
-      steps.push_back(entry_of_step(run, event));
-  for_each_change(run.log, [&](std::size_t event, const std::string& before, const std::string& after) {
-    Entry& step = *std::ranges::lower_bound(steps, event, {}, &Entry::event);
-    step.context = ": " + printable(FieldChanges(before, after, followed).text());
-    step.weight = relevance_of_change(run, event, before, after, followed);
+      steps.emplace_back(run.entry(Topic::Step, event, "")).kind = sentence_of_handler(run, event, false);
+  const Values followed = find_followed_values(run);
+  const Handovers handovers = find_handovers(log, followed);
+  for_each_change(log, [&](std::size_t event, const std::string& before, const std::string& after) {
+    const RunLog::Event& e = log.events[event];
+    const bool is_tick =
+        e.kind == Kind::Fire && !has_effect(log, event, Kind::Send) && !has_effect(log, event, Kind::Store);
+    int& weight = std::ranges::lower_bound(steps, event, {}, &Entry::event)->weight;
+    weight = e.kind == Kind::Restart ? Restarts : is_tick ? ChangesNothing : ChangesState;
+    for (const std::string& value : followed) {
+      const bool had = before.find(value) != value.npos, has = after.find(value) != value.npos;
+      const auto handover = handovers.find({e.process, e.peer, value});
+      const bool is_handed_over = e.kind == Kind::Deliver && handover != handovers.end() && handover->second < event;
+      if (had && !has && !is_handed_over && !has_effect(log, event, Kind::Indication)) weight = LosesValue;
+      if (has && !had && weight != LosesValue) weight = MovesValue;
+    }
   });
   return steps;
 }
 
+void word_handler_calls(const Run& run, Timeline& steps) {
+  const Values followed = find_followed_values(run);
+  for (Entry& step : steps) step.text = printable(sentence_of_handler(run, step.event, true));
+  for_each_change(run.log, [&](std::size_t event, const std::string& before, const std::string& after) {
+    if (const auto step = std::ranges::find(steps, event, &Entry::event); step != steps.end())
+      step->context = ": " + printable(FieldChanges(before, after, followed).text());
+  });
+}
+
 void add_lost_values(const Run& run, Timeline& timeline) {
+  constexpr std::size_t most = 13;  // of a timeline
   if (!run.focus || run.log.states.empty()) return;
   const Values followed = find_followed_values(run);
-  std::map<std::size_t, Entry> evidence;  // by event
+  Timeline evidence;
   std::map<ProcessId, Entry> last_changes;
-  const auto keep = [&](Entry step) {
-    step.topic = Topic::Evidence;
-    step.text += std::exchange(step.context, {});
-    evidence.try_emplace(step.event, std::move(step));
-  };
   for (Entry& step : list_handler_calls(run)) {
-    if (step.weight == Restarts || step.weight == LosesValue) keep(step);
-    if (const auto last = last_changes.find(step.process);
-        run.log.events[step.event].kind == Kind::Restart && last != last_changes.end())
-      keep(last_changes.extract(last).mapped());
+    if (step.event > run.focus->event && !run.focus->is_liveness) break;
     if (step.weight == ChangesNothing) continue;
-    step.weight = PrecedesCrash;
-    last_changes[step.process] = std::move(step);
+    const auto last = last_changes.extract(step.process);
+    if (last && run.log.events[step.event].kind == Kind::Restart) evidence.push_back(last.mapped());
+    if (step.weight == Restarts || step.weight == LosesValue) evidence.push_back(step);
+    else (last_changes[step.process] = step).weight = PrecedesCrash;
   }
+  std::ranges::sort(evidence, std::greater(), [](const Entry& step) { return std::pair(step.weight, step.event); });
+  evidence.resize(std::min(evidence.size(), most));
+  word_handler_calls(run, evidence);
   std::erase_if(timeline, [&](const Entry& entry) {
-    return (entry.topic == Topic::Step || entry.topic == Topic::Recovery) && evidence.contains(entry.event);
+    return (entry.topic == Topic::Step || entry.topic == Topic::Recovery) &&
+           std::ranges::count(evidence, entry.event, &Entry::event) > 0;
   });
   std::set<ProcessId> waiting;
   for (auto entry = timeline.rbegin(); entry != timeline.rend(); ++entry) {  // add_steps() adds the latest one first
@@ -224,7 +242,11 @@ void add_lost_values(const Run& run, Timeline& timeline) {
     }
     if (kind == Kind::Indication && waiting.erase(entry->process) > 0) entry->weight = 1;
   }
-  for (auto& [_, step] : evidence) timeline.push_back(std::move(step));
+  for (Entry& step : evidence) {
+    step.topic = Topic::Evidence;
+    step.text += std::exchange(step.context, {});
+    timeline.push_back(std::move(step));
+  }
 }
 
 }  // namespace faultline::tools::explain

@@ -7,9 +7,11 @@
 
 namespace faultline::tools::explain {
 
-/// An entry for each handler call and each lost message. Its context names the changed fields, as far as the log has
-/// states, and its weight grows with their relevance.
+/// An entry without text for each handler call and each lost message. Its weight grows with the relevance of what it
+/// has changed, as far as the log has states.
 Timeline list_handler_calls(const Run&);
+/// Sets the text of some of these entries, and the changed fields as their context. That takes too long for all.
+void word_handler_calls(const Run&, Timeline& steps);
 
 /// Adds as evidence the steps after which a process no longer has a followed value, what each restart has lost, and the
 /// last change before that crash. Raises the weight of the requests with these values, and of their responses.

@@ -37,9 +37,9 @@ struct StopPlace {
   std::string problem{};
 };
 
-StopPlace find_stop_place(const Scenario& scenario, bool is_step, std::uint64_t number) {
+StopPlace find_stop_place(const Scenario& scenario, bool is_step, std::uint64_t number, bool may_crash) {
   std::optional<Rehearsal> rehearsal;
-  if (may_be_saved_crash(scenario)) rehearsal.emplace([&] { try_scenario(scenario); });
+  if (may_crash) rehearsal.emplace([&] { try_scenario(scenario); });
   const explain::LoggedRun logged(scenario);
   const std::vector<RunLog::Event>& events = logged.log.events;
   std::size_t event = number;
@@ -95,8 +95,9 @@ class ActorStop final : public Sink {
   /// A record that begins a step precedes its handler.
   void add(const Record& r) override {
     const std::uint64_t position = records_++;
-    const bool is_due = options_.stop_record ? position >= options_.stop_record
-                                             : begins_step(r.kind) && r.at >= Time{*options_.stop_at};
+    const bool is_due = options_.stop_record
+                            ? position >= options_.stop_record
+                            : (begins_step(r.kind) || r.kind == Kind::Fault) && r.at >= Time{*options_.stop_at};
     if ((!is_due && r.kind != Kind::End) || std::exchange(has_stopped_, true)) return;
     out_ << fmt::format("\nStates at {}, before record {}\n", time_text(r.at), position);
     for (std::uint32_t p = 0; p < processes_.count; ++p) print_state(ProcessId{p});
@@ -143,10 +144,13 @@ void locate_stop(MachineOptions& options, const Loaded& loaded, std::uint64_t se
     require(number.has_value(), "--stop-at takes an integer after the colon, found \"" + options.stop + "\"");
     Scenario scenario = loaded.scenario;
     scenario.seed = seed;
-    const auto work = [&] {
-      return codec::encode(find_stop_place(scenario, options.stop.starts_with("step"), *number));
+    const auto find = [&](bool may_crash) {
+      const bool is_step = options.stop.starts_with("step");
+      const auto work = [&] { return codec::encode(find_stop_place(scenario, is_step, *number, may_crash)); };
+      return answer_of_worker(work, [] { return true; }).value();
     };
-    const Answer answer = answer_of_worker(work, [] { return true; }).value();
+    Answer answer = find(may_be_saved_crash(scenario));
+    if (answer.how != Answer::How::Done) answer = find(true);
     const StopPlace place = answer.how == Answer::How::Done ? codec::decode<StopPlace>(answer.text).value()
                                                             : StopPlace{.problem = answer.text};
     require(place.problem.empty(), "--stop-at " + options.stop + ": " + place.problem);

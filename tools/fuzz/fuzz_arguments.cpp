@@ -49,7 +49,8 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
       "Stop after this time, such as 60s, including shrinking. Default for Linux binaries without --runs: search for "
       "at least 60s and 30 runs, and up to 10min until each fault was tried at each syscall and service call");
   options.option("--from", Argument::time(), arguments.from,
-                 "Start from the state of the scenario's run at this simulated time: nothing before it changes");
+                 "Start from the state of the scenario's run at this simulated time. Only shrinking changes what "
+                 "precedes it");
   options.option("--seed", Argument::number(), arguments.seed,
                  "The seed of the campaign and its first run, such as a CI build number. Each seed generates different "
                  "runs. Default: 1");

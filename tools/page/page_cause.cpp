@@ -43,7 +43,7 @@ void add_cause(const explain::Run& run, const explain::DecisiveStep* decisive, S
       if (!entry.stack) continue;
       for (const std::string& frame : explain::brief_stack(*entry.stack)) line.parts.push_back({"\n\t" + frame});
     }
-  if (!decisive || !decisive->step || !decisive->is_complete) return;
+  if (!decisive || !decisive->is_sharp()) return;
   story.opening = line_of_entry(run, *decisive->step, story);
   StoryLine& line = story.lines[story.opening];
   line.parts.insert(line.parts.begin(), {"The decisive step: "});

@@ -244,7 +244,8 @@ const std::map<std::string, std::string>& examples_of_faults() {
       {"star", R"("target": 0, "for": "3s")"},
       {"buggify", R"("target": 0, "branch": "withhold the reply", "for": "100ms")"},
       {"syscall", R"("error": "EIO", "when": {"event": "syscall", "text": "fsync /data/wal/*"})"},
-      {"terminate", R"("target": "api", "grace": "2s")"}};
+      {"terminate", R"("target": "api", "grace": "2s")"},
+      {"timeout", R"("target": 1, "type": "ElectionTimeout")"}};
   return all;
 }
 

@@ -16,7 +16,7 @@ struct TimeoutFault {
 
   static constexpr FaultAbout about{
       .name = "timeout",
-      .summary = "The target's next timer fires now. Its clock does not move, so this counts as a wrong clock.",
+      .summary = "The target's next timer fires now, and its clock steps forward to the time that the timer expects.",
       .counts = "timers fired"};
 
   static void fields(auto&& field) {

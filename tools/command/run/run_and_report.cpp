@@ -244,8 +244,9 @@ int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& c
 
 int run_loaded(RunArguments arguments, const Loaded& loaded, Console& console, TestCase& test) {
   arguments.machines.check(loaded);
-  if (!arguments.machines.stop.empty() && !arguments.json && names_of_computers(loaded.scenario).empty())
-    arguments.quiet = true;  // the states are the result
+  if (!arguments.machines.stop.empty() && !arguments.json &&
+      (names_of_computers(loaded.scenario).empty() || !arguments.machines.machine_with_shell().empty()))
+    arguments.quiet = true;  // the states or the shell's output are the result
   warn_of_scenario(loaded, console);
   system_of(loaded.scenario).warn_before_run(loaded.scenario, console);
   try {

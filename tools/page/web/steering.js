@@ -77,15 +77,17 @@ export class Steering {
     const send = run.kindOf(event) === "Send" ? event : run.cause[event];
     if (send < 0 || run.kindOf(send) !== "Send" || run.p[send] === run.q[send]) return [];
     const isAlike = (/** @type {number} */ i) => [run.kind, run.p, run.q, run.type].every((of) => of[i] === of[send]);
-    let first = 0;
+    let first = 0, count = 0;  // "replay" can only take the last messages of a link
+    for (let i = send; run.t[i] === run.t[send]; ++i) count += Number(isAlike(i));
     for (let i = send; i >= 0 && run.t[i] === run.t[send]; --i) first += Number(isAlike(i));
     const type = withoutAlgorithmName(run.typeOf(send));
     const link = {at: timeInScenario(run.t[send]), from: run.p[send], to: run.q[send]};
     const like = run.typeOf(send).includes("::") ? {...link, type} : link;  // a Maelstrom node names its own types
+    const duplicate = count > 1 ? `Duplicate it and the next ${count - 1}` : "Duplicate";
     return [
       this.button("Drop", { fault: "drop", ...like, first, count: 1, for: "1ns" }),
       this.button("Delay", {fault: "hold", ...like, first, count: 1}, "100ms"),
-      this.button("Duplicate", {fault: "replay", ...like, at: timeInScenario(run.t[send] + 1)}),
+      this.button(duplicate, {fault: "replay", ...like, count, at: timeInScenario(run.t[send] + 1)}),
       this.button(`Drop each ${type}`, {fault: "drop", ...like}, "")
     ];
   }
