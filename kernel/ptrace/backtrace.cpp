@@ -184,7 +184,12 @@ std::vector<StackFrame> Backtracer::stack_of(const Tracee& tracee) {
   const MemoryRegion* const top = region_containing(regions, rip);
   const bool is_go = is_binary(top) && !sources_of(*top).go.line_at(rip - top->from + top->offset).first.empty();
   std::vector<StackFrame> stack;
-  for (const Address call : is_go ? unwind_by_frame_pointers(tracee) : unwind_by_tables(tracee, binaries)) {
+  std::vector<Address> calls = is_go ? unwind_by_frame_pointers(tracee) : unwind_by_tables(tracee, binaries);
+  // A leaf of Go has no frame, so its return address is on top of the stack.
+  if (const auto words = is_go ? top_of_stack(tracee) : std::vector<Address>(); !words.empty())
+    if (const auto leaf = frame_at(rip, top); leaf && follows_call_of(tracee, words.front(), leaf->function))
+      calls.insert(calls.begin() + 1, words.front() - 1);
+  for (const Address call : calls) {
     const MemoryRegion* const code = region_containing(regions, call);
     if (is_binary(code)) std::ranges::copy(source_frames_at(call, *code), std::back_inserter(stack));
     else if (stack.empty()) stack.push_back({.offset = call});  // generated code, the vDSO, or a wild jump

@@ -1,5 +1,6 @@
 #include "machines/run/machine_shell.hpp"
 
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -26,7 +27,11 @@ bool run_shell_line(Computer& computer, int shell, const std::string& line, cons
       else if (text.text != end + "0") console.err << text.text << '\n' << std::flush;
       if (text.is_error && text.text.find(end) != std::string::npos) return true;
     }
-    if (std::ranges::count(output.ends, shell, &nodes::MachineOutput::End::command) > 0) return false;
+    if (const auto exit = std::ranges::find(output.ends, shell, &nodes::MachineOutput::End::command);
+        exit != output.ends.end()) {
+      if (exit->status != 0) console.err << end << WEXITSTATUS(exit->status) << '\n';
+      return false;
+    }
     now = output.wakes.value_or(Time::max());
   }
   throw std::runtime_error("the command has not ended after " + time_text(longest) +

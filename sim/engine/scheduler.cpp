@@ -38,13 +38,13 @@ void Scheduler::cancel_if(const std::function<bool(Time due, const Event&)>& is_
 std::optional<Duration> Scheduler::make_first_due(const std::function<bool(const Event&)>& matches) {
   const std::vector<EventQueue::Entry> all = queue_.entries();
   const auto key = [&](const EventQueue::Entry& entry) {
-    return std::tuple(!matches(events_[entry.slot]), entry.at, entry.order);
+    return std::tuple(entry.at <= now_ || !matches(events_[entry.slot]), entry.at, entry.order);
   };
   const auto first = std::ranges::min_element(all, {}, key);
-  if (first == all.end() || !matches(events_[first->slot])) return {};
+  if (first == all.end() || std::get<0>(key(*first))) return {};
   queue_.clear();
   for (const auto& [at, order, slot] : all) queue_.push(slot == first->slot ? now_ : at, order, slot);
-  return std::min(first->at, end_) - now_;
+  return first->at - now_;
 }
 
 bool Scheduler::has_timer_after_end() {

@@ -16,7 +16,8 @@ FAULTLINE = os.path.abspath(sys.argv[1])
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 VR = str(ROOT / "bench/protocols/scenarios/vr-state-transfer.json")
 RAFT = {"processes": 3, "network": {"latency": ["1ms", "3ms"]}, "until": "3s",
-        "protocol": {"algorithm": "LogStateMachine", "uses": {"ReplicatedLog": "Raft", "StateMachine": "KeyValueStore"}},
+        "protocol": {"algorithm": "LogStateMachine",
+                     "uses": {"ReplicatedLog": "Raft", "StateMachine": "KeyValueStore"}},
         "workload": [{"request": "Execute", "start": "1s", "think": "200ms", "commands": ["Put", "Get"], "count": 3}]}
 
 
@@ -94,7 +95,8 @@ def test_a_timeout_fires_a_timer_early():
         fault = {"at": "5ms", "fault": "timeout", "target": 1, "type": timer}
         subprocess.run([FAULTLINE, "run", written("early.json", {**scenario, "faults": [fault]}), "--trace", "t.trace"],
                        capture_output=True)
-        fired.append([line for line in faultline("export", "t.trace", "--format", "jsonl").splitlines() if '"Fire"' in line])
+        records = faultline("export", "t.trace", "--format", "jsonl").splitlines()
+        fired.append([record for record in records if '"Fire"' in record])
     assert len(fired[0]) == 1 and fired[0] == fired[1] and "5000000" in fired[0][0], fired
 
 

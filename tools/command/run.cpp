@@ -82,7 +82,8 @@ class Run final : public Command {
     suite_.add_setting(paths_.front(), run_.sets);
     run_.machines.read_stop();
     require(run_.machines.stop.empty() || run_.trace.empty(), "--stop-at and --trace cannot be combined");
-    require(!run_.json || run_.machines.machine_with_shell().empty(), "--json cannot be combined with a shell");
+    require(!run_.json || run_.machines.machine_with_shell().empty(),
+            "--json cannot be combined with --exec or --shell");
     require(!run_.machines.gdb || paths_.front() != "-", "--gdb needs stdin itself, so put the scenario in a file");
     require(!run_.nearby || run_.regression, "--nearby needs --regression");
     if (run_.regression || !run_.junit.empty() || !run_.history.empty() || !run_.machines.stop.empty())

@@ -191,7 +191,8 @@ std::vector<std::string> sentences_of(const DecisiveStep& found) {
   const std::ptrdiff_t middle =
       std::distance(found.counts.begin(), found.counts.lower_bound(found.doomed.value_or(Time::max())));
   for (std::ptrdiff_t i = -1; const auto& [from, count] : found.counts) {
-    if (++i < middle - counts_on_each_side || i >= middle + counts_on_each_side) continue;
+    ++i;
+    if (i < middle - counts_on_each_side || i >= middle + counts_on_each_side) continue;
     counts.push_back(fmt::format("{} of {} {} {}", count.failures, count.runs, count.follows_step ? "after" : "before",
                                  time_text(count.follows_step ? from - instant : from)));
   }
