@@ -20,30 +20,39 @@ static sqlite3* db;
 
 static int is(const char* name) { return strcmp(mode, name) == 0; }
 
+/// Campaigns inject storage errors, and ignoring one would be another bug.
+static long checked(long result) {
+  if (result < 0) exit(1);
+  return result;
+}
+
 static void sync_path(const char* path) {
-  const int file = open(path, O_RDONLY);
-  fsync(file);
+  const int file = checked(open(path, O_RDONLY));
+  checked(fsync(file));
   close(file);
 }
 
 static void load_files(void) {
   char newest[256] = "state";
   DIR* directory = opendir(".");
+  if (!directory) exit(1);
   for (struct dirent* entry = readdir(directory); entry; entry = readdir(directory))
     if (entry->d_name[0] == 'v') strcpy(newest, entry->d_name);  // the bug of "listing"
-  const int file = open(newest, O_RDONLY | O_CREAT, 0644);
-  count = read(file, members, sizeof members) / sizeof(long);
+  const int file = checked(open(newest, O_RDONLY | O_CREAT, 0644));
+  const long size = lseek(file, 0, SEEK_END);
+  if (pread(file, members, sizeof members, 0) != size) exit(1);
+  count = size / sizeof(long);
 }
 
 static void save_files(void) {
   char name[32] = "state";
   if (is("listing")) sprintf(name, "v%08d", count);
-  const int file = open(is("truncate") ? name : "new", O_WRONLY | O_CREAT | O_TRUNC, 0644);
-  assert(write(file, members, count * sizeof(long)) > 0);
-  if (!is("no-file-sync")) fsync(file);
+  const int file = checked(open(is("truncate") ? name : "new", O_WRONLY | O_CREAT | O_TRUNC, 0644));
+  if (write(file, members, count * sizeof(long)) != count * sizeof(long)) exit(1);
+  if (!is("no-file-sync")) checked(fsync(file));
   close(file);
   if (is("unlink")) unlink(name);
-  if (!is("truncate")) rename("new", name);
+  if (!is("truncate")) checked(rename("new", name));
   if (!is("no-directory-sync")) sync_path(is("own-name") ? name : ".");
 }
 
@@ -90,6 +99,15 @@ static int respond(const char* request, char* response) {
   return size;
 }
 
+/// A read may return only a part of the request, which has a line, and two more for each of its words.
+static int read_request(int socket, char request[256]) {
+  for (int size = 0, lines = 0; lines <= (request[0] == '*' ? 2 * atoi(request + 1) : 0); ++size) {
+    if (size == 255 || read(socket, request + size, 1) != 1) return 0;
+    lines += request[size] == '\n';
+  }
+  return 1;
+}
+
 int main(int argc, char** argv) {
   mode = argv[1];
   check_lock_record();
@@ -108,7 +126,7 @@ int main(int argc, char** argv) {
       if (!sockets[i].revents) continue;
       static char response[1 << 18];
       char request[256] = "";
-      if (read(sockets[i].fd, request, sizeof request - 1) > 0) {
+      if (read_request(sockets[i].fd, request)) {
         send(sockets[i].fd, response, respond(request, response), MSG_NOSIGNAL);
       } else {
         close(sockets[i].fd);

@@ -99,6 +99,9 @@ class FieldChanges {
     if (before == after) return;
     if (is_map(before) && is_map(after)) {
       compare("", by_key(name, before), by_key(name, after));
+    } else if (before.is_array() && after.is_array() && before.size() == after.size() && before.front().is_object() &&
+               !violation::carries(before.dump() + after.dump(), followed_)) {
+      for (std::size_t i = 0; i < before.size(); ++i) compare(fmt::format("{}[{}]", name, i), before[i], after[i]);
     } else if (before.is_array() && after.is_array()) {
       add_missing(name + " loses ", before, after);
       add_missing(name + " gains ", after, before);

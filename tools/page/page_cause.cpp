@@ -48,8 +48,9 @@ void add_cause(const explain::Run& run, const explain::DecisiveStep* decisive, S
   StoryLine& line = story.lines[story.opening];
   line.parts.insert(line.parts.begin(), {"The decisive step: "});
   const std::vector<std::string> sentences = explain::sentences_of(*decisive);
+  constexpr std::size_t longest = 170;  // six lines of the narrow column
   for (const std::string& sentence : std::span(sentences).subspan(1))
-    line.parts.push_back({"\n\t" + capitalized(with_period(sentence))});
+    line.parts.push_back({"\n\t" + capitalized(with_period(shortened(sentence, longest)))});
 }
 
 }  // namespace faultline::tools
