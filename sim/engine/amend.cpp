@@ -12,7 +12,6 @@ bool Simulator::can_amend(const Scenario& other) const {
   if (!engine.options.is_amendable || engine.options.environment || engine.order || !started_ || engine.ended)
     return false;
   if (now() >= engine_divergence_time(engine.scenario, other, engine.triggers->waiting_lines())) return false;
-  if (other.until > engine.scenario.until && engine.scheduler.has_timer_after_end()) return false;
   return std::ranges::all_of(equipment().all(), [&](const auto& entry) { return entry.second->can_amend(other); });
 }
 

@@ -221,8 +221,7 @@ void ProcessRunner::postpone_timer(std::uint32_t slot) {
   const SimulatedProcess& p = at(timer.to);
   const Duration left = std::max(Duration{}, timer.at_time() - p.read_clock(now));
   timer.time = p.stood_still(now).count();
-  const Duration never = engine_.scheduler.end() - now + Duration(1);
-  engine_.scheduler.postpone(slot, now + std::min(p.clock.global(left), never));
+  engine_.scheduler.postpone(slot, engine_.scheduler.due_after(p.clock.global(left)));
 }
 
 /// The drift that the scenario gives to the clock of this process, without faults.

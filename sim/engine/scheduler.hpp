@@ -3,6 +3,7 @@
 #include <functional>
 
 #include "sim/core/small_bytes.hpp"
+#include "sim/core/units.hpp"
 #include "sim/engine/digest.hpp"
 #include "sim/engine/event_queue.hpp"
 #include "sim/engine/observer.hpp"
@@ -101,8 +102,11 @@ class Scheduler {
   void cancel_if(const std::function<bool(Time due, const Event&)>& is_obsolete);
   /// Makes the earliest matching event due now, and returns the time that was left. This rebuilds the queue.
   std::optional<Duration> make_first_due(const std::function<bool(const Event&)>& matches);
-  /// Whether a timer is due after the end. Such a timer has lost its exact time.
-  bool has_timer_after_end();
+  bool has_timer_after_end();  ///< only for released programs
+  /// The time of a timer. One that is after the end stays exact, because the end can move and a fault can fire it.
+  Time due_after(Duration wait) const {
+    return now_ + std::min(wait, std::max(end_ - now_ + Duration(1), longest_duration));
+  }
   Event& event(std::uint32_t slot) { return events_[slot]; }
   void release(std::uint32_t slot) { events_.give_back(slot); }
 

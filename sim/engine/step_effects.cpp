@@ -1,17 +1,9 @@
 // Carries out the effects of a step: stores, messages, timers and indications.
-#include <algorithm>
-
 #include "sim/engine/engine.hpp"
 #include "sim/engine/process_runner.hpp"
 #include "sim/process/unlisted.hpp"
 
 namespace faultline {
-
-/// The fault "timeout" may fire a timer that is due after the end, and must not depend on where the run is stopped.
-static bool needs_exact_timers(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.faults,
-                             [](const Fault& f) { return std::holds_alternative<TimeoutFault>(f.what); });
-}
 
 /// Stores first, because a message may rely on data that must survive a crash. Then carries out the other effects.
 void ProcessRunner::release_effects(SimulatedProcess& p, const Step& step, const Cause& cause) {
@@ -113,10 +105,7 @@ void ProcessRunner::set_timer(SimulatedProcess& p, const Step& step, const Effec
                                            .body = wire.body});
   const bool is_extension = now > engine_.scenario.until;
   if (!is_extension || engine_.facts.has_losses_since_disturbance()) engine_.facts.note_timer(e.after);
-  const Duration never = scheduler.end() - now + Duration(1);
-  Time due = now + std::min(p.clock.global(e.after), never);
-  if (due > scheduler.end() && needs_exact_timers(engine_.scenario))
-    due = now + std::min<Duration>(p.clock.global(e.after), std::chrono::years(100));  // the longest "until"
+  const Time due = scheduler.due_after(p.clock.global(e.after));
   const Key key = timers_.of(index(p.id), hash_of(bytes), static_cast<std::uint64_t>(due.time_since_epoch().count()));
   Event& event = scheduler.schedule(due, order::random(key.value, timer.number), EventKind::Timer);
   event.to = p.id;

@@ -88,6 +88,18 @@ def test_a_stop_that_does_not_exist_is_a_usage_error():
     assert "only to Linux binaries" in faultline("run", VR, "--stop-at", "1s", "--shell", "0", code=2)
 
 
+def test_two_timeouts_at_one_instant_fire_two_timers():
+    def count_fired(timeouts):
+        scenario = {"processes": 3, "protocol": "BullyElection", "until": "6ms",
+                    "faults": timeouts * [{"at": "5ms", "fault": "timeout", "target": 1}]}
+        report = subprocess.run([FAULTLINE, "run", written("twice.json", scenario), "--trace", "t.trace"],
+                                capture_output=True, text=True)
+        assert report.returncode in (0, 3), report
+        return faultline("export", "t.trace", "--format", "jsonl").count('"Fire"')
+
+    assert [count_fired(1), count_fired(2)] == [1, 2]
+
+
 def test_a_timeout_fires_a_timer_early():
     scenario = {"processes": 3, "protocol": "ViewstampedReplication", "until": "10ms"}
     fired = []
