@@ -13,6 +13,7 @@
 #include "machines/run/machine_shell.hpp"
 #include "sim/core/safe_text.hpp"
 #include "tools/command_line/interrupt.hpp"
+#include "tools/run/stop_options.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -107,11 +108,11 @@ void MachineOutputs::finish(Time at) {
     });
   if (!options_.cores.empty()) write_cores(at);
   if (options_.attach) wait_for_debugger(at);
-  if (const std::string name = options_.machine_with_shell(); !name.empty())
-    for_each_computer(options_.exec.empty() ? "--shell" : "--exec", [&](Computer& computer) {
-      if (computer.name() != name) return;
-      const ProcessId p{static_cast<std::uint32_t>(std::ranges::find(names_, name) - names_.begin())};
-      run_shell(computer, run_->equipment().scenario(), p, options_.exec.substr(options_.exec.find(':') + 1), console_);
+  if (const auto& stop = options_.stop; stop && stop->has_shell())
+    for_each_computer(stop->shell_option(), [&](Computer& computer) {
+      if (computer.name() != stop->machine_with_shell()) return;
+      const ProcessId p{static_cast<std::uint32_t>(std::ranges::find(names_, computer.name()) - names_.begin())};
+      run_shell(computer, run_->equipment().scenario(), p, stop->exec.substr(stop->exec.find(':') + 1), console_);
     });
 }
 

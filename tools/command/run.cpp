@@ -6,6 +6,7 @@
 #include "tools/load/suite_options.hpp"
 #include "tools/report/snapshot_report.hpp"
 #include "tools/run/scenario_files.hpp"
+#include "tools/run/stop_options.hpp"
 #include "tools/system/modules.hpp"
 
 namespace faultline::tools {
@@ -67,6 +68,7 @@ class Run final : public Command {
     options.option("--log", Argument::one_of("LEVEL", log_levels), run_.log,
                    "Print events with their simulated time to stderr: off (default), warn (faults and failures), info "
                    "(also requests, indications and logs), debug (also messages) or trace (everything)");
+    run_.machines.stop = std::make_shared<StopOptions>();
     run_.machines.declare(options);
     options.option("--jobs", Argument::number(1, 1024), run_.jobs,
                    "Parallel runs for --seeds and --regression; does not affect the results. Default: one per core");
@@ -80,13 +82,14 @@ class Run final : public Command {
     require(!is_job || !run_.regression, "--regression takes a saved failure, which names its program itself");
     require(!paths_.empty(), "run needs a scenario FILE");
     suite_.add_setting(paths_.front(), run_.sets);
-    run_.machines.read_stop();
-    require(run_.machines.stop.empty() || run_.trace.empty(), "--stop-at and --trace cannot be combined");
-    require(!run_.json || run_.machines.machine_with_shell().empty(),
-            "--json cannot be combined with --exec or --shell");
-    require(!run_.machines.gdb || paths_.front() != "-", "--gdb needs stdin itself, so put the scenario in a file");
+    read_stop(run_.machines);
+    if (const auto& stop = run_.machines.stop) {
+      require(run_.trace.empty(), "--stop-at and --trace cannot be combined");
+      require(!run_.json || !stop->has_shell(), "--json cannot be combined with --exec or --shell");
+      require(!stop->gdb || paths_.front() != "-", "--gdb needs stdin itself, so put the scenario in a file");
+    }
     require(!run_.nearby || run_.regression, "--nearby needs --regression");
-    if (run_.regression || !run_.junit.empty() || !run_.history.empty() || !run_.machines.stop.empty())
+    if (run_.regression || !run_.junit.empty() || !run_.history.empty() || run_.machines.stop)
       run_extensions();  // before any output
     catch_crashes();
     if (!seeds_.empty()) {

@@ -15,6 +15,7 @@
 #include "tools/explain/logged_run.hpp"
 #include "tools/explain/selection.hpp"
 #include "tools/run/crash_guard.hpp"
+#include "tools/run/stop_options.hpp"
 #include "tools/trace/begins_step.hpp"
 #include "tools/trace/text.hpp"
 
@@ -88,21 +89,21 @@ void restart_in_gdb(const Deployment& deployment) {
 class ActorStop final : public Sink {
  public:
   ActorStop(const MachineOptions& options, const Scenario& scenario, std::ostream& out)
-      : options_(options),
+      : stop_(options.stop ? *options.stop : StopOptions{}),
+        at_(options.stop_at.value()),
         processes_(scenario.processes),
         out_(out) {}
 
   /// A record that begins a step precedes its handler.
   void add(const Record& r) override {
     const std::uint64_t position = records_++;
-    const bool is_due = options_.stop_record
-                            ? position >= options_.stop_record
-                            : (begins_step(r.kind) || r.kind == Kind::Fault) && r.at >= Time{*options_.stop_at};
+    const bool is_due =
+        stop_.record ? position >= stop_.record : (begins_step(r.kind) || r.kind == Kind::Fault) && r.at >= at_;
     if ((!is_due && r.kind != Kind::End) || std::exchange(has_stopped_, true)) return;
     out_ << fmt::format("\nStates at {}, before record {}\n", time_text(r.at), position);
     for (std::uint32_t p = 0; p < processes_.count; ++p) print_state(ProcessId{p});
     out_.flush();
-    if (options_.gdb) std::raise(SIGTRAP);
+    if (stop_.gdb) std::raise(SIGTRAP);
   }
 
   std::vector<const Simulator*> parts;  ///< one, or one for each process
@@ -129,7 +130,8 @@ class ActorStop final : public Sink {
     }
   }
 
-  const MachineOptions& options_;
+  const StopOptions stop_;
+  const Time at_;
   const Processes& processes_;
   std::ostream& out_;
   std::uint64_t records_ = 0;
@@ -139,13 +141,14 @@ class ActorStop final : public Sink {
 }  // namespace
 
 void locate_stop(MachineOptions& options, const Loaded& loaded, std::uint64_t seed) {
+  StopOptions& stop = *options.stop;
   if (!options.stop_at) {
-    const auto number = number_from(options.stop.substr(options.stop.find(':') + 1));
-    require(number.has_value(), "--stop-at takes an integer after the colon, found \"" + options.stop + "\"");
+    const auto number = number_from(stop.when.substr(stop.when.find(':') + 1));
+    require(number.has_value(), "--stop-at takes an integer after the colon, found \"" + stop.when + "\"");
     Scenario scenario = loaded.scenario;
     scenario.seed = seed;
     const auto find = [&](bool may_crash) {
-      const bool is_step = options.stop.starts_with("step");
+      const bool is_step = stop.when.starts_with("step");
       const auto work = [&] { return codec::encode(find_stop_place(scenario, is_step, *number, may_crash)); };
       return answer_of_worker(work, [] { return true; }).value();
     };
@@ -153,20 +156,20 @@ void locate_stop(MachineOptions& options, const Loaded& loaded, std::uint64_t se
     if (answer.how != Answer::How::Done) answer = find(true);
     const StopPlace place = answer.how == Answer::How::Done ? codec::decode<StopPlace>(answer.text).value()
                                                             : StopPlace{.problem = answer.text};
-    require(place.problem.empty(), "--stop-at " + options.stop + ": " + place.problem);
+    require(place.problem.empty(), "--stop-at " + stop.when + ": " + place.problem);
     // Machines handle all events of the time at which they stop.
     const bool has_computers = !names_of_computers(scenario).empty();
     options.stop_at = std::max(place.at - Time{} - Duration(has_computers ? 1 : 0), Duration{});
-    options.stop_record = place.record;
+    stop.record = place.record;
   }
-  if (options.gdb && !is_under_debugger()) restart_in_gdb(loaded.deployment);
+  if (stop.gdb && !is_under_debugger()) restart_in_gdb(loaded.deployment);
 }
 
 std::shared_ptr<void> stop_actors(const RunArguments& arguments, const Loaded& loaded, const Console& console,
                                   ScenarioRunOptions& run) {
   auto stop =
       std::make_shared<ActorStop>(arguments.machines, loaded.scenario, arguments.json ? console.err : console.out);
-  if (!arguments.machines.gdb) run.stop_at = Time{*arguments.machines.stop_at};
+  if (!arguments.machines.stop || !arguments.machines.stop->gdb) run.stop_at = Time{*arguments.machines.stop_at};
   run.sinks.push_back(stop.get());
   run.before = [&parts = stop->parts, earlier = run.before](const Simulator& part) {
     if (earlier) earlier(part);

@@ -1,5 +1,6 @@
 // machine_options.hpp: the options of `run` that look into machines.
 #pragma once
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,21 +10,16 @@
 
 namespace faultline::tools {
 
+struct StopOptions;
+
 struct MachineOptions {
   std::string logs{}, files{}, cores{};  ///< folders to write; empty: none
   std::vector<std::string> calls{};      ///< the machines whose system calls are printed
   std::optional<Duration> stop_at{};
   bool attach = false;
-  std::string stop{};  ///< as typed; a time also becomes `stop_at`, and anything else does once the run is known
-  std::optional<std::uint64_t> stop_record{};  ///< the position in the trace before which actors stop
-  bool gdb = false;
-  std::string exec{}, shell{};  ///< "MACHINE:COMMAND", and a machine
+  std::shared_ptr<StopOptions> stop{};  ///< if it is null, declare() lets --stop-at take only a time
 
   void declare(Options&);
-  /// Call this after the options were read. Throws Misuse.
-  void read_stop();
-  /// The machine of --exec or --shell, or "".
-  std::string machine_with_shell() const { return shell + exec.substr(0, exec.find(':')); }
   /// The first of these options that was given, such as "--logs", or "".
   std::string first_given() const;
   /// Throws Misuse if the options do not fit the scenario, or if a log would replace something else.

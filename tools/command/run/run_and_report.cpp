@@ -33,6 +33,7 @@
 #include "tools/run/guarded_seed_runs.hpp"
 #include "tools/run/log.hpp"
 #include "tools/run/seed_runs.hpp"
+#include "tools/run/stop_options.hpp"
 #include "tools/run/trace_output.hpp"
 #include "tools/run/verify.hpp"
 #include "tools/system/modules.hpp"
@@ -244,13 +245,13 @@ int run_as_asked(const RunArguments& arguments, const Loaded& loaded, Console& c
 
 int run_loaded(RunArguments arguments, const Loaded& loaded, Console& console, TestCase& test) {
   arguments.machines.check(loaded);
-  if (!arguments.machines.stop.empty() && !arguments.json &&
-      (names_of_computers(loaded.scenario).empty() || !arguments.machines.machine_with_shell().empty()))
+  if (arguments.machines.stop && !arguments.json &&
+      (names_of_computers(loaded.scenario).empty() || arguments.machines.stop->has_shell()))
     arguments.quiet = true;  // the states or the shell's output are the result
   warn_of_scenario(loaded, console);
   system_of(loaded.scenario).warn_before_run(loaded.scenario, console);
   try {
-    if (!arguments.machines.stop.empty())
+    if (arguments.machines.stop)
       run_extensions().locate_stop(arguments.machines, loaded, arguments.seed.value_or(loaded.scenario.seed));
     return run_as_asked(arguments, loaded, console, test);
   } catch (const MachineCannotStart& error) {
