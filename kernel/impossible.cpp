@@ -48,6 +48,7 @@ bool Machine::is_listening() const { refuse_platform(); }
 void Machine::watch_file_changes(std::function<bool(const MachineOutput::Event&)>) { refuse_platform(); }
 // NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Machine::watch_stacks(std::function<void(StackEvent)>) { refuse_platform(); }
+// NOLINTNEXTLINE(performance-unnecessary-value-param)
 void Machine::watch_syscalls(std::function<bool(SyscallEvent&)>) { refuse_platform(); }
 bool Machine::disturb_syscall(const SyscallFault&, Duration) { refuse_platform(); }
 void Machine::release_syscalls() { refuse_platform(); }

@@ -6,13 +6,17 @@
 
 namespace faultline {
 
+void set_last_reseed(Scenario& scenario, Time at, std::uint64_t seed) {
+  std::erase_if(scenario.reseeds, [&](const ScenarioReseed& reseed) { return reseed.at >= at; });
+  set_reseed(scenario, at, seed);
+}
+
 Scenario continuation_of(const Scenario& given, Time from, const Scenario& generated) {
   Scenario s = given;
   s.expect = generated.expect;
   s.until = std::max(given.until, generated.until);
   if (generated.finish_from) s.finish_from = std::max(from, *generated.finish_from);
-  std::erase_if(s.reseeds, [&](const ScenarioReseed& reseed) { return reseed.at >= from; });
-  set_reseed(s, from, seed_at(generated, from));
+  set_last_reseed(s, from, seed_at(generated, from));
   for (const ScenarioReseed& reseed : generated.reseeds)
     if (reseed.at > from) set_reseed(s, reseed.at, reseed.seed);
   for (const Fault& fault : generated.faults)

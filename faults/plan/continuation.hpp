@@ -8,4 +8,7 @@ namespace faultline {
 /// and also those of its faults, requests and stalls that begin no earlier.
 Scenario continuation_of(const Scenario& given, Time from, const Scenario& generated);
 
+/// Adds a reseed, which replaces all others from this time on.
+void set_last_reseed(Scenario&, Time at, std::uint64_t seed);
+
 }  // namespace faultline

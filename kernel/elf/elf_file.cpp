@@ -126,20 +126,25 @@ void ElfFile::for_each_go_function(const UseFunction& use) {
 std::pair<std::string, std::uint32_t> GoTable::line_at(std::uint64_t offset) const {
   const auto header = elf_value_at<GoPcHeader>(bytes, 0);
   const auto word = [&](std::uint64_t at) { return elf_value_at<std::uint32_t>(bytes, at); };
-  for (std::uint64_t i = 0; i < std::min(header.function_count, bytes.size() / GoFunctionEntry::stride); ++i) {
-    const auto entry = elf_value_at<GoFunctionEntry>(bytes, header.functions + i * GoFunctionEntry::stride);
-    if (offset - text < entry.begin || offset - text >= entry.end) continue;
-    const std::uint64_t details = header.functions + entry.details;
-    const auto value = [&](std::uint64_t field) {
-      return go_value_at(bytes, header.pc_values + word(details + field), offset - text - entry.begin);
-    };
-    const std::int64_t file = value(GoFunctionEntry::files_in_details), line = value(GoFunctionEntry::lines_in_details);
-    if (file < 0 || line < 0) break;
-    const std::uint64_t number = word(details + GoFunctionEntry::unit_in_details) + file;
-    const std::uint32_t name = word(header.units + number * sizeof(std::uint32_t));
-    return {std::string(elf_string_at(bytes, header.files + name)), static_cast<std::uint32_t>(line)};
+  const auto entry_at = [&](std::uint64_t i) {
+    return elf_value_at<GoFunctionEntry>(bytes, header.functions + i * GoFunctionEntry::stride);
+  };
+  std::uint64_t first = 0, last = std::min(header.function_count, bytes.size() / GoFunctionEntry::stride);
+  while (last - first > 1) {
+    const std::uint64_t middle = (first + last) / 2;
+    (entry_at(middle).begin <= offset - text ? first : last) = middle;
   }
-  return {};
+  const GoFunctionEntry entry = entry_at(first);
+  if (last == 0 || offset - text < entry.begin || offset - text >= entry.end) return {};
+  const std::uint64_t details = header.functions + entry.details;
+  const auto value = [&](std::uint64_t field) {
+    return go_value_at(bytes, header.pc_values + word(details + field), offset - text - entry.begin);
+  };
+  const std::int64_t file = value(GoFunctionEntry::files_in_details), line = value(GoFunctionEntry::lines_in_details);
+  if (file < 0 || line < 0) return {};
+  const std::uint64_t number = word(details + GoFunctionEntry::unit_in_details) + file;
+  const std::uint32_t name = word(header.units + number * sizeof(std::uint32_t));
+  return {std::string(elf_string_at(bytes, header.files + name)), static_cast<std::uint32_t>(line)};
 }
 
 }  // namespace faultline::nodes::os

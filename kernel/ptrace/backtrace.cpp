@@ -53,21 +53,29 @@ bool follows_call_of(const Tracee& tracee, Address end, Address function) {
   }
 }
 
+std::string demangled(const std::string& symbol) {
+  return symbol.starts_with("_Z") ? boost::core::demangle(symbol.c_str()) : symbol;
+}
+
+std::string cut_name(const std::string& name) {
+  return name.size() > longest_function_name ? name.substr(0, longest_function_name) + "..." : name;
+}
+
 /// Rust's legacy symbols are mangled as those of C++, but end in a hash and escape punctuation.
 std::string source_name_of(const std::string& symbol) {
   constexpr std::string_view rust_hash = "::h0123456789abcdef";
   constexpr std::pair<const char*, const char*> rust_escapes[] = {{"_$", "$"},    {"$LT$", "<"},  {"$GT$", ">"},
                                                                   {"$u20$", " "}, {"$u7b$", "{"}, {"$u7d$", "}"},
                                                                   {"$RF$", "&"},  {"$C$", ","},   {"..", "::"}};
-  if (!symbol.starts_with("_Z")) return symbol;
-  std::string name = boost::core::demangle(symbol.c_str());
+  std::string name = demangled(symbol);
+  if (name == symbol) return name;
   if (const std::size_t hash = name.rfind("::h");
       hash != name.npos && name.find_first_not_of("0123456789abcdef", hash + 3) - hash >= rust_hash.size() &&
       name.size() - hash >= rust_hash.size()) {
     name.resize(hash);
     for (const auto& [escape, text] : rust_escapes) boost::replace_all(name, escape, text);
   }
-  return name.size() > longest_function_name ? name.substr(0, longest_function_name) + "..." : name;
+  return cut_name(name);
 }
 
 }  // namespace
@@ -111,9 +119,7 @@ std::optional<Backtracer::Frame> Backtracer::frame_at(Address address, const Mem
   const Symbol& symbol = *std::prev(next);
   const std::uint64_t inside = offset - symbol.offset;
   if (inside >= symbol.size) return {};
-  std::string name = symbol.name.starts_with("_Z") ? boost::core::demangle(symbol.name.c_str()) : symbol.name;
-  if (name.size() > longest_function_name) name = name.substr(0, longest_function_name) + "...";
-  return Frame{address - inside, fmt::format("{}+{:#x}", name, inside), symbol.name};
+  return Frame{address - inside, fmt::format("{}+{:#x}", cut_name(demangled(symbol.name)), inside), symbol.name};
 }
 
 const std::string& Backtracer::describe_caller(const Tracee& tracee, Address address) {
@@ -148,7 +154,9 @@ std::string Backtracer::describe(const Tracee& tracee, Lines lines) {
 
 Backtracer::Sources& Backtracer::sources_of(const MemoryRegion& code) {
   const auto [entry, is_new] = sources_.try_emplace(host_path_of(code.path));
-  if (std::ifstream file(entry->first, std::ios::binary); is_new) entry->second.go = ElfFile(file).go_table();
+  if (!is_new) return entry->second;
+  std::ifstream file(entry->first, std::ios::binary);
+  entry->second.go = ElfFile(file).go_table();
   return entry->second;
 }
 

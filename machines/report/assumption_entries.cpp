@@ -55,21 +55,27 @@ void add_boot_variations(const Run& run, Timeline& timeline) {
                           .text = fmt::format(R"({} uses the alternative "{}")", group.name, printable(name))});
 }
 
+std::multimap<std::size_t, const DiskLoss*> losses_before(const Focus& focus, const Run& run,
+                                                          const Timeline& timeline) {
+  const std::size_t last = last_relevant_event(focus, timeline);
+  std::multimap<std::size_t, const DiskLoss*> losses;
+  for (const DiskLoss& loss : run.result.facts.disk_losses)
+    if (const std::size_t note = run.log.event_of(loss.record + 1); note <= last) losses.emplace(note, &loss);
+  return losses;
+}
+
 void add_ext4_comparison(const Run& run, Timeline& timeline) {
   const std::optional<Focus> focus = run.focus ? run.focus : first_violation(run.result, run.log);
   if (!focus) return;
-  const std::size_t last = last_relevant_event(*focus, timeline);
   std::optional<Entry> comparison;
-  for (const DiskLoss& loss : run.result.facts.disk_losses) {
-    const std::size_t note = run.log.event_of(loss.record + 1);
-    if (note > last) break;
-    if (comparison && !loss.ext4_objection.empty()) timeline.push_back(*comparison);  // that loss may suffice
+  for (const auto& [note, loss] : losses_before(*focus, run, timeline)) {
+    if (comparison && !loss->ext4_objection.empty()) timeline.push_back(*comparison);  // that loss may suffice
     comparison = run.entry(Topic::Assumption, note, "this can also happen on default ext4");
-    if (loss.ext4_objection.empty()) continue;
+    if (loss->ext4_objection.empty()) continue;
     comparison->text = fmt::format(
         "default ext4 prevents this exact disk state, because it {}; to see whether the failure is possible there, "
         "fuzz with --set disk_model=ext4",
-        printable(loss.ext4_objection));
+        printable(loss->ext4_objection));
     break;
   }
   if (comparison) timeline.push_back(*comparison);

@@ -47,26 +47,26 @@ std::string with_harmless_assertions(std::string note, const std::vector<MarkCou
   return note;
 }
 
-/// The first of consecutive frames shows the place of a crash. More would displace its cause.
-bool is_stack_frame(const RunLog& log, std::size_t event) {
-  if (log.events[event].kind != Kind::Note) return false;
-  const std::string line = log.text_of(event);
-  return line.starts_with('\t') || line.starts_with("    ");
-}
-
-/// Go writes two lines for each frame. Returns their events, except for the first frame outside its runtime.
-std::set<std::size_t> find_further_go_frames(const RunLog& log) {
+/// Returns the lines of stack traces, except for the first frame of each. That shows the place of a crash, and more
+/// would displace its cause. Go writes two lines for each frame, and those of its runtime do not count.
+std::set<std::size_t> find_further_frames(const RunLog& log) {
+  struct Trace {
+    std::size_t previous = 0;  // line
+    bool was_indented = false, has_go_frame = false;
+  };
   std::set<std::size_t> further;
-  std::map<ProcessId, std::pair<std::size_t, bool>> traces;  // the previous line, and whether a frame is shown
+  std::map<ProcessId, Trace> traces;
   for (std::size_t event = 0; event < log.events.size(); ++event) {
     if (log.events[event].kind != Kind::Note) continue;
     const std::string line = log.text_of(event);
-    auto& [previous, has_frame] = traces[log.events[event].process];
-    if (line.starts_with("panic: ") || line.starts_with("fatal error: ")) has_frame = false;
-    if (line.starts_with('\t') && line.find(".go:") != line.npos &&
-        (line.find("runtime/") != line.npos || std::exchange(has_frame, true)))
-      further.insert({previous, event});
-    previous = event;
+    Trace& trace = traces[log.events[event].process];
+    const bool is_indented = line.starts_with('\t') || line.starts_with("    ");
+    if (std::exchange(trace.was_indented, is_indented) && is_indented) further.insert(event);
+    if (line.starts_with("panic: ") || line.starts_with("fatal error: ")) trace.has_go_frame = false;
+    if (is_indented && line.find(".go:") != line.npos &&
+        (line.find("runtime/") != line.npos || std::exchange(trace.has_go_frame, true)))
+      further.insert({trace.previous, event});
+    trace.previous = event;
   }
   return further;
 }
@@ -77,7 +77,7 @@ void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
   const RunLog& log = run.log;
   std::map<ProcessId, std::size_t> counts;
   Timeline lines;
-  const std::set<std::size_t> further_frames = find_further_go_frames(log);
+  const std::set<std::size_t> further_frames = find_further_frames(log);
   constexpr Duration before_fault = std::chrono::milliseconds(20);  // earlier lines are mostly about the start
   const auto fault = std::ranges::find(log.events, Kind::Fault, &RunLog::Event::kind);
   const bool has_fault = fault != log.events.end() && fault->at <= log.events[focus].at;
@@ -88,7 +88,7 @@ void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
     if (!log.types.texts()[e.type].empty() || log.remarks.contains(event) || further_frames.contains(event)) continue;
     std::string line = log.text_of(event);
     line.erase(0, line.find_first_not_of('\t'));
-    if (line.empty() || (event > 0 && is_stack_frame(log, event) && is_stack_frame(log, event - 1))) continue;
+    if (line.empty()) continue;
     ++counts[e.process];
     const std::string text = with_harmless_assertions(printable(shortened(line, longest_line)), run.result.marks.all());
     lines.push_back({Topic::Log, std::min(event, focus), e.at, e.process, run.name(e.process) + ": " + text});

@@ -3,7 +3,7 @@
 #include <sys/wait.h>
 
 #include <algorithm>
-#include <cctype>
+#include <boost/algorithm/string/predicate.hpp>
 
 #include "machines/runtime/command_numbers.hpp"
 #include "machines/runtime/machine_setup.hpp"
@@ -13,11 +13,6 @@
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
-
-static bool has_text_in_any_case(std::string_view line, std::string_view text) {
-  const auto are_alike = [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); };
-  return !std::ranges::search(line, text, are_alike).empty();
-}
 
 MachineSummarizer::MachineSummarizer(const Scenario& scenario) {
   const std::vector<PlacedMachine> all = placed_machines(scenario);
@@ -47,8 +42,7 @@ void MachineSummarizer::add(const Record& r) {
     std::deque<MachineLogLine>& lines = machine.last_lines;
     lines.push_back({r.at, shortened(*line, longest_line)});
     if (lines.size() > most_lines) lines.pop_front();
-    if (!machine.almost_ready && has_text_in_any_case(*line, machine.missing_ready))
-      machine.almost_ready = lines.back();
+    if (!machine.almost_ready && boost::icontains(*line, machine.missing_ready)) machine.almost_ready = lines.back();
   }
   if (r.kind == Kind::Pause || r.kind == Kind::Resume) machine.is_paused = r.kind == Kind::Pause;
   if (r.kind == Kind::Restart) machine.is_down = false;

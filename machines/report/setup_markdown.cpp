@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "machines/report/assumption_entries.hpp"
 #include "machines/runtime/machine_setup.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/project_paths.hpp"
@@ -21,17 +22,14 @@ namespace faultline::tools::explain {
 namespace {
 
 std::string section_on_disks(const Run& run) {
-  const std::size_t last = last_relevant_event(*run.focus, build_timeline(run));
   std::string text;
-  for (const DiskLoss& loss : run.result.facts.disk_losses) {
-    const std::size_t note = run.log.event_of(loss.record + 1);
-    if (note > last) break;
+  for (const auto& [note, loss] : losses_before(*run.focus, run, build_timeline(run))) {
     const RunLog::Event& e = run.log.events[note];
     text += fmt::format("- At {}, the disk of {} loses data. ", time_text(e.at), run.name(e.process));
-    text += loss.ext4_objection.empty()
+    text += loss->ext4_objection.empty()
                 ? "Default ext4 (`data=ordered`) can leave it in the same state.\n"
                 : fmt::format("POSIX allows this exact state, but default ext4 prevents it, because it {}.\n",
-                              printable(loss.ext4_objection));
+                              printable(loss->ext4_objection));
   }
   if (text.empty()) text = "- No power loss discards data before the violation.\n";
   if (std::ranges::any_of(run.result.plan, [](const Fault& f) { return std::holds_alternative<SyscallFault>(f.what); }))

@@ -6,8 +6,8 @@
 #include "faults/campaign.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/hash.hpp"
-#include "tests/authoring/wrong_module.hpp"
 #include "tests/check/ports.hpp"
+#include "tests/support/wrong_module.hpp"
 
 using namespace faultline;
 

@@ -11,6 +11,7 @@
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/faults/conformance.hpp"
+#include "tests/support/wrong_module.hpp"
 
 using namespace faultline;
 
@@ -34,41 +35,15 @@ const std::multimap<std::string_view, Refuse> ways_to_refuse{
     {"NonBlockingAtomicCommit", refuse_with<NonBlockingAtomicCommit::Decide>}};
 
 /// A module of any port, without a state and without modules below it.
-class UselessModule final : public Module {
+class UselessModule final : public testing::IdleModule {
  public:
   static inline Refuse refuse = nullptr;  ///< answers each request; null: nothing does
-  using Module::Module;
+  using IdleModule::IdleModule;
 
   void request(Context& ctx, const Type&, const void*) override {
     if (refuse) refuse(ctx);
   }
   std::unique_ptr<Module> clone() const override { return std::make_unique<UselessModule>(*this); }
-  void put(codec::Sizer&) const override {}
-  void put(codec::Filler&) const override {}
-  void put(json::Writer& out) const override { out.put_raw("{}"); }
-  void get(codec::Reader&) override {}
-  void put_stable(std::string&) const override {}
-  bool get_stable(std::string_view) override { return true; }
-  bool stable_changed() override { return false; }
-  void each_entry(bool, std::string&, const VisitEntry&) override {}
-  bool is_journal(std::string_view) const override { return false; }
-  bool get_entry(codec::Reader&, std::string_view) override { return false; }
-  bool journals_whole() const override { return true; }
-  std::optional<std::uint64_t> leader_term() const override { return {}; }
-  std::optional<ProcessId> leader() const override { return {}; }
-  std::uint64_t outline() const override { return 0; }
-  std::vector<VotingMembers> voting_members() const override { return {}; }
-  std::optional<Duration> synchrony_bound() const override { return {}; }
-  std::optional<std::string> problem(std::uint32_t) const override { return {}; }
-  Module* child(codec::Reader&, Process*, Step*) override { return nullptr; }
-  void each(const std::function<void(Module&)>&) override {}
-  void link(Process&) override {}
-  void start(Context&, bool) override {}
-  void joined(Context&) override {}
-  bool indicates(const Type&) const override { return true; }
-  void indication(Context&, const Module&, const Type&, const void*) override {}
-  void message(Context&, ProcessId, std::uint32_t, std::string_view) override {}
-  void timer(Context&, std::uint32_t, std::string_view) override {}
 };
 
 /// While it lives, the catalogue has a useless algorithm under the name of a real one.

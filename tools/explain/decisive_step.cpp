@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
+#include "faults/plan/continuation.hpp"
 #include "faults/shrinking/driver.hpp"
 #include "faults/target.hpp"
 #include "sim/fault/lasting.hpp"
 #include "sim/process/handler_call.hpp"
 #include "sim/scenario/machines.hpp"
-#include "sim/scenario/reseed.hpp"
 #include "tools/explain/explainer.hpp"
 #include "tools/explain/logged_run.hpp"
 #include "tools/explain/selection.hpp"
@@ -35,9 +35,8 @@ Scenario branch_of(const Run& run, Time from, std::uint64_t seed) {
     if (can_end && report.ended_at.value_or(Time::max()) > from) fault.lasts = from - *report.began_at;
   }
   remove_orphans(branch.faults);
-  std::erase_if(branch.reseeds, [&](const ScenarioReseed& reseed) { return reseed.at >= from; });
   constexpr std::uint64_t first_seed = 7'000;  // far from those that the shrinker has tried
-  set_reseed(branch, from, first_seed + seed);
+  set_last_reseed(branch, from, first_seed + seed);
   return branch;
 }
 
@@ -52,13 +51,14 @@ class Bisection {
   }
 
   DecisiveStep find() {
-    const std::vector<TimelineStep> shown = select_steps(run_);
+    Timeline timeline = build_timeline(run_);
+    const std::vector<TimelineStep> shown = select_steps(run_, timeline);
     Timeline main;
     for (const TimelineStep& step : shown) std::ranges::copy(step, std::back_inserter(main));
     Timeline all = explainer_.list_steps(run_);
     // A violation may name an early event, and still depend on a later fault.
     const Time last = std::max(run_.log.events[run_.focus->event].at, main.empty() ? Time{} : main.back().at);
-    for (Entry& entry : build_timeline(run_))
+    for (Entry& entry : timeline)
       if (entry.topic == Topic::Fault && entry.at > last) main.push_back(std::move(entry));
     const Time end = run_.log.events.back().at;
     std::set<Time> coarse{Time{}, end + instant};

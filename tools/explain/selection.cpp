@@ -10,7 +10,6 @@
 namespace faultline::tools::explain {
 namespace {
 
-constexpr std::size_t most_steps = 13;
 using Quota = std::pair<Topic, std::size_t>;
 
 /// In the order of priority. Adjacent faults share a step to make room for these.
@@ -58,13 +57,13 @@ class EntrySelection {
     candidates.resize(std::min(candidates.size(), quota.second));
     for (const std::size_t i : candidates) {
       chosen_.insert(i);
-      if ((may_join_faults ? steps().size() : chosen_.size()) > most_steps) chosen_.erase(i);
+      if ((may_join_faults ? steps().size() : chosen_.size()) > most_timeline_steps) chosen_.erase(i);
     }
   }
   /// Joins only as many faults as necessary.
   std::vector<TimelineStep> steps() const {
     std::vector<TimelineStep> all;
-    std::size_t excess = chosen_.size() - std::min(chosen_.size(), most_steps);
+    std::size_t excess = chosen_.size() - std::min(chosen_.size(), most_timeline_steps);
     for (const std::size_t i : chosen_) {
       const bool follows_fault = !all.empty() && all.back().back().topic == Topic::Fault;
       if (excess > 0 && follows_fault && timeline_[i].topic == Topic::Fault) --excess;
@@ -81,9 +80,8 @@ class EntrySelection {
 
 }  // namespace
 
-std::vector<TimelineStep> select_steps(const Run& run) {
+std::vector<TimelineStep> select_steps(const Run& run, Timeline timeline) {
   if (!run.focus) return {};
-  Timeline timeline = build_timeline(run);
   if (const auto sequence = build_sequence(run, timeline)) {
     std::vector<TimelineStep> steps;
     for (const SequenceRow& row : sequence->rows) steps.push_back({entry_of_row(run, row)});

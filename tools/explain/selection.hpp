@@ -7,7 +7,13 @@ namespace faultline::tools::explain {
 /// One numbered step. It has several entries if there is no room for a step per fault.
 using TimelineStep = std::vector<Entry>;
 
-/// At most 13 steps before the run's focus, so 15 with the violation and the decisive step. Empty without a focus.
-std::vector<TimelineStep> select_steps(const Run&);
+/// So a timeline has 15 with the violation and the decisive step.
+inline constexpr std::size_t most_timeline_steps = 13;
+
+/// The steps before the run's focus. Empty without a focus.
+std::vector<TimelineStep> select_steps(const Run&, Timeline);
+inline std::vector<TimelineStep> select_steps(const Run& run) {
+  return select_steps(run, run.focus ? build_timeline(run) : Timeline{});
+}
 
 }  // namespace faultline::tools::explain

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "tools/explain/selection.hpp"
 #include "tools/explain/violation/contents.hpp"
 #include "tools/trace/begins_step.hpp"
 #include "tools/trace/live_names.hpp"
@@ -176,18 +177,15 @@ Handovers find_handovers(const RunLog& log, const Values& followed) {
   return all;
 }
 
-}  // namespace
-
 // A timer that neither sends nor stores only counts time. It is no loss if a client forgets its request when it
 // indicates the response, or a sender forgets a value when its receiver replies.
-Timeline list_handler_calls(const Run& run) {
+Timeline weigh_handler_calls(const Run& run, const Values& followed) {
   const RunLog& log = run.log;
   Timeline steps;
   for (std::size_t event = 0; event < log.events.size(); ++event)
     if (const RunLog::Event& e = log.events[event];
         begins_step(e.kind) || (e.kind == Kind::Drop && e.cause != RunLog::no_event))
       steps.emplace_back(run.entry(Topic::Step, event, "")).kind = sentence_of_handler(run, event, false);
-  const Values followed = find_followed_values(run);
   const Handovers handovers = find_handovers(log, followed);
   for_each_change(log, [&](std::size_t event, const std::string& before, const std::string& after) {
     const RunLog::Event& e = log.events[event];
@@ -206,8 +204,7 @@ Timeline list_handler_calls(const Run& run) {
   return steps;
 }
 
-void word_handler_calls(const Run& run, Timeline& steps) {
-  const Values followed = find_followed_values(run);
+void word_changes(const Run& run, const Values& followed, Timeline& steps) {
   for (Entry& step : steps) step.text = printable(sentence_of_handler(run, step.event, true));
   for_each_change(run.log, [&](std::size_t event, const std::string& before, const std::string& after) {
     if (const auto step = std::ranges::find(steps, event, &Entry::event); step != steps.end())
@@ -215,13 +212,17 @@ void word_handler_calls(const Run& run, Timeline& steps) {
   });
 }
 
+}  // namespace
+
+Timeline list_handler_calls(const Run& run) { return weigh_handler_calls(run, find_followed_values(run)); }
+void word_handler_calls(const Run& run, Timeline& steps) { word_changes(run, find_followed_values(run), steps); }
+
 void add_lost_values(const Run& run, Timeline& timeline) {
-  constexpr std::size_t most = 13;  // of a timeline
   if (!run.focus || run.log.states.empty()) return;
   const Values followed = find_followed_values(run);
   Timeline evidence;
   std::map<ProcessId, Entry> last_changes;
-  for (Entry& step : list_handler_calls(run)) {
+  for (Entry& step : weigh_handler_calls(run, followed)) {
     if (step.event > run.focus->event && !run.focus->is_liveness) break;
     if (step.weight == ChangesNothing) continue;
     const auto last = last_changes.extract(step.process);
@@ -230,8 +231,8 @@ void add_lost_values(const Run& run, Timeline& timeline) {
     else (last_changes[step.process] = step).weight = PrecedesCrash;
   }
   std::ranges::sort(evidence, std::greater(), [](const Entry& step) { return std::pair(step.weight, step.event); });
-  evidence.resize(std::min(evidence.size(), most));
-  word_handler_calls(run, evidence);
+  evidence.resize(std::min(evidence.size(), most_timeline_steps));
+  word_changes(run, followed, evidence);
   std::erase_if(timeline, [&](const Entry& entry) {
     return (entry.topic == Topic::Step || entry.topic == Topic::Recovery) &&
            std::ranges::count(evidence, entry.event, &Entry::event) > 0;
