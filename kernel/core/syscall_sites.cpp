@@ -66,18 +66,23 @@ MaybeSite site_of_file(const Call& call, SyscallClass kind, int descriptor) {
   return SyscallSite{kind, FileTree::path_of(file->location())};
 }
 
-/// A disk fills up at the end of a block, so a write of whole blocks stays aligned. A list is cut between two buffers.
+/// A disk fills up at the end of a block. An append could have begun anywhere in its block, so it is cut anywhere
+/// unless it has whole blocks. A list is cut between two buffers.
 MaybeSite site_of_file_write(const Call& call) {
   MaybeSite site = site_of_file(call, SyscallClass::Write, call.integer(0));
   if (!site) return {};
-  const std::uint64_t count = call.args[2];
+  const auto& file = static_cast<const OpenFile&>(*call.process.descriptors.find(call.integer(0)));
+  const bool has_offset = call.number != SYS_write && call.number != SYS_writev && call.args[3] != UINT64_MAX;
+  const std::uint64_t start = file.start_of_write(has_offset ? std::optional(call.args[3]) : std::nullopt);
+  const std::uint64_t count = call.args[2], block = FileBytes::block;
+  const bool is_append = start >= file.size() && (file.flags & O_DIRECT) == 0;
   if (call.number == SYS_write || call.number == SYS_pwrite64) {
-    const bool is_direct = (call.process.descriptors.find(call.integer(0))->flags & O_DIRECT) != 0;
-    const std::uint64_t unit = is_direct || count % FileBytes::block == 0 ? FileBytes::block : 1;
-    site->short_count = count / 2 / unit * unit;
+    const std::uint64_t aligned = std::max((start + count / 2) / block, start / block + 1) * block - start;
+    site->short_count = is_append && count % block != 0 ? count / 2 : aligned < count ? aligned : 0;
   } else if (const Pieces all = pieces_at(call, call.args[1], count); all.size() > 1) {
     const std::size_t written = size_of({all.begin(), all.begin() + std::ssize(all) / 2});
-    if (written > 0 && written < size_of(all)) site->short_count = count / 2;
+    const bool is_possible = is_append || (start + written) % block == 0;
+    if (is_possible && written > 0 && written < size_of(all)) site->short_count = count / 2;
   }
   return site;
 }
