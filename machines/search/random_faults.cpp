@@ -9,16 +9,6 @@ namespace faultline {
 namespace patterns {
 namespace {
 
-/// If the drawn pattern is impossible, the next one takes its place.
-bool add_cluster_pattern(MachinePlan& plan) {
-  const std::vector<Weighted<MachinePattern>> table{
-      {1, add_stop_of_all}, {1, add_majority_change}, {1, add_isolated_leader}};
-  const std::size_t first = plan.weighted_row(table);
-  for (std::size_t i = 0; i < table.size(); ++i)
-    if (table[(first + i) % table.size()].value(plan)) return true;
-  return false;
-}
-
 /// With another seed the boot may take longer, and a setup command need not survive a fault. An early fault therefore
 /// waits for a packet of a working client, or begins later.
 void wait_for_clients(const MachinePlan& plan, Fault& fault) {
@@ -85,7 +75,7 @@ void add_machine_patterns(MachinePlan& plan, bool has_bad_disk) {
   constexpr MachinePattern add_stops = [](MachinePlan& p) {
     return (p.half() && add_stops_at_response(p)) || add_stops_at_event(p);
   };
-  const std::vector<Weighted<MachinePattern>> table{{3, add_stops}, {4, add_cluster_pattern}, {3, add_few_faults}};
+  const std::vector<Weighted<MachinePattern>> table{{5, add_stops}, {2, add_isolated_leader}, {3, add_few_faults}};
   const bool stalls = plan.chance(thread_stalls) && add_stalls(plan);
   if (!add_disk_faults(plan, has_bad_disk)) {
     // Restarts expose what a stall left half done, and matter most for a server that has no peer to disagree with.

@@ -23,15 +23,13 @@ constexpr Duration delay_after_feature = 1us;  // one syscall
 
 /// A campaign begins with one episode of each row, the harshest first. A pattern that the system or the fault model
 /// rules out passes its turn to the next row. Tuned on the published bugs of docs/measured/published_bugs.md.
-constexpr std::array<EpisodeStyle, 10> episode_styles{{
-    {add_stop_of_all, 10, points_on_trunk},
-    {add_majority_change, 10, 3},
-    {add_stops_at_response, 10, points_on_trunk},
+constexpr std::array<EpisodeStyle, 8> episode_styles{{
+    {add_stops_at_response, 20, points_on_trunk},
     {add_isolated_responder, 6, 5},
     {add_isolated_leader, 6, 5},
     {add_thread_races, 9, 5},
+    {add_interrupted_catch_up, 20, 3},
     {add_stops_at_event, 15, points_on_trunk},
-    {add_interrupted_catch_up, 10, 3},
     {add_stalled_return, 12, 3},
     {add_few_faults, 10, points_on_trunk},
 }};

@@ -39,8 +39,9 @@ std::vector<FoundSite::Fault> faults_at_syscall(const MachinePlan& plan, const S
   if (!changes_disk(kind)) return faults;
   add_if(may_fail && kind == SyscallClass::Sync && !plan.activity.answers.empty(), at_syscall::last_error, 0);
   add_if(may_fail && is_frequent, at_syscall::burst, 0);
-  add_if(may_stop && plan.has_kind(CrashFault::about.name), at_syscall::power_loss, is_frequent ? 1 : 0);
-  add_if(may_stop && plan.has_kind(about_kill.name), at_syscall::kill, kind == SyscallClass::Sync ? 2 : 1);
+  const std::uint32_t rank_of_stop = is_frequent ? 1 : 0;
+  add_if(may_stop && plan.has_kind(CrashFault::about.name), at_syscall::power_loss, rank_of_stop);
+  add_if(may_stop && plan.has_kind(about_kill.name), at_syscall::kill, kind == SyscallClass::Sync ? 2 : rank_of_stop);
   add_if(may_fail && visit.is_of_child, at_syscall::kill_of_child, 1);
   return faults;
 }

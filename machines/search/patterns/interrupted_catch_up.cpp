@@ -38,17 +38,6 @@ Time add_lagging_minority(MachinePlan& plan, const ClusterParts& parts, Duration
 
 }  // namespace
 
-/// The common member restarts. It loses power if the model allows that, because what it forgets is then lost for good.
-bool add_majority_change(MachinePlan& plan) {
-  const std::optional<ClusterParts> parts = divide_cluster(plan);
-  if (!parts) return false;
-  const Duration lasts = with_two_digits(plan.between(plan.longest / 4 * 3, plan.longest));
-  const Time change = add_lagging_minority(plan, *parts, lasts);
-  plan.add_absence({change}, plan.short_downtime(), parts->common, plan.stops.front());
-  plan.add_absence({change}, lasts, parts->rest, plan.one_of(parts->absences));
-  return true;
-}
-
 /// The minority restarts while it catches up, and the common member leaves. The next majority then compares half an
 /// update from a new term with the complete data of the old term, as in figure 8 of the Raft paper.
 bool add_interrupted_catch_up(MachinePlan& plan) {
