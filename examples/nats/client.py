@@ -101,7 +101,8 @@ def read_replica(connection: Connection, unread: set[str]) -> list[int]:
         answer = connection.ask(f"$JS.API.CONSUMER.CREATE.{STREAM}", {"stream_name": STREAM, "config": consumer})
         if "error" in answer:
             raise ConnectionError
-        replica, subject = answer.get("cluster", {}).get("leader"), str(consumer["deliver_subject"])
+        replica = answer["cluster"].get("leader") if "cluster" in answer else min(unread)  # a single server has none
+        subject = str(consumer["deliver_subject"])
         consumer["deliver_subject"] = f"records.{random.getrandbits(64)}"
         time.sleep(0.1)
     connection.socket.sendall(f"SUB {subject} 2\r\n".encode())
