@@ -99,6 +99,7 @@ bool add_isolated_leader(MachinePlan&);
 bool add_isolated_responder(MachinePlan&);
 bool add_operator_actions(MachinePlan&);
 void add_operator_action(MachinePlan&, const MachineGroup&, const std::string& name, bool is_interrupted);
+bool add_stop_of_all(MachinePlan&);
 bool add_stops_at_event(MachinePlan&);
 bool add_stops_at_response(MachinePlan&);
 bool add_thread_races(MachinePlan&);

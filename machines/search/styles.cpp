@@ -23,8 +23,9 @@ constexpr Duration delay_after_feature = 1us;  // one syscall
 
 /// A campaign begins with one episode of each row, the harshest first. A pattern that the system or the fault model
 /// rules out passes its turn to the next row. Tuned on the published bugs of docs/measured/published_bugs.md.
-constexpr std::array<EpisodeStyle, 8> episode_styles{{
-    {add_stops_at_response, 20, points_on_trunk},
+constexpr std::array<EpisodeStyle, 9> episode_styles{{
+    {add_stop_of_all, 5, points_on_trunk},
+    {add_stops_at_response, 15, points_on_trunk},
     {add_isolated_responder, 6, 5},
     {add_isolated_leader, 6, 5},
     {add_thread_races, 9, 5},
