@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "check/expected.hpp"
+#include "faults/plan/continuation.hpp"
 #include "faults/plan/spared.hpp"
 #include "faults/shrinking/passes.hpp"
 #include "faults/shrinking/simpler_triggers.hpp"
@@ -151,9 +152,12 @@ Scenario ShrinkDriver::with_other_seed(Scenario candidate, std::uint64_t number)
   if (at > Time{}) number = 1 + rejected_.size();
   const std::uint64_t own = candidate.reseeds.empty() ? candidate.seed : candidate.reseeds.back().seed;
   const std::uint64_t seed = number < own ? number : number + 1;
-  std::erase_if(candidate.reseeds, [&](const ScenarioReseed& reseed) { return reseed.at >= at; });
-  if (at > Time{}) candidate.reseeds.push_back({at, seed});
-  else candidate.seed = seed;
+  if (at > Time{}) {
+    set_last_reseed(candidate, at, seed);
+  } else {
+    candidate.reseeds.clear();
+    candidate.seed = seed;
+  }
   return candidate;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
 
 namespace faultline::nodes::os {
 namespace {
@@ -129,13 +130,12 @@ std::pair<std::string, std::uint32_t> GoTable::line_at(std::uint64_t offset) con
   const auto entry_at = [&](std::uint64_t i) {
     return elf_value_at<GoFunctionEntry>(bytes, header.functions + i * GoFunctionEntry::stride);
   };
-  std::uint64_t first = 0, last = std::min(header.function_count, bytes.size() / GoFunctionEntry::stride);
-  while (last - first > 1) {
-    const std::uint64_t middle = (first + last) / 2;
-    (entry_at(middle).begin <= offset - text ? first : last) = middle;
-  }
-  const GoFunctionEntry entry = entry_at(first);
-  if (last == 0 || offset - text < entry.begin || offset - text >= entry.end) return {};
+  const auto indexes =
+      std::views::iota(std::uint64_t{0}, std::min(header.function_count, bytes.size() / GoFunctionEntry::stride));
+  const auto found = std::ranges::partition_point(indexes, [&](auto i) { return entry_at(i).end <= offset - text; });
+  if (found == indexes.end()) return {};
+  const GoFunctionEntry entry = entry_at(*found);
+  if (offset - text < entry.begin) return {};
   const std::uint64_t details = header.functions + entry.details;
   const auto value = [&](std::uint64_t field) {
     return go_value_at(bytes, header.pc_values + word(details + field), offset - text - entry.begin);

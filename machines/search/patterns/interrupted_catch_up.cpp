@@ -1,5 +1,5 @@
-// A minority misses what the majority does. Then it forms a new majority with one member of the old one, so that this
-// member is all that the two majorities have in common.
+// A minority falls behind, and restarts while it catches up. The next majority has one member in common with the old
+// one, and compares half an update from a new term with the complete data of the old term (figure 8 of the Raft paper).
 #include "machines/search/plan.hpp"
 
 namespace faultline::patterns {
@@ -38,8 +38,6 @@ Time add_lagging_minority(MachinePlan& plan, const ClusterParts& parts, Duration
 
 }  // namespace
 
-/// The minority restarts while it catches up, and the common member leaves. The next majority then compares half an
-/// update from a new term with the complete data of the old term, as in figure 8 of the Raft paper.
 bool add_interrupted_catch_up(MachinePlan& plan) {
   const std::optional<ClusterParts> parts = divide_cluster(plan);
   const std::optional<FaultTrigger> step = parts ? plan.recovery_step(parts->minority) : std::nullopt;
