@@ -102,8 +102,7 @@ void MachineStep::follow_suite() {
   if (suite.runs == 0 && !awaited.empty()) suite.last_end = time_of_run();
   if (!is_suite_due()) return;
   const FaultsSoFar faults = faults_for_suite();
-  suite.run = {time_of_run(), faults.count, computer_.faults_within_calls,
-               has_been_quiet_for(time_to_recover(faults, group_), faults, time_of_run())};
+  suite.run = {time_of_run(), faults.count, computer_.faults_within_calls, awaited.empty()};
   computer_.calls().take_errors();
   computer_.xml_files.clear();
   ctx_.note("[run " + std::to_string(++suite.runs) + " of the tests starts]");
