@@ -17,6 +17,7 @@ template <class Content> class ClientRequests {
     std::uint64_t record;
     Content content;
     bool is_answered = false;
+    bool is_abandoned = false;  ///< by a crash of its process
   };
 
   explicit ClientRequests(std::uint32_t processes) : open_(processes) {}
@@ -38,16 +39,19 @@ template <class Content> class ClientRequests {
     requests_[*place].is_answered = true;
     return &requests_[*place];
   }
-  void crash(ProcessId p) { open_[index(p)].reset(); }
+  void crash(ProcessId p) {
+    if (const auto place = std::exchange(open_[index(p)], {})) requests_[*place].is_abandoned = true;
+  }
 
   /// The requests that are not forgotten, in their order. All without an answer are among them.
   const std::vector<Request>& kept() const { return requests_; }
-  /// Adds a goal for each request of a process that was always up. `missed` makes the violation for a request.
+  /// Adds a goal for each request of a correct process, unless a crash has ended it. `missed` makes the violation.
   template <class Missed> void add_to(Goals& goals, const RunFacts& run, const Missed& missed) const {
     for (const auto& [process, answered] : forgotten_)
-      if (was_always_up(run, process)) answered.add_to(goals, 1);
+      if (is_correct(run, process)) answered.add_to(goals, 1);
     for (const Request& r : requests_)
-      if (was_always_up(run, r.process)) goals.add(r.at, r.is_answered, r.record, [&] { return missed(r); });
+      if (is_correct(run, r.process) && !r.is_abandoned)
+        goals.add(r.at, r.is_answered, r.record, [&] { return missed(r); });
   }
 
  private:

@@ -120,14 +120,8 @@ class Extension {
   }
 
   void decide() {
-    constexpr int most_times = 3;
     if (undecided_.empty()) return;
-    Duration beyond = extension(run_.facts);
-    JudgedRun shorter = run_, longer = run_longer(beyond);
-    for (int times = 1; times < most_times && is_catching_up(shorter, longer); ++times) {
-      beyond *= 4;
-      shorter = std::exchange(longer, run_longer(beyond));
-    }
+    const JudgedRun longer = run_until_decided();
     run_.went_on_until = longer.facts.end;
     for (Finding* f : undecided_) decide(*f, longer);
     // PROGRESS is a finding only while there is no progress.
@@ -135,20 +129,52 @@ class Extension {
   }
 
  private:
+  static constexpr std::uint64_t cheap_events = 200'000;
+
+  /// A costly run first gets a short extension, which is enough for the requests that were in flight at its end.
+  JudgedRun run_until_decided() const {
+    constexpr int most_times = 3;
+    Duration beyond = extension(run_.facts);
+    if (beyond > affordable() && std::ranges::count(undecided_, Verdict::Violated, &Finding::verdict) == 0) {
+      JudgedRun brief = run_longer(affordable());
+      if (std::ranges::all_of(undecided_, [&](const Finding* f) { return is_enough_for(*f, brief); })) return brief;
+    }
+    JudgedRun shorter = run_, longer = run_longer(beyond);
+    for (int times = 1; times < most_times && is_catching_up(shorter, longer); ++times) {
+      beyond *= 4;
+      shorter = std::exchange(longer, run_longer(beyond));
+    }
+    return longer;
+  }
+  /// An open finding of a lower layer does not keep the run from being ok, so it is not worth a long extension.
+  /// The cost: in a long run, a liveness violation of a lower layer may stay open.
+  bool is_enough_for(const Finding& f, const JudgedRun& brief) const {
+    const Finding* later = find_same(f, brief);
+    if (later == nullptr || later->verdict == Verdict::Violated) return false;
+    if (!f.module.empty() && !scenario_.expect.properties.contains(f.check)) return true;
+    return later->verdict == Verdict::Ok && later->missing == 0;
+  }
+  /// As long as the run itself, or longer if that takes few events.
+  Duration affordable() const {
+    const auto times = static_cast<std::int64_t>(std::max<std::uint64_t>(1, cheap_events / (run_.counts.events + 1)));
+    const Duration length = run_.facts.end.time_since_epoch();
+    return length > Duration::max() / times ? Duration::max() : times * length;
+  }
   JudgedRun run_longer(Duration beyond) const {
     return with_judge(scenario_, deployment_, options_,
                       [&](Judge& judge, const JudgedRunOptions& /*options*/) { return run_longer(beyond, judge); });
   }
   JudgedRun run_longer(Duration beyond, Judge& judge) const {
-    constexpr std::uint64_t least = 200'000, most = 5'000'000;
+    constexpr std::uint64_t most = 5'000'000;
     const std::uint64_t events = run_.counts.events;
     judge.limit_search(0);  // the history of the clients has been judged
     const RunOptions how{.observer = &judge,
                          .layers = judge.wants_layers(),
                          .digest = false,
-                         .most_events = events + std::clamp(20 * events, least, most),
+                         .most_events = events + std::clamp(20 * events, cheap_events, most),
                          .extension = beyond,
-                         .clocks_run = options_.clocks_run};
+                         .clocks_run = options_.clocks_run,
+                         .stop = options_.stop};
     return with_run(scenario_, deployment_, how, [&](auto& run) {
       for (std::uint64_t done = 1; run.step(); ++done) finish_event(run, done, options_);
       return judge_ended(run, judge, false);
@@ -274,7 +300,8 @@ JudgedRun run_to_its_end(const Scenario& scenario, const Deployment& deployment,
                        .extension = -left_out,
                        .clocks_run = options.clocks_run,
                        .sent_types = options.sent_types,
-                       .is_amendable = options.between_events != nullptr};
+                       .is_amendable = options.between_events != nullptr,
+                       .stop = options.stop};
   JudgedRun result = with_run(scenario, deployment, how, [&](auto& run) {
     if (options.before)
       for (const Simulator* part : parts_of(run)) options.before(*part);

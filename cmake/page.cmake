@@ -5,8 +5,8 @@ function(faultline_page target)
   set(script "\n")
   foreach(module lists words make draw machine_marks data
       colours latency rows row_names families lanes clients overview messages flags pointer diagram legend
-      svg picture state why comparison machines inspector sequence view story difference runs two_runs editor steering
-      server search operations main)
+      svg picture state why comparison machines inspector sequence view ring story difference runs two_runs editor
+      steering server search operations main)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${folder}/${module}.js)
     file(READ ${folder}/${module}.js text)
     string(REGEX REPLACE "\nimport [^;]*;" "" text "${text}")

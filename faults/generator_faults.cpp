@@ -189,6 +189,7 @@ void add_random_faults(SwarmPlan& plan) {
                       {add_lies},
                       {add_corruptions, always, may_corrupt_state(plan)}});
   if (!is_outside) add_buggify(plan, Time{}, plan.active);
+  add_churn(plan, Time{}, plan.active);
   plan.finish();
   sort_by_time(plan.scenario.faults);
 }

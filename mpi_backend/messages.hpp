@@ -37,14 +37,15 @@ struct Start {
 
 /// Shows that the sender is alive. Rank 0 also uses the counts to find out that nothing is left to do.
 struct Heartbeat {
-  bool is_idle = false;                  ///< its process only waits for messages
+  bool is_idle = false;                  ///< its processes only wait for messages
   std::uint64_t sent = 0, received = 0;  ///< envelopes
   bool operator==(const Heartbeat&) const = default;
 };
-/// The status of the sender's process, for a fault whose targets one process cannot resolve alone.
+/// The status of one of the sender's processes, for a fault whose targets one process cannot resolve alone.
 struct StatusReport {
   std::uint64_t fault = 0;  ///< a line of the plan
   ProcessStatus status;
+  ProcessId process{};
 };
 /// The run ends now, at all ranks.
 struct Stop {

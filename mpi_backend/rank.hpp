@@ -1,6 +1,6 @@
-// rank.hpp: runs one process of a scenario in real time, in one rank of an MPI job. The other ranks run the others.
+// rank.hpp: runs its share of a scenario's processes in real time, in one rank of an MPI job (rank_of_process).
 //
-// A Simulator runs this process alone (RunOptions::only). So the clock, the workload, the faults and the fate of a
+// A Simulator runs each process alone (RunOptions::only). So the clock, the workload, the faults and the fate of a
 // message have the same implementation as in a simulated run. But time is real, MPI carries the messages, and a file is
 // the stable storage.
 //
@@ -30,14 +30,17 @@ struct RankOptions {
   std::function<void(const std::string&)> print_error;  ///< gets a sentence for the user
   /// From simulate_order(). The rank handles these batches at their simulated times, and waits for their messages.
   std::vector<Batch> order{};
+  std::vector<ProcessId> processes_in_order{};  ///< of those batches; may be empty if the rank runs one process
 };
 
 /// The batches of one process in a run in which no rank is ever late. Their envelopes have no bytes.
 std::vector<Batch> simulate_order(Scenario, const Deployment&, ProcessId);
+/// Fills in the order of all processes of a rank.
+void simulate_order(Scenario, const Deployment&, std::uint32_t rank, std::uint32_t ranks, RankOptions&);
 
 /// All ranks call `handshake`, `synchronize`, `run` and `wait_for_recordings`, in this order. Then the rank for which
 /// `claim_judging` returns true judges the run and calls `send_exit_code`. The others call `wait_for_exit_code`.
-class Rank final : private Environment {
+class Rank final {
  public:
   Rank(Transport&, RankOptions);
   ~Rank();
@@ -89,15 +92,18 @@ class Rank final : private Environment {
     Clock::time_point last_message;
     Heartbeat heartbeat, previous_heartbeat;
   };
+  class HostedProcess;
   /// The reports that the coordinator has for one fault.
   struct StatusReports {
-    std::map<int, ProcessStatus> by_rank;
+    std::map<ProcessId, ProcessStatus> by_process;
     Clock::time_point since;
   };
 
   Peer& peer(int rank) { return peers_[static_cast<std::size_t>(rank)]; }
   const Peer& peer(int rank) const { return peers_[static_cast<std::size_t>(rank)]; }
-  ProcessId own_id() const { return ProcessId{static_cast<std::uint32_t>(rank_)}; }
+  int rank_of(ProcessId p) const { return static_cast<int>(rank_of_process(p, static_cast<std::uint32_t>(size_))); }
+  bool has_one_process_each() const { return processes_ == static_cast<std::uint32_t>(size_); }
+  HostedProcess& hosted(ProcessId p) { return *hosted_[index(p) / static_cast<std::uint32_t>(size_)]; }
 
   // ---- rank_startup.cpp
   std::string find_mismatch(std::uint32_t processes) const;
@@ -113,23 +119,20 @@ class Rank final : private Environment {
   // ---- rank.cpp
   void open_files(const Scenario&);
   void handle_due_events();
-  void handle_batch(Batch);
-  void record(const Entry&);
+  void handle_batch(HostedProcess&, Batch);
+  void record(ProcessId, const Entry&);
+  void plan(HostedProcess&);
   void finish(EndReason);
   void write_result() const;
+  bool is_idle() const;
   bool is_run_quiescent() const;
   Time now() const;
-  std::optional<Time> next_due() const;
+  Time next_due() const;
   Clock::time_point real_time(Time) const;
-  void send(Envelope&&) override;
-  bool store(const DiskSnapshot&) override;
-  DiskSnapshot load() override;
-  void replace(const DiskSnapshot&) override;
 
   // ---- rank_order.cpp
-  void follow_order(Time until);
-  bool wait_for_batch(const Batch&, Clock::time_point due);
-  std::multimap<Time, Envelope>::iterator find_arrived(const Envelope&);
+  void follow_order();
+  bool wait_for_batch(HostedProcess&, const Batch&, Clock::time_point due);
 
   // ---- rank_messages.cpp
   template <class M> void send_to(int rank, const M& message) {
@@ -146,6 +149,7 @@ class Rank final : private Environment {
   void find_silent_ranks();
   void write_leader_file();
   void on(int from, Envelope&&);
+  void accept(Envelope&&);
   void on(int from, const Heartbeat&);
   void on(int from, const Stop&);
   int coordinator() const;
@@ -156,7 +160,7 @@ class Rank final : private Environment {
   bool can_be_woken() const;
 
   // ---- rank_faults.cpp
-  void request_status(std::size_t fault, const ProcessStatus&) override;
+  void report_status(const StatusReport&);
   void resolve_targets();
   void resolve_targets(std::uint64_t fault, const StatusReports&);
   bool is_complete(const StatusReports&) const;
@@ -183,13 +187,16 @@ class Rank final : private Environment {
   Clock::time_point begin_{};  // of the run
   std::filesystem::path folder_;
 
-  std::unique_ptr<Simulator> simulator_;
+  std::uint32_t processes_ = 0;  // of all ranks
+  Time until_{};
+  std::vector<std::unique_ptr<HostedProcess>> hosted_;
+  std::vector<Envelope> early_envelopes_;        // that arrived before the processes existed
+  std::vector<ResolvedTargets> early_targets_;   // likewise
+  std::set<std::pair<Time, ProcessId>> agenda_;  // the next batch of each hosted process that has not ended
+  bool has_failed_ = false;                      // a handler of this rank
   std::unique_ptr<RecordingWriter> recording_;
-  std::unique_ptr<DiskFile> disk_;
-  std::multimap<Time, Envelope> arrived_;          // by the time at which they are due
-  std::vector<ResolvedTargets> resolved_targets_;  // for the next batch of events
+  ProcessId recorded_last_ = nobody;
   std::uint64_t batches_ = 0, sent_ = 0, received_ = 0;
-  Clock::time_point next_snapshot_{};
   Clock::duration recording_time_{};                    // the time that writing the recording has taken
   std::map<std::uint64_t, StatusReports> reports_;      // by fault, at the coordinator
   std::set<std::uint64_t> open_faults_, known_faults_;  // the targets are requested; the targets are known

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <fstream>
 
-#include "mpi_backend/rank.hpp"
+#include "mpi_backend/hosted_process.hpp"
 #include "mpi_backend/watchdog.hpp"
 
 namespace faultline::mpi {
@@ -15,7 +15,7 @@ bool Rank::poll() {
   if (Clock::now() >= next_heartbeat_) {
     send_heartbeat();
     find_silent_ranks();
-    if (simulator_) write_leader_file();
+    if (!hosted_.empty()) write_leader_file();
   }
   flush();
   return has_received;
@@ -41,8 +41,15 @@ void Rank::handle_message(int from, std::string_view bytes) {
 
 void Rank::on(int, Envelope&& envelope) {
   ++received_;
-  if (index(envelope.from) < peers_.size() && envelope.to == own_id())
-    arrived_.emplace(envelope.due, std::move(envelope));
+  if (hosted_.empty()) early_envelopes_.push_back(std::move(envelope));
+  else accept(std::move(envelope));
+}
+
+void Rank::accept(Envelope&& envelope) {
+  if (index(envelope.from) >= processes_ || index(envelope.to) >= processes_ || rank_of(envelope.to) != rank_) return;
+  HostedProcess& process = hosted(envelope.to);
+  process.arrived.emplace(envelope.due, std::move(envelope));
+  plan(process);
 }
 
 void Rank::on(int, const Stop& stop) {
@@ -54,8 +61,7 @@ void Rank::on(int, const Stop& stop) {
 void Rank::send_heartbeat() {
   reset_watchdog();
   next_heartbeat_ = Clock::now() + std::max<Clock::duration>(100ms, size_ * 5ms);
-  const bool is_idle = simulator_ && !next_due() && open_faults_.empty();
-  const Heartbeat heartbeat{is_idle, sent_, received_};
+  const Heartbeat heartbeat{is_idle(), sent_, received_};
   broadcast(heartbeat);
   on(rank_, heartbeat);
   peer(rank_).last_message = Clock::now();
@@ -93,9 +99,9 @@ std::string Rank::ranks_without(bool Peer::* flag) const {
   return (count == 1 ? "rank " : "ranks ") + numbers;
 }
 
-/// Writes the leader that this process believes in to a file. Scripts that inject a fault into the leader read it.
+/// Writes the leader that the first process believes in to a file. Scripts that inject a fault into the leader read it.
 void Rank::write_leader_file() {
-  const auto leader = simulator_->process(own_id()).leader();
+  const auto leader = hosted_.front()->simulator.process(hosted_.front()->id).leader();
   if (!leader || leader == leader_) return;
   leader_ = leader;
   std::ofstream(folder_ / ("rank-" + std::to_string(rank_) + ".leader")) << index(*leader) << '\n';

@@ -2,47 +2,55 @@
 #include <algorithm>
 
 #include "faults/trial.hpp"
-#include "mpi_backend/rank.hpp"
+#include "mpi_backend/hosted_process.hpp"
 #include "sim/recording/scheduled.hpp"
 
 namespace faultline::mpi {
 using namespace std::chrono_literals;
 
-std::vector<Batch> simulate_order(Scenario scenario, const Deployment& deployment, ProcessId own) {
+void simulate_order(Scenario scenario, const Deployment& deployment, std::uint32_t rank, std::uint32_t ranks,
+                    RankOptions& options) {
   scenario.schedule.processes.resize(scenario.processes.count);  // each process handles each event when it is due
   // The failure may be an endless run.
   ScheduledRun run(scenario, deployment, {.most_events = TrialOptions{}.most_events});
-  std::vector<Batch> order;
   run.before_each_batch([&](ProcessId p, const Batch& batch) {
-    if (p != own) return;
-    for (Envelope& envelope : order.emplace_back(batch).envelopes) envelope.bytes = std::string();
+    if (rank_of_process(p, ranks) != rank) return;
+    options.processes_in_order.push_back(p);
+    for (Envelope& envelope : options.order.emplace_back(batch).envelopes) envelope.bytes = std::string();
   });
   while (run.step()) {}
-  return order;
+}
+
+std::vector<Batch> simulate_order(Scenario scenario, const Deployment& deployment, ProcessId own) {
+  RankOptions options;
+  const std::uint32_t ranks = scenario.processes.count;
+  simulate_order(std::move(scenario), deployment, index(own), ranks, options);
+  return std::move(options.order);
 }
 
 /// Returns early if the run is stopped, or has left the order.
-void Rank::follow_order(Time until) {
+void Rank::follow_order() {
   for (const Batch& planned : options_.order)
     for (const ResolvedTargets& resolved : planned.resolved_targets) known_faults_.insert(resolved.line);
-  for (const Batch& planned : options_.order) {
-    if (simulator_->ended() || !wait_for_batch(planned, real_time(std::min(planned.at, until)))) return;
-    Batch batch{planned.at, simulator_->process_digest(), {}, planned.resolved_targets};
+  for (std::size_t i = 0; i < options_.order.size(); ++i) {
+    const Batch& planned = options_.order[i];
+    const auto& owners = options_.processes_in_order;
+    HostedProcess& process = owners.empty() ? *hosted_.front() : hosted(owners[i]);
+    if (process.simulator.ended()) continue;
+    if (!wait_for_batch(process, planned, real_time(std::min(planned.at, until_)))) return;
+    Batch batch{planned.at, process.simulator.process_digest(), {}, planned.resolved_targets};
     for (const Envelope& envelope : planned.envelopes)
-      batch.envelopes.push_back(std::move(arrived_.extract(find_arrived(envelope)).mapped()));
-    handle_batch(std::move(batch));
+      batch.envelopes.push_back(std::move(process.arrived.extract(process.find_arrived(envelope)).mapped()));
+    handle_batch(process, std::move(batch));
+    flush();
   }
 }
 
-std::multimap<Time, Envelope>::iterator Rank::find_arrived(const Envelope& wanted) {
-  for (auto [at, end] = arrived_.equal_range(wanted.due); at != end; ++at)
-    if (at->second.from == wanted.from && at->second.number == wanted.number) return at;
-  return arrived_.end();
-}
-
 /// Other ranks may lag behind real time, so this gives up only if none of them sends or receives anything.
-bool Rank::wait_for_batch(const Batch& planned, Clock::time_point due) {
-  const auto has_arrived = [&](const Envelope& envelope) { return find_arrived(envelope) != arrived_.end(); };
+bool Rank::wait_for_batch(HostedProcess& process, const Batch& planned, Clock::time_point due) {
+  const auto has_arrived = [&](const Envelope& envelope) {
+    return process.find_arrived(envelope) != process.arrived.end();
+  };
   std::uint64_t traffic = 0;
   Clock::time_point quiet_since = due;
   sleep_time_ = 20us;

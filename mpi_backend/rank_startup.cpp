@@ -21,6 +21,7 @@ std::uint64_t hash(std::string_view text) { return XXH3_64bits(text.data(), text
 // ---- handshake ----------------------------------------------------------------------------------
 
 bool Rank::handshake(std::uint32_t processes) {
+  processes_ = processes;
   const std::string settings = std::to_string(options_.speed) + " " + std::to_string(options_.seed);
   const Hello own{build_id(), options_.scenario.empty() ? 0 : hash(options_.scenario), hash(settings), boot_id(),
                   event_loop_.wakeup_address()};
@@ -54,9 +55,9 @@ std::string Rank::find_mismatch(std::uint32_t processes) const {
     if (hello->settings != own.settings)
       return name + " has a different --seed or --speed than rank 0; all ranks need the same options";
   }
-  if (static_cast<std::uint32_t>(size_) == processes) return {};
+  if (static_cast<std::uint32_t>(size_) <= processes) return {};
   return "the run did not start: the scenario has " + std::to_string(processes) + " processes, but mpirun started " +
-         std::to_string(size_) + " ranks; start one rank for each process";
+         std::to_string(size_) + " ranks; start at most one rank for each process";
 }
 
 void Rank::on(int from, const Hello& hello) {
@@ -110,7 +111,7 @@ bool Rank::send_start() {
   std::filesystem::create_directories(options_.folder);
   folder_ = std::filesystem::absolute(options_.folder);
   std::filesystem::remove(folder_ / judge_file);  // an earlier run may have left it
-  begin_ = Clock::now() + 100ms;
+  begin_ = Clock::now() + 100ms + (processes_ / static_cast<std::uint32_t>(size_) - 1) * 500us;  // to set them up
   broadcast(Start{begin_.time_since_epoch().count(), folder_.string()});
   return true;
 }

@@ -31,7 +31,7 @@ class ClientsChecker final : public ForgetfulChecker {
       if (!is_correct(run, ProcessId{p})) down = ProcessId{p};
     if (down) note_blocked(run, *down);
     else requests_.add_to(goals, run, missed);
-    goals.close(down ? "a process was down at the end" : "no process that was always up requested a transfer");
+    goals.close(down ? "a process was down at the end" : "no correct process requested a transfer");
     return std::move(tally_);
   }
 
@@ -44,7 +44,7 @@ class ClientsChecker final : public ForgetfulChecker {
   }
   void note_blocked(const RunFacts& run, ProcessId down) {
     for (const Requests::Request& r : requests_.kept()) {
-      if (r.is_answered || !was_always_up(run, r.process)) continue;
+      if (r.is_answered || r.is_abandoned || !is_correct(run, r.process)) continue;
       tally_.missing("TX-TERM", r.at);
       tally_.open("TX-TERM", Reason::Blocked,
                   [&] { return missed(r).sentence() + "; but " + name(down) + " was down at the end"; });

@@ -1,4 +1,5 @@
-// The checkers of failure detectors and leader detectors: FD-COMP, FD-ACC, FD-EACC, LE-DET, LE-ACC, OM-ACC, OM-AGR.
+// The checkers of failure detectors and leader detectors: FD-COMP, FD-ACC, FD-EACC, LE-DET, LE-ACC, OM-ACC, OM-AGR,
+// HIGHEST-LEADS.
 //
 // Some properties must hold "eventually", which means from some time on. They are judged on the last slice of the run
 // (is_late in assumptions.hpp). In this time a detector may neither be wrong nor change its output.
@@ -248,6 +249,32 @@ class EventualLeaderChecker final : public Checker {
   Tally tally_;
 };
 
+class HighestLeaderChecker final : public Checker {
+ public:
+  explicit HighestLeaderChecker(std::uint32_t processes) : leaders_(processes) {}
+  void see(const Observation& o) override {
+    if (const auto* e = o.as<EventualLeaderDetector::Trust>()) leaders_.set(o, e->process);
+  }
+  Tally finish(const RunFacts& run) override {
+    Tally tally;
+    Goals goals(tally, run, "HIGHEST-LEADS");
+    std::optional<ProcessId> highest;
+    for (std::uint32_t i = run.processes; i-- > 0;) {
+      const ProcessId p{i};
+      if (!is_correct(run, p)) continue;
+      if (!highest) highest = p;
+      goals.add(run.last_disturbance, leaders_.of(p).leader == highest, leaders_.of(p).record, [&] {
+        return Violation{"lower-leader", "{} did not trust {}, the highest correct process, at the end", {p, *highest}};
+      });
+    }
+    goals.close("no process is correct");
+    return tally;
+  }
+
+ private:
+  Leaders leaders_;
+};
+
 }  // namespace
 
 void detectors_checkers() {
@@ -255,6 +282,9 @@ void detectors_checkers() {
   know_checker<EventuallyPerfectFailureDetector, EventuallyPerfectDetectorChecker>();
   know_checker<LeaderElection, LeaderElectionChecker>();
   know_checker<EventualLeaderDetector, EventualLeaderChecker>();
+  know_checker("BullyWithRecovery", [](std::uint32_t processes) -> std::unique_ptr<Checker> {
+    return std::make_unique<HighestLeaderChecker>(processes);
+  });
 }
 
 }  // namespace faultline

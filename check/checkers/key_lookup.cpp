@@ -12,7 +12,7 @@ class KeyLookupChecker final : public ForgetfulChecker {
   void see(const Observation& o) override {
     if (const auto* e = o.as<KeyLookup::Lookup>()) lookups_.ask(o, e->key, forgetting);
     else if (const auto* found = o.as<KeyLookup::Found>()) see_found(o, found->owner);
-    else if (o.as<peer_overlay::RingPointers>()) last_ring_change_ = o.at;
+    else if (o.as<peer_overlay::RingPointers>() || o.as<peer_overlay::RoutingChanged>()) last_ring_change_ = o.at;
   }
   void crash(ProcessId p, Time at) override {
     ForgetfulChecker::crash(p, at);

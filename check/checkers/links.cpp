@@ -202,7 +202,8 @@ class Links {
 
   /// Makes `check` inconclusive if the sender was told that this message may be lost. Returns whether it was told.
   bool excuse_if_given_up(const RunFacts& run, std::string_view check, std::uint32_t pair, const Sent& s) {
-    const std::map<std::uint64_t, Time>& ends = disconnections_[pair];
+    if (!disconnections_.contains(pair)) return false;
+    const std::map<std::uint64_t, Time>& ends = disconnections_.at(pair);
     const auto end = ends.lower_bound(s.number);
     if (end == ends.end()) return false;
     const bool has_cause = !run.all_arrived || run.last_disturbance > Time{};

@@ -110,6 +110,7 @@ struct Measurements {
   Duration downtime_above = default_downtime_above;
   /// Why requests were made that are not among `operations`, and what the port lacks for it. Empty if there are none.
   std::string unmeasured;
+  std::map<std::string, std::vector<double>> metrics{};  ///< the samples of those that the protocol defines
 };
 
 /// Exact quantiles: `p99` is the smallest latency that at least 99 % of the operations did not exceed.

@@ -216,7 +216,14 @@ void OperationRecorder::finish(Measurements& m) {
 
 // ---- leaders ------------------------------------------------------------------------------------
 
+LeaderRecorder::LeaderRecorder(Deployment deployment) : deployment_(std::move(deployment)) {
+  for (const auto& stack : deployment_.stacks())
+    for (const auto& [_, layer] : stack->layers())
+      may_have_leaders_ = may_have_leaders_ || layer.algorithm->hooks.leader;
+}
+
 void LeaderRecorder::add(const Record& r) {
+  if (!may_have_leaders_) return;
   if (const auto at = std::exchange(faults_changed_, {}))
     for (const auto& [p, seen] : seen_) check_hindrance(p, seen, *at);
   if (r.kind == Kind::Fault || r.kind == Kind::Heal) faults_changed_ = r.at;

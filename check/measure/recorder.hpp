@@ -70,7 +70,7 @@ class OperationRecorder {
 /// the state of a process changes only then.
 class LeaderRecorder {
  public:
-  explicit LeaderRecorder(Deployment deployment) : deployment_(std::move(deployment)) {}
+  explicit LeaderRecorder(Deployment);
   void watch(const Simulator& run) { runs_.push_back(&run); }
   void add(const Record&);
   void finish(Measurements&);
@@ -92,7 +92,7 @@ class LeaderRecorder {
   std::vector<const Simulator*> runs_;  // one, or one for each process
   std::map<ProcessId, Seen> seen_;
   std::vector<Leadership> leaderships_;
-  bool knows_leaders_ = false;
+  bool may_have_leaders_ = false, knows_leaders_ = false;
   std::optional<Time> faults_changed_;  // by the last record; the links may change after it
 };
 
@@ -107,8 +107,8 @@ class RunRecorder final : public Sink {
   /// Must be called before the run, for each of its simulators.
   void watch(const Simulator&);
   void add(const Record&) override;
-  /// Must get the indications of all modules, or else failure detectors are not measured.
-  void observe(const Observation& o) { suspicions_.observe(o); }
+  /// Must get the indications of all modules, or else failure detectors and their metrics are not measured.
+  void observe(const Observation&);
   /// Returns the results. Must be called once, after the run.
   Measurements finish();
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "check/measure/protocol_metrics.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/scenario/link_rules.hpp"
 
@@ -66,6 +67,11 @@ void RunRecorder::plan_closed_loads(const Scenario& s) {
 void RunRecorder::watch(const Simulator& run) {
   runs_.push_back(&run);
   leaders_.watch(run);
+}
+
+void RunRecorder::observe(const Observation& o) {
+  suspicions_.observe(o);
+  if (!deployment_.is_liar(o.process)) add_metric_samples(o, all_);
 }
 
 void RunRecorder::add(const Record& r) {

@@ -90,5 +90,9 @@ struct Submit {
   Payload order;
   static constexpr EventTraits traits{.command_field = "order"};
 };
+struct Routed {
+  std::uint64_t hops;
+  static constexpr EventTraits traits{.metrics = {"hops"}};
+};
 
 }  // namespace trait_examples

@@ -9,6 +9,8 @@ namespace faultline::patterns {
 void add_aftermath(AimedPlan&);
 // buggify.cpp
 void add_buggify(Plan&, Time from, Duration span);
+// churn.cpp
+void add_churn(Plan&, Time from, Duration span);
 // corruptions.cpp
 bool may_corrupt_state(const SwarmPlan&);
 void add_corruptions(SwarmPlan&);

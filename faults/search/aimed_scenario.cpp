@@ -101,6 +101,7 @@ void replace_future(AimedPlan& plan) {
                       {add_requests, always, !episodes && plan.may_request()},
                       {add_aftermath, {1, 3}}});
   add_buggify(plan, plan.moment.at + Duration(1), plan.unit);
+  add_churn(plan, plan.moment.at + Duration(1), plan.unit);
 }
 
 /// Some runs end with a fault-free phase, in which liveness is checked. The others end soon after their faults begin.

@@ -27,6 +27,11 @@ void remove_processes(ShrinkDriver&);
 /// Removes single processes from the targets of faults.
 void remove_targets(ShrinkDriver&);
 
+// ---- churn_crashes.cpp
+
+/// Replaces churn by its single crashes, unless its targets or times are known only during the run.
+void write_out_churn(ShrinkDriver&);
+
 // ---- time_passes.cpp
 
 /// Finds the earliest round `until` by bisection, which also works for a failure that has no time.

@@ -71,7 +71,8 @@ TriedSummary summarize_tried(const TriedByCampaign& tried, std::span<const Fault
     const auto runs = value_or_zero(tried.kinds_of_fault, next_kind++);
     // Few systems accept these kinds, so a campaign without them has left nothing untried.
     if (runs.with == 0 && (F::about.needs_machines || std::is_same_v<F, StateCorruptionFault>)) return;
-    if (std::is_same_v<F, TimeoutFault> && runs.with == 0) return;  // campaigns generate clock faults instead
+    // Campaigns generate clock faults and single crashes instead.
+    if ((std::is_same_v<F, TimeoutFault> || std::is_same_v<F, ChurnFault>) && runs.with == 0) return;
     if (std::is_same_v<F, BuggifyFault> && runs.with == 0 && known_buggify_branches().empty()) return;
     constexpr bool only_ends_others = requires { typename F::Ends; } || requires { F::ends_cuts; };
     summary.faults.push_back({std::string(F::about.name), runs.with, runs.effective, only_ends_others});

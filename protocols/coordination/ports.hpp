@@ -1,10 +1,29 @@
-// The port of the dining philosophers: mutual exclusion between the neighbours on a ring.
+// The ports of mutual exclusion: among all processes, or between the neighbours on a ring.
 #pragma once
 #include <set>
 
 #include "sim/process/process.hpp"
 
 namespace faultline {
+
+/// After the request `Enter`, a process enters the critical section, and later leaves it, which completes the request.
+/// A process that crashes has left. The property labels are ours.
+struct MutualExclusion {
+  struct Enter {};
+  struct Entered {};
+  struct Left {};
+  using Requests = types<Enter>;
+  using Indications = types<Entered, Left>;
+  using Answers = types<Left>;
+  static constexpr Usage usage = Usage::Sequential;
+  static constexpr std::string_view source = "Lamport, CACM 1978";
+  static constexpr std::string_view summary =
+      "One process at a time is in its critical section, and each gets its turn.";
+  static constexpr std::string_view by_default = "RicartAgrawala";
+  static constexpr Property properties[] = {
+      {"ME1", "ME-EXCL", PropertyKind::Safety, "No two processes are in the critical section at the same time."},
+      {"ME2", "ME-NOSTARVE", PropertyKind::Liveness, "Every correct process that asks enters, and leaves again."}};
+};
 
 /// Each process is a philosopher. After the request `Hungry` it begins to eat (`Eating`), and later ends its meal
 /// (`Thinking`), which completes the request. A philosopher that crashes stops eating. The property labels are ours.

@@ -11,7 +11,7 @@
 // - A failure detector reports the crash of the coordinator.
 // - The coordinator responds to an election with its announcement, and holds no new election.
 // - Crashes are permanent. In the paper a restarted process replaces a live coordinator of lower rank, which LE2
-//   forbids.
+//   forbids; see BullyWithRecovery.
 #include "protocols/detectors/ports.hpp"
 #include "protocols/links/ports.hpp"
 #include "sim/process/algorithm.hpp"

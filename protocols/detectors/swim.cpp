@@ -36,6 +36,7 @@
 #include <bit>
 
 #include "protocols/detectors/ports.hpp"
+#include "protocols/detectors/unpinged_processes.hpp"
 #include "protocols/gossip/random_others.hpp"
 #include "sim/process/algorithm.hpp"
 
@@ -133,7 +134,7 @@ struct Swim {
   std::map<ProcessId, std::uint64_t> periods;  // that a suspected process has left
   std::uint64_t wrong_reports = 0;             // periods in which there was one
   bool was_wrong = false;                      // in this period
-  std::vector<ProcessId> targets;              // still to be pinged in this round
+  UnpingedProcesses targets;                   // each round pings every other process once (section 4.3)
   std::uint64_t number = 0;                    // of this period
   std::optional<ProcessId> unanswered;         // the target of this period, until it answers
   Guard guard;
@@ -147,7 +148,7 @@ struct Swim {
     else if (unanswered) suspect(epfd, *unanswered);
     for (ProcessId q : end_suspicions()) learn(epfd, q, {opinions[q].incarnation, Status::Faulty});
     if (epfd.N() == 1 || !is_ping_over) return;
-    unanswered = next_target(epfd);
+    unanswered = targets.take(epfd);
     ++number;
     guard.extra_periods = guard.health;
     guard.silent_helpers.clear();
@@ -285,7 +286,7 @@ struct Swim {
       if (q != to && m.news.contains(q)) epfd.send(to, Confirm{q, m.news.at(q).incarnation, known});
   }
 
-  // ---- targets and helpers
+  // ---- helpers
   /// Returns `helpers` random processes, or all if there are fewer. The target cannot help.
   std::set<ProcessId> choose_helpers(Context& epfd, ProcessId target) const {
     std::set<ProcessId> chosen = random_others(epfd, helpers);
@@ -295,16 +296,6 @@ struct Swim {
       if (q != epfd.self() && q != target && !chosen.contains(q)) rest.push_back(q);
     if (!rest.empty()) chosen.insert(rest[epfd.random(rest.size())]);
     return chosen;
-  }
-  /// In each round, every other process is pinged once, in a random order (section 4.3).
-  ProcessId next_target(Context& epfd) {
-    if (targets.empty())
-      for (ProcessId q : epfd.processes())
-        if (q != epfd.self()) targets.push_back(q);
-    std::swap(targets[epfd.random(targets.size())], targets.back());
-    const ProcessId next = targets.back();
-    targets.pop_back();
-    return next;
   }
 
   /// The longest message delay that causes no wrong suspicion: a ping and its answer fit into one period.

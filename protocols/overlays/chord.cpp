@@ -14,7 +14,7 @@
 // Differences from the papers:
 // - Identifiers have 64 bits, and their hash is not cryptographic. No values are stored.
 // - A perfect failure detector replaces the timeouts of queries. It monitors all processes, so its heartbeats, unlike
-//   Chord's own messages, grow with N^2.
+//   Chord's own messages, grow with N^2. ChordWithTimeouts scales, and lets a process rejoin.
 // - A crashed process leaves all pointers as soon as it is detected, and a short successor list is not padded.
 // - Zave assumes that every member keeps a live successor, and that r + 1 members remain that no successor list skips.
 //   The bound of r - 1 crashes replaces those assumptions, so her proof does not cover this variant.

@@ -13,6 +13,7 @@
 // - There is no join and no bucket refresh. Each process fills its buckets at startup from the list of all processes.
 // - A perfect failure detector replaces timeouts and PING, so buckets need no order by last contact. As in the paper,
 //   a live contact is never evicted. The detector monitors all processes, so its heartbeats grow with N^2.
+//   KademliaWithTimeouts scales, and lets a process rejoin.
 // - A lookup never has more than `alpha` queries outstanding, even if a round finds no closer process.
 #include <bit>
 

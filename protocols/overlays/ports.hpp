@@ -15,6 +15,7 @@ struct KeyLookup {
   struct Found {
     ProcessId owner;
     std::uint64_t hops;  ///< the length of the chain of remote queries that led to the result
+    static constexpr EventTraits traits{.metrics = {"hops"}};
   };
   using Requests = types<Lookup>;
   using Indications = types<Found>;
@@ -68,6 +69,17 @@ struct RingPointers {
   std::vector<ProcessId> successors;
   bool operator==(const RingPointers&) const = default;
 };
+
+/// An overlay with timeouts reports each change of the pointers on which the results of lookups depend.
+struct RoutingChanged {};
+/// It also reports how many queries of a client's lookup got no response.
+struct LookupTimeouts {
+  std::uint64_t timeouts;
+  bool timed_out;  ///< the lookup would have failed without a retry
+  static constexpr EventTraits traits{.metrics = {"timeouts", "timed_out"}};
+};
+inline constexpr Property live_owner{"OW1", "OWNER-LIVE", PropertyKind::Safety,
+                                     "A lookup returns a process that was up at some time during the lookup."};
 
 /// Gnutella reports a process's connections, its file and the TTL of its queries at startup.
 struct Servent {

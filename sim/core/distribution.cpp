@@ -44,7 +44,8 @@ double real(Duration d) { return static_cast<double>(d.count()); }
 }  // namespace
 
 Duration draw(const Exponential& e, Draws& draws) {
-  return nanoseconds(-real(e.mean) * portable::log(fraction(draws)));
+  const double unit = -portable::log(fraction(draws));
+  return nanoseconds(real(e.mean) * (e.shape == 1 || unit <= 0 ? unit : portable::pow(unit, 1 / e.shape)));
 }
 
 Duration draw(const Normal& n, Draws& draws) {

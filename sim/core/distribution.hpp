@@ -26,8 +26,11 @@ struct Uniform {
   Duration low{}, high{};
   bool operator==(const Uniform&) const = default;
 };
+/// P(X > x) = exp(-(x / mean)^shape), shape > 0. With a shape other than 1, this is a Weibull distribution, and `mean`
+/// is its scale.
 struct Exponential {
   Duration mean{};
+  double shape = 1;
   bool operator==(const Exponential&) const = default;
 };
 struct Normal {

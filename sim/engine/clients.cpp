@@ -13,9 +13,9 @@ Clients::Clients(Engine& engine)
       spacing_(engine.scenario.seed, stream("work")),
       contents_(engine.scenario.seed, stream("contents")),
       plans_(plan_workload(engine.scenario, engine.deployment)),
-      clients_(engine.ids.size()) {
-  for (ProcessId p : engine.ids)
-    clients_[index(p)].is_sequential = engine.deployment.of(p)->root().algorithm->port->usage == Usage::Sequential;
+      clients_(engine.ids_here().size()) {
+  for (ProcessId p : engine.ids_here())
+    clients_[place_of(p)].is_sequential = engine.deployment.of(p)->root().algorithm->port->usage == Usage::Sequential;
   for (std::uint32_t line = 0; line < plans_.size(); ++line)
     for (ProcessId p : plans_[line].by)
       if (engine.is_here(p)) plan(p, line, 0, engine.scenario.workload[line].first());
@@ -25,6 +25,8 @@ void Clients::reseed(std::uint64_t seed) {
   spacing_ = Key(seed, stream("work"));
   contents_ = Key(seed, stream("contents"));
 }
+
+std::size_t Clients::place_of(ProcessId p) const { return engine_.options.environment ? 0 : index(p); }
 
 const Work& Clients::line_of(const Request& r) const { return engine_.scenario.workload[r.line]; }
 
@@ -59,7 +61,7 @@ void Clients::plan_next(const Event& due) {
 void Clients::make_request(const Event& due) {
   const ProcessId p = due.to;
   const Request r{due.line, due.number, due.at_time()};
-  Client& client = clients_[index(p)];
+  Client& client = clients_[place_of(p)];
   const Time now = engine_.scheduler.now();
   const bool is_there = engine_.processes.has_client(p);
   if (!is_there && engine_.processes.is_up(p)) engine_.faults.count_effect(engine_.processes.client_is_away_by(p));
@@ -107,7 +109,7 @@ void Clients::skip(ProcessId p, const Request& r) {
 }
 
 void Clients::note_answer(ProcessId p) {
-  Client& client = clients_[index(p)];
+  Client& client = clients_[place_of(p)];
   const auto answered = std::exchange(client.open, {});
   if (!answered) return;
   if (line_of(*answered).think) plan(p, answered->line, answered->number + 1, engine_.scheduler.now());
@@ -117,7 +119,7 @@ void Clients::note_answer(ProcessId p) {
 /// The client never gets the answer to its open request. Requests of open load that wait are skipped. Closed load goes
 /// on with its next request when the process is up again.
 void Clients::note_crash(ProcessId p) {
-  Client& client = clients_[index(p)];
+  Client& client = clients_[place_of(p)];
   if (!client.is_sequential) return;
   std::list<Request> later;
   for (const Request& r : std::exchange(client.waiting, {})) {
@@ -132,7 +134,7 @@ void Clients::note_crash(ProcessId p) {
 }
 
 void Clients::go_on(ProcessId p) {
-  Client& client = clients_[index(p)];
+  Client& client = clients_[place_of(p)];
   const Time now = engine_.scheduler.now();
   if (client.open || client.waiting.empty() || !engine_.processes.has_client(p)) return;
   if (now > engine_.scenario.until) return;
@@ -143,14 +145,14 @@ void Clients::go_on(ProcessId p) {
 
 std::uint64_t Clients::count_overdue() const {
   std::uint64_t overdue = 0;
-  for (ProcessId p : engine_.ids)
-    if (engine_.processes.has_client(p)) overdue += clients_[index(p)].waiting.size();
+  for (ProcessId p : engine_.ids_here())
+    if (engine_.processes.has_client(p)) overdue += clients_[place_of(p)].waiting.size();
   return overdue;
 }
 
 void Clients::each_held_request(const std::function<void(const Record&)>& visit) {
-  for (ProcessId p : engine_.ids) {
-    if (!engine_.is_here(p) || !engine_.processes.has_client(p)) continue;
+  for (ProcessId p : engine_.ids_here()) {
+    if (!engine_.processes.has_client(p)) continue;
     engine_.processes.each_in_inbox(p, [&](const Event& e) {
       if (e.kind != EventKind::Request && e.kind != EventKind::WaitingRequest) return;
       const Request r{e.line, e.number, e.at_time()};
@@ -170,7 +172,7 @@ std::string Clients::request_bytes(ProcessId p, const Request& r) {
 const RequestValues& Clients::fill_values(ProcessId p, const Request& r) {
   const Work& work = line_of(r);
   WorkPlan& plan = plans_[r.line];
-  Item item{p, ++clients_[index(p)].items, work.text};
+  Item item{p, ++clients_[place_of(p)].items, work.text};
   Draws draws(contents_.of(plan.identity, index(p), r.number));
   plan.values.flag = draws.below(2) == 1;
   if (!plan.commands.empty()) {

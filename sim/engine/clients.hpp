@@ -51,6 +51,7 @@ class Clients {
     std::optional<Request> open;  ///< the request without an answer, if it is sequential
     std::list<Request> waiting;   ///< requests that are due; a list, because an empty deque takes 600 bytes
   };
+  std::size_t place_of(ProcessId) const;
   const Work& line_of(const Request& r) const;
   void plan(ProcessId, std::uint32_t line, std::uint64_t number, Time previous);
   void schedule(EventKind, ProcessId, const Request&, Time at);
@@ -62,7 +63,7 @@ class Clients {
   Engine& engine_;
   Key spacing_, contents_;
   std::vector<WorkPlan> plans_;  // by line of the workload
-  std::vector<Client> clients_;  // by process
+  std::vector<Client> clients_;  // of the processes that run here
   EventArena observed_;          // memory for the request that the observer sees
 };
 

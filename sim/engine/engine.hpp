@@ -30,6 +30,7 @@ struct Engine {
   void reseed();
   /// Does the process run in this simulator? With an environment, only one process does.
   bool is_here(ProcessId p) const { return !options.environment || p == options.only; }
+  std::span<const ProcessId> ids_here() const { return options.environment ? std::span(&options.only, 1) : ids; }
   /// Does a schedule give the order of the events now?
   bool is_ordered() const { return order && order->is_active(); }
 

@@ -34,6 +34,7 @@ class FactCollector {
   void note_loss(ProcessId from, ProcessId to, Time sent);
   void note_corruption(ProcessId from, ProcessId to, Time sent);
   void note_timer(Duration after);
+  bool has_lost_message_of(ProcessId sender) const { return first_loss_.contains(sender); }
   bool has_losses_since_disturbance() const { return !losses_since_disturbance_.empty(); }
 
   /// Returns the facts of a run that has ended. A run has one part, or one for each process, in the order of their ids.

@@ -5,6 +5,7 @@
 #include "sim/engine/engine.hpp"
 #include "sim/fault/cut_of_nodes.hpp"
 #include "sim/scenario/deploy.hpp"
+#include "sim/scenario/reseed.hpp"
 #include "sim/scenario/write.hpp"
 
 namespace faultline {
@@ -25,6 +26,12 @@ template <class F> constexpr bool is_lie = requires(F f) { f.says; };
 template <class F>
 constexpr bool hits_processes = requires(F f) { f.target; } && !requires(F f) { f.cut(1); } && !is_lie<F>;
 template <class F> constexpr bool hits_network = requires(F f) { f.from; } || requires(F f) { f.cut(1); };
+
+/// Churn is in force at a process only during its downtimes, and then acts as a crash.
+template <class F> bool acts_as(const Fault& fault) {
+  return std::holds_alternative<F>(fault.what) ||
+         (std::is_same_v<F, CrashFault> && std::holds_alternative<ChurnFault>(fault.what));
+}
 
 /// A fault whose links are known.
 struct KnownCut {
@@ -123,6 +130,7 @@ void FaultInjector::begin(const ResolvedTargets& resolved) {
   const RecordId event = engine_.triggers ? engine_.triggers->cause_of_beginning(i) : no_cause;
   const RecordId cause = engine_.scheduler.record(
       {.at = now, .cause = event, .kind = Kind::Fault, .process = nobody, .number = i, .body = to_json(fault)});
+  lines_[i].beginning = cause;
   engine_.facts.note_disturbance(now);
   if (fault.lasts) {
     const auto order = order::of(order::fault_ends, i);
@@ -143,6 +151,8 @@ void FaultInjector::begin(const ResolvedTargets& resolved) {
           }
         } else if constexpr (std::is_same_v<F, ReplayFault>) {
           engine_.processes.deliver_now(engine_.network.take_replayed(i, f), i, true);
+        } else if constexpr (std::is_same_v<F, ChurnFault>) {
+          for (ProcessId p : hit_processes(fault)) begin_churn_period(static_cast<std::uint32_t>(i), p, 0);
         } else if constexpr (is_lie<F>) {
           engine_.lies.begin(i, f);
         } else if constexpr (requires { f.cut(1); }) {
@@ -180,6 +190,27 @@ void FaultInjector::end(std::size_t i) {
         }
       },
       fault.what);
+}
+
+void FaultInjector::begin_churn_period(std::uint32_t line, ProcessId p, std::uint64_t number) {
+  const Time now = engine_.scheduler.now();
+  const Fault& fault = resolved_line(line);
+  const Time end = now + std::get<ChurnFault>(fault.what).period(seed_at(engine_.scenario, now), fault.at, p, number);
+  if (fault.lasts && end >= *lines_[line].began_at + *fault.lasts) return;
+  const auto order = order::of(number % 2 == 0 ? order::fault_begins : order::fault_ends, line);
+  Event& event = engine_.scheduler.schedule(end, order, EventKind::ChurnTurn);
+  event.to = p;
+  event.line = line;
+  event.number = number;
+}
+
+void FaultInjector::end_churn_period(std::uint32_t line, ProcessId p, std::uint64_t number) {
+  const bool is_crash = number % 2 == 0;
+  // No fault begins in the extension of a run, where it would excuse the processes that are stuck.
+  if (!lines_[line].in_force || (is_crash && engine_.scheduler.now() >= engine_.scenario.until)) return;
+  if (is_crash) begin_at(p, line, CrashFault{}, lines_[line].beginning);
+  else end_at(p, line, CrashFault{}, lines_[line].beginning);
+  begin_churn_period(line, p, number + 1);
 }
 
 // ---- at one process -----------------------------------------------------------------------------
@@ -239,16 +270,15 @@ template <class F> std::optional<std::size_t> FaultInjector::first_in_force(Proc
   const auto at = at_process_.find(p);
   if (at != at_process_.end())
     for (std::size_t line : at->second)
-      if (std::holds_alternative<F>(lines_[line].resolved->what)) return line;
+      if (acts_as<F>(resolved_line(line))) return line;
   return {};
 }
 
 /// Ends all faults of kind F at the process. Returns false if there was none.
 template <class F> bool FaultInjector::end_all(ProcessId p) {
   const auto at = at_process_.find(p);
-  return at != at_process_.end() && std::erase_if(at->second, [&](std::size_t line) {
-                                      return std::holds_alternative<F>(lines_[line].resolved->what);
-                                    }) > 0;
+  return at != at_process_.end() &&
+         std::erase_if(at->second, [&](std::size_t line) { return acts_as<F>(resolved_line(line)); }) > 0;
 }
 
 template <class F> void FaultInjector::begin_at(ProcessId p, std::size_t line, const F& f, RecordId cause) {
@@ -271,6 +301,7 @@ template <class F> void FaultInjector::begin_at(ProcessId p, std::size_t line, c
 }
 
 template <class F> void FaultInjector::end_at(ProcessId p, std::size_t line, const F& f, RecordId cause) {
+  if constexpr (std::is_same_v<F, ChurnFault>) return end_at(p, line, CrashFault{}, cause);
   Site site(*this, p, line, cause);
   if constexpr (requires { f.end(site); }) f.end(site);
   auto& lines = at_process_[p];

@@ -27,6 +27,8 @@ class FaultInjector {
   /// Begins a line whose targets are resolved.
   void begin(const ResolvedTargets&);
   void end(std::size_t line);
+  /// Crashes or restarts the process (ChurnFault::period).
+  void end_churn_period(std::uint32_t line, ProcessId, std::uint64_t number);
 
   /// Returns the processes that a line hits. It depends only on the arguments and the scenario.
   ResolvedTargets resolve(std::size_t line, std::span<const ProcessStatus>) const;
@@ -63,10 +65,12 @@ class FaultInjector {
     bool in_force = false;
     std::uint64_t effects = 0;
     std::optional<Time> began_at, ended_at;
+    RecordId beginning{};
   };
   class Site;
 
   void schedule(std::uint32_t line);
+  void begin_churn_period(std::uint32_t line, ProcessId, std::uint64_t number);
   Key key_of(std::size_t line, Stream what) const;
   std::vector<ProcessId> resolve_target(std::size_t line, std::size_t target_number, const Target&,
                                         std::span<const ProcessStatus>, const std::set<ProcessId>& taken) const;

@@ -96,7 +96,8 @@ void ProcessRunner::go_down(SimulatedProcess& p, RecordId cause, std::string_vie
   ++p.incarnation;
   engine_.scheduler.record({.at = now, .cause = cause, .kind = Kind::Crash, .process = p.id, .body = why});
   if (engine_.options.observer) engine_.options.observer->crash(p.id, now);
-  engine_.facts.note_crash(p.id, now, synchrony_bound());
+  // Finding the bound visits all processes.
+  engine_.facts.note_crash(p.id, now, engine_.facts.has_lost_message_of(p.id) ? synchrony_bound() : std::nullopt);
   engine_.facts.note_disturbance(now);
   engine_.faults.note_crash(p.id);
   engine_.clients.note_crash(p.id);

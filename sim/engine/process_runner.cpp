@@ -11,6 +11,7 @@ namespace faultline {
 
 ProcessRunner::ProcessRunner(Engine& engine)
     : engine_(engine),
+      only_(engine.options.environment ? engine.options.only : nobody),
       timers_(engine.scenario.seed, stream("tie")),
       common_(engine.scenario.seed, stream("common")),
       has_twins_(engine.deployment.has_twins()),
@@ -22,14 +23,17 @@ ProcessRunner::ProcessRunner(Engine& engine)
   connect_equipment();
   const Scenario& s = engine.scenario;
   const Key random_key(s.seed, stream("process")), fate_key(s.seed, stream("message"));
-  processes_.reserve(engine.ids.size());
-  for (ProcessId p : engine.ids)
+  const std::size_t count = engine.ids.size(), kept = only_ == nobody ? count : std::min<std::size_t>(count, 2);
+  processes_.reserve(kept);
+  for (std::size_t i = 0; i < kept; ++i) {
+    const ProcessId p = engine.ids[only_ == nobody ? i : (index(only_) + i) % count];
     processes_.emplace_back(p, random_key.of(index(p)), fate_key.of(index(p)), engine.deployment.of(p));
+  }
   for (SimulatedProcess& p : processes_)
     p.knows_all =
         index(p.id) >= members_ && !engine.deployment.is_remote_client(p.id) && !engine.deployment.is_twin(p.id);
   constexpr std::size_t few_processes = 32;
-  for (SimulatedProcess& p : processes_) p.sent_before = Repetitions(processes_.size() <= few_processes);
+  for (SimulatedProcess& p : processes_) p.sent_before = Repetitions(count <= few_processes);
   const auto changes_disks = [](const Fault& fault) {
     ProcessCondition condition;
     if (const auto* disk = std::get_if<DiskFault>(&fault.what)) disk->change(condition, 0);
@@ -61,6 +65,7 @@ void ProcessRunner::reseed(std::uint64_t seed) {
 
 void ProcessRunner::start() {
   for (SimulatedProcess& p : processes_) {
+    if (engine_.options.stop && *engine_.options.stop) engine_.end(EndReason::Interrupted);
     if (engine_.ended) return;
     if (!engine_.is_here(p.id)) continue;
     if (engine_.order) engine_.order->note_start(p.id);

@@ -158,8 +158,10 @@ class ProcessRunner {
     }
   };
 
-  SimulatedProcess& at(ProcessId p) { return processes_[index(p)]; }
-  const SimulatedProcess& at(ProcessId p) const { return processes_[index(p)]; }
+  /// With an environment, one process that never starts stands for all others, so memory does not grow with them.
+  std::size_t place_of(ProcessId p) const { return only_ == nobody ? index(p) : p != only_; }
+  SimulatedProcess& at(ProcessId p) { return processes_[place_of(p)]; }
+  const SimulatedProcess& at(ProcessId p) const { return processes_[place_of(p)]; }
 
   // ---- events
   bool is_due(SimulatedProcess&, std::uint32_t timer);
@@ -216,6 +218,7 @@ class ProcessRunner {
   std::int64_t configured_drift(ProcessId) const;
 
   Engine& engine_;
+  const ProcessId only_;  // RunOptions::only if there is an environment
   Key timers_;
   const Key common_;
   const bool has_twins_;         // does a process exist twice?

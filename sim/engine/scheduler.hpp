@@ -19,7 +19,8 @@ enum class EventKind : std::uint8_t {
   WaitingRequest,  ///< a client makes a request that had to wait for the answer to another one
   FaultBegins,
   FaultEnds,
-  Reseed,  ///< an entry of Scenario::reseeds takes effect
+  Reseed,     ///< an entry of Scenario::reseeds takes effect
+  ChurnTurn,  ///< period `number` of process `to` ends, in the churn of that line of the plan
 };
 
 /// The order of events with the same time. It has a rank of 16 bits and a number of 24 bits. Faults come first.

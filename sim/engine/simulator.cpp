@@ -140,6 +140,7 @@ bool Simulator::step_in_order() {
   if (event.kind < EventKind::FaultBegins) return engine_->processes.handle(slot);
   if (event.kind == EventKind::FaultBegins) engine_->faults.begin(event.line);
   else if (event.kind == EventKind::FaultEnds) engine_->faults.end(event.line);
+  else if (event.kind == EventKind::ChurnTurn) engine_->faults.end_churn_period(event.line, event.to, event.number);
   else engine_->reseed();
   engine_->scheduler.release(slot);
 }

@@ -4,6 +4,7 @@
 // a step of a process, the effects of the step become records of the trace and further events. engine.hpp has the parts
 // of a run.
 #pragma once
+#include <atomic>
 #include <memory>
 #include <span>
 
@@ -41,6 +42,7 @@ struct RunOptions {
   bool clocks_run = false;          ///< also during the events of a schedule (event_order.hpp)
   SentTypes* sent_types = nullptr;  ///< gets the type of each message that a module sends
   bool is_amendable = false;        ///< keeps the state that Simulator::amend() needs, which makes the run slower
+  const std::atomic<bool>* stop = nullptr;  ///< interrupts the first step, which starts all processes
 };
 
 class EquipmentOfRun;

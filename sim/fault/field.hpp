@@ -17,6 +17,7 @@
 //   Probability                  a probability, such as "5%"
 //   Duration                     a time above 0, such as "5ms"; with `any_sign` also a negative one
 //   an enum                      the name of an enumerator, in small letters
+//   Distribution                 random durations, such as {"exponential": "5s"}
 //   std::optional<std::int64_t>  the drift of a clock, such as "100ppm"
 //   LinkModel                    "latency", "loss" and so on; the field itself has no name
 #pragma once

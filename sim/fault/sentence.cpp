@@ -1,6 +1,7 @@
 #include "sim/fault/sentence.hpp"
 
 #include "sim/core/vocabulary.hpp"
+#include "sim/core/words.hpp"
 #include "sim/fault/trigger.hpp"
 
 namespace faultline {
@@ -17,12 +18,17 @@ std::string in_words(const Target& target) {
   if (list.empty()) return "all processes";
   const Vocabulary& words = Vocabulary::current();
   if (list.size() == 1) return words.process(list.front());
-  std::string text = words.name_of(list.front()) ? "" : "processes ";
+  constexpr std::size_t shortest_range = 8;
+  std::vector<std::string> parts;
   for (std::size_t i = 0; i < list.size(); ++i) {
-    if (i > 0) text += i + 1 == list.size() ? " and " : ", ";
-    text += words.name_of(list[i]).value_or(std::to_string(index(list[i])));
+    std::size_t end = i + 1;
+    while (end < list.size() && index(list[end]) == index(list[end - 1]) + 1 && !words.name_of(list[end])) ++end;
+    parts.push_back(words.name_of(list[i]).value_or(std::to_string(index(list[i]))));
+    if (end - i < shortest_range) continue;
+    i = end - 1;
+    parts.back() += " to " + std::to_string(index(list[i]));
   }
-  return text;
+  return (words.name_of(list.front()) ? "" : "processes ") + enumerate(parts);
 }
 
 static bool is_one(const Target& target) {

@@ -173,6 +173,8 @@ struct CommandInfo {
 struct DeclaredEvent {
   const Type* type;
   EventMeaning means;
+  ShortList<std::string_view, 4> metrics{};
+  bool (*is_duration)(std::string_view field) = nullptr;
 };
 
 struct PortInfo {
@@ -266,7 +268,8 @@ struct Algorithm {
   std::string_view client_of = {};
   AlgorithmHooks hooks = {};  ///< those that it has, whether About::hooks names them or not
   bool runs_program = false;  ///< one of its fields runs a program, whose file only a scenario can name
-  std::span<const DeclaredEvent> events = {};  ///< its requests, indications, commands and reports that have a meaning
+  std::span<const DeclaredEvent> events =
+      {};  ///< its requests, indications, commands and reports that declare something
   bool is_built_in = false;
   const InvariantsInfo* invariants = nullptr;
 };

@@ -178,6 +178,13 @@ template <class E, class List> consteval bool names_only_fields(const List& name
   for (const std::string_view name : names) all = all && is_field_among<E>(name, ~0ULL);
   return all || std::equal(names.begin(), names.end(), by_default.begin(), by_default.end());
 }
+template <class E, std::size_t... I> consteval bool are_metrics_numbers(std::index_sequence<I...>) {
+  constexpr std::uint64_t numbers =
+      (0 | ... | (std::uint64_t{std::is_arithmetic_v<Field<E, I>> || std::is_same_v<Field<E, I>, Duration>} << I));
+  bool all = true;
+  for (const std::string_view name : event_traits<E>.metrics) all = all && is_field_among<E>(name, numbers);
+  return all;
+}
 template <class E, class F> consteval bool begins_with_field() {
   if constexpr (fields_in<E> == 0) return false;
   else return std::is_same_v<Field<E, 0>, F>;
@@ -192,6 +199,8 @@ template <class E> consteval void check_event() {
                   "EventTraits name a field that the command does not have");
     static_assert(traits.command_field == EventTraits{}.command_field || is_field_among<E>(traits.command_field, ~0ULL),
                   "EventTraits name a field that the request does not have");
+    static_assert(are_metrics_numbers<E>(std::make_index_sequence<fields_in<E>>{}),
+                  "a metric in EventTraits must name a field that is a number, a bool or a Duration");
     using First =
         std::conditional_t<traits.means == EventMeaning::ChangesMembers, std::vector<ProcessId>,
                            std::conditional_t<traits.means == EventMeaning::ChangesLeader, ProcessId, std::uint64_t>>;

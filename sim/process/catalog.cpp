@@ -123,7 +123,7 @@ void Catalog::insert(const Algorithm& a) {
   algorithms_.emplace(a.name, &a);
   for (const PortInfo* p : provided_and_used_ports(a)) ports_.emplace(p->name, p);
   for (const DeclaredEvent& event : a.events)
-    if (meaning_of(event.type->id) == EventMeaning::None) events_.push_back(event);
+    if (event.means != EventMeaning::None && meaning_of(event.type->id) == EventMeaning::None) events_.push_back(event);
 }
 
 EventMeaning Catalog::meaning_of(std::uint32_t type) const {

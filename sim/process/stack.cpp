@@ -62,7 +62,8 @@ std::string_view default_algorithm(const PortInfo& port, const Algorithm* outerm
   if (port.by_default.empty()) return offers.size() == 1 ? offers[0]->name : std::string_view();
   const auto allows_restarts = [](const Algorithm* a) { return a->about.model == Model::FailRecovery; };
   const auto usual = std::ranges::find(offers, port.by_default, &Algorithm::name);
-  const auto other = std::ranges::find_if(offers, allows_restarts);
+  const auto other = std::ranges::find_if(
+      offers, [&](const Algorithm* a) { return allows_restarts(a) && !a->about.is_only_outermost; });
   const bool is_replaced = outermost && allows_restarts(outermost) && usual != offers.end() && !allows_restarts(*usual);
   return is_replaced && other != offers.end() ? (*other)->name : port.by_default;
 }

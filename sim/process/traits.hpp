@@ -73,6 +73,8 @@ struct EventTraits {
   ShortList<std::string_view, 4> left_empty{"expected"};
   /// Of a request: the field that holds a command. A scenario that gives it a plain text is refused.
   std::string_view command_field = "command";
+  /// Of an indication or a report: the numbers, flags and durations among its fields that are samples of a metric.
+  ShortList<std::string_view, 4> metrics{};
 };
 
 /// The optional functions of an algorithm. algorithm.hpp describes them.

@@ -136,6 +136,13 @@ class RecordedTraceMaker {
 
  private:
   using Stage = TraceDraft::Stage;
+  /// Churn at one process. As on the rank, each period counts from the batch in which the one before it ended.
+  struct RunningChurn {
+    std::size_t line = 0;
+    Time end{};
+    std::uint64_t number = 0;
+    Time due{};  ///< the end of that period
+  };
   /// What is known about the rank whose entries are being added.
   struct RankState {
     ProcessId id{};
@@ -146,6 +153,7 @@ class RecordedTraceMaker {
     std::vector<std::size_t> crashes{};   ///< the lines of the plan that will crash its process
     std::span<const Envelope> waiting{};  ///< of its last batch; they have no records yet
     std::vector<const Envelope*> held{};  ///< they wait for the end of a pause
+    std::vector<RunningChurn> churns{};
   };
   /// A message of which at least one copy has arrived.
   struct KnownMessage {
@@ -178,8 +186,10 @@ class RecordedTraceMaker {
   void add_rank(const Recording& recording) {
     RankState rank{.id = ProcessId{recording.head.rank}, .faults = {plan_, recording.head}};
     for (std::size_t i = 0; i < plan_.size(); ++i) {
-      const auto* crash = plan_[i].began ? std::get_if<CrashFault>(&plan_[i].fault.what) : nullptr;
-      if (crash && (resolved(crash->target).empty() || std::ranges::count(resolved(crash->target), rank.id) > 0))
+      const auto* crash = std::get_if<CrashFault>(&plan_[i].fault.what);
+      const auto* churn = std::get_if<ChurnFault>(&plan_[i].fault.what);
+      const Target* target = crash ? &crash->target : churn ? &churn->target : nullptr;
+      if (target && plan_[i].began && (resolved(*target).empty() || std::ranges::count(resolved(*target), rank.id) > 0))
         rank.crashes.push_back(i);
     }
     std::ranges::stable_sort(rank.crashes, {}, [&](std::size_t line) { return *plan_[line].began; });
@@ -225,10 +235,28 @@ class RecordedTraceMaker {
         ++line;
         continue;
       }
-      if (!crash.was_resolved) add_arrivals(rank, *crash.began);
-      add_crash(rank, "by the plan", Stage::Input, fault_items_.at(*line));
+      if (std::holds_alternative<ChurnFault>(crash.fault.what)) {
+        begin_period(rank, rank.churns.emplace_back(
+                               RunningChurn{*line, crash.fault.lasts ? batch.at + *crash.fault.lasts : until_}));
+      } else {
+        if (!crash.was_resolved) add_arrivals(rank, *crash.began);
+        add_crash(rank, "by the plan", Stage::Input, fault_items_.at(*line));
+      }
       line = rank.crashes.erase(line);
     }
+    for (RunningChurn& churn : rank.churns) {
+      if (churn.due > batch.at || churn.due >= churn.end || batch.at >= until_) continue;
+      if (churn.number++ % 2 == 0) {
+        add_arrivals(rank, churn.due);
+        add_crash(rank, "by the plan", Stage::Input, fault_items_.at(churn.line));
+      }
+      begin_period(rank, churn);
+    }
+  }
+
+  void begin_period(const RankState& rank, RunningChurn& churn) const {
+    const Fault& fault = plan_[churn.line].fault;
+    churn.due = rank.now + std::get<ChurnFault>(fault.what).period(trace_.header.seed, fault.at, rank.id, churn.number);
   }
 
   void add_crash(RankState& rank, std::string_view why, Stage stage, std::optional<std::size_t> cause) {

@@ -173,6 +173,7 @@ Recording decode_recording(std::string_view bytes, const std::string& name) {
   recording.format = format;
 
   bool is_finished = false;
+  std::uint64_t hosted = 1, finished = 0;  // processes
   for (std::uint64_t number = 0; !is_finished; ++number) {
     auto decoded = decode_entry(bytes.substr(at), number);
     if (const auto* reason = std::get_if<std::string>(&decoded)) {
@@ -188,7 +189,9 @@ Recording decode_recording(std::string_view bytes, const std::string& name) {
       recording.head = std::move(*head);
       continue;
     }
-    is_finished = std::holds_alternative<Finished>(entry);
+    if (const auto* process = std::get_if<RecordingHead>(&entry); process && recording.head.ranks > 0)
+      hosted = (std::uint64_t{process->ranks} + recording.head.ranks - 1 - recording.head.rank) / recording.head.ranks;
+    is_finished = std::holds_alternative<Finished>(entry) && ++finished == hosted;
     recording.entries.push_back(std::move(entry));
   }
   if (is_finished && !are_zeros(bytes.substr(at))) {
@@ -199,6 +202,27 @@ Recording decode_recording(std::string_view bytes, const std::string& name) {
     return no_recording("its first entry does not name the run" +
                         (recording.is_damaged ? ", because " + *recording.cut_short : ""));
   return recording;
+}
+
+std::optional<std::vector<Recording>> split_by_process(std::vector<Recording> of_ranks, std::uint32_t processes) {
+  const auto ranks = static_cast<std::uint32_t>(of_ranks.size());
+  std::vector<Recording> all;
+  for (std::uint32_t p = 0; p < processes; ++p) {
+    const Recording& file = of_ranks[rank_of_process(ProcessId{p}, ranks)];
+    Recording& own = all.emplace_back(Recording{file.head, {}, file.cut_short, {}, file.format, file.is_damaged});
+    own.head.rank = p;
+    own.head.ranks = processes;
+  }
+  for (std::uint32_t rank = 0; rank < ranks; ++rank) {
+    std::uint32_t p = rank;
+    for (Entry& entry : std::exchange(of_ranks[rank].entries, {})) {
+      const auto* process = std::get_if<RecordingHead>(&entry);
+      if (process) p = process->rank;
+      if (p >= processes || rank_of_process(ProcessId{p}, ranks) != rank) return {};
+      if (!process) all[p].entries.push_back(std::move(entry));
+    }
+  }
+  return all;
 }
 
 std::optional<std::string> why_no_replay(const Recording& recording) {

@@ -6,6 +6,9 @@
 // payload, with the number of the entry as its seed. The first entry is a RecordingHead. The last one is a Finished,
 // unless the process was killed or still runs. Zeros may follow.
 //
+// A rank that runs several processes has one file. A further RecordingHead, with only the number of a process as `rank`
+// and the number of processes as `ranks`, then says whose entries follow, and each process has its own Finished.
+//
 // The writer maps the file into memory. So the operating system keeps an entry even if the process is killed
 // immediately after `add`.
 #pragma once
@@ -110,6 +113,12 @@ struct Recording {
   std::uint32_t format = recording_format;  ///< of the file
   bool is_damaged = false;                  ///< it is cut short, and the death of its process does not explain that
 };
+
+/// The rank that runs a process.
+inline std::uint32_t rank_of_process(ProcessId p, std::uint32_t ranks) { return index(p) % ranks; }
+/// Turns the recordings of all ranks into one for each process. Returns nothing if a rank has entries of a process that
+/// it does not run.
+std::optional<std::vector<Recording>> split_by_process(std::vector<Recording> of_ranks, std::uint32_t processes);
 
 /// Returns why no replay can execute the recording, whatever its protocol is. It follows "because" in a sentence.
 std::optional<std::string> why_no_replay(const Recording&);

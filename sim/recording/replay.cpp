@@ -59,6 +59,7 @@ Replay::Replay(const Scenario& s, Deployment deployment, std::vector<Recording> 
     auto process = std::make_unique<RecordedProcess>(*this, ProcessId{p}, std::move(recordings[p]), deployment);
     if (!fits) diverge(*process, "its recording names a process or fault that the scenario does not have");
     processes_.push_back(process.get());
+    if (!process->is_done()) unfinished_.emplace(process->next_time(), p);
     add(std::move(process));
   }
 }
@@ -69,17 +70,19 @@ Replay::~Replay() = default;
 
 bool Replay::step() {
   if (ended_ || divergence_) return false;
-  RecordedProcess* next = nullptr;     // the earliest that can go on
-  RecordedProcess* waiting = nullptr;  // the earliest that has received a message which is not sent yet
-  for (RecordedProcess* p : processes_) {
-    if (p->is_done()) continue;
-    const auto* batch = std::get_if<Batch>(&p->next_entry());
-    RecordedProcess*& earliest = !batch || are_envelopes_sent(*batch) ? next : waiting;
-    if (!earliest || p->next_time() < earliest->next_time()) earliest = p;
+  const auto can_go_on = [this](const auto& process) {
+    const auto* batch = std::get_if<Batch>(&processes_[process.second]->next_entry());
+    return !batch || are_envelopes_sent(*batch);
+  };
+  if (const auto next = std::ranges::find_if(unfinished_, can_go_on); next != unfinished_.end()) {
+    RecordedProcess& p = *processes_[unfinished_.extract(next).value().second];
+    const bool is_same = replay_next_entry(p);
+    if (!p.is_done()) unfinished_.emplace(p.next_time(), index(p.id));
+    return is_same;
   }
-  if (next) return replay_next_entry(*next);
-  if (waiting) {
-    report_missing_envelope(*waiting, std::get<Batch>(waiting->next_entry()));
+  if (!unfinished_.empty()) {
+    const RecordedProcess& waiting = *processes_[unfinished_.begin()->second];
+    report_missing_envelope(waiting, std::get<Batch>(waiting.next_entry()));
     return false;
   }
   add_lost_messages_to_schedule();

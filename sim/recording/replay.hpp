@@ -51,6 +51,7 @@ class Replay final : public MergedRun {
   void add_lost_messages_to_schedule();
 
   std::vector<RecordedProcess*> processes_;
+  std::set<std::pair<Time, std::uint32_t>> unfinished_;  // the processes, by the time of their next entry
   std::optional<ReplayDivergence> divergence_;
   Schedule schedule_;  // of the batches that were replayed
   std::optional<std::string> why_no_schedule_;

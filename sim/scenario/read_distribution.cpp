@@ -7,7 +7,7 @@ using json_text::JsonType;
 
 namespace {
 const std::vector<std::string> shapes = {"constant",  "uniform", "exponential", "normal",
-                                         "lognormal", "pareto",  "table"};
+                                         "lognormal", "pareto",  "weibull",     "table"};
 }
 
 void ScenarioReader::uniform(Value v, Uniform& out) {
@@ -54,6 +54,11 @@ ScenarioReader::Read ScenarioReader::distribution(Distribution& out) {
         read(x);
       };
     };
+    const auto scaled = [this](Value x, const char* what, auto& to) {
+      object(
+          x, what,
+          {{"scale", positive(to.scale), required}, {"shape", number(to.shape, 0.01, 100, "0.01 to 100"), required}});
+    };
     object(v, "a distribution",
            {
                {"constant", shape([&](Value x) { duration(out.shape.emplace<Constant>().value)(x); })},
@@ -73,11 +78,11 @@ ScenarioReader::Read ScenarioReader::distribution(Distribution& out) {
                          {{"median", positive(lognormal.median), required},
                           {"sigma", number(lognormal.sigma, 0, 10, "0 to 10"), required}});
                 })},
-               {"pareto", shape([&](Value x) {
-                  auto& pareto = out.shape.emplace<Pareto>();
-                  object(x, "a Pareto distribution",
-                         {{"scale", positive(pareto.scale), required},
-                          {"shape", number(pareto.shape, 0.01, 100, "0.01 to 100"), required}});
+               {"pareto", shape([&](Value x) { scaled(x, "a Pareto distribution", out.shape.emplace<Pareto>()); })},
+               {"weibull", shape([&](Value x) {
+                  Pareto given_as;  // has the same two keys
+                  scaled(x, "a Weibull distribution", given_as);
+                  out.shape = Exponential{given_as.scale, given_as.shape};
                 })},
                {"table", shape([&](Value x) { table(x, out.shape.emplace<Table>()); })},
                {"min", duration(out.minimum)},

@@ -75,6 +75,7 @@ template <class T> ScenarioReader::Read ScenarioReader::fault_field(T& out, cons
   else if constexpr (std::is_same_v<T, std::string>) return text(out);
   else if constexpr (std::is_same_v<T, Duration>) return rule.any_sign ? offset(out) : positive(out);
   else if constexpr (std::is_same_v<T, Probability>) return probability(out);
+  else if constexpr (std::is_same_v<T, Distribution>) return distribution(out);
   else if constexpr (std::is_same_v<T, std::optional<std::int64_t>>) return optional(out, &ScenarioReader::drift);
   else if constexpr (std::is_enum_v<T>) return word(out);
   else return whole(out, rule.least, rule.most);

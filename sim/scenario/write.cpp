@@ -28,20 +28,21 @@ struct ShapeText {
 struct WriteShape {
   ShapeText operator()(const Constant& c) const { return {"constant", duration(c.value), true}; }
   ShapeText operator()(const Uniform& u) const { return {"uniform", pair(u.low, u.high), true}; }
-  ShapeText operator()(const Exponential& e) const { return {"exponential", duration(e.mean), false}; }
+  ShapeText operator()(const Exponential& e) const {
+    if (e.shape != 1) return {"weibull", scaled(e.mean, e.shape), false};
+    return {"exponential", duration(e.mean), false};
+  }
   ShapeText operator()(const Normal& n) const { return {"normal", pair(n.mean, n.deviation), false}; }
   ShapeText operator()(const LogNormal& l) const {
     return {"lognormal", Object().put("median", duration(l.median)).put("sigma", format_number(l.sigma)).text(), false};
   }
-  ShapeText operator()(const Pareto& p) const {
-    return {"pareto", Object().put("scale", duration(p.scale)).put("shape", format_number(p.shape)).text(), false};
-  }
+  ShapeText operator()(const Pareto& p) const { return {"pareto", scaled(p.scale, p.shape), false}; }
   ShapeText operator()(const Table& t) const {
-    return {
-        "table",
-        array(t.quantiles,
-              [](const auto& row) { return "[" + format_probability(row.first) + "," + duration(row.second) + "]"; }),
-        false};
+    const auto row = [](const auto& q) { return "[" + format_probability(q.first) + "," + duration(q.second) + "]"; };
+    return {"table", array(t.quantiles, row), false};
+  }
+  static std::string scaled(Duration scale, double shape) {
+    return Object().put("scale", duration(scale)).put("shape", format_number(shape)).text();
   }
   static std::string pair(Duration a, Duration b) { return "[" + duration(a) + "," + duration(b) + "]"; }
 };
@@ -216,7 +217,7 @@ std::string work(const Work& w) {
   } else {
     const auto* exponential = std::get_if<Exponential>(&w.every.shape);
     const bool plain = w.every.minimum == Duration{} && !w.every.maximum;
-    const std::string rate = exponential && plain ? format_rate(exponential->mean) : "";
+    const std::string rate = exponential && exponential->shape == 1 && plain ? format_rate(exponential->mean) : "";
     o.put("start", w.start, Time{}, time);
     if (w.think) o.put("think", distribution(*w.think));
     if (rate.empty()) o.put("every", w.every, at_once, distribution);
@@ -272,6 +273,7 @@ std::string prose(const std::string& text) {
 std::string fault_field(bool b) { return flag(b); }
 std::string fault_field(const std::string& text) { return quote(text); }
 std::string fault_field(Duration d) { return duration(d); }
+std::string fault_field(const Distribution& d) { return distribution(d); }
 std::string fault_field(Probability p) { return format_probability(p); }
 std::string fault_field(const std::optional<std::int64_t>& ppb) { return drift(ppb.value_or(0)); }
 std::string fault_field(std::uint32_t n) { return whole(n); }

@@ -45,7 +45,8 @@ TEST_CASE("the port alone rejects a table in which every process claims every ke
 
 TEST_CASE("properties that could not be checked cannot be adopted") {
   CHECK_THROWS_WITH(lookups_with("AdoptsChord"), Catch::Contains("RingPointers"));
-  CHECK_THROWS_WITH(lookups_with("AdoptsRaft"), Catch::Contains("expected one of: Chord, Kademlia"));
+  CHECK_THROWS_WITH(lookups_with("AdoptsRaft"),
+                    Catch::Contains("expected one of: Chord, ChordWithTimeouts, Kademlia, KademliaWithTimeouts"));
 }
 
 }  // namespace adoption

@@ -204,6 +204,11 @@ inline void hold(Script<DiningPhilosophers>& h) {
   h.at(10, p0, P::Hungry{}).at(10, p1, P::Hungry{});
   h.at(20, p0, P::Eating{}).at(30, p0, P::Thinking{}).at(40, p1, P::Eating{}).at(50, p1, P::Thinking{});
 }
+inline void hold(Script<MutualExclusion>& h) {
+  using P = MutualExclusion;
+  h.at(10, p0, P::Enter{}).at(10, p1, P::Enter{});
+  h.at(20, p0, P::Entered{}).at(30, p0, P::Left{}).at(40, p1, P::Entered{}).at(50, p1, P::Left{});
+}
 inline void hold(Script<StabilizingTokenRing>& h) {
   for (std::uint32_t move = 0; move < 9; ++move)
     h.at(100 * static_cast<int>(move + 1), ProcessId{move % 3}, StabilizingTokenRing::Move{move / 3});

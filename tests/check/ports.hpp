@@ -47,6 +47,6 @@ using TriedPorts =
           ByzantineTotalOrderBroadcast, FastByzantineConsensus, ByzantineReliableChannel, SafeRegister,
           ByzantineLeaderDetector, ByzantineEpochChange, ByzantineEpochConsensus, WeakByzantineConsensus,
           ByzantineConsensus, CoordinatedAttack, DiningPhilosophers, FileSearch, KeyLookup, ShortestPathRouting,
-          SessionStore, StabilizingTokenRing, SpanningTree, WordCountJob, JobService>;
+          SessionStore, StabilizingTokenRing, SpanningTree, WordCountJob, JobService, MutualExclusion>;
 
 }  // namespace faultline::testing

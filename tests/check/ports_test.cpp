@@ -237,6 +237,13 @@ bool violate(Script<DiningPhilosophers>& h, std::string_view check) {
   h.at(20, p0, P::Eating{}).at(21, p1, P::Eating{});
   return check == "DP-EXCL";
 }
+bool violate(Script<MutualExclusion>& h, std::string_view check) {
+  using P = MutualExclusion;
+  h.at(10, p0, P::Enter{}).at(10, p1, P::Enter{}).at(20, p0, P::Entered{});
+  if (check == "ME-EXCL") h.at(21, p1, P::Entered{});
+  h.at(30, p0, P::Left{}).at(31, p1, P::Left{});  // leaving without an entry does not end the wait
+  return check == "ME-EXCL" || check == "ME-NOSTARVE";
+}
 bool violate(Script<StabilizingTokenRing>& h, std::string_view check) {
   for (ProcessId q : {p0, p1, p2, p1}) h.at(10, q, StabilizingTokenRing::Move{1});
   return check == "STAB-CONVERGE" || check == "STAB-CLOSURE";

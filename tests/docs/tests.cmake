@@ -15,6 +15,12 @@ add_executable(spin_lock ${PROJECT_SOURCE_DIR}/examples/model/spin_lock.cpp)
 target_link_libraries(spin_lock PRIVATE faultline::faultline)
 set_target_properties(spin_lock PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
+# The agents of docs/studies/discovery.md.
+add_executable(discovery ${PROJECT_SOURCE_DIR}/examples/discovery/discovery.cpp)
+target_link_libraries(discovery PRIVATE faultline::faultline)
+target_compile_options(discovery PRIVATE ${FAULTLINE_COLD_FLAGS})
+set_target_properties(discovery PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+
 # Checks that docs/reference/matrix.md equals the output of `faultline matrix`.
 # The test `tools` checks the content.
 add_test(NAME matrix_page
@@ -67,6 +73,7 @@ page_test(stores "slow;one_build" docs/studies/availability.md docs/studies/codi
 page_test(clients "slow;one_build" docs/guide/clients.md docs/studies/detectors.md)
 page_test(results "slow;one_build" docs/guide/results.md docs/guide/resuming.md)
 page_test(transports release docs/studies/transports.md)
+page_test(large_systems "slow;one_build" docs/studies/overlays.md docs/studies/discovery.md)
 page_test(any_language "slow;one_build" docs/guide/any_language.md NEEDS go)
 set_tests_properties(any_language PROPERTIES RESOURCE_LOCK go)
 

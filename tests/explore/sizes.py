@@ -96,6 +96,7 @@ system("ConsensusBasedUniformViewSynchrony", 3, one_broadcast, uses=hierarchy)
 system("Gnutella", 3, [ask("Search", 0, fields={"file": 1})])
 system("Kademlia", 3, [ask("Lookup", 0)])
 system("Chord", 2, [ask("Lookup", 0)], timers=1)
+system("ChordWithTimeouts KademliaWithTimeouts", 2, [ask("Lookup", 0)], timers=1)
 
 # ---- registers and stores
 system("ReadOneWriteAll", 3, write_and_reads)
@@ -132,6 +133,8 @@ system("BankOverAtomicCommit", 2, [ask("Execute", keys=2)], timers=1)
 # ---- coordination
 system("BullyElection", 2)
 system("BullyElection", 3, timers=2)
+system("BullyWithRecovery", 2, timers=2)
+system("LamportMutex RicartAgrawala SuzukiKasami", 3, [ask("Enter")], crashes=0)
 system("ChandyMisra", 3, [ask("Hungry")], crashes=0)
 system("DijkstraRing", 2, crashes=0, timers=5)
 system("TwoGenerals", 2, all_commit, crashes=0)

@@ -3,15 +3,15 @@ area_needs(faultline ${mpi_program})
 # Ranks, for real, where there is MPI. Their time is real, so one job at a time.
 if(TARGET faultline-mpi)
   faultline_test(mpi mpi_backend)
-  foreach(case partition finishes_early kill kill_first pause plan other_scenario unreadable_scenario too_few idle
+  foreach(case partition finishes_early kill kill_first pause plan other_scenario unreadable_scenario too_many idle
       recovery cluster cluster_plan fuzz fuzz_kill fuzz_stop liars native follower events forgets kill_over_tcp
-      kill_late too_short machines saved_failures too_fine without_mpi)
+      kill_late too_short machines saved_failures too_fine without_mpi shared shared_kill thousand cluster_shared)
     add_test(NAME mpi_${case} COMMAND ${CMAKE_CURRENT_LIST_DIR}/check ${case} $<TARGET_FILE:faultline-mpi>
       $<TARGET_FILE:faultline>)
     set_tests_properties(mpi_${case} PROPERTIES LABELS "slow;one_build" RESOURCE_LOCK mpi TIMEOUT 120
       SKIP_RETURN_CODE 77 COST 500)
   endforeach()
-  set_tests_properties(mpi_partition mpi_finishes_early mpi_too_few PROPERTIES LABELS "quick;one_build")
+  set_tests_properties(mpi_partition mpi_finishes_early mpi_too_many PROPERTIES LABELS "quick;one_build")
 else()
   add_test(NAME mpi COMMAND sh -c "echo 'skipped: this build has no ranks (FAULTLINE_MPI is off)'; exit 77")
   set_tests_properties(mpi PROPERTIES LABELS quick SKIP_RETURN_CODE 77)

@@ -1,4 +1,4 @@
-// The bully election, the dining philosophers, the Two Generals and Flexible Paxos, with a chosen order of events.
+// The bully election, mutual exclusion, the Two Generals and Flexible Paxos, with a chosen order of events.
 #include <catch2/catch.hpp>
 
 #include "protocols/catalog.hpp"
@@ -8,6 +8,7 @@
 #include "protocols/detectors/ports.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/world.hpp"
+#include "tests/protocols/timed_world.hpp"
 
 using namespace faultline;
 
@@ -109,4 +110,29 @@ TEST_CASE("flexible Paxos: each phase needs exactly its quorum, and one size det
     CHECK_FALSE(flexible_ballot_decides(sizes, 3, 3));
     CHECK_FALSE(flexible_ballot_decides(sizes, 4, 1));
   }
+}
+
+TEST_CASE("an entry to the critical section costs the published number of messages") {
+  const auto [algorithm, for_five] =
+      GENERATE(table<std::string, std::size_t>({{"LamportMutex", 12}, {"RicartAgrawala", 8}, {"SuzukiKasami", 5}}));
+  TimedWorld world(5, choose(algorithm, {{"PerfectLink", "DirectLink"}}));
+  for (std::uint32_t p = 0; p < 4; ++p) world.request(ProcessId{p}, MutualExclusion::Enter{});
+  world.run_for(1s);
+  CAPTURE(algorithm);
+  CHECK(world.seen<MutualExclusion::Left>().size() == 4);
+  CHECK(world.messages.size() == 4 * for_five);
+}
+
+TEST_CASE("a restarted process of the highest rank takes over from the live coordinator") {
+  TimedWorld world(3, choose("BullyWithRecovery"));
+  world.run_for(1s);
+  world.crash(ProcessId{2});
+  world.run_for(1s);
+  world.restart(ProcessId{2});
+  world.run_for(1s);
+  std::map<std::uint32_t, std::vector<std::uint32_t>> trusted;
+  for (const auto& seen : world.seen<EventualLeaderDetector::Trust>())
+    trusted[index(seen.process)].push_back(index(seen.event.process));
+  CHECK(trusted[0] == std::vector<std::uint32_t>{2, 1, 2});
+  CHECK(trusted[1] == trusted[0]);
 }

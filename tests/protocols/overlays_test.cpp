@@ -75,6 +75,20 @@ TEST_CASE("a Kademlia lookup finds the closest process in fewer than half of log
   CHECK(hops < std::log2(n) / 2);
 }
 
+TEST_CASE("an overlay with timeouts finds every owner, also after all its processes have restarted at once") {
+  const bool is_chord = GENERATE(true, false), restarts = GENERATE(false, true);
+  TimedWorld world(32, is_chord ? choose("ChordWithTimeouts")
+                                : Choice{"KademliaWithTimeouts", {}, {{"KademliaWithTimeouts.k", "3"}}});
+  if (restarts) {
+    for (const ProcessId p : world.ids()) world.crash(p);
+    for (const ProcessId p : world.ids()) world.restart(p);
+    world.run_for(15s);
+  }
+  const auto distance = [&](peer_overlay::Id p, peer_overlay::Id key) { return is_chord ? p - key : p ^ key; };
+  CAPTURE(is_chord, restarts);
+  CHECK(mean_lookup_hops(world, distance) < 3);
+}
+
 TEST_CASE("a Gnutella query reaches exactly the processes within its TTL") {
   TimedWorld world(
       10, {"Gnutella", {}, {{"Gnutella.distinct_files", "1"}, {"Gnutella.ttl", "2"}, {"Gnutella.shortcuts", "0"}}});

@@ -94,7 +94,8 @@ TEST_CASE("Unknown and missing keys are named, with the one that was probably me
        "f.json:2:13: /storage/xyz~1~0: \"storage\" has no key \"xyz/~\" (keys: write, flush, torn and checksums)"},
       {fault(R"("at": "1s", "fault": "crsh", "target": 1)"),
        "f.json:2:34: /faults/0/fault: found \"crsh\", which is not a fault type; did you mean \"crash\"? (types: "
-       "action, away, bridge, buggify, call, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, "
+       "action, away, bridge, buggify, call, churn, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, "
+       "lie, link, "
        "majority-ring, move, outage, "
        "partition, "
        "pause, "
@@ -104,7 +105,7 @@ TEST_CASE("Unknown and missing keys are named, with the one that was probably me
       {fault(R"("at": "1s", "target": 1)"),
        "f.json:2:12: /faults/0: a fault needs the key \"fault\", which specifies its type: action, away, bridge, "
        "buggify, "
-       "call, clock, "
+       "call, churn, clock, "
        "corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, link, majority-ring, move, outage, partition, "
        "pause, replay, "
        "reset, restart, "
@@ -212,7 +213,8 @@ TEST_CASE("A misspelt key or kind is read as what was probably meant, so that al
            "f.json:1:33: /untill: a scenario has no key \"untill\"; did you mean \"until\"?" + scenario_keys + "\n" +
            "f.json:1:67: /faults/0/at: found \"2s\", which is after the end of the run (\"until\" is 1s)\n"
            "f.json:1:82: /faults/0/fault: found \"crsh\", which is not a fault type; did you mean \"crash\"? (types: "
-           "action, away, bridge, buggify, call, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, lie, "
+           "action, away, bridge, buggify, call, churn, clock, corrupt, crash, cut, disk, dns, drop, heal, hold, kill, "
+           "lie, "
            "link, "
            "majority-ring, move, outage, "
            "partition, pause, "
@@ -236,7 +238,7 @@ TEST_CASE("Distributions that contradict themselves are refused") {
        "standard deviation"},
       {latency(R"({"exponential": "1ms", "constant": "1ms"})"),
        at + "found 2 shapes in a distribution, which has exactly one of constant, uniform, exponential, normal, "
-            "lognormal, pareto or table"},
+            "lognormal, pareto, weibull or table"},
       {latency(R"({"exponential": "1ms", "min": "2ms", "max": "1ms"})"), at + "found a \"max\" below the \"min\""},
       {latency(R"({"lognormal": {"median": "1ms", "sigma": -1}})"),
        "f.json:2:65: /network/latency/lognormal/sigma: found -1, which is outside 0 to 10"},

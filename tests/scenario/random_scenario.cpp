@@ -89,7 +89,10 @@ class Generator {
 
   Distribution distribution() {
     Distribution d;
-    switch (below(7)) {
+    switch (below(8)) {
+      case 7:
+        d.shape = Exponential{positive(), 0.01 + 99 * probability()};
+        break;
       case 0:
         d.shape = Constant{duration()};
         break;
@@ -242,6 +245,7 @@ class Generator {
   void draw(std::string& out, const FieldRule&) { out = text(); }
   void draw(Duration& out, const FieldRule& rule) { out = rule.any_sign ? signed_duration() : positive(); }
   void draw(Probability& out, const FieldRule&) { out = probability(); }
+  void draw(Distribution& out, const FieldRule&) { out = distribution(); }
   void draw(std::optional<std::int64_t>& out, const FieldRule&) { out = drift(); }
   void draw(LinkModel& out, const FieldRule&) { out = link(); }
   void draw(std::unsigned_integral auto& out, const FieldRule& rule) {

@@ -1,5 +1,6 @@
 // What the story of a page tells of each family of protocols.
 #include <catch2/catch.hpp>
+#include <cmath>
 
 #include "tests/tools/command.hpp"
 #include "tests/tools/page_data.hpp"
@@ -49,6 +50,22 @@ TEST_CASE("the story of replicas has their values when they are apart, and at th
   const FamilyPage apart = counter("", "inconclusive");
   CHECK(apart.headline == "The replicas diverged to 5 and 7, and still had 2 values at the end.");
   CHECK_THAT(apart.story, !Catch::Contains("same value"));
+}
+
+TEST_CASE("the story of an overlay has its metrics, and a lookup that moves clockwise to its owner",
+          "[page_families]") {
+  const FamilyPage page = family_page("scenarios/chord-paths.json --set workload.0.count=20");
+  CHECK_THAT(page.story, Catch::Contains("\nhops\tmean 2."));
+  const auto lookup = std::ranges::find_if(page.lines, [](const auto& line) { return line.contains("ring"); });
+  REQUIRE(lookup != page.lines.end());
+  const auto path = (*lookup)["ring"]["path"].get<std::vector<std::pair<int, double>>>();
+  REQUIRE(path.size() > 3);
+  CHECK_THAT(page.story, Catch::Contains("led from process " + std::to_string(path.front().first) + " to process " +
+                                         std::to_string(path.back().first)));
+  double turns = 0;
+  for (std::size_t i = 1; i < path.size(); ++i) turns += std::fmod(path[i].second - path[i - 1].second + 1, 1);
+  CHECK(turns <= 1.000001);
+  CHECK((*lookup)["ring"]["places"].size() == 64);
 }
 
 TEST_CASE("the story tells how long a fault lasted, and not how long it was planned", "[page_families]") {

@@ -74,8 +74,8 @@ int replay_loaded(const ReplayArguments& arguments, Recorded& recorded, bool is_
   options.between = arguments.between;
   if (!trace.begin({loaded.text, seed, version()}, names, options)) return bad_input;
   if (!arguments.json && !arguments.quiet && !is_again) print_header(loaded, seed, console), console.out.flush();
-  for (const Recording& r : recorded.recordings)
-    if (r.cut_short && !is_again) complain(*r.cut_short, console);
+  for (std::set<std::string> told; const Recording& r : recorded.recordings)  // the processes of a rank share a file
+    if (r.cut_short && !is_again && told.insert(*r.cut_short).second) complain(*r.cut_short, console);
   ScenarioRunOptions silent;
   silent.seed = seed;
   Replayed replayed;

@@ -1,8 +1,12 @@
 #include "tools/command_line/measured_text.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
+#include <cmath>
 #include <cstdio>
 #include <ostream>
 
+#include "check/measure/protocol_metrics.hpp"
 #include "sim/core/words.hpp"
 
 namespace faultline::tools {
@@ -43,6 +47,14 @@ std::string rounded(Time at) {
 
 std::string rounded(const Percentile& percentile) {
   return (percentile.is_lower_bound ? ">" : "") + rounded(percentile.time);
+}
+
+std::string metric_summary(const std::vector<double>& samples) {
+  const auto number = [&](std::string_view quantile) {
+    const double value = metric_statistic(samples, quantile);
+    return std::abs(value) < 1000 ? fmt::format("{:.3g}", value) : fmt::format("{:.0f}", value);
+  };
+  return "mean " + number("") + ", p50 " + number("p50") + ", p99 " + number("p99") + ", max " + number("max");
 }
 
 void print_wrapped(const std::string& text, Style style, const Console& console) {

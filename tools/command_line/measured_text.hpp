@@ -19,6 +19,9 @@ std::string rounded(Time);
 /// "12.3 ms", or ">12.3 ms" for a lower bound.
 std::string rounded(const Percentile&);
 
+/// "mean 4.81, p50 5, p99 8, max 9"
+std::string metric_summary(const std::vector<double>& samples);
+
 /// Prints the text in lines that are indented, the second and later ones more than the first.
 void print_wrapped(const std::string& text, Style, const Console&);
 

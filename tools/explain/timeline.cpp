@@ -69,8 +69,15 @@ class TimelineBuilder {
     if (e.kind == Kind::Heal && e.number < run_.result.plan.size()) add_end_of_fault(event, e.number);
     if (e.kind == Kind::Restart) say(Topic::Recovery, " is up again");
     if (e.kind == Kind::Failure) say(Topic::Failure, " fails: " + readable(run_.log.text_of(event)));
+    if (e.kind == Kind::Crash && is_churn(e.cause)) say(Topic::Fault, " crashes");
     if (e.kind == Kind::Crash && !run_.log.is_kill(event) && !run_.log.text_of(event).empty())
       say(Topic::Fault, " crashes, because " + run_.log.text_of(event));
+  }
+
+  bool is_churn(std::size_t event) const {
+    if (event >= run_.log.events.size() || run_.log.events[event].kind != Kind::Fault) return false;
+    const std::uint64_t line = run_.log.events[event].number;
+    return line < run_.result.plan.size() && std::holds_alternative<ChurnFault>(run_.result.plan[line].what);
   }
 
   void add_fault(std::size_t event, std::uint64_t line) {

@@ -51,7 +51,7 @@ template <class F> std::string why_never_drawn(const CustomModel& model) {
   } else if constexpr (std::is_same_v<F, SyscallFault>) {
     return model.restarts || model.late ? "" : R"(it needs "restarts" or "late": true)";
   } else if constexpr (std::is_same_v<F, TerminateFault> || std::is_same_v<F, OutageFault> ||
-                       std::is_same_v<F, MoveFault>) {
+                       std::is_same_v<F, MoveFault> || std::is_same_v<F, ChurnFault>) {
     return model.restarts ? "" : R"(it needs "restarts")";
   } else if constexpr (std::is_same_v<F, DiskFault> || std::is_same_v<F, ActionFault> ||
                        std::is_same_v<F, StateCorruptionFault>) {

@@ -13,7 +13,9 @@ namespace faultline::tools {
 /// The parameters whose timer comes again and again until the run ends. Other times may be as short
 /// as they like, because their timers stop or their times grow.
 inline constexpr std::string_view endless_periods[] = {"AntiEntropy.period",
+                                                       "BullyWithRecovery.timeout",
                                                        "Chord.period",
+                                                       "ChordWithTimeouts.period",
                                                        "CodedStore.period",
                                                        "DeltaReplication.period",
                                                        "DijkstraRing.period",
@@ -21,6 +23,7 @@ inline constexpr std::string_view endless_periods[] = {"AntiEntropy.period",
                                                        "DistanceVector.period",
                                                        "ElectLowerEpoch.period",
                                                        "ExcludeOnTimeout.period",
+                                                       "KademliaWithTimeouts.refresh",
                                                        "LightweightProbabilisticBroadcast.period",
                                                        "MaelstromBroadcast.read_every",
                                                        "MaelstromGSet.read_every",

@@ -24,6 +24,7 @@ bool has_recordings(const std::filesystem::path& folder) {
 bool is_written_by_rank(const std::filesystem::path& file) {
   const std::string name = file.filename().string(), ending = file.extension().string();
   if (name.starts_with("program-")) return ending == ".output";
+  if (name.starts_with("process-")) return ending == ".disk";
   return name.starts_with("rank-") && (ending == ".recording" || ending == ".json" || ending == ".disk");
 }
 

@@ -73,9 +73,10 @@ class RankCommandLine {
     app_.footer(name + " plan FILE lists the faults that tools/cluster can inject into real hosts.\n\n" +
                 "If ranks may die, give mpirun the settings for Open MPI 4 and 5:\n" +
                 "  --mca orte_allowed_exit_without_sync 1 --mca prte_allowed_exit_without_sync 1");
-    declare_run(add("run",
-                    "Runs one process of a scenario on each rank, and checks the run. With --seeds, it distributes "
-                    "simulated runs over the ranks"));
+    declare_run(
+        add("run",
+            "Divides the processes of a scenario among the ranks, and checks the run. With --seeds, it distributes "
+            "simulated runs over the ranks"));
     declare_fuzz(add("fuzz", "Distributes `faultline fuzz` over all ranks"), fuzz_, "one per rank");
     sweep_->declare(add("sweep", "Distributes `faultline sweep` over all ranks"));
     app_.get_subcommand("fuzz")->footer("");  // instead of the footer of `app_`

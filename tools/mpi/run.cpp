@@ -38,22 +38,26 @@ std::variant<Loaded, std::vector<Problem>> load_without_machines(const std::stri
 
 /// Reads the scenario, and refuses one with a schedule, because ranks make a schedule of their own.
 /// Also refuses a fault whose event one rank cannot see.
-std::variant<Loaded, std::vector<Problem>> load_for_ranks(const RunArguments& arguments) {
+std::variant<Loaded, std::vector<Problem>> load_for_ranks(const RunArguments& arguments, std::uint32_t ranks) {
   auto read = load_without_machines(arguments.file, arguments.sets);
   const auto* loaded = std::get_if<Loaded>(&read);
   if (!loaded) return read;
   if (const auto unseen = check_triggers_on_ranks(loaded->scenario); !unseen.empty())
     return std::vector{locate(loaded->text, loaded->file, unseen.front().pointer(), unseen.front().message)};
+  if (arguments.real_faults && ranks < loaded->scenario.processes.count)
+    return std::vector{locate(loaded->text, loaded->file, "/processes",
+                              "found more processes than ranks, but --real-faults needs one rank for each process")};
   if (loaded->scenario.schedule.empty()) return read;
   return std::vector{locate(loaded->text, loaded->file, "/schedule",
                             "found the schedule of a recorded run, which only `faultline run` can reproduce")};
 }
 
 /// The same for rank 0, which also checks the outputs. A refusal leaves it without a scenario, so that no rank begins.
-std::variant<Loaded, std::vector<Problem>> load_with_guard(const RunArguments& arguments, const Console& console) {
+std::variant<Loaded, std::vector<Problem>> load_with_guard(const RunArguments& arguments, std::uint32_t ranks,
+                                                           const Console& console) {
   try {
     const OutputGuard guard(arguments.files);
-    return load_for_ranks(arguments);
+    return load_for_ranks(arguments, ranks);
   } catch (const Misuse& misuse) {
     complain(misuse.sentence, console);
     return std::vector<Problem>{};
@@ -100,7 +104,8 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
   mpi::Transport transport;
   const bool is_first = transport.rank() == 0;
   nodes::native_programs().mode = nodes::NativePrograms::Mode::Run;
-  const auto read = is_first ? load_with_guard(arguments, console) : load_for_ranks(arguments);
+  const auto ranks = static_cast<std::uint32_t>(transport.size());
+  const auto read = is_first ? load_with_guard(arguments, ranks, console) : load_for_ranks(arguments, ranks);
   const auto* loaded = std::get_if<Loaded>(&read);
   const auto* problems = std::get_if<std::vector<Problem>>(&read);
   if (problems && is_first) print_problems(*problems, console);
@@ -117,10 +122,9 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
     scenario.faults = mpi::host_faults(scenario, loaded->deployment).simulated;
     options.scenario = to_json(scenario);
   }
-  const auto own = static_cast<std::uint32_t>(transport.rank());
   if (loaded && keeps_order(*loaded, arguments)) {
     if (is_first) console.err << "the ranks follow the simulated order of events; --real-time turns that off\n";
-    options.order = mpi::simulate_order(scenario, loaded->deployment, ProcessId{own});
+    mpi::simulate_order(scenario, loaded->deployment, static_cast<std::uint32_t>(transport.rank()), ranks, options);
   }
   options.tool = version();
   options.seed = scenario.seed;

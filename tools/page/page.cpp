@@ -87,6 +87,7 @@ ordered_json story_json(const Story& story) {
                      {"process", line.process ? ordered_json(index(*line.process)) : nullptr},
                      {"span", nullptr},
                      {"checks", line.checks}});
+    if (line.ring) lines.back()["ring"] = {{"places", line.ring->places}, {"path", line.ring->path}};
     if (line.span) lines.back()["span"] = {nanoseconds(line.span->from), nanoseconds(line.span->to), line.span->text};
   }
   return lines;

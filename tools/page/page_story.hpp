@@ -31,6 +31,12 @@ struct StorySpan {
   std::string text;
 };
 
+/// A picture of an overlay. Each place on the ring is a fraction of a turn.
+struct StoryRing {
+  std::vector<double> places;                      ///< of the processes, or of a sample
+  std::vector<std::pair<ProcessId, double>> path;  ///< of a lookup, from its client to the owner
+};
+
 /// A sentence about a moment of the run.
 struct StoryLine {
   Time at{};
@@ -44,6 +50,7 @@ struct StoryLine {
   bool is_needed = false;              ///< it stays if there are too many sentences
   /// tell_story() moves each row to the end of `parts`, as a line break, the label, a tab and the value.
   std::vector<StoryRow> rows{};
+  std::optional<StoryRing> ring{};
 };
 
 struct Story {

@@ -61,11 +61,6 @@ const std::vector<Concept>& concepts() {
        "or an object that names another distribution.",
        "faultline describe network.latency",
        "docs/reference/scenario.md"},
-      {{"churn"},
-       "Processes keep leaving and joining. A fault \"crash\" with \"for\", \"every\" and a random target restarts one "
-       "process after another.",
-       "faultline describe crash",
-       "docs/reference/faults.md"},
       {{"assertion", "invariant"},
        "A protocol states an internal invariant with ctx.always, and a coverage goal for the fuzzer with "
        "ctx.sometimes. The summary of a campaign lists the assertions that no run reached.",

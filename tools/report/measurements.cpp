@@ -9,6 +9,7 @@
 #include <set>
 
 #include "check/assumptions.hpp"
+#include "check/measure/protocol_metrics.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/measured_text.hpp"
 #include "tools/report/clients_report.hpp"
@@ -167,6 +168,15 @@ static void print_longest_queue(const std::optional<LongestQueue>& queue, const 
               << " at " << rounded(queue->at) << '\n';
 }
 
+static void print_protocol_metrics(const Measurements& m, const Console& console) {
+  if (m.metrics.empty()) return;
+  console.heading("Metrics");
+  Table table;
+  for (const auto& [name, samples] : m.metrics)
+    table.row({{name}, {counted(samples.size(), "sample"), Style::Plain, true}, {metric_summary(samples)}});
+  table.print(console);
+}
+
 void print_measurements(const RunResult& result, const Console& console) {
   if (!result.measured) return;
   const Measurements& m = *result.measured;
@@ -190,6 +200,7 @@ void print_measurements(const RunResult& result, const Console& console) {
   if (m.operations.empty()) print_costly_defaults();
   print_leaders(m, result.machine_names, console);
   print_detection(result, console);
+  print_protocol_metrics(m, console);
 }
 
 std::string measurements_json(const RunResult& result) {
@@ -219,6 +230,12 @@ std::string measurements_json(const RunResult& result) {
   report["explanations"] = explain_outage(result);
   report["costly_defaults"] = result.costly_defaults;
   add_detection_json(m, report);
+  for (const auto& [name, samples] : m.metrics) {
+    ordered_json& metric =
+        report["metrics"][name] = {{"samples", samples.size()}, {"mean", metric_statistic(samples, "")}};
+    for (const std::string_view quantile : Limits::quantiles)
+      metric[std::string(quantile)] = metric_statistic(samples, quantile);
+  }
   return json_document(report, -1);
 }
 

@@ -131,8 +131,8 @@ const std::vector<AbsentProtocol>& absent_protocols() {
       {"Spanner, TrueTime", "HybridLogicalClock", "It orders events near physical time, and does not wait."},
       {"Percolator, Calvin, sagas, two-phase locking, 2PL", "BankOverAtomicCommit",
        "It decides each transaction by atomic commit."},
-      {"distributed mutual exclusion, mutual exclusion, Ricart-Agrawala, Maekawa, Redlock", "",
-       "examples/lock/lock.cpp implements two server-based locks as user protocols."}};
+      {"Maekawa, Raymond's tree", "RicartAgrawala", "It also provides mutual exclusion, but asks all processes."},
+      {"Redlock", "", "examples/lock/lock.cpp implements two server-based locks as user protocols."}};
   return all;
 }
 

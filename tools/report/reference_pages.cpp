@@ -220,6 +220,7 @@ const std::map<std::string, std::string>& examples_of_faults() {
       {"away", R"("target": 2, "for": "3s")"},
       {"bridge", R"("target": 2, "for": "3s")"},
       {"call", R"("effect": "lose", "when": {"event": "returns", "text": "POST /charge", "nth": 2})"},
+      {"churn", R"("target": "all", "uptime": {"exponential": "30s"}, "downtime": ["1s", "5s"])"},
       {"clock", R"("target": "leader", "step": "-500ms")"},
       {"corrupt", R"("target": "all")"},
       {"crash", R"("target": "leader", "for": "500ms", "every": "2s", "times": 3)"},

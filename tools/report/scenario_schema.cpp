@@ -49,6 +49,7 @@ template <class T> ordered_json field_schema(std::string_view name, const FieldR
   else if constexpr (std::is_enum_v<T>) return explained(rule.about, {{"enum", words_of<T>()}});
   else if constexpr (std::is_same_v<T, Duration>) return explained_as(rule.about, rule.any_sign ? "offset" : "length");
   else if constexpr (std::is_same_v<T, Probability>) return explained_as(rule.about, "probability");
+  else if constexpr (std::is_same_v<T, Distribution>) return explained_as(rule.about, "distribution");
   else if constexpr (std::is_same_v<T, std::optional<std::int64_t>>) return explained_as(rule.about, "drift");
   else return explained(rule.about, {{"type", "integer"}, {"minimum", rule.least}, {"maximum", rule.most}});
 }

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "check/measure/judge_limits.hpp"
+#include "check/measure/protocol_metrics.hpp"
 #include "sim/core/units.hpp"
 #include "sim/core/words.hpp"
 #include "sim/process/type_names.hpp"
@@ -102,6 +103,7 @@ std::vector<std::string> messages_to_count(const std::vector<std::string>& wante
     if (std::ranges::count(names, name) > 0) continue;
     std::vector<std::string> all = type_names();
     all.insert(all.end(), names.begin(), names.end());
+    std::ranges::move(protocol_metric_names(), std::back_inserter(all));
     const bool is_latency = latency_named(name).has_value();
     const bool is_quantile = name.starts_with("latency_") && std::ranges::count(Limits::quantiles, name.substr(8)) > 0;
     if (is_quantile)
@@ -112,15 +114,30 @@ std::vector<std::string> messages_to_count(const std::vector<std::string>& wante
             "--show takes the latency of an operation as latency.OPERATION.QUANTILE, such as latency.Put.p99, with one "
             "of " +
                 enumerate(quantile_names(), "or") + "; found \"" + name + "\"");
-    require(is_latency || !types_named(name).empty(), "--show takes " + enumerate(names) +
-                                                          ", a latency such as latency.Put.p99, or a message type; " +
-                                                          "found \"" + name + "\"" + did_you_mean(name, all));
+    require(is_latency || protocol_metric_named(name) || !types_named(name).empty(),
+            "--show takes " + enumerate(names) +
+                ", a latency such as latency.Put.p99, a protocol's metric such as hops.p99, or a message type; "
+                "found \"" +
+                name + "\"" + did_you_mean(name, all));
     if (std::ranges::count(messages, name) == 0) messages.push_back(name);
   }
   return messages;
 }
 
+static bool defines_metric(const Deployment& deployment, const std::string& name) {
+  for (const auto& stack : deployment.stacks())
+    for (const auto& [_, layer] : stack->layers())
+      if (metrics_defined_by(*layer.algorithm).contains(name)) return true;
+  return false;
+}
+
 void check_shown_operations(const Sweep& sweep) {
+  for (const std::string& name : sweep.messages)
+    if (const auto metric = protocol_metric_named(name))
+      require(
+          std::ranges::any_of(sweep.combinations,
+                              [&](const Combination& c) { return defines_metric(c.loaded.deployment, metric->first); }),
+          "--show " + name + ": no protocol of this scenario defines that metric");
   if (std::ranges::none_of(sweep.messages, [](const std::string& name) { return latency_named(name).has_value(); }))
     return;
   std::set<std::string> made;

@@ -52,7 +52,8 @@ class LatencyProber {
     }
     RunRecorder recorder(scenario, deployment);
     const std::uint64_t most_events = std::min(events_left_, events_of_all_probes / 2);
-    Simulator run(scenario, deployment, {.sink = &recorder, .digest = false, .most_events = most_events});
+    Simulator run(scenario, deployment,
+                  {.sink = &recorder, .digest = false, .most_events = most_events, .stop = stop_});
     recorder.watch(run);
     while (run.step())
       if (stop_ && *stop_) return {};

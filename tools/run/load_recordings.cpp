@@ -3,11 +3,22 @@
 #include <algorithm>
 
 #include "nodes/native_program.hpp"
+#include "sim/scenario/read.hpp"
 
 namespace faultline::tools {
 
 std::string only_one_rank(const std::string& file) {
   return file + " is the recording of only one rank: give the directory that contains it";
+}
+
+/// The scenario says how many there are, unless each has its own rank.
+static std::uint32_t count_processes(const std::vector<Recording>& of_ranks) {
+  const auto is_shared = [](const Recording& r) {
+    return !r.entries.empty() && std::holds_alternative<RecordingHead>(r.entries.front());
+  };
+  const RecordingHead& head = of_ranks.front().head;
+  if (std::ranges::none_of(of_ranks, is_shared)) return head.ranks;
+  return read_partly(head.scenario, "the recording").scenario.processes.count;
 }
 
 std::variant<std::vector<Recording>, std::string> read_recordings(const std::filesystem::path& folder) {
@@ -33,7 +44,10 @@ std::variant<std::vector<Recording>, std::string> read_recordings(const std::fil
       return "the recordings in " + folder.string() + " are from different runs: rank " + std::to_string(rank) +
              " does not match rank 0";
   }
-  return all;
+  const std::uint32_t processes = count_processes(all);
+  if (processes == all.size()) return all;
+  if (auto split = split_by_process(std::move(all), processes)) return std::move(*split);
+  return "the recordings in " + folder.string() + " are damaged: a rank has entries of a process that it does not run";
 }
 
 std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const std::string& folder) {

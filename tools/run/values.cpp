@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "check/measure/detection.hpp"
+#include "check/measure/protocol_metrics.hpp"
 #include "check/measure/spread.hpp"
 #include "check/measure/waits.hpp"
 
@@ -19,6 +20,15 @@ std::optional<LatencyName> latency_named(std::string_view name) {
   const std::size_t dot = name.find('.');
   if (dot == std::string_view::npos || std::ranges::count(Limits::quantiles, name.substr(dot + 1)) == 0) return {};
   return LatencyName{std::string(name.substr(0, dot)), std::string(name.substr(dot + 1))};
+}
+
+std::optional<std::pair<std::string, std::string>> protocol_metric_named(std::string_view name) {
+  const std::size_t dot = name.find('.');
+  const std::string metric(name.substr(0, dot)), quantile(dot == std::string_view::npos ? "" : name.substr(dot + 1));
+  if (dot != std::string_view::npos && quantile != "mean" && std::ranges::count(Limits::quantiles, quantile) == 0)
+    return {};
+  if (std::ranges::count(protocol_metric_names(), metric) == 0) return {};
+  return std::pair(metric, quantile == "mean" ? "" : quantile);
 }
 
 namespace {
@@ -56,8 +66,12 @@ RunValue percentile_value(const std::string& name, const Waits& waits, std::stri
   return {name, "ms", in_milliseconds(percentile.time), text, Better::Lower, percentile.is_lower_bound};
 }
 
-/// The latency of one operation, or the number of messages of one type.
+/// A metric of the protocol, the latency of one operation, or the number of messages of one type.
 RunValue value_on_request(const RunResult& run, const Measurements& m, const std::string& name) {
+  if (const auto metric = protocol_metric_named(name)) {
+    const auto samples = m.metrics.find(metric->first);
+    return {name, "", samples == m.metrics.end() ? no_value : metric_statistic(samples->second, metric->second), ""};
+  }
   const auto latency = latency_named(name);
   if (!latency) return {name, "", count_messages(run, name), ""};
   const auto is_chosen = [&](const ClientOperation& o) { return m.kinds[o.kind] == latency->operation; };

@@ -35,9 +35,12 @@ struct LatencyName {
 /// Returns nothing if the name has another form.
 std::optional<LatencyName> latency_named(std::string_view name);
 
+/// Splits "hops.p99" into a metric that a known protocol defines and its quantile, which is empty for the mean.
+std::optional<std::pair<std::string, std::string>> protocol_metric_named(std::string_view name);
+
 /// Returns the values of the run, the most interesting ones first. All runs have the same names in the same order. The
 /// last values say how many messages of the types `messages` were sent. A type has its name with or without that of its
-/// algorithm, such as "Rumour". In the place of a type, `messages` may have a name for latency_named().
+/// algorithm, such as "Rumour". In the place of a type, `messages` may have a name for the two functions above.
 std::vector<RunValue> values_of(const RunResult&, const std::vector<std::string>& messages = {});
 
 }  // namespace faultline::tools

@@ -9,9 +9,10 @@ std::string LiveNames::type_name(std::uint32_t type) const {
 
 /// Asks several processes, because instances come and go, and not every process has every module.
 const Module* LiveNames::find(std::string_view path) const {
-  for (const Simulator* run : runs_)
-    for (std::uint32_t p = 0; p < run->processes(); ++p)
-      if (const Module* module = run->process(ProcessId{p}).at(path)) return module;
+  const bool has_one_each = runs_.size() > 1 && runs_.size() == runs_.front()->processes();
+  for (std::uint32_t i = 0; i < runs_.size(); ++i)
+    for (std::uint32_t p = has_one_each ? i : 0; p < (has_one_each ? i + 1 : runs_[i]->processes()); ++p)
+      if (const Module* module = runs_[i]->process(ProcessId{p}).at(path)) return module;
   return nullptr;
 }
 

@@ -71,7 +71,7 @@ Chapter tell_families(const ToldRun& run) {
   Chapter all;
   if (run.log.events.empty()) return all;
   for (const auto tell : {tell_replicas, tell_stale_reads, tell_decisions, tell_spreading, tell_suspicions,
-                          tell_regions, tell_requests, tell_outputs}) {
+                          tell_regions, tell_lookups, tell_metrics, tell_requests, tell_outputs}) {
     Chapter one = tell(run);
     std::ranges::move(one.lines, std::back_inserter(all.lines));
     if (!all.headline.empty()) continue;

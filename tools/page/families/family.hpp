@@ -53,6 +53,8 @@ Chapter tell_spreading(const ToldRun&);
 Chapter tell_decisions(const ToldRun&);
 Chapter tell_suspicions(const ToldRun&);
 Chapter tell_regions(const ToldRun&);
+Chapter tell_lookups(const ToldRun&);
+Chapter tell_metrics(const ToldRun&);
 Chapter tell_requests(const ToldRun&);
 Chapter tell_outputs(const ToldRun&);
 

@@ -1,6 +1,7 @@
 // The story of the run in sentences, the verdicts, and the legend of the picture of the whole run.
 import {logsOfStory} from "./machines.js";
 import {$, make} from "./make.js";
+import {drawRing} from "./ring.js";
 import {summaryOfSequence} from "./sequence.js";
 import {moment, plural, withUnits} from "./words.js";
 
@@ -38,7 +39,8 @@ function storyLine(line, i, view, log) {
   };
   const text = make(
       "div", {}, make("time", {}, moment(line.at)), " ", ...storyParts(line.parts, view),
-      ...line.checks.map((check) => make("span", {class: "check"}, check)), log);
+      ...(line.ring ? drawRing(line.ring) : []), ...line.checks.map((check) => make("span", {class: "check"}, check)),
+      log);
   const number =
       make("button", {class: "number", "aria-label": `Show timeline entry ${i + 1}`, onclick: show}, `${i + 1}`);
   return make("li", {class: line.tone, onclick: show}, number, text);

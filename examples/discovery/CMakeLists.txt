@@ -1,0 +1,4 @@
+cmake_minimum_required(VERSION 3.25)
+project(discovery LANGUAGES CXX)
+find_package(faultline REQUIRED)
+faultline_program(discovery discovery.cpp)
