@@ -1,6 +1,6 @@
 // The checker of ChordWithTimeouts and KademliaWithTimeouts: OWNER-LIVE and OWNER-RIGHT.
 #include "check/assumptions.hpp"
-#include "check/check.hpp"
+#include "check/goals.hpp"
 #include "protocols/overlays/ports.hpp"
 
 namespace faultline {

@@ -85,7 +85,7 @@ struct ChordWithTimeouts {
 
   Param<std::uint64_t> r{8, "The length of a successor list, from 1 to 64."};
   Param<Duration> period{1s, "The mean interval between stabilizations, above 0. The paper's simulations use 30 s."};
-  Param<Duration> timeout{200ms, "How long a process waits for a response. It must be longer than a round trip."};
+  Param<Duration> timeout{600ms, "How long a process waits for a response. It must be longer than a round trip."};
   std::optional<ProcessId> predecessor;
   std::vector<ProcessId> successors;
   std::map<std::uint32_t, ProcessId> fingers;  // of consecutive equal fingers, only the last

@@ -76,7 +76,7 @@ struct KademliaWithTimeouts {
   Param<std::uint64_t> k{20, "The size of a bucket and of a response, at least 2."};
   Param<std::uint64_t> alpha{3, "The number of concurrent queries of a lookup, at least 1."};
   Param<Duration> refresh{1s, "The mean interval between refreshes of the buckets, above 0. The paper uses an hour."};
-  Param<Duration> timeout{200ms, "How long a process waits for a response. It must be longer than a round trip."};
+  Param<Duration> timeout{600ms, "How long a process waits for a response. It must be longer than a round trip."};
   std::vector<std::vector<ProcessId>> buckets;
   std::map<std::uint64_t, Search> searches;  // by number
   std::uint64_t started = 0;
