@@ -228,19 +228,25 @@ class Campaign {
     report_.tried.calls.syscalls = planner_.tried_syscalls();
     report_.tried.calls.pairs_left = planner_.count_call_pairs_left();
   }
-  /// Data loss at a restart is common, and must not hide a race with the same symptom.
+  /// Data loss at a restart is common, and must not hide a race with the same symptom. Nor may the loss after one
+  /// failed syscall hide that after another.
   void add(const RunOutcome& outcome, std::uint64_t run) {
     const Failure& failure = outcome.failures.front();
     auto& bugs = report_.bugs;
     const bool has_stop = target_.find_stop != nullptr && target_.find_stop(outcome.tried);
     const auto is_alike = [&](const Bug& bug) { return bug.failure.is_like(failure) && bug.has_stop == has_stop; };
     const bool has_room = std::ranges::count_if(bugs, is_alike) < most_causes;
-    const auto same = std::ranges::find_if(
-        bugs, [&](const Bug& bug) { return is_alike(bug) && (!has_room || bug.failure.has_signature_of(failure)); });
+    const std::string syscall = failure.cause.empty() ? outcome.tried.failed_syscall : "";
+    const auto has_cause = [&](const Bug& bug) {
+      return bug.failure.has_signature_of(failure) && bug.failed_syscall == syscall;
+    };
+    const auto same =
+        std::ranges::find_if(bugs, [&](const Bug& bug) { return is_alike(bug) && (!has_room || has_cause(bug)); });
     if (same != bugs.end()) return void(++same->times);
     if (bugs.empty() && has_stop && outcome.feedback.restart_hides_races)
       end_of_race_episodes_ = planner_.plan_race_episodes();
-    bugs.push_back({failure, planned(run).recipe, run + 1, 1, elapsed(), outcome.digest, outcome.host_files, has_stop});
+    bugs.push_back(
+        {failure, planned(run).recipe, run + 1, 1, elapsed(), outcome.digest, outcome.host_files, has_stop, syscall});
   }
   void add_open(const RunOutcome& outcome, std::uint64_t run) {
     OpenResult result = *outcome.open;

@@ -21,6 +21,7 @@ struct Bug {
   std::uint64_t digest = 0;               ///< of the first run
   std::vector<std::string> host_files{};  ///< that real programs have read in it
   bool has_stop = false;                  ///< a machine was killed or crashed in it
+  std::string failed_syscall{};           ///< in it, if the failure states no cause of its own
 };
 
 /// The runs of real programs that are inconclusive for one reason.

@@ -25,6 +25,7 @@ struct KnownFailure {
   std::string file;
   std::vector<Failure> failures{};          ///< all of its run, because one bug often violates several properties
   std::vector<std::uint8_t> fault_kinds{};  ///< that had an effect, as in TriedByRun::LineOfPlan
+  std::string failed_syscall{};             ///< as in TriedByRun
 };
 
 struct FuzzOptions {

@@ -48,6 +48,12 @@ std::uint8_t tried_kind_of(const Fault& fault, const Scenario& scenario) {
   return classify != nullptr ? classify(fault) : static_cast<std::uint8_t>(fault.what.index());
 }
 
+std::string failed_syscall_of(const Fault& fault) {
+  const auto* const syscall = std::get_if<SyscallFault>(&fault.what);
+  if (syscall == nullptr || syscall->is_delay() || !fault.when) return "";
+  return fault.when->text.substr(0, fault.when->text.find(' '));
+}
+
 TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const Deployment& deployment,
                     const JudgedRun& run, const SentTypes& sent) {
   TriedByRun tried{.sent = sent.all()};
@@ -63,6 +69,7 @@ TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const 
     const bool had_effect = run.fault_effects.at(line) > 0;
     tried.plan.push_back({tried_kind_of(fault, scenario), had_effect});
     if (!had_effect) continue;
+    if (tried.failed_syscall.empty()) tried.failed_syscall = failed_syscall_of(fault);
     // Of several equal lines, the n-th of the run is the n-th of the user.
     auto equal_before = own.empty() ? 0 : std::ranges::count(std::span(scenario.faults).first(line), fault);
     for (std::size_t i = 0; i < own.size(); ++i)

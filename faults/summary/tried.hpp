@@ -28,10 +28,13 @@ struct TriedByRun {
   /// For each line of the plan of the user's scenario: did this run have the line, and did it have an effect?
   std::vector<bool> own_lines{};
   TriedCalls calls{};
+  std::string failed_syscall{};  ///< failed_syscall_of() the first such fault that had an effect
 };
 
 /// TriedByRun::LineOfPlan::kind for a fault of the scenario.
 std::uint8_t tried_kind_of(const Fault&, const Scenario&);
+/// The name of the syscall that the fault fails, shortens or interrupts, such as "fsync". Otherwise empty.
+std::string failed_syscall_of(const Fault&);
 
 /// `own` is the plan of the scenario that the user gave, from which `scenario` was made.
 TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const Deployment&, const JudgedRun&,

@@ -1,11 +1,11 @@
-"""An embedded store of registers, which appends each write to a log. $BUG selects a bug, and SIGUSR1 compacts."""
+"""An embedded store of registers, which appends each write to a log. $BUG lists its bugs, and SIGUSR1 compacts."""
 import json
 import os
 import signal
 import sys
 import zlib
 
-BUG = os.environ.get("BUG")
+BUGS = os.environ.get("BUG", "").split()
 
 
 def record(key, value):
@@ -28,7 +28,7 @@ def recover():
     try:
         data = os.pread(log, 1 << 24, 0)
     except OSError:
-        if BUG != "starts-empty-after-failed-read":
+        if "starts-empty-after-failed-read" not in BUGS:
             raise
         data = b""
     size = 0
@@ -45,7 +45,7 @@ def recover():
 
 def compact():
     global log
-    name = "log" if BUG == "compacts-in-place" else "new"
+    name = "log" if "compacts-in-place" in BUGS else "new"
     log = os.open(name, os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_APPEND)
     write_all(log, b"".join(record(*item) for item in values.items()))
     os.fsync(log)
@@ -57,15 +57,15 @@ def write(key, value):
     try:
         write_all(log, record(key, value))
     except OSError as error:
-        if BUG == "hangs-after-failed-write":
+        if "hangs-after-failed-write" in BUGS:
             signal.pause()
-        if BUG != "appends-after-torn-write":
+        if "appends-after-torn-write" not in BUGS:
             raise
         return {"type": "info", "error": str(error)}
     try:
         os.fsync(log)
     except OSError:
-        if BUG != "retries-failed-sync":
+        if "retries-failed-sync" not in BUGS:
             raise
         os.fsync(log)
     values[key] = value

@@ -2,12 +2,16 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <ostream>
+#include <set>
 #include <sstream>
 
+#include "faults/summary/stalls.hpp"
 #include "faults/target.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
+#include "sim/fault/kill.hpp"
 #include "tools/explain/text.hpp"
 #include "tools/fuzz/open_runs.hpp"
 #include "tools/fuzz/tried_calls_report.hpp"
@@ -42,16 +46,43 @@ static void print_indented_lines(const std::string& text, std::string_view hangi
   }
 }
 
-/// The most frequent one comes first.
+/// A lost write states no cause, and violates a model in many ways. The faults that it needs tell more than its text.
+static std::string cause_in_words(const KeptBug& kept, const FinishedCampaign& campaign) {
+  const Failure& failure = kept.shrunk.failure;
+  const bool states_cause = !failure.cause.empty() || !campaign.system().uses_host_processes;
+  if (states_cause) return name_of(failure) + ": " + readable(failure.text);
+  std::set<std::string> faults;
+  for (const Fault& fault : kept.shrunk.scenario.faults) {
+    const std::string syscall = failed_syscall_of(fault);
+    if (!syscall.empty()) faults.insert("failed " + syscall);
+    else faults.emplace(is_kill(fault) ? about_kill.name : about(fault).name);
+  }
+  if (has_stalls(kept.shrunk.scenario)) faults.emplace(name_of_stalls);
+  if (faults.empty()) return name_of(failure) + " without faults";
+  return name_of(failure) + " after " + enumerate(std::vector(faults.begin(), faults.end()));
+}
+
+/// The most frequent cause comes first.
 static void print_groups_of_failures(const FinishedCampaign& campaign, const Console& console) {
-  std::vector<const KeptBug*> groups;
-  groups.reserve(campaign.kept.size());
-  for (const KeptBug& k : campaign.kept) groups.push_back(&k);
-  std::ranges::stable_sort(groups, std::greater{}, [](const KeptBug* k) { return k->bug.times; });
-  for (const KeptBug* k : groups)
-    print_indented_lines(
-        counted(k->bug.times, "run") + ": " + name_of(k->bug.failure) + ": " + readable(k->shrunk.failure.text), "  ",
-        console);
+  struct Group {
+    std::string cause;
+    std::uint64_t runs = 0;
+    std::vector<std::string> files{};
+  };
+  std::vector<Group> groups;
+  for (const KeptBug& kept : campaign.kept) {
+    const std::string cause = cause_in_words(kept, campaign);
+    auto group = std::ranges::find(groups, cause, &Group::cause);
+    if (group == groups.end()) group = groups.insert(group, {cause});
+    group->runs += kept.bug.times;
+    if (!kept.file.empty()) group->files.push_back(printable(std::filesystem::path(kept.file).filename().string()));
+  }
+  std::ranges::stable_sort(groups, std::greater{}, &Group::runs);
+  console.out << "failures by cause:\n";
+  for (const Group& group : groups) {
+    const std::string files = group.files.empty() ? "" : " (" + enumerate(group.files) + ")";
+    print_indented_lines(counted(group.runs, "run") + ": " + group.cause + files, "  ", console);
+  }
 }
 
 void print_campaign(const FinishedCampaign& campaign, const Console& console) {

@@ -73,7 +73,7 @@ std::string verdicts_of_runs(const FuzzReport& report) {
   const std::uint64_t open = report.without_memory + count_runs_without_verdict(report);
   const std::uint64_t rest = report.runs - ok - failed - open;
   return counted(ok, "run") + " ok, " + grouped(failed) + " failed, " + grouped(open) + " without a verdict" +
-         (rest > 0 ? ", " + grouped(rest) + " excused or idle" : "");
+         (rest > 0 ? ", " + grouped(rest) + " with an untolerated disk fault or nothing to check" : "");
 }
 
 void warn_of_open_first_run(const FuzzReport& report, const Console& console) {
