@@ -19,6 +19,18 @@ go_program() {
   built_program "$1" env CGO_ENABLED=0 go -C "$2" build -buildvcs=false -o
 }
 
+# cargo_program DIRECTORY CRATE@VERSION: builds the directory's package `store` with the crate, and prints its path.
+cargo_program() {
+  local package=$1 installed
+  installed=$(cached_packages cargo "$(cksum <"$package/src/main.rs")" "$2") && echo "$installed/bin/store"
+}
+
+# $package is that of cargo_program.
+unpack_cargo() {
+  require_program cargo 'see "Installation" in the Cargo Book' || return
+  cp -r "$package/Cargo.toml" "$package/src" . && cargo add --quiet "$2" && cargo install --quiet --path . --root "$1"
+}
+
 # npm_packages NAME@VERSION...: a directory with node_modules.
 npm_packages() { cached_packages npm '' "$@"; }
 

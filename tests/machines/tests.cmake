@@ -76,7 +76,7 @@ faultline_machine_test(broken_branches "slow;one_build" $<TARGET_FILE:broken_bra
 set(systems ${CMAKE_CURRENT_LIST_DIR}/systems $<TARGET_FILE:faultline>)
 faultline_machine_test(system_packages "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/system_packages)
 faultline_machine_test(new_zookeeper "slow;one_build" ${systems} new)
-foreach(name consul kafka mongodb patroni redis-cluster zookeeper
+foreach(name cassandra consul kafka mongodb patroni rabbitmq redis-cluster zookeeper
     consul-3489 kafka-16541 postgres-g2 redis-13353 zookeeper-2332 zookeeper-4785)
   faultline_machine_test(systems_${name} release ${systems} ${name})
   set_tests_properties(machines_systems_${name} PROPERTIES TIMEOUT 5400)
