@@ -8,6 +8,7 @@
 #include <set>
 #include <sstream>
 
+#include "machines/host/host_facts.hpp"
 #include "sim/scenario/calendar_date.hpp"
 #include "sim/scenario/certificates.hpp"
 #include "sim/scenario/machine_text.hpp"
@@ -76,7 +77,7 @@ void warn_of_unread_files(const Scenario& scenario, const RunFacts& run, const C
   for (const auto& [path, hash] : scenario.host.files)
     if (!std::ranges::binary_search(run.host_files, path) && std::filesystem::exists(path, error))
       unread.push_back(path);
-  if (unread.empty()) return;
+  if (unread.empty() || !sentences_of(changes_since(scenario.host)).empty()) return;  // a change has its own warning
   const std::string more = unread.size() == 1 ? "" : " and " + std::to_string(unread.size() - 1) + " more";
   console.out.flush();
   complain("warning: this run differs from the saved one, which also read " + printable(unread.front()) + more +

@@ -182,7 +182,8 @@ std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::
   const auto commands = commands_to_fetch_image(reference, "image.tar");
   return "cannot obtain the image " + reference + " (" + failures + "); run `docker pull --platform linux/amd64 " +
          reference + "` and " + image_command_text(commands[0]) + ", or " + image_command_text(commands[1]) +
-         ", and add `x-faultline: {image: ./image.tar}` to the service";
+         ", and add `x-faultline: {image: ./image.tar}` to the service; or run a program of this host instead, with "
+         "`x-faultline: {command: ...}`";
 }
 
 std::string blame_image_cache(const std::exception& error) {

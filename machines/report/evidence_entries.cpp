@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 #include <cstring>
+#include <regex>
 
 #include "check/checks_of_clients.hpp"
 #include "sim/fault/call_pattern.hpp"
@@ -45,6 +46,7 @@ class EvidenceFinder {
     for (const auto& [line, span] : spans_) {
       if (span.from > end_) continue;
       add_logged_error(line, span);
+      add_exception(span);
       const auto hit = find_hit_call(run_, line);
       if (hit && told_kinds_.insert(hit->call->pattern).second) add_repetitions(*hit);
     }
@@ -108,6 +110,16 @@ class EvidenceFinder {
       if (logged.weight > 0 && !is_client(logged.process) && std::ranges::any_of(errors, is_in_line))
         return add(logged, LoggedError);
     }
+  }
+
+  /// The line that names an exception is somewhere in a long stack trace, so it is neither the first nor the last.
+  void add_exception(const FaultSpan& span) {
+    static const std::regex exception(R"(\S+: [\w.$]+(Error|Exception): .*)");
+    const auto logged = std::ranges::find_if(lines_, [&](const Entry& line) {
+      return line.event >= span.event && line.at <= end_ && line.weight > 0 && !is_client(line.process) &&
+             std::regex_match(line.text, exception);
+    });
+    if (logged != lines_.end()) add(*logged, LoggedError);
   }
 
   /// A word with a digit that the failing line shares with only a few lines is probably the value that went wrong.

@@ -71,6 +71,12 @@ std::set<std::size_t> find_further_frames(const RunLog& log) {
   return further;
 }
 
+/// Such as "======= short test summary info =======".
+bool is_banner(std::string_view line) {
+  constexpr std::size_t shortest_rule = 6;
+  return line.size() >= shortest_rule && line.find_first_not_of("=-_") >= shortest_rule;
+}
+
 /// A violation has the event that begins its step, so the lines written in that step count as before the violation.
 void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
   constexpr std::size_t lines_per_machine = 5, longest_line = 160;  // a few machines then fit on a screen
@@ -88,7 +94,7 @@ void add_log_lines(const Run& run, std::size_t focus, Timeline& timeline) {
     if (!log.types.texts()[e.type].empty() || log.remarks.contains(event) || further_frames.contains(event)) continue;
     std::string line = log.text_of(event);
     line.erase(0, line.find_first_not_of('\t'));
-    if (line.empty()) continue;
+    if (line.empty() || is_banner(line)) continue;
     ++counts[e.process];
     const std::string text = with_harmless_assertions(printable(shortened(line, longest_line)), run.result.marks.all());
     lines.push_back({Topic::Log, std::min(event, focus), e.at, e.process, run.name(e.process) + ": " + text});

@@ -22,7 +22,8 @@ namespace {
 void print_divergence(const ReplayDivergence& d, const Console& console) {
   console.out << console.paint(Style::Bad, "the replay differs") << ": " << process_text(d.process) << ", batch "
               << d.batch << ", at " << time_text(d.at) << ", from record #" << d.record << " on: " << d.what << '\n';
-  if (!d.recorded.empty()) console.out << "  recorded: " << d.recorded << "\n  replayed: " << d.replayed << '\n';
+  if (d.recorded != d.replayed) console.out << "  recorded: " << d.recorded << "\n  replayed: " << d.replayed << '\n';
+  console.out << "  either the protocol has changed since the recording, or it is not deterministic\n";
 }
 
 /// For recordings that can be read, but not executed again.

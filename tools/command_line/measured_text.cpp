@@ -12,8 +12,8 @@
 namespace faultline::tools {
 
 std::string approximate(double seconds) {
-  if (seconds >= 7200) return grouped(static_cast<std::uint64_t>(seconds / 3600)) + " h";
-  if (seconds >= 120) return grouped(static_cast<std::uint64_t>(seconds / 60)) + " min";
+  if (seconds >= 7200) return grouped(static_cast<std::uint64_t>(std::round(seconds / 3600))) + " h";
+  if (seconds >= 120) return grouped(static_cast<std::uint64_t>(std::round(seconds / 60))) + " min";
   const char* units[] = {"s", "ms", "us", "ns"};
   int unit = 0;
   while (unit < 3 && seconds < 1) seconds *= 1000, ++unit;

@@ -178,7 +178,7 @@ Handovers find_handovers(const RunLog& log, const Values& followed) {
 }
 
 // A timer that neither sends nor stores only counts time. It is no loss if a client forgets its request when it
-// indicates the response, or a sender forgets a value when its receiver replies.
+// indicates the response, or a sender forgets a value when its receiver replies, unless another one replaces it.
 Timeline weigh_handler_calls(const Run& run, const Values& followed) {
   const RunLog& log = run.log;
   Timeline steps;
@@ -193,10 +193,12 @@ Timeline weigh_handler_calls(const Run& run, const Values& followed) {
         e.kind == Kind::Fire && !has_effect(log, event, Kind::Send) && !has_effect(log, event, Kind::Store);
     int& weight = std::ranges::lower_bound(steps, event, {}, &Entry::event)->weight;
     weight = e.kind == Kind::Restart ? Restarts : is_tick ? ChangesNothing : ChangesState;
+    const auto arrives = [&](const std::string& v) { return before.find(v) == v.npos && after.find(v) != v.npos; };
+    const bool may_hand_over = e.kind == Kind::Deliver && std::ranges::none_of(followed, arrives);
     for (const std::string& value : followed) {
       const bool had = before.find(value) != value.npos, has = after.find(value) != value.npos;
       const auto handover = handovers.find({e.process, e.peer, value});
-      const bool is_handed_over = e.kind == Kind::Deliver && handover != handovers.end() && handover->second < event;
+      const bool is_handed_over = may_hand_over && handover != handovers.end() && handover->second < event;
       if (had && !has && !is_handed_over && !has_effect(log, event, Kind::Indication)) weight = LosesValue;
       if (has && !had && weight != LosesValue) weight = MovesValue;
     }
@@ -240,11 +242,11 @@ void add_lost_values(const Run& run, Timeline& timeline) {
   std::set<ProcessId> waiting;
   for (auto entry = timeline.rbegin(); entry != timeline.rend(); ++entry) {  // add_steps() adds the latest one first
     const Kind kind = run.log.events[entry->event].kind;
-    if (kind == Kind::Request && violation::carries(content_of(run.log, entry->event).json, followed)) {
-      entry->weight = 1;
-      waiting.insert(entry->process);
-    }
-    if (kind == Kind::Indication && waiting.erase(entry->process) > 0) entry->weight = 1;
+    if (kind != Kind::Request && kind != Kind::Indication) continue;
+    const bool has_value = violation::carries(content_of(run.log, entry->event).json, followed);
+    if (kind == Kind::Request && has_value) waiting.insert(entry->process);
+    const bool is_awaited = kind == Kind::Indication && waiting.erase(entry->process) > 0;
+    if (has_value || is_awaited) entry->weight = 1;
   }
   for (Entry& step : evidence) {
     step.topic = Topic::Evidence;

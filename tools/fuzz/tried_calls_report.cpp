@@ -36,7 +36,7 @@ void add_action_headings(Table& table, const std::set<std::uint8_t>& columns) {
 }
 
 void print_table_of_calls(const TriedCalls& tried, const Console& console) {
-  constexpr std::size_t most_rows = 25, longest_pattern = 32;
+  constexpr std::size_t most_rows = 25, most_untried_rows = 5, longest_pattern = 32;
   std::vector<std::pair<CallName, ActionCounts>> calls;
   std::set<std::uint8_t> columns;
   for (const auto& call : tried.faults) {
@@ -45,10 +45,12 @@ void print_table_of_calls(const TriedCalls& tried, const Console& console) {
     for (const auto& [action, _] : call.second) columns.insert(action);
   }
   if (calls.empty()) return;
-  std::ranges::stable_partition(calls, [](const auto& call) { return count_tried_actions(call.second) > 0; });
+  const auto is_tried = [](const auto& call) { return count_tried_actions(call.second) > 0; };
+  const std::size_t untried = std::ranges::stable_partition(calls, is_tried).size();
+  const std::size_t rows = std::min(calls.size() - untried + std::min(untried, most_untried_rows), most_rows);
   Table table;
   add_action_headings(table, columns);
-  for (const auto& [call, actions] : std::span(calls).first(std::min(calls.size(), most_rows))) {
+  for (const auto& [call, actions] : std::span(calls).first(rows)) {
     std::vector<Table::Cell> cells;
     for (const std::uint8_t action : columns) {
       if (!actions.contains(action)) cells.emplace_back();
@@ -59,8 +61,8 @@ void print_table_of_calls(const TriedCalls& tried, const Console& console) {
     table.row(std::move(cells));
   }
   table.print(console);
-  if (calls.size() > most_rows)
-    console.out << "  and " << grouped(calls.size() - most_rows) << " more calls (--json lists all)\n";
+  if (calls.size() > rows)
+    console.out << "  and " << counted(calls.size() - rows, "more call") << " (--json lists all)\n";
 }
 
 void print_starts(const TriedCalls& tried, const Console& console) {
