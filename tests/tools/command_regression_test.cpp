@@ -73,7 +73,8 @@ TEST_CASE("a regression that does not exercise its property is not called fixed"
     "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
   const std::string run = "run " + file + " --regression --quiet";
   CHECK(call(run).out == "fixed: nothing is violated\n");
-  const Ran cut = call(run + " --set until=100ms --junit " + (folder / "j.xml"));
+  CHECK(call(run + " --set until=100ms").out == "fixed: nothing is violated\n");  // in a longer run
+  const Ran cut = call(run + " --set workload=[] --junit " + (folder / "j.xml"));
   CHECK(cut.code == 3);
   CHECK_THAT(cut.out, Contains("inconclusive: NODUP was not exercised") && Contains(R"(a later "until")"));
   CHECK_THAT(read(folder / "j.xml"), Contains(R"(failures="1")") && Contains("NODUP was not exercised"));
@@ -95,6 +96,20 @@ TEST_CASE("a violation that has only moved behind the end of a regression is not
   CHECK(late.out == "not fixed: NODUP is violated in a longer run; reproduce it with --set until=2.4s\n");
   CHECK(call(run + " --set until=2.4s").out == "not fixed: NODUP is violated\n");
   CHECK(call(run + " --set network.links.0.duplication=0").out == "fixed: nothing is violated\n");
+}
+
+TEST_CASE("a violation that has only moved to other seeds is not called fixed") {
+  const Folder folder;
+  const std::string file = folder.write("saved.json", R"({"processes": 2, "protocol": "DirectLink", "until": "1s",
+    "workload": [{"request": "Send", "by": 0, "to": 1, "at": "100ms"}], "network": {"duplication": "100%"},
+    "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
+  const std::string run = "run " + file + " --regression --quiet --set network.duplication=3%";
+  REQUIRE(call(run + " --nearby 1").out == "fixed: nothing is violated\n");
+  const Ran rare = call(run);
+  CHECK(rare.code == 1);
+  REQUIRE_THAT(rare.out, Contains("not fixed: NODUP is violated in nearby run"));
+  const std::size_t options = rare.out.find(" --seed ");
+  CHECK(call(run + rare.out.substr(options, rare.out.size() - options - 1)).out == "not fixed: NODUP is violated\n");
 }
 
 TEST_CASE("a regression whose property is open only in the longer run is not called fixed") {

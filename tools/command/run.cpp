@@ -61,7 +61,7 @@ class Run final : public Command {
     options.flag("--regression", run_.regression,
                  "Run saved failures as regression tests, which fail as long as any property is violated");
     options.option("--nearby", Argument::number(1, 1'000'000), run_.nearby,
-                   "Nearby runs that --regression requires of Linux binaries. Default: 50 to 3,000, by rarity");
+                   "Nearby runs that --regression requires. Default: 200, or 50 to 3,000 for Linux binaries");
     add_snapshot_option(options, run_.snapshot_mib);
     options.flag("--verify", run_.verify,
                  "Check determinism: run two copies side by side and compare them after each event");

@@ -10,6 +10,7 @@
 #include "tools/regression/regression_target.hpp"
 #include "tools/regression/saved_findings.hpp"
 #include "tools/report/report.hpp"
+#include "tools/run/run_arguments.hpp"
 #include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
@@ -18,7 +19,7 @@ namespace {
 std::shared_ptr<RegressionTarget> regression_target_for(const RunArguments& arguments, const Loaded& loaded,
                                                         const RunResult& result, const Console& console) {
   if (auto own = system_of(loaded.scenario).make_regression_target(arguments, loaded, result, console)) return own;
-  return make_extending_target(loaded, result, &Interrupt::asked());
+  return make_extending_target(loaded, result, arguments.nearby, &Interrupt::asked());
 }
 
 class RegressionDriver {
@@ -144,7 +145,7 @@ RegressionReport check_regression(const RunArguments& arguments, const Loaded& l
 }
 
 std::string judge_saved_failure(const Loaded& loaded, RunResult& result, const std::atomic<bool>* stop) {
-  const auto target = make_extending_target(loaded, result, stop);
+  const auto target = make_extending_target(loaded, result, {}, stop);
   return RegressionDriver(loaded.scenario, result, *target).check().text;
 }
 

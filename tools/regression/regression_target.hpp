@@ -80,8 +80,9 @@ class RegressionTarget {
   virtual RegressionReport report(const std::string& verdict, const RegressionEvidence&) const { return {verdict}; }
 };
 
-/// The target of a run that depends only on its scenario. It tries longer runs in this process, and no variations.
+/// The target of a run that depends only on its scenario. It tries longer runs and other seeds, in this process.
 std::unique_ptr<RegressionTarget> make_extending_target(const Loaded&, const RunResult& saved,
+                                                        std::optional<std::uint64_t> nearby,
                                                         const std::atomic<bool>* stop);
 
 }  // namespace faultline::tools
