@@ -20,7 +20,7 @@ namespace {
 using namespace std::chrono_literals;
 
 /// The weights of evidence.
-enum Strength : std::uint8_t { FailedCall = 1, LoggedError, StoppedCalls, Reaction, FatalSignal };
+enum Strength : std::uint8_t { LineOfClient = 1, FailedCall, LoggedError, StoppedCalls, Reaction, FatalSignal };
 
 Timeline list_log_lines(const Run& run) {
   constexpr std::size_t longest_line = 200;
@@ -135,7 +135,7 @@ class EvidenceFinder {
                failing->text.find(program_line_at(run_.log, line.event)) == term.npos;
       });
       if (found.size() > most_lines) continue;
-      for (const Entry& line : found) add(line, LoggedError);
+      for (const Entry& line : found) add(line, is_client(line.process) ? LineOfClient : LoggedError);
     }
   }
 
