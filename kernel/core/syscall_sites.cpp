@@ -103,13 +103,19 @@ const InetSocket* tcp_socket_of(const Call& call) {
 
 std::string text_of_port(std::uint16_t port) { return "port " + std::to_string(port); }
 
+/// The other port of a connection is ephemeral, so it would make each connection a site.
+std::uint16_t port_of_server(const Call& call, const InetSocket& socket) {
+  const auto [first, last] = call.kernel.network->parts().tcp_ports.equal_range(socket.address().port);
+  const bool is_server = std::any_of(first, last, [](const auto& bound) { return bound.second->is_listening(); });
+  return is_server ? socket.address().port : endpoint_of(socket.peer_name(), socket.family).port;
+}
+
 /// Only a transfer that will not wait counts, so that the number of sites does not depend on polling.
 MaybeSite site_of_tcp_transfer(const Call& call, SyscallClass kind) {
   const InetSocket* const socket = tcp_socket_of(call);
   const bool receives = kind == SyscallClass::Receive;
   if (!socket || socket->is_listening() || (receives ? socket->unread() == 0 : socket->most_to_write() == 0)) return {};
-  const std::uint16_t own = socket->address().port, peer = endpoint_of(socket->peer_name(), socket->family).port;
-  SyscallSite site{kind, text_of_port(std::min(own, peer))};  // the other one is usually ephemeral
+  SyscallSite site{kind, text_of_port(port_of_server(call, *socket))};
   const bool has_flags = call.number == SYS_recvfrom && (call.integer(3) & (MSG_PEEK | MSG_WAITALL)) != 0;
   if (receives && !has_flags && socket->options->receive_lowat == 1)
     site.short_count = std::min<std::uint64_t>(call.args[2], socket->unread()) / 2;
