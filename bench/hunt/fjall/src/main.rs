@@ -10,7 +10,9 @@ fn transact(db: &Database, lists: &Keyspace, mut steps: Value) -> Result<Value, 
         let key = step[1].to_string();
         let mut list = match written.get(&key) {
             Some(list) => list.clone(),
-            None => lists.get(&key)?.map_or(vec![], |text| serde_json::from_slice(&text).unwrap_or(vec![json!("damaged")])),
+            None => lists
+                .get(&key)?
+                .map_or(vec![], |text| serde_json::from_slice(&text).unwrap_or(vec![json!("damaged")])),
         };
         if step[0] == "r" {
             step[2] = list.into();
