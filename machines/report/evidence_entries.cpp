@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 #include <cstring>
-#include <regex>
 
 #include "check/checks_of_clients.hpp"
 #include "sim/fault/call_pattern.hpp"
@@ -18,6 +17,12 @@
 namespace faultline::tools::explain {
 namespace {
 using namespace std::chrono_literals;
+
+/// Python, Java and JavaScript begin such a line with the exception's type, as in "pool.ClosedError: no connection".
+bool names_exception(std::string_view line) {
+  const std::string_view first_word = line.substr(0, line.find(' '));
+  return first_word.ends_with("Error:") || first_word.ends_with("Exception:");
+}
 
 /// The weights of evidence.
 enum Strength : std::uint8_t { LineOfClient = 1, FailedCall, LoggedError, StoppedCalls, Reaction, FatalSignal };
@@ -114,10 +119,9 @@ class EvidenceFinder {
 
   /// The line that names an exception is somewhere in a long stack trace, so it is neither the first nor the last.
   void add_exception(const FaultSpan& span) {
-    static const std::regex exception(R"(\S+: [\w.$]+(Error|Exception): .*)");
     const auto logged = std::ranges::find_if(lines_, [&](const Entry& line) {
       return line.event >= span.event && line.at <= end_ && line.weight > 0 && !is_client(line.process) &&
-             std::regex_match(line.text, exception);
+             names_exception(program_line_at(run_.log, line.event));
     });
     if (logged != lines_.end()) add(*logged, LoggedError);
   }

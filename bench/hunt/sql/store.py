@@ -1,4 +1,4 @@
-"""store.py duckdb|turso: an adapter for list-append transactions. After an error the program exits, to open it again."""
+"""store.py duckdb|turso: an adapter for list-append transactions. After an error it exits, to open the store again."""
 import importlib
 import json
 import os
