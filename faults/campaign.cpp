@@ -212,7 +212,7 @@ class Campaign {
     report_.stalled += outcome.has_stalled;
     report_.served += outcome.has_served;
     if (report_.unchecked.empty()) report_.unchecked = outcome.unchecked;
-    constexpr std::uint64_t first_runs = 50;  // preemption slows all runs down, which a rare loop is not worth
+    constexpr std::uint64_t first_runs = 10;  // preemption slows all runs down, which a rare loop is not worth
     if (run < first_runs && report_.killed_loops.empty() && !outcome.killed_loops.empty()) {
       report_.killed_loops = outcome.killed_loops;
       report_.recipe_of_killed_loops = planned(run).recipe;
