@@ -55,7 +55,7 @@ void add_mark_findings(const MarkCounts& marks, const RunFacts& run, std::vector
   }
   std::ranges::stable_sort(broken, {}, &Finding::record);
   const std::string always(check_of(MarkKind::Always));
-  if (held > 0 && std::ranges::find(broken, always, &Finding::check) == broken.end())
+  if (held > 0 && !std::ranges::contains(broken, always, &Finding::check))
     findings.push_back({.check = always, .kind = PropertyKind::Safety, .verdict = Verdict::Ok, .judged = held});
   for (Finding& f : broken) {  // several lines may have the same mark
     const auto is_same = [&](const Finding& other) { return other.check == f.check && other.mark == f.mark; };

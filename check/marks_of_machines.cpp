@@ -25,7 +25,7 @@ std::string programs_in_words(const PlacedMachine& machine, std::span<const Plac
   const auto add = [&](const std::vector<MachineCommand>& commands) {
     for (const MachineCommand& command : commands) {
       const std::string program = program_in_command(command, machine, all);
-      if (std::ranges::count(programs, program) > 0) continue;
+      if (std::ranges::contains(programs, program)) continue;
       text += (programs.empty() ? "" : " or ") + program;
       programs.push_back(program);
     }

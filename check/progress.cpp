@@ -47,7 +47,7 @@ bool is_undisturbed(const RunFacts& run) {
 ServiceProgress::ServiceProgress(const PortInfo& port, std::uint32_t processes, std::uint32_t members)
     : port_(port),
       members_(members),
-      has_liveness_(std::ranges::count(port.properties, PropertyKind::Liveness, &Property::kind) > 0),
+      has_liveness_(std::ranges::contains(port.properties, PropertyKind::Liveness, &Property::kind)),
       clients_(processes) {
   const auto& known = known_client_events();
   for (const auto types : {port.requests, port.answers.empty() ? port.indications : port.answers})
@@ -57,7 +57,7 @@ ServiceProgress::ServiceProgress(const PortInfo& port, std::uint32_t processes, 
 }
 
 void ServiceProgress::see(const Observation& o) {
-  if (std::ranges::count(events_, o.type) == 0) return;  // a report of the algorithm, or an event of another port
+  if (!std::ranges::contains(events_, o.type)) return;  // a report of the algorithm, or an event of another port
   const ClientEvent event = client_event_of(o);
   if (event.role == ClientEvent::Role::Local && members_ > 1) return;
   if (o.request) ask(o, event);

@@ -41,7 +41,7 @@ void StateWatcher::add_facts(RunFacts& run) const {
 
 void StateWatcher::add_gap(std::vector<Finding>& findings) const {
   const std::string always(check_of(MarkKind::Always));
-  if (!has_invariants_to_check(deployment_) || std::ranges::count(findings, always, &Finding::check) > 0) return;
+  if (!has_invariants_to_check(deployment_) || std::ranges::contains(findings, always, &Finding::check)) return;
   findings.push_back({.check = always,
                       .kind = PropertyKind::Safety,
                       .verdict = Verdict::Inconclusive,

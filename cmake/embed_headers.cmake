@@ -2,7 +2,7 @@
 #
 # Each internal header that an installed one includes has a host: its first released path (compat/moved_headers.txt), or
 # its line in embedded_headers.txt. The host gets its text, and all other headers include the host instead.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 
 function(faultline_embed_headers source destination)
   file(STRINGS ${source}/cmake/installed_headers.txt offered REGEX "^[^#]")

@@ -38,8 +38,20 @@ install(FILES ${PROJECT_BINARY_DIR}/faultline-config.cmake ${PROJECT_BINARY_DIR}
   cmake/program.cmake cmake/sibling.cmake DESTINATION ${package_dir} COMPONENT dev)
 install(FILES nodes/faultline.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev)
 
+# The C++ runtime of the compiler may be newer than that of the system, so the programs get their own copy.
+set(runtime_dir ${CMAKE_INSTALL_LIBDIR}/faultline)
+foreach(soname libstdc++.so.6 libgcc_s.so.1)
+  execute_process(COMMAND g++ -print-file-name=${soname} OUTPUT_VARIABLE library OUTPUT_STRIP_TRAILING_WHITESPACE)
+  file(REAL_PATH "${library}" library)
+  install(FILES ${library} RENAME ${soname} DESTINATION ${runtime_dir})
+endforeach()
+file(RELATIVE_PATH to_runtime ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR}/faultline)
+# In the build tree CMake would reserve room for this path with empty entries, which mean the working directory.
+set(search_path INSTALL_RPATH $ORIGIN/${to_runtime} BUILD_WITH_INSTALL_RPATH ON INSTALL_RPATH_USE_LINK_PATH ON)
+set_target_properties(faultline PROPERTIES ${search_path})
 install(TARGETS faultline)
 if(TARGET faultline-mpi)
+  set_target_properties(faultline-mpi PROPERTIES ${search_path})
   install(TARGETS faultline-mpi COMPONENT mpi)
 endif()
 # The manual lies beside what it links to, as in the repository. Small images of Debian would drop share/doc.
@@ -80,13 +92,12 @@ Faultline runs it in simulated time, and checks that the protocol keeps its
 promises. It finds the faults that break a protocol, and shows each run as a
 page for a browser. The manual begins at /usr/share/faultline/README.md.")
 set(CPACK_DEBIAN_MPI_PACKAGE_NAME faultline-mpi)
-set(CPACK_DEBIAN_MPI_PACKAGE_DEPENDS openmpi-bin)
-set(CPACK_DEBIAN_MPI_PACKAGE_RECOMMENDS faultline)
+set(CPACK_DEBIAN_MPI_PACKAGE_DEPENDS "faultline, openmpi-bin")
 set(CPACK_COMPONENT_MPI_DESCRIPTION
   "Runs a scenario of Faultline for real, with one process in each rank of an
 Open MPI job. Also spreads many simulated runs over the ranks.")
 set(CPACK_DEBIAN_DEV_PACKAGE_NAME faultline-dev)
-set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "g++, cmake, make | ninja-build, libspdlog-dev, libxxhash-dev, zlib1g-dev")
+set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "libc6-dev, make | ninja-build, libspdlog-dev, libxxhash-dev, zlib1g-dev")
 if(FAULTLINE_SODIUM)
   string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libsodium-dev")
 endif()

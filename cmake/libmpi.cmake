@@ -11,14 +11,13 @@ if(FAULTLINE_MACHINES)
   list(FILTER sources INCLUDE REGEX "\\.cpp$")
   add_library(faultline_libmpi OBJECT EXCLUDE_FROM_ALL ${sources})  # only for the linter and editors
   target_include_directories(faultline_libmpi PRIVATE ${PROJECT_SOURCE_DIR})
-  target_compile_features(faultline_libmpi PRIVATE cxx_std_20)
 
   list(FILTER sources EXCLUDE REGEX "/symbols.cpp$")
   list(TRANSFORM sources REPLACE ".*/(.*)" "#include \"machines/mpi/library/\\1\"\n")
   list(JOIN sources "" includes)
   file(CONFIGURE OUTPUT ${made}/library.cpp CONTENT "${includes}")
   find_program(FAULTLINE_LIBMPI_COMPILER NAMES g++ ${CMAKE_CXX_COMPILER})
-  set(compile ${FAULTLINE_LIBMPI_COMPILER} -std=c++20 -Wall -Wextra -Og -fPIC -fvisibility-inlines-hidden
+  set(compile ${FAULTLINE_LIBMPI_COMPILER} -std=c++23 -Wall -Wextra -Og -fPIC -fvisibility-inlines-hidden
     -fno-semantic-interposition -I${PROJECT_SOURCE_DIR})
   add_custom_command(OUTPUT ${image} COMMENT "Building libmpi" VERBATIM
     DEPENDS ${files} ${PROJECT_SOURCE_DIR}/machines/mpi/frames.hpp ${PROJECT_SOURCE_DIR}/kernel/channel.hpp

@@ -53,7 +53,7 @@ class ModelGraph {
   std::span<const Edge> edges(Node n) const {
     return std::span(edges_).subspan(first_edge_[n], first_edge_[n + 1] - first_edge_[n]);
   }
-  bool allows(Node n, std::uint32_t action) const { return std::ranges::count(edges(n), action, &Edge::action) > 0; }
+  bool allows(Node n, std::uint32_t action) const { return std::ranges::contains(edges(n), action, &Edge::action); }
 
   std::deque<std::string> states;
   std::vector<Edge> arrivals;  // by state: the last step of a shortest way to it

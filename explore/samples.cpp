@@ -50,7 +50,7 @@ void Steps::note_time_outs(const Choices& choices, const std::vector<Outcome>& s
     const Duration span(static_cast<std::int64_t>(values - 1));
     sampled_.time_outs.insert({last.state, shortest, shortest + span});
     for (const LocalState::Timer& timer : states_[last.state].timers)  // the algorithm may have added to it
-      if (timer.left > shortest + span && std::ranges::count(states_[so_far.front().state].timers, timer) == 0)
+      if (timer.left > shortest + span && !std::ranges::contains(states_[so_far.front().state].timers, timer))
         sampled_.time_outs.insert({last.state, timer.left - span, timer.left});
   }
 }

@@ -60,7 +60,7 @@ CustomModel maelstrom_model() { return {.lost = true, .only = {"partition", "maj
 
 bool is_allowed(const Fault& fault, const GenerateOptions& options) {
   if (!options.custom || options.custom->only.empty()) return true;
-  return std::ranges::count(options.custom->only, about(fault).name) > 0;
+  return std::ranges::contains(options.custom->only, about(fault).name);
 }
 
 }  // namespace faultline

@@ -12,12 +12,12 @@ void request_once(SwarmPlan& plan, const PortInfo& port) {
   const auto votes = plan.below(4);  // 0, 1: all say yes; 2: all say no; 3: any
   const Duration window = plan.chance(spread_out) ? plan.active : plan.longest_delay;
   const Time from = Time{plan.part_of(plan.active / 4 * 3)};
-  const auto named = request.process_fields.empty() ? Nodes{} : std::vector{plan.any_process()};
+  const auto named = request.process_fields.empty() ? std::nullopt : std::optional(plan.any_process());
   for (std::uint32_t p = 0; p < plan.scenario.processes.count; ++p) {
     Work work;
     work.request = short_name(*request.type);
     work.by = {ProcessId{p}};
-    work.to = named;
+    if (named) work.to.push_back(*named);
     work.at = std::min(from + plan.part_of(window), Time{plan.active});
     if (!request.flag.empty() && votes < 3) work.fields.emplace(request.flag, votes < 2 ? "true" : "false");
     if (const auto& rivals = port.traits.rival_values; !rivals.empty() && request.has_payload && votes < 3) {

@@ -26,7 +26,7 @@ void tally_node_stall(Tally& tally, const ClientStall& stall, Reason reason, con
 
 }  // namespace
 
-bool has_any_crash(const RunFacts& run) { return std::ranges::count(run.correct, false) > 0 || !run.crashes_final; }
+bool has_any_crash(const RunFacts& run) { return std::ranges::contains(run.correct, false) || !run.crashes_final; }
 
 void ProgramAnswers::see(const Observation& o) {
   nodes_.see(o);

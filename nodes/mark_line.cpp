@@ -42,12 +42,12 @@ std::string_view take_mark_name(std::string_view& text) {
 
 bool has_placeholder(std::string_view name) {
   constexpr std::array placeholders{"%s", "%v", "%d", "{"};
-  return std::ranges::any_of(placeholders, [&](const char* one) { return name.find(one) != std::string_view::npos; });
+  return std::ranges::any_of(placeholders, [&](const char* one) { return name.contains(one); });
 }
 
 }  // namespace
 
-bool is_mark_line(std::string_view line) { return line.find(mark_keyword) != std::string_view::npos; }
+bool is_mark_line(std::string_view line) { return line.contains(mark_keyword); }
 
 bool has_several_marks(std::string_view line) { return line.find(mark_keyword) != line.rfind(mark_keyword); }
 

@@ -117,7 +117,7 @@ std::string problem_of_answer(const std::string& request_type, const JsonBody& a
     if (name == "msg_id" && !JsonBody::as<std::int64_t>(value))
       return "its answer " + quoted_json(type) + " has a msg_id that is no whole number";
     const std::pair<std::string_view, std::string_view> field(request_type, name);
-    if (name != "type" && name != "msg_id" && name != "in_reply_to" && std::ranges::count(fields, field) == 0)
+    if (name != "type" && name != "msg_id" && name != "in_reply_to" && !std::ranges::contains(fields, field))
       return "its answer " + quoted_json(type) + " has the field " + quoted_json(name) +
              ", which Maelstrom does not allow there";
   }

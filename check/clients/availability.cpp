@@ -155,7 +155,7 @@ class StallFinder {
     const auto evidence = attempts_where(recent, [](const auto& o) { return o.has_failed() && o.is_conclusive; });
     if (scope_of(id) == Scope::Client || evidence.empty() || evidence.size() < terms_.least_evidence) return nullptr;
     if (evidence.back()->ended - evidence.front()->invoked <= margin * streams_[id].longest_outage) return nullptr;
-    const bool has_error = std::ranges::count(evidence, Outcome::Failed, &ClientAttempt::outcome) > 0;
+    const bool has_error = std::ranges::contains(evidence, Outcome::Failed, &ClientAttempt::outcome);
     if (!has_error && time_in_flight(evidence) < terms_.deadline / least_share_in_flight) return nullptr;
     return first_overdue(evidence, terms_.deadline);
   }

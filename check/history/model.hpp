@@ -253,17 +253,21 @@ std::unique_ptr<Object> object_of(const std::vector<const Operation*>& operation
 
 /// The model of a struct; it lives as long as the program.
 template <class M> const Model& model_of() {
-  static const Model model{M::name, M::about, M::functions, requires {M::by_client;
-}
-,
-    [] {
-      if constexpr (requires { M::initial; }) return M::initial;
-      else return std::string_view();
-    }(),
-    detail::touches<M>, detail::observes<M>, detail::starts_with<M>, detail::states_of<M>, detail::object_of<M>,
-    detail::wanted<M>
-};  // namespace faultline::history
-return model;
+  static const Model model{M::name,
+                           M::about,
+                           M::functions,
+                           requires { M::by_client; },
+                           [] {
+                             if constexpr (requires { M::initial; }) return M::initial;
+                             else return std::string_view();
+                           }(),
+                           detail::touches<M>,
+                           detail::observes<M>,
+                           detail::starts_with<M>,
+                           detail::states_of<M>,
+                           detail::object_of<M>,
+                           detail::wanted<M>};
+  return model;
 }
 
 }  // namespace faultline::history

@@ -46,7 +46,7 @@ OperationsOfMachines operations_of_machines(const ClientHistory& clients, const 
   for (std::size_t i = 0; i < clients.history->operations.size(); ++i) {
     const history::Operation& o = clients.history->operations[i];
     const MachineHistory::Place& place = machines.places[i];
-    if (std::ranges::count(all.kinds, o.function) == 0) all.kinds.push_back(o.function);
+    if (!std::ranges::contains(all.kinds, o.function)) all.kinds.push_back(o.function);
     all.operations.push_back(
         {.client = place.machine,
          .kind = static_cast<std::uint32_t>(std::ranges::find(all.kinds, o.function) - all.kinds.begin()),

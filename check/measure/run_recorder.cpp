@@ -157,7 +157,7 @@ void RunRecorder::add_requests_that_wait_for_restart(Time until) {
 /// A run in which nothing is left to happen ends early. What it lacks would still be lacking at its time limit.
 void RunRecorder::wait_until(Time until) {
   for (Leadership& l : all_.leaderships)
-    if (l.to == all_.end && std::ranges::count(all_.down, l.leader) == 0) l.to = until;
+    if (l.to == all_.end && !std::ranges::contains(all_.down, l.leader)) l.to = until;
   add_requests_that_wait_for_restart(until);
   const auto is_lacking = [](const ClientOperation& o) {
     return !o.is_answered() && !o.is_abandoned && o.result != OperationResult::Refused;

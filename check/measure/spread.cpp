@@ -13,7 +13,7 @@ namespace {
 bool is_for_all(const RequestInfo& request) { return request.has_payload && request.process_fields.empty(); }
 
 bool has_replicas(const PortInfo& port) {
-  return std::ranges::count(port.indications, type_of<ConvergentObject::Changed>.id, &Type::id) > 0;
+  return std::ranges::contains(port.indications, type_of<ConvergentObject::Changed>.id, &Type::id);
 }
 
 double part_of(std::size_t some, std::size_t all) { return static_cast<double>(some) / static_cast<double>(all); }

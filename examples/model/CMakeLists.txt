@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(spin_lock LANGUAGES CXX)
 find_package(faultline REQUIRED)
 add_executable(spin_lock spin_lock.cpp)

@@ -76,7 +76,7 @@ cached_packages() {
 
 unpack_maven() {
   local package group artifact version
-  require_program mvn 'apt install maven' || return
+  require_program mvn 'Maven 3.10' || return
   {
     echo '<project><modelVersion>4.0.0</modelVersion>'
     echo '<groupId>local</groupId><artifactId>packages</artifactId><version>1</version><dependencies>'

@@ -7,7 +7,7 @@
 namespace faultline::patterns {
 
 void add_churn(Plan& plan, Time from, Duration span) {
-  if (!plan.model.restarts || std::ranges::count(plan.model.only, ChurnFault::about.name) == 0) return;
+  if (!plan.model.restarts || !std::ranges::contains(plan.model.only, ChurnFault::about.name)) return;
   const Nodes hit = processes_that_may_crash(plan.scenario, plan.model.spared);
   if (hit.empty()) return;
   const auto any_period = [&] {

@@ -6,7 +6,7 @@
 namespace faultline::patterns {
 
 bool may_corrupt_state(const SwarmPlan& plan) {
-  const bool is_asked_for = std::ranges::count(plan.model.only, StateCorruptionFault::about.name) > 0;
+  const bool is_asked_for = std::ranges::contains(plan.model.only, StateCorruptionFault::about.name);
   return plan.root().algorithm->about.is_self_stabilizing && (!plan.options.custom || is_asked_for);
 }
 

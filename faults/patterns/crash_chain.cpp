@@ -23,7 +23,7 @@ void add_crash_chain(AimedPlan& plan) {
   std::string type = plan.draw_message_type();
   for (auto algorithm = plan.algorithms.rbegin(); algorithm != plan.algorithms.rend(); ++algorithm)
     for (const EventClass& event : plan.events)
-      if (std::ranges::count((*algorithm)->messages, event.type, &Type::id) > 0 && !plan.chance(skips_type))
+      if (std::ranges::contains((*algorithm)->messages, event.type, &Type::id) && !plan.chance(skips_type))
         type = name_of_type(event.type);
   Nodes alive = plan.sample(plan.size());
   ProcessId victim = plan.half() ? alive.front() : plan.any_node();
@@ -34,7 +34,7 @@ void add_crash_chain(AimedPlan& plan) {
     trigger.peer = std::vector{alive.front()};
     trigger.nth = plan.chance(second_message) ? 2 : 1;
     const std::string name = fmt::format("crash-of-{}", index(victim));
-    if (std::ranges::count(plan.scenario.faults, name, &Fault::name) > 0) return;
+    if (std::ranges::contains(plan.scenario.faults, name, &Fault::name)) return;
     plan.add({plan.moment.at, {}, CrashFault{trigger.process}, trigger, {}, name});
     trigger.after = name;
     victim = alive.front();

@@ -42,7 +42,7 @@ void AimedPlan::aim_at(const FaultAim& aim) {
   std::erase_if(events, [&](const EventClass& event) {  // those of other stacks
     const bool is_timer = event.event == TriggerEvent::Timer;
     const auto declares_it = [&](const Algorithm* algorithm) {
-      return std::ranges::count(is_timer ? algorithm->timers : algorithm->messages, event.type, &Type::id) > 0;
+      return std::ranges::contains(is_timer ? algorithm->timers : algorithm->messages, event.type, &Type::id);
     };
     return (is_timer || has_peer(event.event)) && std::ranges::none_of(algorithms, declares_it);
   });

@@ -20,10 +20,10 @@ Scenario continuation_of(const Scenario& given, Time from, const Scenario& gener
   for (const ScenarioReseed& reseed : generated.reseeds)
     if (reseed.at > from) set_reseed(s, reseed.at, reseed.seed);
   for (const Fault& fault : generated.faults)
-    if (fault.at >= from && std::ranges::count(given.faults, fault) == 0) s.faults.push_back(fault);
+    if (fault.at >= from && !std::ranges::contains(given.faults, fault)) s.faults.push_back(fault);
   remove_orphans(s.faults);
   for (const Work& work : generated.workload)
-    if (work.first() >= from && std::ranges::count(given.workload, work) == 0) s.workload.push_back(work);
+    if (work.first() >= from && !std::ranges::contains(given.workload, work)) s.workload.push_back(work);
   for (std::size_t i = 0; i < s.machines.size(); ++i)
     if (const ThreadStalls& stalls = generated.machines.at(i).stalls;
         stalls.from >= from && !s.machines[i].stalls.any())

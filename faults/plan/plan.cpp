@@ -6,7 +6,7 @@
 namespace faultline::patterns {
 
 Nodes without(Nodes all, const Nodes& removed) {
-  std::erase_if(all, [&](ProcessId p) { return std::ranges::count(removed, p) > 0; });
+  std::erase_if(all, [&](ProcessId p) { return std::ranges::contains(removed, p); });
   return all;
 }
 
@@ -29,7 +29,7 @@ bool Plan::tolerates(const Fault& fault) const {
 }
 
 bool Plan::is_listed(const Fault& fault) const {
-  return model.only.empty() || std::ranges::count(model.only, about(fault).name) > 0;
+  return model.only.empty() || std::ranges::contains(model.only, about(fault).name);
 }
 
 void Plan::add(Fault fault) {

@@ -33,7 +33,7 @@ bool may_crash_spared(const Fault& fault, const Scenario& s, const std::vector<P
 }  // namespace
 
 bool is_spared_by_model(ProcessId p, const GenerateOptions& options) {
-  return options.custom && std::ranges::count(options.custom->spared, p) > 0;
+  return options.custom && std::ranges::contains(options.custom->spared, p);
 }
 
 std::vector<ProcessId> processes_that_may_crash(const Scenario& s, const std::vector<ProcessId>& spared) {
@@ -46,7 +46,7 @@ std::vector<ProcessId> processes_that_may_crash(const Scenario& s, const std::ve
   };
   std::vector<ProcessId> all;
   for (std::uint32_t p = 0; p < s.processes.count; ++p)
-    if (is_server(p) && std::ranges::count(spared, ProcessId{p}) == 0) all.push_back(ProcessId{p});
+    if (is_server(p) && !std::ranges::contains(spared, ProcessId{p})) all.push_back(ProcessId{p});
   return all;
 }
 
@@ -55,11 +55,11 @@ Scenario without_crashes_of(const std::vector<ProcessId>& spared, Scenario s, co
   const std::vector<ProcessId> others = processes_that_may_crash(s, spared);
   std::vector<Fault> plan;
   for (Fault fault : s.faults) {
-    if (may_crash_spared(fault, s, spared) && std::ranges::count(given, fault) == 0) {
+    if (may_crash_spared(fault, s, spared) && !std::ranges::contains(given, fault)) {
       if (others.empty()) continue;
       Target& limit = limit_of_victims(fault);
       if (auto named = means_every_process(limit) ? std::optional(others) : named_processes(s, limit)) {
-        std::erase_if(*named, [&](ProcessId p) { return std::ranges::count(spared, p) > 0; });
+        std::erase_if(*named, [&](ProcessId p) { return std::ranges::contains(spared, p); });
         if (named->empty()) continue;
         limit = *named;
       } else {

@@ -46,7 +46,7 @@ const RequestInfo* StackPlan::command_request() const {
 bool StackPlan::can_request(EventMeaning means) const {
   // A service that lists its own commands accepts no others, even if it uses a log that does.
   const auto own = root().algorithm->commands;
-  if (!own.empty() && std::ranges::count(own, means, &CommandInfo::means) == 0) return false;
+  if (!own.empty() && !std::ranges::contains(own, means, &CommandInfo::means)) return false;
   return command_request() && find_command_that(means, *stack);
 }
 

@@ -56,7 +56,7 @@ void SwarmPlan::choose_swarm() {
     const Key key =
         Key(scenario.seed, stream("kinds of fault")).of(kind.name_hash, static_cast<std::uint64_t>(kind.breaks));
     bool is_off = options.swarm ? Choices(key).half() : kind.hits_single_messages;
-    if (!model.only.empty()) is_off = std::ranges::count(model.only, kind.about->name) == 0;
+    if (!model.only.empty()) is_off = !std::ranges::contains(model.only, kind.about->name);
     return kind.about->least_processes > size() || (is_off && kind.breaks != Breaks::Clients);
   });
   if (!options.swarm) return;

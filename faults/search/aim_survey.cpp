@@ -30,7 +30,7 @@ std::uint64_t count_above_zero(const std::vector<std::int32_t>& numbers) {
 bool has_type_id(std::string_view bytes, std::uint32_t type) {
   std::array<char, sizeof type> id{};
   std::memcpy(id.data(), &type, sizeof type);
-  return bytes.find(std::string_view(id.data(), id.size())) != std::string_view::npos;
+  return bytes.contains(std::string_view(id.data(), id.size()));
 }
 
 /// Programs send lines of JSON, which all have one type. Returns a hash of their field "type", or 0.
@@ -173,7 +173,7 @@ void Surveyor::receive(const Record& r) {
 void Surveyor::land(RecordId send) {
   Origin& message = seen_[index(send.process)].origins[send.number];
   if (!std::exchange(message.is_in_flight, false)) return;
-  if (is_in_step_ && step_.moment.process == send.process && std::ranges::count(step_.sends, send.number) > 0) return;
+  if (is_in_step_ && step_.moment.process == send.process && std::ranges::contains(step_.sends, send.number)) return;
   const auto at = in_flight_.find(message.term);
   if (--at->second == 0) in_flight_.erase(at);
 }
@@ -191,7 +191,7 @@ void Surveyor::answer(const Record& r) {
 /// The effects of a step are a set, so a broadcast is one effect. The moment gets a random one of them.
 void Surveyor::add_effect(EventClass effect, std::uint64_t details) {
   const std::uint64_t hash = hash_all({static_cast<std::uint64_t>(effect.event), effect.type, details});
-  if (std::ranges::count(step_.kinds, hash) > 0) return;
+  if (std::ranges::contains(step_.kinds, hash)) return;
   step_.kinds.push_back(hash);
   step_.effects |= std::uint64_t{1} << static_cast<unsigned>(effect.event);
   step_.sent += details;
@@ -201,7 +201,7 @@ void Surveyor::add_effect(EventClass effect, std::uint64_t details) {
 
 /// Returns whether it is the first event of its class.
 bool Surveyor::add_event(EventClass event) {
-  if (std::ranges::find(survey_.events, event) != survey_.events.end()) return false;
+  if (std::ranges::contains(survey_.events, event)) return false;
   survey_.events.push_back(event);
   return true;
 }
@@ -263,7 +263,7 @@ void Surveyor::look_at(ProcessId p) {
   seen.members = 0;
   for (ProcessId member : members) seen.members += mix(index(member) + 1);
   if (members.size() == seen_.size()) seen.members = 0;  // as for an empty list
-  seen.membership = at_most_two(groups.size() - 1) * 2 + (!members.empty() && std::ranges::count(members, p) == 0);
+  seen.membership = at_most_two(groups.size() - 1) * 2 + (!members.empty() && !std::ranges::contains(members, p));
 }
 
 /// Notes that an entry of a journal has these bytes now. 0 means that it is erased.

@@ -44,7 +44,7 @@ Scenario before_storms(const FuzzTarget& target, std::uint64_t seed, const Gener
   const std::vector<Fault> all =
       std::exchange(s.faults, target.scenario ? target.scenario->faults : std::vector<Fault>{});
   for (const Fault& fault : all)
-    if (std::holds_alternative<LieFault>(fault.what) && std::ranges::count(s.faults, fault) == 0)
+    if (std::holds_alternative<LieFault>(fault.what) && !std::ranges::contains(s.faults, fault))
       s.faults.push_back({{}, {}, fault.what});
   sort_by_time(s.faults);
   return s;
@@ -145,7 +145,7 @@ std::vector<Work> repeatable_requests(const Scenario& s, bool may_change_workloa
   std::vector<Work> last;
   for (auto work = s.workload.rbegin(); work != s.workload.rend(); ++work) {
     const bool is_series = is_service(port) && !work->at && work->count >= 2;
-    if ((may_change_workload || is_series) && std::ranges::count(last, work->by, &Work::by) == 0) last.push_back(*work);
+    if ((may_change_workload || is_series) && !std::ranges::contains(last, work->by, &Work::by)) last.push_back(*work);
   }
   return last;
 }

@@ -121,7 +121,7 @@ void SearchPlanner::remember_system(const RunFeedback& feedback) {
   if (feedback.allows_storms) ++stormable_runs_;
   has_invariants_ = has_invariants_ || feedback.has_invariants;
   for (const EventClass& event : survey.events)
-    if (std::ranges::find(events_, event) == events_.end()) events_.push_back(event);
+    if (!std::ranges::contains(events_, event)) events_.push_back(event);
   const auto merge_activity = describe_target(options_).merge_activity;
   if (!activity_) activity_ = feedback.activity;
   else if (feedback.activity && merge_activity != nullptr) merge_activity(*activity_, *feedback.activity);

@@ -37,7 +37,7 @@ std::vector<FaultTrigger> simpler_forms(const FaultTrigger& trigger) {
   const auto add = [&](const auto& change) {
     FaultTrigger simpler = trigger;
     change(simpler);
-    if (simpler != trigger && std::ranges::count(all, simpler) == 0) all.push_back(simpler);
+    if (simpler != trigger && !std::ranges::contains(all, simpler)) all.push_back(simpler);
   };
   add([](FaultTrigger& t) {
     if (t.after.empty()) return;

@@ -81,7 +81,7 @@ std::vector<ShrinkDriver::Change> part_replacements(const Scenario& scenario, st
   const auto stack = deploy(scenario).main();
   for (const auto& [port, layer] : stack->layers()) {
     if (layer.algorithm->name == scenario.protocol.algorithm) continue;
-    if (std::ranges::count(layer.algorithm->port->properties, kept_check, &Property::check) > 0) continue;
+    if (std::ranges::contains(layer.algorithm->port->properties, kept_check, &Property::check)) continue;
     for (const Algorithm* other : catalog().providing(*layer.algorithm->port)) {
       if (other->about.is_only_outermost) continue;
       // After a restart, an algorithm without stable storage would violate the same property without any bug.

@@ -141,7 +141,7 @@ std::uint64_t Cache::room_below_current() const {
 
 void Cache::evict() {
   const auto is_needed = [&](const Snapshot& s) {
-    return &s == current_ || std::ranges::count(snapshots_, &s, &Snapshot::parent) > 0;
+    return &s == current_ || std::ranges::contains(snapshots_, &s, &Snapshot::parent);
   };
   const auto value = [&](const Snapshot& s) { return std::pair(is_needed(s), s.last_use); };
   while (bytes() > memory_ || snapshots_.size() > most_snapshots || is_host_short_of_memory()) {

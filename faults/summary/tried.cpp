@@ -59,7 +59,7 @@ TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const 
   TriedByRun tried{.sent = sent.all()};
   for (const auto& stack : deployment.stacks())
     for (const auto& [_, layer] : stack->layers())
-      if (std::ranges::count(tried.algorithms, layer.algorithm->id) == 0)
+      if (!std::ranges::contains(tried.algorithms, layer.algorithm->id))
         tried.algorithms.push_back(layer.algorithm->id);
   for (const MarkCount& count : run.marks.all()) tried.marks.push_back(to_mark_of_run(count));
   tried.plan.reserve(scenario.faults.size());

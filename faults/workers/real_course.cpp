@@ -30,7 +30,7 @@ void RealCourseWatch::add(const Record& r) {
 }
 
 void RealCourseWatch::observe(const Observation& o) {
-  if (std::ranges::count(wait_types_, o.type->id) > 0 && machines_.at(index(o.process)).group->is_client)
+  if (std::ranges::contains(wait_types_, o.type->id) && machines_.at(index(o.process)).group->is_client)
     last_waits_[o.process] = o.at;
 }
 

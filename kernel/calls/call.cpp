@@ -22,8 +22,8 @@ Wait first_wait_of(const Call& call, std::optional<Deadline> deadline) {
   constexpr long failing_after_stop[] = {SYS_epoll_wait, SYS_epoll_pwait, SYS_epoll_pwait2, SYS_rt_sigtimedwait};
   // In Linux too, select and a wait for a lock of a record look their descriptors up again.
   constexpr long looking_up_again[] = {SYS_select, SYS_pselect6, SYS_fcntl};
-  Wait wait{.deadline = deadline, .fails_after_stop = std::ranges::count(failing_after_stop, call.number) > 0};
-  if (std::ranges::count(looking_up_again, call.number) > 0) return wait;
+  Wait wait{.deadline = deadline, .fails_after_stop = std::ranges::contains(failing_after_stop, call.number)};
+  if (std::ranges::contains(looking_up_again, call.number)) return wait;
   for (const auto& [descriptor, used] : call.used_descriptions)
     if (!used.expired()) wait.descriptions.emplace(descriptor, used.lock());
   return wait;
@@ -60,7 +60,7 @@ long Call::dispatch() {
 long Call::lacks(const std::string& detail, int error) {
   const std::string name = name_of_call(number), form = detail.empty() ? name : name + " " + detail;
   kernel.note_missing(form);
-  if (std::ranges::count(kernel.setup.accepted_syscalls, name) == 0)
+  if (!std::ranges::contains(kernel.setup.accepted_syscalls, name))
     kernel.note_gap(process.name + " made the call " + form + ", which Faultline lacks");
   return -error;
 }

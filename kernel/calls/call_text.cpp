@@ -87,8 +87,8 @@ std::string name_of_call(long number) {
 std::string text_of_call(const Call& call) {
   const std::string name = name_of_call(call.number);
   const std::string word = " " + name + " ";
-  const auto* const form = std::ranges::find_if(
-      call_forms, [&](const CallForm& one) { return one.names.find(word) != std::string_view::npos; });
+  const auto* const form =
+      std::ranges::find_if(call_forms, [&](const CallForm& one) { return one.names.contains(word); });
   if (form == call_forms.end()) return name + "(" + hexadecimal_argument(call.args[0]) + ", ...)";
   std::string text = name + "(";
   for (std::size_t i = 0; i < form->letters.size(); ++i)

@@ -112,7 +112,7 @@ long sync_memory(Call& call) {
     if (!region.is_shared || region.to <= from || to <= region.from) continue;
     const std::shared_ptr<FileMapping> file = memory_of(call.process).find(region.path);
     if (!file) continue;
-    if (std::ranges::find(files, file) == files.end()) files.push_back(file);
+    if (!std::ranges::contains(files, file)) files.push_back(file);
     synced.add({region.offset + (std::max(from, region.from) - region.from),
                 region.offset + (std::min(to, region.to) - region.from)});
   }

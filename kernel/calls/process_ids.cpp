@@ -34,7 +34,7 @@ long set_process_group(Call& call) {
 
 long begin_session(Call& call) {
   Process& process = call.process;
-  if (std::ranges::count(call.kernel.processes, process.id, &Process::group) != 0) return -EPERM;
+  if (std::ranges::contains(call.kernel.processes, process.id, &Process::group)) return -EPERM;
   process.group = process.session = process.id;
   process.terminal.reset();
   return process.id;

@@ -134,7 +134,7 @@ long change_owner(Call& call, const PathEnd& end, int uid, int gid) {
   const Owner next{uid == -1 ? old.uid : static_cast<uid_t>(uid), gid == -1 ? old.gid : static_cast<gid_t>(gid)};
   const bool is_own_user = next.uid == old.uid || next.uid == own.user.effective;
   const bool is_own_group =
-      next.gid == old.gid || next.gid == own.group.effective || std::ranges::count(own.groups, next.gid) > 0;
+      next.gid == old.gid || next.gid == own.group.effective || std::ranges::contains(own.groups, next.gid);
   if (!(is_own_user && is_own_group) && !own.has(CAP_CHOWN)) return -EPERM;
   if (Inode* const inode = inode_to_change(call, end)) inode->owner = next;
   return 0;

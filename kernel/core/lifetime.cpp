@@ -55,7 +55,7 @@ void destroy_ended_threads(Kernel& kernel) {
 
 bool is_status_of_crash(int status) {
   constexpr int signals[] = {SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGSYS};
-  return WIFSIGNALED(status) && std::ranges::count(signals, WTERMSIG(status)) > 0;
+  return WIFSIGNALED(status) && std::ranges::contains(signals, WTERMSIG(status));
 }
 
 void add_end_to_output(Kernel& kernel, const Process& zombie, int status) {

@@ -129,7 +129,7 @@ CannotStart error_of_start(const Kernel& kernel, const Command& command, const s
 
 std::string search_program(Kernel& kernel, Process& process, const Command& command) {
   const std::string& name = command.arguments[0];
-  if (name.find('/') != std::string::npos) return name;
+  if (name.contains('/')) return name;
   std::string list(standard_search_path);
   for (const std::string& variable : command.environment)
     if (variable.starts_with("PATH=")) list = variable.substr(5);

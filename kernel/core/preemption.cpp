@@ -36,7 +36,7 @@ std::uint64_t weight_of_sites(Opcode::Kind kind) {
 
 bool is_input_syscall(long number) {
   constexpr std::array inputs{SYS_read, SYS_readv, SYS_recvfrom, SYS_recvmsg, SYS_recvmmsg};
-  return std::ranges::count(inputs, number) > 0;
+  return std::ranges::contains(inputs, number);
 }
 
 /// Anonymous mappings are not tracked, but only a fork without exec can share them.

@@ -109,7 +109,7 @@ SigioSender& sigio_sender_of(Kernel& kernel, Description& description) {
 
 long set_sigio_owner(Kernel& kernel, SigioSender& sender, int type, int id) {
   if (type != F_OWNER_TID && type != F_OWNER_PID && type != F_OWNER_PGRP) return -EINVAL;
-  if (id != 0 && !kernel.find_process_of_thread(id) && std::ranges::count(kernel.processes, id, &Process::group) == 0)
+  if (id != 0 && !kernel.find_process_of_thread(id) && !std::ranges::contains(kernel.processes, id, &Process::group))
     return -ESRCH;
   sender.owner = {static_cast<decltype(f_owner_ex::type)>(type), id};
   return 0;

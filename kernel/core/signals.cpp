@@ -115,7 +115,7 @@ siginfo_t PendingSignals::take(int signal) {
   const auto found = std::ranges::find(queue_, signal, &siginfo_t::si_signo);
   const siginfo_t info = *found;
   queue_.erase(found);
-  if (std::ranges::count(queue_, signal, &siginfo_t::si_signo) == 0) set_ &= ~set_of(signal);
+  if (!std::ranges::contains(queue_, signal, &siginfo_t::si_signo)) set_ &= ~set_of(signal);
   return info;
 }
 

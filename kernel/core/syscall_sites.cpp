@@ -216,7 +216,7 @@ MaybeSite site_by_number(const Call& call) {
 std::optional<SyscallSite> site_of_syscall(const Call& call) {
   try {
     const MaybeSite site = site_by_number(call);
-    return site && site->object.find("/__pycache__") != std::string::npos ? std::nullopt : site;
+    return site && site->object.contains("/__pycache__") ? std::nullopt : site;
   } catch (const Errno&) {  // the syscall fails by itself
     return {};
   }

@@ -26,7 +26,7 @@ Address position_on_stack(const Tracee& tracee) {
 
 bool is_possible_at(const SyscallSite& site, const SyscallFault& fault) {
   return (!fault.is_short || site.short_count > 0) &&
-         (fault.error.empty() || std::ranges::count(errors_of(site.kind), fault.error) > 0);
+         (fault.error.empty() || std::ranges::contains(errors_of(site.kind), fault.error));
 }
 
 }  // namespace

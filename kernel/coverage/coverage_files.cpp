@@ -37,7 +37,7 @@ bool is_runtime_library(std::string_view host_path, std::string_view name) {
 
 /// Also with a version, such as "python3.11".
 bool is_interpreter(std::string_view name) {
-  return std::ranges::count(interpreters, name.substr(0, name.find_first_of("0123456789."))) > 0;
+  return std::ranges::contains(interpreters, name.substr(0, name.find_first_of("0123456789.")));
 }
 
 /// Such as "go.etcd.io/bbolt" of "go.etcd.io/bbolt.(*Tx).Commit".

@@ -137,7 +137,7 @@ void SimulatedDisk::make_names_durable(const SyncScope& scope, std::uint64_t las
   const auto is_synced = [&](const NameChange& change) {
     if (change.number > last) return false;
     if (change.xattrs_of) return change.xattrs_of == scope.inode && !scope.is_for_data;
-    return std::ranges::count(change.edits, scope.inode, &NameEdit::folder) > 0;
+    return std::ranges::contains(change.edits, scope.inode, &NameEdit::folder);
   };
   if (std::ranges::any_of(names_, is_synced)) commit_names_out_of_order(is_synced);
 }

@@ -92,7 +92,7 @@ void InetSocket::check_route(const Route& route, int interface) const {
   if (!network.is_own(route.from)) throw Errno{route.to.is_ip6 ? EINVAL : ENETUNREACH};
   if (!network.is_own(route.to.address) && Endpoint{route.from}.is_loopback()) throw Errno{EINVAL};
   if (interface == 0 || interface == interface_for(network.kernel, route.to.address).index) return;
-  if (std::ranges::count(interfaces_of(network.kernel), interface, &NetworkInterface::index) == 0) throw Errno{ENODEV};
+  if (!std::ranges::contains(interfaces_of(network.kernel), interface, &NetworkInterface::index)) throw Errno{ENODEV};
   network.kernel.note_gap(
       "a program sent to an address outside the subnet of its chosen interface, which Faultline lacks");
   throw Errno{ENETUNREACH};

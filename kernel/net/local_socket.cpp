@@ -268,7 +268,7 @@ class LocalSocket : public Socket {
   }
 
   void hand_to(LocalSocket& other, SocketMessage message) {
-    const bool has_credentials = std::ranges::count(message.control, SOL_SOCKET, &ControlMessage::level) > 0 ||
+    const bool has_credentials = std::ranges::contains(message.control, SOL_SOCKET, &ControlMessage::level) ||
                                  passes_credentials() || other.passes_credentials() || other.is_in_backlog_;
     const Thread* const sender = network.kernel.scheduler->caller();
     used_ += cost_of(message.bytes.size());

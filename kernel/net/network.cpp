@@ -87,7 +87,7 @@ bool Network::Parts::is_own(std::uint32_t address) const {
 }
 
 bool Network::Parts::is_machine(std::uint32_t address) const {
-  return std::ranges::count(kernel.setup.hosts, address, &MachineSetup::Host::address) != 0 ||
+  return std::ranges::contains(kernel.setup.hosts, address, &MachineSetup::Host::address) ||
          std::ranges::any_of(kernel.setup.moved_hosts, [&](const auto& moved) { return moved.second == address; });
 }
 

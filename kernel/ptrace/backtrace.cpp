@@ -101,7 +101,7 @@ const std::vector<Backtracer::Symbol>& Backtracer::symbols_of(const std::string&
     if (size > 0 && !name.empty()) symbols.push_back({offset, size, std::string(name)});
   };
   elf.for_each_symbol(add);
-  if (std::ranges::count(elf.sections(), Elf64_Word{SHT_SYMTAB}, &Elf64_Shdr::sh_type) == 0)
+  if (!std::ranges::contains(elf.sections(), Elf64_Word{SHT_SYMTAB}, &Elf64_Shdr::sh_type))
     elf.for_each_go_function(add);
   // The last of several aliases is found, and the shortest is usually the public one.
   std::ranges::stable_sort(symbols, [](const Symbol& a, const Symbol& b) {

@@ -23,7 +23,7 @@ std::string code_at_rip(const Tracee& tracee) {
   return code;
 }
 
-bool is_byte_among(char byte, std::string_view bytes) { return bytes.find(byte) != std::string_view::npos; }
+bool is_byte_among(char byte, std::string_view bytes) { return bytes.contains(byte); }
 bool is_rex_prefix(char byte) { return (byte & 0xf0) == 0x40; }
 bool has_memory_operand(char modrm) { return (modrm & 0xc0) != 0xc0; }
 

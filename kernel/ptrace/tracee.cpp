@@ -189,7 +189,7 @@ bool Tracee::set_breakpoints(const std::vector<Address>& addresses) {
   return true;
 }
 
-bool Tracee::is_at_breakpoint() const { return std::ranges::count(breakpoints_, registers.rip) > 0; }
+bool Tracee::is_at_breakpoint() const { return std::ranges::contains(breakpoints_, registers.rip); }
 
 // ---- calls
 

@@ -30,7 +30,7 @@ void apply_settings(Tree& base, const Tree& settings) {
       apply_settings(*old, setting);
     } else if (old && old->is_list() && (setting.key == "aliases" || setting.key == "after")) {
       for (const Tree& item : one_or_more(setting))
-        if (std::ranges::count(old->children, item.text, &Tree::text) == 0) old->children.push_back(item);
+        if (!std::ranges::contains(old->children, item.text, &Tree::text)) old->children.push_back(item);
     } else {
       base.set(setting.key, setting);
     }
@@ -182,7 +182,7 @@ class Translator {
     if (!profiles || items_of(*profiles).empty()) return true;
     std::string active = "," + project_.lookup("COMPOSE_PROFILES").value_or("") + ",";
     std::erase(active, ' ');
-    const auto is_active = [&](const std::string& name) { return active.find("," + name + ",") != std::string::npos; };
+    const auto is_active = [&](const std::string& name) { return active.contains("," + name + ","); };
     return is_active("*") || std::ranges::any_of(profiles->children, is_active, text_of);
   }
 
@@ -191,7 +191,7 @@ class Translator {
       attempt([&] { select(with_extended_keys(written, project_)); });
     for (Service& service : project_.services) {
       const auto is_taken = [&](const std::string& name) {
-        return std::ranges::count(project_.services, name, &Service::group) > 0 ||
+        return std::ranges::contains(project_.services, name, &Service::group) ||
                (name != service.name() && project_.root.find("services")->member(name));
       };
       std::string name = group_name_of(service.name());
@@ -251,7 +251,7 @@ class Translator {
   std::vector<std::string> notes() const {
     std::vector<std::string> all;
     for (const std::string& note : project_.notes)
-      if (std::ranges::count(all, note) == 0) all.push_back(note);
+      if (!std::ranges::contains(all, note)) all.push_back(note);
     if (!project_.unsimulated.empty()) all.push_back("not simulated: " + enumerate(project_.unsimulated));
     if (!project_.expansions.unset.empty())
       all.push_back("variables that are not set become empty strings: " +
@@ -304,7 +304,7 @@ LoadResult load_compose_file(const std::string& bytes, const std::string& file,
   for (const Error& error : translator.errors) {
     const Problem problem{
         error.file.empty() ? file : error.file, error.place.line, error.place.column, {}, error.message};
-    if (std::ranges::count(problems, problem) == 0) problems.push_back(problem);  // an anchor repeats its errors
+    if (!std::ranges::contains(problems, problem)) problems.push_back(problem);  // an anchor repeats its errors
   }
   if (!problems.empty()) return problems;
   if (auto* loaded = std::get_if<Loaded>(&result)) {

@@ -76,9 +76,9 @@ void check_keys_by(const KeyRules& rules, const Tree& map, const std::optional<s
       if (member.key != extension_key && !nearest(member.key, {std::string(extension_key)}).empty())
         project.notes.push_back(member.key + " (line " + std::to_string(member.place.line) +
                                 ") is ignored; did you mean x-faultline?");
-    } else if (std::ranges::count(known, member.key) == 0) {
+    } else if (!std::ranges::contains(known, member.key)) {
       errors.push_back({member.place, found + ", which Compose does not have here" + did_you_mean(member.key, known)});
-    } else if (std::ranges::count(unsimulated, member.key) > 0) {
+    } else if (std::ranges::contains(unsimulated, member.key)) {
       project.note_unsimulated(member);
     }
   }

@@ -72,12 +72,13 @@ std::vector<Mount> mounts_of_service(const Service& service) {
   return mounts;
 }
 
-const Tree& top_level_entry(const Project& project, const std::string& section, const std::string& name,
+const Tree& top_level_entry(const Project& project, std::string_view section, const std::string& name,
                             const Tree& use) {
   const Tree* const all = project.root.find(section);
   const Tree* const entry = all ? all->member(name) : nullptr;
   if (!entry)
-    throw Error{use.place, "the top-level \"" + section + "\" has no " + json_text::quote(name) + "; declare it there"};
+    throw Error{use.place, "the top-level " + json_text::quote(section) + " has no " + json_text::quote(name) +
+                               "; declare it there"};
   return *entry;
 }
 
@@ -190,7 +191,7 @@ Tree files_of_service(const Service& service, Project& project) {
   }
   if (service.image)
     for (const std::string& path : service.image->volumes)
-      if (path.starts_with('/') && std::ranges::count(mounts, normal_mount_path(path), &Mount::target) == 0)
+      if (path.starts_with('/') && !std::ranges::contains(mounts, normal_mount_path(path), &Mount::target))
         add_mount_point({.written = service.keys, .target = normal_mount_path(path)}, service, files);
   add_declared_files(service, "configs", "/", project, files);
   add_declared_files(service, "secrets", "/run/secrets/", project, files);
@@ -223,7 +224,7 @@ void check_shared_volumes(Project& project) {
       if (mount.source.empty()) continue;
       Use& use = uses[{mount.is_bind, mount.source}];
       if (!mount.is_read_only) use.writer = mount;
-      if (std::ranges::count(use.services, service.name()) > 0) continue;
+      if (std::ranges::contains(use.services, service.name())) continue;
       use.services.push_back(service.name());
       use.machines += service.count;
     }

@@ -16,7 +16,7 @@ struct Dependency {
 
 void add_distinct(Tree& group, const std::string& key, const Tree& item) {
   Tree& list = group.member(key) ? *group.member(key) : group.set(key, list_at(item));
-  if (std::ranges::count(list.children, text_of(item), &Tree::text) == 0)
+  if (!std::ranges::contains(list.children, text_of(item), &Tree::text))
     list.children.push_back(string_at(item, item.text));
 }
 

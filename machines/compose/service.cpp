@@ -70,7 +70,7 @@ std::string working_directory_of(const Service& service) {
 
 /// In a scenario, a relative program would be relative to the file instead of the working directory.
 Tree command_at(const Tree& origin, Words words, const Service& service) {
-  if (!has_local_command(service) && !words.empty() && words[0].find('/') != std::string::npos && words[0][0] != '/')
+  if (!has_local_command(service) && !words.empty() && words[0].contains('/') && words[0][0] != '/')
     words[0] = (std::filesystem::path(working_directory_of(service)) / words[0]).lexically_normal().string();
   Tree command = list_at(origin);
   for (const std::string& word : words) command.children.push_back(literal_at(origin, word));

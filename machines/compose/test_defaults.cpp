@@ -19,8 +19,8 @@ std::string pair_of_published_port(const Tree& entry) {
 
 bool is_dependency_of(const Service& other, const Service& service) {
   const Tree* const dependencies = other.keys.find("depends_on");
-  return dependencies && std::ranges::count(dependencies->children, service.name(),
-                                            dependencies->is_map() ? &Tree::key : &Tree::text) > 0;
+  return dependencies && std::ranges::contains(dependencies->children, service.name(),
+                                               dependencies->is_map() ? &Tree::key : &Tree::text);
 }
 
 /// The user's own services are those with `build`. Without any, they are those on which no other service depends.
@@ -49,7 +49,7 @@ void add_test_defaults(Tree& machines, Project& project) {
           project.notes.push_back("the tests cannot reach the port in line " + std::to_string(entry.place.line) +
                                   " on localhost, because it is no single pair of TCP ports; they can use the name " +
                                   service.name());
-        else if (std::ranges::count(pairs.children, pair, &Tree::text) == 0)
+        else if (!std::ranges::contains(pairs.children, pair, &Tree::text))
           pairs.children.push_back(string_at(entry, pair));
       }
       if (!pairs.children.empty()) group->set("ports", std::move(pairs));

@@ -71,7 +71,7 @@ std::vector<Tree> one_or_more(const Tree& value) { return value.is_list() ? valu
 
 void allow_keys(const Tree& value, const std::vector<std::string>& keys) {
   for (const Tree& member : members_of(value)) {
-    if (member.key.starts_with("x-") || std::ranges::count(keys, member.key) > 0) continue;
+    if (member.key.starts_with("x-") || std::ranges::contains(keys, member.key)) continue;
     throw Error{member.place, "found the unsupported key " + json_text::quote(member.key) + "; remove it, or use " +
                                   enumerate(keys, "or") + did_you_mean(member.key, keys)};
   }

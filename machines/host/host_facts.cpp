@@ -78,7 +78,7 @@ std::optional<std::string> hash_of_host_file(const std::string& path) {
 }
 
 std::vector<std::string> words_missing_in(const std::vector<std::string>& other, std::vector<std::string> words) {
-  std::erase_if(words, [&](const std::string& word) { return std::ranges::count(other, word) > 0; });
+  std::erase_if(words, [&](const std::string& word) { return std::ranges::contains(other, word); });
   return words;
 }
 

@@ -40,7 +40,7 @@ std::set<std::string> programs_in_default_path(const Scenario& scenario) {
     for (const MachineCommand& command : all_commands_of(*machine.group)) {
       try {
         const std::string program = fill_placeholders(command.front(), machine, all);
-        if (program.find('/') == std::string::npos) names.insert(program);
+        if (!program.contains('/')) names.insert(program);
       } catch (const std::runtime_error&) {
         continue;  // the start of the command reports it
       }
@@ -55,7 +55,7 @@ std::string setting_for_shell_path(const HostFacts& saved) {
   const std::vector<std::string> before = split_search_path(default_path_of_machines(saved));
   std::vector<std::string> after = shell_search_path();
   for (const std::string& directory : before)
-    if (std::ranges::count(after, directory) == 0) after.push_back(directory);
+    if (!std::ranges::contains(after, directory)) after.push_back(directory);
   return after == before || !saved.snapshot.empty() ? "" : "host.path=" + join_search_path(after);
 }
 

@@ -63,7 +63,7 @@ class ImageCatalog {
     const std::string wanted = at == std::string::npos ? reference : reference.substr(at + 1);
     const std::string tag = at == std::string::npos ? reference.substr(reference.rfind(':') + 1) : wanted;
     const auto has_repository = [](const std::string& name) {
-      return name.find(':') != std::string::npos && !name.starts_with("sha256:");
+      return name.contains(':') && !name.starts_with("sha256:");
     };
     std::vector<const Named*> exact, alike;
     std::set<std::string> all;

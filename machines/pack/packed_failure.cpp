@@ -80,7 +80,7 @@ void add_packed_variables(Scenario& scenario, const std::vector<std::string>& in
   const std::vector<std::string> used = variables_of_shell_in(scenario);
   for (const std::string& name : included) {
     const char* const value = std::getenv(name.c_str());
-    if (std::ranges::count(used, name) == 0)
+    if (!std::ranges::contains(used, name))
       throw std::runtime_error("--env " + name + ": the scenario does not use this variable");
     if (!value) throw std::runtime_error("--env " + name + ": the variable is not set");
     scenario.host.environment[name] = value;

@@ -281,7 +281,8 @@ Timeline list_machine_steps(const Run& run) {
     steps.push_back(entry_of_call(run, call, Time::max()));
     steps.back().weight = call.pattern.starts_with("tcp") ? 0 : 1;
   }
-  for (Entry& entry : build_timeline({run.scenario, run.result, run.log}))
+  Timeline timeline = build_timeline({run.scenario, run.result, run.log});  // g++ 16 crashes on this call in a `for`
+  for (Entry& entry : timeline)
     if (entry.topic == Topic::Stall || entry.topic == Topic::Preemption) steps.push_back(std::move(entry));
   std::ranges::stable_sort(steps, {}, [](const Entry& step) { return std::pair(step.at, step.event); });
   return steps;

@@ -12,12 +12,12 @@ std::string why_machines_lack(const Scenario& scenario, const std::string& name)
                                              "traffic",  "skipped_faults",  "idle_faults"};
   constexpr std::array of_history{"latency_p50", "latency_p99", "latency_max", "outage",  "downtime",
                                   "succeeded",   "failed",      "refused",     "unknown", "open"};
-  if (scenario.machines.empty() || std::ranges::count(of_packets_and_faults, name) > 0) return "";
-  if (std::ranges::count(values_of({}), name, &RunValue::name) == 0) return "";
+  if (scenario.machines.empty() || std::ranges::contains(of_packets_and_faults, name)) return "";
+  if (!std::ranges::contains(values_of({}), name, &RunValue::name)) return "";
   const bool has_history = !history::rules_of_run(scenario).model.empty();
   const bool has_leader = std::ranges::any_of(scenario.machines, [](const auto& g) { return !g.leader.empty(); });
   std::string why = " for machines";
-  if (std::ranges::count(of_history, name) > 0)
+  if (std::ranges::contains(of_history, name))
     why = has_history ? "" : R"(, because no machine group has the key "workload" or "history")";
   else if (name == "leaderships" || name == "without_leader")
     why = has_leader ? "" : R"(, because no machine group has the key "leader")";

@@ -187,7 +187,7 @@ bool had_all_servers_ended(const RunFacts& facts, Time at) {
 }
 
 void print_ended_servers(const RunResult& result, const Console& console) {
-  if (std::ranges::count(result.findings, property_of_batch_jobs.check, &Finding::check) > 0) return;  // they should
+  if (std::ranges::contains(result.findings, property_of_batch_jobs.check, &Finding::check)) return;  // they should
   if (const auto end = end_of_all_servers(result.facts))
     print_wrapped("no server ran after " + rounded(*end) + ", because all had ended", Style::Doubt, console);
   const auto late = static_cast<std::uint64_t>(std::ranges::count_if(result.faults, [&](const FaultReport& fault) {

@@ -17,7 +17,7 @@ namespace {
 /// GraphQL and JSON-RPC report their errors with the status 200, in a body that may follow its header later.
 void count_errors_in_bytes(std::string_view bytes, CallErrors& errors) {
   const std::string text = in_upper_case(bytes);
-  if (text.find("CONTENT-ENCODING:") != std::string::npos) errors.has_opaque = true;
+  if (text.contains("CONTENT-ENCODING:")) errors.has_opaque = true;
   for (std::size_t at = text.find("ERROR"); at != std::string::npos; at = text.find("ERROR", at + 1))
     ++errors.others["the word"];
 }

@@ -23,8 +23,7 @@ bool begins_inline_commands(std::string_view word) {
       " XGROUP XLEN XPENDING XRANGE XREAD XREADGROUP"
       " ZADD ZCARD ZINCRBY ZPOPMIN ZRANGE ZRANGEBYSCORE ZREM ZSCORE ";
   const std::string spaced = std::string(" ").append(word).append(" ");
-  return of_memcached.find(spaced) == std::string_view::npos &&
-         of_redis.find(in_upper_case(spaced)) != std::string_view::npos;
+  return !of_memcached.contains(spaced) && of_redis.contains(in_upper_case(spaced));
 }
 
 Detected detect_postgres(std::string_view start) {

@@ -12,7 +12,7 @@ using workloads::RespReply;
 using CommandWords = std::vector<std::string>;
 
 bool is_keyword(const CommandWords& words, std::size_t at, std::initializer_list<std::string_view> keywords) {
-  return at < words.size() && std::ranges::count(keywords, in_upper_case(words[at])) > 0;
+  return at < words.size() && std::ranges::contains(keywords, in_upper_case(words[at]));
 }
 
 /// Whether the server stops sending exactly one reply for each command.

@@ -43,7 +43,7 @@ workloads::RespReply inline_command(std::string_view line) {
   return command;
 }
 
-bool is_one_of_types(char type, std::string_view types) { return types.find(type) != std::string_view::npos; }
+bool is_one_of_types(char type, std::string_view types) { return types.contains(type); }
 
 }  // namespace
 

@@ -34,7 +34,7 @@ std::vector<std::string> find_preemption_settings(Scenario scenario, const std::
     const KilledLoop loop = run.facts.killed_loops.front();  // the others may be the same loop in other replicas
     MachineGroup& group = group_of_machine(scenario, loop.machine);
     std::vector<std::uint64_t>& addresses = group.preemption_points[loop.program];
-    if (addresses.size() == most_preemption_points || std::ranges::count(addresses, loop.address) > 0) return {};
+    if (addresses.size() == most_preemption_points || std::ranges::contains(addresses, loop.address)) return {};
     addresses.push_back(loop.address);
     settings[group.name] = setting_of_preemption_points(group);
     run = judged_run(scenario, deploy(scenario), {.plan = false, .stop = &Interrupt::asked()});

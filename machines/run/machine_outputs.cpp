@@ -63,7 +63,7 @@ void MachineOutputs::begin(const Simulator& run) {
   run_ = &run;
   if (!options_.calls.empty())
     watch_.emplace([this](Computer& computer) {
-      if (std::ranges::count(options_.calls, computer.name()) > 0)
+      if (std::ranges::contains(options_.calls, computer.name()))
         computer.machine().record_calls(&calls_[computer.name()]);
     });
   if (options_.logs.empty() || !logs_.empty()) return;

@@ -25,7 +25,7 @@ bool run_shell_line(Computer& computer, int shell, const std::string& line, cons
       if (text.command != shell) continue;
       if (!text.is_error) console.out << text.text << std::flush;
       else if (text.text != end + "0") console.err << text.text << '\n' << std::flush;
-      if (text.is_error && text.text.find(end) != std::string::npos) return true;
+      if (text.is_error && text.text.contains(end)) return true;
     }
     if (const auto exit = std::ranges::find(output.ends, shell, &nodes::MachineOutput::End::command);
         exit != output.ends.end()) {

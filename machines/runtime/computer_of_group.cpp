@@ -249,7 +249,7 @@ void ComputerOfGroup::note_excuses() {
 
 /// Only here is a disk an excuse. Algorithms and programs for Maelstrom are judged by their system model.
 void ComputerOfGroup::note_failed_disk(const std::string& fault) {
-  if (std::ranges::count(group_.tolerated, fault) > 0) return;
+  if (std::ranges::contains(group_.tolerated, fault)) return;
   if (!std::exchange(has_failed_disk_, true))
     run().add_excuse(RunExcuse::Cause::Disk, "a disk failed or lost data, on " + name());
 }

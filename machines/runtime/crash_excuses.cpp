@@ -62,8 +62,7 @@ bool MachineStep::awaits_dependency() const {
 }
 
 bool MachineStep::accepts_crash(const std::string& report) const {
-  return std::ranges::any_of(group_.accepted_crashes,
-                             [&](const std::string& text) { return report.find(text) != std::string::npos; });
+  return std::ranges::any_of(group_.accepted_crashes, [&](const std::string& text) { return report.contains(text); });
 }
 
 }  // namespace faultline

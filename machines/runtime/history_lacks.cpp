@@ -26,7 +26,7 @@ std::map<std::string, std::vector<std::size_t>> operations_with_results(const Hi
 /// An upgrade is a disturbance too. A fault at the time 0 shows only in the other facts.
 bool may_have_lost_data(const RunFacts& run) {
   return run.last_disturbance > Time{} || run.has_lasting_fault || !run.fair || !run.disks_honest ||
-         std::ranges::count(run.crashed, true) > 0;
+         std::ranges::contains(run.crashed, true);
 }
 
 /// Had the server of this read acknowledged a write before? Otherwise it may be a replica that is behind.
@@ -78,7 +78,7 @@ bool is_unreachable(const std::string& server, const DeclaredClients& clients, c
   const ProcessId machine = clients.server_machines.at(server);
   bool has_client = false;
   for (const auto& [client, servers] : clients.servers) {
-    if (!run.correct.at(index(client)) || std::ranges::count(servers, server) == 0) continue;
+    if (!run.correct.at(index(client)) || !std::ranges::contains(servers, server)) continue;
     if (!run.disconnected.contains({client, machine})) return false;
     has_client = true;
   }
@@ -158,7 +158,7 @@ std::string doubt_about_templates(const HistoryOfRun& all, const history::Model&
     const auto follows_write = [&](std::size_t i) { return follows_write_to_its_server(all, model, i); };
     if (function != "cas" && std::ranges::none_of(operations, follows_write)) continue;
     if (function == "cas" && operations.size() <= few_mismatches) continue;
-    const std::size_t shown = std::ranges::count(operations, impossible) > 0 ? impossible : operations.back();
+    const std::size_t shown = std::ranges::contains(operations, impossible) ? impossible : operations.back();
     doubt = "no " + function +
             " in the run found a value, although there was no fault, so either the server loses data " +
             R"(by itself, or the path, key or "result" of the template is wrong; one response was )" + answer(shown);

@@ -99,7 +99,7 @@ std::string JobChecker::describe_machines(const RunFacts& run, bool is_deadlock)
   if (count == 0 || !is_deadlock) return text;
   std::vector<std::string> finished, crashed;
   for (const auto& [p, machine] : machines_)
-    if (machine.must_not_deadlock && std::ranges::count(run.unfinished, p, &UnfinishedThread::process) == 0)
+    if (machine.must_not_deadlock && !std::ranges::contains(run.unfinished, p, &UnfinishedThread::process))
       (machine.is_down ? crashed : finished).push_back(machine.name);
   for (const auto& [names, what] : {std::pair{&crashed, " crashed"}, {&finished, " exited"}}) {
     if (names->empty()) continue;

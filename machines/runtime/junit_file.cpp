@@ -13,7 +13,7 @@ using XmlElement = boost::property_tree::ptree;
 
 std::string message_of_junit_failure(const XmlElement& failure) {
   std::string message = failure.get("<xmlattr>.message", "");
-  if (message.find(' ') == std::string::npos && !failure.data().empty()) message = failure.data();  // a mere code
+  if (!message.contains(' ') && !failure.data().empty()) message = failure.data();  // a mere code
   message.erase(0, message.find_first_not_of(" \t\r\n"));
   return rpc::one_line(message.substr(0, message.find('\n')));
 }

@@ -118,7 +118,7 @@ void MachineLog::look_for_rules(Context& ctx, const std::string& line) const {
 void MachineLog::see_unfinished(Context& ctx, const nodes::MachineOutput::Text& part, Writer writer) {
   const std::string_view before = long_lines.before(part);
   if (nodes::begins_as_antithesis_line(before.empty() ? part.text : before)) {
-    if (part.text.find('}') == std::string::npos) return;
+    if (!part.text.contains('}')) return;
     nodes::MachineOutput::Text line = part;
     line.text = std::string(nodes::first_json_object(std::string(before) + part.text));
     if (is_line_of_broken_assertion(line.text) && early_marks.streams.insert(stream_of_line(line)).second)

@@ -130,7 +130,7 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   setup.disk_model = scenario.disk_model;
   apply_boot_variations(setup, scenario, p);
   for (const std::string& name : group.accepted_syscalls)
-    if (std::ranges::count(nodes::all_syscalls(), name, &nodes::Syscall::name) == 0)
+    if (!std::ranges::contains(nodes::all_syscalls(), name, &nodes::Syscall::name))
       throw std::runtime_error(R"("accept_unsupported" names ")" + name +
                                "\", which is no syscall; `faultline describe --page syscalls` lists them");
   setup.accepted_syscalls = group.accepted_syscalls;

@@ -24,7 +24,7 @@ namespace {
 
 bool is_status_of_bug(int status) {
   constexpr std::array signals{SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGSYS};
-  return WIFSIGNALED(status) && std::ranges::count(signals, WTERMSIG(status)) > 0;
+  return WIFSIGNALED(status) && std::ranges::contains(signals, WTERMSIG(status));
 }
 
 void sync_all_disks(Context& ctx) {

@@ -19,7 +19,7 @@ bool have_all_streams_succeeded(const HistoryOfRun& all, const history::Model& m
     const bool is_recent = attempt.invoked >= since;
     const bool is_in_flight = is_recent && attempt.outcome == ClientAttempt::Outcome::Pending;
     attempt.each_stream([&](StreamId stream) {
-      const bool is_new_key = std::ranges::count(attempt.more_parts, stream) > 0 && used_keys.insert(stream).second;
+      const bool is_new_key = std::ranges::contains(attempt.more_parts, stream) && used_keys.insert(stream).second;
       if (is_new_key) return;  // the program may never return to it
       if (is_in_flight) is_served.try_emplace(stream, false);
       else is_served[stream] = is_recent && attempt.has_succeeded();

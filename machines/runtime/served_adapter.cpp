@@ -37,7 +37,7 @@ void MachineStep::take_adapter_output(nodes::MachineOutput& output) {
   if (adapter.unread.size() > workloads::most_bytes_of_answer)
     throw MachineCannotStart("the adapter of " + computer_.name() + " printed a line of more than 4 MiB");
   for (const auto& transfer : output.transfers) take_adapter_transfer(transfer);
-  if (std::ranges::count(output.ends, *adapter.command, &nodes::MachineOutput::End::command) > 0) {
+  if (std::ranges::contains(output.ends, *adapter.command, &nodes::MachineOutput::End::command)) {
     computer_.at(ctx_).listen(0);
     adapter = {};
     has_new_input_ = true;

@@ -152,7 +152,7 @@ MachineStep::SuiteResult MachineStep::read_suite_result(int status, const std::s
     reports.push_back(computer_.machine().read_file(file).value_or(""));
   bool has_ignored_failure = false;
   for (const JunitTest& test : read_junit_files(reports)) {
-    if (std::ranges::count(group_.suite->ignored, test.name) > 0) {
+    if (std::ranges::contains(group_.suite->ignored, test.name)) {
       has_ignored_failure = has_ignored_failure || test.has_failed;
       continue;
     }
@@ -165,7 +165,7 @@ MachineStep::SuiteResult MachineStep::read_suite_result(int status, const std::s
   if (suite.run->signals > 0 && result.failed.empty()) result.how = "took far longer than usual";
   if (!result.has_passed || !suite.usual || result.passed.size() >= suite.usual->passed.size()) return result;
   for (const std::string& name : suite.usual->passed)
-    if (std::ranges::count(result.passed, name) == 0) result.failed.push_back(name);
+    if (!std::ranges::contains(result.passed, name)) result.failed.push_back(name);
   result.how = "was skipped, or did not run";
   result.has_passed = false;
   return result;

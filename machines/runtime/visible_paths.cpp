@@ -41,7 +41,7 @@ class VisiblePaths {
     if (host_.resolve(on_host(path), &visited).empty()) return;
     for (const std::filesystem::path entry : visited) {
       const std::filesystem::path parent = entry.parent_path();
-      if (std::ranges::count(private_directories, parent.native()) == 0) continue;
+      if (!std::ranges::contains(private_directories, parent.native())) continue;
       setup_.visible.push_back(entry);
       // A package that was unpacked directly into /tmp has no directory of its own.
       if (entry.filename() == "bin" || S_ISREG(host_.mode(entry))) setup_.visible.push_back(parent);
@@ -68,7 +68,7 @@ class VisiblePaths {
       if (!can_precede_input(text.substr(0, begin))) continue;
       const std::size_t line_end = std::min(text.find('\n', begin), text.size());
       for (std::size_t end = begin + 1; end <= line_end; ++end) {
-        if (end < line_end && path_separators.find(text[end]) == std::string::npos) continue;
+        if (end < line_end && !path_separators.contains(text[end])) continue;
         const std::filesystem::path candidate = text.substr(begin, end - begin);
         if (is_machines_own_file(candidate)) continue;
         if (!S_ISDIR(host_.mode(on_host(candidate.parent_path())))) break;

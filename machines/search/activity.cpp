@@ -81,11 +81,11 @@ void MachineActivityWatch::add(const Record& r) {
   const Group& group = groups_.at(index(r.process));
   if (r.kind == Kind::Note && group.is_under_test) add_note(r);
   if (r.kind != Kind::Send || r.peer == r.process) return;
-  if (std::ranges::count(types_of_connect_, r.type) > 0) calls_.see_connection(r.process, r.peer, r.at);
+  if (std::ranges::contains(types_of_connect_, r.type)) calls_.see_connection(r.process, r.peer, r.at);
   if (group.is_client && !first_client_packet_) first_client_packet_ = r.at;
   if (group.is_warming_up) return;
   if (group.is_client) first_packets_.try_emplace(group.name, r.at);
-  else if (std::ranges::count(types_with_data_, r.type) > 0)
+  else if (std::ranges::contains(types_with_data_, r.type))
     (groups_.at(index(r.peer)).is_client ? answers_ : packets_).push_back(r.at);
 }
 

@@ -167,7 +167,7 @@ void add_single_pair(MachinePlan& plan, const CallPair& pair) {
 bool is_read_or_handshake(const CallName& call) {
   constexpr std::array words{"AUTH", "CLIENT", "GET", "HEAD", "HELLO", "INFO", "PING", "SELECT", "SHOW"};
   const std::string first = rpc::in_upper_case(call.pattern.substr(0, call.pattern.find(' ')));
-  return std::ranges::count(words, first) > 0;
+  return std::ranges::contains(words, first);
 }
 
 /// Enough to exhaust the usual pools of connections and threads, if each fault leaks one.

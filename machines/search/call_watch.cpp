@@ -75,7 +75,7 @@ void CallWatch::add_boot_to(MachineActivity& activity, Time end) const {
 void add_new_kinds_of_call(MachineActivity& known, const MachineActivity& later) {
   for (const KindOfCall& kind : later.calls)
     if (known.calls.size() < most_calls_in_campaign &&
-        std::ranges::count(known.calls, kind.name, &KindOfCall::name) == 0)
+        !std::ranges::contains(known.calls, kind.name, &KindOfCall::name))
       known.calls.push_back({kind.name, kind.count, true});
 }
 

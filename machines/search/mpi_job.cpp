@@ -51,7 +51,7 @@ class JobPlan : public Plan {
   }
 
  private:
-  bool has(std::string_view kind) const { return std::ranges::count(model.only, kind) > 0; }
+  bool has(std::string_view kind) const { return std::ranges::contains(model.only, kind); }
   /// The longest fault. The job should still finish after two in a row.
   Duration room() const { return std::max<Duration>(scenario.until - activity_.job_end, 3ms) / 3; }
   Duration log_uniform(Duration low, Duration high) {
@@ -156,7 +156,7 @@ std::vector<std::string> kinds_of_job_faults(const Scenario& scenario, const std
                                           {has_links && model.late, LinkFault::about.name},
                                           {has_links && model.lost, PartitionFault::about.name},
                                           {model.late, PauseFault::about.name}})
-    if (is_possible && (model.only.empty() || std::ranges::count(model.only, kind) > 0)) kinds.emplace_back(kind);
+    if (is_possible && (model.only.empty() || std::ranges::contains(model.only, kind))) kinds.emplace_back(kind);
   return kinds;
 }
 

@@ -21,7 +21,7 @@ class JobTrafficWatch final : public Sink {
   void add(const Record& r) override {
     if (r.kind == Kind::Note || r.kind == Kind::Send) end_ = r.at;
     if (r.kind != Kind::Send) return;
-    const bool is_send = std::ranges::count(point_to_point_, r.type) > 0;
+    const bool is_send = std::ranges::contains(point_to_point_, r.type);
     Link& link = links_[{r.process, r.peer}];
     if (is_send) senders_[r.peer].insert(r.process);
     ++link.messages;

@@ -8,8 +8,8 @@ namespace faultline::patterns {
 namespace {
 
 bool is_awaited_by_group(const MachineGroup& group, const Scenario& scenario) {
-  return std::ranges::any_of(
-      scenario.machines, [&](const MachineGroup& other) { return std::ranges::count(other.after, group.name) > 0; });
+  return std::ranges::any_of(scenario.machines,
+                             [&](const MachineGroup& other) { return std::ranges::contains(other.after, group.name); });
 }
 
 /// Estimates how often the event occurs while a fault waits for it.
@@ -38,7 +38,7 @@ template <class Predicate> const KindOfMoment* any_kind(MachinePlan& plan, Predi
   for (const KindOfMoment& kind : plan.activity.kinds) {
     if (!is_wanted(kind)) continue;
     all.push_back(&kind);
-    if (std::ranges::count(events, kind.event, &Weighted<TriggerEvent>::value) == 0)
+    if (!std::ranges::contains(events, kind.event, &Weighted<TriggerEvent>::value))
       events.push_back({weight_of_event(plan, kind.event), kind.event});
   }
   if (all.empty()) return nullptr;

@@ -24,7 +24,7 @@ void wait_for_clients(const MachinePlan& plan, Fault& fault) {
 
 /// Adds the machine to `hit` if these remain a minority of its group. Returns whether `hit` now contains it.
 bool join_minority(const MachinePlan& plan, ProcessId p, Nodes& hit) {
-  if (std::ranges::count(hit, p) > 0) return true;
+  if (std::ranges::contains(hit, p)) return true;
   const Nodes members = plan.machines_of(*placed_machines(plan.scenario).at(index(p)).group);
   if (2 * (without(members, hit).size() - 1) <= members.size()) return false;
   hit.push_back(p);
@@ -112,7 +112,7 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const
   const auto has_actions = [](const MachineGroup& group) { return !group.actions.empty(); };
   std::vector<std::string> kinds;
   const auto add_if = [&](bool is_possible, std::string_view kind) {
-    if (is_possible && (model.only.empty() || std::ranges::count(model.only, kind) > 0)) kinds.emplace_back(kind);
+    if (is_possible && (model.only.empty() || std::ranges::contains(model.only, kind))) kinds.emplace_back(kind);
   };
   const bool has_managed = std::ranges::any_of(scenario.machines, &MachineGroup::is_managed);
   if (std::ranges::none_of(scenario.machines, is_under_test)) {

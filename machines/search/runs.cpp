@@ -42,7 +42,7 @@ Time first_random_fault(const Scenario& run, const Scenario& given) {
 Time last_branch_point(const Scenario& run, const Scenario& given) {
   Time last{};
   for (const ScenarioReseed& reseed : run.reseeds)
-    if (std::ranges::count(given.reseeds, reseed) == 0) last = reseed.at;
+    if (!std::ranges::contains(given.reseeds, reseed)) last = reseed.at;
   return last;
 }
 
@@ -54,7 +54,7 @@ bool restart_hides_races(const FuzzTarget& target, const MachineActivity& activi
   };
   return std::ranges::count_if(placed_machines(*target.scenario), is_server) == 1 && !activity.answers.empty() &&
          std::ranges::none_of(activity.kinds, stores_data) &&
-         std::ranges::count(kinds_of_machine_faults(*target.scenario, target.custom), name_of_stalls) > 0;
+         std::ranges::contains(kinds_of_machine_faults(*target.scenario, target.custom), name_of_stalls);
 }
 
 /// The sites from `first` on. The calls of the first run are tried on every trunk, and all others where they were seen.
@@ -114,8 +114,8 @@ RunFeedback feedback_of_machines(const FuzzTarget& target, const Recipe& recipe,
   const bool is_first_run = !recipe.activity;
   if (is_first_run || trial.failures.empty())
     feedback.sites = found_sites(plan, watch, is_first_run, first, target.outside ? first : trial.final_phase);
-  feedback.branch.has_call_sites = std::ranges::count(feedback.sites, SiteName::Kind::Call,
-                                                      [](const FoundSite& site) { return site.name.kind; }) > 0;
+  feedback.branch.has_call_sites =
+      std::ranges::contains(feedback.sites, SiteName::Kind::Call, [](const FoundSite& site) { return site.name.kind; });
   return feedback;
 }
 
@@ -131,7 +131,7 @@ TriedCalls tried_calls(const Scenario& run, const Scenario& given, const TriedBy
         calls.faults[pair.call].try_emplace(static_cast<std::uint8_t>(pair.action));
   for (const MachineGroup& group : run.machines)
     for (const auto& [name, _] : group.alternatives)
-      calls.alternatives[name] |= std::ranges::count(group.used_alternatives, name) > 0 ? 1U : 0U;
+      calls.alternatives[name] |= std::ranges::contains(group.used_alternatives, name) ? 1U : 0U;
   const auto aimed = recipe.aimed && !recipe.aimed->aims.empty() ? recipe.aimed->aims.back().pair : std::nullopt;
   if (aimed && aimed->site.kind != SiteName::Kind::Call) return calls;
   for (std::size_t line = given.faults.size(); line < std::min(run.faults.size(), tried.plan.size()); ++line) {

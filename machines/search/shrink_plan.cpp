@@ -75,7 +75,7 @@ bool fails_during_fault(const ObservedFailure& run) {
 
 bool has_other_cause(const ShrinkDriver& driver, const ObservedFailure& candidate) {
   for (const Failure& failure : candidate.trial.failures)
-    if (std::ranges::count(driver.best_run().trial.failures, failure.check, &Failure::check) == 0) return true;
+    if (!std::ranges::contains(driver.best_run().trial.failures, failure.check, &Failure::check)) return true;
   if (fails_during_fault(candidate) && !fails_during_fault(driver.best_run())) return true;
   const ObservedFailure& original = driver.original();
   if (candidate.failed_at < finale_of(candidate.scenario) || !may_fail_by_being_slow(original)) return false;

@@ -177,7 +177,7 @@ class BranchBuilder {
   }
 
   void branch_at(Time at) {
-    if (std::ranges::count(given_.reseeds, at, &ScenarioReseed::at) == 0)
+    if (!std::ranges::contains(given_.reseeds, at, &ScenarioReseed::at))
       set_reseed(plan_.scenario, at, plan_.any_seed());
   }
 

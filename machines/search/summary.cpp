@@ -15,10 +15,10 @@ void fit_summary_to(const std::vector<std::string>& possible, TriedSummary& trie
                     std::string_view optional_kind = {}) {
   tried.messages.clear();  // the kinds of packet say nothing about the programs
   std::erase_if(tried.faults, [&](const TriedSummary::FaultRow& row) {
-    return row.planned == 0 && row.kind != optional_kind && std::ranges::count(possible, row.kind) == 0;
+    return row.planned == 0 && row.kind != optional_kind && !std::ranges::contains(possible, row.kind);
   });
   for (const std::string& kind : possible)
-    if (std::ranges::count(tried.faults, kind, &TriedSummary::FaultRow::kind) == 0) tried.faults.push_back({kind});
+    if (!std::ranges::contains(tried.faults, kind, &TriedSummary::FaultRow::kind)) tried.faults.push_back({kind});
 }
 
 }  // namespace

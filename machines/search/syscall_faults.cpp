@@ -24,7 +24,7 @@ std::vector<FoundSite::Fault> faults_at_syscall(const MachinePlan& plan, const S
   const auto add_if = [&](bool is_allowed, std::string_view name, std::uint32_t rank) {
     if (is_allowed) faults.push_back({std::string(name), rank + (changes_disk(kind) ? 0 : 1)});
   };
-  const bool may_stop = plan.model.restarts && std::ranges::count(plan.model.spared, visit.visit.process) == 0;
+  const bool may_stop = plan.model.restarts && !std::ranges::contains(plan.model.spared, visit.visit.process);
   const bool may_disturb = plan.has_call_kind(SyscallFault::about.name), may_fail = may_disturb && may_stop;
   const std::vector<std::string_view> errors = errors_of(kind);
   for (const std::string_view error : errors) add_if(may_fail, error, error == errors.front() ? 0 : 2);
@@ -135,7 +135,7 @@ void add_missing_stops_after_errors(MachinePlan& plan, std::size_t given_faults)
     const auto is_later_stop = [&](const Fault& other) {
       const auto* const stop = std::get_if<CrashFault>(&other.what);
       const auto* const victims = stop ? std::get_if<Nodes>(&stop->target) : nullptr;
-      return victims && other.at >= fault.at && std::ranges::count(*victims, p) > 0;
+      return victims && other.at >= fault.at && std::ranges::contains(*victims, p);
     };
     if (std::ranges::none_of(plan.scenario.faults, is_later_stop))
       add_stop_after_error(plan, p, plan.ready, !syscall->kills);

@@ -216,7 +216,7 @@ class HttpFormat final : public WireFormat {
     const bool is_error = response.status >= 300 || (document && reports_error(document->root(), t));
     // A value may contain any text, so texts count only in errors.
     const auto matches = [&](const HttpAnswerPattern& pattern) {
-      return std::ranges::count(pattern.statuses, response.status) > 0 ||
+      return std::ranges::contains(pattern.statuses, response.status) ||
              (is_error && has_one_of_texts(response.body, pattern.texts));
     };
     const std::string shown = "HTTP " + std::to_string(response.status) + " " + response.body.substr(0, 400);

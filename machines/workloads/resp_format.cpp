@@ -175,7 +175,7 @@ class RespFormat final : public WireFormat {
   bool has_key_of_its_own(const std::string& function) const {
     const RespCommand& own = templates_.functions.at(function);
     return own.size() > 1 && std::ranges::none_of(templates_.functions, [&](const auto& other) {
-             return other.first != function && std::ranges::count(other.second, own[1]) > 0;
+             return other.first != function && std::ranges::contains(other.second, own[1]);
            });
   }
 

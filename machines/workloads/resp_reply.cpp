@@ -40,8 +40,7 @@ class RespParser {
     constexpr std::string_view types = "+-:$*_#,(!=%~|";
     if (rest_.empty()) return {};
     const char type = rest_.front();
-    if (types.find(type) == std::string_view::npos || depth > most_depth || ++replies_ > most_replies)
-      return malformed();
+    if (!types.contains(type) || depth > most_depth || ++replies_ > most_replies) return malformed();
     const auto line = take_line();
     if (!line) return {};
 

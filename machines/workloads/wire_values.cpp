@@ -170,8 +170,7 @@ std::optional<WireFollowUp> follow_up_at(WireOperation operation, const std::str
 }
 
 bool has_one_of_texts(std::string_view text, const std::vector<std::string>& parts) {
-  return std::any_of(parts.begin(), parts.end(),
-                     [&](const std::string& part) { return text.find(part) != std::string_view::npos; });
+  return std::any_of(parts.begin(), parts.end(), [&](const std::string& part) { return text.contains(part); });
 }
 
 }  // namespace faultline::workloads

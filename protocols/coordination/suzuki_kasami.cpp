@@ -75,7 +75,7 @@ struct SuzukiKasami {
   }
   bool pass_token(Context& me) {
     for (const auto& [q, number] : requested)
-      if (number > token->served[q] && std::ranges::count(token->queue, q) == 0) token->queue.push_back(q);
+      if (number > token->served[q] && !std::ranges::contains(token->queue, q)) token->queue.push_back(q);
     if (token->queue.empty()) return false;
     const ProcessId next = token->queue.front();
     token->queue.erase(token->queue.begin());

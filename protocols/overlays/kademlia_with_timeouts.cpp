@@ -113,7 +113,7 @@ struct KademliaWithTimeouts {
   }
   void add_contact(Context& ctx, ProcessId p) {
     std::vector<ProcessId>& bucket = bucket_of(ctx, p);
-    if (bucket.size() >= *k || std::ranges::count(bucket, p) > 0) return;
+    if (bucket.size() >= *k || std::ranges::contains(bucket, p)) return;
     bucket.push_back(p);
     ctx.report(peer_overlay::RoutingChanged{});
   }

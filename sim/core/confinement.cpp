@@ -31,8 +31,7 @@ bool is_confined() { return confining_folder.has_value(); }
 std::optional<std::string> why_forbidden(const std::string& file) {
   namespace fs = std::filesystem;
   if (!confining_folder) return {};
-  if (file.find('\0') != std::string::npos)
-    return "its name contains a NUL byte";  // the system would cut the name there
+  if (file.contains('\0')) return "its name contains a NUL byte";  // the system would cut the name there
   std::error_code none;
   const fs::path real = fs::weakly_canonical(fs::absolute(file, none), none);  // empty after an error
   const bool is_dangling_link = fs::is_symlink(real, none);

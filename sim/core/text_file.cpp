@@ -74,7 +74,7 @@ TextEncoding encoding_of_text(std::string_view start) {
   // A log may have colours, and a block of NUL from a crash. It does not have many of the other control characters.
   const auto controls = static_cast<std::size_t>(
       std::ranges::count_if(start, [](char c) { return (c > 0 && c < '\a') || (c > '\r' && c < '\x1b'); }));
-  const bool is_binary = start.find('\0') != std::string_view::npos && controls > 2 && 50 * controls > start.size();
+  const bool is_binary = start.contains('\0') && controls > 2 && 50 * controls > start.size();
   return is_binary ? TextEncoding::Binary : TextEncoding::Utf8;
 }
 

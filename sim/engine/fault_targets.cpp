@@ -111,7 +111,7 @@ ResolvedTargets FaultInjector::resolve(std::size_t line, std::span<const Process
       all.hits = all.hits && !processes.empty();
       if (list && list->empty()) continue;  // all processes
       for (const ProcessId p : companions_of(*targets[number]))
-        if (std::ranges::count(processes, p) == 0) processes.push_back(p);
+        if (!std::ranges::contains(processes, p)) processes.push_back(p);
       if (has_follower) of_others.insert(processes.begin(), processes.end());
       all.targets[number] = std::move(processes);
     }

@@ -76,7 +76,7 @@ void LiarsMemory::add(ProcessId liar, Payload message) {
     if (std::ranges::none_of(names, [&](const std::string& name) { return has_struct_name(type, name); })) return true;
     std::deque<std::string>& known = values_[{liar, &type}];
     std::string bytes = type.encode(value);
-    if (std::ranges::find(known, bytes) != known.end()) return true;
+    if (std::ranges::contains(known, bytes)) return true;
     known.push_back(std::move(bytes));
     if (known.size() > most) known.erase(known.begin() + 1);
     return true;

@@ -26,10 +26,10 @@ template <class... Kinds> bool is_fault_of_kind(const Fault& fault) {
 /// Is the text in a logged line, which has no type, or in the JSON of a value?
 bool shows_text(std::uint32_t type, std::string_view content, const std::string& text) {
   if (text.empty()) return true;
-  if (type == 0) return content.find(text) != std::string_view::npos;
+  if (type == 0) return content.contains(text);
   json::Writer shown;
   put_json(shown, type, content);
-  return shown.out.find(text) != std::string::npos;
+  return shown.out.contains(text);
 }
 
 }  // namespace
@@ -264,7 +264,7 @@ bool TriggerWatcher::has_right_content(const Watch& watched, const Seen& seen) c
   return std::ranges::any_of(watched.types, [&](std::uint32_t type) {
     std::array<char, sizeof type> id{};
     std::memcpy(id.data(), &type, sizeof type);
-    return type == seen.type || seen.content.find(std::string_view(id.data(), id.size())) != std::string_view::npos;
+    return type == seen.type || seen.content.contains(std::string_view(id.data(), id.size()));
   });
 }
 
@@ -274,7 +274,7 @@ bool TriggerWatcher::is_among(const Watch& watched, const Target& target, Proces
     const Scenario& s = engine_.scenario;
     for (const auto* groups : {&s.processes.groups, &s.network.regions})
       if (const auto named = groups->find(group->group); named != groups->end())
-        return std::ranges::count(named->second, p) > 0;
+        return std::ranges::contains(named->second, p);
     return false;
   }
   if (const auto role = event_role_of(target)) {
@@ -284,7 +284,7 @@ bool TriggerWatcher::is_among(const Watch& watched, const Target& target, Proces
   }
   if (const auto* named = std::get_if<RoleTarget>(&target)) {
     const EquipmentOfRun& machines = engine_.processes.equipment();
-    if (std::ranges::count(named->companions, p) > 0) return true;
+    if (std::ranges::contains(named->companions, p)) return true;
     if (machines.knows_role(named->role)) return machines.holder_of(named->role) == p;
   }
   return engine_.deployment.takes_part(p) && holds_itself_for_leader(p) != is_follower(target);

@@ -81,7 +81,7 @@ std::vector<SyscallClass> classes_matching(std::string_view pattern) {
 }
 
 bool matches_syscall(std::string_view pattern, std::string_view text) {
-  const bool has_object = pattern.find(' ') != std::string_view::npos;
+  const bool has_object = pattern.contains(' ');
   return pattern.empty() || matches_wildcards(pattern, has_object ? text : name_in_syscall_text(text));
 }
 

@@ -72,34 +72,36 @@ using BrokenModels = ShortList<BrokenModel, 3>;
 
 /// An algorithm's entry in the catalogue, written beside its code.
 struct About {
-  std::string_view title{};   ///< "Eager Reliable Broadcast"
-  std::string_view source{};  ///< "CGR Algorithm 3.3"
+  std::string_view title FAULTLINE_EMPTY;   ///< "Eager Reliable Broadcast"
+  std::string_view source FAULTLINE_EMPTY;  ///< "CGR Algorithm 3.3"
   Model model{};
-  Formula tolerates{};  ///< the largest number of faulty processes
-  Formula liars{};      ///< how many of them may lie; empty: none
+  Formula tolerates FAULTLINE_EMPTY;  ///< the largest number of faulty processes
+  Formula liars FAULTLINE_EMPTY;      ///< how many of them may lie; empty: none
   /// The number of messages of a run without failures: for each request; if each process makes one request, for all of
   /// them together; if the port has no requests, for each process in each period. Each link counts as one message.
   /// Messages of shared services are not counted. Empty: not given.
-  Cost messages{};
-  Cost steps{};                ///< message delays until the last indication; empty: not given
-  Needs needs{};               ///< for its liveness properties
-  BrokenModels outside{};      ///< what happens outside its system model
-  std::string_view summary{};  ///< what it does and guarantees, in a sentence or two
+  Cost messages FAULTLINE_EMPTY;
+  Cost steps FAULTLINE_EMPTY;                ///< message delays until the last indication; empty: not given
+  Needs needs{};                             ///< for its liveness properties
+  BrokenModels outside FAULTLINE_EMPTY;      ///< what happens outside its system model
+  std::string_view summary FAULTLINE_EMPTY;  ///< what it does and guarantees, in a sentence or two
   /// It sends a window of messages at once, and takes another order of their arrival for losses. The network then keeps
   /// the order of the messages of a link that arrive at the same time.
   bool sends_windows = false;
-  ShortList<ParameterTraits, 12> parameters{};  ///< values worth trying, and what they mean; drawn in this order
-  AlgorithmHooks hooks{};                       ///< it does not compile if one of these is missing or misspelt
-  bool relies_on_clocks = false;                ///< it is safe only if no clock runs much faster than another
+  /// Values worth trying, and what they mean. They are drawn in this order.
+  ShortList<ParameterTraits, 12> parameters FAULTLINE_EMPTY;
+  AlgorithmHooks hooks{};         ///< it does not compile if one of these is missing or misspelt
+  bool relies_on_clocks = false;  ///< it is safe only if no clock runs much faster than another
   /// It is a perfect failure detector that exchanges heartbeats in each period. `explore` then delivers these at once,
   /// and counts the periods.
   bool detects_by_heartbeats = false;
   /// Internal, and may go away: only the strategy `aimed` attacks its leader(), so the others keep their runs.
   bool has_leader_only_if_aimed = false;
-  Formula unfit_for_liars{};  ///< no random stack has it below a fail-arbitrary algorithm that tolerates so many liars
+  /// No random stack has it below a fail-arbitrary algorithm that tolerates so many liars.
+  Formula unfit_for_liars FAULTLINE_EMPTY;
   /// Other names of the field for it or for its parts, with commas between them: "ABD, Attiya-Bar-Noy-Dolev".
   /// `describe` and `list` answer to them.
-  std::string_view known_as{};
+  std::string_view known_as FAULTLINE_EMPTY;
   /// It recovers from any values in its plain fields. Only such an algorithm is affected by the fault "corrupt", and
   /// random scenarios contain that fault if it is the outermost one.
   bool is_self_stabilizing = false;
@@ -107,9 +109,9 @@ struct About {
   bool is_only_outermost = false;
   /// The largest number of processes that may be down or recovering at a time. The hook `is_recovering` says when a
   /// recovery has ended; without it, a restart ends it. Empty: any number.
-  Formula down_at_once{};
+  Formula down_at_once FAULTLINE_EMPTY;
   /// The name of another algorithm of its port, whose own properties and checker apply to this one too.
-  std::string_view adopts_properties_of{};
+  std::string_view adopts_properties_of FAULTLINE_EMPTY;
 };
 
 enum class PropertyKind : std::uint8_t { Safety, Liveness };

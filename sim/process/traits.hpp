@@ -7,6 +7,16 @@
 
 #include "sim/process/formula.hpp"
 
+// The initializer of a member of class type that users may omit. g++ 16 crashes on `static constexpr About about{...}`
+// in a class template if such a member has one. Without it, g++ would warn of each omitted member.
+#if __GNUC__ == 16 && !defined(__clang__)
+#define FAULTLINE_EMPTY
+#pragma GCC diagnostic ignored "-Wmissing-field-initializers"
+#else
+#define FAULTLINE_EMPTY \
+  {}
+#endif
+
 namespace faultline {
 
 /// What the value of a parameter means to the search or to the engine.
@@ -43,15 +53,15 @@ struct PortTraits {
   bool needs_all_up = false;       ///< it serves nobody while a process is down, so fewer runs have a final crash
   /// The algorithm that `explore` chooses if the network neither loses nor repeats messages. It sends each message
   /// once, and has no timers.
-  std::string_view on_reliable_network{};
+  std::string_view on_reliable_network FAULTLINE_EMPTY;
   /// For a port with Usage::Once whose properties are about equal requests: two texts for the Payload of the request.
   /// Often all processes then request the first one.
-  ShortList<std::string_view, 2> rival_values{};
+  ShortList<std::string_view, 2> rival_values FAULTLINE_EMPTY;
   /// These hold for each algorithm of the port that has a parameter of such a name and has no About::parameters.
-  std::span<const ParameterTraits> usual_parameters{};
+  std::span<const ParameterTraits> usual_parameters FAULTLINE_EMPTY;
   /// For a port whose properties compare equal requests after the last fault: a text for the Payload of the request.
   /// In a run that is long enough, each process then requests it.
-  std::string_view late_common_value{};
+  std::string_view late_common_value FAULTLINE_EMPTY;
 };
 
 /// What a command, a request, an indication or a report does. It is about the first field of the struct.

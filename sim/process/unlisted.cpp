@@ -8,7 +8,7 @@
 namespace faultline {
 namespace {
 
-bool is_in(std::span<const Type* const> list, const Type* type) { return std::ranges::count(list, type) > 0; }
+bool is_in(std::span<const Type* const> list, const Type* type) { return std::ranges::contains(list, type); }
 
 /// Changes nothing.
 class PayloadFinder final : public Editor {

@@ -160,7 +160,7 @@ bool CutsAndPauses::apply_next(Time until, bool is_up) {
 void CutsAndPauses::begin(std::size_t line, bool is_up) {
   const auto& what = plan_[line].fault.what;
   const auto is_hit = [&](const Target& target) {
-    return resolved(target).empty() || std::ranges::count(resolved(target), process_) > 0;
+    return resolved(target).empty() || std::ranges::contains(resolved(target), process_);
   };
   if (const auto* pause = std::get_if<PauseFault>(&what); pause && is_up && is_hit(pause->target)) pauses_.insert(line);
   if (const auto* resume = std::get_if<ResumeFault>(&what); resume && is_hit(resume->target)) pauses_.clear();

@@ -82,7 +82,7 @@ EndReason recorded_end_reason(std::span<const Recording> recordings) {
 Time planned_end(const RecordingHead& head) {
   const PartlyRead read = read_partly(head.scenario, "the recording");
   const bool is_known = read.scenario.processes.count == head.ranks && read.scenario.until > Time{} &&
-                        std::ranges::count(read.problems, "/until", &Problem::pointer) == 0;
+                        !std::ranges::contains(read.problems, "/until", &Problem::pointer);
   return is_known ? read.scenario.until : Time::max();
 }
 
@@ -189,7 +189,7 @@ class RecordedTraceMaker {
       const auto* crash = std::get_if<CrashFault>(&plan_[i].fault.what);
       const auto* churn = std::get_if<ChurnFault>(&plan_[i].fault.what);
       const Target* target = crash ? &crash->target : churn ? &churn->target : nullptr;
-      if (target && plan_[i].began && (resolved(*target).empty() || std::ranges::count(resolved(*target), rank.id) > 0))
+      if (target && plan_[i].began && (resolved(*target).empty() || std::ranges::contains(resolved(*target), rank.id)))
         rank.crashes.push_back(i);
     }
     std::ranges::stable_sort(rank.crashes, {}, [&](std::size_t line) { return *plan_[line].began; });
@@ -229,7 +229,7 @@ class RecordedTraceMaker {
     for (auto line = rank.crashes.begin(); line != rank.crashes.end();) {
       const RecordedFault& crash = plan_[*line];
       const bool begins = crash.was_resolved
-                              ? std::ranges::count(batch.resolved_targets, *line, &ResolvedTargets::line) > 0
+                              ? std::ranges::contains(batch.resolved_targets, *line, &ResolvedTargets::line)
                               : *crash.began <= batch.at;
       if (!begins) {
         ++line;

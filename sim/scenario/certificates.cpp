@@ -16,7 +16,7 @@ std::string first_certificate(const std::filesystem::path& file) {
   constexpr std::size_t longest_head = 1 << 15;  // room for a key before the certificate
   std::string text(longest_head, '\0');
   std::ifstream(file).read(text.data(), std::ssize(text));
-  if (text.find(marker) == std::string::npos) return {};
+  if (!text.contains(marker)) return {};
   text.erase(0, text.find(marker) + marker.size());
   text.resize(std::min(text.size(), text.find('-')));
   std::erase_if(text, [](char c) { return c == '\n' || c == '\r'; });

@@ -9,7 +9,7 @@ namespace faultline {
 HostNames all_host_names(const Scenario& scenario) {
   HostNames names;
   const auto add = [&](const std::string& name, ProcessId machine) {
-    if (std::ranges::count(names[name], machine) == 0) names[name].push_back(machine);
+    if (!std::ranges::contains(names[name], machine)) names[name].push_back(machine);
   };
   for (const PlacedMachine& machine : placed_machines(scenario)) {
     add(machine.name, machine.process);
@@ -30,7 +30,7 @@ HostNames dns_host_names(const Scenario& scenario) {
   if (has_move(scenario)) return all_host_names(scenario);
   if (wanted.empty()) return {};
   HostNames names = all_host_names(scenario);
-  std::erase_if(names, [&](const auto& name) { return std::ranges::count(wanted, name.first) == 0; });
+  std::erase_if(names, [&](const auto& name) { return !std::ranges::contains(wanted, name.first); });
   return names;
 }
 

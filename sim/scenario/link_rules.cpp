@@ -15,9 +15,7 @@ Duration usual_latency(const Distribution& latency) {
   return samples[samples.size() / 2];
 }
 
-bool covers(const std::vector<ProcessId>& list, ProcessId p) {
-  return list.empty() || std::ranges::find(list, p) != list.end();
-}
+bool covers(const std::vector<ProcessId>& list, ProcessId p) { return list.empty() || std::ranges::contains(list, p); }
 
 LinkRules::LinkRules(const Scenario& s) : network_(&s.network) {
   if (s.network.between.empty()) return;

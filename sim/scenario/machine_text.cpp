@@ -17,7 +17,7 @@ bool is_operator_of_shell(std::string_view word) {
 /// Takes one word from the beginning of the text. Returns false if a quote is not closed.
 bool take_word_of_command(std::string_view& text, std::string& word) {
   char quote = 0;
-  while (!text.empty() && (quote != 0 || spaces_of_commands.find(text[0]) == std::string_view::npos)) {
+  while (!text.empty() && (quote != 0 || !spaces_of_commands.contains(text[0]))) {
     const char c = text[0];
     const std::size_t placeholder = word.ends_with('$') ? 0 : length_of_placeholder(text);
     const bool may_escape = c == '\\' && text.size() > 1 && quote != '\'';

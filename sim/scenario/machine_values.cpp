@@ -262,7 +262,7 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::disk_faults(
     [](ScenarioReader& r, Value v, Texts& out, Rule) {
       const Texts words(std::begin(words_of_tolerated_faults), std::end(words_of_tolerated_faults));
       r.distinct_texts(v, out, R"(a disk fault, such as "rot",)", [&](Value item) {
-        if (std::ranges::count(words, item.string()) > 0) return;
+        if (std::ranges::contains(words, item.string())) return;
         r.wrong(item, ", where a disk fault is expected" + did_you_mean(item.string(), words) + " (there are " +
                           enumerate(words) + "; other faults excuse nothing anyway)");
       });

@@ -16,7 +16,7 @@ bool is_target_in_group(const std::string& target, const MachineGroup& group) {
 }  // namespace
 
 bool group_awaits(const MachineGroup& group, const MachineGroup& other) {
-  if (!group.after.empty()) return std::ranges::count(group.after, other.name) > 0;
+  if (!group.after.empty()) return std::ranges::contains(group.after, other.name);
   if (!group.workload) return group.is_client && !other.is_client && (!other.ready.empty() || other.health);
   return std::ranges::any_of(group.workload->to, [&](const std::string& to) { return is_target_in_group(to, other); });
 }

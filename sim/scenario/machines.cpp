@@ -93,7 +93,7 @@ bool is_prepared_file(std::string_view path, const MachineGroup& group) {
 }
 
 std::string path_of_program(const std::string& written, const MachineGroup& group) {
-  if (written.find('/') == std::string::npos) return written;
+  if (!written.contains('/')) return written;
   const std::string on_machine = (std::filesystem::path(folder_of_machines) / written).lexically_normal().string();
   return is_prepared_file(on_machine, group) ? on_machine : path_from_here(written, group);
 }

@@ -8,7 +8,7 @@ namespace {
 /// These strings are what the releases stored. They do not follow today's wording.
 bool was_saved_by_released_explore(const Scenario& s) {
   return s.about.starts_with("`faultline explore` has found this ") ||
-         (!s.schedule.events.empty() && s.name.find(" violates ") != std::string::npos);
+         (!s.schedule.events.empty() && s.name.contains(" violates "));
 }
 
 }  // namespace

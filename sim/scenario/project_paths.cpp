@@ -77,7 +77,7 @@ void follow_moved_project(HostFacts& host, const std::string& to) {
   std::vector<std::string> directories = split_search_path(host.path);
   const std::vector<std::string> still_in_use = shell_search_path();
   for (std::string& directory : directories)
-    if (std::ranges::count(still_in_use, directory) == 0) directory = path_after_move(directory, from, to);
+    if (!std::ranges::contains(still_in_use, directory)) directory = path_after_move(directory, from, to);
   host.path = join_search_path(directories);
 }
 

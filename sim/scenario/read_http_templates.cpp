@@ -76,7 +76,7 @@ class HttpTemplateReader : request_text::TemplateReader {
     for (const Value source : v.children()) {
       const std::string name = source.name();
       const bool is_word = !name.empty() && std::ranges::all_of(name, [](char c) { return c >= 'a' && c <= 'z'; });
-      if (!is_word || std::ranges::count(placeholders, name) > 0)
+      if (!is_word || std::ranges::contains(placeholders, name))
         problem(source, "a placeholder needs a name of lowercase letters, other than key, old and new");
       placeholders.push_back(name);
       out.from_read[name] = text(source, R"(a JSON pointer such as "/version", or a header name such as "ETag",)");

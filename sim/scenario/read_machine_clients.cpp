@@ -110,9 +110,9 @@ bool ScenarioReader::check_templates(Value v, const MachineWorkload& workload) {
 bool ScenarioReader::check_function(Value name, const MachineWorkload& workload,
                                     const std::vector<std::string>& offered) {
   const std::string function = name.string();
-  if (std::ranges::count(offered, function) > 0) return true;
+  if (std::ranges::contains(offered, function)) return true;
   const std::vector<std::string> all = functions_of_workload(workload.kind);
-  if (std::ranges::count(all, function) > 0)
+  if (std::ranges::contains(all, function))
     wrong(name, std::string(", for which ") + (workload.http.empty() ? R"("resp")" : R"("http")") +
                     " has no template; add one, or choose among " + enumerate(offered));
   else
@@ -142,8 +142,7 @@ void ScenarioReader::check_nodes_of_requests(Value requests, const MachineWorklo
   for (const Value request : requests.children()) {
     const auto node = request.is(JsonType::Object) ? request.find("node") : std::nullopt;
     if (full()) return;
-    if (!node || !node->is(JsonType::String) || names.empty() || std::ranges::count(names, node->string()) > 0)
-      continue;
+    if (!node || !node->is(JsonType::String) || names.empty() || std::ranges::contains(names, node->string())) continue;
     wrong(*node, R"(, which is not a machine in "to")" + did_you_mean(node->string(), names) + " (there are " +
                      json_text::shorten(enumerate(names), 200) + ")");
   }

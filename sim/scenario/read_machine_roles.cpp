@@ -20,7 +20,7 @@ void ScenarioReader::check_names_of_roles(Value v) {
     for (const Value entry : roles.children()) {
       const std::string name = entry.name();
       if (name.empty() || !is_letter(name.front())) wrong(entry.key(), " as a role; its name must begin with a letter");
-      else if (named(name) || std::ranges::count(reserved, name) > 0 || event_role_of(RoleTarget{name}))
+      else if (named(name) || std::ranges::contains(reserved, name) || event_role_of(RoleTarget{name}))
         wrong(entry.key(), " as a role; it already means something as a target, choose another");
     }
   }

@@ -193,7 +193,7 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
 
 void ScenarioReader::line_of_log(Value v, std::string& out) {
   out = machine_text(v);
-  if (v.is(JsonType::String) && (out.empty() || out.find('\n') != std::string::npos))
+  if (v.is(JsonType::String) && (out.empty() || out.contains('\n')))
     wrong(v, ", where a substring of a log line is expected");
 }
 
@@ -207,8 +207,8 @@ std::string ScenarioReader::machine_text(Value v) {
 }
 
 void ScenarioReader::note_machine_text(Value v, const std::string& value) {
-  if (value.find('\0') != std::string::npos) wrong(v, ", which contains a NUL character");
-  else if (value.find('{') != std::string::npos) machine_texts_.push_back({v, value, {}});
+  if (value.contains('\0')) wrong(v, ", which contains a NUL character");
+  else if (value.contains('{')) machine_texts_.push_back({v, value, {}});
 }
 
 MachineCommand ScenarioReader::machine_command(Value v) {
@@ -275,7 +275,7 @@ void ScenarioReader::machine_files(Value v, std::map<std::string, MachineFile>& 
     const std::string name = member.name();
     const std::string path = path_on_machine(name);
     const std::size_t brace = std::min(name.find('{'), name.size());
-    if (name.empty() || path == "/" || name.find('\0') != std::string::npos)
+    if (name.empty() || path == "/" || name.contains('\0'))
       problem(member.key(), "found " + quoted_name(name) + ", where the path of a file on the machine is expected");
     else if (length_of_placeholder(name.substr(brace)) > 0)
       problem(member.key(), "found " + quoted_name(name) + ", but a path on the machine cannot contain a placeholder");

@@ -61,7 +61,7 @@ std::vector<std::string> functions_of_workload(MachineWorkload::Kind kind) {
 
 bool takes_argument(std::string_view function) {
   constexpr std::string_view without[] = {"read", "get", "dequeue", "acquire", "release"};
-  return std::ranges::count(without, function) == 0;
+  return !std::ranges::contains(without, function);
 }
 
 std::vector<std::string> functions_with_template(const MachineWorkload& workload) {

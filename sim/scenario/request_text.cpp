@@ -192,7 +192,7 @@ std::string percent_encoded(std::string_view bytes, std::string_view kept) {
   std::string text;
   for (const char c : bytes) {
     const auto byte = static_cast<unsigned char>(c);
-    if (letters_and_digits.find(c) != std::string_view::npos || kept.find(c) != std::string_view::npos) text += c;
+    if (letters_and_digits.contains(c) || kept.contains(c)) text += c;
     else text += {'%', hexadecimal[byte / 16], hexadecimal[byte % 16]};
   }
   return text;

@@ -83,7 +83,7 @@ std::vector<std::string> shell_search_path() {
     if (error) continue;
     for (const std::string& directory :
          directories_behind_shims(absolute.has_filename() ? absolute : absolute.parent_path()))
-      if (std::ranges::count(directories, directory) == 0) directories.push_back(directory);
+      if (!std::ranges::contains(directories, directory)) directories.push_back(directory);
   }
   return directories;
 }

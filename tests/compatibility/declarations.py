@@ -12,14 +12,14 @@ import tempfile
 
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "suite"))
-from build_folder import ROOT, common_flags, run  # noqa: E402
+from build_folder import ROOT, clang_flags, run  # noqa: E402
 
 RELEASE = "957f9f2f"
 SKIPPED = 77
 try:
     from header_breaks import Headers, find_breaks
 except ModuleNotFoundError:
-    print("skipped: python3-clang-19 is not installed")
+    print("skipped: python3-clang-22 is not installed")
     sys.exit(SKIPPED)
 
 
@@ -72,7 +72,7 @@ def main(build):
         subprocess.run(["cmake", "--install", build, "--component", "dev", "--prefix", work / "today"], check=True,
                        stdout=subprocess.DEVNULL)
         symbols = set(run(["nm", "--defined-only", "--just-symbols", *work.glob("today/**/*.a")]).stdout.split())
-        flags = [flag for flag in common_flags(build) if not flag.startswith("-I")]
+        flags = [flag for flag in clang_flags(build) if not flag.startswith("-I")]
         breaks = compare(work / "released", work / "today/include", flags, symbols)
     print(*breaks, f"{len(breaks)} breaks", sep="\n")
     return 1 if breaks else 0

@@ -8,7 +8,7 @@ import unittest
 try:
     from header_breaks import Headers, find_breaks
 except ModuleNotFoundError:
-    print("skipped: python3-clang-19 is not installed")
+    print("skipped: python3-clang-22 is not installed")
     sys.exit(77)
 
 STALL = "struct Stall { Stall(int) {} int from; long until; }; inline void show(Stall) {}"

@@ -1,8 +1,6 @@
 """The first promise: what a release offered keeps working. Each function tries one entry of release.json."""
-import importlib.util
 import json
 import os
-import sys
 
 from running import Problem, keys_in, options_in, require, require_equal
 
@@ -69,10 +67,11 @@ def ci_script(build, entry):
 
 def python_program(build, entry):
     """A program or a pytest file that uses the Python package."""
-    if "pytest" in entry["command"] and not importlib.util.find_spec("pytest"):
+    installed = build.source / "build/python/bin"
+    if "pytest" in entry["command"] and not (installed / "pytest").exists():
         return "pytest is not installed"
     printed = build.call("env", f"FAULTLINE={build.folder / 'faultline'}", f"PYTHONPATH={build.source}/tools/python",
-                         "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", sys.executable, "-B", *entry["command"].split(),
+                         "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", installed / "python3", "-B", *entry["command"].split(),
                          exits=(entry["exit"],))
     require(entry["prints"] in printed, f"it does not print \"{entry['prints']}\":\n{printed}")
     return None

@@ -81,7 +81,7 @@ TEST_CASE("A file that two shells have written in their encodings is refused") {
     for (const std::string& second : parts)
       for (const std::string& bytes : {first + second + second + second, first + first + first + second}) {
         const std::string read = decoded_both_ways(bytes, StrayBytes::Keep);
-        CHECK((read.find("mixes several encodings") != std::string::npos) == (first != second));
+        CHECK(read.contains("mixes several encodings") == (first != second));
       }
 }
 

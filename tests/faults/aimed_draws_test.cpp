@@ -38,7 +38,7 @@ class WindowWatcher final : public Sink {
     }
     if (r.kind != Kind::Send) return;
     Link& link = links_[{r.process, r.peer}];
-    const auto is_sent = [&](const auto& message) { return r.body.find(message.first) != std::string_view::npos; };
+    const auto is_sent = [&](const auto& message) { return r.body.contains(message.first); };
     const auto sent = std::ranges::find_if(link.waiting, is_sent);
     if (sent == link.waiting.end()) return;
     if (link.sent++ == 0) link.opened = step_;

@@ -82,8 +82,7 @@ int count_scenarios_with(const Algorithm& algorithm, const std::vector<std::stri
   int count = 0;
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
     const std::string json = to_json(random_scenario(algorithm, seed, {.swarm = true, .aimed = aimed}));
-    if (std::ranges::all_of(texts, [&](const std::string& text) { return json.find(text) != std::string::npos; }))
-      ++count;
+    if (std::ranges::all_of(texts, [&](const std::string& text) { return json.contains(text); })) ++count;
   }
   return count;
 }

@@ -180,7 +180,7 @@ TEST_CASE("a power loss without an objection has the same outcome on ext4", "[di
     };
     const std::string drawn = journal.crash_after(script), on_ext4 = ext4.crash_after(script);
     CAPTURE(seed, drawn, on_ext4);
-    if (has_whole_blocks) REQUIRE(on_ext4.find('?') == std::string::npos);
+    if (has_whole_blocks) REQUIRE(!on_ext4.contains('?'));
     if (!journal.disk.ext4_objection.empty()) continue;
     REQUIRE(drawn == on_ext4);
     ++compared;

@@ -26,8 +26,7 @@ std::string text_in_proc(int id, const std::string& name) {
 
 bool is_alive_on_host(int id) {
   const std::string status = text_in_proc(id, "status");
-  return !status.empty() && status.find("State:\tZ") == std::string::npos &&
-         status.find("State:\tX") == std::string::npos;
+  return !status.empty() && !status.contains("State:\tZ") && !status.contains("State:\tX");
 }
 
 /// Runs `work` in a forked process, until it tells a text or throws. Then the process gets SIGKILL.

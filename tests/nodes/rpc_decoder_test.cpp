@@ -57,7 +57,7 @@ TEST_CASE("a MySQL query or prepared statement is a call, and its first string e
   DecodedConnection c = started_mysql("\x01\x02\0\0"s);
   CHECK(c.receives(mysql_packet(2, "\0"s)).empty());
   CHECK(c.sends(mysql_packet(0, "\x03select a from t where b = 'x y'")) == "0 select a from t where b =| 'x y'");
-  CHECK(c.decoder->rejection().find("Server shutdown") != std::string::npos);
+  CHECK(c.decoder->rejection().contains("Server shutdown"));
   CHECK(c.receives(mysql_packet(1, "\x01") + mysql_packet(2, "column")) == "0 (rows)");
   CHECK(c.sends(mysql_packet(0, "\x16insert into t values (?)")).empty());
   CHECK(c.receives(mysql_packet(1, "\0\7\0\0\0"s)).empty());

@@ -21,5 +21,29 @@ fi
 mount -t proc proc "$root/proc"
 mount -t sysfs sysfs "$root/sys"  # Open MPI looks there for cores
 inside() {
-  chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive HOME=/root bash -euc "$1"
+  chroot "$root" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive HOME=/root \
+    bash -euc "$1"
+}
+
+# copy_installation DIRECTORY: copies a toolchain of this host, which Debian 12 lacks, to the same path in the root.
+copy_installation() {
+  [[ $1 != /usr ]] || skip "a toolchain of this host is part of its system, so it cannot be copied"
+  cp -a --parents "$1" "$root"
+}
+
+add_python() {
+  local prefix
+  prefix=$(python3 -c 'import os, sys; print(os.path.realpath(sys.base_prefix))')
+  copy_installation "$prefix"
+  ln -sf "$prefix/bin/python3" "$root/usr/local/bin"
+}
+
+add_gcc_and_cmake() {
+  local runtime cmake program
+  runtime=$(readlink -f "$(g++ -print-file-name=libstdc++.so.6)") cmake=$(readlink -f "$(command -v cmake)")
+  copy_installation "${runtime%%/lib*}"
+  copy_installation "${cmake%/bin/cmake}"
+  for program in cc gcc c++ g++ cmake ctest; do cp -P "$(command -v $program)" "$root/usr/local/bin"; done
+  dirname "$runtime" >"$root/etc/ld.so.conf.d/00-gcc.conf"
+  inside ldconfig
 }

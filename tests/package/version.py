@@ -14,7 +14,7 @@ from user import BUILD, ROOT, User  # noqa: E402
 VERSION = re.search(r"set\(faultline_version (.*)\)", (ROOT / "CMakeLists.txt").read_text())[1]
 COMMIT = "git add . && git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -qm change"
 PROJECT = {
-    "CMakeLists.txt": """cmake_minimum_required(VERSION 3.25)
+    "CMakeLists.txt": """cmake_minimum_required(VERSION 4.4)
 project(faultline CXX)
 set(faultline_version 7.8.9)
 include(cmake/version.cmake)
@@ -39,7 +39,7 @@ class Version(User):
         shutil.copy(BUILD / "faultline-config-version.cmake", self.top)
         (self.top / "faultline-config.cmake").touch()
         for wanted, code in [("0.1", 0), ("0.1.0", 0), (VERSION, 0), ("99", 1)]:
-            (self.top / "CMakeLists.txt").write_text("cmake_minimum_required(VERSION 3.25)\nproject(mine NONE)\n"
+            (self.top / "CMakeLists.txt").write_text("cmake_minimum_required(VERSION 4.4)\nproject(mine NONE)\n"
                                                      f"find_package(faultline {wanted} REQUIRED)\n")
             self.type(f"cmake -B build -Dfaultline_DIR='{self.top}'", code)
 

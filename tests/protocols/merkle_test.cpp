@@ -77,7 +77,7 @@ TEST_CASE("Merkle anti-entropy rejects a corrupted message") {
   const ProcessId sender{0}, receiver{1};
   const Payload message = Item{sender, 1, "original"};
   world.request(sender, ProbabilisticBroadcast::Broadcast{message});
-  const auto is_transfer = [](const World::Waiting& w) { return w.wire.find("original") != std::string::npos; };
+  const auto is_transfer = [](const World::Waiting& w) { return w.wire.contains("original"); };
   while (std::ranges::none_of(world.waiting(), is_transfer)) REQUIRE(world.round());
   std::string wire = std::ranges::find_if(world.waiting(), is_transfer)->wire;
   const bool is_corrupted = GENERATE(false, true);

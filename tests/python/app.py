@@ -30,5 +30,5 @@ class Bug(Project):
 
 
 if __name__ == "__main__":
-    skip_without("pytest-3", "pytest")
+    skip_without("pytest")
     unittest.main()

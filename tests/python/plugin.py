@@ -115,5 +115,5 @@ def test_all(): assert len(directories) == 4
 
 
 if __name__ == "__main__":
-    skip_without("pytest-3", "pytest")
+    skip_without("pytest")
     unittest.main()

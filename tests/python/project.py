@@ -24,11 +24,11 @@ UNFINISHED = {"machines": {"server": {"command": "sleep 100"}, "user": {"client"
               "until": "1s"}
 
 
-def skip_without(*programs):
-    """Returns the first of these programs that is installed."""
-    for program in filter(None, map(shutil.which, programs)):
-        return program
-    print(f"skipped: {programs[-1]} is not installed")
+def skip_without(program):
+    """Returns the path of a program. What tools/setup has installed comes first."""
+    if path := shutil.which(program, path=ROOT / "build/python/bin") or shutil.which(program):
+        return path
+    print(f"skipped: {program} is not installed")
     sys.exit(77)
 
 
@@ -45,7 +45,7 @@ class Project(unittest.TestCase):
 
     def pytest(self, *options):
         """Runs pytest, and maps each test to its failure message, or to None if it passed."""
-        done = subprocess.run([skip_without("pytest-3", "pytest"), "-p", "faultline.pytest_plugin", "--junitxml=r.xml",
+        done = subprocess.run([skip_without("pytest"), "-p", "faultline.pytest_plugin", "--junitxml=r.xml",
                                "--faultline-jobs=1", *options], capture_output=True, text=True)
         self.assertIn(done.returncode, (0, 1), done.stdout + done.stderr)
         self.output = done.stdout

@@ -89,7 +89,7 @@ TEST_CASE("a copy of Raft under other names gets the same random scenarios") {
   for (const char* wanted :
        {"NewCrew", "HandOver", "Ferry.crew", "Ferry.tenure\": \"140ms", "\"leader\"", "\"clock\""}) {
     CAPTURE(wanted);
-    CHECK(all.find(wanted) != std::string::npos);
+    CHECK(all.contains(wanted));
   }
 }
 

@@ -21,7 +21,7 @@ inline std::vector<std::string> ask_validator(const std::vector<std::pair<nlohma
   for (const auto& [schema, document] : pairs) out << nlohmann::json::array({schema, document}).dump() << '\n';
   out.close();
   std::vector<std::string> lines;
-  FILE* const answers = popen(("tests/scenario/validate " + file.string()).c_str(), "r");
+  FILE* const answers = popen(("build/python/bin/python3 tests/scenario/validate " + file.string()).c_str(), "r");
   REQUIRE(answers);
   std::string line;
   for (int c = std::fgetc(answers); c != EOF; c = std::fgetc(answers)) {
@@ -30,7 +30,7 @@ inline std::vector<std::string> ask_validator(const std::vector<std::pair<nlohma
   }
   const int status = pclose(answers);
   std::filesystem::remove(file);
-  INFO("tests/scenario/validate needs Debian's python3-fastjsonschema");
+  INFO("tests/scenario/validate needs fastjsonschema; run tools/setup");
   REQUIRE(status == 0);
   REQUIRE(lines.size() == pairs.size());
   return lines;

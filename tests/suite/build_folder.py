@@ -22,11 +22,17 @@ def common_flags(build):
     flags = {}
     for command in compile_commands(build).values():
         for before, flag in zip(command, command[1:]):
-            if flag.startswith(("-I", "-D")):
+            if flag.startswith(("-I", "-D", "--gcc-install-dir")):
                 flags.setdefault(flag.split("=")[0], flag)
             elif before == "-isystem":
                 flags[flag] = "-isystem" + flag
-    return ["-std=c++20", *flags.values()]
+    return ["-std=c++23", *flags.values()]
+
+
+def clang_flags(build):
+    """Returns common_flags() for a tool of clang, which must use the standard library of g++."""
+    libgcc = pathlib.Path(run(["g++", "-print-libgcc-file-name"]).stdout.strip())
+    return [*common_flags(build), f"--gcc-install-dir={libgcc.parent}"]
 
 
 def changed_files():

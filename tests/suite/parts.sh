@@ -56,7 +56,6 @@ run_part() {
       run_tests fuzz fuzz_decode -L '^sanitize$'
       ;;
     machines)
-      tools/setup release jdk
       tools/setup release postgres
       run_tests release all -L '^machines$'
       ;;

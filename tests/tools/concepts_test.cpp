@@ -30,7 +30,7 @@ TEST_CASE("the command of each concept works, and its page exists", "[reference]
   for (const tools::Concept& known : tools::concepts()) {
     INFO(known.command);
     CHECK(std::filesystem::is_regular_file(known.page));
-    const bool finds_violation = known.command.find("--prevent") != std::string_view::npos;
+    const bool finds_violation = known.command.contains("--prevent");
     const std::string arguments(known.command.substr(known.command.find(' ') + 1));
     CHECK(call(arguments).code == (finds_violation ? 1 : 0));
   }

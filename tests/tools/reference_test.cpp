@@ -144,8 +144,7 @@ TEST_CASE("each kind of fault has an example in faults.md that a scenario accept
   const command::Folder folder;
   std::string files;
   for (std::size_t i = 0; i < blocks.size(); ++i) {
-    const std::string protocol =
-        blocks[i].find(R"("corrupt")") == std::string::npos ? "LogStateMachine" : "DijkstraRing";
+    const std::string protocol = !blocks[i].contains(R"("corrupt")") ? "LogStateMachine" : "DijkstraRing";
     std::string system = R"("processes": 5, "protocol": ")" + protocol + '"';
     for_each_fault_kind([&]<class F>() {
       if (F::about.needs_machines && blocks[i].find(R"("fault": ")" + std::string(F::about.name)) != std::string::npos)
@@ -154,7 +153,7 @@ TEST_CASE("each kind of fault has an example in faults.md that a scenario accept
     });
     const std::string head = "{" + system + R"(, "until": "10s", "faults": [)";
     const std::string file = folder.write(std::to_string(i) + ".json", head + blocks[i] + "]}");
-    if (blocks[i].find(R"("buggify")") == std::string::npos) {
+    if (!blocks[i].contains(R"("buggify")")) {
       files += " " + file;
     } else {  // its branch is in examples/reference, and that is the only problem here
       const std::string problems = call("check " + file).err;

@@ -140,7 +140,7 @@ TEST_CASE("a longer fault or a dead service improves no value of a sweep") {
   for (const WorseningScenario& scenario : worsening_scenarios()) {
     const auto runs = sweep_lengths(scenario);
     REQUIRE(runs.size() == 5);
-    const bool has_same_requests = scenario.system.find("think") == std::string::npos;
+    const bool has_same_requests = !scenario.system.contains("think");
     for (std::size_t i = 1; i < runs.size(); ++i) {
       INFO(scenario.name << ", with length number " << i << " of " << fault_lengths);
       if (has_same_requests) CHECK(count_unsuccessful(runs[i]) >= count_unsuccessful(runs[i - 1]));

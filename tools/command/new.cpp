@@ -46,7 +46,7 @@ std::vector<std::string> example_systems() {
   return systems;
 }
 
-bool is_example_system(const std::string& kind) { return std::ranges::count(example_systems(), kind) != 0; }
+bool is_example_system(const std::string& kind) { return std::ranges::contains(example_systems(), kind); }
 
 std::vector<std::string> project_kinds() {
   std::vector<std::string> kinds = {"scenario", "protocol", "server", "store", "app"};
@@ -98,7 +98,7 @@ void check_project_name(const std::string& kind, const std::string& name) {
   constexpr std::size_t longest = 64;
   const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
   const auto is_allowed = [&](char c) { return is_letter(c) || (c >= '0' && c <= '9') || c == '-' || c == '_'; };
-  require(name.find('/') == std::string::npos,
+  require(!name.contains('/'),
           "\"" + name + "\" is a path; give only a name, such as my-store, and it is created in the current directory");
   require(is_letter(name.front()) && std::ranges::all_of(name, is_allowed),
           "\"" + name + "\" cannot be a name: begin with a letter, and use only a to z, A to Z, 0 to 9, - and _");
@@ -108,7 +108,7 @@ void check_project_name(const std::string& kind, const std::string& name) {
   const std::vector<std::string> of_cmake = {"all",        "clean",         "CMakeFiles", "default_target", "depend",
                                              "edit_cache", "help",          "install",    "Makefile",       "package",
                                              "preinstall", "rebuild_cache", "test"};
-  require(std::ranges::find(of_cmake, name) == of_cmake.end(),
+  require(!std::ranges::contains(of_cmake, name),
           "a program cannot have the name \"" + name + "\", because CMake uses it; try my-" + name);
   require(name != "faultline" && name != "faultline-mpi" && !name.starts_with("faultline_"),
           "a program cannot have the name \"" + name + "\", because Faultline uses such names; try my-" + name);
@@ -160,7 +160,7 @@ std::string option_to_find_package() {
 void print_next_commands(const std::string& kind, const std::string& name, const Console& console) {
   // A relative path would be wrong in the new folder. In a clone this is tools/faultline, which chooses the build.
   const fs::path called = fs::absolute(program_invocation_name).lexically_normal();
-  const bool is_on_path = console.program.find('/') == std::string::npos;
+  const bool is_on_path = !console.program.contains('/');
   std::string program = is_on_path ? console.program : faultline::quoted(called.string());
   std::string variable = program == "faultline" ? "" : "FAULTLINE=" + program + " ";
   console.out << "\nNext:\n  cd " << name << '\n';
@@ -240,7 +240,7 @@ class NewProject final : public Command {
 int NewProject::run(Console& console) {
   const std::vector<std::string> kinds = project_kinds();
   require(!kind_.empty(), "new needs a KIND (" + enumerate(kinds, "or") + ") and a NAME");
-  require(std::ranges::find(kinds, kind_) != kinds.end(),
+  require(std::ranges::contains(kinds, kind_),
           "unknown kind \"" + kind_ + "\"" + did_you_mean(kind_, kinds) + " (kinds: " + enumerate(kinds) + ")");
   require(!name_.empty(), "new " + kind_ + " needs a NAME, such as my-" + kind_);
   check_project_name(kind_, name_);

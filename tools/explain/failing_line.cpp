@@ -27,7 +27,7 @@ std::string stem_of_word(std::string_view word) {
                                          "not", "the", "was", "were", "with"};
   std::string stem;
   for (const unsigned char c : word) stem += static_cast<char>(std::tolower(c));
-  if (stem.size() < shortest || std::ranges::count(common, stem) > 0) return "";
+  if (stem.size() < shortest || std::ranges::contains(common, stem)) return "";
   for (const std::string_view ending : {"s", "ed", "e"})
     if (stem.ends_with(ending) && stem.size() >= shortest + ending.size()) stem.resize(stem.size() - ending.size());
   return stem;

@@ -79,7 +79,7 @@ class ValueFollower {
     for (std::size_t event = 0; event < run_.log.events.size() && run_.log.events[event].at <= end_; ++event) {
       const RunLog::Event& e = run_.log.events[event];
       const std::string text = program_line_at(run_.log, event);
-      const bool is_failing_line = e.process == line_.process && line_.text.find(text) != std::string::npos;
+      const bool is_failing_line = e.process == line_.process && line_.text.contains(text);
       if (!text.empty() && !is_failing_line) all.push_back({nullptr, event, e.at, e.process, text});
     }
     std::ranges::stable_sort(all, {}, &FollowedStep::at);
@@ -142,7 +142,7 @@ class ValueFollower {
       companions.insert(s.terms.begin(), s.terms.end());
     }
     const auto is_machine = [&](const std::string& term) {
-      return std::ranges::count(run_.result.machine_names.all(), term) > 0;
+      return std::ranges::contains(run_.result.machine_names.all(), term);
     };
     for (const ScoredStep& s : steps_)
       for (const std::string& term : s.terms)
@@ -155,7 +155,7 @@ class ValueFollower {
   void ignore_constants() {
     std::set<std::string> varying;
     for (const ScoredStep& s : steps_)
-      if (s.kind.find('*') != std::string::npos || share_a_term(s.terms, other_ids_)) varying.insert(s.kind);
+      if (s.kind.contains('*') || share_a_term(s.terms, other_ids_)) varying.insert(s.kind);
     std::map<ProcessId, bool> has_other_id;
     for (ScoredStep& s : steps_) {
       if (!s.step.call) continue;

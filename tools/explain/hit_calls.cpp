@@ -71,7 +71,7 @@ std::optional<HitCall> find_hit_call(const Run& run, std::uint64_t line) {
   if (!fault.when || !is_call_event(fault.when->event) || !report.when.has_fired() || report.effects == 0) return {};
   const RunLog::Call* const call = find_call_of_trigger(run.log, *fault.when, report.when);
   if (!call) return {};
-  const bool hits_caller = std::ranges::count(run.faults.at(line).hit, index(call->caller)) > 0;
+  const bool hits_caller = std::ranges::contains(run.faults.at(line).hit, index(call->caller));
   return HitCall{call, fate_of_hit_call(fault, hits_caller), sentence_at_call(run, fault, *call)};
 }
 

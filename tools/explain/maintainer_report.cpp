@@ -44,7 +44,7 @@ std::string steps_in_markdown(const Run& run, std::size_t decisive) {
 std::string code_block(const std::vector<std::string>& lines, const std::string& indent) {
   std::string fence = "```";
   for (const std::string& line : lines)
-    while (line.find(fence) != std::string::npos) fence += '`';
+    while (line.contains(fence)) fence += '`';
   return fmt::format("{0}{1}\n{0}{2}\n{0}{1}\n\n", indent, fence, fmt::join(lines, "\n" + indent));
 }
 

@@ -57,7 +57,7 @@ class FieldChanges {
     constexpr std::size_t most = 5;  // about two lines
     std::vector<std::string> shown;
     for (const auto& [_, change] : changes_)
-      if (shown.size() < most && std::ranges::count(shown, change) == 0) shown.push_back(change);
+      if (shown.size() < most && !std::ranges::contains(shown, change)) shown.push_back(change);
     return fmt::format("{}{}", fmt::join(shown, "; "), shown.size() == most && changes_.size() > most ? "; ..." : "");
   }
 
@@ -237,7 +237,7 @@ void add_lost_values(const Run& run, Timeline& timeline) {
   word_changes(run, followed, evidence);
   std::erase_if(timeline, [&](const Entry& entry) {
     return (entry.topic == Topic::Step || entry.topic == Topic::Recovery) &&
-           std::ranges::count(evidence, entry.event, &Entry::event) > 0;
+           std::ranges::contains(evidence, entry.event, &Entry::event);
   });
   std::set<ProcessId> waiting;
   for (auto entry = timeline.rbegin(); entry != timeline.rend(); ++entry) {  // add_steps() adds the latest one first

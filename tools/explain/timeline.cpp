@@ -56,9 +56,7 @@ class TimelineBuilder {
   const FaultReport* report_of(std::uint64_t line) const {
     return line < run_.result.faults.size() ? &run_.result.faults[line] : nullptr;
   }
-  bool hits(std::uint64_t line, ProcessId p) const {
-    return std::ranges::count(run_.faults.at(line).hit, index(p)) > 0;
-  }
+  bool hits(std::uint64_t line, ProcessId p) const { return std::ranges::contains(run_.faults.at(line).hit, index(p)); }
 
   void add_event(std::size_t event) {
     const RunLog::Event& e = run_.log.events[event];

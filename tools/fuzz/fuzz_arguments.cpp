@@ -96,7 +96,7 @@ void check_usage(const FuzzArguments& arguments) {
           "a Maelstrom node (a .wasm, .py or executable file) requires --workload, and other targets do not take it");
   const std::string& model = arguments.model;
   const bool is_file = has_json_ending(model) || std::filesystem::exists(model, none);
-  require(model.empty() || std::ranges::find(known_models, model) != known_models.end() || is_file,
+  require(model.empty() || std::ranges::contains(known_models, model) || is_file,
           "--model takes inside, outside, maelstrom or a JSON file, found \"" + model + "\"" +
               did_you_mean(model, known_models));
 }

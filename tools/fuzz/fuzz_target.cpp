@@ -58,13 +58,13 @@ std::string why_faults_are_missing(const FuzzArguments& arguments, const FuzzTar
     return "all machines are clients or trusted, and no server calls another, so there is no place for a fault; `run "
            "--seeds` tries many seeds";
   std::string allowed = "; these machines can get " + enumerate(possible);
-  if (target.custom && std::ranges::count(target.custom->only, DiskFault::about.name) > 0)
+  if (target.custom && std::ranges::contains(target.custom->only, DiskFault::about.name))
     allowed += R"( (disk needs "tolerates", at least 3 servers unless that is "full" or "errors", and no disk fault )"
                "in the scenario)";
   if (kinds.empty()) return "the fault model " + arguments.model + " allows no fault" + allowed;
   if (!target.custom || arguments.model == "maelstrom") return {};
   for (const std::string& kind : target.custom->only)
-    if (std::ranges::count(kinds, kind) == 0)
+    if (!std::ranges::contains(kinds, kind))
       return "no run would inject the fault " + kind + " of the fault model" + allowed;
   return {};
 }

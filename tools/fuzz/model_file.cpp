@@ -35,7 +35,7 @@ std::optional<json_text::Trouble> check_kinds_of_model(json_text::Value list) {
   if (list.size() == 0)
     return json_text::Trouble{list.begin(), list.pointer(), "found no fault type; name at least one" + allowed};
   for (const json_text::Value kind : list.children())
-    if (std::ranges::count(kinds, kind.string()) == 0)
+    if (!std::ranges::contains(kinds, kind.string()))
       return json_text::Trouble{
           kind.begin(), kind.pointer(),
           found_in_model(kind) + ", which is not a fault type" + did_you_mean(kind.string(), kinds) + allowed};
@@ -113,7 +113,7 @@ std::optional<json_text::Trouble> read_model_member(json_text::Value member, Cus
   const auto& fields = reflect::field_names<CustomModel>;
   const std::vector<std::string> keys(fields.begin(), fields.end());
   const std::string key = member.name();
-  if (std::ranges::find(keys, key) == keys.end())
+  if (!std::ranges::contains(keys, key))
     return json_text::Trouble{member.key().begin(), member.pointer(),
                               "a fault model has no key " + json_text::quote(json_text::shorten(key, 40)) +
                                   did_you_mean(key, keys) + " (keys: " + enumerate(keys) + ")"};

@@ -30,7 +30,7 @@ Untried::Untried(const TriedSummary& tried) {
     else if (mark.was_true == 0) never_true.push_back(text);
   }
   for (const TriedSummary::MessageRow& message : tried.messages) {
-    const bool names_owner = message.type.find("::") != std::string::npos;
+    const bool names_owner = message.type.contains("::");
     if (message.sent == 0) never_sent.push_back(message.type + (names_owner ? "" : " of " + message.algorithm));
   }
   for (const TriedSummary::FaultRow& fault : tried.faults) {

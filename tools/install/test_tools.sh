@@ -1,40 +1,30 @@
 # shellcheck shell=bash
 # A part of tools/setup: installs the programs that the long parts of the tests run.
 
-lint_packages=(git python3 clang-tidy-22 shellcheck flake8 mypy eslint node-typescript)
+lint_packages=(git clang-tidy-22 shellcheck)
 test_packages=(
   "${lint_packages[@]}"                                                  # the tests of tools/lint
-  procps python3-pip ca-certificates
-  python3-pandas                                                         # docs/guide/results.md
-  python3-clang-19 libclang-19-dev                                       # tests/compatibility/declarations.py
-  mkdocs                                                                 # tools/manual/site
+  procps ca-certificates
+  python3-clang-22 libclang-22-dev                                       # tests/compatibility/declarations.py
   iproute2 iptables                                                      # tools/cluster
   chromium zsh fish                                                      # the page, and completion
-  clang-format-19                                                        # tools/format
-  clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libclang-rt-19-dev-wasm32     # programs in WebAssembly
+  clang-format-22                                                        # tools/format
+  clang-22 lld-22 wasi-libc libc++-22-dev-wasm32 libclang-rt-22-dev-wasm32     # programs in WebAssembly
   # For the presets clang and fuzz. It can upgrade the C library, which after a build invalidates the compiler cache.
-  libclang-rt-19-dev
+  libclang-rt-22-dev
   python3-mpi4py                                                         # tests/libmpi
   libsqlite3-dev                                                         # tests/machines/disk_campaigns
-  default-jre-headless maven                                             # tests/machines/systems
-  tshark python3-pytest python3-pytest-xdist python3-venv patchelf       # pcap export, and the Python package
+  openjdk-17-jre-headless                                                # Cassandra 5 runs on no later Java
+  tshark patchelf                                                        # pcap export, and the Python wheel
   gdb                                                                    # run --gdb
   valgrind time                                                          # bench/instructions, bench/peers
   debootstrap dpkg-dev file                                              # the Debian packages
 )
 
-# Go compiles to WebAssembly with WASI from version 1.21 on, and Debian 12 has 1.19. So we unpack the Go of Debian 13
-# into the cache. tools/test puts the link `go` of the cache at the head of the path.
-install_go() {
-  local version=1.24 cache=${XDG_CACHE_HOME:-$HOME/.cache}/faultline platforms
-  if [[ -x $cache/go/bin/go ]]; then return; fi
-  platforms=$(go tool dist list 2>/dev/null || true)
-  if [[ $platforms == *wasip1/wasm* ]]; then return; fi
-  say "fetching Go $version of Debian 13, 50 MB"
-  if [[ ! -d $cache/go-$version ]]; then
-    unpack_from_release trixie "$cache/go-$version" "golang-$version-go" "golang-$version-src" || return 1
-  fi
-  ln -sfn "go-$version/usr/lib/go-$version" "$cache/go"
+install_lint_tools() {
+  install_packages "${lint_packages[@]}" &&
+    install_python_packages flake8==7.5.0 mypy==2.5.0 pytest==9.2.0 &&  # the plugin uses the types of pytest
+    install_node_packages eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0 typescript@7.1.2
 }
 
 install_rust_target() {
@@ -47,7 +37,12 @@ install_rust_target() {
 install_test_tools() {
   local status=0
   install_packages "${test_packages[@]}" || status=1
-  install_go || status=1
+  install_lint_tools || status=1
+  install_python_packages pytest-xdist==3.9.0 pandas==3.1.2 mkdocs==1.6.1 || status=1
+  require_version go 1.27 version || status=1
+  require_version rustc 1.100 || status=1
+  require_version javac 25 || status=1
+  require_version mvn 3.10 || status=1
   install_rust_target || status=1
   tools/setup release wasmtime || status=1
   unpack_servers || status=1

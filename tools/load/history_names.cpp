@@ -55,7 +55,7 @@ std::vector<std::string> functions_called_by(const MachineWorkload& workload) {
 /// Empty if the model can judge the workload.
 std::string why_unfit_for_workload(const history::Model& model, const MachineWorkload& workload) {
   const std::vector<std::string> fitting = models_that_fit(workload.kind);
-  if (std::ranges::count(fitting, model.name) == 0)
+  if (!std::ranges::contains(fitting, model.name))
     return "which cannot check the workload " +
            std::string(words_of_machine_workloads[static_cast<std::size_t>(workload.kind)]) + "; choose " +
            enumerate(fitting, "or");

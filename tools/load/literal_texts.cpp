@@ -32,9 +32,9 @@ void add_dollar_variables(const MachineCommand& words, std::set<std::string>& na
   bool is_in_shell = false;
   for (const std::string& word : words) {
     const std::string program = word.substr(word.rfind('/') + 1);
-    const bool has_script = word.starts_with('-') && !word.starts_with("--") && word.find('c') != std::string::npos;
-    if ((is_in_shell && has_script) || std::ranges::count(languages, program) > 0) return;
-    is_in_shell = is_in_shell || std::ranges::count(shells, program) > 0;
+    const bool has_script = word.starts_with('-') && !word.starts_with("--") && word.contains('c');
+    if ((is_in_shell && has_script) || std::ranges::contains(languages, program)) return;
+    is_in_shell = is_in_shell || std::ranges::contains(shells, program);
     add_dollar_variables(word, names);
   }
 }
@@ -55,7 +55,7 @@ bool looks_like_regular_expression(std::string_view text) {
   for (std::size_t i = 0; i + 3 < text.size(); ++i)  // such as [Pp]
     if (text[i] == '[' && text[i + 3] == ']' && text[i + 1] != text[i + 2] && lower(i + 1) == lower(i + 2)) return true;
   return text.starts_with('^') || text.ends_with('$') ||
-         std::ranges::any_of(signs, [&](const char* sign) { return text.find(sign) != std::string_view::npos; });
+         std::ranges::any_of(signs, [&](const char* sign) { return text.contains(sign); });
 }
 
 std::vector<std::string> warnings_of_expressions(const MachineGroup& group) {

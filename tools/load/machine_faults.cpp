@@ -30,7 +30,7 @@ std::optional<TriggerProblem> check_syscall_pattern(const std::string& pattern, 
   std::vector<std::string> names;
   for (const SyscallClass kind : classes_matching("*"))
     for (const std::string_view name : syscalls_of(kind))
-      if (std::ranges::count(names, name) == 0) names.emplace_back(name);
+      if (!std::ranges::contains(names, name)) names.emplace_back(name);
   return {{line,
            {key, "text"},
            "found \"" + pattern + R"(", where a syscall and its object are expected, such as "fsync /data/*.log")" +
@@ -54,11 +54,11 @@ std::optional<TriggerProblem> check_syscall_fault(const Fault& fault, const Sysc
   for (const SyscallClass kind : classes_matching(fault.when->text)) {
     has_transfer = has_transfer || kind == SyscallClass::Write || is_tcp_transfer(kind);
     for (const std::string_view error : errors_of(kind))
-      if (std::ranges::count(errors, error) == 0) errors.emplace_back(error);
+      if (!std::ranges::contains(errors, error)) errors.emplace_back(error);
   }
   if (what.is_short && !has_transfer)
     return {{line, {"short"}, R"(found "short", but only a write or a read of a TCP socket can be short)"}};
-  if (what.error.empty() || std::ranges::count(errors, what.error) > 0) return {};
+  if (what.error.empty() || std::ranges::contains(errors, what.error)) return {};
   return {{line,
            {"error"},
            "found \"" + what.error + "\", which cannot be injected at that syscall" + did_you_mean(what.error, errors) +
@@ -69,7 +69,7 @@ std::optional<TriggerProblem> check_action_fault(const ActionFault& fault, const
   std::vector<std::string> names;
   for (const MachineGroup& group : scenario.machines)
     for (const auto& [name, _] : group.actions) names.push_back(name);
-  if (std::ranges::count(names, fault.action) > 0) return {};
+  if (std::ranges::contains(names, fault.action)) return {};
   return {{line,
            {"action"},
            "found \"" + fault.action + R"(", which is not among the "actions" of a group)" +

@@ -18,8 +18,8 @@ bool looks_like_mpi_program(const std::string& path) {
   if (!std::filesystem::is_regular_file(path, none)) return false;
   std::string head(std::size_t{1} << 18, '\0');
   std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
-  if (head.starts_with("\177ELF")) return head.find("libmpi.so") != std::string::npos;
-  return path.ends_with(".py") && head.find("mpi4py") != std::string::npos;
+  if (head.starts_with("\177ELF")) return head.contains("libmpi.so");
+  return path.ends_with(".py") && head.contains("mpi4py");
 }
 
 }  // namespace
@@ -53,7 +53,7 @@ bool MpiOptions::take_command(const std::vector<std::string>& words) {
   require(!words[0].ends_with(".json"), R"(--np takes a program; in a scenario, "count" is the number of ranks)");
   command = words;
   std::error_code none;
-  if (command[0].find('/') == std::string::npos && std::filesystem::is_regular_file(command[0], none))
+  if (!command[0].contains('/') && std::filesystem::is_regular_file(command[0], none))
     command[0].insert(0, "./");  // mpirun also searches the working directory
   return true;
 }

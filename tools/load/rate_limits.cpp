@@ -50,7 +50,7 @@ void check_requests(const Scenario& s, const std::vector<WorkPlan>& plans, std::
 void check_periods(const std::map<std::string, std::string>& parameters, std::uint64_t processes, Duration length,
                    const std::string& where, std::vector<ScenarioError>& problems) {
   for (const auto& [name, text] : parameters) {
-    if (std::ranges::count(endless_periods, name) == 0) continue;
+    if (!std::ranges::contains(endless_periods, name)) continue;
     const auto value = json::parse(text);
     Duration period{};
     std::string allowed;

@@ -73,7 +73,7 @@ std::vector<Problem> uses_of_ids_from(std::size_t first, std::string text, const
 /// Then the file does not load with fewer processes, so the settings have no other meaning.
 bool has_last_id_in_region(const Scenario& s) {
   return std::ranges::any_of(s.network.regions, [&](const auto& region) {
-    return std::ranges::count(region.second, ProcessId{s.processes.count - 1}) > 0;
+    return std::ranges::contains(region.second, ProcessId{s.processes.count - 1});
   });
 }
 
@@ -153,7 +153,7 @@ std::optional<std::string> warning_of_shifted_ids(const std::string& text, const
   }
   std::vector<std::string> places;
   for (const Problem& use : uses_of_ids_from(same_ids, text, sets))
-    if (!mean_the_same(*use.ids_out_of_range, before, after) && std::ranges::count(places, use.pointer) == 0)
+    if (!mean_the_same(*use.ids_out_of_range, before, after) && !std::ranges::contains(places, use.pointer))
       places.push_back(use.pointer);
   if (places.empty()) return std::nullopt;
   return "warning: the ids now refer to " + roles_of_ids(after) + ". So " +

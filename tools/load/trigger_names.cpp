@@ -54,7 +54,7 @@ std::optional<std::string> why_unknown_role(const Target& target, const std::set
   const auto* named = std::get_if<RoleTarget>(&target);
   std::vector<std::string> known{"leader", std::string(RoleTarget::follower)};
   known.insert(known.end(), machine_roles.begin(), machine_roles.end());
-  if (named == nullptr || event_role_of(target) || std::ranges::count(known, named->role) > 0) return {};
+  if (named == nullptr || event_role_of(target) || std::ranges::contains(known, named->role)) return {};
   for (std::string& role : known) role = json_text::quote(role);
   return "found the role \"" + named->role + "\"; the roles of processes are " + enumerate(known);
 }

@@ -16,7 +16,7 @@ bool has_link_id(const std::string& file, std::string_view id) {
   constexpr std::string_view digit = "0123456789abcdef";
   std::string digits;
   for (const unsigned char byte : page) digits += {digit[byte / 16], digit[byte % 16]};
-  return !id.empty() && digits.find(id) != std::string::npos;
+  return !id.empty() && digits.contains(id);
 }
 
 }  // namespace

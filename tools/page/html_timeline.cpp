@@ -24,7 +24,7 @@ class HtmlRenderer {
 
   /// A fault's sentence states its duration, so recoveries are omitted.
   void render(const Timeline& timeline) {
-    const auto has = [&](Topic topic) { return std::ranges::count(timeline, topic, &Entry::topic) > 0; };
+    const auto has = [&](Topic topic) { return std::ranges::contains(timeline, topic, &Entry::topic); };
     for (const Entry& entry : timeline) {
       if (entry.topic == Topic::Fault || entry.topic == Topic::Change || entry.topic == Topic::Assumption)
         add_fault(entry);
@@ -84,7 +84,7 @@ class HtmlRenderer {
   /// An anomaly replaces the checker's sentence, which is in the headline. The narrow window keeps packets apart.
   void add_operation(const Entry& entry) {
     const auto violation = std::ranges::find_if(lines_, [&](const StoryLine& line) {
-      return entry.topic == Topic::Anomaly && std::ranges::count(line.checks, check_of_client_history) > 0;
+      return entry.topic == Topic::Anomaly && std::ranges::contains(line.checks, check_of_client_history);
     });
     const bool is_violation = violation != lines_.end();
     StoryLine& line = is_violation ? *violation : add(entry, Tone::Clients, {});

@@ -26,9 +26,9 @@ Metadata-Version: 2.1
 Name: faultline
 Version: {version}
 Summary: Deterministic simulator for distributed systems, with a pytest plugin
-Requires-Python: >=3.9
+Requires-Python: >=3.15
 Provides-Extra: pytest
-Requires-Dist: pytest>=7; extra == "pytest"
+Requires-Dist: pytest>=9.2; extra == "pytest"
 """
 
 
@@ -67,8 +67,8 @@ def libraries_to_bundle(program: pathlib.Path) -> dict[str, pathlib.Path]:
 def notices_of(libraries: dict[str, pathlib.Path]) -> dict[str, bytes]:
     """Returns the copyright file of each library's Debian package, and the licence texts to which those refer."""
     notices = {}
-    for soname, file in sorted(libraries.items()):
-        owner = subprocess.getoutput(f"dpkg-query --search {shlex.quote('*/' + file.resolve().name)}")
+    for soname in sorted(libraries):
+        owner = subprocess.getoutput(f"dpkg-query --search {shlex.quote('*/' + soname)}")
         notice = pathlib.Path("/usr/share/doc", owner.partition(":")[0], "copyright")
         if not notice.is_file():
             print(f"tools/wheel: found no licence notice for {soname}; add it before you distribute the wheel",

@@ -23,7 +23,7 @@ std::string judge_as_regression(const Expect& saved, RunResult& result) {
   result.verdict = verdict(result.findings);
   result.surprises.clear();
   const auto add = [&](const std::string& surprise) {
-    if (std::ranges::count(result.surprises, surprise) == 0) result.surprises.push_back(surprise);
+    if (!std::ranges::contains(result.surprises, surprise)) result.surprises.push_back(surprise);
   };
   for (const Finding& f : result.findings) {
     const std::string name = name_with_module(f);

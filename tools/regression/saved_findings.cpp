@@ -39,7 +39,7 @@ std::string why_schedule_is_suspect(const Finding& f) {
 }
 
 bool has_excused_violation(const RunResult& result) {
-  return std::ranges::count(result.findings, Reason::Gap, &Finding::reason) > 0;
+  return std::ranges::contains(result.findings, Reason::Gap, &Finding::reason);
 }
 
 }  // namespace faultline::tools

@@ -58,7 +58,7 @@ std::string ending_in_run(const Fault& fault, const FaultReport& report) {
 
 std::string why_never_began(const FaultReport& report) {
   if (report.when.is_missed()) return "its event " + how_often_it_came(report.when);
-  if (report.fault.find(R"("within_bound")") != std::string::npos)
+  if (report.fault.contains(R"("within_bound")"))
     return "it would have exceeded down_at_once, or no process matched its target, or the run had ended";
   if (report.when.has_fired())
     return "its event occurred, but no process matched its target, or the delay outlasted the run";

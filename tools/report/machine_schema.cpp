@@ -72,7 +72,7 @@ class MachineSchemas {
  private:
   ordered_json schema_of(const MachineKey& key) {
     std::string about(key.about);
-    if (about.find("$default") != std::string::npos) fill_variable(about, "$default", key.kind->write(key.field));
+    if (about.contains("$default")) fill_variable(about, "$default", key.kind->write(key.field));
     ordered_json schema{{"description", about}};
     schema.update(form_of(key));
     if (schema.contains("definitions")) definitions_.update(schema["definitions"]);

@@ -32,7 +32,7 @@ std::string definition_named_by(const SchemaNode& node) {
 }
 
 void add_once(std::vector<std::string>& all, const std::string& one) {
-  if (std::ranges::count(all, one) == 0) all.push_back(one);
+  if (!std::ranges::contains(all, one)) all.push_back(one);
 }
 
 /// JSON in one line, with a blank after each comma and colon.
@@ -74,11 +74,11 @@ class SchemaTables {
       if (!form->contains("properties")) continue;
       const SchemaNode required = form->value("required", SchemaNode::array());
       for (const auto& [name, member] : (*form)["properties"].items())
-        keys.push_back({name, &member, std::ranges::count(required, SchemaNode(name)) > 0});
+        keys.push_back({name, &member, std::ranges::contains(required, SchemaNode(name))});
     }
     std::vector<Key> distinct;
     for (const Key& key : keys)
-      if (std::ranges::count(distinct, key.name, &Key::name) == 0) distinct.push_back(key);
+      if (!std::ranges::contains(distinct, key.name, &Key::name)) distinct.push_back(key);
     return distinct;
   }
 
@@ -134,7 +134,7 @@ class SchemaTables {
 
  private:
   static bool is_kind_of_value(const SchemaNode& node) {
-    return std::ranges::count(kinds_of_value(), definition_named_by(node)) > 0;
+    return std::ranges::contains(kinds_of_value(), definition_named_by(node));
   }
 
   /// The node and all its alternatives. It follows references, but not those to a kind of value.
@@ -339,7 +339,7 @@ void print_faults_page(std::ostream& out) {
     const std::string name = kind["properties"]["fault"]["const"];
     out << "| " << link_to_section(name, name) << " | " << markdown_text(tables.text_of(kind)) << " |\n";
     for (const SchemaTables::Key& key : tables.keys_of(kind))
-      if (is_key_of_all_faults(key.name) && std::ranges::count(common, key.name, &SchemaTables::Key::name) == 0)
+      if (is_key_of_all_faults(key.name) && !std::ranges::contains(common, key.name, &SchemaTables::Key::name))
         common.push_back(key);
   }
   out << "\n"

@@ -219,7 +219,7 @@ std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const Comm
   report["seeds"] = {all.first, all.last};
   report["done"] = all.done;
   report["interrupted"] = all.interrupted;
-  const auto by_verdict = [](const std::uint64_t(&counts)[3]) {
+  const auto by_verdict = [](const std::uint64_t (&counts)[3]) {
     return ordered_json{{"ok", counts[0]}, {"violated", counts[1]}, {"inconclusive", counts[2]}};
   };
   report["verdicts"] = by_verdict(all.verdicts);

@@ -12,7 +12,7 @@ namespace {
 /// Null if no algorithm of the catalogue sends such messages.
 const Algorithm* find_sender_of_type(std::uint32_t type) {
   for (const Algorithm* algorithm : catalog().algorithms())
-    if (std::ranges::count(algorithm->messages, type, &Type::id) > 0) return algorithm;
+    if (std::ranges::contains(algorithm->messages, type, &Type::id)) return algorithm;
   return nullptr;
 }
 

@@ -26,7 +26,7 @@ ValueOverRuns value_over_runs(std::span<const SweepRow> rows, std::size_t value,
       all.max = number;
       all.seed_of_max = row.seed;
     }
-    const bool is_bound = std::ranges::count(row.lower_bounds, value) > 0;
+    const bool is_bound = std::ranges::contains(row.lower_bounds, value);
     all.is_max_lower_bound = all.is_max_lower_bound || is_bound;
     numbers.push_back(number);
     with_bounds_as_worst.push_back(is_bound ? worst : number);

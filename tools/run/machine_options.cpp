@@ -68,9 +68,9 @@ void MachineOptions::check(const Loaded& loaded) const {
   require(names.empty() || !stop || !stop->gdb,
           "--gdb applies only to actors; use --attach or --core for Linux binaries");
   const auto require_machine = [&](const std::string& option, const std::string& name) {
-    require(std::ranges::count(names, name) > 0, option + ": there is no machine \"" + name + "\"" +
-                                                     did_you_mean(name, names) +
-                                                     " (machines: " + shortened(enumerate(names), 200) + ")");
+    require(std::ranges::contains(names, name), option + ": there is no machine \"" + name + "\"" +
+                                                    did_you_mean(name, names) +
+                                                    " (machines: " + shortened(enumerate(names), 200) + ")");
   };
   for (const std::string& name : calls) require_machine("--calls", name);
   if (stop && stop->has_shell()) require_machine(stop->shell_option(), stop->machine_with_shell());

@@ -71,7 +71,7 @@ std::string MachineNames::of(ProcessId p) const { return find(p).value_or(proces
 
 std::string MachineNames::capitalize(const std::string& sentence) const {
   const std::string word = sentence.substr(0, sentence.find_first_of(" ,'"));
-  return std::ranges::count(names_, word) > 0 ? sentence : capitalized(sentence);
+  return std::ranges::contains(names_, word) ? sentence : capitalized(sentence);
 }
 
 std::optional<nodes::Packet> packet_of(const Record& r) {
@@ -79,7 +79,7 @@ std::optional<nodes::Packet> packet_of(const Record& r) {
                                         type_of<IpPacket::Data>.id,     type_of<IpPacket::Ack>.id,
                                         type_of<IpPacket::Fin>.id,      type_of<IpPacket::Reset>.id,
                                         type_of<IpPacket::Datagram>.id, type_of<IpPacket::Unreachable>.id};
-  if (std::ranges::count(types, r.type) == 0) return {};
+  if (!std::ranges::contains(types, r.type)) return {};
   auto message = codec::decode<IpPacket::Data>(r.body);  // all these types have the same bytes
   if (!message) return {};
   return std::move(message->packet);
@@ -99,7 +99,7 @@ std::string packet_text(const nodes::Packet& packet) {
 std::optional<std::string> text_of_mpi_frame(const Record& r) {
   static const std::uint32_t types[] = {type_of<Mpi::Message>.id, type_of<Mpi::Collective>.id, type_of<Mpi::Window>.id,
                                         type_of<Mpi::Acknowledgement>.id};
-  if (std::ranges::count(types, r.type) == 0) return {};
+  if (!std::ranges::contains(types, r.type)) return {};
   const auto message = codec::decode<Mpi::Message>(r.body);  // all these types have the same bytes
   return message ? std::optional(message->frame.text) : std::nullopt;
 }

@@ -3,7 +3,7 @@ import sys
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
-from pysyncobj import SyncObj, SyncObjConf, SyncObjException, replicated  # type: ignore[import]
+from pysyncobj import SyncObj, SyncObjConf, SyncObjException, replicated  # type: ignore[import-not-found]
 
 
 def log_role(_old: int, new: int) -> None:
@@ -17,7 +17,7 @@ class Store(SyncObj):  # type: ignore[misc]
         super().__init__(f"{name}:7000", [f"{other}:7000" for other in names if other != name], settings)
         self.values: dict[str, bytes] = {}
 
-    @replicated  # type: ignore[misc]
+    @replicated  # type: ignore[untyped-decorator]
     def access(self, key: str, value: bytes) -> bytes:
         if value:
             self.values[key] = value

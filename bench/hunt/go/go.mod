@@ -1,6 +1,6 @@
 module stores
 
-go 1.26
+go 1.27
 
 require (
 	github.com/cockroachdb/pebble/v2 v2.1.7

@@ -3,8 +3,8 @@ import json
 import os
 import sys
 
-import transaction  # type: ignore[import]
-import ZODB  # type: ignore[import]
+import transaction  # type: ignore[import-not-found]
+import ZODB  # type: ignore[import-not-found]
 
 try:
     db = ZODB.DB("Data.fs")

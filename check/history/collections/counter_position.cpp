@@ -31,7 +31,7 @@ bool CounterPosition::may_reach(std::int64_t sum) const {
 std::vector<std::int64_t> CounterPosition::targets() const {
   std::vector<std::int64_t> sums;
   for (const auto& [_, i] : open_)
-    if (!is_add(i) && may_reach(number_of(i)) && std::ranges::find(sums, number_of(i)) == sums.end())
+    if (!is_add(i) && may_reach(number_of(i)) && !std::ranges::contains(sums, number_of(i)))
       sums.push_back(number_of(i));
   return sums;
 }

@@ -8,7 +8,7 @@ namespace faultline::history {
 namespace {
 
 bool is_among(std::string_view word, std::initializer_list<std::string_view> words) {
-  return std::ranges::find(words, word) != words.end();
+  return std::ranges::contains(words, word);
 }
 
 /// Whether the list is a step of a transaction, such as [:r :x nil]. Its first word is a name and no value.

@@ -21,7 +21,7 @@ std::string spaced_name(std::string_view name) {
 
 NameHint hint_of_name(std::string_view name) {
   std::vector<std::string> words = vocabulary::split_words(spaced_name(name));
-  if (words.empty() || std::ranges::count(words, "time") > 0) return NameHint::None;
+  if (words.empty() || std::ranges::contains(words, "time")) return NameHint::None;
   if (words.size() > 1 && vocabulary::contains(vocabulary::suffixes, words.back())) words.pop_back();
   if (vocabulary::contains(vocabulary::keys, words.back())) return NameHint::Key;
   return vocabulary::contains(vocabulary::annotations, words.back()) ? NameHint::Circumstance : NameHint::None;

@@ -168,7 +168,7 @@ void Findings::skip(std::string_view why) {
 }
 
 void Findings::note(std::string_view text) {
-  if (std::ranges::find(remarks.notes, text) == remarks.notes.end()) remarks.notes.emplace_back(text);
+  if (!std::ranges::contains(remarks.notes, text)) remarks.notes.emplace_back(text);
 }
 
 std::size_t behind_json_blanks(std::string_view text, std::size_t at) {

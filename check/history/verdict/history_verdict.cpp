@@ -148,7 +148,7 @@ HistoryVerdict verdict_on_object(const History& history, const Model& model, con
   // that operation out, so that it blames only one.
   const std::string finding = first_line_of(obstacle.finding);
   const FindingFacts& facts = obstacle.facts;
-  const bool is_about_it = std::ranges::count(facts.operations, obstacle.blocked) > 0;
+  const bool is_about_it = std::ranges::contains(facts.operations, obstacle.blocked);
   result.sentence = is_about_it ? finding : obstacle_in_words(history, obstacle, result.explanation);
   if (!is_about_it && !finding.empty()) result.sentence += "; " + (facts.premise.empty() ? finding : facts.premise);
   result.kind = facts.kind;
@@ -179,7 +179,7 @@ HistoryVerdict verdict_on_workload(const History& history, const WorkloadVerdict
   result.certain_at = read.returned.order;
   for (std::size_t i = 0; i < history.operations.size(); ++i) {
     const Operation& o = history.operations[i];
-    if (o.key != read.key || std::ranges::count(first.elements, o.argument) == 0 || o.argument.nil()) continue;
+    if (o.key != read.key || !std::ranges::contains(first.elements, o.argument) || o.argument.nil()) continue;
     result.contradicted.push_back(i);
     if (o.outcome == Outcome::Failed) result.certain_at = std::max(result.certain_at, o.returned.order);
   }

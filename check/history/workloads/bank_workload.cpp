@@ -275,7 +275,7 @@ void judge_bank(const History& history, const OperationsByKey& by_key, const Ban
   }
   if (!has_changed && result.judged > 0 && result.breaches.empty())
     result.notes.emplace_back("No two reads differ, so the history does not show that any money has moved.");
-  if (!rules.accounts && std::ranges::count(result.breaches, "unexpected-account", &Breach::kind) > 0)
+  if (!rules.accounts && std::ranges::contains(result.breaches, "unexpected-account", &Breach::kind))
     result.notes.emplace_back("No accounts were given, so those of the first read and of the transfers are used.");
   if (rules.total || totals.empty()) return;
   const std::string total = totals.size() == 1 ? std::to_string(*totals.begin()) + "," : "for each key";

@@ -13,7 +13,7 @@ namespace workload_table {
 /// The functions of a history tell whether its bank or set is that of Jepsen or Maelstrom.
 const Row* of_history(const History& history, const Model& model, const BankRules& rules) {
   const auto has = [&](std::string_view function) {
-    return std::ranges::find(history.operations, function, &Operation::function) != history.operations.end();
+    return std::ranges::contains(history.operations, function, &Operation::function);
   };
   const auto takes_map = [](const Operation& o) { return o.argument.entries() != nullptr; };
   if (model.name == Set::name && has(broadcast.name)) return &broadcasts;
@@ -28,7 +28,7 @@ WorkloadVerdict judge(const Row& row, const History& history, const BankRules& r
   OperationsByKey by_key;
   for (std::size_t i = 0; i < history.operations.size(); ++i) {
     const Operation& o = history.operations[i];
-    if (std::ranges::find(row.functions, o.function, &Function::name) == row.functions.end()) {
+    if (!std::ranges::contains(row.functions, o.function, &Function::name)) {
       result.why = "undecided: " + call_text(o) + " is not an operation of the workload " + std::string(row.name);
       return result;
     }
@@ -67,7 +67,7 @@ Value value_of_absent_object(const Model& model) {
 std::string workload_hint(const Model& model, std::string_view function) {
   if (model.find(function)) return "";
   for (const auto* row : workload_table::with_own_name)
-    if (row->object == model.name && std::ranges::count(row->functions, function, &Function::name) > 0)
+    if (row->object == model.name && std::ranges::contains(row->functions, function, &Function::name))
       return "; for " + std::string(function) + ", use the model " + std::string(row->name);
   return "";
 }

@@ -5,7 +5,7 @@ import sys
 import time
 from typing import Any
 
-from cassandra import ConsistencyLevel, cluster, policies, query  # type: ignore[import]
+from cassandra import ConsistencyLevel, cluster, policies, query  # type: ignore[import-not-found]
 
 sessions: dict[str, Any] = {}
 

@@ -5,7 +5,8 @@ import sys
 import time
 from typing import Any
 
-from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition  # type: ignore[import]
+from confluent_kafka import (  # type: ignore[import-not-found]
+    Consumer, KafkaError, KafkaException, Producer, TopicPartition)
 
 COMMON = {"bootstrap.servers": sys.argv[1], "allow.auto.create.topics": True, "enable.metrics.push": False,
           "socket.timeout.ms": 1500, "socket.connection.setup.timeout.ms": 1000, "reconnect.backoff.max.ms": 500,

@@ -5,7 +5,7 @@ import os
 import sys
 from typing import Any
 
-import pika  # type: ignore[import]
+import pika  # type: ignore[import-not-found]
 
 channels: dict[str, Any] = {}
 

@@ -5,9 +5,9 @@ import os
 import sys
 from typing import Any
 
-from kazoo.client import KazooClient  # type: ignore[import]
-from kazoo.exceptions import BadVersionError, KazooException, NoNodeError  # type: ignore[import]
-from kazoo.handlers.threading import KazooTimeoutError  # type: ignore[import]
+from kazoo.client import KazooClient  # type: ignore[import-not-found]
+from kazoo.exceptions import BadVersionError, KazooException, NoNodeError  # type: ignore[import-not-found]
+from kazoo.handlers.threading import KazooTimeoutError  # type: ignore[import-not-found]
 
 
 @functools.cache

@@ -4,9 +4,9 @@ import json
 import sys
 from typing import Any
 
-from kazoo.client import KazooClient  # type: ignore[import]
-from kazoo.exceptions import KazooException, NodeExistsError, NoNodeError  # type: ignore[import]
-from kazoo.handlers.threading import KazooTimeoutError  # type: ignore[import]
+from kazoo.client import KazooClient  # type: ignore[import-not-found]
+from kazoo.exceptions import KazooException, NodeExistsError, NoNodeError  # type: ignore[import-not-found]
+from kazoo.handlers.threading import KazooTimeoutError  # type: ignore[import-not-found]
 
 zk = KazooClient(sys.argv[1], timeout=2, connection_retry={"max_tries": -1, "max_delay": 0.3})
 connected = zk.start_async()

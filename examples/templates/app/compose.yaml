@@ -3,21 +3,21 @@ name: NAME
 
 services:
   api:
-    build: {dockerfile_inline: FROM python:3.11-slim}
+    build: {dockerfile_inline: FROM python:3.15-slim}
     volumes: ["./api.py:/api.py:ro"]
     command: python3 /api.py
     ports: ["8000:8000"]
     x-faultline:
       command: python3 -IS {here}/api.py  # -IS starts faster; remove it to import installed packages
   worker:
-    build: {dockerfile_inline: FROM python:3.11-slim}
+    build: {dockerfile_inline: FROM python:3.15-slim}
     volumes: ["./worker.py:/worker.py:ro"]
     command: python3 /worker.py
     depends_on: [api, payments]
     x-faultline:
       command: python3 -IS {here}/worker.py
   payments:
-    image: python:3.11-slim
+    image: python:3.15-slim
     volumes: ["./payments.py:/payments.py:ro"]
     command: python3 /payments.py
     ports: ["8001:8000"]

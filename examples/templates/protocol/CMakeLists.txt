@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(NAME LANGUAGES CXX)
 
 # An installed Faultline takes precedence. Otherwise the first build compiles Faultline, which takes minutes.

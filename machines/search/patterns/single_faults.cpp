@@ -106,7 +106,7 @@ void add_immediate_fault(MachinePlan& plan, ProcessId p) {
   constexpr Odds quick_restart{3, 4};
   const Time at =
       plan.ready + (plan.half() ? Duration{} : plan.log_uniform(100us, std::min<Duration>(20ms, plan.tenth() / 4)));
-  const Nodes server{std::ranges::count(plan.nodes, p) > 0 ? p : plan.any_node()};
+  const Nodes server{std::ranges::contains(plan.nodes, p) ? p : plan.any_node()};
   std::vector<std::string> others = single_kinds(plan);
   std::erase_if(others, is_stop);
   const bool restarts = !plan.stops.empty() && (others.empty() || plan.chance(quick_restart));

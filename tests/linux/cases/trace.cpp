@@ -50,8 +50,9 @@ COMPARED(trace_counter_while_faults_are_blocked) {
   unsigned core = 0;
   const auto before = __builtin_ia32_rdtsc();
   SHOW(__builtin_ia32_rdtscp(&core) > before);
-  sigprocmask(SIG_UNBLOCK, &set, &set);
-  SHOW(sigismember(&set, SIGSEGV));
+  sigset_t blocked;
+  sigprocmask(SIG_UNBLOCK, &set, &blocked);
+  SHOW(sigismember(&blocked, SIGSEGV));
   raise(SIGSEGV);
   raise(SIGSEGV);
   SHOW(faults);

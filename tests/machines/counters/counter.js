@@ -1,5 +1,5 @@
 // counter.js BUG: a RESP counter with one of the bugs that tests/machines/saved_failures describes.
-/* eslint-env node */
+/* global require, process */
 const fs = require("fs");
 const net = require("net");
 const {setTimeout: sleep} = require("timers/promises");
@@ -38,7 +38,7 @@ async function respond(peer, request) {
     store(bug === "behind" ? value : total);
   }
   // The lost update is the planted bug.
-  value = total;  // eslint-disable-line require-atomic-updates
+  value = total;
   lockedAt = 0;
   peer.write(`:${total}\r\n`);
 }

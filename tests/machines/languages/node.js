@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/* eslint-env node */
+/* global require, process */
 const net = require("net");
 const readline = require("readline");
 

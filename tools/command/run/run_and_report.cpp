@@ -144,7 +144,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   }
   if (text && arguments.brief) {
     print_summary(result, console);
-    if (std::ranges::count(result.faults, 0u, &FaultReport::effects) > 0) print_faults(result, console);
+    if (std::ranges::contains(result.faults, 0u, &FaultReport::effects)) print_faults(result, console);
     console.out << '\n';
   }
   if (text && arguments.verify) console.out << "deterministic: two runs were identical, event by event\n";

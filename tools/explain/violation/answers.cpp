@@ -30,7 +30,7 @@ AnsweredRequests find_answered_requests(const Inquiry& q) {
     if (e.kind == Kind::Crash) waiting.erase(e.process);
     if (e.kind != Kind::Indication || !waiting.contains(e.process)) continue;
     const Content content = past.content(i);
-    if (!answers.empty() && std::ranges::count(answers, content.type, &Type::name) == 0) continue;
+    if (!answers.empty() && !std::ranges::contains(answers, content.type, &Type::name)) continue;
     const std::size_t request = waiting.extract(e.process).mapped();
     all.push_back({request, i, unwrapped(past.content(request)), unwrapped(content)});
   }
@@ -102,7 +102,7 @@ void add_values_of_one_side(Values& values, const Content& one, const Content& o
 bool has_text_as_part(const Values& values, const std::string& text) {
   const std::string part = text.substr(1, text.size() - 2);
   return std::ranges::any_of(values, [&](const std::string& value) {
-    return value.starts_with('"') && value != text && value.find(part) != std::string::npos;
+    return value.starts_with('"') && value != text && value.contains(part);
   });
 }
 

@@ -83,7 +83,7 @@ Values distinctive_values(const std::string& json) {
 }
 
 bool carries(const std::string& json, const Values& values) {
-  return std::ranges::any_of(values, [&](const std::string& value) { return json.find(value) != std::string::npos; });
+  return std::ranges::any_of(values, [&](const std::string& value) { return json.contains(value); });
 }
 
 std::vector<NamedNumber> numbers_in(const Content& content) {

@@ -101,7 +101,7 @@ class LostMessages {
     for (const FollowedMessage& m : messages_) {
       const std::string json = content(m).json;
       for (const std::string& value : values)
-        if (json.find(value) != std::string::npos) carriers[value].push_back(&m);
+        if (json.contains(value)) carriers[value].push_back(&m);
     }
     return carriers;
   }
@@ -261,7 +261,7 @@ class LostMessages {
         if (copy->has_arrived(input)) lost.clear();
         else if (copy->is_lost(input) && reason_of(*copy) != DropReason::Down) lost.push_back(copy);
       }
-      if (lost.empty() || std::ranges::count(notes, lost.front()->send, &Note::event) > 0) continue;
+      if (lost.empty() || std::ranges::contains(notes, lost.front()->send, &Note::event)) continue;
       notes.push_back({lost.front()->send, loss_in_words(*lost.front()) + "; it was sent again, and arrived only at " +
                                                q_.run.time_text(q_.at(input).at)});
     }

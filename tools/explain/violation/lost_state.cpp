@@ -41,7 +41,7 @@ class FollowedDisk {
   void see_fault(const PastEvent& e) {
     const auto* disk = e.number < q_.run.plan.size() ? std::get_if<DiskFault>(&q_.run.plan[e.number].what) : nullptr;
     const auto* hit = disk != nullptr ? std::get_if<std::vector<ProcessId>>(&disk->target) : nullptr;
-    if (hit == nullptr || (!hit->empty() && std::ranges::count(*hit, process_) == 0)) return;  // empty: all
+    if (hit == nullptr || (!hit->empty() && !std::ranges::contains(*hit, process_))) return;  // empty: all
     if (e.kind == Kind::Heal) delays_.erase(e.number);
     else if (disk->forgets > Duration{}) delays_[e.number] = disk->forgets;
     if (delays_.empty()) make_all_safe();

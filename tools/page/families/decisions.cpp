@@ -126,7 +126,7 @@ class DecisionStory {
     const auto links = find_cut_links(run_, obstacle);
     const auto was_hindered = [&](const RunLog::Event& e) {
       if (obstacle.is_of_links) return e.kind == Kind::Deliver && links.contains({e.process, e.peer});
-      return std::ranges::count(obstacle.hit, e.process) > 0;
+      return std::ranges::contains(obstacle.hit, e.process);
     };
     std::vector<ProcessId> waiting;
     for (const auto& [p, decision] : decisions_) {
@@ -150,7 +150,7 @@ class DecisionStory {
   }
 
   void tell_wait(const Obstacle& obstacle, std::vector<ProcessId> waiting) {
-    const auto is_hit = [&](ProcessId p) { return std::ranges::count(obstacle.hit, p) > 0; };
+    const auto is_hit = [&](ProcessId p) { return std::ranges::contains(obstacle.hit, p); };
     const bool has_blocked_others = !std::ranges::all_of(waiting, is_hit);
     if (has_blocked_others && !obstacle.is_of_links) std::erase_if(waiting, is_hit);
     const std::string length = story_lines::length(obstacle.to - obstacle.from);

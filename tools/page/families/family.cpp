@@ -9,7 +9,7 @@ namespace faultline::tools::families {
 const PortInfo& ToldRun::port() const { return *loaded.deployment.main()->root().algorithm->port; }
 
 bool ToldRun::has_indication(const Type& type) const {
-  return std::ranges::count(port().indications, type.id, &Type::id) > 0;
+  return std::ranges::contains(port().indications, type.id, &Type::id);
 }
 
 bool ToldRun::has_one_result() const {

@@ -18,7 +18,7 @@ StoryLine tell_places(const ToldRun& run) {
   const auto longest = std::ranges::max_element(m.leaderships, {}, [](const Leadership& l) { return l.to - l.from; });
   for (const auto& [region, members] : m.regions) {
     std::string text = members.empty() ? "no process" : run.names(members);
-    if (longest != m.leaderships.end() && std::ranges::count(members, longest->leader) > 0)
+    if (longest != m.leaderships.end() && std::ranges::contains(members, longest->leader))
       text += (members.size() == 1 ? ", which" : "; " + run.name(longest->leader)) +
               (m.leaderships.size() == 1 ? " led" : " led longest");
     line.rows.push_back({printable(region), text});
@@ -36,7 +36,7 @@ void tell_waits_by_region(const ToldRun& run, std::uint32_t kind, Chapter& chapt
   std::multimap<Duration, std::string> medians;
   for (const auto& region : m.regions) {
     const Waits waits = waits_for_answers(
-        m, [&](const ClientOperation& o) { return o.kind == kind && std::ranges::count(region.second, o.client) > 0; });
+        m, [&](const ClientOperation& o) { return o.kind == kind && std::ranges::contains(region.second, o.client); });
     if (waits.arrived + waits.missing == 0) continue;
     const std::string name = printable(region.first);
     line.rows.push_back(

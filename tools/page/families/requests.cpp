@@ -172,7 +172,7 @@ Chapter tell_requests(const ToldRun& run) {
   const Measurements& m = run.measured;
   Chapter chapter;
   const auto faults = std::ranges::count_if(
-      m.faults, [&](const auto& fault) { return std::ranges::count(m.idle_faults, fault.second) == 0; });
+      m.faults, [&](const auto& fault) { return !std::ranges::contains(m.idle_faults, fault.second); });
   const std::string end =
       faults == 0 ? "." : ", in a run with " + counted(static_cast<std::uint64_t>(faults), "fault") + ".";
   if (const Waits waits = waits_for_deliveries(m); waits.arrived + waits.missing > 0) {

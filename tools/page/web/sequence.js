@@ -80,7 +80,7 @@ export function drawSequence(view) {
   $("sequence").replaceChildren(make("div", {class: "lifelines"}, ...names), make("ol", {}, ...items));
   $("showcalls").hidden = false;
   $("showcalls").onclick = () => {
-    showSequence($("sequence").hidden);
+    showSequence(Boolean($("sequence").hidden));
     view.changed();
   };
 }

@@ -73,8 +73,8 @@ function tellVerdicts(about, view) {
       missed ? `${plural(missed, "limit")} missed` :
       about.verdict === "ok" ? plural(ok.length, "property holds", "properties hold") :
       unknown.length         ? `${unknown.length} of ${all} inconclusive` :
-              idle.length ? `${idle.length} of ${all} not exercised` :
-                            "inconclusive";
+      idle.length ? `${idle.length} of ${all} not exercised` :
+                    "inconclusive";
   badge.onclick = () => {
     const line = about.story.findIndex(({tone}) => tone === "broken" || tone === "open");
     if (line >= 0) return view.tell(line);

@@ -1,6 +1,4 @@
 """Starts `faultline run` and `faultline fuzz`."""
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import importlib.metadata
@@ -11,11 +9,11 @@ import shutil
 import subprocess
 import warnings
 from collections.abc import Mapping, Sequence
-from typing import Any, Union
+from typing import Any
 
 from .results import Campaign, Run, campaign_of, run_of
 
-Path = Union[str, "os.PathLike[str]"]
+Path = str | os.PathLike[str]
 VERDICT_EXIT_CODES = (0, 1, 3)  # docs/reference/verdicts.md
 
 

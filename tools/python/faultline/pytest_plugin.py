@@ -1,19 +1,16 @@
 """The pytest fixture `faultline`. A test fails, with the timeline as its message, unless every result is ok."""
-from __future__ import annotations
-
 import hashlib
 import json
 import os
 import re
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 
 from . import commands
 from .results import Campaign, Run
 
-Result = TypeVar("Result", Run, Campaign)
 LONGEST_DIRECTORY_NAME = 100  # well below NAME_MAX
 SUMMARY_PROPERTY = "faultline"  # the properties of a test also reach the controller of pytest-xdist
 
@@ -56,7 +53,7 @@ def _current_images(failure: str, scenario: str, env: Mapping[str, str] | None) 
             if "root" in saved.get(name, {})}
 
 
-def _require_pass(start: Callable[[], Result], note: str = "") -> Result:
+def _require_pass[Result: (Run, Campaign)](start: Callable[[], Result], note: str = "") -> Result:
     try:
         result = start()
     except commands.Error as error:

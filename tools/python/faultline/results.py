@@ -1,6 +1,4 @@
 """The results of `faultline run` and `faultline fuzz`."""
-from __future__ import annotations
-
 import dataclasses
 import json
 import pathlib
