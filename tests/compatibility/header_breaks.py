@@ -4,7 +4,7 @@ import functools
 import os
 import re
 
-from clang.cindex import AccessSpecifier, CursorKind as Kind, Diagnostic, Index, conf
+from clang.cindex import AccessSpecifier, Cursor, CursorKind as Kind, Diagnostic, Index, conf
 
 SCOPES = {Kind.STRUCT_DECL, Kind.CLASS_DECL, Kind.CLASS_TEMPLATE, Kind.ENUM_DECL}
 FUNCTIONS = {Kind.FUNCTION_DECL, Kind.CXX_METHOD, Kind.CONSTRUCTOR}
@@ -32,7 +32,7 @@ def calls(function, name):
 
 def functions_named_by(using):
     overloads = using.referenced
-    found = (conf.lib.clang_getOverloadedDecl(overloads, index)
+    found = (Cursor.from_result(conf.lib.clang_getOverloadedDecl(overloads, index), using)
              for index in range(conf.lib.clang_getNumOverloadedDecls(overloads)))
     return [cursor for cursor in found if cursor.kind == Kind.FUNCTION_DECL]
 
