@@ -4,6 +4,10 @@
 
 namespace faultline {
 
+MergedRun::MergedRun(const Scenario& s, RunOptions options)
+    : scenario_(s),
+      options_(options),
+      chains_(s.processes.count) {}
 MergedRun::~MergedRun() = default;
 
 void MergedRun::add(std::unique_ptr<Part> part) {

@@ -45,7 +45,7 @@ class MergedRun {
   class Part;
   static EnvelopeId id_of(const Envelope& e) { return {e.from, e.number}; }
 
-  MergedRun(const Scenario& s, RunOptions options) : scenario_(s), options_(options), chains_(s.processes.count) {}
+  MergedRun(const Scenario&, RunOptions);
   void add(std::unique_ptr<Part>);
   /// Lets the process handle a batch of events. Its envelopes must be in `sent_`.
   void handle(Part&, const Batch&);
