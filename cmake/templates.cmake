@@ -5,7 +5,7 @@ function(faultline_templates target)
   file(GLOB paths RELATIVE ${folder} CONFIGURE_DEPENDS LIST_DIRECTORIES false
     ${folder}/templates/*/* ${folder}/systems/*/* ${folder}/systems/packages.sh)
   set(endings "cfg|conf|cpp|hcl|json|pl|properties|py|sh|sql|txt|yaml|yml")  # no files of editors
-  list(FILTER paths INCLUDE REGEX "/(\\.gitignore|run|[^./][^/]*\\.(${endings}))$")
+  list(FILTER paths INCLUDE REGEX "/(\\.gitignore|\\.python-version|run|[^./][^/]*\\.(${endings}))$")
   set(all "")
   foreach(path IN LISTS paths)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${folder}/${path})

@@ -35,6 +35,6 @@ unpack_cargo() {
 npm_packages() { cached_packages npm '' "$@"; }
 
 unpack_npm() {
-  require_program npm 'apt install npm' || return
+  require_program npm 'Node.js 26' || return
   npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$1" "${@:2}"
 }

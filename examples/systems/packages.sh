@@ -87,7 +87,7 @@ unpack_maven() {
     done
     echo '</dependencies></project>'
   } >pom.xml
-  mvn --batch-mode --quiet --strict-checksums org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies \
+  mvn --batch-mode --quiet --strict-checksums org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
     -DincludeScope=runtime -DoutputDirectory="$1"
 }
 
