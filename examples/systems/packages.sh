@@ -87,8 +87,8 @@ unpack_maven() {
     done
     echo '</dependencies></project>'
   } >pom.xml
-  mvn --batch-mode --quiet --strict-checksums -DincludeScope=runtime -DoutputDirectory="$1" \
-    org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies
+  mvn --batch-mode --quiet --strict-checksums -DincludeScope=runtime \
+    org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DoutputDirectory="$1"
 }
 
 unpack_conda() {

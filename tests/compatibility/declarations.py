@@ -72,7 +72,8 @@ def main(build):
         subprocess.run(["cmake", "--install", build, "--component", "dev", "--prefix", work / "today"], check=True,
                        stdout=subprocess.DEVNULL)
         symbols = set(run(["nm", "--defined-only", "--just-symbols", *work.glob("today/**/*.a")]).stdout.split())
-        flags = [flag for flag in clang_flags(build) if not flag.startswith("-I")]
+        flags = [flag for flag in clang_flags(build) if not flag.startswith(("-I", "-std"))]
+        flags.append("-std=c++20")  # that of the release, and of the programs written against it
         breaks = compare(work / "released", work / "today/include", flags, symbols)
     print(*breaks, f"{len(breaks)} breaks", sep="\n")
     return 1 if breaks else 0
