@@ -5,13 +5,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <boost/core/demangle.hpp>
 #include <filesystem>
 #include <fstream>
 #include <map>
 #include <system_error>
 #include <utility>
 
+#include "kernel/elf/demangle.hpp"
 #include "kernel/elf/elf_file.hpp"
 #include "kernel/elf/source_line.hpp"
 #include "sim/core/hash.hpp"
@@ -106,7 +106,7 @@ CoveredBinary read_binary(const fs::path& binary, const fs::path& marks) {
   const SourceLines lines(binary);
   for (auto& [offset, function] : functions_of(binary)) {
     function.was_entered = entered.get() == 1;
-    if (function.name.starts_with("_Z")) function.name = boost::core::demangle(function.name.c_str());
+    function.name = demangle(function.name);
     std::tie(function.file, function.line) = lines.at(offset);
     covered.functions.push_back(std::move(function));
   }

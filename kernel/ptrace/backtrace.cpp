@@ -3,11 +3,10 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
-#include <boost/algorithm/string/replace.hpp>
-#include <boost/core/demangle.hpp>
 #include <filesystem>
 #include <fstream>
 
+#include "kernel/elf/demangle.hpp"
 #include "kernel/ptrace/unwind.hpp"
 
 namespace faultline::nodes::os {
@@ -53,29 +52,13 @@ bool follows_call_of(const Tracee& tracee, Address end, Address function) {
   }
 }
 
-std::string demangled(const std::string& symbol) {
-  return symbol.starts_with("_Z") ? boost::core::demangle(symbol.c_str()) : symbol;
-}
-
 std::string cut_name(const std::string& name) {
   return name.size() > longest_function_name ? name.substr(0, longest_function_name) + "..." : name;
 }
 
-/// Rust's legacy symbols are mangled as those of C++, but end in a hash and escape punctuation.
 std::string source_name_of(const std::string& symbol) {
-  constexpr std::string_view rust_hash = "::h0123456789abcdef";
-  constexpr std::pair<const char*, const char*> rust_escapes[] = {{"_$", "$"},    {"$LT$", "<"},  {"$GT$", ">"},
-                                                                  {"$u20$", " "}, {"$u7b$", "{"}, {"$u7d$", "}"},
-                                                                  {"$RF$", "&"},  {"$C$", ","},   {"..", "::"}};
-  std::string name = demangled(symbol);
-  if (name == symbol) return name;
-  if (const std::size_t hash = name.rfind("::h");
-      hash != name.npos && name.find_first_not_of("0123456789abcdef", hash + 3) - hash >= rust_hash.size() &&
-      name.size() - hash >= rust_hash.size()) {
-    name.resize(hash);
-    for (const auto& [escape, text] : rust_escapes) boost::replace_all(name, escape, text);
-  }
-  return cut_name(name);
+  const std::string name = demangle(symbol);
+  return name == symbol ? name : cut_name(name);
 }
 
 }  // namespace
@@ -119,7 +102,7 @@ std::optional<Backtracer::Frame> Backtracer::frame_at(Address address, const Mem
   const Symbol& symbol = *std::prev(next);
   const std::uint64_t inside = offset - symbol.offset;
   if (inside >= symbol.size) return {};
-  return Frame{address - inside, fmt::format("{}+{:#x}", cut_name(demangled(symbol.name)), inside), symbol.name};
+  return Frame{address - inside, fmt::format("{}+{:#x}", cut_name(demangle(symbol.name)), inside), symbol.name};
 }
 
 const std::string& Backtracer::describe_caller(const Tracee& tracee, Address address) {
