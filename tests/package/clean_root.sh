@@ -28,7 +28,8 @@ inside() {
 # copy_installation DIRECTORY: copies a toolchain of this host, which Debian 12 lacks, to the same path in the root.
 copy_installation() {
   [[ $1 != /usr ]] || skip "a toolchain of this host is part of its system, so it cannot be copied"
-  cp -a --parents "$1" "$root"
+  mkdir -p "$root$1"
+  cp -a "$1/." "$root$1"
 }
 
 add_python() {
