@@ -8,7 +8,7 @@ skip() { echo "skipped: $1"; exit 77; }
 work=$(mktemp -d)
 root=$work/root
 clean_up() {
-  umount "$root/proc" "$root/sys" 2>/dev/null || true
+  umount "$root/proc" "$root/sys" "$root/dev/pts" 2>/dev/null || true
   rm -rf --one-file-system "$work"
 }
 trap clean_up EXIT
@@ -20,6 +20,7 @@ else
 fi
 mount -t proc proc "$root/proc"
 mount -t sysfs sysfs "$root/sys"  # Open MPI looks there for cores
+mount -t devpts -o newinstance,ptmxmode=666 devpts "$root/dev/pts"  # the test linux compares terminals with the host's
 inside() {
   chroot "$root" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive HOME=/root \
     bash -euc "$1"
