@@ -60,7 +60,8 @@ TEST_CASE("every fault in a random scenario is written out: who, when, for how l
   }
 }
 
-TEST_CASE("a random scenario is inside the model of every algorithm of its stack", "[slow]") {
+// It is hidden, so that ctest runs it as a test of its own (tests.cmake).
+TEST_CASE("a random scenario is inside the model of every algorithm of its stack", "[.][inside-model]") {
   for (const Algorithm* algorithm : our_algorithms()) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
       const Scenario s = random_scenario(*algorithm, seed);

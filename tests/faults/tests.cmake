@@ -3,6 +3,11 @@ faultline_slow_cases(faults)
 target_sources(test_faults PRIVATE faults/traps.cpp)
 target_link_libraries(test_faults PRIVATE faultline_machines)  # the planner is also tested with their targets
 
+# With sanitizers, this case takes as long as all of faults_slow, and both would not fit the time limit of one test.
+add_test(NAME faults_inside_model COMMAND test_faults [inside-model] --warn NoTests
+  WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(faults_inside_model PROPERTIES LABELS slow)
+
 # Conformance: random scenarios inside the model of each algorithm. The test files say which variables choose the seeds.
 
 # Each test covers half of the algorithms, so that two cores work.
