@@ -193,6 +193,14 @@ TEST_CASE("messages that have not arrived are counted, and make percentiles lowe
   CHECK_THAT(call("run --brief " + file).out, Contains("1,270 client messages: p50 >300 ms"));
 }
 
+TEST_CASE("a measured time is not rounded to whole minutes or hours") {
+  const Folder folder;
+  const std::string run = "run --brief " + scenario(folder, R"({"processes": 2, "protocol": "DirectLink",
+    "network": {"loss": "100%"}, "workload": [{"request": "Send", "by": 0, "to": 1, "at": "0s"}]})");
+  CHECK_THAT(call(run + " --set until=170s").out, Contains("p50 >2.83 min"));
+  CHECK_THAT(call(run + " --set until=170min").out, Contains("p50 >2.83 h"));
+}
+
 TEST_CASE("latencies are shown for each region that has clients") {
   const Folder folder;
   const std::string file = scenario(folder, R"({"processes": 3, "until": "5s",

@@ -10,6 +10,13 @@
 #include "sim/core/words.hpp"
 
 namespace faultline::tools {
+namespace {
+
+std::string three_digits(double value, const char* unit) {
+  return fmt::format("{:.{}f} {}", value, value < 10 ? 2 : value < 100 ? 1 : 0, unit);
+}
+
+}  // namespace
 
 std::string approximate(double seconds) {
   if (seconds >= 7200) return grouped(static_cast<std::uint64_t>(std::round(seconds / 3600))) + " h";
@@ -17,9 +24,7 @@ std::string approximate(double seconds) {
   const char* units[] = {"s", "ms", "us", "ns"};
   int unit = 0;
   while (unit < 3 && seconds < 1) seconds *= 1000, ++unit;
-  char text[32];
-  std::snprintf(text, sizeof text, "%.*f %s", seconds < 10 ? 2 : seconds < 100 ? 1 : 0, seconds, units[unit]);
-  return text;
+  return three_digits(seconds, units[unit]);
 }
 
 std::string progress_text(std::uint64_t done, std::uint64_t wanted, double seconds) {
@@ -34,7 +39,10 @@ std::string progress_text(std::uint64_t done, std::uint64_t wanted, double secon
 }
 
 std::string rounded(Duration span) {
-  return span == Duration{} ? "0 s" : approximate(std::chrono::duration<double>(span).count());
+  const double seconds = std::chrono::duration<double>(span).count();
+  if (seconds >= 7200) return three_digits(seconds / 3600, "h");
+  if (seconds >= 120) return three_digits(seconds / 60, "min");
+  return span == Duration{} ? "0 s" : approximate(seconds);
 }
 
 std::string rounded(Time at) {

@@ -12,7 +12,7 @@ std::string approximate(double seconds);
 /// A progress bar with numbers: "[====    ] 200 of 400, 50 a second, 4.00 s left".
 std::string progress_text(std::uint64_t done, std::uint64_t wanted, double seconds);
 
-/// "12.3 ms"
+/// "12.3 ms", "2.83 min". Reports state bounds with it, which whole minutes would make false.
 std::string rounded(Duration);
 /// A late time has decimals too, because two events may follow each other closely: "240.02 s".
 std::string rounded(Time);
