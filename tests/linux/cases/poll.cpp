@@ -107,9 +107,9 @@ COMPARED(poll_signal_masks) {
   raise(SIGUSR1);
   SHOW(epoll_pwait(epoll, &event, 1, -1, &none));
   raise(SIGUSR1);
-  SHOW(syscall(SYS_epoll_pwait2, epoll, &event, 1, &shortly, nullptr, 8));
-  SHOW(syscall(SYS_epoll_pwait2, epoll, &event, 1, nullptr, &none, 4));
-  SHOW(syscall(SYS_epoll_pwait2, epoll, &event, 1, nullptr, &none, 8));
+  SHOW(syscall(SYS_epoll_pwait2, epoll, &event, 1, &shortly, nullptr, 8L));  // on the stack, an int may fill only half
+  SHOW(syscall(SYS_epoll_pwait2, epoll, &event, 1, nullptr, &none, 4L));
+  SHOW(syscall(SYS_epoll_pwait2, epoll, &event, 1, nullptr, &none, 8L));
   raise(SIGUSR1);
   SHOW(ppoll(nullptr, 0, &at_once, &none));
   SHOW(poll_signals);

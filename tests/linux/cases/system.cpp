@@ -155,7 +155,7 @@ COMPARED(system_refusals) {
   for (const long call :
        {SYS_futex_waitv, SYS_io_uring_setup, SYS_copy_file_range, SYS_inotify_init1, SYS_sched_getattr,
         SYS_sched_setattr, SYS_perf_event_open, SYS_bpf, SYS_userfaultfd, SYS_landlock_create_ruleset, SYS_keyctl})
-    SHOW(syscall(call, -1, 0, 0, 0, 0, 0) == -1);
+    SHOW(syscall(call, -1, 0, 0, 0, 0, 0L) == -1);
   const rlimit no_descriptors{};
   setrlimit(RLIMIT_NOFILE, &no_descriptors);
   SHOW(syscall(SYS_inotify_init) == -1);
