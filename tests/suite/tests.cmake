@@ -13,7 +13,9 @@ add_test(NAME digests COMMAND ${CMAKE_CURRENT_LIST_DIR}/digests $<TARGET_FILE:fa
 set_tests_properties(core_alone digests PROPERTIES LABELS digests RUN_SERIAL ON)  # both build the preset quick
 set_tests_properties(digests PROPERTIES DEPENDS core_alone)
 
-foreach(files headers sources)
-  add_test(NAME all_${files} COMMAND ${alone} ${files})
-  set_tests_properties(all_${files} PROPERTIES LABELS release)
+add_test(NAME all_headers COMMAND ${alone} headers)
+set_tests_properties(all_headers PROPERTIES LABELS release RUN_SERIAL ON)  # it uses every core
+foreach(shard RANGE 1 4)
+  add_test(NAME all_sources_${shard} COMMAND ${alone} sources ${shard}/4)
+  set_tests_properties(all_sources_${shard} PROPERTIES LABELS release)
 endforeach()
