@@ -1,7 +1,7 @@
 #include "tools/system/system_under_test.hpp"
 
 #include "check/measure/measurements.hpp"
-#include "sim/core/words.hpp"
+#include "tools/command_line/console.hpp"
 #include "tools/system/modules.hpp"
 
 namespace faultline::tools {
