@@ -254,11 +254,11 @@ class MachineSystem : public OnSimulatedKernel<SystemUnderTest> {
             .longest_finding = longest_log_line};
   }
   std::optional<std::string> summary(const Scenario& scenario) const override { return machines_text(scenario); }
-  std::string load_text(const Scenario& scenario) const override {
+  std::optional<std::string> load_text(const Scenario& scenario) const override {
     const auto has_written = [](const MachineGroup& group) { return group.workload && group.workload->requests; };
-    std::string until = ", until " + time_text(scenario.until);
+    std::string until = "until " + time_text(scenario.until);
     if (std::ranges::none_of(scenario.machines, has_written)) return until;
-    return ", " + counted(scenario.workload.size() + count_written_requests(scenario), "request") + until;
+    return counted(scenario.workload.size() + count_written_requests(scenario), "request") + ", " + until;
   }
   std::string message_name(const std::string& type) const override { return readable(type); }
   /// Calls the fault "crash" a power loss, because "db crashes" reads like a bug in the program.

@@ -53,8 +53,9 @@ std::string plain_name(const std::string& text) {
 }
 
 std::string size_text(const Shrunk& s) {
-  std::string text = count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") +
-                     system_of(s.scenario).load_text(s.scenario);
+  const std::string requests = counted(s.scenario.workload.size(), "request");
+  std::string text = count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") + ", " +
+                     system_of(s.scenario).load_text(s.scenario).value_or(requests);
   if (s.events_before > 0)  // otherwise the first run was interrupted
     text += ", " + grouped(s.events_after) + " of " + counted(s.events_before, "event");
   return text + (s.finished ? "" : " (and could be smaller: shrinking ended before it was done)");

@@ -1,7 +1,6 @@
 #include "tools/system/system_under_test.hpp"
 
 #include "check/measure/measurements.hpp"
-#include "tools/command_line/console.hpp"
 #include "tools/system/modules.hpp"
 
 namespace faultline::tools {
@@ -42,10 +41,6 @@ std::unique_ptr<RunOutputs> SystemUnderTest::attach_outputs(const MachineOptions
                                                             const Scenario& /*scenario*/, const Console& /*console*/,
                                                             ScenarioRunOptions& /*run*/) const {
   return std::make_unique<RunOutputs>();
-}
-
-std::string SystemUnderTest::load_text(const Scenario& scenario) const {
-  return ", " + counted(scenario.workload.size(), "request");
 }
 
 std::optional<Time> SystemUnderTest::start_of(const ClientOperation& operation) const {

@@ -149,8 +149,8 @@ class SystemUnderTest {
   virtual SystemWords words() const { return {}; }
   /// Replaces a summary such as "3 processes of Raft".
   virtual std::optional<std::string> summary(const Scenario& /*scenario*/) const { return {}; }
-  /// Such as ", 2 requests": the part of a shrunk scenario's size that follows its processes and faults.
-  virtual std::string load_text(const Scenario&) const;
+  /// Replaces "2 requests", the part of a shrunk scenario's size that follows its processes and faults.
+  virtual std::optional<std::string> load_text(const Scenario& /*scenario*/) const { return {}; }
   virtual std::string message_name(const std::string& type) const { return type; }
   /// Such as "process 2 crashes".
   virtual std::string fault_sentence(const Fault& fault) const { return sentence(fault); }
