@@ -20,8 +20,8 @@ enum class GoOn : std::uint8_t {
   IfOpen,      ///< also those that are Inconclusive because the run was too short
 };
 
-/// Actors take well under a second for this many events, and a few seconds in a sanitizer build.
-inline constexpr std::uint64_t events_per_heartbeat = 100'000;
+/// An event can take milliseconds, for example if invariants need a copy of a large state after each step.
+inline constexpr std::uint64_t events_per_heartbeat = 1'000;
 
 struct JudgedRunOptions {
   GoOn go_on = GoOn::IfOpen;

@@ -109,6 +109,11 @@ void keep_memory() {
 }
 
 void send_heartbeat() {
+  constexpr std::chrono::milliseconds least_interval{10};  // each heartbeat wakes the parent
+  static std::chrono::steady_clock::time_point last;
+  const auto now = std::chrono::steady_clock::now();
+  if (now - last < least_interval) return;
+  last = now;
   const std::string frame = framed({});
   if (socket_to_parent >= 0) write_all(socket_to_parent, frame.data(), frame.size());
 }

@@ -165,6 +165,29 @@ TEST_CASE("a run that outlasts the time limit is no hang while its events advanc
   CHECK(answers.front().how == Answer::How::Done);
 }
 
+TEST_CASE("a run whose events take half a millisecond each is no hang", "[slow]") {
+  our_algorithms();
+  know_checkers();
+  const auto scenario =
+      std::get<Scenario>(read_scenario(R"({"processes": 2, "until": "1000s", "protocol": "BasicBroadcast",
+      "workload": [{"by": 0, "every": "1ms"}]})",
+                                       "slow.json"));
+  const auto work = [&](std::string_view) {
+    TrialOptions options;
+    options.most_events = 8'000;
+    options.after_event = [](const Simulator&) {
+      for (const auto end = cpu_time(getpid()) + 500us; cpu_time(getpid()) < end;) continue;
+    };
+    try_scenario(scenario, options);
+    return std::string(cpu_time(getpid()) > 3s ? "outlasted the limit" : "too fast");
+  };
+  Workers workers(1, work, {.time = 3s});
+  workers.give(1, "");
+  std::vector<Answer> answers;
+  while (answers.empty()) answers = workers.wait(100ms);
+  CHECK(answers.front().text == "outlasted the limit");
+}
+
 TEST_CASE("one that wants all memory is ended by a limit", "[no_sanitize]") {
   FuzzOptions options{.runs = 2, .jobs = 1};
   options.limits = {.time = 20s, .memory = std::uint64_t{256} << 20};
