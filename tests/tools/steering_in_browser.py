@@ -176,6 +176,8 @@ def main():
     if not program:
         print("skipped: there is no chromium here")
         sys.exit(77)
+    if PICTURES:
+        PICTURES.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as directory:
         work = pathlib.Path(directory)
         (work / "served").mkdir()
@@ -197,12 +199,12 @@ def main():
             if PICTURES:
                 print(f"a step takes {1000 * statistics.median(times):.0f} ms")
         finally:
+            server.terminate()  # first, because the browser's calls can fail
+            server.wait()
             browser.picture("last.png")
             browser.session = {}
             browser.ask("Browser.close")
             browser.process.wait()
-            server.terminate()
-            server.wait()
 
 
 main()
