@@ -16,7 +16,5 @@ struct CheckerError : std::runtime_error {
 [[noreturn]] void blame_checker(std::string_view port, const Observation* event);
 /// The same with other words for the moment, such as "in its constructor".
 [[noreturn]] void blame_checker_when(std::string_view port, const std::string& when);
-/// Deprecated, and defined in compat/: catch CheckerError instead.
-bool tells_of_checker_error(std::string_view message);
 
 }  // namespace faultline

@@ -264,15 +264,6 @@ Tally final_tally(Checker& checker, std::string_view name, const RunFacts& run) 
   }
 }
 
-RunFacts with_former_names(RunFacts run) {
-  run.calm = run.last_disturbance;
-  run.worst_delay_after_calm = run.worst_delay_since_disturbance;
-  run.lossless_after_calm = run.lossless_since_disturbance;
-  run.slowest_timer = run.longest_timer;
-  run.quickest_timer = run.shortest_timer;
-  return run;
-}
-
 /// The property READABLE: modules can read all messages that the network has not changed.
 Finding readable(const RunFacts& run) {
   Finding f{.check = "READABLE", .kind = PropertyKind::Safety, .verdict = Verdict::Ok, .judged = 1};
@@ -306,7 +297,7 @@ std::vector<Finding> Judge::findings(Place& place, const RunFacts& run) {
 }
 
 std::vector<Finding> Judge::finish(const RunFacts& facts) {
-  RunFacts run = with_former_names(facts);
+  RunFacts run = facts;
   run.settled_bound = settled_bound(run);
   run.most_search = most_search_;
   const std::uint32_t members = deployment_.members(run.processes);

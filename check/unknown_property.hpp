@@ -14,7 +14,5 @@ struct UnknownProperty : std::invalid_argument {
 
 /// `owner` is the name of the port or of the algorithm that has these properties.
 std::string unknown_property(std::string_view check, std::string_view owner, std::span<const Property>);
-/// Deprecated, and defined in compat/: catch UnknownProperty instead.
-bool tells_of_unknown_property(std::string_view message);
 
 }  // namespace faultline

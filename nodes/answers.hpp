@@ -2,9 +2,7 @@
 #pragma once
 #include "check/assumptions.hpp"
 #include "check/check.hpp"
-#define FAULTLINE_HIDES_STALL  // see the end of that header
 #include "check/clients/availability.hpp"
-#undef FAULTLINE_HIDES_STALL
 #include "nodes/node_program.hpp"
 
 namespace faultline {

@@ -8,8 +8,7 @@
 // No threshold is a share of the run, so a longer healthy prefix cannot hide an outage. Healthy systems are slow or
 // reject requests too, so a wait or a series of failures must also be twice as long as those that the system has
 // overcome since the last fault. Adapters differ only in the AvailabilityTerms that their system model implies.
-#ifndef FAULTLINE_CHECK_CLIENTS_AVAILABILITY_HPP
-#define FAULTLINE_CHECK_CLIENTS_AVAILABILITY_HPP
+#pragma once
 #include <set>
 
 #include "check/clients/operation_log.hpp"
@@ -63,12 +62,3 @@ inline bool is_too_short_a_wait(const RunFacts& run, Duration wait) {
 }
 
 }  // namespace faultline
-#endif
-
-// A released name that can collide with a program's own (docs/reference/compatibility.md#new-names). It is outside the
-// include guard, so that including this header always declares it.
-#ifndef FAULTLINE_HIDES_STALL
-namespace faultline {
-using Stall = ClientStall;
-}
-#endif

@@ -35,6 +35,3 @@
 #include "protocols/storage/ports.hpp"
 #include "protocols/storage/session_store.hpp"
 #include "sim/process/algorithm.hpp"
-
-/// With this header, a misspelt hook or optional member does not compile (docs/reference/traits.md).
-template <class T> struct faultline::detail::PublicHeaderIsIncluded : std::true_type {};

@@ -1,7 +1,7 @@
 // vocabulary.hpp: the names that a system has for what our sentences call by number, such as "db2" for "process 2".
 //
-// The released functions that word faults, violations and histories take no names. So the caller provides them in a
-// scope (check/vocabulary_scope.hpp), and no finished sentence has to be rewritten.
+// The functions that word faults, violations and histories take no names. So the caller provides them in a scope
+// (check/vocabulary_scope.hpp), and no finished sentence has to be rewritten.
 #pragma once
 #include <cstddef>
 #include <functional>

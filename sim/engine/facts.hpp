@@ -112,12 +112,6 @@ struct RunFacts {
   std::uint64_t unreadable = 0;            ///< messages that no module could read
   std::uint64_t corrupted = 0;             ///< messages that the network changed
 
-  // The names of the release e648f02, for its checkers. The judge fills them in.
-  Time calm{};                                 ///< `last_disturbance`
-  Duration worst_delay_after_calm{};           ///< `worst_delay_since_disturbance`
-  bool lossless_after_calm = true;             ///< `lossless_since_disturbance`
-  Duration slowest_timer{}, quickest_timer{};  ///< `longest_timer`, `shortest_timer`
-
   bool services_correct = true;  ///< all processes that only serve the others are correct; the judge fills it in
 
   /// Where the simulation of a real program may differ from Linux, such as "redis0 made the call ptrace, which

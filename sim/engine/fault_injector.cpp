@@ -247,12 +247,14 @@ class FaultInjector::Site final : public FaultSite {
   void wipe_disk() override {
     if (processes().wipe_disk(process_)) injector_.count_effect(line_);
   }
-  void count_effect() { injector_.count_effect(line_); }
-  void disturb(bool begins) { injector_.count_effect(line_, processes().disturb(process_, cause_, line_, begins)); }
-  void fire_timer(const std::string& type) {
+  void count_effect() override { injector_.count_effect(line_); }
+  void disturb(bool begins) override {
+    injector_.count_effect(line_, processes().disturb(process_, cause_, line_, begins));
+  }
+  void fire_timer(const std::string& type) override {
     if (processes().fire_timer(process_, type)) count_effect();
   }
-  void corrupt_state() {
+  void corrupt_state() override {
     const Key key = injector_.key_of(line_, stream("corrupt")).of(index(process_));
     injector_.count_effect(line_, processes().corrupt_state(process_, cause_, Draws(key)));
   }

@@ -47,10 +47,4 @@ std::optional<Duration> Scheduler::make_first_due(const std::function<bool(const
   return first->at - now_;
 }
 
-bool Scheduler::has_timer_after_end() {
-  return std::ranges::any_of(queue_.entries(), [this](const EventQueue::Entry& entry) {
-    return entry.at > end_ && events_[entry.slot].kind == EventKind::Timer;
-  });
-}
-
 }  // namespace faultline

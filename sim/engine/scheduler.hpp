@@ -103,7 +103,6 @@ class Scheduler {
   void cancel_if(const std::function<bool(Time due, const Event&)>& is_obsolete);
   /// Makes the earliest matching event due now, and returns the time that was left. This rebuilds the queue.
   std::optional<Duration> make_first_due(const std::function<bool(const Event&)>& matches);
-  bool has_timer_after_end();  ///< only for released programs
   /// The time of a timer. One that is after the end stays exact, because the end can move and a fault can fire it.
   Time due_after(Duration wait) const {
     return now_ + std::min(wait, std::max(end_ - now_ + Duration(1), longest_duration));

@@ -51,6 +51,10 @@ class FaultSite {
   virtual void set_clock_forward(Duration by) = 0;  ///< negative: back
   virtual void flip_disk_bits(std::uint32_t count) = 0;
   virtual void wipe_disk() = 0;
+  virtual void corrupt_state() = 0;
+  virtual void fire_timer(const std::string& type) = 0;
+  virtual void disturb(bool begins) = 0;  ///< passes the fault to the process's equipment
+  virtual void count_effect() = 0;
 };
 
 }  // namespace faultline

@@ -259,7 +259,7 @@ struct Algorithm {
   std::span<const PartInfo> parts;
   std::span<const ParameterInfo> parameters;
   std::span<const Type* const> messages, timers;
-  bool has_stable, handles_joined, handles_recover;
+  bool has_stable, handles_joined;
   std::unique_ptr<Module> (*make)(const Layer&);
   /// Its own properties, besides those of its port. The checker with its name judges them, by what it reports.
   std::span<const Property> properties = {};

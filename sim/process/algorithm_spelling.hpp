@@ -2,9 +2,7 @@
 // is a part of algorithm.hpp.
 //
 // C++ cannot list the functions and the static members of a struct. So a hook that About::hooks names must be there.
-// And if an optional member is missing, no member of its type may have one of its usual misspellings as its name. A
-// program of an earlier release may have such a name on purpose. So that check is only for a source that includes
-// <faultline/protocol.hpp>, and for a struct that declares traits.
+// And if an optional member is missing, no member of its type may have one of its usual misspellings as its name.
 #pragma once
 #include <algorithm>
 
@@ -28,10 +26,6 @@ template <class M> consteval AlgorithmHooks find_hooks() {
 }
 template <class M> inline constexpr AlgorithmHooks hooks_of = find_hooks<M>();
 
-/// Only <faultline/protocol.hpp> defines this.
-template <class T> struct PublicHeaderIsIncluded;
-template <class T>
-concept SeesPublicHeader = requires { PublicHeaderIsIncluded<T>::value; };
 template <class T, class Traits>
 concept HasTraits = requires {
   { &T::traits } -> std::same_as<const Traits*>;
@@ -141,13 +135,13 @@ template <class T> consteval void check_spelling_of_port() {
   static_assert(!HasMisplacedTraits<T, PortTraits>, "a port needs `static constexpr PortTraits traits`");
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, PortTraits, traits, trait, Traits, triats, trats, tratis, port_traits)
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, PortTraits, traits, traitz, traist, trais, taits, tarits, traitss)
-  if constexpr (SeesPublicHeader<T> || HasTraits<T, PortTraits>) check_members_of_port<T>();
+  check_members_of_port<T>();
 }
 template <class T> consteval void check_spelling_of_event() {
   static_assert(!HasMisplacedTraits<T, EventTraits>, "an event needs `static constexpr EventTraits traits`");
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, EventTraits, traits, trait, Traits, triats, trats, tratis, event_traits)
   FAULTLINE_SPELL(FAULTLINE_IS_CONSTANT, EventTraits, traits, traitz, traist, trais, taits, tarits, traitss)
-  if constexpr (SeesPublicHeader<T> || HasTraits<T, EventTraits>) check_members_of_event<T>();
+  check_members_of_event<T>();
 }
 // clang-format on
 // NOLINTEND(bugprone-macro-parentheses)
@@ -214,24 +208,14 @@ template <class... E> consteval void check_events(types<E...>) { (check_event<E>
 template <class M>
 concept HasConstantAbout = requires { typename std::bool_constant<M::about.hooks.upon>; };
 
-template <class M> consteval bool declares_traits() {
-  if constexpr (HasConstantAbout<M>) {
-    const AlgorithmHooks named = M::about.hooks;
-    return named.upon || named.leader || named.leader_term || named.voting_members || named.problem ||
-           named.synchrony_bound || named.is_recovering || !M::about.parameters.empty();
-  } else return false;
-}
-
 template <class M> consteval void check_declarations() {
   static_assert(!HasMisplacedTraits<M, About>, "an algorithm has its traits in its About");
-  if constexpr (SeesPublicHeader<M> || declares_traits<M>()) {
-    check_spelling_of_hooks<M>();
-    check_signatures_of_hooks<M>();
-    check_optional_handler<M, Start>();
-    check_optional_handler<M, Recover>();
-    check_optional_handler<M, Joined>();
-    check_spelling_of_lists<M>();
-  }
+  check_spelling_of_hooks<M>();
+  check_signatures_of_hooks<M>();
+  check_optional_handler<M, Start>();
+  check_optional_handler<M, Recover>();
+  check_optional_handler<M, Joined>();
+  check_spelling_of_lists<M>();
   if constexpr (HasConstantAbout<M>) {
     constexpr AlgorithmHooks named = M::about.hooks, found = hooks_of<M>;
     static_assert(!named.upon || found.upon, "About::hooks names a missing `bool upon(Context&)`");

@@ -129,9 +129,6 @@ template <class T> MachineKeys default_machine_keys() {
   return machine_keys_of(defaults);
 }
 
-/// Moves the keys that `names` lists to the front, in that order. The others follow in the order of the table.
-MachineKeys keys_in_order(const MachineKeys& keys, std::span<const std::string_view> names);
-
 /// Returns the JSON object. `defaults` is the same table for an object with the default values.
 std::string write_machine_keys(const MachineKeys& keys, const MachineKeys& defaults);
 template <class T> std::string write_machine_object(const T& object) {

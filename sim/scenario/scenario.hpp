@@ -1,7 +1,6 @@
 // scenario.hpp: a scenario file as plain values. What the fields mean to a user is said in
 // scenarios/scenario.schema.json; read_scenario (read.hpp) makes one of these from JSON text.
-#ifndef FAULTLINE_SIM_SCENARIO_SCENARIO_HPP
-#define FAULTLINE_SIM_SCENARIO_SCENARIO_HPP
+#pragma once
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -232,12 +231,3 @@ struct Scenario {
 };
 
 }  // namespace faultline
-#endif
-
-// A released name that can collide with a program's own (docs/reference/compatibility.md#new-names). It is outside the
-// include guard, so that including this header always declares it.
-#ifndef FAULTLINE_HIDES_RESEED
-namespace faultline {
-using Reseed = ScenarioReseed;
-}
-#endif

@@ -9,16 +9,6 @@
 
 namespace faultline {
 
-MachineKeys keys_in_order(const MachineKeys& keys, std::span<const std::string_view> names) {
-  MachineKeys ordered;
-  for (const std::string_view name : names)
-    for (const MachineKey& key : keys)
-      if (key.name == name) ordered.push_back(key);
-  for (const MachineKey& key : keys)
-    if (std::find(names.begin(), names.end(), key.name) == names.end()) ordered.push_back(key);
-  return ordered;
-}
-
 std::string write_machine_keys(const MachineKeys& keys, const MachineKeys& defaults) {
   writing::Object o;
   for (std::size_t i = 0; i < keys.size(); ++i) {
@@ -32,39 +22,13 @@ std::string write_machine_keys(const MachineKeys& keys, const MachineKeys& defau
 namespace writing {
 namespace {
 
-/// The order in which released versions write these keys. A new key needs no entry.
-constexpr std::string_view written_order_of_group[] = {"count",      "client",
-                                                       "mpi",        "must_finish",
-                                                       "trusted",    "aliases",
-                                                       "setup",      "workload",
-                                                       "to",         "resp",
-                                                       "http",       "mix",
-                                                       "keys",       "active_keys",
-                                                       "think",      "timeout",
-                                                       "retries",    "requests",
-                                                       "command",    "commands",
-                                                       "history",    "recovers_within",
-                                                       "stalls",     "environment",
-                                                       "files",      "root",
-                                                       "directory",  "user",
-                                                       "start",      "after",
-                                                       "restart",    "upgrade",
-                                                       "finally",    "accept_unsupported",
-                                                       "preempt_at", "tolerates",
-                                                       "ready",      "health",
-                                                       "forbid",     "agree",
-                                                       "leader",     "follower",
-                                                       "roles",      "cpus",
-                                                       "here"};
-
 std::string machine_group(MachineGroup group, bool is_batch_job) {
   MachineGroup usual;
   usual.must_finish = is_batch_job || group.mpi;
   MachineWorkload usual_workload;
   MachineWorkload workload = group.workload.value_or(usual_workload);
   if (!uses_several_keys(workload.kind)) workload.keys = usual_workload.keys;
-  return write_machine_keys(keys_in_order(keys_of_group(group, workload), written_order_of_group),
-                            keys_in_order(keys_of_group(usual, usual_workload), written_order_of_group));
+  return write_machine_keys(keys_of_group(group, workload), keys_of_group(usual, usual_workload));
 }
 
 }  // namespace

@@ -32,7 +32,7 @@ std::string_view know_wrong(std::string_view defect, std::string_view port_name,
                  .liars = usual->about.liars,
                  .needs = usual->about.needs,
                  .is_only_outermost = true};
-  wrong.handles_joined = wrong.handles_recover = true;
+  wrong.handles_joined = true;
   wrong.make = make;
   wrong.commands = usual->commands;
   catalog().add(wrong);

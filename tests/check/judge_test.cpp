@@ -348,29 +348,4 @@ TEST_CASE("unreadable messages break the run, unless the network changed message
   }
 }
 
-TEST_CASE("a checker gets the facts of a run under their names of e648f02 too") {
-  static RunFacts seen;
-  struct Reader final : Checker {
-    explicit Reader(std::uint32_t) {}
-    void see(const Observation&) override {}
-    Tally finish(const RunFacts& facts) override {
-      seen = facts;
-      return {};
-    }
-  };
-  know_checker<testing::Late, Reader>();
-  Run run(stack("testing::Late"));
-  run.facts.last_disturbance = Time(1ms);
-  run.facts.worst_delay_since_disturbance = 2ms;
-  run.facts.lossless_since_disturbance = false;
-  run.facts.longest_timer = 4ms;
-  run.facts.shortest_timer = 3ms;
-  run.finish();
-  CHECK(seen.calm == Time(1ms));
-  CHECK(seen.worst_delay_after_calm == 2ms);
-  CHECK_FALSE(seen.lossless_after_calm);
-  CHECK(seen.slowest_timer == 4ms);
-  CHECK(seen.quickest_timer == 3ms);
-}
-
 TEST_CASE("no findings at all are no verdict") { CHECK(verdict({}) == Verdict::Inconclusive); }

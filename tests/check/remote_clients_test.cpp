@@ -59,7 +59,7 @@ Judged judge(const Scenario& s) {
   options.after = [&](const Judge& judge) {
     std::set<std::uint64_t> clients;
     if (const auto kept = judge.history()) {
-      const auto& [all, model] = *kept;  // programs for earlier releases do this, so it must keep two members
+      const auto& [all, model] = *kept;
       for (const history::Operation& o : all->operations) clients.insert(o.client);
     }
     judged.clients = clients.size();

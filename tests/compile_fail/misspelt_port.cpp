@@ -3,7 +3,6 @@
 // expect: did you mean `read_only`?
 // expect: EventTraits name a field that the command does not have
 // expect: the first field does not have the type that its EventMeaning needs
-#include "include/faultline/protocol.hpp"
 #include "snippet.hpp"
 
 namespace faultline {

@@ -226,7 +226,4 @@ TEST_CASE("a misspelt property is refused by name, and a tally that knows its po
   plain.judged("PREFX");
   CHECK_THROWS_WITH(plain.findings(Port::info, Needs::None, {}),
                     Catch::Contains(R"(unknown property "PREFX"; did you mean "PREFIX"?)"));
-  CHECK(tells_of_unknown_property("with seed 1: " + unknown_property("PREFX", "Shelf", Port::properties)));
-  CHECK(tells_of_unknown_property("the checker of Shelf judges the unknown property PREFX"));
-  CHECK_FALSE(tells_of_unknown_property("no such reason"));
 }

@@ -33,7 +33,6 @@ TEST_CASE("an exception of a worker keeps its kind, whatever its message says") 
     }
   });
   CHECK(of_checker.kind == TaskError::Kind::Checker);
-  CHECK(tells_of_checker_error(of_checker.message));
   CHECK(error_from_worker([&] { throw std::logic_error(of_checker.message); }).kind == TaskError::Kind::Internal);
   CHECK(error_from_worker([] { throw MachineCannotStart(""); }).kind == TaskError::Kind::CannotStart);
   CHECK(error_from_worker([] { throw UnknownProperty(""); }).kind == TaskError::Kind::Input);

@@ -54,7 +54,7 @@ struct Chief {
   std::optional<ProcessId> leader() const { return ProcessId{0}; }
   void on(Context& ctx, const Desk::Order&) { ctx.trigger(Desk::Served{}); }
 };
-/// It declares nothing, like a program of an earlier release.
+/// It declares nothing.
 struct SilentLog {
   using Port = ReplicatedLog;
   static constexpr About about = about_a_user;

@@ -105,7 +105,6 @@ TEST_CASE("The catalogue knows ports, algorithms and their parts", "[stack]") {
   CHECK(many.parts[0].field == "parts");
   CHECK(many.parts[0].kind == PartKind::Instances);
   CHECK(many.has_stable);
-  CHECK_FALSE(many.handles_recover);
   CHECK(catalog().algorithm("Loud")->parameters[2].by_default() == "\"10ms\"");
   CHECK(catalog().algorithm("Tower")->handles_joined);
 }

@@ -1,5 +1,8 @@
 #include "tools/report/machine_schema.hpp"
 
+#include <algorithm>
+#include <span>
+
 #include "sim/scenario/machine_keys.hpp"
 
 namespace faultline::tools {
@@ -9,6 +12,17 @@ using nlohmann::ordered_json;
 extern const char* const schema_template;  // embedded by the build
 
 namespace {
+
+/// Moves the keys that `names` lists to the front, in that order. The others follow in the order of the table.
+MachineKeys keys_in_order(const MachineKeys& keys, std::span<const std::string_view> names) {
+  MachineKeys ordered;
+  for (const std::string_view name : names)
+    for (const MachineKey& key : keys)
+      if (key.name == name) ordered.push_back(key);
+  for (const MachineKey& key : keys)
+    if (std::find(names.begin(), names.end(), key.name) == names.end()) ordered.push_back(key);
+  return ordered;
+}
 
 /// The order of the keys in the reference page. A new key needs no entry.
 constexpr std::string_view documented_order_of_group[] = {"count",      "client",    "command",

@@ -64,7 +64,6 @@ class CounterPosition {
   void go_back_to(const Mark&);
 
   std::vector<Placed> order() const;
-  Ranked furthest() const { return furthest_; }  ///< the latest head so far
   /// The read at which the search has failed. The position must be back at its start.
   std::size_t unreachable_read() const;
 

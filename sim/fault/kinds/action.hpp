@@ -1,8 +1,8 @@
 // action.hpp: an operator runs a maintenance command, such as a compaction.
 #pragma once
 #include "sim/fault/about.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -12,7 +12,6 @@ struct ActionFault {
   Target target;
   std::string action{};
   bool operator==(const ActionFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{.name = "action",
                                     .summary = "The target runs one of the \"actions\" of its group.",
@@ -24,7 +23,7 @@ struct ActionFault {
     field("action", &ActionFault::action, {.about = "The name of the action.", .required = true});
   }
 
-  void begin(auto& site) const { site.disturb(true); }
+  void begin(FaultSite& site) const { site.disturb(true); }
 
   std::string sentence() const { return does(target, "runs", "run") + " the action \"" + action + "\""; }
 };

@@ -3,7 +3,6 @@
 #include "sim/fault/about.hpp"
 #include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -13,7 +12,6 @@ struct BuggifyFault {
   Target target;
   std::string branch;
   bool operator==(const BuggifyFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{.name = "buggify",
                                     .summary = "At the target, ctx.buggify with the name \"branch\" returns true.",

@@ -1,8 +1,8 @@
 // call.hpp: one call from a machine to a service goes wrong. The fault's trigger selects the call.
 #pragma once
 #include "sim/fault/about.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/target.hpp"
 
 namespace faultline {
@@ -12,7 +12,6 @@ struct CallFault {
   Effect effect{};
   Target target{};  ///< the caller, which the engine takes from the trigger
   bool operator==(const CallFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "call",
@@ -32,8 +31,8 @@ struct CallFault {
            .required = true});
   }
 
-  void begin(auto& site) const { site.disturb(true); }
-  void end(auto& site) const { site.disturb(false); }
+  void begin(FaultSite& site) const { site.disturb(true); }
+  void end(FaultSite& site) const { site.disturb(false); }
 
   std::string sentence() const {
     if (effect == Effect::Delay) return "the call is delayed";

@@ -3,7 +3,6 @@
 #include "sim/core/distribution.hpp"
 #include "sim/fault/about.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -13,7 +12,6 @@ struct ChurnFault {
   Target target;
   Distribution uptime{}, downtime{};
   bool operator==(const ChurnFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "churn",

@@ -3,7 +3,6 @@
 #include "sim/fault/about.hpp"
 #include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -14,7 +13,6 @@ struct DnsFault {
   Target to;  ///< empty: lookups fail
   Target target;
   bool operator==(const DnsFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "dns",
@@ -32,7 +30,7 @@ struct DnsFault {
   }
 
   bool moves() const { return to != Target{}; }
-  void begin(auto& site) const { site.count_effect(); }
+  void begin(FaultSite& site) const { site.count_effect(); }
   void change(ProcessCondition& condition, std::size_t) const { condition.host_names[host] = resolved(to); }
 
   std::string sentence() const {

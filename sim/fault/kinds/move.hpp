@@ -1,8 +1,8 @@
 // move.hpp: a machine gets another IP address, as a container may when it starts again.
 #pragma once
 #include "sim/fault/about.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -11,7 +11,6 @@ namespace faultline {
 struct MoveFault {
   Target target;
   bool operator==(const MoveFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "move",
@@ -25,7 +24,7 @@ struct MoveFault {
     field("target", &MoveFault::target, {.about = "The machines that move.", .required = true});
   }
 
-  void begin(auto& site) const { site.disturb(true); }
+  void begin(FaultSite& site) const { site.disturb(true); }
 
   std::string sentence() const { return does(target, "gets a new address", "get new addresses"); }
 };

@@ -3,7 +3,6 @@
 #include "sim/fault/about.hpp"
 #include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -12,7 +11,6 @@ namespace faultline {
 struct OutageFault {
   Target target;
   bool operator==(const OutageFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "outage",
@@ -26,7 +24,7 @@ struct OutageFault {
     field("target", &OutageFault::target, {.about = "The machines that are out of service.", .required = true});
   }
 
-  void begin(auto& site) const { site.disturb(true); }
+  void begin(FaultSite& site) const { site.disturb(true); }
   void change(ProcessCondition& condition, std::size_t) const { condition.refuses_connections = true; }
 
   std::string sentence() const { return does(target, "closes and refuses", "close and refuse") + " all connections"; }

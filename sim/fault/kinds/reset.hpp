@@ -1,8 +1,8 @@
 // reset.hpp: TCP connections break, and both sides stay up.
 #pragma once
 #include "sim/fault/about.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -12,7 +12,6 @@ struct ResetFault {
   Target target, peer;
   bool is_orderly = false;
   bool operator==(const ResetFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "reset",
@@ -27,7 +26,7 @@ struct ResetFault {
           {.about = "The target closes them instead, as a server does with idle connections. Default: false."});
   }
 
-  void begin(auto& site) const { site.disturb(true); }
+  void begin(FaultSite& site) const { site.disturb(true); }
 
   std::string sentence() const {
     return "the connections of " + in_words(target) + (peer == Target{} ? "" : " with " + in_words(peer)) +

@@ -2,8 +2,8 @@
 // self-stabilization. sim/engine/state_corruption.cpp chooses the values.
 #pragma once
 #include "sim/fault/about.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -12,7 +12,6 @@ namespace faultline {
 struct StateCorruptionFault {
   Target target;
   bool operator==(const StateCorruptionFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "corrupt",
@@ -28,8 +27,7 @@ struct StateCorruptionFault {
            .required = true});
   }
 
-  /// Takes the engine's own site, because a new pure virtual function would break released subclasses of FaultSite.
-  void begin(auto& site) const { site.corrupt_state(); }
+  void begin(FaultSite& site) const { site.corrupt_state(); }
 
   std::string sentence() const { return "the state of " + in_words(target) + " is corrupted"; }
 };

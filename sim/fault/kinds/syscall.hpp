@@ -1,8 +1,8 @@
 // syscall.hpp: one syscall of a machine goes wrong. The fault's trigger selects the syscall.
 #pragma once
 #include "sim/fault/about.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/target.hpp"
 
 namespace faultline {
@@ -12,7 +12,6 @@ struct SyscallFault {
   bool is_short = false, kills = false;
   Target target{};  ///< the machine, which the engine takes from the trigger
   bool operator==(const SyscallFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "syscall",
@@ -33,7 +32,7 @@ struct SyscallFault {
           {.about = "The calling process gets SIGKILL instead, and the others go on. Default: false."});
   }
 
-  void begin(auto& site) const { site.disturb(true); }
+  void begin(FaultSite& site) const { site.disturb(true); }
 
   bool is_delay() const { return error.empty() && !is_short && !kills; }
   /// What happens to the syscall, such as "fails with EIO".

@@ -1,8 +1,8 @@
 // terminate.hpp: a graceful restart, as by Kubernetes or `docker restart`.
 #pragma once
 #include "sim/fault/about.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -12,7 +12,6 @@ struct TerminateFault {
   Target target;
   Duration grace = std::chrono::seconds(10);  ///< Docker's default
   bool operator==(const TerminateFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "terminate",
@@ -26,7 +25,7 @@ struct TerminateFault {
     field("grace", &TerminateFault::grace, {.about = "The time between SIGTERM and SIGKILL. Default: \"10s\"."});
   }
 
-  void begin(auto& site) const { site.disturb(true); }
+  void begin(FaultSite& site) const { site.disturb(true); }
 
   std::string sentence() const {
     return does(target, "gets SIGTERM", "get SIGTERM") + ", with a grace period of " + duration_in_words(grace);

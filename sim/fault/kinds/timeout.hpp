@@ -1,8 +1,8 @@
 // timeout.hpp: a timer fires early.
 #pragma once
 #include "sim/fault/about.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/fault/field.hpp"
-#include "sim/fault/missing_overload.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
 
@@ -12,7 +12,6 @@ struct TimeoutFault {
   Target target;
   std::string type{};  ///< of the timer; empty: any
   bool operator==(const TimeoutFault&) const = default;
-  operator HealFault&() const { throw_missing_overload(about); }
 
   static constexpr FaultAbout about{
       .name = "timeout",
@@ -25,7 +24,7 @@ struct TimeoutFault {
           {.about = "The type of the timer. The algorithm name in front of the type is optional. Default: any."});
   }
 
-  void begin(auto& site) const { site.fire_timer(type); }
+  void begin(FaultSite& site) const { site.fire_timer(type); }
 
   std::string sentence() const {
     return "the next timer " + (type.empty() ? "" : type + " ") + "of " + in_words(target) + " fires early";
