@@ -26,8 +26,7 @@ struct ShrinkOptions {
   /// Runs the result from the start, and returns its digest if it has the failure. A caller that needs such a run
   /// anyway saves the one with which shrinking confirms a result of host processes.
   std::function<std::optional<std::uint64_t>(const Scenario&, const Failure&)> replay{};
-  std::uint64_t least_trials = 0;           ///< `time` does not end the shrinking before so many runs
-  std::vector<std::string> known_causes{};  ///< unused, because shrinking keeps the cause
+  std::uint64_t least_trials = 0;  ///< `time` does not end the shrinking before so many runs
 };
 
 /// How the same scenario went when it ran again. Only runs of real programs are repeated.

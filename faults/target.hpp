@@ -42,12 +42,9 @@ struct TargetDescription {
   bool declares_protocol = true;
   /// FaultTrigger::what for "sends application data". Empty if every message qualifies.
   std::string_view data_message{};
-  /// Servers and clients are commands that can exit or never start. Only released programs read it.
-  bool can_exit = false;
 
   /// The fault types that a fault model allows in a scenario. Null if the protocol's system model decides.
   std::vector<std::string> (*fault_kinds)(const Scenario&, const std::optional<CustomModel>&) = nullptr;
-  bool has_page_cache = false;  ///< which survives a kill; only released programs read it
   Scenario (*generate)(const FuzzTarget&, const Recipe&) = nullptr;
   /// Runs a generated scenario, and collects its trigger events and coverage features.
   ObservedRun (*observe)(const FuzzTarget&, const PlannedRun&, const Scenario&, TrialOptions) = nullptr;

@@ -280,10 +280,6 @@ class Machine {
   void close_stream(int connection);
   /// Resets or closes all open connections with the chosen addresses of other machines, and returns their number.
   std::size_t end_connections(const std::function<bool(std::uint32_t)>& is_chosen, bool is_orderly);
-  /// Only for released programs.
-  std::size_t reset_connections(const std::vector<std::uint32_t>& peers) {
-    return end_connections([&](std::uint32_t peer) { return std::ranges::count(peers, peer) > 0; }, false);
-  }
 
   // ---- faults of syscalls
   /// If `watch` returns true, the machine stops with an event, and holds the thread until release_syscalls().

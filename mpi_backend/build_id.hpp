@@ -8,8 +8,6 @@
 
 namespace faultline::mpi {
 
-using faultline::build_id;
-
 /// Returns a text that all processes of this machine share until it boots again.
 std::string boot_id();
 

@@ -249,8 +249,6 @@ void send_heartbeats(Transport& transport) {
   flush(transport);
 }
 
-void shut_down(Transport& transport, int exit_code) { shut_down(transport, exit_code, true); }
-
 void shut_down(Transport& transport, int exit_code, bool can_finalize) {
   constexpr auto timeout = 1s;
   const auto end = std::chrono::steady_clock::now() + timeout;

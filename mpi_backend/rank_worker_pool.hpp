@@ -81,9 +81,7 @@ class RankWorkerPool final : public WorkerPool {
 /// In rank 0: tells the other ranks that the campaign goes on. Call this at least once a minute while no pool exists.
 void send_heartbeats(Transport&);
 
-/// In rank 0: ends `serve` in all other ranks. They exit with this code.
-void shut_down(Transport&, int exit_code);
-/// The same, and tells them whether they may call MPI_Finalize.
+/// In rank 0: ends `serve` in all other ranks. They exit with this code, and call MPI_Finalize if they may.
 void shut_down(Transport&, int exit_code, bool can_finalize);
 
 /// In all other ranks: runs tasks until rank 0 shuts the ranks down. `make_work` returns the function that runs a task,

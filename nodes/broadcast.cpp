@@ -8,7 +8,6 @@ namespace faultline {
 struct BroadcastWords {
   static constexpr std::string_view name = "MaelstromBroadcast", add = "broadcast", element = "message",
                                     elements = "messages";
-  static constexpr bool has_schemas = true;
   static constexpr About about =
       about_node("Maelstrom Broadcast", "Runs a Maelstrom node for the broadcast workload on each process.");
 

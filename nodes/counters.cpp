@@ -10,7 +10,6 @@ template <class CounterPort> struct CounterWorkload {
   static constexpr bool grows = std::is_same_v<CounterPort, GrowingCounter>;
   static constexpr std::string_view name = grows ? "MaelstromGCounter" : "MaelstromPnCounter";
   using Port = CounterPort;
-  static constexpr bool has_schemas = true;
   using Commands = types<>;
   static constexpr About about =
       about_node(grows ? "Maelstrom G-Counter" : "Maelstrom PN-Counter",

@@ -8,7 +8,6 @@ namespace faultline {
 struct EchoWorkload {
   static constexpr std::string_view name = "MaelstromEcho";
   using Port = EchoService;
-  static constexpr bool has_schemas = true;
   using Commands = types<>;
   static constexpr About about =
       about_node("Maelstrom Echo", "Runs a Maelstrom node for the echo workload on each process.");

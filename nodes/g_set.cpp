@@ -7,7 +7,6 @@ namespace faultline {
 
 struct GSetWords {
   static constexpr std::string_view name = "MaelstromGSet", add = "add", element = "element", elements = "value";
-  static constexpr bool has_schemas = true;
   static constexpr About about =
       about_node("Maelstrom G-Set", "Runs a Maelstrom node for the g-set workload on each process.");
 };

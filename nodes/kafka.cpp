@@ -14,7 +14,6 @@ namespace faultline {
 struct KafkaWorkload {
   static constexpr std::string_view name = "MaelstromKafka";
   using Port = MessageLogs;
-  static constexpr bool has_schemas = true;
   using Commands = types<>;
   static constexpr About about =
       about_node("Maelstrom Kafka", "Runs a Maelstrom node for the kafka workload on each process.");

@@ -14,7 +14,6 @@ namespace faultline {
 struct LinKvWorkload {
   static constexpr std::string_view name = "MaelstromLinKv";
   using Port = ReplicatedStateMachine;
-  static constexpr bool has_schemas = true;
   using Commands = Register::Commands;
   static constexpr About about =
       about_node("Maelstrom Lin-KV", "Runs a Maelstrom node for the lin-kv workload on each process.");

@@ -21,8 +21,5 @@ bool is_native(const std::string& file);
 /// std::runtime_error if the file of the recording cannot be opened.
 std::unique_ptr<Instance> make_native_instance(const std::string& file, const std::vector<std::string>& arguments,
                                                const std::string& name);
-inline std::unique_ptr<Instance> make_native_instance(const std::string& file, const std::string& name) {
-  return make_native_instance(file, {}, name);
-}
 
 }  // namespace faultline::nodes

@@ -9,8 +9,7 @@
 //     bool answer(Context&, const EchoService::Echo&, const JsonBody&);  // returns false if it is no such answer
 //     void no_answer(Context&, const EchoService::Echo&, std::optional<std::int64_t> error);
 //
-// If its constant `has_schemas` is true, it is one of Maelstrom's own. Each answer must then have Maelstrom's shape,
-// and a client waits as long as in Maelstrom.
+// Each answer must have Maelstrom's shape, and a client waits as long as in Maelstrom.
 //
 // If it has body_of(const ReadAgain&), the client reads what the process has again and again, so that a checker knows
 // it also at the end of the run.
@@ -59,9 +58,6 @@ inline void indicate_error(Context& ctx, std::optional<std::int64_t> error) {
   else ctx.trigger(ReplicatedStateMachine::Unknown{});
 }
 
-template <class Workload>
-concept HasSchemas = requires { requires Workload::has_schemas; };
-
 // Only transactions have the parameter `isolation`, only broadcast has `topology`, and only counters have `clients`.
 template <class Workload>
 concept HasIsolation = requires { Workload::isolation(); };
@@ -70,7 +66,6 @@ concept HasTopology = requires { Workload::topology(); };
 template <class Workload>
 concept HasClients = requires { Workload::clients(); };
 struct NoParameter {};
-using NoIsolation = NoParameter;
 template <class Workload> auto isolation_of() {
   if constexpr (HasIsolation<Workload>) return Workload::isolation();
   else return NoParameter{};
@@ -84,8 +79,7 @@ template <class Workload> auto clients_of() {
   else return NoParameter{};
 }
 template <class Workload> constexpr Duration timeout_of() {
-  if constexpr (!HasSchemas<Workload>) return std::chrono::seconds(1);
-  else if constexpr (requires { Workload::timeout; }) return Workload::timeout;
+  if constexpr (requires { Workload::timeout; }) return Workload::timeout;
   else return std::chrono::seconds(5);
 }
 
@@ -136,7 +130,7 @@ template <class Workload> struct MaelstromNode {
   LastReadOfNode last_read;
   LastRequestOfNode last_request;
 
-  static constexpr bool has_topology = HasTopology<Workload> || requires(Context& ctx) { Workload::after_init(ctx); };
+  static constexpr bool has_topology = HasTopology<Workload>;
   static constexpr std::uint64_t greetings = has_topology ? 2 : 1;  // the first requests set the program up
   static constexpr bool reads_again = requires(Workload& w) { w.body_of(ReadAgain{}); };
   static constexpr bool has_probes = requires(Workload& w) { w.body_of(NodeProbe{}); };
@@ -164,7 +158,6 @@ template <class Workload> struct MaelstromNode {
     hear(ctx, node.route(ctx, node.start(ctx, *program, *arguments)));
     begin(ctx, body_of_init(ctx), Purpose::Greeting);
     if constexpr (HasTopology<Workload>) begin(ctx, Workload::after_init(*topology, ctx.N()), Purpose::Greeting);
-    else if constexpr (has_topology) begin(ctx, Workload::after_init(ctx), Purpose::Greeting);
     if constexpr (reads_again) ctx.set_timer(*read_every, NodeTimer::Read{});
   }
   /// The numbers of its requests begin at the time, so that no answer from before a crash fits a later request.
@@ -221,9 +214,7 @@ template <class Workload> struct MaelstromNode {
 
   /// Each read of seq-kv takes its client nearer to the newest state. So frequent reads would hide that a counter
   /// answers with stale values. Its client reads as in Maelstrom: between the additions, and after a long silence.
-  bool reads_rarely() const {
-    return HasSchemas<Workload> && !is_set && !node.is_native && node.used_services.contains("seq-kv");
-  }
+  bool reads_rarely() const { return !is_set && !node.is_native && node.used_services.contains("seq-kv"); }
   void on(Context& ctx, const NodeTimer::Read&) {
     if constexpr (reads_again) {
       for (const Payload& request : std::exchange(refused, {})) ask_again(ctx, request, typename Port::Requests{});
@@ -255,13 +246,11 @@ template <class Workload> struct MaelstromNode {
           std::move(keys));
     open.emplace(requests, e);
   }
-  /// Makes a request whose answer ANSWERS judges.
+  /// Makes a request whose answer ANSWERS judges. `body` has the members of its body.
   void begin(Context& ctx, const std::string& body, Purpose purpose, std::vector<std::string> keys = {}) {
-    tell(ctx, body);
+    unsent[++requests] = body;
     lines.begin(ctx, requests, body, purpose, std::move(keys));
   }
-  /// Writes a message of the client to the program. `body` has the members of its body.
-  void tell(Context&, const std::string& body) { unsent[++requests] = body; }
   bool upon(Context& ctx) {
     if (greeted == greetings)
       for (const std::string& line : std::exchange(early, {})) hear(ctx, node.hear_message(ctx, line));
@@ -288,9 +277,7 @@ template <class Workload> struct MaelstromNode {
     const auto type = lines.end(number);
     if (!type) return;
     const bool is_error = body && body->type() == "error";
-    if (body && !is_error && !HasSchemas<Workload> && number > greetings && !body->type().ends_with("_ok"))
-      return node.end(ctx, "its answer has the type \"" + body->type() + "\", which does not end in _ok", true);
-    if (body && HasSchemas<Workload> && (!is_error || number <= greetings)) {
+    if (body && (!is_error || number <= greetings)) {
       const std::string wrong = problem_of_answer(*type, *body, field_of_read());
       if (!wrong.empty()) return node.end(ctx, wrong, true);
     }
@@ -326,7 +313,7 @@ template <class Workload> struct MaelstromNode {
       node.end(ctx, "its answer \"" + body->type() + "\" lacks a field, or has a field of the wrong type", true);
   }
   static std::string_view field_of_read() {
-    if constexpr (HasSchemas<Workload> && is_set) return Workload::elements;
+    if constexpr (is_set) return Workload::elements;
     else return "value";
   }
   /// Is this error a result of the request, such as that a key does not exist?

@@ -7,11 +7,10 @@
 
 namespace faultline {
 
+/// "type" is the first member of each body.
 static std::string type_in_body(const std::string& body) {
-  constexpr std::string_view usual = R"("type":")";  // saves the time to parse each request
-  if (body.starts_with(usual)) return body.substr(usual.size(), body.find('"', usual.size()) - usual.size());
-  const auto members = parse_message("{" + body + "}");
-  return members ? JsonBody(*members).type() : "";
+  constexpr std::size_t start = std::string_view(R"("type":")").size();
+  return body.substr(start, body.find('"', start) - start);
 }
 
 /// The names of one remote client are so far apart. No scenario with such clients has more than 1000 processes.

@@ -13,7 +13,6 @@ namespace faultline {
 template <class Words> struct SetWorkload {
   static constexpr std::string_view name = Words::name, elements = Words::elements;
   using Port = ReliableBroadcast;
-  static constexpr bool has_schemas = HasSchemas<Words>;
   using Commands = types<>;
   static constexpr About about = Words::about;
 
@@ -33,11 +32,6 @@ template <class Words> struct SetWorkload {
     requires HasTopology<Words>
   {
     return Words::after_init(shape, static_cast<std::int64_t>(processes));
-  }
-  static std::string after_init(Context& ctx)
-    requires requires { Words::after_init(ctx); }
-  {
-    return Words::after_init(ctx);
   }
   static std::string body_of(const ReliableBroadcast::Broadcast& e) {
     return "\"type\":\"" + std::string(Words::add) + "\",\"" + std::string(Words::element) +

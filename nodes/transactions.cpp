@@ -26,7 +26,6 @@ static bool reads_from_others(const TransactionService::Transact& e, const Trans
 template <bool has_lists> struct TransactionWorkload {
   static constexpr std::string_view name = has_lists ? "MaelstromTxnListAppend" : "MaelstromTxnRwRegister";
   using Port = TransactionService;
-  static constexpr bool has_schemas = true;
   using Commands = types<>;
   static constexpr About about =
       about_node(has_lists ? "Maelstrom Transactions on Lists" : "Maelstrom Transactions on Registers",

@@ -8,7 +8,6 @@ namespace faultline {
 struct UniqueIdsWorkload {
   static constexpr std::string_view name = "MaelstromUniqueIds";
   using Port = UniqueIdService;
-  static constexpr bool has_schemas = true;
   using Commands = types<>;
   static constexpr About about =
       about_node("Maelstrom Unique Ids", "Runs a Maelstrom node for the unique-ids workload on each process.");

@@ -209,10 +209,6 @@ bool is_transactional(const Model& model) {
   return model.name == ListAppend::name || model.name == ReadWriteRegisters::name;
 }
 
-Isolated isolated(const History& history, const Model& model, Isolation level) {
-  return isolated(history, model, level, SearchLimits{});
-}
-
 Isolated isolated(const History& history, const Model& model, Isolation level, const SearchLimits& limits) {
   const bool has_lists = model.name == ListAppend::name;
   Dependencies d = has_lists ? dependencies_of_lists(history) : dependencies_of_registers(history);

@@ -103,9 +103,8 @@ struct Isolated {
 };
 /// Whether `model` is one of transactions that this file can judge: list-append or rw-register.
 bool is_transactional(const Model& model);
-Isolated isolated(const History&, const Model&, Isolation);
 /// Inconclusive if the search for an order of the writes reaches `steps` or is stopped.
-Isolated isolated(const History&, const Model&, Isolation, const SearchLimits&);
+Isolated isolated(const History&, const Model&, Isolation, const SearchLimits& = {});
 
 /// "T1 = client 3's append(x, 1), r(x) -> [1] (line 2 to line 5)"
 std::string transaction_text(const Operation&);

@@ -27,8 +27,6 @@ struct HistoryOfRun {
 
   bool is_of_workload(std::size_t operation) const { return !contacts[operation].server.empty(); }
 
-  /// The text with "client0" in place of "client 0". Only for released programs.
-  std::string with_names(const std::string& text) const;
   /// Such as `; the usual error was "timed out"`, of the chosen operations. Empty if they have no errors.
   std::string usual_error(const std::function<bool(const history::Operation&)>& is_chosen) const;
 };

@@ -1,6 +1,7 @@
 #include "machines/search/plan.hpp"
 
 #include "machines/search/activity.hpp"
+#include "machines/search/random_faults.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/machines.hpp"
 

@@ -1,4 +1,6 @@
 // Random fault plans for a scenario with machines.
+#include "machines/search/random_faults.hpp"
+
 #include "machines/search/plan.hpp"
 
 #include "faults/summary/stalls.hpp"

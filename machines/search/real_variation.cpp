@@ -28,7 +28,7 @@ class RealVariation {
 
   Scenario draw(const std::set<std::size_t>& missed) && {
     scenario_.seed = draws_.below(seed_limit);
-    const bool has_written_requests = smaller_machines::count_written_requests(scenario_) > 0;
+    const bool has_written_requests = count_written_requests(scenario_) > 0;
     if (allows_slow_start_) wait_for_each_start(up_to(length_ + slowest_start));
     else if (has_written_requests && one_in(2)) shift(times_of_plan_and_requests(), up_to(length_));
     if (one_in(has_written_requests ? 4 : 2)) shift_plan();

@@ -4,6 +4,7 @@
 #include "machines/search/activity.hpp"
 #include "machines/search/call_faults.hpp"
 #include "machines/search/plan.hpp"
+#include "machines/search/random_faults.hpp"
 #include "machines/search/syscall_faults.hpp"
 #include "sim/engine/equipment.hpp"
 #include "sim/scenario/machines.hpp"

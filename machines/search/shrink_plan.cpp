@@ -192,7 +192,7 @@ void start_final_phase_at_failure(ShrinkDriver& driver) {
 
 /// Also removes the time in which the clients wait or do unnecessary work.
 void reduce_requests(ShrinkDriver& driver) {
-  const auto has_written_requests = [&] { return smaller_machines::count_written_requests(driver.best()) > 0; };
+  const auto has_written_requests = [&] { return count_written_requests(driver.best()) > 0; };
   reduce_written_requests(driver);
   reduce_random_requests(driver);  // if the failure disappears when they are written out
   for (std::size_t group = 0; group < driver.best().machines.size(); ++group)

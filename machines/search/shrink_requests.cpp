@@ -67,7 +67,7 @@ class RequestPasses {
  private:
   const Scenario& best() const { return driver_.best(); }
   const RealCourse& course() const { return driver_.course(); }
-  std::size_t count_requests() const { return smaller_machines::count_written_requests(best()); }
+  std::size_t count_requests() const { return count_written_requests(best()); }
   std::vector<Request> requests_by_time() const {
     std::vector<Request> all;
     for (const MachineGroup& group : best().machines)

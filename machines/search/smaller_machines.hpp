@@ -12,7 +12,6 @@ Time end_for_finale(Time finale);
 /// Removes one machine of a group with a workload, and its written requests. A group without machines goes too.
 void remove_client(Scenario&, std::size_t group, std::uint32_t client);
 
-using faultline::count_written_requests;
 /// Lets no client make more random requests than the busiest one of its group had made by that time.
 void stop_requests_at(Scenario&, const RealCourse&, Time);
 /// Replaces random requests by those of the run, and "finish_from" by an end with the same final-read phase.

@@ -2,6 +2,7 @@
 
 #include "machines/search/call_faults.hpp"
 #include "machines/search/plan.hpp"
+#include "machines/search/random_faults.hpp"
 #include "machines/search/syscall_faults.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"

@@ -5,6 +5,7 @@
 #include "faults/plan/machine_activity.hpp"
 #include "faults/summary/stalls.hpp"
 #include "machines/search/mpi_job.hpp"
+#include "machines/search/random_faults.hpp"
 #include "sim/fault/kill.hpp"
 
 namespace faultline {

@@ -5,6 +5,7 @@
 #include "machines/search/activity.hpp"
 #include "machines/search/mpi_job.hpp"
 #include "machines/search/open_results.hpp"
+#include "machines/search/random_faults.hpp"
 #include "machines/search/real_variation.hpp"
 #include "machines/search/runs.hpp"
 #include "machines/search/shrink_plan.hpp"
@@ -32,7 +33,6 @@ TargetDescription describe_commands() {
   TargetDescription target = describe_native_nodes();
   target.cost.checker_steps = RunFacts{}.most_search;
   target.declares_protocol = false;
-  target.can_exit = true;
   target.why_unfinished = why_machines_are_unfinished;
   target.why_undecided = why_machines_are_undecided;
   target.why_idle = why_machines_are_idle;
@@ -46,7 +46,6 @@ TargetDescription describe_machines() {
   TargetDescription target = describe_commands();
   target.data_message = packet_of_stream;
   target.fault_kinds = kinds_of_machine_faults;
-  target.has_page_cache = true;
   target.can_branch = true;
   target.generate = generate_machine_run;
   target.observe = observe_machine_run;

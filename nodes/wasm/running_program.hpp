@@ -41,9 +41,6 @@ class RunningProgram {
   Reaction start(const std::string& file, std::vector<std::string> arguments, std::uint64_t seed, ProgramTime now);
   /// Gives it input, and lets it go on until it waits again. Without input, only time has passed.
   Reaction go_on(ProgramTime now, std::string_view input);
-  // The same without arguments, and with clocks that agree.
-  Reaction start(const std::string& file, std::uint64_t seed, Time now) { return start(file, {}, seed, {now}); }
-  Reaction go_on(Time now, std::string_view input) { return go_on(ProgramTime{now}, input); }
   bool is_running() const { return !file_.empty(); }
 
   template <class Out> void put(Out& out) const {

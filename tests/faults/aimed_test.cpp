@@ -1,7 +1,8 @@
 // Tests of the strategy `aimed`: what it learns from a run, which runs it chooses, and what their scenarios may have.
 #include "check/check.hpp"
 #include "check/judge.hpp"
-#include "faults/aim_search.hpp"
+#include "faults/campaign.hpp"
+#include "faults/search/planner.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/faults/conformance.hpp"
@@ -41,11 +42,11 @@ std::set<std::uint32_t> features_of(const RunSurvey& survey, Aspect aspect) {
 /// The recipes of the first runs of a campaign.
 std::vector<Recipe> aimed_recipes(const FuzzTarget& target, std::uint64_t runs) {
   const FuzzOptions options;
-  AimedSearch search(options);
+  SearchPlanner search(options);
   std::vector<Recipe> recipes;
   for (std::uint64_t run = 0; run < runs; ++run) {
-    recipes.push_back(search.recipe(run));
-    search.learn({}, survey_of(target.make(recipes.back())));
+    recipes.push_back(search.plan(run).recipe);
+    search.learn({survey_of(target.make(recipes.back()))});
   }
   return recipes;
 }
@@ -109,16 +110,16 @@ TEST_CASE("a `sometimes` is a feature if it holds") {
 
 TEST_CASE("more runs go on from a rare feature than from a common one") {
   const FuzzOptions options;
-  AimedSearch search(options);
+  SearchPlanner search(options);
   const Time common{1s}, rare{2s};
   std::map<Time, int> children;
   for (std::uint64_t run = 0; run < 1'200; ++run) {
-    const std::vector<FaultAim> aims = search.recipe(run).aimed.value().aims;
+    const std::vector<FaultAim> aims = search.plan(run).recipe.aimed.value().aims;
     if (!aims.empty()) ++children[aims.back().moment.at];
     RunSurvey survey;
     survey.sightings.push_back({Aspect::Step, 1, {.at = common}});
     if (run == 0) survey.sightings.push_back({Aspect::Step, 2, {.at = rare}});
-    search.learn({}, survey);
+    search.learn({survey});
   }
   CHECK(children[rare] > 2 * children[common]);
   CHECK(children[rare] > 50);

@@ -2,10 +2,10 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "faults/machine_drawer.hpp"
 #include "faults/plan/machine_activity.hpp"
 #include "machines/search/activity.hpp"
 #include "machines/search/plan.hpp"
+#include "machines/search/random_faults.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/faults/machine_targets.hpp"
@@ -58,13 +58,6 @@ TEST_CASE("a plan for machines changes only the seed and adds faults and stalls,
     drawn.seed = base.seed;
     CHECK(drawn == base);
   }
-}
-
-TEST_CASE("the released MachineFaultDrawer draws the plan of the scenario's seed") {
-  const MachinePlanOptions options{answers_from_two_seconds()};
-  Scenario s = three_machines_and_client();
-  MachineFaultDrawer(s, options).draw();
-  CHECK(s == with_machine_faults(three_machines_and_client(), s.seed, options));
 }
 
 TEST_CASE("an immediate fault is one temporary fault just after its moment, and stops only that server") {

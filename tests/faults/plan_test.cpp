@@ -1,10 +1,10 @@
-// The plan builder, its random choices, and the released classes that now call it.
+// The plan builder and its random choices.
 #include "faults/plan/plan.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "faults/aimer.hpp"
-#include "faults/generator.hpp"
+#include "faults/plan/recipe.hpp"
+#include "faults/search/aimed_scenario.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;
@@ -56,23 +56,4 @@ TEST_CASE("can_insist predicts whether insisting changes the scenario") {
     }
   }
   CHECK(results.size() == 2);
-}
-
-TEST_CASE("the released Generator and Aimer generate the same scenarios as the functions") {
-  test::our_algorithms();
-  const FuzzTarget target{catalog().algorithm("Raft"), {}};
-  const GenerateOptions options{.swarm = true, .aimed = true};
-  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-    Scenario s = Generator(*target.algorithm, seed, options).scenario();
-    CHECK(s == random_scenario(*target.algorithm, seed, options));
-    CHECK(Generator(s, 7, options).with_faults() == with_random_faults(s, 7, options));
-    CHECK(Generator(s, seed, options).changed(7) == changed_a_little(s, 7, options));
-    const FaultAim aim{.seed = seed};
-    Aimer aimer(s, target, options);
-    aimer.apply(aim);
-    aimer.insist();
-    CHECK(s == target.make({.seed = seed, .changes = {}, .aimed = AimedRecipe{.aims = {aim}, .insists = true}}));
-    aimer.calm_down();
-    CHECK(s.faults.empty());
-  }
 }

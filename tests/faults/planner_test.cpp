@@ -2,7 +2,6 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/planner.hpp"
 #include "machines/search/activity.hpp"
 #include "sim/core/codec.hpp"
 #include "sim/fault/machine_event.hpp"
@@ -98,24 +97,29 @@ TEST_CASE("log lines that differ only in their numbers are one feature", "[plann
   CHECK(feedback_of_notes("stopping 17").survey.sightings.size() == 2);
 }
 
-TEST_CASE("the released planner interface passes on coverage and activity", "[planner]") {
-  const auto mixed = planner_for({.strategy = Strategy::Mixed});
+TEST_CASE("the planner learns from coverage and activity", "[planner]") {
+  const FuzzOptions of_mixed{.strategy = Strategy::Mixed};
+  SearchPlanner mixed(of_mixed);
   int mutated = 0;
   for (std::uint32_t run = 0; run < 300; ++run) {
-    REQUIRE(mixed->may_plan(run));
-    CHECK(mixed->needs_coverage(run) == (run % 3 == 1));
-    CHECK(mixed->recipe(run).priorities == (run % 3 == 2));
-    mutated += !mixed->recipe(run).changes.empty();
-    mixed->learn(std::span(&run, mixed->needs_coverage(run) ? 1 : 0), {});
+    REQUIRE(mixed.may_plan(run));
+    const bool needs_coverage = mixed.guidance_of(run) == Guidance::Coverage;
+    const Recipe recipe = mixed.plan(run).recipe;
+    CHECK(needs_coverage == (run % 3 == 1));
+    CHECK(recipe.priorities == (run % 3 == 2));
+    mutated += !recipe.changes.empty();
+    RunFeedback feedback;
+    if (needs_coverage) feedback.survey.sightings.push_back({Aspect::Step, run});
+    mixed.learn(feedback);
   }
-  CHECK(mixed->count_features() == 100);
+  CHECK(mixed.count_features() == 100);
   CHECK(mutated > 20);
 
-  const auto machines = planner_for({.has_machines = true});
-  CHECK_FALSE(machines->may_plan(1));
-  machines->see_machines({.answers = {Time{1s}}});
-  machines->learn({}, {});
-  CHECK(machines->recipe(1).activity.value().answers.size() == 1);
+  const FuzzOptions of_machines{.has_machines = true};
+  SearchPlanner machines(of_machines);
+  CHECK_FALSE(machines.may_plan(1));
+  machines.learn({.activity = MachineActivity{.answers = {Time{1s}}}});
+  CHECK(machines.plan(1).recipe.activity.value().answers.size() == 1);
 }
 
 }  // namespace

@@ -130,7 +130,13 @@ std::string meaning_of_row(const tools::SweepRow& row) {
 }
 
 Meaning read_sweep(std::string_view bytes) {
-  const auto read = tools::read_sweep_file(small_sweep(), bytes);
+  const tools::Sweep& sweep = small_sweep();
+  std::istringstream stream{std::string(bytes)};
+  tools::RunSet seen;
+  std::string rows;
+  const auto read = tools::read_sweep_file(sweep, stream, [&](const tools::SweepRow& row) {
+    if (seen.insert(sweep.number_of(row.combination, row.seed))) rows += meaning_of_row(row);
+  });
   if (const auto* why = std::get_if<std::string>(&read)) {
     const bool is_of_header =
         why->starts_with("it ") || why->starts_with("its columns ") || why->starts_with("a spreadsheet ");
@@ -139,15 +145,14 @@ Meaning read_sweep(std::string_view bytes) {
   }
   const auto& file = std::get<tools::SweepFile>(read);
   expect(file.whole_bytes <= bytes.size(), "the whole lines end after the file");
-  std::string rows;
-  for (const tools::SweepRow& row : file.rows) rows += meaning_of_row(row);
   return rows;
 }
 
 Sample sample_sweep(Draws& draws) {
   static const std::size_t common_values = tools::values_of({}).size();
   const tools::Sweep& sweep = small_sweep();
-  std::string text = csv_header(sweep), meaning;
+  const tools::SweepColumns columns(sweep);
+  std::string text = tools::csv_line_of(columns.header()), meaning;
   for (std::uint64_t seed = 1 + draws.below(200); seed <= sweep.last_seed; seed += 1 + draws.below(500)) {
     tools::SweepRow row{draws.below(sweep.combinations.size()), seed, one_of(draws, {"ok", "violated", "signal-6"}),
                         draws.below(2) == 0, tools::sweep_hash(random_bytes(draws, 8))};
@@ -156,7 +161,7 @@ Sample sample_sweep(Draws& draws) {
       row.values.push_back(values[draws.below(std::size(values))]);
     }
     if (draws.below(3) == 0) row.lower_bounds.push_back(draws.below(common_values));
-    text += csv_line(sweep, row);
+    text += tools::csv_line_of(columns.cells_of(row));
     meaning += meaning_of_row(row);
   }
   return {saved_by_editor(draws, text), meaning};

@@ -8,10 +8,10 @@
 #include "check/history/workloads/workloads.hpp"
 #include "check/progress.hpp"
 #include "machines/runtime/history_checker.hpp"
+#include "machines/runtime/history_lines.hpp"
 #include "machines/runtime/ports.hpp"
 #include "machines/workloads/workload_events.hpp"
 #include "nodes/answers.hpp"
-#include "nodes/machines/dead_parts.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/ports.hpp"
 #include "sim/process/algorithm.hpp"
@@ -154,13 +154,6 @@ Story each_story() {
   return {1, trouble, rounds, step, has_fault};
 }
 
-HistoryOfRun history_of(const Story& story, const history::Model& model) {
-  HistoryEvents events;
-  for (const ProcessId p : {ProcessId{0}, ProcessId{1}}) events.boot(p, "c");
-  print_history(story, [&](ProcessId p, Time at, const auto& line) { events.add(p, line, at, 0); });
-  return std::get<HistoryOfRun>(events.read(model, ""));
-}
-
 }  // namespace
 
 TEST_CASE("the same operations are available, or not, in every kind of system", "[availability]") {
@@ -278,17 +271,6 @@ TEST_CASE("compacting a log changes no stall", "[availability]") {
   };
   CHECK(stalls(true) == stalls(false));
   CHECK(stalls(true).empty() == (outage == 0 && !has_lasting_fault));
-}
-
-TEST_CASE("the released functions on dead parts report stalls", "[availability]") {
-  const history::Model model = history::file_model("register").value();
-  const Story story{3, GENERATE(Trouble::None, Trouble::Writes, Trouble::Hang), 12, 400ms, false};
-  const HistoryOfRun all = history_of(story, model);
-  const RecoveryRules rules{.end = story.end(), .finale = story.end()};
-  const std::vector<DeadOperations> dead = find_dead_operations(all, model, rules, {});
-  CHECK((dead.empty() ? 0 : dead.front().attempts.size()) == (story.trouble == Trouble::Writes ? 24 : 0));
-  CHECK(find_unanswered_writes(all, model, rules).empty() == (story.trouble != Trouble::Writes));
-  CHECK(find_hanging_operation(all, rules).empty() == (story.trouble != Trouble::Hang));
 }
 
 TEST_CASE("a history line is parsed into its fields", "[availability]") {

@@ -6,7 +6,6 @@ BEGIN {
   rank["sim"] = 1; rank["protocols"] = 2; rank["check"] = 3
   rank["faults"] = 4; rank["explore"] = 4; rank["nodes"] = 4; rank["mpi_backend"] = 5; rank["tools"] = 6
   rank["kernel"] = 6; rank["machines"] = 7  # only machines/ uses the kernel, and the kernel only sim/
-  while ((getline entry < "compat/moved_headers.txt") > 0) { split(entry, paths, " "); moved[paths[1]] = 1 }
   while ((getline entry < "tests/tidy/order.txt") > 0) {
     if (entry ~ /^#/) continue
     layers++
@@ -25,7 +24,6 @@ function layer_of(name) {
   return 0
 }
 function report(rule, text) { findings++; print FILENAME ":" FNR ": " rule ": " text }
-function exists(name,   line, status) { status = (getline line < name); close(name); return status >= 0 }
 function end_of_file() {
   if (file == "" || reading_ratchet) return
   if (lines > max_lines && !(file in ratchet))
@@ -67,7 +65,7 @@ reading_ratchet { if ($0 !~ /^(#|$)/) ratchet[$1] = $2; next }
 length($0) > max_columns { report("line-length", length($0) " columns, allowed are " max_columns) }
 /(^|[^A-Za-z0-9_])(TODO|FIXME|XXX)([^A-Za-z0-9_]|$)/ { report("to-do", "do it, or write an issue") }
 
-cpp && /^[ \t]*#[ \t]*include[ \t]*"/ && !/\/\/ only for released programs$/ {
+cpp && /^[ \t]*#[ \t]*include[ \t]*"/ {
   split($0, quoted, "\"")
   path = quoted[2]; from = path; sub(/\/.*/, "", from)
   if (!(from in rank) && folder in rank)
@@ -80,11 +78,9 @@ cpp && /^[ \t]*#[ \t]*include[ \t]*"/ && !/\/\/ only for released programs$/ {
     report("include-order", "\"" path "\" must come before this file in tests/tidy/order.txt")
   else if (folder == "protocols" && path ~ /^sim\/(engine|scenario)\//)
     report("include-direction", "a protocol knows its context, not the engine or the scenario")
-  else if (folder in rank && (path in moved || exists("compat/" path)))
-    report("include-compat", "\"" path "\" exists only for released programs: include its replacement")
 }
 
-# Released structs still declare such members, which may be copied or passed to describe_target().
+# Some structs declare such members, which may be copied or passed to describe_target().
 is_pipeline && !/^  bool has_(machines|real_programs)|describe_target\(/ &&
   code_of($0) ~ /machine(s|_names)(\(\))?\.empty\(|has_(machines|real_programs)|runs_on_machine|if .*has_native_program/ {
   report("system-kind", "add an operation to TargetDescription or SystemUnderTest instead of testing the kind of system")

@@ -2,9 +2,8 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "faults/real_shrink.hpp"
-#include "faults/smaller_machines.hpp"
-#include "faults/smaller_requests.hpp"
+#include "faults/shrink.hpp"
+#include "faults/target.hpp"
 #include "faults/workers/real_trial.hpp"
 #include "nodes/catalog.hpp"
 #include "tests/tools/command.hpp"
@@ -299,37 +298,12 @@ TEST_CASE("shrinking says if a second run of real programs differs", "[.machines
   auto [scenario, trial] = failing_keeper(folder);
   const Failure failure = trial.failures.front();
   const auto warning = [&failure](const Scenario& s, std::uint64_t digest) {
-    return tools::warning_of_second_run(shrink_real_programs(s, failure, {{.most_trials = 1}, digest}));
+    return tools::warning_of_second_run(shrink(s, failure, {.most_trials = 1, .digest = digest}));
   };
   CHECK(warning(scenario, trial.digest).empty());
   CHECK_THAT(warning(scenario, trial.digest + 1), Contains("a different digest"));
   scenario.faults.clear();
   CHECK_THAT(warning(scenario, trial.digest), Contains("did not have the failure"));
-}
-
-TEST_CASE("the released RealAttempts keeps only the changes that preserve the failure", "[.machines]") {
-  using namespace std::chrono_literals;
-  const WithAlgorithmsOfMachines known;
-  const Folder folder;
-  const auto [scenario, trial] = failing_keeper(folder);
-  const RealShrinkOptions options{{.most_trials = 2}, trial.digest};
-  RealAttempts attempts(scenario, trial.failures.front(), options);
-  REQUIRE(attempts.repeat());
-  CHECK(attempts.failed_at() == trial.times.front());
-  CHECK(attempts.needed_calm() == 0s);
-  CHECK_FALSE(attempts.attempt([](Scenario& s) { s.faults.clear(); }));
-  CHECK(attempts.is_over());
-  attempts.ignore_limits();
-  CHECK(attempts.attempt([](Scenario& s) { smaller_machines::end_at(s, Time{3s}); }));
-  CHECK(attempts.attempt(
-      [&](Scenario& s) { smaller_machines::cut_out(s, attempts.trial().course, Time{2900ms}, 100ms); }));
-  shrink_random_requests(attempts, 0);
-  shrink_written_requests(attempts, 0);
-  CHECK(attempts.best().trials == 4);  // there are no requests to remove
-  const Scenario saved = tools::with_story_and_host(attempts.best(), "keeper", [] { return true; });
-  CHECK(saved.until == Time{2900ms});
-  CHECK(saved.about == tools::with_story(attempts.best(), "keeper").about);
-  CHECK_FALSE(saved.host.files.empty());
 }
 
 TEST_CASE("sweep and run --seeds work with machines, and a sweep notices a changed script", "[.machines]") {

@@ -40,11 +40,6 @@ TEST_CASE("the story does not say that one process had the events that all had t
                  Catch::Contains("Process 0 crashes when process 0 fires a timer for the 2nd time"));
 }
 
-TEST_CASE("a duration in the story has a blank before its unit, except in quoted text", "[page_story]") {
-  CHECK(tools::story_lines::with_blank_before_units(R"(1ns after Vote2s with "5ms", by 1.5s)") ==
-        R"(1 ns after Vote2s with "5ms", by 1.5 s)");
-}
-
 TEST_CASE("an election that violates a property is told once, at the time that the violation names", "[page_story]") {
   using tools::Tone;
   const Time step{std::chrono::milliseconds(227)}, stored{std::chrono::milliseconds(230)};

@@ -54,7 +54,7 @@ TEST_CASE("the hash of a scenario's programs has each of them, and the interpret
     CHECK_NOTHROW(tools::check_programs(s, before));
     folder.write(file, "changed");
     CHECK_THROWS_WITH(tools::check_programs(s, before), Contains("has changed") && Contains(file));
-    CHECK_THROWS_WITH(tools::check_programs(s, before), Catch::Predicate<std::string>(tools::tells_of_changed_program));
+    CHECK_THROWS_AS(tools::check_programs(s, before), tools::ProgramChanged);
   }
 }
 

@@ -255,20 +255,6 @@ TEST_CASE("a sweep of 2^53 seeds starts at once, and keeps only its first rows")
   CHECK(results.sorted_rows().back().seed == 10);
 }
 
-TEST_CASE("a program that keeps its own rows goes on from them, and reads its own lines") {
-  const tools::Sweep sweep = sweep_of_small(3);
-  std::vector<tools::SweepRow> rows{{.combination = 0, .seed = 2, .verdict = "mine"}};
-  tools::run_sweep(sweep, rows, {});
-  REQUIRE(rows.size() == 3);
-  CHECK(rows[1].verdict == "mine");
-  const std::string line = tools::csv_line(sweep, rows[2]);
-  CHECK(tools::row_in(sweep, tools::csv_cells(line.substr(0, line.size() - 1))).value().digest == rows[2].digest);
-  const auto file = std::get<tools::SweepFile>(tools::read_sweep_file(sweep, tools::csv_header(sweep) + line + "1,o"));
-  REQUIRE(file.rows.size() == 1);
-  CHECK(file.rows[0].seed == 3);
-  CHECK(file.whole_bytes == tools::csv_header(sweep).size() + line.size());
-}
-
 TEST_CASE("a set of runs has the numbers that were inserted, in any order") {
   tools::RunSet runs;
   std::set<std::uint64_t> plain;

@@ -1,16 +1,12 @@
-// One timeline in all of its formats, and the released functions that now call it.
+// One timeline in all of its formats.
 #include <catch2/catch.hpp>
 
 #include "protocols/catalog.hpp"
 #include "sim/scenario/read.hpp"
 #include "tests/tools/command.hpp"
 #include "tests/tools/page_data.hpp"
-#include "tools/command_line/printed.hpp"
 #include "tools/explain/text.hpp"
-#include "tools/page/fault_lines.hpp"
-#include "tools/page/machine_lines.hpp"
 #include "tools/page/page.hpp"
-#include "tools/report/machine_story.hpp"
 
 namespace faultline::command {
 namespace {
@@ -66,36 +62,25 @@ TEST_CASE("an outline has the faults of the full log, and none of its messages",
   CHECK_FALSE(lines(log).empty());
   CHECK(lines(outline) == lines(log));
   CHECK(outline.events.size() < log.events.size() / 50);
-
-  const auto faults = show_faults(result.plan, loaded.scenario.processes.count, log);
-  for (const auto& [line, span] : find_fault_spans(faults, log))
-    CHECK_THAT(tell_fault({loaded, result, *result.measured, log}, line, span),
-               Catch::StartsWith(faults.at(line).text, Catch::CaseSensitive::No));
 }
 
-TEST_CASE("the released explainers of machines return entries of the timeline", "[timeline]") {
+TEST_CASE("a timeline of machines has their logs, leaders and upgrades", "[timeline]") {
+  using namespace std::chrono_literals;
   const auto scenario = std::get<Scenario>(
       read_scenario(R"({"machines": {"db": {"command": "true", "leader": "I lead"}}, "until": "4s"})", "s.json"));
-  tools::MachineStoryteller teller(scenario, 2);
-  tools::RunLog log;
+  tools::RunLog log(scenario, tools::RunLog::Scope::Events);
   Time now{};
-  for (const char* note : {"I lead", "[the commands of upgrade 1 start]", "\tat A.main(A.java:1)", "too late"}) {
-    now += std::chrono::seconds(1);
-    teller.add({.at = now, .kind = Kind::Note, .body = note});
+  for (const char* note : {"I lead", "[the commands of upgrade 1 start]", "\tat A.main(A.java:1)", ""}) {
+    now += 1s;
     log.add({.at = now, .kind = Kind::Note, .body = note});
   }
-  CHECK(teller.lines(3, {}) == std::vector<std::string>{"1s: db: I lead", "1s: db becomes the leader",
-                                                        "2s: on db, the commands of upgrade 1 start",
-                                                        "3s: db: at A.main(A.java:1)"});
-  JudgedRun run;
-  run.findings.push_back({.check = "RUNS", .verdict = Verdict::Violated, .record = 0});
-  CHECK_THAT(tools::printed([&](const tools::Console& console) { print_machine_story(teller, run, console); }),
-             Catch::Contains("Before RUNS") && Catch::Contains("2. 1s: db becomes") && !Catch::Contains("upgrade"));
-  std::vector<tools::StoryLine> lines;
-  add_lines_of_machines(log, now, lines);
-  CHECK(lines.at(0).parts.at(0).text == "On process 0, the commands of upgrade 1 start.");
-  CHECK(tools::story_of_real_programs(scenario, {"", "RUNS", "", "it ended"}, [] { return false; }) ==
-        std::vector<std::string>{"1. so RUNS is violated: it ended"});
+  tools::RunResult result;
+  result.measured = Measurements{};
+  result.measured->leaderships.push_back({.leader = ProcessId{0}, .from = Time{1s}, .to = Time{1s}});
+  result.machine_names = MachineNames(scenario);
+  CHECK(tools::explain::text_lines({scenario, result, log, tools::explain::Focus{"", log.event_of(3)}}) ==
+        std::vector<std::string>{"1s: db: I lead", "1s: db becomes the leader",
+                                 "2s: on db, the commands of upgrade 1 start", "3s: db: at A.main(A.java:1)"});
 }
 
 }  // namespace

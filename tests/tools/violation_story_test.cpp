@@ -6,13 +6,19 @@
 #include "sim/scenario/read.hpp"
 #include "tests/tools/command.hpp"
 #include "tests/tools/page_data.hpp"
-#include "tools/report/machine_story.hpp"
-#include "tools/report/story.hpp"
+#include "tools/explain/failure.hpp"
+#include "tools/explain/text.hpp"
 
 namespace faultline::command {
 namespace {
 
 Scenario scenario_in_text(const std::string& text) { return std::get<Scenario>(read_scenario(text, "test.json")); }
+
+std::vector<std::string> steps_and_notes(const Scenario& scenario, const Failure& failure) {
+  tools::FailureText text = tools::explain_failure(scenario, failure, {}, 30);
+  text.steps.insert(text.steps.end(), text.notes.begin(), text.notes.end());
+  return text.steps;
+}
 
 /// The printed story of a violation in a scenario of scenarios/outside.
 std::string printed_story_of(const std::string& name, const std::string& check) {
@@ -22,7 +28,7 @@ std::string printed_story_of(const std::string& name, const std::string& check) 
   const Trial trial = try_scenario(scenario, {.properties = {check}});
   REQUIRE_FALSE(trial.failures.empty());
   std::string text;
-  for (const std::string& line : tools::story(scenario, trial.failures.front())) text += line + "\n";
+  for (const std::string& line : steps_and_notes(scenario, trial.failures.front())) text += line + "\n";
   return text;
 }
 
@@ -71,7 +77,7 @@ TEST_CASE("the story of a liveness property has the faults that came after the r
   know_protocols();
   const Scenario scenario = scenario_in_text(R"({"processes": 2, "protocol": "BasicBroadcast", "until": "1s",
     "workload": [{"by": 0, "start": "1ms", "count": 1}], "faults": [{"at": "500ms", "fault": "crash", "target": 1}]})");
-  const auto lines = tools::story(scenario, {.module = "", .check = "X", .code = "", .liveness = true, .record = 1});
+  const auto lines = steps_and_notes(scenario, {.module = "", .check = "X", .code = "", .liveness = true, .record = 1});
   CHECK(lines == std::vector<std::string>{"1. 500ms: process 1 crashes", "2. so X is violated: "});
 }
 
@@ -96,15 +102,18 @@ TEST_CASE("explore names the lost message, and shows messages out of their envel
 
 TEST_CASE("the story of machines keeps the stall that a kill cut short, with a round length", "[violation_story]") {
   const Scenario scenario = scenario_in_text(R"({"machines": {"db": {"command": "true"}}, "until": "4s"})");
-  tools::MachineStoryteller teller(scenario);
+  tools::RunLog log(scenario, tools::RunLog::Scope::Outline);
   const auto add = [&](int milliseconds, Kind kind, std::string_view body) {
-    teller.add({.at = Time{std::chrono::milliseconds(milliseconds)}, .kind = kind, .body = body});
+    log.add({.at = Time{std::chrono::milliseconds(milliseconds)}, .kind = kind, .body = body});
   };
   add(10, Kind::Note, "[a thread of db stalls for 1ms before read]");
   add(100, Kind::Note, "[a thread of db stalls for 41873204ns before fsync]");
   add(120, Kind::Crash, "killed by the plan");
   for (int i = 0; i < 3; ++i) add(200 + i, Kind::Note, "[a thread of db stalls for 5ms after write]");
-  CHECK(teller.lines(100, {}) ==
+  tools::RunResult result;
+  result.measured = Measurements{};
+  result.machine_names = MachineNames(scenario);
+  CHECK(tools::explain::text_lines({scenario, result, log, tools::explain::Focus{"", log.event_of(100)}}) ==
         std::vector<std::string>{"100ms: on db, a thread of db stalls for 41.9ms before fsync"});
 }
 

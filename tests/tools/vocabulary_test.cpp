@@ -2,7 +2,6 @@
 
 #include "check/history/history.hpp"
 #include "check/violation.hpp"
-#include "machines/runtime/history_events.hpp"
 #include "sim/scenario/read.hpp"
 #include "tools/trace/machine_vocabulary.hpp"
 
@@ -51,14 +50,6 @@ TEST_CASE("a history names its clients, and leaves their values alone", "[vocabu
   history.invoke(1, "write", history::Value(std::string("client 0")));
   const VocabularyScope names({.history_clients = {"web", "shop"}});
   CHECK_THAT(described(history.operations.at(0)), Catch::StartsWith(R"(shop's write("client 0"))"));
-}
-
-TEST_CASE("a released program can still put names into a finished sentence", "[vocabulary]") {
-  const MachineNames names(three_machines_with(""));
-  CHECK(names.put_into(R"(processes 0 and 1 send IpPacket::SynAck and IpPacket::Datagram with "process 2")") ==
-        R"(db0 and db1 send a SYN-ACK and a datagram with "process 2")");
-  const HistoryOfRun run{.of_machines = {.clients = {"web", "shop"}}};
-  CHECK(run.with_names("client 1 saw client 0, a client and client 2") == "shop saw web, a client and client 2");
 }
 
 }  // namespace faultline

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "check/excuses.hpp"
+#include "faults/trial.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "tools/explain/steps.hpp"
 #include "tools/explain/text.hpp"

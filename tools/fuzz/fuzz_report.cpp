@@ -34,10 +34,6 @@ std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report
   return (noun.empty() ? grouped(runs) : counted(runs, noun)) + (is_slow ? " per minute" : " per second");
 }
 
-void fit_summary_to_machines(const Scenario& scenario, TriedSummary& tried) {
-  describe_target(scenario).fit_summary(scenario, tried);
-}
-
 static void print_indented_lines(const std::string& text, std::string_view hanging, const Console& console) {
   std::istringstream in(text);
   for (std::string line; std::getline(in, line);) {

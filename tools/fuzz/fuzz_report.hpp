@@ -27,14 +27,11 @@ struct FinishedCampaign {
   std::vector<KeptBug> kept{};
   double shrinking_seconds = 0;
   std::vector<std::string> files_of_open_runs{};  ///< by FuzzReport::open; empty: it could not be written
-  bool has_real_programs = false;                 ///< only used without a `description`
   const TargetDescription* description = nullptr;
   double baseline_seconds = 0;  ///< the part of `shrinking_seconds` that prepared regression tests
   bool only_searches = false;
 
-  const TargetDescription& system() const {
-    return description ? *description : describe_target(Scenario{}, has_real_programs);
-  }
+  const TargetDescription& system() const { return *description; }
 };
 
 /// "2,500 a second", with `noun` after the number. Runs of real programs are counted for a minute.
@@ -43,8 +40,5 @@ std::string rate_text(const FinishedCampaign&, const FuzzReport&, const std::str
 void print_campaign(const FinishedCampaign&, const Console&);
 std::string campaign_json(const FinishedCampaign&);
 std::vector<TestCase> campaign_tests(const FinishedCampaign&, ExitCode, const Console&);
-
-/// Leaves out the kinds of packet, and lists exactly the kinds of fault that machines can get.
-void fit_summary_to_machines(const Scenario&, TriedSummary&);
 
 }  // namespace faultline::tools

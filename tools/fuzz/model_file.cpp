@@ -156,11 +156,6 @@ std::vector<json_text::Trouble> read_model_text(std::string_view text, CustomMod
 
 }  // namespace
 
-std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file,
-                                                                std::vector<Problem>& warnings) {
-  return read_model_file(file, warnings, Scenario{});
-}
-
 std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file, std::vector<Problem>& warnings,
                                                                 const Scenario& scenario) {
   const auto read = read_text_file(file);

@@ -6,15 +6,14 @@
 
 #include "faults/generate.hpp"
 #include "sim/scenario/problem.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline::tools {
 
 /// Returns the model, or the problems of the file. Its syntax is that of a scenario. But a file without
 /// "version" may have a key twice, as earlier releases allowed. Then the last one counts, and `warnings` says so.
-std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file,
-                                                                std::vector<Problem>& warnings);
-/// The same for a campaign on this scenario, whose machines and groups "spared" may then name.
+/// "spared" may name the machines and groups of the scenario.
 std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file, std::vector<Problem>& warnings,
-                                                                const Scenario&);
+                                                                const Scenario& = {});
 
 }  // namespace faultline::tools

@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "sim/scenario/scenario.hpp"
-#include "tools/nodes/programs.hpp"  // only for released programs
 
 namespace faultline::tools {
 

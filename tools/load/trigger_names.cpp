@@ -59,10 +59,6 @@ std::optional<std::string> why_unknown_role(const Target& target, const std::set
   return "found the role \"" + named->role + "\"; the roles of processes are " + enumerate(known);
 }
 
-std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment& deployment) {
-  return find_unknown_trigger_names(plan, deployment, {});
-}
-
 std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment& deployment,
                                                        const std::set<std::string>& machine_roles) {
   std::vector<TriggerProblem> problems;

@@ -9,8 +9,7 @@
 namespace faultline::tools {
 
 /// Also finds the messages and timers that no module of the deployment has, if it has a main stack.
-std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment&);
-/// The same in a scenario whose machines declare these roles.
+/// `machine_roles` are those that the scenario's machines declare.
 std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> plan, const Deployment&,
                                                        const std::set<std::string>& machine_roles);
 

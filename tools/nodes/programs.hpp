@@ -25,9 +25,6 @@ std::vector<std::string> program_files(const Scenario&);
 /// Throws ProgramChanged if a file is no longer the program that the command runs.
 std::uint64_t hash_of_programs(const Scenario&);
 
-/// Deprecated, and defined in compat/: catch ProgramChanged instead.
-bool tells_of_changed_program(std::string_view message);
-
 /// Throws ProgramChanged if hash_of_programs() is not `hash` any more. What a command saves names the files,
 /// so it would then be taken for a result of another program.
 void check_programs(const Scenario&, std::uint64_t hash);

@@ -224,14 +224,6 @@ ScenarioRunOptions options_for_page(RunLog& log, std::uint64_t seed) {
   return options;
 }
 
-PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& log) {
-  return page_run(loaded, result, log, {});
-}
-
-PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& log, const std::string& note) {
-  return page_run(loaded, result, log, note, nullptr);
-}
-
 PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& log, const std::string& note,
                  const explain::DecisiveStep* decisive) {
   PageRun run =

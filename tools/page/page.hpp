@@ -8,6 +8,10 @@
 
 namespace faultline::tools {
 
+namespace explain {
+struct DecisiveStep;
+}
+
 /// A run as a page has it.
 struct PageRun {
   std::string name, headline, verdict;  ///< for the list of runs
@@ -20,9 +24,9 @@ struct PageRun {
 ScenarioRunOptions options_for_page(RunLog&, std::uint64_t seed);
 
 /// The log must have been a sink of the run, and the run must have been measured.
-PageRun page_run(const Loaded&, const RunResult&, const RunLog&);
 /// The page shows `note` above the run, unless it is empty.
-PageRun page_run(const Loaded&, const RunResult&, const RunLog&, const std::string& note);
+PageRun page_run(const Loaded&, const RunResult&, const RunLog&, const std::string& note = {},
+                 const explain::DecisiveStep* = nullptr);
 struct UnjudgedRun;
 /// The verdict of the result is "not judged".
 PageRun page_run(const UnjudgedRun&);

@@ -9,6 +9,4 @@ namespace faultline::tools {
 /// The report then opens at the decisive step, or else where it did before.
 void add_cause(const explain::Run&, const explain::DecisiveStep*, Story&);
 
-PageRun page_run(const Loaded&, const RunResult&, const RunLog&, const std::string& note, const explain::DecisiveStep*);
-
 }  // namespace faultline::tools

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "check/measure/message_names.hpp"
-#include "kernel/machine.hpp"  // only for released programs
 #include "sim/core/stack_event.hpp"
 #include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"

@@ -85,8 +85,6 @@ std::vector<StoryPart> parts_of(const Violation& violation, const RunLog& log, s
   return parts;
 }
 
-std::string why_inconclusive(const Finding& finding) { return why_inconclusive(finding, {}); }
-
 std::string why_inconclusive(const Finding& finding, const MachineNames& names) {
   std::string text = finding.text;
   if (finding.violation && finding.remarks) {

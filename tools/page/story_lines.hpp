@@ -9,11 +9,6 @@ namespace faultline::tools::story_lines {
 std::string moment(Time);
 /// "3 of 5 processes", "all 5 processes", "the process" for one of one, and "no process" for none of one.
 std::string share(std::uint64_t some, std::uint64_t all, const std::string& noun);
-/// Writes the times of an operation of a history, "(from 1.3s to 1.319400944s)", as "(from 1.300 s to 1.319 s)". The
-/// text of a run of machines stays as `run` prints it. Only for released programs.
-std::string with_plain_moments(const std::string& text, const RunLog&);
-/// Only for released programs. Writes "1ns" as "1 ns". Text in double quotes stays as it is.
-std::string with_blank_before_units(std::string_view);
 /// The time that the violation names for the process of this step, if that is later than the step; else the time of the
 /// step. They differ if the step waits for its disk.
 Time time_of_violation(const Violation&, const RunLog::Event& step);
@@ -22,7 +17,6 @@ void remove_repeated_elections(std::vector<StoryLine>& lines, const RunLog&);
 /// The sentence of a violation. Its times are links to what happened then. Values are cut at `longest` bytes.
 std::vector<StoryPart> parts_of(const Violation&, const RunLog&, std::size_t longest);
 /// The text of an inconclusive finding as a sentence, with its values in words.
-std::string why_inconclusive(const Finding&);
 std::string why_inconclusive(const Finding&, const MachineNames&);
 /// Did the clients still wait when the run ended?
 bool is_to_the_end(const Outage&, const Measurements&);

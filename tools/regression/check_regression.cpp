@@ -144,9 +144,4 @@ RegressionReport check_regression(const RunArguments& arguments, const Loaded& l
   return RegressionDriver(loaded.scenario, result, *target).check();
 }
 
-std::string judge_saved_failure(const Loaded& loaded, RunResult& result, const std::atomic<bool>* stop) {
-  const auto target = make_extending_target(loaded, result, {}, stop);
-  return RegressionDriver(loaded.scenario, result, *target).check().text;
-}
-
 }  // namespace faultline::tools

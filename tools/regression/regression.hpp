@@ -16,15 +16,11 @@ std::string judge_as_regression(const Expect& saved, RunResult&);
 /// Does the file expect the property of this finding to be violated?
 bool is_named_as_violated(const Expect& saved, const Finding&);
 
-/// judge_saved_failure() without the longer runs.
+/// Like judge_as_regression(), but a run is inconclusive if it cannot show that the bug is gone: the file has never
+/// shown its violation, the run has ended before its schedule, or the property that it violated is not ok now.
 std::string judge_up_to_until(const Scenario&, RunResult&);
 
 /// Marks the result as not fixed or inconclusive, and returns the last line of the report.
 std::string fail_regression(RunResult&, Verdict, const std::string& why);
-
-/// Like judge_as_regression(), but a run is inconclusive if it cannot show that the bug is gone: the file has never
-/// shown its violation, the run has ended before its schedule, or the property that it violated is not ok now.
-/// A change of the protocol may only delay the violation, so a run without one is repeated with a later "until".
-std::string judge_saved_failure(const Loaded&, RunResult&, const std::atomic<bool>* stop);
 
 }  // namespace faultline::tools

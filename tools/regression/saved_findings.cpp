@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/module_place.hpp"
 #include "sim/core/words.hpp"
 #include "tools/regression/regression.hpp"
 

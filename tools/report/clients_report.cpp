@@ -131,8 +131,6 @@ nlohmann::ordered_json operation_json(const OperationRow& row) {
 
 }  // namespace
 
-void print_operations(const Measurements& m, const Console& console) { print_operations(m, {}, console); }
-
 void print_operations(const Measurements& m, const MachineNames& machines, const Console& console) {
   std::vector<OperationRow> rows = operation_rows(m);
   const std::vector<OperationRow> regional = rows_by_region(m);

@@ -9,7 +9,6 @@
 namespace faultline::tools {
 
 /// Prints a table with a row for each kind of operation, and one for each region if several regions have clients.
-void print_operations(const Measurements&, const Console&);
 void print_operations(const Measurements&, const MachineNames&, const Console&);
 /// Prints how long the messages of clients took, and how many have not arrived. Prints nothing if there were none.
 void print_deliveries(const Measurements&, const Console&);

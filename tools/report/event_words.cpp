@@ -42,10 +42,6 @@ std::string happened_in_words(const FaultTrigger& trigger, ProcessId process, Pr
   return in_words(as_happened(trigger, process, peer));
 }
 
-std::string sentence_in_run(const Fault& fault, const FaultReport& report) {
-  return sentence(fault) + trigger_in_run(fault, report);
-}
-
 std::string trigger_in_run(const Fault& fault, const FaultReport& report) {
   if (!fault.when || !report.when.has_fired()) return "";
   return " " + happened_with_count(*fault.when, report.when, faultline::in_words);

@@ -10,9 +10,7 @@ namespace faultline::tools {
 /// The event as it happened: "2ms after process 1 sends Vote to process 2".
 std::string happened_in_words(const FaultTrigger&, ProcessId process, ProcessId peer);
 
-/// sentence() of a resolved fault, with the event at which it began, if it has one.
-std::string sentence_in_run(const Fault&, const FaultReport&);
-/// What sentence_in_run() appends, such as " when process 2 becomes the leader"; empty if no event began the fault.
+/// The event that began a fault, such as " when process 2 becomes the leader"; empty if there is none.
 std::string trigger_in_run(const Fault&, const FaultReport&);
 /// "until process 2 becomes the leader"; empty if no event has ended the fault.
 std::string ending_in_run(const Fault&, const FaultReport&);

@@ -6,7 +6,6 @@
 #include "check/mark_findings.hpp"
 #include "sim/core/words.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/fuzz/shrunk_failure.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/report.hpp"
 #include "tools/system/system_under_test.hpp"
@@ -18,14 +17,6 @@ bool has_schedule(const Scenario& s, const Console& console) {
   if (s.schedule.empty()) return false;
   complain("this scenario has a \"schedule\", so it repeats a single run; remove the schedule first", console);
   return true;
-}
-
-Scenario with_story(const Shrunk& shrunk, const std::string& title) {
-  return explain_shrunk(shrunk, title, [] { return true; }).file;
-}
-
-Scenario with_story_and_host(const Shrunk& shrunk, const std::string& title, const std::function<bool()>& goes_on) {
-  return with_host(explain_shrunk(shrunk, title, goes_on).file, shrunk.host_files);
 }
 
 Scenario with_host(Scenario scenario, const std::vector<std::string>& host_files) {

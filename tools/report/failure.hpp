@@ -9,10 +9,6 @@
 
 namespace faultline::tools {
 
-/// The scenario with a name and with its story in `about`, ready to be kept as a test.
-Scenario with_story(const Shrunk&, const std::string& title);
-/// The same for real programs, and with the facts of the host. The story is short if `goes_on` returns false.
-Scenario with_story_and_host(const Shrunk&, const std::string& title, const std::function<bool()>& goes_on);
 /// The scenario with the facts of this host, and of these files of it.
 Scenario with_host(Scenario, const std::vector<std::string>& host_files);
 

@@ -3,7 +3,6 @@
 #include <optional>
 #include <string>
 
-#include "tools/command/run.hpp"  // only for released programs
 #include "tools/command_line/console.hpp"
 #include "tools/run/run_arguments.hpp"
 #include "tools/run/run_scenario.hpp"

@@ -7,8 +7,6 @@
 #include "check/expected.hpp"
 #include "check/judged_run.hpp"
 #include "check/measure/judge_limits.hpp"
-#include "faults/trial.hpp"                     // only for released programs
-#include "machines/report/machine_summary.hpp"  // only for released programs
 #include "sim/recording/replay.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "tools/run/load.hpp"

@@ -48,9 +48,7 @@ struct SeedRuns {
 
 /// Runs every seed from first to last on `jobs` threads. The calling thread calls `progress` ten times a second with
 /// the runs so far. If a run throws, this throws std::runtime_error with the seed.
-SeedRuns run_seeds(const Loaded&, std::uint64_t first, std::uint64_t last, unsigned jobs, const std::atomic<bool>& stop,
-                   const std::function<void(const SeedRuns&)>& progress);
-/// The same, and with `measure` it fills in SeedRuns::latencies, which takes longer.
+/// With `measure` it fills in SeedRuns::latencies, which takes longer.
 SeedRuns run_seeds(const Loaded&, std::uint64_t first, std::uint64_t last, unsigned jobs, const std::atomic<bool>& stop,
                    const std::function<void(const SeedRuns&)>& progress, bool measure);
 

@@ -271,18 +271,4 @@ void make_missing_runs(const Sweep& sweep, const RunSet& done, const SweepOption
     if (run.row && options.row) options.row(*run.row);
 }
 
-void run_sweep(const Sweep& sweep, std::vector<SweepRow>& rows, const SweepOptions& options) {
-  RunSet done;
-  for (const SweepRow& row : rows)
-    if (row.seed >= sweep.first_seed && row.seed <= sweep.last_seed)
-      done.insert(sweep.number_of(row.combination, row.seed));
-  SweepOptions keeping = options;
-  keeping.row = [&](const SweepRow& row) {
-    if (options.row) options.row(row);
-    rows.push_back(row);
-  };
-  make_missing_runs(sweep, done, keeping);
-  sort_rows(rows);
-}
-
 }  // namespace faultline::tools

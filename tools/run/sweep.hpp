@@ -96,11 +96,8 @@ struct SweepOptions {
   const Ranks* ranks{};  ///< if there are any, they make the runs, and `jobs` has no effect
 };
 
-/// Makes the runs that `rows` does not have yet, and adds them. Sorts `rows` by combination and seed. The rows do not
-/// depend on the number of jobs. Throws std::runtime_error if a run throws.
-void run_sweep(const Sweep&, std::vector<SweepRow>& rows, const SweepOptions&);
 /// Makes the runs whose numbers are not in `done`. It keeps no row, so its memory does not depend on the number of
-/// runs.
+/// runs. The rows do not depend on the number of jobs. Throws std::runtime_error if a run throws.
 void make_missing_runs(const Sweep&, const RunSet& done, const SweepOptions&);
 
 /// What a worker answers for the run with this number: the line of the row, and SweepRow::unmeasured.

@@ -195,9 +195,6 @@ class SweepReader {
 
 }  // namespace
 
-std::string csv_header(const Sweep& sweep) { return csv_line_of(SweepColumns(sweep).header()); }
-std::string csv_line(const Sweep& sweep, const SweepRow& row) { return csv_line_of(SweepColumns(sweep).cells_of(row)); }
-
 std::vector<std::string> csv_cells(std::string_view line) {
   std::vector<std::string> cells(1);
   bool quoted = false;
@@ -211,31 +208,12 @@ std::vector<std::string> csv_cells(std::string_view line) {
   return cells;
 }
 
-std::optional<SweepRow> row_in(const Sweep& sweep, const std::vector<std::string>& cells) {
-  const SweepColumns columns(sweep);
-  if (cells.size() != columns.size()) return {};
-  auto read = columns.row_of(cells);
-  if (auto* row = std::get_if<SweepRow>(&read)) return std::move(*row);
-  return {};
-}
-
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::istream& bytes,
                                                      const std::function<void(SweepRow)>& take,
                                                      const std::optional<std::string>& trusted) {
   SweepReader reader(sweep, take, trusted);
   if (auto refusal = reader.read(bytes)) return std::move(*refusal);
   return std::move(reader.file);
-}
-
-std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::string_view text) {
-  std::istringstream bytes{std::string(text)};
-  std::vector<SweepRow> rows;
-  RunSet seen;
-  auto read = read_sweep_file(sweep, bytes, [&](SweepRow row) {
-    if (seen.insert(sweep.number_of(row.combination, row.seed))) rows.push_back(std::move(row));
-  });
-  if (auto* file = std::get_if<SweepFile>(&read)) file->rows = std::move(rows);
-  return read;
 }
 
 }  // namespace faultline::tools

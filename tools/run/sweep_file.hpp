@@ -18,17 +18,10 @@ namespace faultline::tools {
 
 inline constexpr std::size_t longest_sweep_line = 1 << 20;
 
-/// Both end with a line break.
-std::string csv_header(const Sweep&);
-std::string csv_line(const Sweep&, const SweepRow&);
-
 /// The cells of a line of CSV (RFC 4180) without its line break.
 std::vector<std::string> csv_cells(std::string_view line);
-/// The row that is in the cells of a line, without its combination. Returns nothing if the cells are no row.
-std::optional<SweepRow> row_in(const Sweep&, const std::vector<std::string>& cells);
 
 struct SweepFile {
-  std::vector<SweepRow> rows;    ///< the results that belong to the sweep
   std::uint64_t others = 0;      ///< lines with other values or seeds, which the sweep leaves alone
   std::size_t whole_bytes = 0;   ///< where the last whole line ends; what follows was cut off while it was written
   std::size_t columns = 0;       ///< 0 if the file has no whole header
@@ -42,10 +35,9 @@ struct SweepFile {
   std::string doubtful_end{};
 };
 /// Reads what an earlier call has written. Returns a sentence if the text has other columns, lines of the same
-/// settings with another scenario, or a line that was changed. A file with old columns gives `unproven` and no `rows`.
-std::variant<SweepFile, std::string> read_sweep_file(const Sweep&, std::string_view text);
-/// The same for a file of any size. It gives each result to `take`, and keeps no `rows`. The stream must be able to
-/// seek. The lines of the program `trusted` are results too.
+/// settings with another scenario, or a line that was changed. A file with old columns gives only `unproven`.
+/// It gives each result to `take`. The stream must be able to seek.
+/// The lines of the program `trusted` are results too.
 std::variant<SweepFile, std::string> read_sweep_file(const Sweep&, std::istream& bytes,
                                                      const std::function<void(SweepRow)>& take,
                                                      const std::optional<std::string>& trusted = {});

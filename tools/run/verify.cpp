@@ -134,10 +134,6 @@ std::optional<Divergence> compare(Run& a, EventRecords& event_a, Run& b, EventRe
 
 }  // namespace
 
-std::optional<Divergence> find_divergence(const Loaded& loaded, std::uint64_t seed, const std::atomic<bool>& stop) {
-  return find_divergence(loaded, seed, stop, nullptr);
-}
-
 std::optional<Divergence> find_divergence(const Loaded& loaded, std::uint64_t seed, const std::atomic<bool>& stop,
                                           Sink* watcher) {
   Scenario scenario = loaded.scenario;

@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 
-#include "machines/run/call_comparison.hpp"  // only for released programs
 #include "sim/engine/simulator.hpp"
 #include "tools/run/load.hpp"
 #include "tools/system/call_divergence.hpp"
@@ -24,9 +23,8 @@ struct Divergence {
 
 /// Runs the scenario twice, side by side. Compares the digests after each event, and the states of all processes at the
 /// end. Returns nothing if both runs are the same, or if `stop` became true before they differed.
-std::optional<Divergence> find_divergence(const Loaded&, std::uint64_t seed, const std::atomic<bool>& stop);
 /// `watcher` gets the records of the first run, unless it is null.
 std::optional<Divergence> find_divergence(const Loaded&, std::uint64_t seed, const std::atomic<bool>& stop,
-                                          Sink* watcher);
+                                          Sink* watcher = nullptr);
 
 }  // namespace faultline::tools

@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "kernel/machine.hpp"  // only for released programs
 #include "sim/core/packet.hpp"
 #include "sim/engine/record.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -24,9 +23,6 @@ class MachineNames {
   std::optional<std::string> find(ProcessId) const;
   /// Such as "etcd2". It is "p2" for a process that is no machine.
   std::string of(ProcessId) const;
-  /// Turns "process 2" into "etcd2", and "processes 0 and 1" into "etcd0 and etcd1". Text in quotes stays.
-  /// Only for released programs.
-  std::string put_into(const std::string& sentence) const;
   /// Capitalizes a sentence, unless it begins with a name.
   std::string capitalize(const std::string& sentence) const;
 

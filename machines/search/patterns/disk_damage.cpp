@@ -1,5 +1,6 @@
 // Disk faults: those that a group declares to tolerate, or any for a campaign outside the fault model.
 #include "machines/search/plan.hpp"
+#include "machines/search/random_faults.hpp"
 
 namespace faultline::patterns {
 namespace {

@@ -2,4 +2,3 @@
 #include "tools/high/old.hpp"
 #include "tools/high/older.hpp"  // bad: include-order
 #include "machines/module.hpp"  // bad: include-direction
-#include "machines/released.hpp"  // only for released programs

@@ -1,1 +1,0 @@
-#include "faults/moved.hpp"
