@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # A part of tools/setup: installs the programs that the long parts of the tests run.
 
-lint_packages=(git clang-tidy-22 shellcheck)
+lint_packages=(git clang-22 clang-tidy-22 shellcheck)
 test_packages=(
   "${lint_packages[@]}"                                                  # the tests of tools/lint
   procps ca-certificates
@@ -10,7 +10,7 @@ test_packages=(
   chromium zsh fish                                                      # the page, and completion
   clang-format-22                                                        # tools/format
   clang-22 lld-22 wasi-libc libc++-22-dev-wasm32 libclang-rt-22-dev-wasm32     # programs in WebAssembly
-  # For the presets clang and fuzz. It can upgrade the C library, which after a build invalidates the compiler cache.
+  # For the presets with sanitizers. It can upgrade the C library, which after a build invalidates the compiler cache.
   libclang-rt-22-dev
   python3-mpi4py                                                         # tests/libmpi
   libsqlite3-dev                                                         # tests/machines/disk_campaigns
