@@ -44,16 +44,16 @@ struct ReservedMemory {
   }
 };
 
-wasmtime_error_t* make_program_memory(void* limit, const wasm_memorytype_t* /*type*/, std::size_t minimum,
-                                      std::size_t /*maximum*/, std::size_t reserved, std::size_t guard,
+wasmtime_error_t* make_program_memory(void* limit, const wasmtime_memory_request_t* request,
                                       wasmtime_linear_memory_t* made) {
   const std::size_t most = *static_cast<const std::size_t*>(limit);
-  ReservedMemory wanted{.limit = most, .capacity = std::max(reserved, most), .guard = guard};
+  const std::size_t capacity = std::max(request->reserved_size_in_bytes, most);
+  ReservedMemory wanted{.limit = most, .capacity = capacity, .guard = request->guard_size_in_bytes};
   void* const mapping =
       mmap(nullptr, wanted.mapped_bytes(), PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (mapping == MAP_FAILED) return refuse_memory(MemoryRefusal::NoAddresses);
   wanted.mapping = static_cast<std::uint8_t*>(mapping);
-  wasmtime_error_t* const error = ReservedMemory::grow(&wanted, minimum);
+  wasmtime_error_t* const error = ReservedMemory::grow(&wanted, request->minimum);
   auto* const memory = error ? nullptr : new (std::nothrow) ReservedMemory(wanted);
   if (!memory) {
     munmap(mapping, wanted.mapped_bytes());

@@ -1,7 +1,7 @@
 // wasmtime.hpp: the functions of Wasmtime's C interface that we use. They are found when the first program is loaded,
 // so Faultline builds, tests and starts without Wasmtime.
 //
-// These declarations are for version 50.0.1 alone, because structs of the interface change between versions. `version`
+// These declarations are for version 51.0.0 alone, because structs of the interface change between versions. `version`
 // is a part of the file name, so no other version is ever loaded.
 #pragma once
 #include <cstddef>
@@ -10,7 +10,7 @@
 
 namespace faultline::nodes {
 
-inline constexpr const char* wasmtime_version = "50.0.1";
+inline constexpr const char* wasmtime_version = "51.0.0";
 
 /// Types that only Wasmtime knows.
 struct wasm_config_t;
@@ -84,10 +84,14 @@ struct wasmtime_linear_memory_t {
   wasmtime_error_t* (*grow_memory)(void* env, std::size_t size);
   void (*finalizer)(void*);
 };
+struct wasmtime_memory_request_t {
+  const wasm_memorytype_t* type;
+  std::size_t minimum, maximum, reserved_size_in_bytes, guard_size_in_bytes;
+  std::uint8_t kind;
+};
 struct wasmtime_memory_creator_t {
   void* env;
-  wasmtime_error_t* (*new_memory)(void* env, const wasm_memorytype_t*, std::size_t minimum, std::size_t maximum,
-                                  std::size_t reserved, std::size_t guard, wasmtime_linear_memory_t*);
+  wasmtime_error_t* (*new_memory)(void* env, const wasmtime_memory_request_t*, wasmtime_linear_memory_t*);
   void (*finalizer)(void*);
 };
 using wasmtime_unchecked_callback_t = wasm_trap_t* (*)(void* env, wasmtime_caller_t*, wasmtime_val_raw_t* values,
