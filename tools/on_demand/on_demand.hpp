@@ -2,7 +2,8 @@
 //
 // The program knows the needs for which it was built (cmake/on_demand.cmake). If a command has another one, the program
 // replaces itself with tools/faultline, which builds again and restarts the command. When in doubt it asks for more, so
-// that a partial program gives exactly the results of the complete one.
+// that a partial program gives exactly the results of the complete one. In particular, it never runs an algorithm or a
+// port that has properties and no checker before all checkers are built (tests/suite/partial_build).
 #pragma once
 #include <set>
 #include <string>
