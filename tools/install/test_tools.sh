@@ -5,7 +5,6 @@ lint_packages=(git clang-22 clang-tidy-22 shellcheck)
 test_packages=(
   "${lint_packages[@]}"                                                  # the tests of tools/lint
   procps ca-certificates
-  python3-clang-22 libclang-22-dev                                       # tests/compatibility/declarations.py
   iproute2 iptables                                                      # tools/cluster
   chromium zsh fish                                                      # the page, and completion
   clang-format-22                                                        # tools/format
