@@ -1,40 +1,45 @@
 #!/usr/bin/env -S python3 -B
 """check.py PART [BUILD]: tries the files and programs of each release with a build (docs/reference/compatibility.md).
 
-Each folder beside this file is a release. Its release.json says what to try, and what the release did.
-PART is unchanged, stored, interface, machines, mpi or programs.
+Each directory that is named after a commit is a release. Its release.json lists what to try, and what the release
+did. Every release keeps its stored files; only the current one also keeps its commands and programs. If a check
+fails, fix the code, never the files of a release.
+
+PART is unchanged, stored, interface, machines, mpi, programs or c.
 """
 import hashlib
 import json
 import pathlib
+import re
 import shutil
 import sys
 import tempfile
 
 import offered
 import stored
-from running import Build, Problem
-
-HERE = pathlib.Path(__file__).resolve().parent
+from running import HERE, Build, Problem
 
 # The sections of release.json in each part, with the function that tries one entry.
 PARTS = {
-    "stored": {"scenarios": stored.scenario, "models": stored.model, "traces": stored.trace,
-               "recordings": stored.recording, "replays": stored.replay, "searches": stored.search,
-               "sweeps": stored.sweep},
-    "interface": {"commands": offered.command, "names": offered.names, "json_outputs": offered.json_output,
-                  "routes": offered.routes, "headers": offered.header, "ci_scripts": offered.ci_script,
+    "stored": {"scenarios": stored.scenario, "reseeded_scenarios": stored.reseeded_scenario,
+               "invalid_scenarios": stored.invalid_scenario, "regressions": stored.regression, "models": stored.model,
+               "traces": stored.trace, "recordings": stored.recording, "replays": stored.replay,
+               "rejected_replays": stored.rejected_replay, "searches": stored.search, "sweeps": stored.sweep,
+               "histories": stored.history, "names": stored.names},
+    "interface": {"commands": offered.command, "json_outputs": offered.json_output, "ci_scripts": offered.ci_script,
                   "python_programs": offered.python_program},
-    "machines": {"machine_scenarios": stored.scenario, "machine_traces": stored.trace,
-                 "machine_json_outputs": offered.json_output, "packed_failures": stored.packed_failure,
-                 "mpi_jobs": stored.mpi_job},
+    "machines": {"machine_scenarios": stored.scenario, "machine_regressions": stored.regression,
+                 "machine_traces": stored.trace, "machine_json_outputs": offered.json_output,
+                 "packed_failures": stored.packed_failure, "mpi_jobs": stored.mpi_job},
     "mpi": {"mpi_commands": offered.mpi_command},
-    "programs": {"programs": offered.program},
+    # A protocol scenario is a stored file that names a user's algorithm, so it needs a compiled program too.
+    "programs": {"programs": offered.program, "protocol_scenarios": offered.program},
+    "c": {"c_programs": offered.c_program},
 }
 
 
 def releases_in(root):
-    return sorted(path for path in root.iterdir() if path.is_dir() and path.name != "__pycache__")
+    return sorted(path for path in root.iterdir() if re.fullmatch(r"[0-9a-f]{7,}", path.name))
 
 
 def checksums(release):
@@ -53,19 +58,11 @@ def changed_files(root):
 
 
 def name_of(entry):
-    if isinstance(entry, str):
-        return entry
     return entry.get("file", entry.get("command", entry.get("name")))
 
 
-def read_known_breaks(root):
-    """Returns a part of the problem that each place is known to have."""
-    return {f"{known['release']}: {known['section']}: {name}": known["problem"]
-            for known in json.loads((root / "known_breaks.json").read_text()) for name in known["names"]}
-
-
-def try_release(release, build, sections, known_breaks):
-    """Returns the problems, and how many entries were tried. A known break must fail, and in the known way."""
+def try_release(release, build, sections):
+    """Returns the problems, and how many entries were tried."""
     manifest = json.loads((release / "release.json").read_text())
     problems = [f"{release.name}: no test reads the section {section}" for section in manifest
                 if section != "about" and not any(section in known for known in PARTS.values())]
@@ -78,13 +75,8 @@ def try_release(release, build, sections, known_breaks):
                 if why_not:
                     print(f"not tried: {place}: {why_not}")
                     continue
-                if place in known_breaks:
-                    problems.append(f"{place}: it works; remove it from known_breaks.json")
             except Problem as problem:
-                if place in known_breaks and known_breaks[place] in str(problem):
-                    print(f"known break: {place}: {problem}")
-                else:
-                    problems.append(f"{place}: {problem}")
+                problems.append(f"{place}: {problem}")
             except (KeyError, ValueError) as error:
                 problems.append(f"{place}: the output has another form: {error!r}")
             count += 1
@@ -93,11 +85,10 @@ def try_release(release, build, sections, known_breaks):
 
 def try_part(root, part, build_folder, work):
     """Tries one part of all releases in `root`. Returns the problems."""
-    known_breaks = read_known_breaks(root)
     problems, total = [], 0
     for release in releases_in(root):
-        build = Build(build_folder, shutil.copytree(release, work / release.name))
-        found, count = try_release(release, build, PARTS[part], known_breaks)
+        build = Build(build_folder, shutil.copytree(release, work / release.name), projects=root)
+        found, count = try_release(release, build, PARTS[part])
         shutil.rmtree(build.work)
         print(f"{release.name}: {count} tried, {len(found)} failed")
         problems += found

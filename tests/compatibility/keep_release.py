@@ -1,21 +1,30 @@
 #!/usr/bin/env -S python3 -B
-"""keep_release.py NAME SOURCE BUILD: makes the folder of a new release, and its checksums.
+"""keep_release.py NAME SOURCE BUILD: records the files and programs of a new release, and their checksums.
 
-SOURCE is a checkout of the release, and BUILD is its build, with faultline-mpi. The programs of that build write all
-files and all expected results.
+NAME is the release's commit, SOURCE a checkout of it, and BUILD its build, with faultline-mpi and the libraries. The
+programs of that build write all stored files and their expected results. The host needs Open MPI, pytest, Catch2 and
+what tests/nodes/needs requires for C.
+
+To record a release:
+1. Add an input for each new format or kind of saved failure to release_inputs.py, and each new program of the manual.
+2. Run this script.
+3. From the previous release, delete the sections of release.json that `interface_sections` lists, and the programs
+   that only they use. Remove those files from its .sha256, and update the line of release.json there. Keep every
+   stored file. Its "protocol_scenarios" then run with the projects of the new release.
+4. Set CURRENT_RELEASE in self_check.py, and update the table of formats in docs/reference/compatibility.md.
 """
 import gzip
 import json
-import os
 import pathlib
+import re
 import shutil
 import sys
 
-from check import HERE, checksums
-from offered import python_program
-from release_inputs import INPUTS, SCENARIOS
-from running import Build, keys_in, options_in, require, verdicts_in
-from stored import compile_mpi_program, run_on_page
+import offered
+from check import PARTS, checksums, releases_in
+from release_inputs import EXAMPLES, INPUTS, PROGRAMS, PROTOCOL_SCENARIOS, SCENARIOS
+from running import HERE, Build, codes_in, keys_in, options_in, require, verdicts_in
+from stored import compile_mpi_program, regression, run_on_page
 
 JSON_COMMANDS = [
     "run scenarios/key-value.json", "run scenarios/questions/leader-cut-off.json",
@@ -35,30 +44,33 @@ JSON_COMMANDS = [
 ]
 MACHINE_JSON_COMMANDS = ["run machines/durable.json", "run machines/stale-lock.json",
                          "fuzz machines/stale-lock.json --runs 1 --jobs 1 --out found"]
+MPI_PLAN = "plan scenarios/first.json"
 
 TINY = {"name": "tiny", "formats": ["shiviz", "perfetto", "mermaid", "scenario"],
         "differs_from": "scenarios/small.json"}
 
-REQUESTS = [
-    ("GET", "/", None), ("POST", "/run", {"file": "tiny.json"}),
-    ("POST", "/run", {"file": "tiny.json", "seed": "7", "text": INPUTS["scenarios/tiny.json"]}),
-    ("GET", "/run/1", None), ("GET", "/runs/1,2", None), ("POST", "/run", {"file": "tiny.json", "text": "{}"}),
-    ("POST", "/run", {"file": "absent.json"}), ("GET", "/run/99", None),
-]
-
 
 def write_inputs(source, folder):
     files = {f"scenarios/{name}.json": (source / f"scenarios/{name}.json").read_text() for name in SCENARIOS}
-    for name in ("CMakeLists.txt", "lock.cpp", "lock.json"):
-        files[f"lock/{name}"] = (source / "examples/lock" / name).read_text()
+    files |= {name: (source / "examples" / name).read_text() for name in EXAMPLES}
     for name, text in {**files, **INPUTS}.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(text)
 
 
+def remove_repeated_scenarios(folder):
+    """Removes the examples that an earlier release keeps byte for byte, unless a recorded command needs them."""
+    needed = " ".join([*JSON_COMMANDS, MPI_PLAN]).split()
+    for name in (f"scenarios/{name}.json" for name in SCENARIOS):
+        earlier = [release / name for release in releases_in(HERE) if (release / name).exists()]
+        if name not in needed and any(file.read_bytes() == (folder / name).read_bytes() for file in earlier):
+            (folder / name).unlink()
+
+
 def verdicts_of(build, file):
     report = build.json("run", file, exits=(0, 1, 3))
-    return {"file": file, "verdict": report["verdict"], "exit": report["exit"], "properties": verdicts_in(report)}
+    return {"file": file, "verdict": report["verdict"], "exit": report["exit"], "properties": verdicts_in(report),
+            "codes": codes_in(report)}
 
 
 def verdicts_of_files(build, *folders):
@@ -78,18 +90,59 @@ def scenarios(build):
     return verdicts_of_files(build, "scenarios", "written", "new-scenario")
 
 
-def save_failure(build, folder, *target):
-    """Returns the file of the failure that the first run of a campaign finds."""
-    build.faultline("fuzz", "--runs", 1, "--jobs", 1, "--out", folder, *target, exits=(1,))
+def regression_of(build, file):
+    return verified(regression, build, {"file": file, "exit": 1, "prints": "not fixed"})
+
+
+def regressions(build):
+    yield regression_of(build, "written/FloodingConsensus-CAGR.json")
+
+
+def invalid_scenarios(build):
+    build.faultline("check", "wrong.json", exits=(2,))
+    yield {"file": "wrong.json"}
+
+
+def histories(build):
+    for name, model in (("good.jsonl", "register"), ("stale.jsonl", "register"), ("aborted-read.edn", "list-append")):
+        file = f"histories/{name}"
+        report, = build.json("history", "check", file, "--model", model, exits=(0, 1))
+        yield {"file": file, "model": model, "verdict": report["verdict"]}
+
+
+def only_file_in(build, folder):
     file, = (build.work / folder).glob("*.json")
     return str(file.relative_to(build.work))
 
 
+def save_failure(build, folder, *target, runs=1):
+    """Returns the file of the failure that a campaign finds."""
+    build.faultline("fuzz", "--runs", runs, "--jobs", 1, "--out", folder, *target, exits=(1,))
+    return only_file_in(build, folder)
+
+
+def neutral(build):
+    """A saved failure with machines stores PATH, HOME and its directory, so these are the same on every host."""
+    return build.with_environment(PATH="/usr/bin:/bin", HOME=str(build.work.parent))
+
+
 def machine_scenarios(build):
+    mocked = build.with_mock_docker()
     save_failure(build, "machines/saved", "machines/stale-lock.json")
-    save_failure(build, "compose/saved", "compose/compose.yaml")
-    yield verdicts_of(build, "compose/compose.yaml")
-    yield from verdicts_of_files(build, "machines", "new-server", "compose", "adapter")
+    save_failure(mocked, "compose/saved", "compose/compose.yaml")
+    syscall = save_failure(build, "syscall/saved", "syscall/ignored-error.json", "--model", "syscall/only.model",
+                           runs=50)
+    require('"fault": "syscall"' in (build.work / syscall).read_text(), f"{syscall} has no syscall fault")
+    suite = save_failure(mocked, "suite/saved", "suite/compose.yaml", "--test", "perl suite/test.pl", "--model",
+                         "suite/kills.model", runs=50)
+    require('"suite": true' in (build.work / suite).read_text(), f"{suite} has no suite")
+    yield verdicts_of(mocked, "compose/compose.yaml")
+    yield from verdicts_of_files(build, "machines", "new-server", "compose", "adapter", "syscall", "suite")
+
+
+def machine_regressions(build):
+    for folder in ("syscall/saved", "suite/saved"):
+        yield regression_of(build, only_file_in(build, folder))
 
 
 def packed_failures(build):
@@ -113,13 +166,18 @@ def mpi_jobs(build):
     (build.work / program).unlink()
 
 
+def verified(check, build, entry):
+    """Returns an entry whose expected result comes from the manual, once the release has produced that result."""
+    why_not = check(build, entry)
+    require(not why_not, why_not)
+    return entry
+
+
 def python_programs(build):
     plugin = "-m pytest -p faultline.pytest_plugin -p no:cacheprovider --faultline-runs 5 --faultline-jobs 1"
     for entry in ({"command": "python/use_api.py", "exit": 0, "prints": "the API works"},
                   {"command": f"{plugin} python/test_plugin.py", "exit": 1, "prints": "1 failed, 2 passed"}):
-        why_not = python_program(build, entry)
-        require(not why_not, why_not)
-        yield entry
+        yield verified(offered.python_program, build, entry)
     shutil.rmtree(build.work / "python/found")
 
 
@@ -150,15 +208,24 @@ def machine_traces(build):
     yield {**entry, "page_events": events}
 
 
+def record_on_two_ranks(build, scenario, folder):
+    build.call("mpirun", "--oversubscribe", "--bind-to", "none", "-n", 2, build.folder / "faultline-mpi", "run",
+               scenario, "--record", folder)
+    for file in build.work.glob(f"{folder}/*.pid"):
+        file.unlink()
+
+
 def recordings(_):
     yield {"file": "recording", "ranks": 2, **TINY}
+    yield {"file": "shared-ranks", "ranks": 2, "processes": 5, **TINY, "name": "five"}
 
 
 def replays(build):
     trace = build.work.parent / "replayed.trace"
-    report = build.json("replay", "recording", "--trace", trace)
-    build.faultline("export", trace, "--out", "replayed.jsonl")
-    yield {"file": "recording", "verdict": report["verdict"], "digest": report["digest"], "export": "replayed.jsonl"}
+    for folder, export in (("recording", "replayed.jsonl"), ("shared-ranks", "shared-ranks.jsonl")):
+        report = build.json("replay", folder, "--trace", trace)
+        build.faultline("export", trace, "--out", export)
+        yield {"file": folder, "verdict": report["verdict"], "digest": report["digest"], "export": export}
 
 
 def searches(build):
@@ -193,8 +260,7 @@ def commands(build, command=""):
 def mpi_commands(build):
     for command in ("", "run", "fuzz", "sweep"):
         yield {"command": command, "options": options_in(build.help("faultline-mpi", command))}
-    plan = "plan scenarios/first.json"
-    yield {"command": plan, "prints": build.call(build.folder / "faultline-mpi", *plan.split())}
+    yield {"command": MPI_PLAN, "prints": build.call(build.folder / "faultline-mpi", *MPI_PLAN.split())}
 
 
 def json_outputs(build, json_commands=JSON_COMMANDS):
@@ -211,32 +277,27 @@ def machine_json_outputs(build):
     return json_outputs(build, MACHINE_JSON_COMMANDS)
 
 
-def routes(build):
-    requests = []
-    with build.server("scenarios") as request:
-        for method, path, body in REQUESTS:
-            status, content_type, answer = request(method, path, body)
-            requests.append({"method": method, "path": path, "body": body, "status": status, "type": content_type})
-            if content_type == "application/json":
-                requests[-1]["keys"] = sorted(keys_in(json.loads(answer)))
-    yield {"file": "scenarios", "requests": requests}
+def program_entries(build, rows):
+    for project, command, code, prints in rows:
+        yield verified(offered.program, build, {"project": project, "command": command, "exit": code, "prints": prints})
 
 
-def headers(build):
-    prefix = build.work.parent / "prefix"
-    build.call("cmake", "--install", build.folder, "--prefix", prefix)
-    include = prefix / "include/faultline"
-    return sorted(str(path.relative_to(include)) for path in include.rglob("*") if path.is_file())
+def programs(build):
+    return program_entries(build, PROGRAMS)
 
 
-def programs(_):
-    yield {"file": "lock", "runs": [
-        {"command": "lock test", "exit": 0, "prints": "process 2 acquired the lock 1 times"},
-        {"command": "lock run lock/lock.json", "exit": 0, "prints": "ok: "},
-        {"command": "lock describe LeaseLock", "exit": 0, "prints": "A server lends the lock"}]}
-    yield {"file": "new-protocol", "runs": [
-        {"command": "new-protocol run new-protocol/new-protocol.json", "exit": 0, "prints": "ok: "},
-        {"command": "new-protocol fuzz new-protocol/new-protocol.json --runs 50", "exit": 0, "prints": "no failure"}]}
+def protocol_scenarios(build):
+    """Also lets the tutorial's program save the failure that the tutorial shows."""
+    build.call(build.compiled("lock", "lock"), "fuzz", "lock/lock.json", "--property", "MUTEX", "--jobs", 1, "--out",
+               "lock/saved", exits=(1,))
+    return program_entries(build, PROTOCOL_SCENARIOS)
+
+
+def c_programs(build):
+    entry = {"file": "c_library/sequencer.c", "module": "c_library/log.wasm", "scenario": "c_library/store.json",
+             "prints": "ok: "}
+    yield verified(offered.c_program, build, entry)
+    (build.work / entry["module"]).unlink()
 
 
 def ci_scripts(_):
@@ -265,36 +326,44 @@ def require_no_paths(folder, paths):
     for file in filter(pathlib.Path.is_file, folder.rglob("*")):
         content = gzip.decompress(file.read_bytes()) if file.suffix == ".gz" else file.read_bytes()
         for path in paths:
-            require(bytes(path) + b"/" not in content, f"{file} contains the path {path}")
+            require(not re.search(re.escape(bytes(path)) + rb"\b", content), f"{file} contains the path {path}")
 
 
-def record(name, source, build):
+def stored_sections():
+    return (scenarios, invalid_scenarios, regressions, models, traces, recordings, replays, searches, sweeps, histories,
+            names, protocol_scenarios, machine_scenarios, machine_regressions, machine_traces, packed_failures,
+            mpi_jobs)
+
+
+def interface_sections():
+    return (commands, mpi_commands, json_outputs, machine_json_outputs, programs, c_programs, ci_scripts,
+            python_programs)
+
+
+def record(name, source, build, private_paths):
     write_inputs(source, build.work)
+    remove_repeated_scenarios(build.work)
     for kind in ("scenario", "protocol", "server"):
         build.faultline("new", kind, f"new-{kind}")
-    build.call("mpirun", "--oversubscribe", "--bind-to", "none", "-n", 2, build.folder / "faultline-mpi", "run",
-               "scenarios/tiny.json", "--record", "recording")
-    for file in build.work.glob("recording/*.pid"):
-        file.unlink()
+    record_on_two_ranks(build, "scenarios/tiny.json", "recording")
+    record_on_two_ranks(build, "scenarios/five.json", "shared-ranks")
     manifest = {"about": [f"keep_release.py made these files and results with the programs of release {name}."]}
-    for section in (scenarios, models, traces, recordings, replays, searches, sweeps, commands, mpi_commands, names,
-                    json_outputs, routes, headers, programs, ci_scripts, python_programs, machine_scenarios,
-                    machine_traces, machine_json_outputs, packed_failures, mpi_jobs):
-        manifest[section.__name__] = list(section(build))
-    require_no_paths(build.work, [source, build.folder, HERE, pathlib.Path.home()])
+    for section in (*stored_sections(), *interface_sections()):
+        has_machines = section.__name__ in PARTS["machines"]
+        manifest[section.__name__] = list(section(neutral(build) if has_machines else build))
+    require_no_paths(build.work, private_paths)
     keep(shutil.copytree(build.work, HERE / name), manifest)
 
 
 def main(name, source, build_folder):
     if (HERE / name).exists():
         sys.exit(f"{name} exists already")
-    # A saved failure with machines stores PATH and its own directory, so both are the same on every host.
-    os.environ["PATH"] = "/usr/bin:/bin"
     work = pathlib.Path("/tmp/faultline-release")
     work.mkdir(mode=0o700)
     source = pathlib.Path(source).resolve()
+    build = Build(build_folder, work / name, source, projects=work / name)
     try:
-        record(name, source, Build(build_folder, work / name, source))
+        record(name, source, build, [source, build.folder, HERE, pathlib.Path.home()])
     finally:
         shutil.rmtree(work)
 

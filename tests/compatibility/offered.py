@@ -1,13 +1,10 @@
-"""The first promise: what a release offered keeps working. Each function tries one entry of release.json."""
-import json
-import os
+"""The first promise: what the manual of the current release shows keeps working.
 
-from running import Problem, keys_in, options_in, require, require_equal
+Each function tries one entry of release.json. It returns the reason if this host cannot try the entry.
+"""
+import sys
 
-
-def require_all(what, old, new):
-    missing = [name for name in old if name not in new]
-    require(not missing, f"{what} are missing: {', '.join(missing)}")
+from running import keys_in, options_in, require, require_all, require_equal, require_printed
 
 
 def command(build, entry, program="faultline"):
@@ -30,32 +27,13 @@ def mpi_command(build, entry):
         command(build, entry, "faultline-mpi")
 
 
-def names(build, entry):
-    """Scenarios and scripts use the names of algorithms, parameters, ports, properties, faults and values."""
-    require_all("these names", entry["names"], build.completions("describe"))
-
-
-def require_keys(old_keys, document):
-    keys = keys_in(document)
-    require_all("these keys", old_keys, keys | {key.split()[0] for key in keys})
-
-
 def json_output(build, entry):
     """The output has the keys of the release with their types, and a version."""
     document = build.json(*entry["command"].split(), exits=(entry["exit"],))
-    require_keys(entry["keys"], document)
+    keys = keys_in(document)
+    require_all("these keys", entry["keys"], keys | {key.split()[0] for key in keys})
     for element in document if isinstance(document, list) else [document]:
         require_equal("the version", element.get("version"), entry["version"])
-
-
-def routes(build, entry):
-    with build.server(entry["file"]) as request:
-        for route in entry["requests"]:
-            name = f"{route['method']} {route['path']}"
-            status, content_type, body = request(route["method"], route["path"], route.get("body"))
-            require_equal(f"the answer to {name}", [status, content_type], [route["status"], route["type"]])
-            if "keys" in route:
-                require_keys(route["keys"], json.loads(body))
 
 
 def ci_script(build, entry):
@@ -66,41 +44,29 @@ def ci_script(build, entry):
 
 
 def python_program(build, entry):
-    """A program or a pytest file that uses the Python package."""
+    """A program or a pytest file that uses the Python package. tools/setup installs pytest in build/python."""
     installed = build.source / "build/python/bin"
-    if "pytest" in entry["command"] and not (installed / "pytest").exists():
+    python = installed / "python3" if (installed / "pytest").exists() else sys.executable
+    if "pytest" in entry["command"] and build.run(python, "-c", "import pytest").returncode != 0:
         return "pytest is not installed"
     printed = build.call("env", f"FAULTLINE={build.folder / 'faultline'}", f"PYTHONPATH={build.source}/tools/python",
-                         "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", installed / "python3", "-B", *entry["command"].split(),
+                         "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", python, "-B", *entry["command"].split(),
                          exits=(entry["exit"],))
-    require(entry["prints"] in printed, f"it does not print \"{entry['prints']}\":\n{printed}")
-    return None
-
-
-def installed(build):
-    """Installs the build, once for all releases. Returns the prefix."""
-    prefix = build.work.parent / "prefix"
-    if not prefix.exists():
-        build.call("cmake", "--install", build.folder, "--prefix", prefix)
-    return prefix
-
-
-def header(build, name):
-    if name.startswith("mpi_backend/") and not (build.folder / "faultline-mpi").exists():
-        return "this build has no Open MPI"
-    require((installed(build) / "include/faultline" / name).is_file(), "it is not installed")
+    require_printed(entry, printed)
     return None
 
 
 def program(build, entry):
-    """The project compiles with its own CMakeLists.txt against the installed package, and its program runs."""
-    output = build.work / entry["file"] / "build"
-    build.call("cmake", "-G", "Ninja", "-S", entry["file"], "-B", output, f"-DCMAKE_PREFIX_PATH={installed(build)}",
-               "-DCMAKE_CXX_FLAGS=-O0")
-    build.call("cmake", "--build", output, "--parallel", 1)
-    for run in entry["runs"]:
-        name, *arguments = run["command"].split()
-        require(os.access(output / name, os.X_OK), f"the project makes no program {name}")
-        printed = build.call(output / name, *arguments, exits=(run["exit"],))
-        if run["prints"] not in " ".join(printed.split()):
-            raise Problem(f"`{run['command']}` does not print \"{run['prints']}\":\n{printed}")
+    """A C++ project compiles with its own CMakeLists.txt, and one command of its program has the recorded result."""
+    name, *arguments = entry["command"].split()
+    if name.endswith("-mpi") and not build.has_mpi():
+        return "this build has no Open MPI"
+    require_printed(entry, build.call(build.compiled(entry["project"], name), *arguments, exits=(entry["exit"],)))
+    return None
+
+
+def c_program(build, entry):
+    """A node in C compiles to WebAssembly with the installed faultline.h, and passes its scenario."""
+    build.call("clang-22", "--target=wasm32-wasi", "-std=gnu23", "-O0", f"-I{build.installed()}/include/faultline",
+               entry["file"], "-o", entry["module"])
+    require_printed(entry, build.faultline("run", entry["scenario"], "--quiet"))

@@ -5,7 +5,42 @@ SCENARIOS = """first small bad-clocks bad-hour bit-rot busy-uplink impostor key-
     one-stream one-way-cut remote-clients single-messages split-vote star two-faced-leader two-halves
     beyond/reliable-is-not-uniform outside/raft-forgets outside/raft-without-majority
     questions/leader-cut-off questions/retry-budget crash-at-a-send events/at-the-moment hybrid-clock tombstones
-    outside/raft-disk-cache schedules/coin-adversary""".split()
+    outside/raft-disk-cache schedules/coin-adversary chord-churn early-timeout lamport-mutex
+    outside/kafka-replication""".split()
+
+# The programs in examples/ that the manual shows, with their scenarios.
+EXAMPLES = """lock/CMakeLists.txt lock/lock.cpp lock/lock.json chain/CMakeLists.txt chain/chain.cpp chain/chain.json
+    model/CMakeLists.txt model/spin_lock.cpp reference/register.cpp reference/hooks.cpp reference/traits.cpp
+    reference/election_test.cpp reference/register.json reference/buggify.json c_library/sequencer.c
+    c_library/store.json""".split()
+
+# The project, a command, its exit code and a part of its output, as the manual states them.
+PROGRAMS = [
+    ("lock", "lock test", 0, "process 2 acquired the lock 1 times"),
+    ("lock", "lock describe LeaseLock", 0, "A server lends the lock"),
+    ("lock", "lock fuzz WatchedLock --runs 20 --jobs 1", 0, "no failure"),
+    ("chain", "chain-mpi plan chain/chain.json", 0, " kill "),
+    ("chain", "chain run chain/chain.json --quiet --set protocol.parameters.Chain.reads_locally=true", 1,
+     "violated: LIN"),
+    ("model", "spin_lock", 1, "states: 7, depth: 4, terminal states: 0"),
+    ("reference", "reference_examples describe SignedBroadcast", 0, "BestEffortBroadcast"),
+    ("reference", "reference_examples describe Succession", 0, "TERMS-GROW"),
+    ("reference", "election_test", 0, "All tests passed"),
+    ("new-protocol", "new-protocol fuzz new-protocol/new-protocol.json --runs 50 --jobs 1", 0, "no failure"),
+]
+
+# The same for stored files that name an algorithm of these projects.
+PROTOCOL_SCENARIOS = [
+    ("lock", "lock run lock/lock.json --quiet", 0, "ok: "),
+    ("lock", "lock run lock/saved/lock-MUTEX.json --quiet", 0, "violated: MUTEX, as expected"),
+    ("lock", "lock run lock/saved/lock-MUTEX.json --regression --quiet", 1, "not fixed: MUTEX is violated"),
+    ("lock", "lock run lock/saved/lock-MUTEX.json --set protocol.invariants=true", 0,
+     'always "clients work only under a lease" is false'),
+    ("chain", "chain run chain/chain.json --quiet", 0, "ok: "),
+    ("reference", "reference_examples run reference/register.json --quiet", 0, "ok: "),
+    ("reference", "reference_examples run reference/buggify.json", 0, "branches taken: "),
+    ("new-protocol", "new-protocol run new-protocol/new-protocol.json --quiet", 0, "ok: "),
+]
 
 INPUTS = {
     "scenarios/tiny.json": """{
@@ -17,6 +52,26 @@ INPUTS = {
   "faults": [{"at": "200ms", "fault": "crash", "target": 1}],
   "until": "300ms"
 }
+""",
+    # On two ranks, these processes send messages both within a rank and between ranks.
+    "scenarios/five.json": """{
+  "name": "five",
+  "processes": 5,
+  "protocol": "EagerReliableBroadcast",
+  "network": {"latency": ["1ms", "3ms"]},
+  "workload": [{"request": "Broadcast", "by": 0, "at": "10ms", "text": "hello"}],
+  "faults": [{"at": "200ms", "fault": "crash", "target": 3}],
+  "until": "300ms"
+}
+""",
+    "reference/CMakeLists.txt": """cmake_minimum_required(VERSION 4.4)
+project(reference LANGUAGES CXX)
+find_package(faultline REQUIRED)
+faultline_program(reference_examples register.cpp hooks.cpp traits.cpp)
+
+find_package(Catch2 2.13 REQUIRED)
+add_executable(election_test election_test.cpp)
+target_link_libraries(election_test PRIVATE faultline::faultline Catch2::Catch2WithMain)
 """,
     "scenarios/extends.json": """// A file may have comments.
 {"extends": "tiny.json", "name": "extends", "processes": 3, "faults": null, "expect": "ok"}
@@ -61,6 +116,46 @@ x-faultline:
   faults: [{at: 1s, fault: kill, target: db, for: 100ms}]
   until: 2s
 """,
+    "syscall/ignored-error.json": """{
+  "name": "ignored-error",
+  "machines": {"db": {"command": "sh {here}/ignored-error.sh", "ready": "serves", "forbid": ["lost"]}},
+  "until": "3s"
+}
+""",
+    "syscall/ignored-error.sh": """echo serves
+sleep 1
+echo kept >state
+[ -s state ] || echo "the state is lost"
+exec sleep 99
+""",
+    "syscall/only.model": '{"restarts": true, "only": ["syscall"]}\n',
+    "suite/compose.yaml": """services:
+  api:
+    image: example/api
+    ports: ["8080:8080"]
+    x-faultline:
+      command: perl {here}/api.pl
+""",
+    "suite/api.pl": r"""# After a restart, this server finds its own stale lock, and responds with the wrong body.
+use IO::Socket::INET;
+
+my $body = -e 'lock' ? 'no' : 'ok';
+open(my $lock, '>', 'lock') or die "lock: $!";
+my $listener = IO::Socket::INET->new(LocalPort => 8080, Listen => 16, ReuseAddr => 1) or die "listen: $!";
+while (my $client = $listener->accept) {
+  sysread $client, my $request, 4096;
+  syswrite $client, "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n$body";
+  close $client;
+}
+""",
+    "suite/test.pl": r"""use IO::Socket::INET;
+
+my $server = IO::Socket::INET->new('127.0.0.1:8080') or exit 1;
+syswrite $server, "GET /status HTTP/1.1\r\nHost: api\r\n\r\n";
+sysread $server, my $response, 4096;
+exit($response =~ /ok$/ ? 0 : 1);
+""",
+    "suite/kills.model": '{"restarts": true, "only": ["kill"]}\n',
     # An archive contains every file that its run reads, so this program uses no library.
     "packed/fail.c": 'void _start(void) { __asm__ volatile("syscall" : : "a"(60), "D"(1)); /* exit(1) */ }\n',
     "packed/fail.json": '{"name": "fail", "machines": {"db": {"command": "{here}/fail"}}, "until": "1s"}\n',

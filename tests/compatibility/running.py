@@ -1,6 +1,5 @@
 """Runs the programs of a build, and reads what they print."""
-import contextlib
-import http.client
+import copy
 import json
 import os
 import pathlib
@@ -9,6 +8,7 @@ import subprocess
 
 # Only ends a command that hangs.
 PATIENCE_SECONDS = 900
+HERE = pathlib.Path(__file__).resolve().parent
 
 
 class Problem(Exception):
@@ -24,17 +24,44 @@ def require_equal(what, found, expected):
     require(found == expected, f"{what} is {json.dumps(found)}, and was {json.dumps(expected)}")
 
 
-class Build:
-    """A build folder. Its commands run in `work`, which has a copy of the files of a release."""
+def require_all(what, old, new):
+    missing = [name for name in old if name not in new]
+    require(not missing, f"{what} are missing: {', '.join(missing)}")
 
-    def __init__(self, folder, work, source=pathlib.Path(__file__).resolve().parents[2]):
+
+def require_printed(entry, printed):
+    require(entry["prints"] in " ".join(printed.split()), f"it does not print \"{entry['prints']}\":\n{printed}")
+
+
+class Build:
+    """A build directory. Its commands run in `work`, which contains a copy of the files of a release.
+
+    The parent of `work` keeps what all releases share: the installed package and the compiled projects. `source` is
+    the checkout of the build, and `projects` the directory below which the C++ projects are.
+    """
+
+    def __init__(self, folder, work, source=HERE.parents[1], projects=HERE):
         self.source = source
+        self.projects = projects
         self.folder = pathlib.Path(folder).resolve()
         self.work = pathlib.Path(work)
+        self.environment = {**os.environ, "OMPI_ALLOW_RUN_AS_ROOT": "1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1"}
+
+    def with_environment(self, **variables):
+        changed = copy.copy(self)
+        changed.environment = {**self.environment, **variables}
+        return changed
+
+    def with_mock_docker(self):
+        """Returns this build with a `docker` that always fails, so that no Compose file reaches a real daemon."""
+        docker = self.work.parent / "bin/docker"
+        docker.parent.mkdir(exist_ok=True)
+        docker.write_text("#!/bin/sh\nexit 1\n")
+        docker.chmod(0o755)
+        return self.with_environment(PATH=f"{docker.parent}:{self.environment['PATH']}")
 
     def run(self, *command):
-        environment = {**os.environ, "OMPI_ALLOW_RUN_AS_ROOT": "1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM": "1"}
-        return subprocess.run([str(word) for word in command], cwd=self.work, env=environment, capture_output=True,
+        return subprocess.run([str(word) for word in command], cwd=self.work, env=self.environment, capture_output=True,
                               stdin=subprocess.DEVNULL, text=True, errors="replace", timeout=PATIENCE_SECONDS)
 
     def call(self, *command, exits=(0,)):
@@ -58,25 +85,29 @@ class Build:
         lines = self.faultline("--complete", *words, "").splitlines()
         return [line.split("\t")[0] for line in lines if not line.startswith(":")]
 
-    @contextlib.contextmanager
-    def server(self, folder):
-        """Starts `faultline serve`. Yields a function that makes a request and returns status, type and body."""
-        command = [self.folder / "faultline", "serve", folder]
-        with subprocess.Popen(command, cwd=self.work, stdout=subprocess.PIPE, text=True) as process:
-            try:
-                address = re.search(r"http://127\.0\.0\.1:(\d+)/", process.stdout.readline())
-                require(address, "`faultline serve` prints no address")
-                yield lambda method, path, body: request(int(address[1]), method, path, body)
-            finally:
-                process.terminate()
+    def has_mpi(self):
+        return (self.folder / "faultline-mpi").exists()
 
+    def installed(self):
+        """Installs the headers and libraries once. Returns the prefix."""
+        prefix = self.work.parent / "prefix"
+        if not prefix.exists():
+            self.call("cmake", "--install", self.folder, "--component", "dev", "--prefix", prefix)
+        return prefix
 
-def request(port, method, path, body):
-    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE_SECONDS)) as connection:
-        headers = {"Content-Type": "application/json", "Origin": f"http://127.0.0.1:{port}"} if body else {}
-        connection.request(method, path, json.dumps(body) if body else None, headers)
-        response = connection.getresponse()
-        return response.status, response.getheader("Content-Type", "").split(";")[0], response.read()
+    def compiled(self, project, program):
+        """Returns the path of a program of a project, which is compiled once, against the installed package."""
+        output = self.work.parent / "compiled" / project
+        if not (output / "build.ninja").exists():
+            found = list(self.projects.glob(f"**/{project}/CMakeLists.txt"))
+            require(len(found) == 1, f"{len(found)} projects are named {project}, expected 1")
+            # The scan for C++ modules preprocesses each file once more, and its flags disable ccache.
+            self.call("cmake", "-G", "Ninja", "-S", found[0].parent, "-B", output,
+                      f"-DCMAKE_PREFIX_PATH={self.installed()}", "-DCMAKE_CXX_FLAGS=-O0",
+                      "-DCMAKE_CXX_SCAN_FOR_MODULES=OFF")
+        if not (output / program).exists():
+            self.call("cmake", "--build", output, "--target", program, "--parallel", 1)
+        return output / program
 
 
 def options_in(help_text):
@@ -102,3 +133,9 @@ def keys_in(value, path=""):
 def verdicts_in(report):
     """The verdict of each property in the output of `run --json`, such as {"Raft.pl NODUP": "ok"}."""
     return {f"{row['module']} {row['check']}".strip(): row["verdict"] for row in report["properties"]}
+
+
+def codes_in(report):
+    """The code of each violation in the output of `run --json`, which distinguishes the bugs of one property."""
+    return {f"{row['module']} {row['check']}".strip(): row["code"] for row in report["properties"]
+            if row["verdict"] == "violated"}

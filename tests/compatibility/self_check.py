@@ -12,11 +12,15 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import zlib
 
-from check import HERE, PARTS, changed_files, releases_in, try_part
+from check import PARTS, changed_files, releases_in, try_part
+from running import HERE
 
 RELEASE = "a9898f9"
-LATER_RELEASE = "957f9f2f"  # for the sections that RELEASE lacks
+CURRENT_RELEASE = "0dcec1d5"
+FIRST_RELEASE = "e648f02"
+SOURCES = (RELEASE, CURRENT_RELEASE, FIRST_RELEASE)  # a case uses the first of these that has its section
 
 
 def entry_with(**members):
@@ -34,16 +38,14 @@ def file_with(name, old, new):
     return damage
 
 
-def request_with(**members):
-    return lambda entry, _: {**entry, "requests": [{**entry["requests"][1], **members}]}
-
-
-def program_that_prints(text):
-    """Replaces the project by one that compiles fast."""
-    def damage(entry, folder):
-        (folder / "lock/CMakeLists.txt").write_text("project(lock CXX)\nadd_executable(lock lock.cpp)\n")
-        (folder / "lock/lock.cpp").write_text(f'#include <cstdio>\nint main() {{ std::puts("{text}"); }}\n')
-        return {**entry, "runs": [{"command": "lock", "exit": 0, "prints": "expected words"}]}
+def project_of(source):
+    """Adds a project that compiles fast. Each source gets its own project, because a project is compiled only once."""
+    def damage(_, folder):
+        project = folder / f"project-{zlib.crc32(source.encode())}"
+        project.mkdir()
+        (project / "CMakeLists.txt").write_text("project(small CXX)\nadd_executable(small small.cpp)\n")
+        (project / "small.cpp").write_text(source)
+        return {"project": project.name, "command": "small", "exit": 0, "prints": "expected words"}
     return damage
 
 
@@ -60,6 +62,14 @@ CASES = [
     ("scenarios", "tiny.json", entry_with(verdict="violated"), 'the verdict is "ok", and was "violated"'),
     ("scenarios", "tiny.json", entry_with(exit=1), "the exit code is 0, and was 1"),
     ("scenarios", "tiny.json", entry_with(properties={"GONE": "ok"}), 'GONE is null, and was "ok"'),
+    ("scenarios", "tiny.json", entry_with(codes={"NODUP": "gone"}), 'the code of NODUP is null, and was "gone"'),
+    ("reseeded_scenarios", "", entry_with(seed=5), 'the verdict is "inconclusive", and was "violated"'),
+    ("reseeded_scenarios", "", entry_with(verdict_with_stored_seed="ok"), "the verdict with the stored seed"),
+    ("invalid_scenarios", "", entry_with(file="scenarios/tiny.json"), "ends with 0"),
+    ("regressions", "", entry_with(file="scenarios/tiny.json"), "--regression --quiet` ends with 0"),
+    ("histories", "stale", file_with("histories/stale.jsonl", b"null", b"1"), 'the verdict is "ok"'),
+    ("rejected_replays", "", entry_with(exit=0), "the exit code is 2"),
+    ("rejected_replays", "", entry_with(prints="other words"), 'does not print "other words"'),
     ("models", "", file_with("model.json", b'"late": true, "lost": true', b'"late": false'), "failures is []"),
     ("traces", "", file_with("tiny.trace", b"hello", b"HELLO"), "ends with 2"),
     ("traces", "", entry_with(records=1), "the number of records"),
@@ -70,6 +80,7 @@ CASES = [
     ("traces", "", file_with("tiny.jsonl", b'"kind":"Send"', b'"kind":"Sent"'), "a record is"),
     ("recordings", "", file_with("recording/rank-0.recording", b"FAULTREC", b"FAULTRED"), "is not a recording"),
     ("recordings", "", file_with("recording/rank-1.json", b'"received": ', b'"received": 1'), "messages to rank 1"),
+    ("recordings", "", entry_with(processes=3), "processes that received a message is 2"),
     ("replays", "", entry_with(digest="0"), "the digest is"),
     ("replays", "", file_with("replayed.jsonl", b'"kind":"Send"', b'"kind":"Sent"'), "a record is"),
     ("searches", "", file_with("small.search", b"search 2", b"search 1"), "ends with 2"),
@@ -88,13 +99,12 @@ CASES = [
     ("json_outputs", '"list"', entry_with(keys=[".gone list"]), "keys are missing: .gone"),
     ("json_outputs", '"list"', entry_with(keys=[".ports string"]), "keys are missing: .ports string"),
     ("json_outputs", '"list"', entry_with(version=0), "the version is 1"),
-    ("routes", "", request_with(path="/gone"), "the answer to POST /gone"),
-    ("routes", "", request_with(keys=[".gone number"]), "keys are missing: .gone"),
     ("mpi_commands", "--record", entry_with(options=["--gone"]), "options are missing: --gone"),
     ("mpi_commands", "prints", entry_with(prints=""), "the output is"),
-    ("headers", "", lambda *_: "tools/gone.hpp", "it is not installed"),
-    ("programs", "", file_with("lock/lock.cpp", b"#include", b'#include "gone.hpp"\n#include'), "gone.hpp"),
-    ("programs", "", program_that_prints("other words"), 'does not print "expected words"'),
+    ("programs", "", project_of('#include "gone.hpp"'), "gone.hpp"),
+    ("programs", "", project_of("int main() {}"), 'does not print "expected words"'),
+    ("programs", "", entry_with(project="gone"), "0 projects are named gone"),
+    ("c_programs", "", file_with("c_library/sequencer.c", b"#include", b'#include "gone.h"\n#include'), "gone.h"),
     ("python_programs", "use_api", file_with("python/use_api.py", b"run.digest", b"run.gone"), "no attribute 'gone'"),
     ("python_programs", "use_api", entry_with(prints="other words"), 'does not print "other words"'),
     ("packed_failures", "", file_with("packed/fail.tar.gz", b"\x1f\x8b", b"??"), "unpacked` ends with 2"),
@@ -103,9 +113,8 @@ CASES = [
 ]
 
 
-def problems_of(root, build, section, entry, known_breaks=()):
+def problems_of(root, build, section, entry):
     (releases_in(root)[0] / "release.json").write_text(json.dumps({section: [entry]}))
-    (root / "known_breaks.json").write_text(json.dumps(known_breaks))
     part = next((part for part, sections in PARTS.items() if section in sections), "stored")
     with contextlib.redirect_stdout(io.StringIO()):
         return try_part(root, part, build, root.parent)
@@ -121,6 +130,8 @@ def fresh_copy(root, release=RELEASE):
 def why_not_tried(section, build):
     if section in ("mpi_commands", "mpi_jobs") and not pathlib.Path(build, "faultline-mpi").exists():
         return "this build has no Open MPI"
+    if section == "c_programs" and not shutil.which("clang-22"):
+        return "clang-22 is not installed"
     needs = [HERE.parent / "machines/needs", pathlib.Path(build, "faultline"), "true"]
     if section in PARTS["machines"] and subprocess.run(needs).returncode == 77:
         return "machines cannot run here"
@@ -129,12 +140,13 @@ def why_not_tried(section, build):
 
 def damaged_entries(root, build):
     """Yields the problems of each case, and the text that they must have."""
-    manifests = {name: json.loads((HERE / name / "release.json").read_text()) for name in (RELEASE, LATER_RELEASE)}
+    manifests = {name: json.loads((HERE / name / "release.json").read_text()) for name in SOURCES}
     for section, mark, damage, sentence in CASES:
-        if why_not := why_not_tried(section, build):
+        why_not = why_not_tried(section, build)
+        if why_not:
             print(f"not tried: {section}: {why_not}")
             continue
-        release = RELEASE if section in manifests[RELEASE] else LATER_RELEASE
+        release = next(name for name in SOURCES if section in manifests[name])
         entry = next(entry for entry in manifests[release][section] if mark in json.dumps(entry))
         yield problems_of(root, build, section, damage(entry, fresh_copy(root, release))), sentence
 
@@ -158,11 +170,8 @@ def wrong_programs(root, build):
     yield problems_of(root, program.parent, "searches", entry), "has not kept the file"
 
 
-def wrong_lists(root, build):
+def unknown_section(root, build):
     fresh_copy(root)
-    known = [{"release": RELEASE, "section": "names", "names": ["x"], "problem": "these names are missing: Gone"}]
-    yield problems_of(root, build, "names", {"name": "x", "names": ["Raft"]}, known), "it works; remove it"
-    yield problems_of(root, build, "names", {"name": "x", "names": ["Other"]}, known), "missing: Other"
     yield problems_of(root, build, "misspelt", {}), "no test reads the section misspelt"
 
 
@@ -180,7 +189,7 @@ def changed_releases(root):
 def main(build):
     with tempfile.TemporaryDirectory() as work:
         root = pathlib.Path(work, "releases")
-        results = [*damaged_entries(root, build), *wrong_programs(root, build), *wrong_lists(root, build),
+        results = [*damaged_entries(root, build), *wrong_programs(root, build), *unknown_section(root, build),
                    *changed_releases(root)]
     wrong = [f"expected a problem with: {sentence}\nfound: {problems}" for problems, sentence in results
              if not any(sentence in problem for problem in problems)]

@@ -5,18 +5,50 @@ import json
 import re
 import shutil
 
-from running import Problem, require, require_equal, verdicts_in
+from running import Problem, codes_in, require, require_all, require_equal, require_printed, verdicts_in
 
 VERDICT_EXITS = (0, 1, 3)
 
 
-def scenario(build, entry):
+def scenario(build, entry, *options):
     """The verdicts must be the same. The digest may differ, because a protocol may have been corrected."""
-    report = build.json("run", entry["file"], exits=VERDICT_EXITS)
+    if entry["file"].endswith(".yaml"):
+        build = build.with_mock_docker()
+    report = build.json("run", entry["file"], *options, exits=VERDICT_EXITS)
     require_equal("the verdict", report["verdict"], entry["verdict"])
     require_equal("the exit code", report["exit"], entry["exit"])
     for name, verdict in entry["properties"].items():
         require_equal(name, verdicts_in(report).get(name), verdict)
+    for name, code in entry.get("codes", {}).items():
+        require_equal(f"the code of {name}", codes_in(report).get(name), code)
+
+
+def reseeded_scenario(build, entry):
+    """A seed of e648f02 now draws other random numbers, so a scenario that depends on them needs another seed."""
+    report = build.json("run", entry["file"], exits=VERDICT_EXITS)
+    require_equal("the verdict with the stored seed", report["verdict"], entry["verdict_with_stored_seed"])
+    scenario(build, entry, "--seed", entry["seed"])
+
+
+def invalid_scenario(build, entry):
+    """A file that the release rejected is not given a meaning."""
+    report, = build.json("check", entry["file"], exits=(2,))
+    require_equal("whether the file is valid", report["ok"], False)
+
+
+def regression(build, entry):
+    """A saved failure whose bug was never fixed still fails as a regression test."""
+    require_printed(entry, build.faultline("run", entry["file"], "--regression", "--quiet", exits=(entry["exit"],)))
+
+
+def history(build, entry):
+    report, = build.json("history", "check", entry["file"], "--model", entry["model"], exits=VERDICT_EXITS)
+    require_equal("the verdict", report["verdict"], entry["verdict"])
+
+
+def names(build, entry):
+    """Stored scenarios contain the names of algorithms, parameters, ports, properties, faults and values."""
+    require_all("these names", entry["names"], build.completions("describe"))
 
 
 def packed_failure(build, entry):
@@ -151,10 +183,13 @@ def recording(build, entry):
     """The export has each message that a rank has received. The rank counted them itself, in rank-N.json."""
     head, records, _ = exported(build, entry["file"])
     require_equal("the name of the scenario", head["scenario"]["name"], entry["name"])
+    arrived = [r for r in records if r["kind"] in ("Deliver", "Drop") and r["process"] != r["peer"]]
+    require_equal("the number of processes that received a message", len({r["process"] for r in arrived}),
+                  entry.get("processes", entry["ranks"]))
     for rank in range(entry["ranks"]):
         counters = json.loads((build.work / entry["file"] / f"rank-{rank}.json").read_text())
-        arrived = [r for r in records if r["kind"] in ("Deliver", "Drop") and r["process"] == rank != r["peer"]]
-        require_equal(f"the number of messages to rank {rank}", len(arrived), counters["received"])
+        received = [r for r in arrived if r["process"] % entry["ranks"] == rank]
+        require_equal(f"the number of messages to rank {rank}", len(received), counters["received"])
     require_other_commands(build, entry, head, records)
 
 
@@ -165,6 +200,13 @@ def replay(build, entry):
     if "export" in entry:
         require_equal("the digest", report["digest"], entry["digest"])
         require_old_export(build, entry["export"], exported(build, "replayed.trace")[1])
+
+
+def rejected_replay(build, entry):
+    """A replay needs the event order and random numbers of its engine. The recording still opens; see `recording`."""
+    ran = build.run(build.folder / "faultline", "replay", entry["file"])
+    require_equal("the exit code", ran.returncode, entry["exit"])
+    require_printed(entry, ran.stdout + ran.stderr)
 
 
 def with_and_without_trust(go_on):

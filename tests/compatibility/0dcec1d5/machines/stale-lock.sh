@@ -1,0 +1,3 @@
+[ -e lock ] && exit 1
+: >lock
+exec sleep 99

@@ -1,0 +1,5 @@
+cmake_minimum_required(VERSION 4.4)
+project(spin_lock LANGUAGES CXX)
+find_package(faultline REQUIRED)
+add_executable(spin_lock spin_lock.cpp)
+target_link_libraries(spin_lock PRIVATE faultline::faultline)
