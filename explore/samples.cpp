@@ -10,8 +10,7 @@ namespace faultline {
 void SampledNumbers::see(const Type& type, const void* event) {
   const EventMeaning means = catalog().meaning_of(type.id);
   if (means != EventMeaning::ReleasesCoin && means != EventMeaning::ShowsCoin) return;
-  std::string bytes(type.encoded_size(event), '\0');
-  type.encode(event, bytes.data());
+  const std::string bytes = type.bytes_of(event);
   const auto number = first_field_of<std::uint64_t>(bytes);
   if (means == EventMeaning::ShowsCoin) coin_values.insert(number);
   else coin_domain = std::max({coin_domain, number, std::uint64_t{1}});

@@ -14,12 +14,6 @@
 namespace faultline {
 namespace {
 
-std::string bytes_of_event(const Effect& e) {
-  std::string bytes(e.type->encoded_size(e.value), '\0');
-  e.type->encode(e.value, bytes.data());
-  return bytes;
-}
-
 std::uint64_t memory_of(const Outcome& o) {
   return sizeof(std::vector<Outcome>) + sizeof o + 8 * (o.sent.size() + o.seen.size() + o.draws.size());
 }
@@ -276,7 +270,7 @@ std::string Steps::outputs() const {
     if (e.kind == Effect::Kind::SetTimer) all += codec::encode(e.after);
     const bool is_inner = e.kind == Effect::Kind::LayerRequest || e.kind == Effect::Kind::LayerIndication;
     if (e.kind == Effect::Kind::Indication || (is_inner && histories_.find_module(e.module->path())))
-      all += bytes_of_event(e);
+      all += e.type->bytes_of(e.value);
   }
   return all;
 }
@@ -311,12 +305,12 @@ void Steps::carry_out(LocalState& s, const Effect& e, Outcome& outcome) {
       return;
     case Effect::Kind::Indication:
       if (e.module->algorithm().port->is_answer(e.type->id)) s.is_waiting = false;
-      return see(outcome, {SeenEvent::Kind::Indication, s.id, e.type, bytes_of_event(e)});
+      return see(outcome, {SeenEvent::Kind::Indication, s.id, e.type, e.type->bytes_of(e.value)});
     case Effect::Kind::LayerRequest:
     case Effect::Kind::LayerIndication: {
       const auto kind = e.kind == Effect::Kind::LayerRequest ? SeenEvent::Kind::Request : SeenEvent::Kind::Indication;
       const auto module = histories_.find_module(e.module->path());
-      if (module) see(outcome, {kind, s.id, e.type, bytes_of_event(e), *module});
+      if (module) see(outcome, {kind, s.id, e.type, e.type->bytes_of(e.value), *module});
       return;
     }
     case Effect::Kind::Unreadable:

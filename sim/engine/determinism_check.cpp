@@ -9,12 +9,6 @@ namespace {
   throw NondeterminismError("two copies of one process, given the same events, differ in " + what);
 }
 
-std::string bytes_of(const Effect& e) {
-  std::string bytes(e.type->encoded_size(e.value), '\0');
-  e.type->encode(e.value, bytes.data());
-  return bytes;
-}
-
 }  // namespace
 
 Process& DeterminismCheck::copy_of(ProcessId p, const Process& process) {
@@ -28,7 +22,7 @@ void DeterminismCheck::compare(ProcessId p, const Process& process, const Step& 
   for (std::size_t i = 0; i < a.effects.size(); ++i) {
     const Effect &x = a.effects[i], &y = b.effects[i];
     if (x.kind != y.kind || x.to != y.to || x.after != y.after || x.type != y.type) throw_difference("what they do");
-    if (x.type && bytes_of(x) != bytes_of(y)) throw_difference("what they indicate");
+    if (x.type && x.type->bytes_of(x.value) != y.type->bytes_of(y.value)) throw_difference("what they indicate");
   }
   if (copies_[index(p)]->steps_left-- == 0) compare_state(p, process);
 }

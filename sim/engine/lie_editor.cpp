@@ -15,8 +15,7 @@ void edit_message(Editor& editor, Payload& message) {
                                                     free);
   if (!type->decode(message.bytes(), place.get())) return;
   type->edit(place.get(), editor);
-  std::string after(type->encoded_size(place.get()), '\0');
-  type->encode(place.get(), after.data());
+  const std::string after = type->bytes_of(place.get());
   if (type->destroy) type->destroy(place.get());
   message = Payload(message.type(), after);
 }

@@ -10,12 +10,10 @@
 namespace faultline {
 namespace {
 
-bool has_struct_name(const StructType& type, std::string_view name) {
-  return name.empty() || name_of_struct(type) == name;
-}
+bool has_struct_name(const Type& type, std::string_view name) { return name.empty() || name_of_struct(type) == name; }
 
 /// Gets a value, and may replace it. Returns whether it also wants to get the values inside it.
-using VisitValue = std::function<bool(const StructType&, void* value)>;
+using VisitValue = std::function<bool(const Type&, void* value)>;
 
 /// An editor that changes no single field. It shows the values of a message to a function.
 template <class Base> class ValueVisitor : public Base {
@@ -32,7 +30,7 @@ template <class Base> class ValueVisitor : public Base {
     edit_message(*this, message);
     is_in_envelope_ = was_in_envelope;
   }
-  bool enter_struct(const StructType& type, void* value) final { return is_in_envelope_ || visit_(type, value); }
+  bool enter_struct(const Type& type, void* value) final { return is_in_envelope_ || visit_(type, value); }
 
  protected:
   ~ValueVisitor() = default;
@@ -72,10 +70,10 @@ class ValueChanger final : public ValueVisitor<LieEditor> {
 void LiarsMemory::add(ProcessId liar, Payload message) {
   constexpr std::size_t most = 16;
   const std::set<std::string>& names = names_.at(liar);
-  ValueReader([&](const StructType& type, const void* value) {
+  ValueReader([&](const Type& type, const void* value) {
     if (std::ranges::none_of(names, [&](const std::string& name) { return has_struct_name(type, name); })) return true;
     std::deque<std::string>& known = values_[{liar, &type}];
-    std::string bytes = type.encode(value);
+    std::string bytes = type.bytes_of(value);
     if (std::ranges::contains(known, bytes)) return true;
     known.push_back(std::move(bytes));
     if (known.size() > most) known.erase(known.begin() + 1);
@@ -92,24 +90,24 @@ ValuesKnownToLiars LiarsMemory::newest() const {
 void LiarsMemory::put_earlier(const LieEditor& common, ProcessId liar, std::string_view name, Key key,
                               Payload& message) const {
   // Returns what the liar knows of that type, if that is more than the value in the message.
-  const auto choices_for = [&](const StructType& type) -> const std::deque<std::string>* {
+  const auto choices_for = [&](const Type& type) -> const std::deque<std::string>* {
     const auto known = values_.find({liar, &type});
     return known != values_.end() && known->second.size() > 1 && has_struct_name(type, name) ? &known->second : nullptr;
   };
   std::uint64_t count = 0;
-  ValueChanger(common, liar, [&](const StructType& type, const void* value) {
+  ValueChanger(common, liar, [&](const Type& type, const void* value) {
     if (!choices_for(type)) return true;
-    if (count++ == 0) key = key.of(hash_of(type.encode(value)));
+    if (count++ == 0) key = key.of(hash_of(type.bytes_of(value)));
     return true;
   }).payload(message);
   if (count == 0) return;
   Draws draws(key);
   const std::uint64_t chosen = draws.below(std::exchange(count, 0));
-  ValueChanger(common, liar, [&](const StructType& type, void* value) {
+  ValueChanger(common, liar, [&](const Type& type, void* value) {
     const auto* choices = choices_for(type);
     if (!choices || count++ != chosen) return true;
     std::vector<std::string_view> others(choices->begin(), choices->end());
-    std::erase(others, type.encode(value));
+    std::erase(others, type.bytes_of(value));
     type.assign(value, others[draws.below(others.size())]);
     return false;
   }).payload(message);
@@ -117,10 +115,10 @@ void LiarsMemory::put_earlier(const LieEditor& common, ProcessId liar, std::stri
 
 void put_known_values(const LieEditor& common, ProcessId liar, std::string_view name, ValuesKnownToLiars& known,
                       Payload& message) {
-  ValueChanger(common, liar, [&](const StructType& type, void* value) {
+  ValueChanger(common, liar, [&](const Type& type, void* value) {
     if (!has_struct_name(type, name)) return true;
     const auto [old, is_new] = known.try_emplace({liar, &type});
-    if (is_new) old->second = type.encode(value);
+    if (is_new) old->second = type.bytes_of(value);
     else type.assign(value, old->second);
     return false;
   }).payload(message);

@@ -16,7 +16,7 @@ namespace faultline {
 class LieEditor;
 
 /// For each liar and type, the bytes of one value. The order of the keys depends on addresses, so nothing may use it.
-using ValuesKnownToLiars = std::map<std::pair<ProcessId, const StructType*>, std::string>;
+using ValuesKnownToLiars = std::map<std::pair<ProcessId, const Type*>, std::string>;
 
 /// The values that liars have sent and received. Of each type, a liar keeps the first one and the last 15.
 class LiarsMemory {

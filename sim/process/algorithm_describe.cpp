@@ -42,9 +42,7 @@ std::optional<std::string> fill_request(const RequestTable& table, void* const* 
 std::string make_request(const RequestTable& table, const void* request, void* const* fields,
                          const RequestValues& values) {
   fill_request(table, fields, values);
-  std::string bytes(table.type->encoded_size(request), '\0');
-  table.type->encode(request, bytes.data());
-  return bytes;
+  return table.type->bytes_of(request);
 }
 
 std::span<const RequestInfo> request_infos(const RequestTable* const* tables) {

@@ -4,7 +4,7 @@
 
 namespace faultline {
 
-std::string_view name_of_struct(const StructType& type) {
+std::string_view name_of_struct(const Type& type) {
   std::string_view name = type.name;
   for (int depth = 0; !name.empty() && (depth > 0 || name.back() == '>'); name.remove_suffix(1)) {
     if (name.back() == '>') ++depth;
@@ -18,9 +18,9 @@ std::vector<std::string> names_of_sent_structs(const Stack& stack) {
   for (const auto& [_, layer] : stack.layers()) {
     if (layer.algorithm->port->traits.carries_messages) continue;
     for (const Type* message : layer.algorithm->messages) {
-      std::vector<const StructType*> types;
+      std::vector<const Type*> types;
       message->list_structs(types);
-      for (const StructType* type : types) names.emplace_back(name_of_struct(*type));
+      for (const Type* type : types) names.emplace_back(name_of_struct(*type));
     }
   }
   std::ranges::sort(names);

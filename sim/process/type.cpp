@@ -1,5 +1,6 @@
 #include "sim/process/type_names.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <memory>
@@ -34,6 +35,23 @@ void abort_for_type_name(std::string_view name) {
                "inside your port or algorithm\n",
                std::string(name).c_str());
   std::abort();
+}
+
+std::string Type::bytes_of(const void* value) const {
+  std::string bytes(encoded_size(value), '\0');
+  encode(value, bytes.data());
+  return bytes;
+}
+
+void Type::assign(void* value, std::string_view bytes) const {
+  if (destroy) destroy(value);              // a struct need not have an assignment
+  if (!decode(bytes, value)) std::abort();  // the owner of the value would destroy it a second time
+}
+
+bool detail::add_if_new(const Type& type, std::vector<const Type*>& all) {
+  if (std::ranges::contains(all, &type)) return false;
+  all.push_back(&type);
+  return true;
 }
 
 bool Type::json(std::string_view bytes, json::Writer& out) const {

@@ -49,8 +49,7 @@ void note_if_unlisted(Effect& e, std::uint32_t type, bool is_timer) {
 }
 
 void note_if_unlisted(Effect& e, const Type& indication, const void* value) {
-  std::string bytes(indication.encoded_size(value), '\0');
-  indication.encode(value, bytes.data());
+  const std::string bytes = indication.bytes_of(value);
   EventArena arena;
   PayloadFinder finder;
   if (const void* copy = arena.decode(indication, bytes)) indication.edit(const_cast<void*>(copy), finder);

@@ -165,7 +165,6 @@ class World {
   }
   void check_invariants(ProcessId changed, const RetiredModules* = nullptr);
   void prepare(Step&, ProcessId) const;
-  static std::string encoded(const Effect&);
   static std::vector<std::string> effects_of(const Step&);
   void carry_out_effects(ProcessId);
   [[noreturn]] static void fail(ProcessId, std::string_view problem);
@@ -316,18 +315,12 @@ inline void World::prepare(Step& step, ProcessId p) const {
   step.common_key = Key(seed_, stream("common"));
 }
 
-inline std::string World::encoded(const Effect& e) {
-  std::string bytes(e.type->encoded_size(e.value), '\0');
-  e.type->encode(e.value, bytes.data());
-  return bytes;
-}
-
 /// Each effect as bytes, to compare the effects of two steps.
 inline std::vector<std::string> World::effects_of(const Step& step) {
   std::vector<std::string> all;
   for (const Effect& e : step.effects) {
     std::string text = codec::encode(std::tuple(static_cast<std::uint8_t>(e.kind), e.to, e.after));
-    text += e.type ? std::string(e.type->name) + encoded(e) : std::string(step.text(e));
+    text += e.type ? std::string(e.type->name) + e.type->bytes_of(e.value) : std::string(step.text(e));
     all.push_back(std::move(text));
   }
   return all;
@@ -351,7 +344,7 @@ inline void World::carry_out_effects(ProcessId p) {
                         [&](const Waiting& w) { return w.due && w.to == p && w.wire.starts_with(step_.text(e)); });
         break;
       case Effect::Kind::Indication:
-        events.push_back({false, step_number_, p, Payload(e.type->id, encoded(e))});
+        events.push_back({false, step_number_, p, Payload(e.type->id, e.type->bytes_of(e.value))});
         break;
       case Effect::Kind::Unreadable:
         fail(p, step_.text(e));
