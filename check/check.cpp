@@ -7,6 +7,7 @@
 #include "check/built_in_checkers.hpp"
 #include "check/excuses.hpp"
 #include "check/unknown_property.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline {
 

@@ -17,7 +17,7 @@
 #include "sim/engine/facts.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/process/algorithm_info.hpp"
-#include "sim/scenario/scenario.hpp"
+#include "sim/scenario/verdict.hpp"
 
 namespace faultline {
 

@@ -11,6 +11,7 @@
 #include <span>
 
 #include "check/check.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

@@ -8,6 +8,7 @@
 
 #include "check/check.hpp"
 #include "sim/process/deployment.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

@@ -9,11 +9,20 @@
 #include "check/marks_of_machines.hpp"
 #include "check/stopped_run.hpp"
 #include "check/unasked_properties.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/handler_call.hpp"
 #include "sim/process/runs_program.hpp"
 #include "sim/recording/scheduled.hpp"
 
 namespace faultline {
+
+JudgedRun::JudgedRun() = default;
+JudgedRun::JudgedRun(const JudgedRun&) = default;
+JudgedRun::JudgedRun(JudgedRun&&) noexcept = default;
+JudgedRun& JudgedRun::operator=(const JudgedRun&) = default;
+JudgedRun& JudgedRun::operator=(JudgedRun&&) noexcept = default;
+JudgedRun::~JudgedRun() = default;
+
 namespace {
 
 /// Collects the results of a run that has ended, and judges it.

@@ -45,6 +45,13 @@ struct JudgedRunOptions {
 };
 
 struct JudgedRun {
+  JudgedRun();  // these are not inline, so that the header needs no fault type
+  JudgedRun(const JudgedRun&);
+  JudgedRun(JudgedRun&&) noexcept;
+  JudgedRun& operator=(const JudgedRun&);
+  JudgedRun& operator=(JudgedRun&&) noexcept;
+  ~JudgedRun();
+
   std::vector<Finding> findings;
   EndReason ended{};
   std::string failure;       ///< the message of the exception that a handler threw

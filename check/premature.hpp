@@ -4,6 +4,7 @@
 // finish does not grant that time, so what they find is only a suspicion, unless the same read was legal at any time.
 #pragma once
 #include "check/check.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

@@ -1,6 +1,7 @@
 // unasked_properties.hpp: some properties of machines need a key in the scenario, such as LOGS "forbid".
 #pragma once
 #include "check/check.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

@@ -1,6 +1,7 @@
 #include "explore/counterexample.hpp"
 
 #include "sim/engine/simulator.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {

@@ -4,6 +4,7 @@
 
 #include "check/judged_run.hpp"
 #include "sim/engine/links.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {

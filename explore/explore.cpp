@@ -14,6 +14,7 @@
 #include "explore/running_clocks.hpp"
 #include "explore/system_states.hpp"
 #include "sim/core/words.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {

@@ -14,6 +14,7 @@
 
 #include "check/check.hpp"
 #include "explore/search.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

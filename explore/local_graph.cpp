@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline {
 
 constexpr std::uint32_t unknown = 0xffff'ffff;

@@ -4,6 +4,7 @@
 
 #include "check/expected.hpp"
 #include "check/judged_run.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "check/judge.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline {
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline {
 
 bool can_serve(const Algorithm& part, const Algorithm& user) {

@@ -5,6 +5,7 @@
 #include "check/assumptions.hpp"
 #include "check/expected.hpp"
 #include "check/judged_run.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {

@@ -11,6 +11,7 @@
 // Each change is one more line of the fault plan. All other choices stay as they are, because random numbers have keys.
 #pragma once
 #include "check/check.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

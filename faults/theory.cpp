@@ -5,6 +5,7 @@
 
 #include "check/broken_properties.hpp"
 #include "check/judge.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 namespace {

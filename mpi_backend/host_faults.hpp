@@ -3,6 +3,7 @@
 #include <string>
 
 #include "sim/engine/simulator.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline::mpi {
 

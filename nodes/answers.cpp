@@ -6,6 +6,7 @@
 
 #include "check/clients/request_counts.hpp"
 #include "check/goals.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 namespace {

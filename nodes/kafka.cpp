@@ -8,6 +8,7 @@
 #include "check/history/workloads/offset_log.hpp"
 #include "nodes/answers.hpp"
 #include "nodes/node.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

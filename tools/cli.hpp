@@ -32,7 +32,7 @@ enum ExitCode : int {
 /// user's command line, if that is more than the first argument.
 int main(int argc, char** argv, const std::string& called = "");
 
-/// Such as "0.5.0".
+/// Such as "0.6.0".
 const char* version();
 
 /// A command with its options, such as "--seed". Tests use it.

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "check/clients/time_text.hpp"
+#include "sim/fault/trigger.hpp"
 
 namespace faultline {
 namespace {

@@ -9,6 +9,7 @@
 #include "check/measure/waits.hpp"
 #include "check/statistics.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/item.hpp"
 
 namespace faultline {

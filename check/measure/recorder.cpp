@@ -10,6 +10,7 @@
 #include "protocols/storage/objects.hpp"
 #include "protocols/storage/ports.hpp"
 #include "sim/core/words.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/runs_program.hpp"
 

@@ -5,6 +5,7 @@
 
 #include "check/measure/protocol_metrics.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/link_rules.hpp"
 
 namespace faultline {

@@ -3,7 +3,9 @@
 // Differences from the paper: a perfect failure detector at each process replaces the master, and a new
 // successor gets the whole log.
 #include <faultline/main.hpp>
-#include <faultline/protocol.hpp>
+#include <faultline/ports/detectors.hpp>
+#include <faultline/ports/links.hpp>
+#include <faultline/ports/replication.hpp>
 
 using namespace faultline;
 

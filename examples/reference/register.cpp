@@ -1,8 +1,8 @@
 // A register at one server: a user-defined port, its checker, and an algorithm with stable storage.
 // docs/reference/api.md explains them. With hooks.cpp and traits.cpp, this is one program.
+#include <faultline/algorithm.hpp>
 #include <faultline/checker.hpp>
 #include <faultline/main.hpp>
-#include <faultline/protocol.hpp>
 
 using namespace faultline;
 using namespace std::chrono_literals;

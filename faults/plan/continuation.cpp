@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/reseed.hpp"
 
 namespace faultline {

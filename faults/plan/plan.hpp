@@ -17,6 +17,7 @@
 #include "faults/assumption.hpp"
 #include "faults/fault_model.hpp"
 #include "faults/plan/choices.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline::patterns {
 

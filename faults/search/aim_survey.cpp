@@ -5,6 +5,7 @@
 
 #include "faults/generate.hpp"
 #include "sim/core/hash.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline {
 namespace {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "faults/workers/real_course.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline {
 
 ServersInRun servers_in_run(const JudgedRun& run, const Scenario& scenario, std::size_t own_faults) {

@@ -6,6 +6,7 @@
 
 #include "check/judged_run.hpp"
 #include "faults/summary/tried_calls.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline {
 

@@ -10,6 +10,7 @@
 #include "machines/host/changed_inputs.hpp"
 #include "machines/host/host_facts.hpp"
 #include "machines/host/machine_programs.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/python_bytecode.hpp"

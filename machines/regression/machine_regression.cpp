@@ -10,6 +10,7 @@
 #include "machines/host/changed_inputs.hpp"
 #include "machines/regression/nearby_runs.hpp"
 #include "sim/core/words.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"

@@ -13,6 +13,7 @@
 #include "machines/host/other_inputs.hpp"
 #include "machines/runtime/ports.hpp"
 #include "sim/core/words.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/project_paths.hpp"

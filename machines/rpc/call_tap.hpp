@@ -12,6 +12,7 @@
 #include "machines/rpc/call_errors.hpp"
 #include "machines/rpc/decoder.hpp"
 #include "sim/engine/equipment.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline::rpc {
 

@@ -3,6 +3,7 @@
 #include "machines/mpi/endpoint.hpp"
 #include "machines/runtime/computer.hpp"
 #include "machines/runtime/finish_progress.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline {
 

@@ -9,6 +9,7 @@
 #include "check/excuses.hpp"
 #include "machines/runtime/recovery_log.hpp"
 #include "sim/core/json.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline {
 namespace {

@@ -1,7 +1,6 @@
 // canonical.hpp: which types have a canonical form, and the one error for a field that has none.
 #pragma once
 #include <array>
-#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -12,6 +11,7 @@
 #include <vector>
 
 #include "sim/core/reflect.hpp"
+#include "sim/core/types.hpp"
 
 namespace faultline::json {
 struct Writer;

@@ -13,6 +13,9 @@
 
 namespace faultline {
 
+/// A probability in [0, 1].
+using Probability = double;
+
 /// The longest sample: 100 years. Longer ones are cut to this, so that the end of a run plus a sample does not
 /// overflow.
 inline constexpr Duration longest_sample = std::chrono::hours{24} * 36'525;

@@ -1,6 +1,8 @@
 // types.hpp: process ids and simulated time, which every part of Faultline uses.
 #pragma once
-#include <chrono>
+// Only the durations and time points of <chrono>. The rest brings <format>, which costs each file two seconds.
+#include <bits/chrono.h>
+
 #include <cstdint>
 
 namespace faultline {

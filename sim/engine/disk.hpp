@@ -3,6 +3,7 @@
 #include <list>
 
 #include "sim/core/random.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/process/process.hpp"
 #include "sim/scenario/scenario.hpp"
 

@@ -2,12 +2,12 @@
 #pragma once
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include <set>
+#include "sim/core/distribution.hpp"
 #include "sim/core/types.hpp"
-#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

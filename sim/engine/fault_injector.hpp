@@ -9,6 +9,7 @@
 #include "sim/engine/equipment.hpp"
 #include "sim/engine/facts.hpp"
 #include "sim/engine/record.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline {
 

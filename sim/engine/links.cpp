@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline {
 namespace {
 /// The purposes of the random numbers of one message, besides its latency and its order. The latency has the key of the

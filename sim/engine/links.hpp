@@ -7,10 +7,13 @@
 #include "sim/core/random.hpp"
 #include "sim/engine/record.hpp"
 #include "sim/engine/scheduler.hpp"
+#include "sim/fault/fault_site.hpp"
 #include "sim/scenario/link_rules.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {
+
+struct LinkFault;
 
 /// The threshold of a probability for Draws::chance.
 std::uint64_t threshold(Probability);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/engine/links.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline {
 

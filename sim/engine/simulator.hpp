@@ -13,6 +13,7 @@
 #include "sim/engine/failure_code.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/process/deployment.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

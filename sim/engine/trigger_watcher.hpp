@@ -10,6 +10,8 @@
 #include "sim/engine/environment.hpp"
 #include "sim/engine/facts.hpp"
 #include "sim/engine/scheduler.hpp"
+#include "sim/fault/trigger.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline {
 

@@ -1,6 +1,6 @@
 // state_measures.hpp: reduces the state of a module to numbers, which the fuzzer compares across processes.
 #pragma once
-#include <ranges>
+#include <algorithm>
 
 #include "sim/core/hash.hpp"
 #include "sim/core/random.hpp"

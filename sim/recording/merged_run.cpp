@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline {
 
 MergedRun::MergedRun(const Scenario& s, RunOptions options)

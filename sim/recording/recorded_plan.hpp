@@ -6,6 +6,7 @@
 #include <span>
 
 #include "sim/fault/cut_links.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/recording/recording.hpp"
 
 namespace faultline {

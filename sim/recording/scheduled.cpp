@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline {
 
 /// One process with its schedule.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/core/words.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 
 namespace faultline {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <stdexcept>
 
+#include "sim/fault/fault.hpp"
 #include "sim/process/declared.hpp"
 #include "sim/process/meant_stack.hpp"
 #include "sim/process/transport.hpp"

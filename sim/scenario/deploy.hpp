@@ -1,5 +1,6 @@
 // deploy.hpp: from the protocol of a scenario to the stack of each process.
 #pragma once
+#include "sim/fault/target.hpp"
 #include "sim/process/deployment.hpp"
 #include "sim/scenario/scenario.hpp"
 

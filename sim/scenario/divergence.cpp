@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/machines.hpp"
 
 namespace faultline {

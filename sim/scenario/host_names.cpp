@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/machines.hpp"
 
 namespace faultline {

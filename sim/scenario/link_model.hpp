@@ -8,9 +8,6 @@
 
 namespace faultline {
 
-/// A probability in [0, 1].
-using Probability = double;
-
 /// Gilbert-Elliott loss: the link is good for exponential spans of mean `good`, then bad for `bad`.
 struct Burst {
   Duration good{}, bad{};

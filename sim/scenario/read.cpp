@@ -1,6 +1,7 @@
 #include "sim/scenario/read.hpp"
 
 #include "sim/core/text_file.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/calendar_date.hpp"
 #include "sim/scenario/certificates.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machine_values.hpp"
 #include "sim/scenario/machines.hpp"

@@ -1,6 +1,8 @@
 // read_schedule.cpp: reads the schedule of a recorded run, or of a run that a search has found.
 #include "sim/scenario/reader.hpp"
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline {
 
 using json_text::JsonType;

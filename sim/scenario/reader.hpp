@@ -12,6 +12,8 @@
 
 #include "sim/core/units.hpp"
 #include "sim/core/words.hpp"
+#include "sim/fault/field.hpp"
+#include "sim/fault/trigger.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/read.hpp"

@@ -11,12 +11,12 @@
 
 #include "sim/core/distribution.hpp"
 #include "sim/core/types.hpp"
-#include "sim/fault/fault.hpp"
 #include "sim/process/signature_scheme.hpp"
 #include "sim/scenario/limits.hpp"
 #include "sim/scenario/link_model.hpp"
 #include "sim/scenario/machine_group.hpp"
 #include "sim/scenario/machine_options.hpp"
+#include "sim/scenario/verdict.hpp"
 
 namespace faultline {
 
@@ -185,8 +185,6 @@ struct Schedule {
 
 // ---- the whole ----------------------------------------------------------------------------------
 
-enum class Verdict : std::uint8_t { Ok, Violated, Inconclusive };
-
 struct Expect {
   Verdict verdict = Verdict::Ok;
   std::map<std::string, Verdict> properties{};  ///< by check name; those not named follow `verdict`
@@ -202,7 +200,18 @@ struct ScenarioReseed {
   bool operator==(const ScenarioReseed&) const = default;
 };
 
+struct Fault;
+
+/// Only code that looks at the faults includes sim/fault/fault.hpp, and with it every fault type.
 struct Scenario {
+  Scenario();
+  Scenario(const Scenario&);
+  Scenario(Scenario&&) noexcept;
+  Scenario& operator=(const Scenario&);
+  Scenario& operator=(Scenario&&) noexcept;
+  ~Scenario();
+  bool operator==(const Scenario&) const;
+
   std::string name, about;
   std::uint64_t seed = 1;
   Processes processes;
@@ -227,7 +236,6 @@ struct Scenario {
   std::optional<Time> fast_from{};     ///< from then on, machines are in fast mode (docs/reference/linux.md)
   bool must_recover = false;           ///< a service that never serves or is never healthy again is a violation
   std::optional<std::int32_t> date{};  ///< on which machines boot, in days since 1970
-  bool operator==(const Scenario&) const = default;
 };
 
 }  // namespace faultline

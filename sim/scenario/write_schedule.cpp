@@ -1,4 +1,5 @@
 // Writes the schedule of a scenario: when each process had its turn, or the order of all events.
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/write.hpp"
 #include "sim/scenario/write_parts.hpp"
 

@@ -3,6 +3,7 @@
 #include <faultline/simulation.hpp>
 
 #include "explore/explore.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace mine {
 using namespace faultline;

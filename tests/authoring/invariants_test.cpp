@@ -2,6 +2,7 @@
 #include <faultline/testing.hpp>
 
 #include "explore/explore.hpp"
+#include "sim/fault/fault.hpp"
 #include "tests/authoring/election.hpp"
 
 namespace mine {

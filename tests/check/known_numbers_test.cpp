@@ -8,6 +8,7 @@
 #include "check/measure/recorder.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/replication/raft.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 

@@ -8,6 +8,7 @@
 #include "protocols/replication/ports.hpp"
 #include "protocols/replication/session.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 

@@ -2,6 +2,7 @@
 #include "protocols/catalog.hpp"
 #include "protocols/registers/ports.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "tests/engine/world.hpp"
 

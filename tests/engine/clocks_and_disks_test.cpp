@@ -1,6 +1,7 @@
 // The clock and the disk of a process, and what faults do to them.
 #include "sim/engine/clock.hpp"
 #include "sim/engine/disk.hpp"
+#include "sim/fault/fault.hpp"
 #include "tests/engine/world.hpp"
 
 namespace faultline::test {

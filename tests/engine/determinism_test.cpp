@@ -1,6 +1,7 @@
 // A run is a function of scenario and seed; a fault taken out changes nothing but what it touched; two copies
 // of a process agree. Also the actor of all tests of the simulator.
 #include "protocols/catalog.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
 #include "tests/engine/world.hpp"
 

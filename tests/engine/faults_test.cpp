@@ -1,6 +1,8 @@
 // Faults of the network and of processes: what a line of the plan does while it is in force, and after.
 #include "tests/engine/world.hpp"
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline::test {
 namespace {
 

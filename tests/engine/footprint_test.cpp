@@ -6,6 +6,7 @@
 
 #include "protocols/catalog.hpp"
 #include "sim/engine/simulator.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
 #include "sim/scenario/deploy.hpp"
 

@@ -1,6 +1,8 @@
 // Processes that lie, and processes that exist twice.
 #include "tests/engine/world.hpp"
 
+#include "sim/fault/fault.hpp"
+
 namespace faultline::test {
 namespace {
 

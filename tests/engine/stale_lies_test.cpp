@@ -1,4 +1,5 @@
 // Liars that use values of earlier messages.
+#include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
 #include "sim/process/struct_names.hpp"
 #include "tests/engine/world.hpp"

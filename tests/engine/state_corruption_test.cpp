@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "sim/engine/simulator.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
 
 using namespace faultline;

@@ -1,6 +1,7 @@
 // Faults that begin or end at an event: which events count, and what is left of a step that a crash cuts short.
 #include "protocols/catalog.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "tests/engine/world.hpp"
 

@@ -7,6 +7,7 @@
 #include "protocols/broadcast/ports.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/links/ports.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
 #include "sim/scenario/read.hpp"
 

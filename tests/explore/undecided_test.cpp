@@ -5,6 +5,7 @@
 #include "explore/explore.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/crdt/ports.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"

@@ -1,6 +1,7 @@
 // What conformance has found, each with its smallest scenario.
 #include "check/judge.hpp"
 #include "sim/engine/simulator.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "tests/faults/conformance.hpp"
 

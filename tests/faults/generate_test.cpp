@@ -4,6 +4,7 @@
 #include "check/judge.hpp"
 #include "faults/generate.hpp"
 #include "sim/engine/simulator.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"

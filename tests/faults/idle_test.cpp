@@ -7,6 +7,7 @@
 #include "protocols/replication/ports.hpp"
 #include "protocols/storage/objects.hpp"
 #include "protocols/storage/ports.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/context.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "machines/search/targets.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {

@@ -6,6 +6,7 @@
 #include "explore/explore.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/build_id.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/read.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"

@@ -6,6 +6,7 @@
 
 #include "sim/engine/trace_file.hpp"
 #include "sim/engine/trace_format.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/recording/recorded_trace.hpp"
 #include "tests/engine/trace_samples.hpp"
 #include "tests/fuzz/random_text.hpp"

@@ -2,6 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "nodes/answers.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline::time_out_test {
 namespace {

@@ -6,6 +6,7 @@
 #include "faults/near_run.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/replication/raft.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/read.hpp"
 #include "tests/planted/planted.hpp"
 

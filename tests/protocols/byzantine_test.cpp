@@ -7,6 +7,7 @@
 #include "check/judged_run.hpp"
 #include "protocols/byzantine/secret_sharing.hpp"
 #include "protocols/catalog.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 

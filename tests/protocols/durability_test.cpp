@@ -7,6 +7,7 @@
 #include "protocols/storage/erasure_code.hpp"
 #include "protocols/storage/objects.hpp"
 #include "protocols/storage/ring.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "tests/support/erasure_codes.hpp"

@@ -6,6 +6,7 @@
 #include "protocols/catalog.hpp"
 #include "protocols/gossip/ports.hpp"
 #include "sim/engine/simulator.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/stack.hpp"
 #include "sim/process/world.hpp"

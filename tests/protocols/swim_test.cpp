@@ -5,6 +5,7 @@
 #include "protocols/detectors/ports.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/engine/workload.hpp"
+#include "sim/fault/fault.hpp"
 #include "tests/protocols/timed_world.hpp"
 
 using namespace faultline;

@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 #include <cstdlib>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/write.hpp"

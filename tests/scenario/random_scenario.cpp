@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/core/random.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline::test {
 namespace {

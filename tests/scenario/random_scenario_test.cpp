@@ -4,6 +4,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/write.hpp"
 

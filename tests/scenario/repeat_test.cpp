@@ -1,6 +1,7 @@
 // Faults that come again and again.
 #include <catch2/catch.hpp>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"
 

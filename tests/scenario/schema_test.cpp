@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "random_scenario.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/write.hpp"

@@ -1,6 +1,7 @@
 // "when", "until" and "name" of a fault in scenario files.
 #include <catch2/catch.hpp>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/check_triggers.hpp"
 #include "sim/scenario/write.hpp"
 #include "tests/scenario/errors.hpp"

@@ -3,6 +3,7 @@
 #include <catch2/catch.hpp>
 
 #include "random_scenario.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/read.hpp"
 
 using namespace faultline;

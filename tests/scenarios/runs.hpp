@@ -9,6 +9,7 @@
 #include "check/expected.hpp"
 #include "check/judge.hpp"
 #include "protocols/catalog.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"

@@ -3,6 +3,7 @@
 
 #include "sim/engine/digest.hpp"
 #include "sim/engine/trace_file.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/recording/recording.hpp"
 #include "tests/tools/command.hpp"
 #include "tests/tools/page_data.hpp"

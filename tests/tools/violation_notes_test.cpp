@@ -1,6 +1,7 @@
 // Which losses get a note beside a violation, and which do not. The traces are written by hand.
 #include <catch2/catch.hpp>
 
+#include "sim/fault/fault.hpp"
 #include "tools/explain/violation/notes.hpp"
 #include "tools/trace/text.hpp"
 

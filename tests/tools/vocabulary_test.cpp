@@ -2,6 +2,7 @@
 
 #include "check/history/history.hpp"
 #include "check/violation.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/read.hpp"
 #include "tools/trace/machine_vocabulary.hpp"
 

@@ -166,8 +166,7 @@ class RealNode {
       else if (e.kind == Effect::Kind::Note) log_ << bytes << '\n';
       else if (e.kind == Effect::Kind::Unreadable) log_ << "the process cannot read this: " << bytes << '\n';
       else if (e.kind == Effect::Kind::Indication) {
-        std::string event(e.type->encoded_size(e.value), '\0');
-        e.type->encode(e.value, event.data());
+        std::string event = e.type->bytes_of(e.value);
         indications.emplace_back(e.type, std::move(event));
       } else if (e.kind == Effect::Kind::Send) {
         if (e.to == self_) to_itself.push_back(bytes);

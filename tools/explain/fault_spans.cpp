@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "sim/fault/fault.hpp"
 #include "tools/explain/emphasis.hpp"
 
 namespace faultline::tools {

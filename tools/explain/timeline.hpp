@@ -8,6 +8,7 @@
 // rest: messages and requests for protocols (steps.hpp), or logs, disks and operations for machines. A stored run that
 // cannot be executed has an empty RunResult, so its timeline contains only what the records show.
 #pragma once
+#include "sim/fault/fault.hpp"
 #include "tools/explain/fault_spans.hpp"
 #include "tools/run/run_scenario.hpp"
 

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "sim/core/words.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/set.hpp"
 #include "sim/scenario/write.hpp"

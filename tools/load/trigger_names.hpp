@@ -3,6 +3,7 @@
 #include <set>
 #include <span>
 
+#include "sim/fault/fault.hpp"
 #include "sim/process/deployment.hpp"
 #include "sim/scenario/check_triggers.hpp"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/core/vocabulary.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline::tools {
 

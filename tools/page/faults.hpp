@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/fault/fault.hpp"
+#include "sim/scenario/scenario.hpp"
 
 namespace faultline::tools {
 

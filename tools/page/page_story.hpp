@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/fault/fault.hpp"
 #include "tools/page/run_log.hpp"
 #include "tools/run/run_scenario.hpp"
 

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/core/words.hpp"
+#include "sim/fault/fault.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/regression/regression.hpp"

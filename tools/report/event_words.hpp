@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "sim/engine/facts.hpp"
+#include "sim/fault/fault.hpp"
 
 namespace faultline::tools {
 

@@ -1,6 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "check/assumptions.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/report/measurements.hpp"

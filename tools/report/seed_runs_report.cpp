@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/measured_text.hpp"
 #include "tools/report/gaps.hpp"

@@ -9,6 +9,7 @@
 #include "check/measure/recorder.hpp"
 #include "check/stopped_run.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
+#include "sim/fault/fault.hpp"
 #include "tools/cli.hpp"
 #include "tools/load/machine_inputs.hpp"
 #include "tools/run/costly_defaults.hpp"

@@ -3,6 +3,7 @@
 #include <fstream>
 
 #include "nodes/native_program.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/recording/recorded_trace.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/run/crash_guard.hpp"

@@ -1,6 +1,7 @@
 #include "tools/system/system_under_test.hpp"
 
 #include "check/measure/measurements.hpp"
+#include "sim/fault/fault.hpp"
 #include "tools/system/modules.hpp"
 
 namespace faultline::tools {
@@ -64,5 +65,7 @@ const SystemUnderTest& system_of(const Scenario& scenario) {
 const SystemUnderTest& system_of(const MachineNames& names) {
   return find_system([&](const SystemUnderTest& system) { return system.recognizes_names(names); });
 }
+
+std::string SystemUnderTest::fault_sentence(const Fault& fault) const { return sentence(fault); }
 
 }  // namespace faultline::tools

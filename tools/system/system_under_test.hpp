@@ -153,7 +153,7 @@ class SystemUnderTest {
   virtual std::optional<std::string> load_text(const Scenario& /*scenario*/) const { return {}; }
   virtual std::string message_name(const std::string& type) const { return type; }
   /// Such as "process 2 crashes".
-  virtual std::string fault_sentence(const Fault& fault) const { return sentence(fault); }
+  virtual std::string fault_sentence(const Fault&) const;
   /// Nothing for an operation that the engine refused before it began.
   virtual std::optional<Time> start_of(const ClientOperation&) const;
   /// Explains why runs lack this value of a sweep. Empty if they measure it.

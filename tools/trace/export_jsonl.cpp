@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "tools/trace/text.hpp"
 

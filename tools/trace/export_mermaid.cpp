@@ -4,6 +4,7 @@
 #include <ostream>
 #include <set>
 
+#include "sim/fault/fault.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline {

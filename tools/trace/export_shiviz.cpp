@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ostream>
 
+#include "sim/fault/fault.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline {

@@ -3,6 +3,7 @@
 
 #include <ostream>
 
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "sim/scenario/read.hpp"
 #include "tools/trace/live_names.hpp"

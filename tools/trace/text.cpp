@@ -7,6 +7,7 @@
 #include "sim/core/json.hpp"
 #include "sim/core/safe_text.hpp"
 #include "sim/core/vocabulary.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/process/item.hpp"
 #include "tools/trace/live_names.hpp"
 

@@ -1,6 +1,7 @@
 // trace_sink.hpp: writes the events of a run to a trace file.
 #pragma once
 #include "sim/engine/trace_file.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/run/run_scenario.hpp"
 

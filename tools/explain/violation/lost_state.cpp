@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/fault/fault.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/explain/violation/inquiry.hpp"
 

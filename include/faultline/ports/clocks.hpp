@@ -1,0 +1,5 @@
+// clocks.hpp: all that an algorithm needs, and the ports of this family. See docs/reference/api.md.
+#pragma once
+#include "faultline/algorithm.hpp"
+#include "protocols/clocks/ports.hpp"
+#include "protocols/clocks/snapshot.hpp"

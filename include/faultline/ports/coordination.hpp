@@ -1,0 +1,5 @@
+// coordination.hpp: all that an algorithm needs, and the ports of this family. See docs/reference/api.md.
+#pragma once
+#include "faultline/algorithm.hpp"
+#include "protocols/coordination/ports.hpp"
+#include "protocols/coordination/token_ring.hpp"

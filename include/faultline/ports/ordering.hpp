@@ -1,0 +1,4 @@
+// ordering.hpp: all that an algorithm needs, and the ports of this family. See docs/reference/api.md.
+#pragma once
+#include "faultline/algorithm.hpp"
+#include "protocols/ordering/ports.hpp"

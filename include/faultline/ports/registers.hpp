@@ -1,0 +1,4 @@
+// registers.hpp: all that an algorithm needs, and the ports of this family. See docs/reference/api.md.
+#pragma once
+#include "faultline/algorithm.hpp"
+#include "protocols/registers/ports.hpp"

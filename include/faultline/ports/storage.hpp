@@ -1,0 +1,6 @@
+// storage.hpp: all that an algorithm needs, and the ports of this family. See docs/reference/api.md.
+#pragma once
+#include "faultline/algorithm.hpp"
+#include "protocols/storage/objects.hpp"
+#include "protocols/storage/ports.hpp"
+#include "protocols/storage/session_store.hpp"
