@@ -13,27 +13,20 @@ if(TARGET faultline_ranks)
   list(REMOVE_ITEM libraries faultline_mpi_backend)  # a program without ranks needs no MPI
   set(mpi_libraries faultline_mpi_backend)
 endif()
-install(TARGETS ${libraries} EXPORT faultline COMPONENT dev
-  FILE_SET HEADERS DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev
-  FILE_SET generated DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev)
-install(TARGETS faultline_public EXPORT faultline COMPONENT dev
-  FILE_SET HEADERS DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT dev)
-install(TARGETS faultline_modules faultline_simulator EXPORT faultline COMPONENT dev)
+install(TARGETS ${libraries} faultline_public faultline_modules faultline_simulator EXPORT faultline COMPONENT dev
+  INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} ${CMAKE_INSTALL_INCLUDEDIR}/faultline)
 install(EXPORT faultline NAMESPACE faultline:: FILE faultline-targets.cmake DESTINATION ${package_dir} COMPONENT dev)
 if(mpi_libraries)
-  install(TARGETS ${mpi_libraries} EXPORT faultline-mpi COMPONENT dev
-    FILE_SET HEADERS DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev)
-  install(TARGETS faultline_ranks EXPORT faultline-mpi COMPONENT dev)
+  install(TARGETS ${mpi_libraries} faultline_ranks EXPORT faultline-mpi COMPONENT dev)
   install(EXPORT faultline-mpi NAMESPACE faultline:: FILE faultline-mpi-targets.cmake DESTINATION ${package_dir}
     COMPONENT dev)
 endif()
-install(CODE "include([[${CMAKE_CURRENT_LIST_DIR}/embed_headers.cmake]])
-  cmake_path(APPEND CMAKE_INSTALL_PREFIX [[${CMAKE_INSTALL_INCLUDEDIR}]] faultline OUTPUT_VARIABLE folder)
-  faultline_embed_headers([[${PROJECT_SOURCE_DIR}]] \"\$ENV{DESTDIR}\${folder}\")" COMPONENT dev)
+install(CODE "include([[${CMAKE_CURRENT_LIST_DIR}/install_headers.cmake]])
+  faultline_install_headers([[${PROJECT_SOURCE_DIR}]] [[${CMAKE_INSTALL_INCLUDEDIR}/faultline]])" COMPONENT dev)
 configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/faultline-config.cmake.in
   ${PROJECT_BINARY_DIR}/faultline-config.cmake INSTALL_DESTINATION ${package_dir})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/faultline-config-version.cmake
-  COMPATIBILITY AnyNewerVersion)  # programs keep working in every later release
+  COMPATIBILITY AnyNewerVersion)  # programs that follow the manual keep working
 install(FILES ${PROJECT_BINARY_DIR}/faultline-config.cmake ${PROJECT_BINARY_DIR}/faultline-config-version.cmake
   cmake/program.cmake cmake/sibling.cmake DESTINATION ${package_dir} COMPONENT dev)
 install(FILES nodes/faultline.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/faultline COMPONENT dev)

@@ -1,5 +1,4 @@
-# The library faultline_kernel: the simulated Linux. Only machine.hpp is public. On another processor,
-# kernel/impossible.cpp stands for all of it.
+# The library faultline_kernel: the simulated Linux. On another processor, kernel/impossible.cpp stands for all of it.
 set(folder ${PROJECT_SOURCE_DIR}/kernel)
 if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   set(FAULTLINE_MACHINES ON)
@@ -27,6 +26,4 @@ else()
   add_library(faultline_kernel STATIC ${folder}/impossible.cpp ${folder}/elf/elf_file.cpp)  # it has a fuzz target
 endif()
 target_link_libraries(faultline_kernel PUBLIC faultline_sim PRIVATE spdlog::spdlog)
-faultline_installed_headers(headers kernel)
-target_sources(faultline_kernel PUBLIC FILE_SET HEADERS BASE_DIRS ${PROJECT_SOURCE_DIR} FILES ${headers})
 set_property(GLOBAL APPEND PROPERTY faultline_libraries faultline_kernel)

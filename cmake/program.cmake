@@ -2,22 +2,39 @@
 # is Open MPI, also NAME-mpi, which runs the same protocols on the ranks of an MPI job. Both have the same object files,
 # so compile options of NAME hold for both. If you link NAME with more libraries, link NAME-mpi with them too.
 #
+# The headers that every protocol needs are precompiled, so that a build after an edit does not parse them again.
+#
 # Without a build type, NAME is compiled with -O2, because `fuzz` is then twice as fast. A level that you choose wins.
 function(faultline_program name)
   add_executable(${name} ${ARGN})
   target_link_libraries(${name} PRIVATE faultline::faultline)
+  target_precompile_headers(${name} PRIVATE $<$<COMPILE_LANGUAGE:CXX>:<faultline/algorithm.hpp$<ANGLE-R>>)
   target_compile_options(${name} PRIVATE -ffp-contract=off)  # the same bits on every machine
   if(NOT " ${CMAKE_CXX_FLAGS}" MATCHES " -O")
     target_compile_options(${name} BEFORE PRIVATE $<$<CONFIG:>:-O2>)
   endif()
+  if(NOT DEFINED CMAKE_CXX_SCAN_FOR_MODULES)
+    set_target_properties(${name} PROPERTIES CXX_SCAN_FOR_MODULES OFF)  # the scan preprocesses each source once more
+  endif()
+  faultline_link_quickly(${name})
   if(TARGET faultline::mpi)
     add_executable(${name}-mpi $<TARGET_OBJECTS:${name}>)
     target_link_libraries(${name}-mpi PRIVATE faultline::mpi)
     set_target_properties(${name}-mpi PROPERTIES LINKER_LANGUAGE CXX)
+    faultline_link_quickly(${name}-mpi)
     faultline_name_sibling(${name}-mpi ${name})
   else()
     message(STATUS "${name}-mpi is not built. It needs Open MPI (Debian's package libopenmpi-dev), and a Faultline "
       "that is installed with MPI, or fetched with FAULTLINE_MPI=ON")
+  endif()
+endfunction()
+
+# faultline_link_quickly(TARGET): links with gold, which takes a third of the default linker's time for our libraries,
+# unless the project has chosen a linker or the system has no gold.
+function(faultline_link_quickly target)
+  find_program(FAULTLINE_GOLD ld.gold)
+  if(FAULTLINE_GOLD AND NOT CMAKE_LINKER_TYPE AND NOT "${CMAKE_EXE_LINKER_FLAGS} ${CMAKE_CXX_FLAGS}" MATCHES "-fuse-ld")
+    set_target_properties(${target} PROPERTIES LINKER_TYPE GOLD)
   endif()
 endfunction()
 

@@ -6,7 +6,7 @@ set(commit_header ${PROJECT_BINARY_DIR}/generated/tools/built_commit.hpp)
 set(write_commit ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D HEADER=${commit_header}
   -P ${CMAKE_CURRENT_LIST_DIR}/write_commit.cmake)
 
-set(folders sim protocols check nodes kernel machines explore faults mpi_backend tools include compat cmake)
+set(folders sim protocols check nodes kernel machines explore faults mpi_backend tools include cmake)
 list(TRANSFORM folders PREPEND ${PROJECT_SOURCE_DIR}/)
 set(program_sources ${PROJECT_SOURCE_DIR}/CMakeLists.txt)
 foreach(extension cpp hpp c h js css html json cmake)

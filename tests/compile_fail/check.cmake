@@ -5,12 +5,12 @@
 # Call: cmake -D compiler= -D source= -D build= -P.
 set(common ${build}/compile_fail/snippet.hpp)
 file(MAKE_DIRECTORY ${build}/compile_fail)
-execute_process(COMMAND ${compiler} -std=c++20 -w -I ${source} -x c++-header ${CMAKE_CURRENT_LIST_DIR}/snippet.hpp
+execute_process(COMMAND ${compiler} -std=c++23 -w -I ${source} -x c++-header ${CMAKE_CURRENT_LIST_DIR}/snippet.hpp
   -o ${common}.gch COMMAND_ERROR_IS_FATAL ANY)
 file(GLOB snippets ${CMAKE_CURRENT_LIST_DIR}/*.cpp)
 set(problems "")
 foreach(snippet IN LISTS snippets)
-  execute_process(COMMAND ${compiler} -std=c++20 -fsyntax-only -I ${source} -I ${build}/generated
+  execute_process(COMMAND ${compiler} -std=c++23 -fsyntax-only -I ${source} -I ${build}/generated
     -include ${common} ${snippet}
     OUTPUT_VARIABLE output ERROR_VARIABLE output RESULT_VARIABLE result)
   get_filename_component(name ${snippet} NAME)

@@ -61,7 +61,7 @@ class Configured(Fetching):
         self.assertEqual(set(re.findall(r"CMakeFiles/(\S+?)\.dir/", commands)),
                          {"mine", *("faultline_" + name for name in ("sim", "protocols", "check", "kernel", "nodes",
                                                                      "machines", "explore", "faults", "tools",
-                                                                     "modules", "simulator"))})
+                                                                     "modules", "simulator", "scenario_files"))})
         self.assertLess(commands.count(" -c "), 80)  # files are joined
 
     def test_only_a_choice_of_the_parent_switches_optimization_off(self):

@@ -1,51 +1,43 @@
 #!/usr/bin/env python3
-"""headers.py BUILD: exactly the released and the documented headers are installed, and they need no others."""
-import graphlib
-import json
-import re
+"""headers.py BUILD: an installation has the public headers and what they include, and these stay light."""
+import pathlib
 import sys
 import unittest
 
 sys.dont_write_bytecode = True
 from user import BUILD, ROOT, User  # noqa: E402
 
+PUBLIC = sorted(str(file.relative_to(ROOT / "include/faultline")) for file in (ROOT / "include").rglob("*.hpp"))
+
 
 class Headers(User):
-    def install(self):
-        """Returns the text of each installed header."""
+    def setUp(self):
+        super().setUp()
         self.type(f"cmake --install '{BUILD}' --component dev --prefix .")
-        include = self.top / "include/faultline"
-        return {str(file.relative_to(include)): file.read_text() for file in include.rglob("*") if file.is_file()}
+        self.folder /= "include/faultline"
 
-    def test_the_list_contains_what_is_promised_and_nothing_else(self):
-        released = {header for manifest in ROOT.glob("tests/compatibility/*/release.json")
-                    for header in json.loads(manifest.read_text())["headers"]}
-        documented = set(re.findall(r"(?:faultline/)?([\w/]+\.hpp)", (ROOT / "docs/reference/api.md").read_text()))
-        # The test compatibility_interface reports a released header that is missing.
-        self.assertEqual(set(self.install()) - released - documented, set(),
-                         "remove these from cmake/installed_headers.txt")
+    def read_by(self, *headers):
+        """Returns the files that the compiler reads for these installed headers. Ours have relative paths."""
+        rules = self.type("g++ -std=c++23 -M -I . -I .. " + " ".join(headers)).split()
+        return {path.removeprefix("../faultline/") for path in rules if path != "\\" and not path.endswith(":")}
 
-    def test_the_headers_include_only_installed_ones_and_form_no_cycle(self):
-        includes = {header: re.findall(r'(?m)^#include "(?:faultline/)?(.*)"', text)
-                    for header, text in self.install().items()}
-        includes["sim/process/message_path.hpp"].remove("sim/process/process.hpp")  # which includes it last
-        needed = set(graphlib.TopologicalSorter(includes).static_order())
-        self.assertIn("sim/process/algorithm.hpp", needed)
-        self.assertEqual(needed - set(includes), set(), "add these to cmake/embedded_headers.txt")
+    def test_exactly_what_the_public_headers_include_is_installed(self):
+        installed = {str(file.relative_to(self.folder)) for file in self.folder.rglob("*") if file.is_file()}
+        needed = {path for path in self.read_by(*PUBLIC) if not path.startswith("/")}
+        self.assertEqual(installed, needed | {"faultline.h"})
+        self.assertLessEqual(len(installed), 160)
+        self.assertEqual([path for path in installed if path.startswith("sim/fault/")], [])
 
-    def test_a_released_path_has_the_text_of_its_moved_header_or_forwards_to_it(self):
-        installed = self.install()
-        self.assertEqual(self.install(), installed, "a second installation changes the headers")
-        moves = re.findall(r"(?m)^([^#\s]\S*) (.*)", (ROOT / "compat/moved_headers.txt").read_text())
-        self.assertTrue(moves)
-        for old, new in moves:
-            with self.subTest(old):
-                self.assertFalse((ROOT / old).exists(), "this file hides the forwarding header")
-                forwarded = re.findall(r'#include "(.*)"', installed[old])
-                texts = "".join(installed[header] for header in [old, *forwarded])
-                for path in new.split():
-                    first_line = (installed.get(path) or (ROOT / path).read_text()).partition("\n")[0]
-                    self.assertIn(first_line, texts)
+    def test_the_author_of_a_protocol_parses_no_scenario_and_no_formatting(self):
+        read = self.read_by("protocol.hpp", "checker.hpp", "main.hpp", "testing.hpp")
+        self.assertEqual({path for path in read if path.startswith("sim/scenario/")}, {"sim/scenario/verdict.hpp"})
+        names = {pathlib.Path(path).name for path in read}
+        self.assertIn("vector", names)
+        self.assertEqual(names & {"format", "ranges"}, set())
+
+    def test_a_family_of_ports_brings_no_other(self):
+        read = self.read_by("ports/replication.hpp", "checker.hpp", "main.hpp")
+        self.assertEqual({path.split("/")[1] for path in read if path.startswith("protocols/")}, {"replication"})
 
 
 if __name__ == "__main__":
