@@ -7,34 +7,22 @@ part() {
   part_names+=("$1")
   part_lines+=("$(printf '%-13s %s\n%-13s covers %s' "$1" "$3" '' "$2")")
 }
-libraries='sim protocols check nodes kernel machines explore faults mpi_backend tools compat include'
+libraries='sim protocols check nodes kernel machines explore faults mpi_backend tools include'
 
 part slow "$libraries cmake docs examples scenarios" 'the tests that need the optimized build, or further programs'
 part instructions 'sim protocols check' 'three fixed scenarios take at most 3 % more instructions than is recorded'
-part digests "$libraries cmake" 'the unoptimized and the optimized build give all recorded digests'
 part sanitize 'sim nodes kernel mpi_backend tools' 'the test programs with sanitizers, and libFuzzer on our parsers'
 part search 'sim protocols check faults explore specs' \
   'conformance, campaigns with new seeds, the hard planted bugs, model checking, and TLC'
 part machines 'kernel machines examples' \
   'programs in five languages, campaigns on real servers, and other seeds, directory, PATH and user'
 part release 'cmake include examples/systems tools/install tools/python' \
-  'published bugs, packages, the slow commands of the documents, other compilers, and each file alone'
+  'published bugs, packages, the first build, slow commands of the documents, other compilers, and each file alone'
 
 list_parts() { printf '%s\n' "${part_lines[@]}"; }
 
-# part_called NAME: prints the part that has this name, or that now contains an earlier part of this name.
-part_called() {
-  case $1 in
-    large) echo slow ;;
-    first-run) echo digests ;;
-    sanitize-search | sanitize-tools | parsers) echo sanitize ;;
-    conformance | new-seeds | hard-bugs | explore | tlc) echo search ;;
-    portability) echo machines ;;
-    systems | packages | documents | headers | sources | clang | o0 | o3) echo release ;;
-    sanitize-engine) echo "$1" ;;  # the subset of sanitize that CI runs
-    *) [[ $1 != *' '* && " ${part_names[*]} " == *" $1 "* ]] && echo "$1" ;;
-  esac
-}
+# is_part NAME: sanitize-engine is the subset of sanitize that CI runs.
+is_part() { [[ $1 != *' '* && " ${part_names[*]} sanitize-engine " == *" $1 "* ]]; }
 
 # one_of WORD...: prints a regular expression that matches exactly these words.
 one_of() { (IFS='|' && echo "^($*)\$"); }
