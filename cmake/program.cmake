@@ -34,7 +34,7 @@ endfunction()
 function(faultline_link_quickly target)
   find_program(FAULTLINE_GOLD ld.gold)
   if(FAULTLINE_GOLD AND NOT CMAKE_LINKER_TYPE AND NOT "${CMAKE_EXE_LINKER_FLAGS} ${CMAKE_CXX_FLAGS}" MATCHES "-fuse-ld")
-    set_target_properties(${target} PROPERTIES LINKER_TYPE GOLD)
+    target_link_options(${target} BEFORE PRIVATE -fuse-ld=gold)  # a later -fuse-ld wins
   endif()
 endfunction()
 

@@ -1,6 +1,7 @@
 #include "explore/search.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <exception>
 #include <filesystem>
 #include <system_error>

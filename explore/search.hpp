@@ -9,7 +9,6 @@
 //
 // A model need not have processes or messages. See docs/guide/models.md.
 #pragma once
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <limits>
@@ -22,6 +21,7 @@
 
 #include "explore/visited.hpp"
 #include "sim/core/codec.hpp"
+#include "sim/core/types.hpp"
 
 namespace faultline {
 

@@ -28,10 +28,12 @@ class Headers(User):
         self.assertLessEqual(len(installed), 160)
         self.assertEqual([path for path in installed if path.startswith("sim/fault/")], [])
 
-    def test_the_author_of_a_protocol_parses_no_scenario_and_no_formatting(self):
+    def test_the_author_of_a_protocol_parses_no_scenario(self):
         read = self.read_by("protocol.hpp", "checker.hpp", "main.hpp", "testing.hpp")
         self.assertEqual({path for path in read if path.startswith("sim/scenario/")}, {"sim/scenario/verdict.hpp"})
-        names = {pathlib.Path(path).name for path in read}
+
+    def test_no_header_brings_the_heaviest_standard_headers(self):
+        names = {pathlib.Path(path).name for path in self.read_by(*PUBLIC)}
         self.assertIn("vector", names)
         self.assertEqual(names & {"format", "ranges"}, set())
 

@@ -3,6 +3,7 @@
 #include "check/check.hpp"
 #include "sim/process/process.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/scenario/write.hpp"
 
 namespace faultline {
 
