@@ -25,7 +25,7 @@ struct Shown {
   std::tuple<std::int8_t, std::array<Point, 1>> pair;
 };
 
-std::string quoted(std::string_view text) {
+std::string as_json(std::string_view text) {
   std::string out;
   quote(out, text);
   return out;
@@ -111,19 +111,19 @@ TEST_CASE("Of a long list only the end is written, and a new element changes onl
 }
 
 TEST_CASE("Any text becomes valid JSON, and UTF-8 comes back as it was", "[json]") {
-  CHECK(quoted("a\\b\"c\n\t\x01\x7f") == "\"a\\\\b\\\"c\\n\\t\\u0001\x7f\"");
-  CHECK(quoted("gr\xc3\xbc\xc3\x9f \xf0\x9f\x98\x80") == "\"gr\xc3\xbc\xc3\x9f \xf0\x9f\x98\x80\"");
-  CHECK(quoted("\xff\x80") == R"("\u00ff\u0080")");
-  CHECK(quoted("\xc0\x80") == R"("\u00c0\u0080")");                      // not the shortest form of NUL
-  CHECK(quoted("\xed\xa0\x80") == R"("\u00ed\u00a0\u0080")");            // half a surrogate pair
-  CHECK(quoted("\xf4\x90\x80\x80") == R"("\u00f4\u0090\u0080\u0080")");  // above U+10FFFF
-  CHECK(quoted("\xe2\x82") == R"("\u00e2\u0082")");                      // cut short
-  CHECK(quoted("\0"s) == R"("\u0000")");
+  CHECK(as_json("a\\b\"c\n\t\x01\x7f") == "\"a\\\\b\\\"c\\n\\t\\u0001\x7f\"");
+  CHECK(as_json("gr\xc3\xbc\xc3\x9f \xf0\x9f\x98\x80") == "\"gr\xc3\xbc\xc3\x9f \xf0\x9f\x98\x80\"");
+  CHECK(as_json("\xff\x80") == R"("\u00ff\u0080")");
+  CHECK(as_json("\xc0\x80") == R"("\u00c0\u0080")");                      // not the shortest form of NUL
+  CHECK(as_json("\xed\xa0\x80") == R"("\u00ed\u00a0\u0080")");            // half a surrogate pair
+  CHECK(as_json("\xf4\x90\x80\x80") == R"("\u00f4\u0090\u0080\u0080")");  // above U+10FFFF
+  CHECK(as_json("\xe2\x82") == R"("\u00e2\u0082")");                      // cut short
+  CHECK(as_json("\0"s) == R"("\u0000")");
   Draws draws(Key(1, stream("json test")));
   for (int i = 0; i < 2000; ++i) {
     std::string text;
     for (auto n = draws.below(12); n-- > 0;) text += static_cast<char>(draws.next());
-    CHECK(parse(quoted(text)));
+    CHECK(parse(as_json(text)));
   }
 }
 

@@ -113,7 +113,11 @@ TEST_CASE("a liar that fails after it has misled itself crashes, and any other f
 }
 
 TEST_CASE("the name of a struct is the same with every compiler", "[engine]") {
-  const auto name = [](std::string_view full) { return name_of_struct({full, nullptr, nullptr}); };
+  const auto name = [](std::string_view full) {
+    Type type{};
+    type.name = full;
+    return name_of_struct(type);
+  };
   CHECK(name("HotStuff::Certificate") == "Certificate");
   CHECK(name("Item") == "Item");
   CHECK(name("Signed<std::pair<long unsigned int, faultline::Item> >") == "Signed");
