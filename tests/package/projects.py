@@ -112,6 +112,11 @@ class Installed(User):
             self.assertNotIn(f"{ROOT}/", file.read_text(), file)
         configure, build, *commands, script = self.new("protocol", "my-tickets", self.top / "the prefix/bin/faultline")
         self.assertIn("the prefix", configure)
+        # A source of someone else, whose global name is also one of libc, calls a library of the project.
+        (self.folder / "vendor.cpp").write_text("int helper();\nstatic int index = helper();\n")
+        (self.folder / "helper.cpp").write_text("int helper() { return 1; }\n")
+        self.edit("CMakeLists.txt", "protocol.cpp)", "protocol.cpp vendor.cpp)\nadd_library(helper helper.cpp)\n"
+                                                     "target_link_libraries(my-tickets PRIVATE helper)")
         self.type(configure)
         self.assertIn(" -O2 ", self.type(build + " --verbose"))
         self.do_main_job(*commands, runs=300)
