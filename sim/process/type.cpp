@@ -44,8 +44,11 @@ std::string Type::bytes_of(const void* value) const {
 }
 
 void Type::assign(void* value, std::string_view bytes) const {
-  if (destroy) destroy(value);              // a struct need not have an assignment
-  if (!decode(bytes, value)) std::abort();  // the owner of the value would destroy it a second time
+  if (destroy) destroy(value);  // a struct need not have an assignment
+  if (decode(bytes, value)) return;
+  std::fprintf(stderr, "faultline: a value of the type %s cannot be read back from its own bytes\n",
+               std::string(name).c_str());
+  std::abort();  // after an exception, the owner of the value would destroy it a second time
 }
 
 bool detail::add_if_new(const Type& type, std::vector<const Type*>& all) {
