@@ -18,7 +18,7 @@ set(scripts aiming assertions clients dead_parts disks examples faults histories
   early_finish fast_mode final_reads known_failures adapters redirects roles
   calls decoded_calls explained_calls pcap containers default_checks output_rules syscall_faults)
 # Those that are not in `scripts` are too slow for `elsewhere`, or have their own PATH or mounts.
-foreach(name IN LISTS scripts ITEMS compose images small_disk syscall_search wrong_services)
+foreach(name IN LISTS scripts ITEMS compose images small_disk wrong_services)
   faultline_machine_test(${name} "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
 set_tests_properties(machines_disks machines_verdicts PROPERTIES LABELS "quick;one_build")
@@ -65,6 +65,7 @@ faultline_machine_test(branches_redis machines ${compare} examples/redis/cluster
 faultline_machine_test(branches_etcd machines ${compare} examples/etcd/cluster.json 20 1)
 faultline_machine_test(branches_postgres machines ${compare} tests/machines/postgres.json 8 1)
 
+faultline_machine_test(syscall_search machines ${CMAKE_CURRENT_LIST_DIR}/syscall_search $<TARGET_FILE:faultline>)
 faultline_machine_test(wire_formats machines ${CMAKE_CURRENT_LIST_DIR}/wire_formats $<TARGET_FILE:faultline>)
 faultline_machine_test(disk_campaigns machines ${CMAKE_CURRENT_LIST_DIR}/disk_campaigns $<TARGET_FILE:faultline>)
 faultline_machine_test(campaigns machines ${CMAKE_CURRENT_LIST_DIR}/campaigns $<TARGET_FILE:faultline>)

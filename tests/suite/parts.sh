@@ -13,7 +13,7 @@ part slow "$libraries cmake docs examples scenarios" 'the tests that need the op
 part instructions 'sim protocols check' 'three fixed scenarios take at most 3 % more instructions than is recorded'
 part sanitize 'sim nodes kernel mpi_backend tools' 'the test programs with sanitizers, and libFuzzer on our parsers'
 part search 'sim protocols check faults explore specs' \
-  'conformance, campaigns with new seeds, the hard planted bugs, model checking, and TLC'
+  'conformance, campaigns with new seeds, the planted bugs, model checking, and TLC'
 part machines 'kernel machines examples' \
   'programs in five languages, campaigns on real servers, and other seeds, directory, PATH and user'
 part release 'cmake include examples/systems tools/install tools/python' \
@@ -21,7 +21,7 @@ part release 'cmake include examples/systems tools/install tools/python' \
 
 list_parts() { printf '%s\n' "${part_lines[@]}"; }
 
-# is_part NAME: sanitize-engine is the subset of sanitize that CI runs.
+# is_part NAME: sanitize-engine is the subset of sanitize that CI runs: the quick tests of engine and kernel.
 is_part() { [[ $1 != *' '* && " ${part_names[*]} sanitize-engine " == *" $1 "* ]]; }
 
 # one_of WORD...: prints a regular expression that matches exactly these words.
@@ -38,7 +38,7 @@ run_part() {
   local engine=(core process engine recording scenarios)
   local for_each_build=(-L "$(one_of quick slow)" -LE one_build)
   case $1 in
-    sanitize-engine) run_programs sanitize "${engine[@]}" linux ;;
+    sanitize-engine) run_tests sanitize "${engine[*]/#/test_} test_linux" -R "$(one_of "${engine[@]}" linux)" ;;
     sanitize)
       run_tests sanitize all "${for_each_build[@]}"
       run_tests fuzz fuzz_decode -L '^sanitize$'
