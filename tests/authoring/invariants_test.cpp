@@ -53,9 +53,10 @@ TEST_CASE("a step that a crash interrupts never counts") {
 }
 
 TEST_CASE("a campaign finds and shrinks a violated invariant") {
-  const CampaignResult result = fuzz_scenario(two_candidates({forgets_vote, "faults=[]"}));
+  const CampaignResult result = fuzz_scenario(two_candidates({forgets_vote, "faults=[]", "about=no faults"}));
   CHECK(result.property == "ALWAYS");
   REQUIRE(result.shrunk);
+  CHECK(result.shrunk->about.empty());
   CHECK(result.shrunk->faults.size() <= 3);
   CHECK(simulate_scenario(*result.shrunk).verdict == Verdict::Violated);
 }

@@ -39,6 +39,8 @@ CampaignResult run_campaign(const FuzzTarget& target, const CampaignSettings& se
   }
   const Bug& bug = report.bugs.front();
   Shrunk shrunk = shrink(target.make(bug.recipe), bug.failure);
+  shrunk.scenario.name.clear();  // these describe the input, whose faults and requests are gone
+  shrunk.scenario.about.clear();
   return {Verdict::Violated, report.runs, shrunk.failure.check, shrunk.failure.text, std::move(shrunk.scenario)};
 }
 
