@@ -27,6 +27,8 @@ std::string_view name_of(Reason reason) {
       return "undecided";
     case Reason::TooShort:
       return "too short";
+    case Reason::NeverHappened:
+      return "never happened";
     case Reason::Retired:
       return "retired";
     case Reason::NoChecker:

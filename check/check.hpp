@@ -35,9 +35,10 @@ enum class Reason : std::uint8_t {
   Retired,           ///< an instance of a module may have been retired before it had finished
   NoChecker,         ///< there is no checker or no model for it
   Gap,               ///< it did not hold, but a real program did something that the simulation lacks
+  NeverHappened,     ///< a fault, role or action of the scenario never took effect (missed_plan.hpp)
 };
 /// "not exercised", "assumption broken", "blocked", "no progress",
-/// "undecided", "too short", "retired", "no checker", "gap"; empty for None.
+/// "undecided", "too short", "retired", "no checker", "gap", "never happened"; empty for None.
 std::string_view name_of(Reason);
 
 struct LaterViolation {

@@ -3,6 +3,7 @@
 // A checker sees one module, so it cannot know that a run was cut short, or that the service as a whole made no
 // progress. The list in downgrades.cpp contains every such rule, in order, and no other code changes a finding to
 // inconclusive. (A checker's own verdict comes from Tally::findings, which also considers the system model.)
+// missed_plan.hpp adds an inconclusive finding of its own.
 //
 // The evidence for the rules becomes available in stages, and the code that has it calls apply_downgrades(). Within a
 // stage, the first rule that matches a finding applies. Later stages see the result.

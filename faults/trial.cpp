@@ -176,7 +176,7 @@ Trial try_scenario(const Scenario& scenario, const TrialOptions& options) {
                                    {.go_on = options.liveness ? GoOn::IfViolated : GoOn::Never,
                                     .most_search = target.cost.checker_steps,
                                     .most_events = options.most_events,
-                                    .plan = options.plan,
+                                    .plan = options.plan || !options.own_plan.empty(),
                                     .sink = options.sink,
                                     .stop = options.stop,
                                     .after_event = options.after_event,

@@ -64,16 +64,22 @@ TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const 
   for (const MarkCount& count : run.marks.all()) tried.marks.push_back(to_mark_of_run(count));
   tried.plan.reserve(scenario.faults.size());
   tried.own_lines.resize(own.size());
+  tried.own_begun.resize(own.size());
   for (std::size_t line = 0; line < scenario.faults.size(); ++line) {
     const Fault& fault = scenario.faults[line];
     const bool had_effect = run.fault_effects.at(line) > 0;
     tried.plan.push_back({tried_kind_of(fault, scenario), had_effect});
-    if (!had_effect) continue;
-    if (tried.failed_syscall.empty()) tried.failed_syscall = failed_syscall_of(fault);
+    if (had_effect && tried.failed_syscall.empty()) tried.failed_syscall = failed_syscall_of(fault);
     // Of several equal lines, the n-th of the run is the n-th of the user.
     auto equal_before = own.empty() ? 0 : std::ranges::count(std::span(scenario.faults).first(line), fault);
-    for (std::size_t i = 0; i < own.size(); ++i)
-      if (own[i] == fault && equal_before-- == 0) tried.own_lines[i] = true;
+    const auto mine = std::ranges::find_if(own, [&](const Fault& f) { return f == fault && equal_before-- == 0; });
+    if (mine == own.end()) {
+      tried.has_random_fault = tried.has_random_fault || had_effect || !fault.when;
+      continue;
+    }
+    const auto own_line = static_cast<std::size_t>(mine - own.begin());
+    tried.own_lines[own_line] = had_effect;
+    tried.own_begun[own_line] = line < run.faults.size() && run.faults[line].began;
   }
   return tried;
 }
@@ -91,6 +97,10 @@ void TriedByCampaign::add(const TriedByRun& run) {
   for (const TriedByRun::LineOfPlan& line : run.plan) count_run_once(kinds_of_fault[line.kind], runs, line.had_effect);
   own_lines.resize(std::max(own_lines.size(), run.own_lines.size()));
   for (std::size_t line = 0; line < run.own_lines.size(); ++line) own_lines[line] += run.own_lines[line] ? 1 : 0;
+  own_begun.resize(own_lines.size());
+  for (std::size_t line = 0; line < run.own_begun.size(); ++line)
+    if (run.own_begun[line]) own_begun[line] = true;
+  has_random_fault = has_random_fault || run.has_random_fault;
 }
 
 }  // namespace faultline

@@ -29,7 +29,9 @@ struct TriedByRun {
   /// For each line of the plan of the user's scenario: did this run have the line, and did it have an effect?
   std::vector<bool> own_lines{};
   TriedCalls calls{};
-  std::string failed_syscall{};  ///< failed_syscall_of() the first such fault that had an effect
+  std::string failed_syscall{};   ///< failed_syscall_of() the first such fault that had an effect
+  std::vector<bool> own_begun{};  ///< as `own_lines`: did it begin? Needs JudgedRunOptions::plan
+  bool has_random_fault = false;  ///< that had an effect, or that waits for no event
 };
 
 /// TriedByRun::LineOfPlan::kind for a fault of the scenario.
@@ -61,6 +63,8 @@ struct TriedByCampaign {
   std::map<std::uint8_t, Runs> kinds_of_fault{};  ///< by the index in AnyFault
   std::vector<std::uint64_t> own_lines{};         ///< the runs in which the line had an effect
   TriedCalls calls{};
+  std::vector<bool> own_begun{};  ///< in any run
+  bool has_random_fault = false;
 };
 
 /// For each position in known_marks(), the first position with the same kind, name and struct.

@@ -197,7 +197,6 @@ void print_ended_servers(const RunResult& result, const Console& console) {
   if (late > 0) print_wrapped(counted(late, "fault") + " began when all servers had ended", Style::Doubt, console);
 }
 
-/// Faults on a role that nobody takes have no effect, so a misspelled log string must be visible.
 void print_roles(const RunResult& result, const Console& console) {
   for (const auto& [role, machines] : result.facts.roles) {
     std::multimap<Time, std::string> first_times;
@@ -206,7 +205,7 @@ void print_roles(const RunResult& result, const Console& console) {
     if (role == "leader" && !first_times.empty()) continue;  // leaders have a section of their own
     std::vector<std::string> names;
     for (const auto& [at, name] : first_times) names.push_back(name + " (first at " + rounded(at) + ")");
-    const std::string who = names.empty() ? "nobody took it; compare its string with the logs" : enumerate(names);
+    const std::string who = names.empty() ? "nobody took it" : enumerate(names);
     print_wrapped("role " + printable(role) + ": " + who, names.empty() ? Style::Doubt : Style::Plain, console);
   }
 }

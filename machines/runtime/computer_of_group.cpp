@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "machines/mpi/rank_setup.hpp"
 #include "machines/rpc/call_tap.hpp"
 #include "machines/runtime/machine_setup.hpp"
 #include "sim/fault/syscall_site.hpp"
@@ -95,6 +96,7 @@ std::string ComputerOfGroup::lose_power(Time monotonic) {
   end_span(true);
   termination.reset();
   due_actions.clear();
+  effective_actions.merge(std::exchange(running_actions, {}));
   is_terminating = false;
   std::string lost = Computer::lose_power(monotonic);
   calls_->lose_power();
@@ -108,6 +110,7 @@ bool ComputerOfGroup::kill(Context& ctx) {
   has_lost_programs = true;
   termination.reset();
   due_actions.clear();
+  effective_actions.merge(std::exchange(running_actions, {}));
   is_terminating = false;
   at(ctx);
   calls_->kill();
@@ -198,6 +201,7 @@ std::uint64_t ComputerOfGroup::disturb(Context& ctx, const Fault& fault, std::si
 }
 
 bool ComputerOfGroup::see_syscall(SyscallEvent& syscall) {
+  if (!run().secrets().empty()) syscall.text = run().secrets().masked(syscall.text);
   syscall.at = run().now();
   syscall.process = process_;
   syscall.is_at_leader = leads_since.has_value();
@@ -277,6 +281,7 @@ bool ComputerOfGroup::can_affect_verdict() const {
 
 void ComputerOfGroup::add_facts(RunFacts& facts) const {
   Computer::add_facts(facts);
+  add_closed_ports(facts);
   facts.last_disturbance = std::max(facts.last_disturbance, last_upgrade_);
   const bool is_still_awaited = was_called && !was_ready && restarts.empty() && !spans_.empty() && !spans_.back().to;
   facts.slowest_start =
@@ -284,9 +289,11 @@ void ComputerOfGroup::add_facts(RunFacts& facts) const {
   facts.disk_losses.insert(facts.disk_losses.end(), disk_losses_.begin(), disk_losses_.end());
   facts.server_spans.insert(facts.server_spans.end(), spans_.begin(), spans_.end());
   for (const auto& [role, times] : roles_taken_) facts.roles[role][process_] = times;
+  facts.effective_actions.insert(effective_actions.begin(), effective_actions.end());
+  if (group_.mpi && !mpi.was_initialized) excuse_other_mpi(name(), machine(), facts);
   if (!must_not_deadlock()) return;
-  for (std::string& activity : machine().activities_of_threads())
-    facts.unfinished.push_back({process_, std::move(activity)});
+  for (const std::string& activity : machine().activities_of_threads())
+    facts.unfinished.push_back({process_, run().secrets().masked(activity)});
   if (facts.quiescent && facts.fair && !has_lost_programs && mpi.has_early_frames())
     facts.excuses.push_back(
         {RunExcuse::Cause::Gap, run().now(), run().current_record(),

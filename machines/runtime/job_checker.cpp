@@ -4,7 +4,6 @@
 #include <set>
 
 #include "machines/runtime/ports.hpp"
-#include "nodes/last_words.hpp"
 #include "sim/core/words.hpp"
 
 namespace faultline {
@@ -32,55 +31,12 @@ void JobChecker::see(const Observation& o, Tally& tally) {
   if (const auto* end = o.as<MachineReport::Ended>(); end && end->status != 0 && !end->restarts && !end->was_told)
     has_failure_ = true;
   if (o.as<MachineReport::WasGivenUp>() || o.as<MachineReport::JobAborted>()) has_failure_ = true;
-  if (const auto* end = o.as<MachineReport::Ended>(); end && !end->is_setup && !end->leaves_daemon)
-    end_roles_of(o.process);
-  compare_line(o, tally);
-  follow_exclusive_role(o, tally);
+  rules_.see(o, tally);
 }
 
 void JobChecker::crash(ProcessId p) {
   machines_[p].is_down = true;
-  end_roles_of(p);
-}
-
-void JobChecker::end_roles_of(ProcessId p) {
-  std::erase_if(holders_, [&](const auto& role) { return role.second.machine == p && role.second.can_end; });
-}
-
-void JobChecker::follow_exclusive_role(const Observation& o, Tally& tally) {
-  const auto* wrote = o.as<MachineReport::WroteExclusiveText>();
-  if (!wrote) return;
-  const auto role = holders_.try_emplace({wrote->role, wrote->key}, Holder{o.process, o.at, wrote->can_end}).first;
-  const Holder& holder = role->second;
-  if (!wrote->begins) {
-    if (holder.machine == o.process) holders_.erase(role);
-    return;
-  }
-  tally.judged(property_of_exclusive_roles.check);
-  if (holder.machine == o.process) return;
-  tally.broken_by_cause(
-      property_of_exclusive_roles.check, o.record,
-      {"two-holders",
-       R"({} logged "{}" at {}, but {} has had that role since {})",
-       {machines_[o.process].name, nodes::shortened(wrote->line), o.at, machines_[holder.machine].name, holder.since},
-       wrote->role});
-}
-
-void JobChecker::compare_line(const Observation& o, Tally& tally) {
-  const auto* wrote = o.as<MachineReport::WroteAgreedText>();
-  if (!wrote) return;
-  const std::string& name = machines_[o.process].name;
-  const auto first =
-      first_lines_.try_emplace({wrote->group, wrote->text, wrote->key}, FirstLine{name, wrote->rest}).first;
-  const bool agrees = wrote->rest == first->second.rest;
-  if (!agrees || name != first->second.machine) tally.judged(property_of_agreed_lines.check);
-  if (agrees) return;
-  tally.broken_by_cause(
-      property_of_agreed_lines.check, o.record,
-      {"lines-disagree",
-       R"({} logged "{}" at {}, but {} had logged "{}")",
-       {name, nodes::shortened(wrote->rest), o.at, first->second.machine, nodes::shortened(first->second.rest)},
-       wrote->text});
+  rules_.crash(p);
 }
 
 /// Empty if all have finished.
@@ -111,6 +67,7 @@ std::string JobChecker::describe_machines(const RunFacts& run, bool is_deadlock)
 }
 
 void JobChecker::finish(const RunFacts& run, Tally& tally) const {
+  rules_.finish(tally);
   const auto is_judged = [](const auto& entry) {
     return entry.second.must_not_deadlock && entry.second.has_started && !entry.second.is_down;
   };

@@ -4,6 +4,7 @@
 #include "machines/runtime/computer_of_group.hpp"
 #include "machines/runtime/history_lines.hpp"
 #include "machines/runtime/machine_setup.hpp"
+#include "machines/runtime/masked_output.hpp"
 #include "machines/runtime/ports.hpp"
 #include "nodes/foreign_json.hpp"
 #include "nodes/mark_line.hpp"
@@ -18,6 +19,8 @@ void note_witness(const Context& ctx) {
   if (!ctx.step().equipment) return;
   if (auto* computer = ComputerOfGroup::find(*ctx.step().equipment, ctx.self())) computer->is_witness = true;
 }
+
+const SecretFilter& secrets_of_run(const Context& ctx) { return ctx.step().equipment->secrets(); }
 
 void judge_mark_of_machine(Context& ctx, const std::string& line) {
   note_witness(ctx);
@@ -72,12 +75,14 @@ MachineLog MachineLog::of_machine(const EquipmentOfRun& run, ProcessId self) {
 }
 
 void MachineLog::see(Context& ctx, const nodes::MachineOutput::Text& part, Writer writer) {
-  if (part.is_of_sdk) return see_line_of_sdk(ctx, part, writer);
+  if (writer.begins_write) ++writes;
+  if (part.is_of_sdk) return see_line_of_sdk(ctx, masked_line(part, secrets_of_run(ctx)), writer);
   if (part.goes_on) see_unfinished(ctx, part, writer);
   if (const auto line = long_lines.join(part)) see_line(ctx, *line, writer);
 }
 
-void MachineLog::see_line(Context& ctx, const nodes::MachineOutput::Text& line, Writer writer) {
+void MachineLog::see_line(Context& ctx, const nodes::MachineOutput::Text& unmasked, Writer writer) {
+  const nodes::MachineOutput::Text line = masked_line(unmasked, secrets_of_run(ctx));
   if (nodes::begins_as_antithesis_line(line.text)) {
     const bool was_judged = early_marks.streams.erase(stream_of_line(line)) > 0;
     if (!was_judged || !is_line_of_broken_assertion(line.text)) see_line_of_sdk(ctx, line, writer);
@@ -94,13 +99,13 @@ void MachineLog::see_line(Context& ctx, const nodes::MachineOutput::Text& line, 
     if (writer.last && !line.text.empty()) writer.last->see(line.text);
     if (writer.errors && !line.text.empty())
       writer.errors->see(line.text, writer.begins_write, ctx.step().equipment->now());
-    if (writer.last && writer.role != CommandRole::Final) leader.see(line.text);
+    if (writer.last && writer.role != CommandRole::Final) leader.see(unmasked.text);
   }
-  look_for_texts(ctx, line.text, writer);
-  if (!line.is_cut) look_for_rules(ctx, line.text);
+  look_for_texts(ctx, unmasked.text, writer);
+  if (!line.is_cut) look_for_rules(ctx, line.text, writer);
 }
 
-void MachineLog::look_for_rules(Context& ctx, const std::string& line) const {
+void MachineLog::look_for_rules(Context& ctx, const std::string& line, Writer writer) const {
   for (const std::string& text : agreed)
     if (const auto match = find_keyed_text(text, line)) {
       note_witness(ctx);
@@ -112,7 +117,8 @@ void MachineLog::look_for_rules(Context& ctx, const std::string& line) const {
   const auto match = end ? end : find_keyed_text(exclusive->begins, line);
   if (!match) return;
   note_witness(ctx);
-  ctx.report(MachineReport::WroteExclusiveText{exclusive->begins, match->key, line, !end, can_end});
+  ctx.report(
+      MachineReport::WroteExclusiveText{exclusive->begins, match->key, line, !end, can_end, writer.command, writes});
 }
 
 void MachineLog::see_unfinished(Context& ctx, const nodes::MachineOutput::Text& part, Writer writer) {
@@ -122,11 +128,11 @@ void MachineLog::see_unfinished(Context& ctx, const nodes::MachineOutput::Text& 
     nodes::MachineOutput::Text line = part;
     line.text = std::string(nodes::first_json_object(std::string(before) + part.text));
     if (is_line_of_broken_assertion(line.text) && early_marks.streams.insert(stream_of_line(line)).second)
-      see_line_of_sdk(ctx, line, writer);
+      see_line_of_sdk(ctx, masked_line(line, secrets_of_run(ctx)), writer);
     return;
   }
   const nodes::MachineOutput::Text line = long_lines.with_overlap(part);
-  if (early_marks.judges_now(line)) judge_mark_of_machine(ctx, line.text);
+  if (early_marks.judges_now(line)) judge_mark_of_machine(ctx, secrets_of_run(ctx).masked(line.text));
   look_for_texts(ctx, line.text, writer);
 }
 
@@ -151,7 +157,9 @@ void MachineLog::look_for_texts(Context& ctx, std::string_view line, Writer writ
   for (const std::string& text : forbidden)
     if (const std::size_t at = text.empty() ? line.npos : line.find(text); at != line.npos) {
       note_witness(ctx);
-      return ctx.report(MachineReport::WroteForbiddenText{text, part_of_line_around(line, at)});
+      const SecretFilter& secrets = secrets_of_run(ctx);
+      const std::string shown = part_of_line_around(secrets.masked(line), secrets.masked(line.substr(0, at)).size());
+      return ctx.report(MachineReport::WroteForbiddenText{secrets.masked(text), shown});
     }
 }
 

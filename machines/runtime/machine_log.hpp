@@ -27,8 +27,9 @@ struct MachineLog {
   struct Writer {
     nodes::LastWords* last = nullptr;  ///< null if it has ended
     CommandRole role{};
-    UnhandledErrorWatch* errors = nullptr;  ///< likewise
-    bool begins_write = true;               ///< no other line precedes this one in the same write
+    UnhandledErrorWatch* errors = nullptr;   ///< likewise
+    bool begins_write = true;                ///< no other line precedes this one in the same write
+    std::optional<std::uint32_t> command{};  ///< as in MachineReport::Ended; nothing if it has ended
   };
   /// Throws std::runtime_error if it cannot fill the placeholders of a text.
   static MachineLog of_machine(const EquipmentOfRun&, ProcessId);
@@ -48,6 +49,7 @@ struct MachineLog {
   std::string group{};
   std::optional<MachineRole> exclusive{};
   std::uint64_t ready_lines = 0;  ///< how often it has said so
+  std::uint64_t writes = 0;       ///< that have ended a line
 
  private:
   void note_ready() {
@@ -56,7 +58,7 @@ struct MachineLog {
   }
   void see_line(Context&, const nodes::MachineOutput::Text&, Writer);
   void see_line_of_sdk(Context&, const nodes::MachineOutput::Text&, Writer);
-  void look_for_rules(Context&, const std::string& line) const;
+  void look_for_rules(Context&, const std::string& line, Writer) const;
   void look_for_texts(Context&, std::string_view line, Writer);
 };
 

@@ -19,6 +19,7 @@ void MachineStep::start_due_actions() {
     const auto started = computer_.start(ctx_, numbers_of_final_commands(group_).end + 1 + position, command);
     if (const auto* why = std::get_if<std::string>(&started)) ctx_.note("[" + *why + "]");
     else state_.actions[std::get<int>(started)] = {name};
+    if (std::holds_alternative<int>(started)) computer_.running_actions.insert(name);
     has_new_input_ = true;
   }
 }
@@ -30,10 +31,13 @@ bool MachineStep::has_running_action() const {
 void MachineStep::take_action_output(nodes::MachineOutput& output) {
   for (auto& [started, action] : state_.actions) {
     for (const auto& line : output.texts)
-      if (line.command == started && !line.text.empty()) action.last.see(line.text);
+      if (line.command == started && !line.text.empty())
+        action.last.see(ctx_.step().equipment->secrets().masked(line.text));
     for (const auto& end : output.ends) {
       if (end.command != started) continue;
       action.is_running = false;
+      computer_.running_actions.erase(action.name);
+      if (end.status == 0) computer_.effective_actions.insert(action.name);
       ctx_.note("[the action " + action.name + " " + words_for_status(end.status) + action.last.clause() + "]");
       ctx_.report(MachineReport::ActionEnded{action.name, end.status == 0});
       if (time_of_run() >= final_phase()) continue;  // the system would have no time to recover

@@ -30,6 +30,13 @@ struct MissingFeature {
   std::uint64_t record = 0;  ///< position in the trace of the first request
 };
 
+/// A port that a server must open again, and that is closed at the end of the run.
+struct ClosedPort {
+  ProcessId process{};
+  std::string name{};  ///< such as "TCP port 80"
+  Time since{};
+};
+
 /// A loop without syscalls, for which the simulated kernel has killed a program.
 struct KilledLoop {
   std::string machine{}, program{};
@@ -125,6 +132,7 @@ struct RunFacts {
   std::vector<ServerSpan> server_spans{};
   bool has_lasting_fault{};  ///< a fault that lasts, such as a loss or a full disk, has begun and has not ended
   std::vector<MissingFeature> missing_features{};
+  std::vector<ClosedPort> closed_ports{};
   /// Each binary or script that a machine executed: its path on the machine, and the host file behind it.
   std::set<std::pair<std::string, std::string>> programs{};
   std::vector<DiskLoss> disk_losses{};  ///< in the order in which they happened
@@ -141,7 +149,8 @@ struct RunFacts {
   std::optional<std::uint64_t> too_many_down_from{};  ///< position in the trace of the first crash beyond the bound
   Duration slowest_start{};  ///< the longest that a server took to become ready for the first time
   std::vector<KilledLoop> killed_loops{};
-  bool ends_at_preemption_point = false;  ///< a thread is still in a loop that "preempt_at" names
+  bool ends_at_preemption_point = false;      ///< a thread is still in a loop that "preempt_at" names
+  std::set<std::string> effective_actions{};  ///< that succeeded, or that a kill or a power loss interrupted
 };
 
 /// How often things happened.

@@ -12,7 +12,8 @@ struct KeyedMatch {
 };
 
 bool has_key_placeholder(std::string_view text);
-/// {key} stands for a whole word of letters, digits, '-' and '_'.
+/// {key} extends to the string's next text. At either end of the string, it extends to white space or a double quote,
+/// and it excludes the punctuation at the end of a sentence.
 std::optional<KeyedMatch> find_keyed_text(std::string_view text, std::string_view line);
 
 }  // namespace faultline

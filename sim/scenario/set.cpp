@@ -51,6 +51,21 @@ void append(std::string& text, json_text::Value container, const std::string& ad
   text.insert(at, container.size() > 0 ? ", " + addition : addition);
 }
 
+/// Removes a member of an object with one comma. The lines after it keep their numbers.
+void remove_member(std::string& text, json_text::Value object, json_text::Value removed) {
+  std::size_t begin = removed.key().begin();
+  std::size_t end = object.size() == 1 ? object.end() - 1 : removed.end();
+  for (const json_text::Value other : object.children()) {
+    if (other.begin() < removed.begin()) begin = other.end();
+    if (other.begin() <= removed.begin()) continue;
+    begin = removed.key().begin();
+    end = other.key().begin();
+    break;
+  }
+  const auto lines = std::ranges::count(std::string_view(text).substr(begin, end - begin), '\n');
+  text.replace(begin, end - begin, static_cast<std::size_t>(lines), '\n');
+}
+
 bool is_key_of_machine_group(std::string_view pointer, std::string_view key) {
   const std::vector<std::string> keys = json_text::split_pointer(pointer);
   return keys.size() == 3 && keys[0] == "machines" && keys[2] == key;
@@ -79,6 +94,10 @@ Outcome assign(std::string& text, const std::vector<std::string>& keys, const st
     if (at.is(JsonType::Object)) {
       const auto member = at.find(key);
       if (!member) return append(text, at, json_text::quote(key) + ": " + wrapped(keys, i + 1, value)), Outcome{};
+      if (i + 1 == keys.size() && value == "null") {
+        remove_member(text, at, *member);
+        return {};
+      }
       at = *member;
     } else if (at.is(JsonType::Array)) {
       if (key == "-") return append(text, at, wrapped(keys, i + 1, value)), Outcome{};

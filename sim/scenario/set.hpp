@@ -24,7 +24,8 @@ std::optional<std::string_view> key_of_shorthand(std::string_view pointer);
 ///
 /// A path is a JSON pointer or has dots; with dots, what follows `protocol.uses.` and
 /// `protocol.parameters.` is one key. `-` appends to a list. The value is JSON if it reads as JSON,
-/// otherwise a string. Objects on the way that are missing are made; `"processes": 5`,
+/// otherwise a string, and null removes an existing key. Objects on the way that are missing are made; `"processes":
+/// 5`,
 /// `"protocol": "P"` and `"expect": "ok"` become the objects that they are short for. The rest of
 /// the text stays as it is, lines included, so that later problems still name the user's lines.
 ///

@@ -15,10 +15,10 @@ set_target_properties(asio_store PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_B
 set(scripts aiming assertions clients dead_parts disks examples faults histories host_inputs lifetime lines packing
   regressions sanitizers shrinking snapshots
   story story_in_browser unsupported verdicts visible_files workloads
-  early_finish fast_mode final_reads known_failures adapters redirects roles
+  early_finish fast_mode final_reads known_failures adapters redirects roles happened
   calls decoded_calls explained_calls pcap containers default_checks output_rules syscall_faults)
 # Those that are not in `scripts` are too slow for `elsewhere`, or have their own PATH or mounts.
-foreach(name IN LISTS scripts ITEMS compose images small_disk wrong_services)
+foreach(name IN LISTS scripts ITEMS compose images secrets small_disk wrong_services)
   faultline_machine_test(${name} "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
 set_tests_properties(machines_disks machines_verdicts PROPERTIES LABELS "quick;one_build")

@@ -29,13 +29,13 @@ TEST_CASE("a model may name its kinds of fault, but only those that there are") 
   CHECK_THAT(fuzz_with(R"(["heal"])").err, Contains("only a scenario file can have it"));
 }
 
-TEST_CASE("fuzz warns of a model that allows no crash, delay or loss") {
+TEST_CASE("a campaign is inconclusive if its model allows no fault") {
   const Folder folder;
-  const std::string fuzz = "fuzz BasicBroadcast --runs 2 --jobs 1 --model ";
+  const std::string fuzz = "fuzz BasicBroadcast --runs 20 --jobs 1 --model ";
   const Ran ran = call(fuzz + folder.write("none.json", R"({"spared": [0]})"));
-  CHECK(ran.code == 0);
-  CHECK_THAT(ran.err, Contains("warning: the fault model allows no"));
-  CHECK_THAT(call(fuzz + folder.write("late.json", R"({"spared": [0], "late": true})")).err, !Contains("warning"));
+  CHECK(ran.code == 3);
+  CHECK_THAT(ran.out, Contains("no run had a random fault"));
+  CHECK(call(fuzz + folder.write("late.json", R"({"spared": [0], "late": true})")).code == 0);
 }
 
 TEST_CASE("a model that stops only a minority needs a group of machines that has one") {

@@ -123,7 +123,7 @@ TEST_CASE("a brief report and a sweep say that a fault never began") {
   const std::string file = scenario(folder, R"({"processes": 3, "protocol": "QuorumStore", "until": "2s",
     "workload": [{"think": "50ms"}], "faults": [{"at": "1s", "fault": "crash", "target": "leader"}]})");
   CHECK_THAT(call("run --brief " + file).out, Contains("never began"));
-  CHECK_THAT(call("sweep --seeds 1..2 " + file).out, Contains("a fault never began in 2"));
+  CHECK_THAT(call("sweep --seeds 1..2 " + file).out, Contains("2 inconclusive") && Contains("fault 0 (crash)"));
 }
 
 TEST_CASE("the story of many small faults still tells the one that matters, and does not call a slow leader cut off") {

@@ -1,7 +1,6 @@
 #include "tools/fuzz/fuzz_report.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <ostream>
 #include <set>
@@ -12,6 +11,7 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 #include "sim/fault/kill.hpp"
+#include "sim/scenario/shell_variables.hpp"
 #include "tools/explain/text.hpp"
 #include "tools/fuzz/open_runs.hpp"
 #include "tools/fuzz/tried_calls_report.hpp"
@@ -100,10 +100,9 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
       console.out << "  to find its decisive step: " << console.program << " explain " << quoted(k.file) << '\n';
     const SystemUnderTest& system = system_of(k.shrunk.scenario);
     std::vector<std::string> names = system.shell_variables(k.shrunk.scenario);
-    std::erase_if(names, [](const std::string& name) { return std::getenv(name.c_str()) == nullptr; });
-    if (!names.empty())
-      console.out << "  this needs " << enumerate(names)
-                  << " as in this shell; the file does not store variable values\n";
+    const auto values = variables_of_machines(k.shrunk.scenario);
+    std::erase_if(names, [&](const std::string& name) { return !values.at(name); });
+    if (!names.empty()) console.out << "  this needs the same values of " << enumerate(names) << '\n';
     if (const auto note = system.portability_note(); note && !k.shrunk.host_files.empty())
       console.out << "  " << *note << '\n';
   }
@@ -118,9 +117,10 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   if (campaign.baseline_seconds > 0)
     console.out << ", and the baseline for --regression " << approximate(campaign.baseline_seconds);
   console.out << '\n';
-  if (campaign.kept.empty() && report.tried.runs > 0) print_tried(campaign.tried, console);
+  const bool has_searched_on = campaign.kept.empty() || campaign.keeps_going;
+  if (has_searched_on && report.tried.runs > 0) print_tried(campaign.tried, console);
   print_tried_calls(campaign.tried.calls, console);
-  if (campaign.kept.empty()) print_tried_syscalls(campaign.tried.calls, console);
+  if (has_searched_on) print_tried_syscalls(campaign.tried.calls, console);
   if (report.idle > 0)
     console.out << console.paint(Style::Doubt, "warning: ") << "in " << counted(report.idle, "run")
                 << " no property could have been violated, or the service made no progress\n";
@@ -147,12 +147,11 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   const std::uint64_t without_verdict = report.without_memory + count_runs_without_verdict(report);
   if (without_verdict > 0)
     console.out << console.paint(Style::Doubt, "no verdict") << " for " << counted(without_verdict, "run") << '\n';
-  const bool has_vacant_role = std::ranges::any_of(report.roles, [](const auto& runs) { return runs.second == 0; });
   const std::string left = text_of_pairs_left(campaign.tried.calls, report.seconds);
   if (campaign.kept.size() > 1) print_groups_of_failures(campaign, console);
   if (!campaign.kept.empty())
     console.out << console.paint(Style::Bad, counted(campaign.kept.size(), "failure")) << '\n';
-  else if (without_verdict == 0 && (!report.open.empty() || !report.gaps.empty() || has_vacant_role))
+  else if (without_verdict == 0 && (!report.open.empty() || !report.gaps.empty()))
     console.out << console.paint(Style::Doubt, no_failure + ", but see the warnings") << left << '\n';
   else if (without_verdict == 0) console.out << console.paint(Style::Good, no_failure) << left << '\n';
 }
@@ -227,7 +226,7 @@ std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode 
     const std::string& file = campaign.files_of_open_runs.at(i);
     tests.push_back({word_for_open_runs(open.why), code, 0, open.text, file.empty() ? "" : console.command_for(file)});
   }
-  if (!report.missed_servers.empty()) tests.push_back({"servers", code, 0, report.missed_servers});
+  if (!report.missed_servers.empty()) tests.push_back({"coverage", code, 0, report.missed_servers});
   if (tests.empty())
     tests.push_back(
         {counted(report.runs, "run"), code, report.seconds,

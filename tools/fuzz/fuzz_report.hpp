@@ -30,6 +30,7 @@ struct FinishedCampaign {
   const TargetDescription* description = nullptr;
   double baseline_seconds = 0;  ///< the part of `shrinking_seconds` that prepared regression tests
   bool only_searches = false;
+  bool keeps_going = false;  ///< a failure does not end it, so its coverage means something
 
   const TargetDescription& system() const { return *description; }
 };

@@ -184,11 +184,6 @@ std::optional<FuzzTarget> find_target(const FuzzArguments& arguments, Console& c
     why = "--strategy cannot be used with " + system_of(*target->scenario).words().processes + ", which have their own";
   else if (description.fault_kinds) why = why_faults_are_missing(arguments, *target);
   else if (target->custom) {
-    const CustomModel& model = *target->custom;
-    if (model.only.empty() && model.crashes == 0 && !model.restarts && !model.late && !model.lost)
-      complain(
-          R"(warning: the fault model allows no crash, delay or loss; set "crashes", "restarts", "late" or "lost")",
-          console);
     for (const std::string& kind : target->custom->only)
       if (kind == about_kill.name || kind == name_of_stalls || kind == DiskFault::about.name ||
           kind == CallFault::about.name || kind == TerminateFault::about.name || kind == SyscallFault::about.name ||

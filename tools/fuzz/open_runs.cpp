@@ -98,13 +98,8 @@ void print_open_runs(const FinishedCampaign& campaign, const Console& console) {
     if (!file.empty()) console.out << "  " << console.command_for(file) << '\n';
   }
   if (!report.missed_servers.empty()) {
-    console.out << warning << "this campaign says nothing about faults\n";
+    console.out << console.paint(Style::Doubt, "inconclusive: ") << "this campaign has not tested what it should\n";
     print_below_warning(report.missed_servers, console);
-  }
-  for (const auto& [role, runs] : report.roles) {
-    if (runs > 0) continue;
-    console.out << warning << "no machine took the role " << printable(role) << " in any run\n";
-    print_below_warning("faults on that role had no effect; compare its string with the logs of `run --logs`", console);
   }
   if (!report.gaps.empty())
     console.out << warning << "programs used unsupported features, so they may behave differently on Linux\n";

@@ -1,10 +1,13 @@
 #include "tools/fuzz/simulation.hpp"
 
+#include "check/missed_plan.hpp"
 #include "faults/campaign.hpp"
 #include "faults/shrink.hpp"
 #include "faults/target.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/scenario/deploy.hpp"
+#include "tools/fuzz/missed_by_campaign.hpp"
+#include "tools/fuzz/signed_failure.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline {
@@ -29,16 +32,18 @@ void require_actors(const Scenario& scenario) {
 }
 
 CampaignResult run_campaign(const FuzzTarget& target, const CampaignSettings& settings) {
-  const FuzzReport report = fuzz(target, {.seed = settings.seed,
-                                          .runs = settings.runs,
-                                          .jobs = settings.jobs,
-                                          .second_seed = independent_second_seed(settings.seed)});
+  FuzzReport report = fuzz(target, {.seed = settings.seed,
+                                    .runs = settings.runs,
+                                    .jobs = settings.jobs,
+                                    .second_seed = independent_second_seed(settings.seed)});
   if (report.bugs.empty()) {
-    const bool is_judged = !is_vacuous(report) && report.without_memory == 0;
-    return {is_judged ? Verdict::Ok : Verdict::Inconclusive, report.runs, "", "", {}};
+    tools::note_what_campaign_missed(target, report);
+    const bool is_judged = !is_vacuous(report) && report.without_memory == 0 && report.missed_servers.empty();
+    return {is_judged ? Verdict::Ok : Verdict::Inconclusive, report.runs, "", report.missed_servers, {}};
   }
   const Bug& bug = report.bugs.front();
   Shrunk shrunk = shrink(target.make(bug.recipe), bug.failure);
+  shrunk.scenario = tools::with_all_signatures(shrunk.scenario, shrunk.failure, [] { return true; });
   shrunk.scenario.name.clear();  // these describe the input, whose faults and requests are gone
   shrunk.scenario.about.clear();
   return {Verdict::Violated, report.runs, shrunk.failure.check, shrunk.failure.text, std::move(shrunk.scenario)};
@@ -81,9 +86,11 @@ SimulationResult simulate_scenario(const Scenario& scenario) {
     result.is_up.push_back(run.is_up(p));
   };
   JudgedRun run = judged_run(scenario, deploy(scenario), {.at_end = copy_state});
+  require_plan_to_happen(scenario, run);
   result.verdict = run.ended == EndReason::Failed ? Verdict::Violated : verdict(run.findings);
   result.explanation = run.failure;
-  const auto first = std::ranges::find(run.findings, result.verdict, &Finding::verdict);
+  auto first = std::ranges::find(run.findings, Reason::NeverHappened, &Finding::reason);
+  if (first == run.findings.end()) first = std::ranges::find(run.findings, result.verdict, &Finding::verdict);
   if (run.failure.empty() && result.verdict != Verdict::Ok && first != run.findings.end())
     result.explanation = first->check + ": " + first->text;
   result.findings = std::move(run.findings);

@@ -33,11 +33,6 @@ void print_untried_syscalls(const std::vector<TriedSyscall>& pairs, const Consol
 }  // namespace
 
 void print_tried_syscalls(const TriedCalls& tried, const Console& console) {
-  for (const auto& [name, action] : tried.operator_actions)
-    if (action.succeeded == 0)
-      console.out << console.paint(Style::Doubt, "warning: ") << "the action " << printable(name)
-                  << (action.ended == 0 ? " never ran to its end" : " never succeeded")
-                  << "; to see why, add it to \"faults\" and use `run --logs`\n";
   for (const auto& [name, runs] : tried.alternatives)
     if (runs == 0)
       console.out << console.paint(Style::Doubt, "warning: ") << "no run used the alternative " << printable(name)

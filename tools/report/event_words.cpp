@@ -1,14 +1,10 @@
 #include "tools/report/event_words.hpp"
 
+#include "check/missed_plan.hpp"
 #include "sim/fault/trigger_moment.hpp"
 
 namespace faultline::tools {
 namespace {
-
-std::string how_often_it_came(const TriggerReport& report) {
-  if (report.seen == 0) return "never occurred";
-  return "occurred only " + std::to_string(report.seen) + " of " + std::to_string(report.needed) + " times";
-}
 
 std::string missed_in_words(const FaultTrigger& trigger, const TriggerReport& report) {
   return in_words(trigger) + ", but that event " + how_often_it_came(report);
@@ -50,15 +46,6 @@ std::string trigger_in_run(const Fault& fault, const FaultReport& report) {
 std::string ending_in_run(const Fault& fault, const FaultReport& report) {
   if (!was_ended_by_event(fault, report)) return "";
   return "until " + happened_with_count(*fault.until, report.until, moment_in_words);
-}
-
-std::string why_never_began(const FaultReport& report) {
-  if (report.when.is_missed()) return "its event " + how_often_it_came(report.when);
-  if (report.fault.contains(R"("within_bound")"))
-    return "it would have exceeded down_at_once, or no process matched its target, or the run had ended";
-  if (report.when.has_fired())
-    return "its event occurred, but no process matched its target, or the delay outlasted the run";
-  return "no process matched its target, or the run had ended";
 }
 
 std::vector<std::string> triggers_in_words(const Fault& fault, const FaultReport& report) {

@@ -21,9 +21,6 @@ inline Time beginning_of(const Fault& fault, const FaultReport& report) {
   return fault.when ? report.began_at.value_or(fault.at) : fault.at;
 }
 
-/// Why a fault did not begin, such as "its event never came".
-std::string why_never_began(const FaultReport&);
-
 /// What became of the triggers of a fault: "began when ...", "ended when ...", "was to end when ..., but ...".
 std::vector<std::string> triggers_in_words(const Fault&, const FaultReport&);
 

@@ -8,6 +8,7 @@
 
 #include "check/excuses.hpp"
 #include "check/expected.hpp"
+#include "check/missed_plan.hpp"
 #include "check/module_place.hpp"
 #include "sim/core/units.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
@@ -258,7 +259,7 @@ void print_faults(const RunResult& result, const Console& console) {
     std::string time = at == fault.end() ? "" : at->is_string() ? at->get<std::string>() : at->dump();
     if (fault.contains("when")) time = report.began_at ? time_text(*report.began_at) : "-";
     Table::Cell effect{report.what + ": " + grouped(report.effects)};
-    if (!report.began) effect = {"warning: never began: " + why_never_began(report), Style::Doubt};
+    if (!report.began) effect = {"never began: " + why_never_began(report), Style::Doubt};
     else if (report.effects == 0) effect = {"warning: did nothing (" + report.what + ": 0)", Style::Doubt};
     const std::string rest = fault_rest(with_names(fault, machines));
     table.row({{time, Style::Plain, true}, {fault.value("fault", "")}, {rest}, effect});
@@ -332,6 +333,7 @@ std::string verdict_text(const RunResult& result) {
   std::vector<std::string> names, gaps;
   std::size_t held = 0;
   for (const Finding& f : result.findings) {
+    if (f.reason == Reason::NeverHappened) return "inconclusive: " + readable(f.text);
     held += f.verdict == Verdict::Ok;
     const bool is_gap = f.module.empty() && f.reason == Reason::NotExercised;
     if (is_gap) gaps.push_back(f.check);
@@ -355,9 +357,6 @@ std::string verdict_text(const RunResult& result) {
 
 void print_verdict(const Loaded& loaded, const RunResult& result, const Console& console) {
   const Expect& expect = loaded.scenario.expect;
-  if (expect.is_unversioned && result.expected)
-    for (const std::string& surprise : surprises({expect.verdict, expect.properties}, result.findings))
-      console.out << "warning: " << surprise << "; add \"version\": 1 to the file to make this fail\n";
   const bool usual = expect == Expect{};
   const std::string text = verdict_text(result) + (result.expected && !usual ? ", as expected" : "");
   console.out << console.paint(result.expected ? Style::Good : style_of(result.verdict), text) << '\n';

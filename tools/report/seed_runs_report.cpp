@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
+#include "check/missed_plan.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/measured_text.hpp"
@@ -193,6 +194,11 @@ void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandFor
     table.row({{"digest", Style::Dim}, {digest_text(all.digest) + " (of all runs)"}});
     table.print(console);
     console.out << '\n';
+  }
+  for (const PropertyRow& row : all.properties) {
+    constexpr auto open = static_cast<std::size_t>(Verdict::Inconclusive);
+    if (quiet && row.like.check == check_of_plan)
+      console.out << "with seed " << row.first_seed[open] << ", " << readable(row.text[open]) << '\n';
   }
   std::string sum;
   for (Verdict v : {Verdict::Ok, Verdict::Violated, Verdict::Inconclusive})

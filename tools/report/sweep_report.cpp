@@ -69,7 +69,6 @@ std::string verdicts_text(const SweepTally& tally) {
   for (const auto& [verdict, count] : tally.verdicts)
     text += (text.empty() ? "" : ", ") + grouped(count) + " " + verdict;
   if (tally.ok_but_unexpected > 0) text += " (" + grouped(tally.ok_but_unexpected) + " not as expected)";
-  if (tally.with_skipped_fault > 0) text += " (a fault never began in " + grouped(tally.with_skipped_fault) + ")";
   if (tally.with_idle_fault > 0) text += " (a fault did nothing in " + grouped(tally.with_idle_fault) + ")";
   return text.empty() ? "no runs" : text;
 }
@@ -213,6 +212,10 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
     print_downtime_threshold(sweep, console);
   const auto unmeasured = std::ranges::find_if(rows, [](const SweepRow& row) { return !row.unmeasured.empty(); });
   if (unmeasured != rows.end()) print_wrapped("no latencies, because " + unmeasured->unmeasured, Style::Doubt, console);
+  const auto missed = std::ranges::find_if(rows, [](const SweepRow& row) { return !row.missed.empty(); });
+  if (missed != rows.end())
+    print_wrapped("inconclusive, first with seed " + std::to_string(missed->seed) + ": " + readable(missed->missed),
+                  Style::Doubt, console);
 }
 
 Plot plot_of(const Sweep& sweep, const std::vector<SweepRow>& rows, const std::vector<std::size_t>& shown) {

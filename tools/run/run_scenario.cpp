@@ -7,6 +7,7 @@
 #include "check/machine_history.hpp"
 #include "check/measure/machine_operations.hpp"
 #include "check/measure/recorder.hpp"
+#include "check/missed_plan.hpp"
 #include "check/stopped_run.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 #include "sim/fault/fault.hpp"
@@ -177,11 +178,13 @@ void add_failure(RunResult& result) {
                              .kind = PropertyKind::Safety,
                              .verdict = Verdict::Violated,
                              .judged = 1,
-                             .text = result.failure});
+                             .text = result.failure,
+                             .cause = name_of(result.failure_code)});
 }
 
 /// Fills in the results of the run, and compares them with what the scenario expects.
 void conclude(JudgedRun run, const Scenario& scenario, RunResult& result) {
+  require_plan_to_happen(scenario, run);
   static_cast<JudgedRun&>(result) = std::move(run);
   add_failure(result);
   judge_against(scenario.expect, result);

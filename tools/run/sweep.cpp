@@ -106,6 +106,8 @@ SweepRow run_one(const Sweep& sweep, std::uint64_t number) {
     row.values.push_back(v.value);
   }
   row.unmeasured = run.measured->unmeasured;
+  for (const Finding& f : run.findings)
+    if (f.reason == Reason::NeverHappened) row.missed = f.text;
   return row;
 }
 
@@ -121,7 +123,9 @@ SweepRow row_of_answer(const Sweep& sweep, const SweepColumns& columns, const An
   if (answer.how != Answer::How::Done) return lost_run(sweep, answer);
   const std::size_t end_of_line = answer.text.find('\n');
   auto row = std::get<SweepRow>(columns.row_of(csv_cells(std::string_view(answer.text).substr(0, end_of_line))));
-  row.unmeasured = answer.text.substr(end_of_line + 1);
+  const std::size_t end_of_second_line = answer.text.find('\n', end_of_line + 1);
+  row.unmeasured = answer.text.substr(end_of_line + 1, end_of_second_line - end_of_line - 1);
+  row.missed = answer.text.substr(end_of_second_line + 1);
   row.combination = answer.id / sweep.seeds();
   return row;
 }
@@ -139,7 +143,7 @@ WorkLimits limits_of_machine() {
 std::string answer_for_run(const Sweep& sweep, const SweepColumns& columns, std::uint64_t number) {
   try {
     const SweepRow row = run_one(sweep, number);
-    return csv_line_of(columns.cells_of(row)) + row.unmeasured;
+    return csv_line_of(columns.cells_of(row)) + row.unmeasured + '\n' + row.missed;
   } catch (const std::bad_alloc&) {
     throw;
   } catch (const MachineCannotStart&) {

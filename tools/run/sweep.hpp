@@ -76,6 +76,7 @@ struct SweepRow {
   std::vector<double> values{};  ///< of values_of(), with Sweep::messages; not a number where the run has none
   std::vector<std::size_t> lower_bounds{};  ///< the places of the values that are only lower bounds
   std::string unmeasured{};                 ///< Measurements::unmeasured; not kept in files
+  std::string missed{};                     ///< what never happened (check/missed_plan.hpp); not kept in files
   bool went_wrong() const { return !expected && verdict != "inconclusive" && !lacked_memory(); }
   /// Such a row says nothing about the scenario.
   bool lacked_memory() const { return verdict == "out-of-memory"; }
@@ -100,7 +101,7 @@ struct SweepOptions {
 /// runs. The rows do not depend on the number of jobs. Throws std::runtime_error if a run throws.
 void make_missing_runs(const Sweep&, const RunSet& done, const SweepOptions&);
 
-/// What a worker answers for the run with this number: the line of the row, and SweepRow::unmeasured.
+/// What a worker answers for the run with this number: the row, `unmeasured` and `missed`, each on a line.
 std::string answer_for_run(const Sweep&, const SweepColumns&, std::uint64_t number);
 /// A sweep measures; it does not look for runs that hang. So the limits are those of the machine.
 WorkLimits limits_of_machine();

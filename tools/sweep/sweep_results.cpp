@@ -27,6 +27,8 @@ void SweepTally::add(const SweepRow& row) {
   with_skipped_fault += row.values.at(skipped) > 0;
   with_idle_fault += row.values.at(idle) > 0;
   has_gone_wrong = has_gone_wrong || row.went_wrong();
+  const bool is_open = row.verdict == "inconclusive" && !row.expected;
+  if (is_open && (!row.missed.empty() || row.values.at(skipped) > 0)) has_missed_plan = true;
 }
 
 void SweepResults::add(SweepRow row) {

@@ -15,6 +15,7 @@ struct SweepTally {
   std::map<std::string, std::uint64_t> verdicts;
   std::uint64_t ok_but_unexpected = 0, with_skipped_fault = 0, with_idle_fault = 0;
   bool has_gone_wrong = false;
+  bool has_missed_plan = false;  ///< a run is unexpectedly inconclusive, and something in it never happened
 
   void add(const SweepRow&);
 };

@@ -155,9 +155,6 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
     if (!unavailable.empty()) complain(unavailable, console);
   }
   if (arguments.quiet && !arguments.json) warn_of_gaps(result.facts.gaps, console);
-  for (const auto& [role, machines] : result.facts.roles)
-    if (arguments.quiet && std::ranges::all_of(machines, [](const auto& machine) { return machine.second.empty(); }))
-      complain("warning: no machine took the role " + printable(role) + "; compare its string with the logs", console);
   if (!was_stopped) system.warn_after_run(loaded.scenario, result, console);
   for (const std::string& problem : outputs->problems()) complain(problem, console);
   for (const auto& problem : {no_history, no_table})
@@ -215,6 +212,12 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again,
                        ? run_extensions().run_seeds_on_ranks(*arguments.ranks, loaded, first, last, progress, measure)
                        : GuardedSeedRuns{run_seeds(loaded, first, last, jobs, Interrupt::asked(), progress, measure)};
   if (progress) console.show_progress("");
+  if (!all.runs.killed_loops.empty() && !all.runs.interrupted) {
+    Scenario seeded = loaded.scenario;
+    seeded.seed = all.runs.seed_of_killed_loops;
+    NeededSettings needed{system_of(seeded).settings_for_loops(seeded, all.runs.killed_loops)};
+    if (!needed.values.empty()) throw needed;
+  }
   const bool has_no_runs = all.code == own_failure || all.code == bad_input;
   const int code = has_no_runs ? all.code : report_seed_runs(arguments, loaded, all.runs, console, test);
   if (all.trouble.empty()) return code;
@@ -366,6 +369,7 @@ int run_files(const RunArguments& arguments, const std::vector<std::string>& fil
     summary += (summary.empty() ? "" : ", ") + grouped(counts[code]) + " " + what;
   }
   if (Interrupt::asked()) summary += ", then interrupted";
+  if (worst == as_expected && tests.size() < files.size()) worst = open_question;
   if (!arguments.json) console.out << counted(files.size(), "scenario") << ": " << summary << '\n';
   return finish(arguments, tests, worst, console);
 }

@@ -91,6 +91,8 @@ class Campaign:
             pairs = f", which tried {sum(n > 0 for n in counts)} of {len(counts)} pairs of call and fault"
             return f"ok: no failure in {self.runs} runs" + (pairs if counts else "")
         lines = [f"{self.verdict}: no verdict after {self.runs} runs"]
+        if "missed_servers" in self.json:
+            lines.append(self.json["missed_servers"])
         for cause in self.json.get("inconclusive", []):
             lines.append(f"run {cause['first_run']}: {cause['text']}")
             if cause.get("file"):
