@@ -12,6 +12,11 @@
 
 namespace faultline {
 
+/// What is added to the number of an item to get its message in this log. So logs share messages, as in Maelstrom.
+static std::int64_t shift_of_log(const std::string& key, bool repeats_values) {
+  return repeats_values ? (key.front() - '0') * most_nodes : 0;
+}
+
 struct KafkaWorkload {
   static constexpr std::string_view name = "MaelstromKafka";
   using Port = MessageLogs;
@@ -23,7 +28,18 @@ struct KafkaWorkload {
   Port::Offsets consumed;                            // the offset of the last message that it has got
   Port::Offsets checked = next;  // its polls and probes have returned the messages below these offsets
   Port::Offsets sent;            // the highest offset of its own messages
+  bool repeats_values = false;
 
+  void widen(Context& ctx) {
+    repeats_values = true;
+    ctx.report(NodeReport::RepeatsValues{});
+  }
+  static std::int64_t message_of(const Port::Send& e, bool repeats_values) {
+    return number_of_item(e.item) + shift_of_log(key_of(e), repeats_values);
+  }
+  static std::int64_t item_of(const std::string& key, std::int64_t message, bool repeats_values) {
+    return message < 0 ? message : message - shift_of_log(key, repeats_values);
+  }
   static std::string key_of(const Port::Send& e) { return std::to_string(e.key % 3); }
   static std::vector<std::string> keys_of(const Port::Send& e) { return {key_of(e)}; }
   static std::string with_offsets(const std::string& type, const Port::Offsets& offsets) {
@@ -31,8 +47,8 @@ struct KafkaWorkload {
     for (const auto& [key, offset] : offsets) members[key] = {offset};
     return "\"type\":\"" + type + "\",\"offsets\":" + to_json_text({members});
   }
-  static std::string body_of(const Port::Send& e) {
-    return "\"type\":\"send\",\"key\":\"" + key_of(e) + "\",\"msg\":" + std::to_string(number_of_item(e.item));
+  std::string body_of(const Port::Send& e) const {
+    return "\"type\":\"send\",\"key\":\"" + key_of(e) + "\",\"msg\":" + std::to_string(message_of(e, repeats_values));
   }
   std::string body_of(const Port::Poll&) const { return with_offsets("poll", next); }
   std::string body_of(const Port::Commit&) const { return with_offsets("commit_offsets", consumed); }
@@ -88,7 +104,7 @@ struct KafkaWorkload {
     if (!result) return false;
     NodeReport::Found found;
     for (const auto& [key, entries] : result->logs)
-      for (const Port::Entry& entry : entries) found.values.push_back(entry.message);
+      for (const Port::Entry& entry : entries) found.values.push_back(item_of(key, entry.message, repeats_values));
     ctx.report(found);
     return checked != before;
   }
@@ -124,9 +140,10 @@ class MessageLogsChecker final : public Checker {
     const Seen now{o.process, o.at, o.record};
     if (auto* e = o.as<Port::Send>()) {
       key = KafkaWorkload::key_of(*e);
-      message = number_of_item(e->item);
+      message = KafkaWorkload::message_of(*e, repeats_values_);
       logs_[key].sent.insert(message);
     } else if (o.request) key.clear();
+    else if (o.as<NodeReport::RepeatsValues>()) repeats_values_ = true;
     else if (auto* e = o.as<Port::Sent>()) sent(now, key, {e->offset, message});
     else if (o.as<RequestFailed>() && !key.empty()) logs_[key].sent.erase(message);
     else if (auto* e = o.as<Port::Committed>()) committed(now, e->offsets);
@@ -135,7 +152,7 @@ class MessageLogsChecker final : public Checker {
       for (const auto& [polled, entries] : e->logs) {
         for (const Port::Entry& entry : entries) {
           logs_[polled].place(entry.offset, entry.message, reporter(now, polled));
-          polled_.insert(entry.message);
+          polled_.insert(KafkaWorkload::item_of(polled, entry.message, repeats_values_));
         }
         polls_.push_back({now, polled, e->from.at(polled), entries});
       }
@@ -170,7 +187,7 @@ class MessageLogsChecker final : public Checker {
     const bool may_lose = has_any_crash(run);
     Goals goals(tally_, run, "POLLED");
     for (const Acknowledged& a : acknowledged_) {
-      const bool is_polled = polled_.contains(a.entry.message);
+      const bool is_polled = polled_.contains(KafkaWorkload::item_of(a.key, a.entry.message, repeats_values_));
       if (!is_polled && may_lose) continue;
       goals.add(a.seen.at, is_polled, a.seen.record, [&] {
         return Violation{
@@ -187,7 +204,7 @@ class MessageLogsChecker final : public Checker {
       tally_.judged(found.property);
       if (found.holds) return;
       Violation violation{found.code, found.text, {seen.by, seen.at, key}};
-      for (const std::int64_t number : found.numbers) violation.values.emplace_back(std::to_string(number));
+      for (const history::Value& value : found.values) violation.values.emplace_back(history::to_text(value));
       tally_.broken(found.property, seen.record, [&] { return violation; });
     };
   }
@@ -216,7 +233,8 @@ class MessageLogsChecker final : public Checker {
   std::map<std::string, history::OffsetLog> logs_;
   std::vector<Poll> polls_;
   std::vector<Acknowledged> acknowledged_;
-  std::set<std::int64_t> polled_;  // the messages that a poll or a probe has returned
+  std::set<std::int64_t> polled_;  // the items that a poll or a probe has returned
+  bool repeats_values_ = false;
   Tally tally_;
 };
 

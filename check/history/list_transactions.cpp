@@ -80,7 +80,7 @@ class Lists {
         return;
       }
       if (!agrees(own, *list))
-        d_.add("internal", Isolation::SnapshotIsolation,
+        d_.add("internal", Isolation::ReadAtomic,
                text(i) + " contradicts itself: its read of key " + to_text(parts[1]) +
                    " does not match what it had read or appended before\n",
                {i});
@@ -193,7 +193,7 @@ class Lists {
       if (!read.before_append || foreign != length) continue;
       const auto [at, fresh] = updater.try_emplace(length, read.transaction);
       if (!fresh && at->second != read.transaction)
-        d_.add("lost-update", Isolation::SnapshotIsolation,
+        d_.add("lost-update", Isolation::CursorStability,
                "both appended to key " + to_text(*key.key) + " after they had read the same list from it:\n" +
                    text(at->second) + "\n" + text(read.transaction) + "\n",
                {at->second, read.transaction});

@@ -61,7 +61,7 @@ enum class Form : std::uint8_t { Keyed, Either, Plain };
 /// Infers from one invocation whether the values of the history include keys. A write of ["k" 1] is ambiguous. A read
 /// has no argument, but some histories put its result into the invocation. So in a read, both ["k" nil] and ["k" 1]
 /// name a key.
-Form form_of(const Event& event, const Function& f) {
+Form form_of(const Event& event, const Function& f, const Model& model) {
   const auto* pair = event.value.as<Value::List>();
   if (event.key || !pair || pair->size() != 2) return Form::Plain;
   const Value& second = (*pair)[1];
@@ -70,7 +70,8 @@ Form form_of(const Event& event, const Function& f) {
     case Takes::Nothing:
       return (*pair)[0].as<Value::List>() ? Form::Plain : Form::Keyed;
     case Takes::Value:
-      return Form::Either;
+      if (!model.wanted || model.wanted(f.name, event.value).empty()) return Form::Either;
+      return model.wanted(f.name, second).empty() ? Form::Keyed : Form::Plain;
     case Takes::Number:
       return second.as<std::int64_t>() ? Form::Keyed : Form::Plain;
     case Takes::Text:
@@ -202,7 +203,7 @@ class Assembly {
       if (source_.entries()[i].role != EventRole::Invocation) continue;
       const Event event = named(source_.at(i));
       const Function* f = model_.find(event.function);
-      const Form form = f ? form_of(event, *f) : Form::Either;
+      const Form form = f ? form_of(event, *f, model_) : Form::Either;
       if (form == Form::Plain) return false;
       any = any || form == Form::Keyed;
     }

@@ -97,7 +97,7 @@ class Registers {
       if (!expected) own.read = &parts[2], key.reads.push_back({i, own.read});
       if (!expected || *expected == parts[2]) continue;
       key.unexpected.push_back({i, &parts[2]});
-      d_.add("internal", Isolation::SnapshotIsolation,
+      d_.add("internal", Isolation::ReadAtomic,
              text(i) + " contradicts itself: it read " + to_text(parts[2]) + " from key " + to_text(parts[1]) +
                  " after it had read or written " + to_text(*expected) + "\n",
              {i});
@@ -131,7 +131,7 @@ class Registers {
     for (const Update& u : key.updates) {
       const auto [at, fresh] = next.try_emplace(*u.read, &u);
       if (!fresh)
-        d_.add("lost-update", Isolation::SnapshotIsolation,
+        d_.add("lost-update", Isolation::CursorStability,
                "both wrote key " + to_text(*key.key) + " after they had read " + to_text(*u.read) + " from it:\n" +
                    text(at->second->transaction) + "\n" + text(u.transaction) + "\n",
                {at->second->transaction, u.transaction});

@@ -39,6 +39,9 @@ bool judge_read(const History&, Dependencies&, const Writes&, std::size_t reader
 /// allows that.
 Dependencies dependencies_of_answered_lists(const History&);
 
+/// Adds the Session and RealTime edges between the committed transactions, and finishes the graph.
+Dependencies with_orders(const History&, Dependencies);
+
 /// A transaction and the value that it wrote to a key.
 using Writer = std::pair<Node, const Value*>;
 

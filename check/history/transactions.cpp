@@ -7,6 +7,7 @@
 #include "check/history/isolation/isolation_levels.hpp"
 #include "check/history/isolation/lost_writes.hpp"
 #include "check/history/isolation/version_search.hpp"
+#include "check/history/isolation/visibility_search.hpp"
 #include "check/history/models.hpp"
 #include "check/history/transaction_values.hpp"
 #include "sim/core/vocabulary.hpp"
@@ -85,13 +86,6 @@ void add_real_time(const History& history, Dependencies& d) {
   }
 }
 
-Dependencies with_orders(const History& history, Dependencies d) {
-  add_sessions(history, d);
-  add_real_time(history, d);
-  d.graph.finish();
-  return d;
-}
-
 /// Judges one history at any level. It keeps what it has found out, because the levels imply each other.
 class LevelJudge {
  public:
@@ -121,12 +115,15 @@ class LevelJudge {
     for (const Isolation weaker : levels_by_strength)
       if (found.empty() && implies(level, weaker) && dilemmas_.contains(weaker))
         found.push_back(anomaly_of(history_, d, weaker, dilemmas_.at(weaker)));
+    if (found.empty() && missed_write_) found.push_back(*missed_write_);
     for (Anomaly& a : found)  // read uncommitted allows it if a transaction without answer has aborted
       if (const auto [cycles, order] = rules_of(a.forbidden_from);
           cycles == Cycles::OfWrites && holds(a.forbidden_from) == true)
         a.forbidden_from = level_with({Cycles::OfWritesAndReads, order});
-    std::ranges::stable_sort(found, {},
-                             [](const Anomaly& a) { return std::ranges::find(levels_by_strength, a.forbidden_from); });
+    std::ranges::stable_sort(found, {}, [](const Anomaly& a) {
+      return std::pair(std::ranges::find(levels_by_strength, level_with(rules_of(a.forbidden_from))),
+                       has_visibility_rules(a.forbidden_from));
+    });
     return found;
   }
 
@@ -146,13 +143,14 @@ class LevelJudge {
 
   std::optional<bool> holds(Isolation asked, std::uint64_t most_steps) {
     const LevelRules rules = rules_of(asked);
-    const Isolation level = level_with(rules);
+    const Isolation level = has_visibility_rules(asked) ? asked : level_with(rules);
     for (const auto& [other, kept] : known_)
       if (kept ? implies(other, level) : implies(level, other)) return kept;
     const Dependencies& d = dependencies(level);
     const auto is_forbidden = [&](const Anomaly& a) { return implies(level, a.forbidden_from); };
     if (std::ranges::any_of(d.anomalies, is_forbidden) || find_cycle(d.graph, rules.kinds(), rules.is_snapshot()))
       return known_[level] = false;
+    if (has_visibility_rules(level)) return search(level, most_steps);
     // Where no edge depends on the order of the other versions, any order of the graph will do for them.
     if (rules.cycles < Cycles::WithoutAdjacentReadWrites || d.open.empty() || (has_lists_ && !rules.is_snapshot()))
       return known_[level] = true;
@@ -165,8 +163,10 @@ class LevelJudge {
   std::optional<bool> search(Isolation level, std::uint64_t most_steps) {
     if (stopped_ || spent_[level] >= most_steps) return std::nullopt;
     spent_[level] = most_steps;
-    VersionOrders result =
-        search_version_orders(history_, all_, rules_of(level), {.steps = most_steps, .stop = limits_.stop});
+    const SearchLimits limits{.steps = most_steps, .stop = limits_.stop};
+    VersionOrders result = has_visibility_rules(level) ? search_commit_orders(history_, all_, has_lists_, level, limits)
+                                                       : search_version_orders(history_, all_, rules_of(level), limits);
+    if (result.anomaly) missed_write_ = std::move(result.anomaly);
     steps_ += result.steps, stopped_ = result.stopped;
     if (result.dilemma) dilemmas_.emplace(level, std::move(*result.dilemma));
     if (result.exists) known_[level] = *result.exists;
@@ -198,12 +198,20 @@ class LevelJudge {
   const SearchLimits& limits_;
   std::map<Isolation, bool> known_;           // whether a level holds
   std::map<Isolation, Dilemma> dilemmas_;     // of the levels that the search has refuted
+  std::optional<Anomaly> missed_write_;       // that refutes a level with visibility rules
   std::map<Isolation, std::uint64_t> spent_;  // the highest limit that the search of a level has had
   std::uint64_t steps_ = 0;
   bool stopped_ = false;
 };
 
 }  // namespace
+
+Dependencies with_orders(const History& history, Dependencies d) {
+  add_sessions(history, d);
+  add_real_time(history, d);
+  d.graph.finish();
+  return d;
+}
 
 bool is_transactional(const Model& model) {
   return model.name == ListAppend::name || model.name == ReadWriteRegisters::name;

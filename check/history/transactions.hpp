@@ -3,7 +3,7 @@
 // After Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", VLDB 2020: what
 // transactions read tells in which order values were written, and so which transaction comes before which. A level
 // forbids some circles of these dependencies (Adya, "Weak Consistency", 1999). That takes linear time. Where the reads
-// leave the order of writes open, a search decides (version_search.hpp).
+// leave the order of writes open, a search decides (version_search.hpp, visibility_search.hpp).
 //
 // So a history is `Ok` if and only if some order of the writes, and some outcome of the transactions without answer,
 // has no anomaly that the level forbids.
@@ -36,6 +36,19 @@ enum class Isolation : std::uint8_t {
   StrongReadUncommitted,
   StrongReadCommitted,
   StrongSnapshotIsolation,
+  // Read committed with rules for what a read must see (isolation_levels.hpp).
+  CursorStability,
+  MonotonicAtomicView,
+  MonotonicView,
+  MonotonicSnapshotRead,
+  ReadAtomic,
+  UpdateAtomic,
+  CausalCerone,
+  Prefix,
+  ParallelSnapshotIsolation,
+  ConsistentView,
+  ForwardConsistentView,
+  UpdateSerializable,
 };
 inline constexpr std::string_view isolation_names[] = {"read-uncommitted",
                                                        "read-committed",
@@ -49,7 +62,19 @@ inline constexpr std::string_view isolation_names[] = {"read-uncommitted",
                                                        "strong-session-snapshot-isolation",
                                                        "strong-read-uncommitted",
                                                        "strong-read-committed",
-                                                       "strong-snapshot-isolation"};
+                                                       "strong-snapshot-isolation",
+                                                       "cursor-stability",
+                                                       "monotonic-atomic-view",
+                                                       "monotonic-view",
+                                                       "monotonic-snapshot-read",
+                                                       "read-atomic",
+                                                       "update-atomic",
+                                                       "causal-cerone",
+                                                       "prefix",
+                                                       "parallel-snapshot-isolation",
+                                                       "consistent-view",
+                                                       "forward-consistent-view",
+                                                       "update-serializable"};
 /// Also knows the other names that Elle has for these levels, such as "strong-session-serializable" and "PL-2".
 std::optional<Isolation> isolation_named(std::string_view);
 /// Whether `stronger` forbids all that `weaker` forbids.

@@ -50,9 +50,10 @@ std::string reason(const History& history, const DependencyGraph::Edge& e, const
     case RealTime:
       return from + " had returned (" + to_text(history.operations[e.from].returned) + ") before " + to +
              " was invoked (" + to_text(history.operations[e.to].invoked) + ")";
+    case Forced:
+      return "the other order of their commits leads to a cycle too";
     case Relayed:
     case Observed:
-    case Forced:
       break;
   }
   return "";

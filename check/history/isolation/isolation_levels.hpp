@@ -7,6 +7,9 @@
 // is no proof while the order of some writes is open, so version_search.hpp then searches these orders, with
 // topological_order.hpp as its incremental cycle detector. That problem is NP-complete: at the step limit the verdict
 // is inconclusive. cycle_story.hpp names and explains a cycle.
+//
+// The other levels have the cycles of read committed, and rules for which transactions a read must see, after Cerone,
+// Bernardi and Gotsman (CONCUR 2015). visibility_search.hpp decides them.
 #pragma once
 #include "check/history/transactions.hpp"
 
@@ -43,7 +46,23 @@ inline constexpr Isolation levels_by_strength[] = {Isolation::ReadUncommitted,
                                                    Isolation::StrongSnapshotIsolation,
                                                    Isolation::StrictSerializable};
 
+/// A read must not miss the write of a transaction that is visible to it. Each rule is a bit, and makes more visible.
+enum Visibility : std::uint8_t {
+  ObservedWriters = 1,      ///< those whose values an earlier step has read
+  OverwrittenWriters = 2,   ///< the earlier writers of a key that an earlier step has written
+  AtomicView = 4,           ///< later steps count too
+  WritersOfUpdatedKey = 8,  ///< the earlier writers of the key that is read, if the transaction writes it too
+  TransitiveReads = 16,     ///< those whose values a visible transaction has read
+  TransitiveWrites = 32,    ///< those that a visible transaction has overwritten
+  WholePrefix = 64,         ///< all that committed before a visible transaction
+  SerialUpdates = 128,      ///< transactions that write are serializable, also with any one that only reads
+};
+
 LevelRules rules_of(Isolation);
 Isolation level_with(LevelRules);
+/// The bits of Visibility that the level promises.
+unsigned visibility_of(Isolation);
+/// Whether the level forbids more than the cycles of its LevelRules.
+bool has_visibility_rules(Isolation);
 
 }  // namespace faultline::history

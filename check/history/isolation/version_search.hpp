@@ -35,6 +35,7 @@ struct VersionOrders {
   std::optional<Dilemma> dilemma{};
   std::uint64_t steps = 0;
   bool stopped = false;
+  std::optional<Anomaly> anomaly{};  ///< search_commit_orders() returns it in place of a dilemma
 };
 
 /// For snapshot isolation and stronger levels. The dependencies must be finished, and must have no anomaly and no cycle

@@ -370,9 +370,10 @@ void doubt_last_value(const CutValue& cut, const Model& model, Reading& reading,
     reading.doubts.push_back(
         {Doubt::Topic::Value, question, [=](History& history) { history.operations[index].result = whole; }});
 
-  // A counter returns numbers that no operation names.
+  // A counter or a log returns numbers that no operation names.
   const auto* number = last->result.as<std::int64_t>();
-  const bool counts = std::ranges::any_of(model.functions, [](const Function& f) { return f.takes == Takes::Number; });
+  const bool counts =
+      last->function == "send" || std::ranges::contains(model.functions, Takes::Number, &Function::takes);
   if (!number || !counts || !can_count_further(reading.history, *number)) return;
   reading.doubts.push_back({Doubt::Topic::Value, question, [=](History& history) {
                               Operation& o = history.operations[index];

@@ -13,10 +13,15 @@ namespace faultline::history {
 namespace {
 
 using EventMemberName = std::pair<std::string_view, edn::Form * EventMembers::*>;
-constexpr EventMemberName event_member_names[] = {
-    {"process", &EventMembers::process}, {"type", &EventMembers::type},      {"f", &EventMembers::f},
-    {"key", &EventMembers::key},         {"value", &EventMembers::value},    {"time", &EventMembers::time},
-    {"index", &EventMembers::index},     {"final?", &EventMembers::is_final}};
+constexpr EventMemberName event_member_names[] = {{"process", &EventMembers::process},
+                                                  {"type", &EventMembers::type},
+                                                  {"f", &EventMembers::f},
+                                                  {"key", &EventMembers::key},
+                                                  {"value", &EventMembers::value},
+                                                  {"time", &EventMembers::time},
+                                                  {"index", &EventMembers::index},
+                                                  {"final?", &EventMembers::is_final},
+                                                  {"seek-to-beginning?", &EventMembers::seeks}};
 
 /// The member that an option names. Null if the event lacks it, or if the option says that there is none.
 edn::Form* chosen_member(edn::Form& map, const std::string& name) {
@@ -79,7 +84,7 @@ std::optional<Stamp> stamp_of_date(std::string_view text) {
 }  // namespace
 
 bool EventMembers::has(const edn::Form& form) const {
-  const edn::Form* const all[] = {process, type, f, key, value, time, index, is_final, stamp, result};
+  const edn::Form* const all[] = {process, type, f, key, value, time, index, is_final, seeks, stamp, result};
   return std::ranges::find(all, &form) != std::end(all);
 }
 

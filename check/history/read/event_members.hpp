@@ -10,7 +10,7 @@ namespace faultline::history {
 /// The members of an event that count. Null: it has none.
 struct EventMembers {
   edn::Form *process = nullptr, *type = nullptr, *f = nullptr, *key = nullptr, *value = nullptr, *time = nullptr,
-            *index = nullptr, *is_final = nullptr, *stamp = nullptr;
+            *index = nullptr, *is_final = nullptr, *seeks = nullptr, *stamp = nullptr;
   edn::Form* result = nullptr;  ///< the same as `value`, unless it is mapped
 
   bool has(const edn::Form&) const;

@@ -35,6 +35,8 @@ bool is_nemesis(const edn::Form* process) {
   return process && (process->text == "nemesis" || process->text == ":nemesis" || process->text == "Nemesis");
 }
 
+bool is_true_member(const edn::Form* form) { return form && form->kind == edn::Kind::Boolean && form->number != 0; }
+
 std::string word_of_member(const edn::Form* form, const char* name) {
   if (!form || form->kind == edn::Kind::Nil) return "";
   if (!is_name(*form)) throw UnfitRecord(*form, std::string(name) + " must be a word, found " + shown(*form));
@@ -209,7 +211,7 @@ void EventSource::read_event(Record& record, const TextWindow& window) {
   signs_.add(members, event, store_.entries.empty() ? nullptr : &store_.entries.back());
   if (members.key) event.key = *members.key;  // copied, because a mapped key may be part of the value
   if (edn::Form* value = event.type == "invoke" ? members.value : members.result) event.value = std::move(*value);
-  event.is_final = members.is_final && members.is_final->kind == edn::Kind::Boolean && members.is_final->number != 0;
+  event.is_final = is_true_member(members.is_final) || (event.function == "assign" && is_true_member(members.seeks));
   if (!signs_.follows_stamps() && event.at == Moment::untimed) members.stamp = nullptr;  // an unused member, then
   keep(event);
   if (!is_past_limit_) unused_.add(record.map, members, store_.entries.back());

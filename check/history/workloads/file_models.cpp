@@ -18,6 +18,21 @@ std::string_view wanted_by_bank(std::string_view function, const Value& argument
                                                                       : "[from to amount], with 0 <= amount < 2^31";
 }
 
+bool is_kafka_step(const Value& step) {
+  const auto* parts = step.as<Value::List>();
+  if (!parts || parts->empty()) return false;
+  if (parts->front() == Value("poll")) return parts->size() <= 2;
+  return parts->front() == Value("send") && parts->size() == 3 && !parts->back().as<Value::List>();
+}
+
+std::string_view wanted_by_log(std::string_view function, const Value& argument) {
+  const auto* list = argument.as<Value::List>();
+  if (function == "assign" || function == "subscribe") return list ? "" : "a list of keys";
+  if (argument.nil() || (list && std::ranges::all_of(*list, is_kafka_step))) return "";
+  if (function == "txn") return "a list of steps [:send key message] or [:poll]";
+  return argument.as<std::int64_t>() ? "" : "an integer, or a list of steps [:send key message] or [:poll]";
+}
+
 /// A workload without a sequential object needs only the parts of a model that reading a history uses.
 Model model_of_row(const Row& row) {
   Model model = *find_model(row.object.empty() ? Register::name : row.object);
@@ -27,7 +42,8 @@ Model model_of_row(const Row& row) {
   model.observes = [](const Operation& o) { return o.argument.nil() || o.function == "poll"; };
   model.initial = &row == &bank_full ? "the opening balance of each account, from 0 to 2^31 - 1" : "";
   model.starts_with = is_amount;
-  model.wanted = &row == &bank_full ? wanted_by_bank : nullptr;
+  if (&row == &bank_full) model.wanted = wanted_by_bank;
+  if (&row == &offset_log) model.wanted = wanted_by_log;
   return model;
 }
 

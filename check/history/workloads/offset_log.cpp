@@ -4,8 +4,8 @@
 
 namespace faultline::history {
 
-void OffsetLog::place(std::int64_t offset, std::int64_t message, const Report& report) {
-  const std::int64_t first_message = message_at_.try_emplace(offset, message).first->second;
+void OffsetLog::place(std::int64_t offset, const Value& message, const Report& report) {
+  const Value& first_message = message_at_.try_emplace(offset, message).first->second;
   const std::int64_t first_offset = offset_of_.try_emplace(message, offset).first->second;
   report({first_message == message,
           "OFFSET",
@@ -21,7 +21,7 @@ void OffsetLog::place(std::int64_t offset, std::int64_t message, const Report& r
           message});
 }
 
-void OffsetLog::acknowledge(std::uint64_t client, std::int64_t offset, std::int64_t message, const Report& report) {
+void OffsetLog::acknowledge(std::uint64_t client, std::int64_t offset, const Value& message, const Report& report) {
   place(offset, message, report);
   if (const auto last = last_offsets_.find(client); last != last_offsets_.end())
     report({last->second < offset,
@@ -33,7 +33,7 @@ void OffsetLog::acknowledge(std::uint64_t client, std::int64_t offset, std::int6
   last_offsets_[client] = offset;
 }
 
-void OffsetLog::check_polled(std::int64_t from, std::int64_t offset, std::int64_t message, const Report& report) const {
+void OffsetLog::check_polled(std::int64_t from, std::int64_t offset, const Value& message, const Report& report) const {
   report({sent.contains(message),
           "NOCREATE",
           "polled-but-not-sent",

@@ -12,8 +12,15 @@ inline constexpr Function of_set_full[] = {{"add", Takes::Value}, read}, of_broa
                           of_bank[] = {transfer, read};
 inline constexpr Function of_total_queue[] = {
     Queue::functions[0], Queue::functions[1], {"drain", Takes::Nothing, Returns::Value}};
-inline constexpr Function of_log[] = {{"send", Takes::Number, Returns::Value},
-                                      {"poll", Takes::Number, Returns::Value, true}};
+/// Only Jepsen's kafka has the functions from txn on.
+inline constexpr Function of_log[] = {{"send", Takes::Value, Returns::Value},
+                                      {"poll", Takes::Value, Returns::Value, true},
+                                      {"txn", Takes::Value, Returns::Value},
+                                      {"assign", Takes::Value},
+                                      {"subscribe", Takes::Value},
+                                      {"crash"},
+                                      {"debug-topic-partitions"}};
+inline constexpr Function of_unique_ids[] = {{"generate", Takes::Nothing, Returns::Value}};
 inline constexpr Function of_fenced_lock[] = {{"acquire", Takes::Nothing, Returns::Value},
                                               {"release", Takes::Nothing, Returns::Success}};
 
@@ -39,8 +46,9 @@ inline constexpr Row bank_full{"bank-full", "", of_bank, bank.promise, bank.unex
 inline constexpr Row offset_log{"log", "", of_log, "no message is lost, duplicated or reordered",
                                 "no send was acknowledged"};
 inline constexpr Row fenced_lock{"fenced-lock", "", of_fenced_lock, "fencing tokens grow", "no lock was granted twice"};
-inline constexpr const Row* with_own_name[] = {&set_full,    &broadcasts, &counter_bounds, &pn_counter,
-                                               &total_queue, &bank_full,  &offset_log,     &fenced_lock};
+inline constexpr Row unique_ids{"unique-ids", "", of_unique_ids, "no ID repeats", "fewer than two IDs were generated"};
+inline constexpr const Row* with_own_name[] = {&set_full,  &broadcasts, &counter_bounds, &pn_counter, &total_queue,
+                                               &bank_full, &offset_log, &fenced_lock,    &unique_ids};
 
 inline const Row* named(std::string_view name) {
   if (find_model(name)) return nullptr;  // a program has made a model of its own known by this name

@@ -23,7 +23,8 @@ const Row* of_history(const History& history, const Model& model, const BankRule
 }
 
 WorkloadVerdict judge(const Row& row, const History& history, const BankRules& rules) {
-  const bool has_elements = row.object == Set::name || row.object == Queue::name || &row == &offset_log;
+  const bool has_elements =
+      row.object == Set::name || row.object == Queue::name || &row == &offset_log || &row == &unique_ids;
   WorkloadVerdict result{.workload = row.name, .unit = has_elements ? "element" : "read"};
   OperationsByKey by_key;
   for (std::size_t i = 0; i < history.operations.size(); ++i) {
@@ -41,6 +42,7 @@ WorkloadVerdict judge(const Row& row, const History& history, const BankRules& r
   else if (&row == &bank_full) check_full_bank(history, by_key, rules, result);
   else if (&row == &offset_log) check_log(history, by_key, result);
   else if (&row == &fenced_lock) check_fenced_lock(history, by_key, result);
+  else if (&row == &unique_ids) check_unique_ids(history, by_key, result);
   else judge_converging_set(history, by_key, result);
   std::ranges::stable_sort(result.breaches, {}, &Breach::read);
   if (!result.breaches.empty()) {

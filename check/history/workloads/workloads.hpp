@@ -8,6 +8,7 @@
 //     bank-full             as bank, and final reads show the acknowledged transfers
 //     log                   no message is lost, duplicated, reordered, or visible after its send has failed
 //     fenced-lock           fencing tokens grow, and a holder that was replaced cannot release the lock
+//     unique-ids            no ID is generated twice
 //
 // These guarantees are invariants over the reads, so no checker searches for an order. judge_workload() splits the
 // history by key, and calls the checker in NAME_workload.cpp, which reports each Breach with its kind and its read. An
@@ -94,6 +95,9 @@ void judge_counter_bounds(const History&, const OperationsByKey&, WorkloadVerdic
 void judge_final_counts(const History&, const OperationsByKey&, WorkloadVerdict&);
 void check_full_bank(const History&, const OperationsByKey&, const BankRules&, WorkloadVerdict&);
 void check_log(const History&, const OperationsByKey&, WorkloadVerdict&);
+/// For check_log, if the operations are the transactions of Jepsen's kafka, which may span keys.
+void check_kafka(const History&, WorkloadVerdict&);
+void check_unique_ids(const History&, const OperationsByKey&, WorkloadVerdict&);
 void check_fenced_lock(const History&, const OperationsByKey&, WorkloadVerdict&);
 void check_total_queue(const History&, const OperationsByKey&, WorkloadVerdict&);
 
