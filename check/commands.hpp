@@ -12,6 +12,11 @@ struct CommandOperation {
   std::string function;
   history::Value argument{}, key{};
 };
+/// A client reports this right after a command that names no key, if it sends the command to one of several objects.
+struct KeyOfCommand {
+  std::uint64_t key;
+};
+
 /// Returns nothing if no model is known for commands of that type.
 std::optional<CommandOperation> to_operation(const Payload& command);
 /// Returns the result in the response, or nothing if it is no answer to that command.

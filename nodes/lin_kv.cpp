@@ -2,9 +2,9 @@
 //
 // Model: the program defines it. Guarantees: they depend on the program.
 //
-// Differences from Maelstrom: all requests are for one key, because registers with different keys are independent. A
-// client that gets an error other than "precondition failed" and "key does not exist" takes it as an unknown result,
-// also if the error says that the request certainly had no effect.
+// Differences from Maelstrom: each client goes round three keys, whereas Maelstrom never returns to a key. A client
+// that gets an error other than "precondition failed" and "key does not exist" takes it as an unknown result, also if
+// the error says that the request certainly had no effect.
 #include "nodes/node.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/ports.hpp"
@@ -20,8 +20,24 @@ struct LinKvWorkload {
 
   static constexpr Duration timeout = std::chrono::seconds(1);
 
-  static std::string body_of(const ReplicatedStateMachine::Execute& e) {
-    const std::string key = with("key", 0);
+  /// Maelstrom sends about 20 requests for each key, which a few clients reach together.
+  static constexpr std::uint64_t requests_per_key = 5, keys = 3;
+
+  bool has_several_keys = false;
+  std::uint64_t requests = 0, current_key = 0;
+
+  void widen(Context&) { has_several_keys = true; }
+  void choose_key(Context& ctx) {
+    if (!has_several_keys) return;
+    current_key = requests++ / requests_per_key % keys;
+    ctx.report(KeyOfCommand{current_key});
+  }
+  std::vector<std::string> keys_of(const ReplicatedStateMachine::Execute&) const {
+    if (!has_several_keys) return {};
+    return {std::to_string(current_key)};
+  }
+  std::string body_of(const ReplicatedStateMachine::Execute& e) const {
+    const std::string key = with("key", current_key);
     if (e.command.is<Register::Read>()) return "\"type\":\"read\"" + key;
     if (const auto write = e.command.as<Register::Write>())
       return "\"type\":\"write\"" + key + with("value", write->value);

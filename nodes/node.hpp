@@ -18,8 +18,11 @@
 // new one to make: while it waits, after a failure, and while `bool wants_probe()` says so. So a checker can tell a
 // program that is slow from one that is dead or has lost data, also when the workload has ended.
 //
+// If it has widen(Context&), the client calls that at its start, unless the scenario asks for `legacy_requests`.
+//
 // A remote client is the same struct without a program (catalog.cpp). It sends its lines to its node.
 #pragma once
+#include "check/commands.hpp"
 #include "nodes/node_clients.hpp"
 #include "nodes/node_program.hpp"
 #include "nodes/ports.hpp"
@@ -93,9 +96,10 @@ template <class Workload> struct MaelstromNode {
     if constexpr (is_set) return std::array{NodeReport::runs, NodeReport::stays, NodeReport::answers};
     else return std::array{NodeReport::runs, NodeReport::answers};
   }();
-  using Reports = types<NodeReport::Started, NodeReport::Ended, NodeReport::Promised, NodeReport::Read,
-                        NodeReport::UsedService, NodeReport::Asked, NodeReport::Answered, NodeReport::Found,
-                        NodeReport::ReadsRarely, NodeReport::UsesNode, NodeReport::Relayed>;
+  using Reports =
+      types<NodeReport::Started, NodeReport::Ended, NodeReport::Promised, NodeReport::Read, NodeReport::UsedService,
+            NodeReport::Asked, NodeReport::Answered, NodeReport::Found, NodeReport::ReadsRarely, NodeReport::UsesNode,
+            NodeReport::Relayed, NodeReport::RepeatsValues, KeyOfCommand>;
   using Messages = types<NodeMessage>;
   using Timers = types<NodeTimer::Wake, NodeTimer::GiveUp, NodeTimer::Read>;
   using Purpose = NodeReport::Asked::Purpose;
@@ -129,6 +133,9 @@ template <class Workload> struct MaelstromNode {
   NodeClients lines;
   LastReadOfNode last_read;
   LastRequestOfNode last_request;
+  Param<bool> legacy_requests{false,
+                              "Whether clients send the narrower requests of earlier releases, which the saved "
+                              "failures of those releases need."};
 
   static constexpr bool has_topology = HasTopology<Workload>;
   static constexpr std::uint64_t greetings = has_topology ? 2 : 1;  // the first requests set the program up
@@ -152,6 +159,9 @@ template <class Workload> struct MaelstromNode {
   }
 
   void on(Context& ctx, const Start&) {
+    if constexpr (requires { workload.widen(ctx); }) {
+      if (!*legacy_requests) workload.widen(ctx);
+    }
     if (is_sequential && is_remote_client(ctx)) return start_as_client(ctx);
     if constexpr (HasIsolation<Workload>) ctx.report(Workload::promise(*isolation));
     node.most_messages = *most_messages;
@@ -241,7 +251,8 @@ template <class Workload> struct MaelstromNode {
   }
   template <class Request> void ask(Context& ctx, const Request& e) {
     std::vector<std::string> keys;
-    if constexpr (requires { Workload::keys_of(e); }) keys = Workload::keys_of(e);
+    if constexpr (requires { workload.choose_key(ctx); }) workload.choose_key(ctx);
+    if constexpr (requires { workload.keys_of(e); }) keys = workload.keys_of(e);
     begin(ctx, workload.body_of(e), std::is_same_v<Request, NodeProbe> ? Purpose::Probe : Purpose::Work,
           std::move(keys));
     open.emplace(requests, e);

@@ -65,6 +65,8 @@ struct NodeReport {
   };
   /// The client has begun to make final reads (node.hpp).
   struct ReadsRarely {};
+  /// The clients write the same value to several keys.
+  struct RepeatsValues {};
   /// This process is a remote client, and runs no program.
   struct UsesNode {
     ProcessId node;

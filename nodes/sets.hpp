@@ -17,6 +17,7 @@ template <class Words> struct SetWorkload {
   static constexpr About about = Words::about;
 
   std::map<std::int64_t, std::uint64_t> delivered;  // how often, by number
+  bool sends_zero = false;
 
   static Param<std::string> topology()
     requires HasTopology<Words>
@@ -33,9 +34,14 @@ template <class Words> struct SetWorkload {
   {
     return Words::after_init(shape, static_cast<std::int64_t>(processes));
   }
-  static std::string body_of(const ReliableBroadcast::Broadcast& e) {
+  void widen(Context&) { sends_zero = true; }
+  /// Converts the number of an item to its value, and back. The first item of process 0 has Maelstrom's first value, 0.
+  std::int64_t swap_with_zero(std::int64_t number) const {
+    return sends_zero && (number == 0 || number == most_nodes) ? most_nodes - number : number;
+  }
+  std::string body_of(const ReliableBroadcast::Broadcast& e) const {
     return "\"type\":\"" + std::string(Words::add) + "\",\"" + std::string(Words::element) +
-           "\":" + std::to_string(number_of_item(e.message));
+           "\":" + std::to_string(swap_with_zero(number_of_item(e.message)));
   }
   static std::string body_of(const ReadAgain&) { return "\"type\":\"read\""; }
 
@@ -54,7 +60,7 @@ template <class Words> struct SetWorkload {
       ctx.report(NodeReport::Read{lost == delivered.end() ? std::nullopt : std::optional(lost->first)});
     for (const auto& [number, times] : now) {
       std::uint64_t& before = delivered[number];
-      for (; before < times; ++before) deliver(ctx, number);
+      for (; before < times; ++before) deliver(ctx, swap_with_zero(number));
     }
     return true;
   }

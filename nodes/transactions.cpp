@@ -10,9 +10,13 @@
 
 namespace faultline {
 
-/// The value that step i of the transaction writes. No two writes of a run have the same value.
-static std::int64_t written_by(const TransactionService::Transact& e, std::size_t i) {
-  return number_of_item(e.item) * 10 + static_cast<std::int64_t>(i);
+/// The value that step i of the transaction writes. No two writes to a key have the same value. With `repeats_values`,
+/// writes to different keys may, as in Maelstrom.
+static std::int64_t written_by(const TransactionService::Transact& e, std::size_t i, bool repeats_values) {
+  const auto counts = [&](const TransactionService::Step& step) {
+    return !repeats_values || step.key == e.steps[i].key;
+  };
+  return number_of_item(e.item) * 10 + std::ranges::count_if(std::span(e.steps).first(i), counts);
 }
 
 /// Has the transaction read a value that it has not written itself?
@@ -33,22 +37,25 @@ template <bool has_lists> struct TransactionWorkload {
                            : "Runs a Maelstrom node for the txn-rw-register workload on each process.");
 
   std::optional<std::uint8_t> written_key;  // by the last transaction of the client that has committed a write
-  bool has_read_from_others = false;
+  bool has_read_from_others = false, repeats_values = false;
 
   static Param<std::string> isolation() {
     return {has_lists ? "strict-serializable" : "read-committed",
-            "The isolation level that the program promises: read-uncommitted, read-committed, snapshot-isolation, "
-            "repeatable-read, serializable, session-serializable or strict-serializable. The first three may have the "
-            "prefix strong-session- (adds per-client order) or strong- (adds real-time order)."};
+            "The isolation level that the program promises, such as read-uncommitted, read-atomic or serializable. "
+            "`history check --help` lists the levels."};
   }
   static std::optional<std::string> problem_of(const std::string& level) {
     if (history::isolation_named(level)) return {};
-    return "there is no isolation level \"" + level + "\"; `describe " + std::string(name) + "` lists them";
+    return "there is no isolation level \"" + level + "\"; `history check --help` lists them";
   }
   static NodeReport::Promised promise(const std::string& level) {
     return {has_lists ? "list-append" : "rw-register", level};
   }
 
+  void widen(Context& ctx) {
+    repeats_values = true;
+    ctx.report(NodeReport::RepeatsValues{});
+  }
   static std::vector<std::string> keys_of(const Port::Transact& e) {
     std::set<std::string> keys;
     for (const Port::Step& step : e.steps) {  // writes that succeed must not hide reads that fail
@@ -57,7 +64,7 @@ template <bool has_lists> struct TransactionWorkload {
     }
     return {keys.begin(), keys.end()};
   }
-  static std::string body_of(const Port::Transact& e) {
+  std::string body_of(const Port::Transact& e) const {
     std::string steps;
     for (std::size_t i = 0; i < e.steps.size(); ++i) {
       const bool writes = e.steps[i].writes;
@@ -65,7 +72,8 @@ template <bool has_lists> struct TransactionWorkload {
                quoted_json(!writes     ? "r"
                            : has_lists ? "append"
                                        : "w") +
-               "," + std::to_string(e.steps[i].key) + "," + (writes ? std::to_string(written_by(e, i)) : "null") + "]";
+               "," + std::to_string(e.steps[i].key) + "," +
+               (writes ? std::to_string(written_by(e, i, repeats_values)) : "null") + "]";
     }
     return "\"type\":\"txn\",\"txn\":[" + steps + "]";
   }
@@ -130,6 +138,7 @@ class IsolationChecker final : public Checker {
   void see(const Observation& o) override {
     auto& [operation, request] = open_[index(o.process)];
     if (auto* e = o.as<NodeReport::Promised>()) promised_ = *e;
+    else if (o.as<NodeReport::RepeatsValues>()) repeats_values_ = true;
     else if (auto* e = o.as<Port::Transact>()) {
       request = *e;
       operation = history_.invoke(index(o.process), "txn", steps_of(request, nullptr), {}, history::at(o.at));
@@ -192,7 +201,7 @@ class IsolationChecker final : public Checker {
     List steps;
     for (std::size_t i = 0; i < e.steps.size(); ++i) {
       history::Value value;
-      if (e.steps[i].writes) value = written_by(e, i);
+      if (e.steps[i].writes) value = written_by(e, i, repeats_values_);
       else if (answer && has_lists) value = List(answer->reads[i].begin(), answer->reads[i].end());
       else if (answer && !answer->reads[i].empty()) value = answer->reads[i].front();
       steps.emplace_back(List{!e.steps[i].writes ? "r" : has_lists ? "append" : "w", e.steps[i].key, value});
@@ -202,7 +211,7 @@ class IsolationChecker final : public Checker {
 
   NodeReport::Promised promised_;
   std::optional<Write> first_write_;  // that was committed
-  bool is_visible_ = false;
+  bool is_visible_ = false, repeats_values_ = false;
   history::History history_;
   std::vector<std::uint64_t> records_;                        // by operation: of its answer, or else of its request
   std::vector<std::pair<std::size_t, Port::Transact>> open_;  // by process: its last operation

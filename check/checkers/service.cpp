@@ -36,6 +36,7 @@ class ServiceChecker final : public Checker {
     if (auto* e = o.as<ReplicatedStateMachine::Execute>()) execute(o, e->command);
     else if (auto* e = o.as<ReplicatedStateMachine::Output>()) output(o, e->response);
     else if (o.as<ReplicatedStateMachine::Unknown>()) end(o.process, Fate::GivenUp, o.at);
+    else if (auto* e = o.as<KeyOfCommand>(); e && !operations_.empty()) history_.operations.back().key = e->key;
   }
   void crash(ProcessId p, Time at) override {
     end(p, Fate::CutOff, at);

@@ -9,6 +9,9 @@
 
 namespace faultline {
 
+struct Protocol;
+struct Scenario;
+
 struct MaelstromWorkload {
   std::string_view name, algorithm;
   /// Do programs usually need Maelstrom's services, such as `seq-kv`? One process more then runs them.
@@ -27,5 +30,15 @@ inline const MaelstromWorkload* find_workload(std::string_view name_or_algorithm
 }
 /// The parameter that has the program of that algorithm.
 std::string program_parameter(std::string_view algorithm);
+
+// Up to 0dcec1d5, the clients of nodes sent narrower requests, and the files of those releases need them to reproduce.
+// A parameter selects them. Each scenario that is written now states it, so a saved failure without it is old.
+
+/// Adds what a scenario with a node may leave out: its workload, and the parameter if it is an old saved failure.
+void complete_node_scenario(Scenario&, bool has_workload);
+/// The protocol with that parameter, as it is written to a file.
+Protocol with_stated_requests(Protocol);
+/// The scenario of a trace or recording, with that parameter if the version `tool` that stored it needs it.
+std::string migrate_stored_scenario(std::string text, std::string_view tool = {});
 
 }  // namespace faultline

@@ -53,10 +53,25 @@ def names_key_one(body):
     return 1 in keys or "1" in keys
 
 
+def misread(body, defect, written):
+    """The request as a node understands it that expects narrower requests than those of Maelstrom."""
+    if defect == "drops-zero":
+        return {name: value for name, value in body.items() if name not in ("message", "element") or value}
+    if defect == "one-key" and "key" in body:
+        return {**body, "key": 0}
+    if defect == "only-grows" and -100 < body.get("delta", 0) < 0:
+        return {**body, "delta": 0}
+    if defect == "indexes-values" and "msg" in body:
+        return {**body, "key": written.setdefault(body["msg"], body["key"])}
+    if defect == "indexes-values" and "txn" in body:
+        return {**body, "txn": [[a, k if a == "r" else written.setdefault(v, k), v] for a, k, v in body["txn"]]}
+    return body
+
+
 def serve(workload, defect):
-    data, first_results, began = {}, {}, time.monotonic()
+    data, first_results, written, began = {}, {}, {}, time.monotonic()
     for message in map(json.loads, sys.stdin):
-        body = message["body"]
+        body = misread(message["body"], defect, written)
         is_late = time.monotonic() - began > TROUBLE_BEGINS
         if is_late and defect == "hangs":
             continue

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "nodes/native_program.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
 #include "sim/scenario/read.hpp"
 
 namespace faultline::tools {
@@ -58,7 +59,7 @@ std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const 
     return "the run in " + folder + " cannot be executed again, because " + *why;
   const RecordingHead head = recordings[0].head;
   nodes::native_programs() = {nodes::NativePrograms::Mode::Replay, folder};
-  auto scenario = load_text(head.scenario, folder);
+  auto scenario = load_text(migrate_stored_scenario(head.scenario, head.tool), folder);
   if (auto* problems = std::get_if<std::vector<Problem>>(&scenario)) return std::move(*problems);
   Loaded& loaded = std::get<Loaded>(scenario);
   if (head.ranks != loaded.scenario.processes.count)
