@@ -29,6 +29,7 @@ void Machine::reseed(std::uint64_t) { refuse_platform(); }
 void Machine::amend(const std::function<void(MachineSetup&)>&) { refuse_platform(); }
 int Machine::start(const Command&) { refuse_platform(); }
 void Machine::give_input(int, std::string_view) { refuse_platform(); }
+bool Machine::has_read_input() const { refuse_platform(); }
 void Machine::receive(const Packet&) { refuse_platform(); }
 void Machine::write_to_channel(std::string_view) { refuse_platform(); }
 std::vector<std::string> Machine::activities_of_threads() const { refuse_platform(); }
@@ -52,7 +53,7 @@ void Machine::watch_stacks(std::function<void(StackEvent)>) { refuse_platform();
 void Machine::watch_syscalls(std::function<bool(SyscallEvent&)>) { refuse_platform(); }
 bool Machine::disturb_syscall(const SyscallFault&, Duration) { refuse_platform(); }
 void Machine::release_syscalls() { refuse_platform(); }
-std::uint64_t Machine::count_injected_errors() const { refuse_platform(); }
+std::set<OpenPort> Machine::open_ports() const { refuse_platform(); }
 std::unique_ptr<CoverageMeter> Machine::measure_coverage() { refuse_platform(); }
 void Machine::listen(std::uint16_t) { refuse_platform(); }
 std::string Machine::ext4_objection() const { refuse_platform(); }
@@ -61,7 +62,7 @@ std::uint32_t Machine::flip_disk_bits(std::uint32_t, Draws) { refuse_platform();
 bool Machine::wipe_disk() { refuse_platform(); }
 std::uint64_t Machine::take_disk_effects() { refuse_platform(); }
 bool Machine::has_disk_failed() const { refuse_platform(); }
-std::uint64_t Machine::count_failed_disk_calls() const { refuse_platform(); }
+bool Machine::needs_ipv6() const { refuse_platform(); }
 void Machine::empty_tmpfs() { refuse_platform(); }
 std::vector<std::string> Machine::disk_failures() const { refuse_platform(); }
 void Machine::finish_late_syncs() { refuse_platform(); }

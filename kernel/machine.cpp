@@ -9,6 +9,7 @@
 #include "kernel/core/pipe.hpp"
 #include "kernel/core/scheduler.hpp"
 #include "kernel/core/signals.hpp"
+#include "kernel/core/stop_causes.hpp"
 #include "kernel/coverage/coverage_files.hpp"
 #include "kernel/files/parts.hpp"
 #include "kernel/net/inet_socket.hpp"
@@ -37,6 +38,8 @@ struct Machine::Parts {
   Time given_time{};
   int commands = 0;
   std::map<int, std::shared_ptr<os::Description>> inputs;  ///< the writing ends of pipes, by command
+  std::shared_ptr<os::Description> prepared_input;         ///< the reading end for the last Command::input
+  std::size_t size_of_prepared_input = 0;
   os::OwnConnections connections{kernel.network->parts()};
 };
 
@@ -68,6 +71,7 @@ MachineOutput Machine::go_on() {
   parts_->connections.transfer();
   kernel.output.wakes = kernel.scheduler->run(parts_->given_time + std::chrono::microseconds(200));
   parts_->connections.transfer();  // a timer of TCP may have ended one
+  os::note_needed_features(kernel);
   if (!kernel.output.events.empty()) kernel.output.wakes = kernel.clocks.now;
   return std::exchange(kernel.output, {});
 }
@@ -83,10 +87,15 @@ int Machine::start(const Command& command) {
   if (command.is_main) kernel.scheduler->tap().add_command(process.command);
   if (command.is_main && kernel.setup.counts_for_coverage)
     kernel.tracer->trap_functions(*kernel.find_thread(process.id));
-  if (command.has_input) {
+  if (command.has_input || !command.input.empty()) {
     os::PipeEnds pipe = os::make_pipe(SIZE_MAX / 2);
+    if (!command.input.empty()) {
+      pipe.writing->write(command.input);
+      parts_->prepared_input = pipe.reading;
+      parts_->size_of_prepared_input = command.input.size();
+    }
     process.descriptors.add({std::move(pipe.reading)});
-    parts_->inputs[process.command] = std::move(pipe.writing);
+    if (command.has_input) parts_->inputs[process.command] = std::move(pipe.writing);
   } else {
     process.descriptors.add({kernel.files->open(process, "/dev/null", O_RDONLY)});
   }
@@ -99,6 +108,10 @@ void Machine::give_input(int command, std::string_view bytes) {
   const auto input = parts_->inputs.find(command);
   if (input == parts_->inputs.end()) return;
   if (input->second->write(bytes) == -EPIPE) parts_->inputs.erase(input);
+}
+
+bool Machine::has_read_input() const {
+  return parts_->prepared_input && parts_->prepared_input->unread() < parts_->size_of_prepared_input;
 }
 
 void Machine::receive(const Packet& packet) { parts_->kernel.network->receive(packet); }
@@ -154,7 +167,6 @@ bool Machine::disturb_syscall(const SyscallFault& fault, Duration delay) {
   return parts_->kernel.scheduler->tap().disturb(fault, delay);
 }
 void Machine::release_syscalls() { parts_->kernel.scheduler->tap().release(); }
-std::uint64_t Machine::count_injected_errors() const { return parts_->kernel.scheduler->tap().injected_errors(); }
 
 void Machine::kill_programs() {
   std::vector<MachineOutput::Text>& texts = parts_->kernel.output.texts;
@@ -196,7 +208,6 @@ std::uint32_t Machine::flip_disk_bits(std::uint32_t count, Draws draws) {
 bool Machine::wipe_disk() { return parts_->kernel.files->wipe_disk(); }
 std::uint64_t Machine::take_disk_effects() { return parts_->kernel.files->take_disk_effects(); }
 bool Machine::has_disk_failed() const { return parts_->kernel.files->has_disk_failed(); }
-std::uint64_t Machine::count_failed_disk_calls() const { return parts_->kernel.files->count_failed_disk_calls(); }
 void Machine::empty_tmpfs() { parts_->kernel.files->empty_tmpfs(); }
 std::vector<std::string> Machine::disk_failures() const { return parts_->kernel.files->disk_failures(); }
 void Machine::finish_late_syncs() { parts_->kernel.files->finish_late_syncs(); }
@@ -210,6 +221,8 @@ bool Machine::is_listening() const {
   return std::ranges::any_of(parts_->kernel.network->parts().tcp_ports,
                              [](const auto& port) { return port.second->is_listening(); });
 }
+std::set<OpenPort> Machine::open_ports() const { return parts_->kernel.network->parts().open_ports(); }
+bool Machine::needs_ipv6() const { return parts_->kernel.network->parts().needs_ipv6; }
 std::vector<std::string> Machine::activities_of_threads() const { return os::activities_of_threads(parts_->kernel); }
 std::uint64_t Machine::digest() const { return parts_->kernel.digest; }
 const std::vector<std::string>& Machine::gaps() const { return parts_->kernel.gaps; }

@@ -94,6 +94,8 @@ struct MachineSetup {
     std::uint16_t port;
   };
   std::map<std::uint16_t, Forward> forwards{};  ///< where TCP to a port of 127.0.0.1 leads, unless a program uses it
+  /// Reading a file whose name matches the pattern, in any directory and even if it is missing, reads this path.
+  std::map<std::string, std::string> substitutes{};
 
   std::uint32_t present_address(std::uint32_t of_host) const {
     return moved_hosts.contains(of_host) ? moved_hosts.at(of_host) : of_host;
@@ -109,6 +111,7 @@ struct Command {
   /// reads from /dev/null.
   bool has_input = false;
   bool is_main = false;  ///< only these commands count for Machine::watch_syscalls() and measure_coverage()
+  std::string input{};   ///< unless it is empty, the standard input is a pipe that begins with these bytes
 };
 
 /// The program of a command is missing on the machine, cannot be run, or the like. The text is a sentence for users.
@@ -121,6 +124,19 @@ struct DiskCondition {
   bool is_full = false;      ///< whatever needs more space fails with ENOSPC
   std::uint64_t errors = 0;  ///< a write or a sync fails with EIO; a threshold for Draws::chance
   Duration forgets{};        ///< a sync returns so long before its data are safe
+};
+
+/// What a process got shortly before its end (kernel/core/stop_causes.hpp).
+enum class StopCause : std::uint8_t {
+  Own,
+  InjectedError,  ///< an error or a kill of Machine::disturb_syscall()
+  DiskError,      ///< an error of the DiskCondition
+};
+
+struct OpenPort {
+  std::uint16_t number;
+  bool is_udp;
+  auto operator<=>(const OpenPort&) const = default;
 };
 
 /// What a machine has done since the last call of go_on(). Commands have the numbers that start() returned.
@@ -138,12 +154,14 @@ struct MachineOutput {
     int command;
     int status;                  ///< as wait4 gives it
     bool leaves_others = false;  ///< other processes of the command still run
+    StopCause cause = StopCause::Own;
   };
   /// Another process of a command was ended by a signal that means a bug, such as SIGSEGV or SIGABRT.
   struct Crash {
     int command;
     int status;
     std::string program;
+    StopCause cause = StopCause::Own;
   };
   struct SanitizerReport {
     std::string program;
@@ -181,7 +199,8 @@ struct MachineOutput {
   std::vector<std::string> gaps{};  ///< the new ones among Machine::gaps()
   std::optional<Time> wakes{};      ///< call go_on() again at this time, which may be now; nothing: only after an input
   std::vector<Crash> crashes{};
-  std::vector<int> emptied{};  ///< the commands whose last process has ended, after their first one
+  std::vector<int> emptied{};        ///< the commands whose last process has ended, after their first one
+  std::set<int> emptied_by_error{};  ///< those of them that have stopped for StopCause::InjectedError
   /// Copies of the lines that have grown and still lack their end, each from the beginning of its last part. Such a
   /// line is also among later `texts`, when it ends or its stream is closed.
   std::vector<Text> unfinished{};
@@ -287,8 +306,6 @@ class Machine {
   /// Applies the fault to the held syscall. Returns false if there is none, or if Linux cannot do that there.
   bool disturb_syscall(const SyscallFault&, Duration delay);
   void release_syscalls();
-  /// Of those faults, the number after which a program may stop on purpose: errors, short writes of files, and kills.
-  std::uint64_t count_injected_errors() const;
 
   // ---- the disk
   /// `watch` is called for each write, truncation, creation and unlink on the disk. Only if it returns true does the
@@ -307,8 +324,6 @@ class Machine {
   bool has_disk_failed() const;
   /// The sorted names of the faults that did so, among "errors", "forgets", "full" and "rot".
   std::vector<std::string> disk_failures() const;
-  /// How often "errors" or "full" has made a call fail.
-  std::uint64_t count_failed_disk_calls() const;
   /// Resets the directories of MachineSetup::tmpfs to their first content.
   void empty_tmpfs();
   /// Copies the files that the machine has, and the host has not, into a folder of the host.
@@ -317,8 +332,14 @@ class Machine {
   std::optional<std::string> read_file(const std::string& path) const;
 
   // ---- what has happened
+  /// Has a program read any of the last Command::input?
+  bool has_read_input() const;
   /// Does a program listen on a port of TCP?
   bool is_listening() const;
+  /// Those that wait for peers, except for ephemeral ports.
+  std::set<OpenPort> open_ports() const;
+  /// Has a program tried to reach a machine by IPv6, without using IPv4 afterwards?
+  bool needs_ipv6() const;
   /// For each thread of the commands that have not exited, where it is blocked, or "". If threads of a command wait on
   /// the channel, only they count.
   std::vector<std::string> activities_of_threads() const;

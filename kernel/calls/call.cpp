@@ -3,6 +3,7 @@
 #include <stdexcept>
 
 #include "kernel/core/signals.hpp"
+#include "kernel/core/stop_causes.hpp"
 #include "kernel/syscalls.hpp"
 
 namespace faultline::nodes::os {
@@ -35,8 +36,7 @@ long reject_call(Call& call) {
   if (known && known->support == SyscallSupport::Denied) return -EPERM;
   if (!known || known->support != SyscallSupport::Absent) return call.lacks();
   if (call.number == SYS_clone3 || call.number == SYS_rseq) return -ENOSYS;  // glibc probes these in every program
-  call.kernel.absent_calls.emplace(known->name);
-  call.kernel.note_missing(std::string(known->name));
+  note_absent_syscall(call.kernel, call.process, call.number, std::string(known->name));
   return -ENOSYS;
 }
 

@@ -53,6 +53,16 @@ struct Kernel {
   std::set<std::string> absent_calls;                 ///< see Machine::absent_calls()
   std::map<std::string, std::uint64_t> killed_loops;  ///< see Machine::killed_loops()
   std::set<std::string> missing_features;
+  /// For stop_causes.hpp.
+  struct StopCauses {
+    struct Named {
+      std::string feature;
+      Time at;
+    };
+    std::map<int, Named> named;             ///< by command: the missing feature that it has last logged
+    std::map<int, Time> stopped_for_error;  ///< by command
+    std::string last_absent_syscall;
+  } stop_causes;
   std::string why_inexact;             ///< see Machine::why_inexact()
   std::set<int> signalled_commands;    ///< by Machine::signal_command(), which may cut their last lines
   std::string channel_input;           ///< that no program has received yet

@@ -7,6 +7,7 @@
 #include "kernel/core/futexes.hpp"
 #include "kernel/core/scheduler.hpp"
 #include "kernel/core/signals.hpp"
+#include "kernel/core/stop_causes.hpp"
 #include "kernel/terminal/terminal.hpp"
 
 namespace faultline::nodes::os {
@@ -61,9 +62,12 @@ bool is_status_of_crash(int status) {
 void add_end_to_output(Kernel& kernel, const Process& zombie, int status) {
   const bool leaves_others = std::ranges::any_of(
       kernel.processes, [&](const Process& one) { return one.command == zombie.command && !one.is_zombie; });
-  if (zombie.is_first) return kernel.output.ends.push_back({zombie.command, status, leaves_others});
-  if (is_status_of_crash(status)) kernel.output.crashes.push_back({zombie.command, status, zombie.name});
-  if (!leaves_others) kernel.output.emptied.push_back(zombie.command);
+  const StopCause cause = explain_end(kernel, zombie, status);
+  if (zombie.is_first) return kernel.output.ends.push_back({zombie.command, status, leaves_others, cause});
+  if (is_status_of_crash(status)) kernel.output.crashes.push_back({zombie.command, status, zombie.name, cause});
+  if (leaves_others) return;
+  kernel.output.emptied.push_back(zombie.command);
+  if (has_just_stopped_for_error(kernel, zombie.command)) kernel.output.emptied_by_error.insert(zombie.command);
 }
 
 /// The process groups that have a stopped member, and that a shell could continue.

@@ -58,6 +58,18 @@ struct Process {
   Duration children_cpu_time{};            ///< of the descendants that were waited for
   std::weak_ptr<Terminal> terminal{};      ///< the controlling terminal
   int group_at_hangup = 0;                 ///< of a session leader: the foreground group when its terminal hung up
+
+  // ---- the latest ones, for stop_causes.hpp
+  struct InjectedError {
+    StopCause cause;
+    Time at;
+  };
+  struct AbsentSyscall {
+    std::string name;
+    Duration cpu_time;
+  };
+  std::optional<InjectedError> injected_error{};
+  std::optional<AbsentSyscall> absent_syscall{};
 };
 
 /// A thread in a call that cannot finish yet. Nobody wakes it: the scheduler asks whether it can go on.

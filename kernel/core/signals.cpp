@@ -8,10 +8,19 @@
 #include <cstring>
 
 #include "kernel/core/scheduler.hpp"
+#include "kernel/files/parts.hpp"
 #include "kernel/ptrace/tracer.hpp"
 
 namespace faultline::nodes::os {
 namespace {
+
+/// Throws StoreError if the host's disk is full, which raises SIGBUS in a program that writes to a mapped file.
+void require_space_of_host(Store& store) {
+  constexpr std::size_t probe_bytes = 1 << 16;
+  const std::string name = store.create();
+  store.write(name, 0, std::string(probe_bytes, 'x'));
+  store.remove(name);
+}
 
 constexpr SignalSet stopping_signals = set_of(SIGSTOP) | set_of(SIGTSTP) | set_of(SIGTTIN) | set_of(SIGTTOU);
 constexpr SignalSet harmless_signals = set_of(SIGCHLD) | set_of(SIGCONT) | set_of(SIGURG) | set_of(SIGWINCH);
@@ -259,6 +268,7 @@ bool take_signal(Kernel& kernel, Thread& thread, int signal) {
   constexpr SignalSet faults =
       set_of(SIGSEGV) | set_of(SIGBUS) | set_of(SIGILL) | set_of(SIGFPE) | set_of(SIGTRAP) | set_of(SIGSYS);
   if ((faults & set_of(signal)) && thread.tracee.signal_info().si_code > 0) {
+    if (signal == SIGBUS) require_space_of_host(kernel.files->parts().store);
     kernel.scheduler->show_stack(signal);
     // The real kernel removes the handler of a fault that is blocked, such as of one inside this handler.
     if (has_handler && thread.tracee.has_real_handler(signal)) begin_handler(thread, signal);

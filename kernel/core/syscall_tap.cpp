@@ -5,6 +5,7 @@
 #include "kernel/calls/paths.hpp"
 #include "kernel/core/scheduler.hpp"
 #include "kernel/core/signals.hpp"
+#include "kernel/core/stop_causes.hpp"
 #include "kernel/net/socket.hpp"
 
 namespace faultline::nodes::os {
@@ -35,8 +36,10 @@ long SyscallTap::dispatch(Call& call) {
   auto site = watch && commands_.contains(call.process.command) ? site_of_syscall(call) : std::nullopt;
   if (!site) return call.dispatch();
   if (const auto failing = failing_writes_.find(call.process.id);
-      failing != failing_writes_.end() && site->kind == SyscallClass::Write && site->object == failing->second.path)
+      failing != failing_writes_.end() && site->kind == SyscallClass::Write && site->object == failing->second.path) {
+    note_injected_error(kernel_, call.process, StopCause::InjectedError);
     return -failing_writes_.extract(failing).mapped().error;
+  }
   SyscallEvent event{.kind = site->kind,
                      .text = name_of_call(call.number) + " " + site->object,
                      .tid = call.thread.id,
@@ -69,7 +72,8 @@ void SyscallTap::release() {
 long SyscallTap::resume(Call& call, const Held& held) {
   if (!held.fault || held.fault->is_delay()) return call.delay(held.delay, &Call::dispatch);
   const int error = errno_named(held.fault->error);
-  if (held.fault->kills || !is_tcp_transfer(held.site.kind)) ++injected_errors_;
+  if (held.fault->kills || (!held.fault->is_short && !is_tcp_transfer(held.site.kind)))
+    note_injected_error(kernel_, call.process, StopCause::InjectedError);
   if (held.fault->kills) {
     kernel_.send_signal(call.process, kernel_signal(SIGKILL));
     return -EINTR;
@@ -90,6 +94,7 @@ long SyscallTap::fail_sync(Call& call, int error) {
 }
 
 void SyscallTap::report_disk_error(const Call& call, int error) const {
+  note_injected_error(kernel_, call.process, StopCause::DiskError);
   SyscallEvent event{.tid = call.thread.id, .disk_error = error == ENOSPC ? "ENOSPC" : "EIO"};
   if (watch) watch(event);
 }

@@ -23,7 +23,6 @@ class SyscallTap {
   // As the functions of Machine.
   bool disturb(const SyscallFault&, Duration delay);
   void release();
-  std::uint64_t injected_errors() const { return injected_errors_; }
 
  private:
   struct Held {
@@ -46,7 +45,6 @@ class SyscallTap {
   std::map<int, Held> held_;                    ///< by thread
   std::map<int, FailingWrite> failing_writes_;  ///< by process
   std::set<int> with_failed_sync_;              ///< processes
-  std::uint64_t injected_errors_ = 0;
 };
 
 }  // namespace faultline::nodes::os

@@ -35,7 +35,7 @@ class SimulatedDisk {
   bool has_changed = false;   ///< by a program
   /// See Machine::disk_failures().
   std::set<std::string> failures;
-  std::uint64_t failed_calls = 0;                                     ///< see Machine::count_failed_disk_calls()
+  std::uint64_t failed_calls = 0;                                     ///< by "errors" or "full"
   std::function<bool(const MachineOutput::Event&)> watch_of_changes;  ///< see Machine::watch_file_changes()
   std::string ext4_objection;                                         ///< see Machine::ext4_objection()
   int error_of_next_sync = 0;

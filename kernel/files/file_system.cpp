@@ -171,8 +171,6 @@ std::vector<std::string> FileSystem::disk_failures() const {
   return {parts_->disk.failures.begin(), parts_->disk.failures.end()};
 }
 
-std::uint64_t FileSystem::count_failed_disk_calls() const { return parts_->disk.failed_calls; }
-
 void FileSystem::empty_tmpfs() { parts_->tree.empty_tmpfs(); }
 
 void FileSystem::sync_disk() { parts_->disk.sync_at_once(); }

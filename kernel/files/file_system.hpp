@@ -64,7 +64,6 @@ class FileSystem {
   std::uint64_t take_disk_effects();
   bool has_disk_failed() const;
   std::vector<std::string> disk_failures() const;
-  std::uint64_t count_failed_disk_calls() const;
   void empty_tmpfs();
   void save_files(const std::string& folder) const;
   std::optional<std::string> read_file(const std::string& path) const;

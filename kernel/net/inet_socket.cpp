@@ -6,8 +6,6 @@
 namespace faultline::nodes::os {
 namespace {
 
-constexpr unsigned first_ephemeral_port = 32768, ephemeral_ports = 28232;
-
 /// Whether a socket that is bound to `bound` gets the packets for `other`.
 bool covers_address(const Endpoint& bound, const SocketOptions& options, const Endpoint& other) {
   if (!bound.is_any()) return bound.address == other.address;
@@ -54,6 +52,7 @@ void InetSocket::bind(Process&, std::string_view name) {
 }
 
 void InetSocket::check_free_bind(const Endpoint& wanted) const {
+  if (wanted.is_ip6) network.want_ipv6();
   if (options->get(IPPROTO_IP, IP_FREEBIND) == 0 && options->get(IPPROTO_IPV6, IPV6_FREEBIND) == 0)
     throw Errno{EADDRNOTAVAIL};
   if (!wanted.is_ip6) return;
@@ -80,7 +79,9 @@ InetSocket::Route InetSocket::route_to(std::string_view name) const {
     network.kernel.note_gap("a program used broadcast or multicast, which Faultline lacks");
   }
   const bool is_local = network.is_own(to.address);
+  if (!is_local && to.is_ip6 && type == SOCK_STREAM) network.want_ipv6();  // programs probe for routes with UDP
   if (!is_local && !network.is_machine(to.address)) throw Errno{ENETUNREACH};
+  if (!is_local) network.needs_ipv6 = false;
   Route route{network.kernel.setup.address, to};
   if (!own.is_any()) route.from = own.address;
   else if (to.is_loopback()) route.from = to.is_ip6 ? Endpoint::ip6_loopback : INADDR_LOOPBACK;
@@ -109,8 +110,12 @@ std::uint16_t InetSocket::pick_port(const std::function<bool(std::uint16_t)>& is
 
 void InetSocket::take_port(Endpoint wanted) {
   const auto is_free = [&](std::uint16_t port) { return !is_in_use({wanted.address, port, wanted.is_ip6}, false); };
-  if (wanted.port == 0) wanted.port = pick_port(is_free, EADDRINUSE);
-  else if (is_in_use(wanted, true)) throw Errno{EADDRINUSE};
+  if (wanted.port == 0) {
+    wanted.port = pick_port(is_free, EADDRINUSE);
+    if (type == SOCK_STREAM) network.ephemeral_tcp_ports.insert(wanted.port);
+  } else if (is_in_use(wanted, true)) {
+    throw Errno{EADDRINUSE};
+  }
   own = wanted;
   ports_.emplace(own.port, this);
   is_in_table_ = true;

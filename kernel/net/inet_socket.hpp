@@ -4,6 +4,8 @@
 
 namespace faultline::nodes::os {
 
+inline constexpr unsigned first_ephemeral_port = 32768, ephemeral_ports = 28232;
+
 class InetSocket : public Socket {
  public:
   InetSocket(Network::Parts&, int family, int type);
@@ -13,6 +15,7 @@ class InetSocket : public Socket {
   static InetSocket* find_receiver(const Network::Parts::Ports&, const Packet&);
   virtual void take(const Packet&) = 0;
   const Endpoint& address() const { return own; }
+  bool has_peer() const { return peer.has_value(); }
 
   void bind(Process&, std::string_view name) override;
   std::string own_name() const override { return name_of(own, family); }

@@ -33,10 +33,10 @@ std::optional<DnsRecords> records_of_host(const MachineSetup& setup, const std::
 
 }  // namespace
 
-std::string answer_dns(const MachineSetup& setup, std::string_view query) {
+std::string answer_dns(Network::Parts& network, std::string_view query) {
   constexpr std::uint16_t is_answer = 0x8000, is_authority = 0x400, wants_recursion = 0x100, has_recursion = 0x80;
   constexpr std::uint16_t bad_format = 1, server_failure = 2, no_such_name = 3;
-  constexpr std::uint16_t type_a = 1, class_internet = 1, first_name = 0xc00c;
+  constexpr std::uint16_t type_a = 1, type_aaaa = 28, class_internet = 1, first_name = 0xc00c;
   constexpr std::size_t longest_label = 63;
   const auto asked = value_in<DnsHeader>(query);
   if (query.size() < sizeof asked || (ntohs(asked.flags) & is_answer) != 0) return {};
@@ -58,12 +58,16 @@ std::string answer_dns(const MachineSetup& setup, std::string_view query) {
   if (ntohs(asked.questions) != 1 || end > query.size()) return header(bad_format, 0, 0);
   const std::string question(query.substr(sizeof asked, end - sizeof asked));
 
-  std::optional<DnsRecords> records = records_of_host(setup, name);
+  std::optional<DnsRecords> records = records_of_host(network.kernel.setup, name);
   if (!records) return header(no_such_name, 1, 0) + question;
   std::vector<std::uint32_t>& addresses = records->addresses;
   if (addresses.empty()) return header(server_failure, 1, 0) + question;
   const std::string kind = dns_number(type_a) + dns_number(class_internet);
+  if (question.ends_with(dns_number(type_aaaa) + dns_number(class_internet)) && !network.is_own(addresses.front()) &&
+      !network.names_with_ipv4.contains(name))
+    network.want_ipv6();
   if (!question.ends_with(kind)) return header(0, 1, 0) + question;
+  if (network.names_with_ipv4.insert(name).second) network.needs_ipv6 = false;
   // The id of a query is random, so clients spread over the addresses. Twelve records fit 512 bytes with any name.
   constexpr std::size_t most_records = 12;
   std::ranges::rotate(addresses, addresses.begin() + static_cast<std::ptrdiff_t>(asked.id % addresses.size()));

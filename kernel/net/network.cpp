@@ -34,7 +34,7 @@ void deliver_datagram(Network::Parts& network, const Packet& packet) {
   const bool is_query = is_datagram && packet.to == name_server && packet.to_port == name_server_port;
   if (is_query && (!socket || socket->address().is_any())) {
     Packet answer = reply_to(packet, Packet::Kind::Datagram);
-    answer.bytes = answer_dns(network.kernel.setup, packet.bytes);
+    answer.bytes = answer_dns(network, packet.bytes);
     if (!answer.bytes.empty()) network.send(std::move(answer));
   } else if (socket) {
     socket->take(packet);
@@ -51,8 +51,14 @@ void deliver_segment(Network::Parts& network, const Packet& packet) {
   }
   InetSocket* const listener =
       packet.kind == Packet::Kind::Syn ? InetSocket::find_receiver(network.tcp_ports, packet) : nullptr;
-  if (listener) listener->take(packet);
-  else refuse_segment(network, packet);
+  if (listener) return listener->take(packet);
+  const auto [first, end] = network.tcp_ports.equal_range(packet.to_port);
+  const auto listens_for_ipv6 = [](const auto& bound) {
+    return bound.second->is_listening() && bound.second->address().is_ip6 && bound.second->address().is_any();
+  };
+  if (packet.kind == Packet::Kind::Syn && !network.is_own(packet.from) && std::any_of(first, end, listens_for_ipv6))
+    network.kernel.note_gap("a server accepts only IPv6, which Faultline lacks between machines");
+  refuse_segment(network, packet);
 }
 
 }  // namespace
@@ -114,6 +120,20 @@ void Network::Parts::deliver(const Packet& packet) {
 std::shared_ptr<Connection> Network::Parts::find_stream(int number) const {
   const auto found = streams.find(number);
   return found == streams.end() ? nullptr : found->second.lock();
+}
+
+std::set<OpenPort> Network::Parts::open_ports() const {
+  std::set<OpenPort> open;
+  for (const auto& [port, socket] : tcp_ports)
+    if (socket->is_listening() && !ephemeral_tcp_ports.contains(port)) open.insert({port, false});
+  for (const auto& [port, socket] : udp_ports)  // resolvers choose random source ports themselves
+    if (port < first_ephemeral_port && !socket->has_peer()) open.insert({port, true});
+  return open;
+}
+
+void Network::Parts::want_ipv6() {
+  kernel.note_missing("IPv6");
+  needs_ipv6 = true;
 }
 
 Network::Network(Kernel& kernel) : parts_(std::make_unique<Parts>(kernel)) {}

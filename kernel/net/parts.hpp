@@ -43,6 +43,9 @@ struct Network::Parts {
   void deliver(const Packet&);
   /// Null if the number is not that of a stream, or if its connection is gone.
   std::shared_ptr<Connection> find_stream(int number) const;
+  std::set<OpenPort> open_ports() const;  ///< see Machine::open_ports()
+  /// Notes that a program has asked for an IPv6 address other than ::1.
+  void want_ipv6();
 
   Kernel& kernel;
   Draws& draws;  ///< of ports and sequence numbers
@@ -56,6 +59,9 @@ struct Network::Parts {
   StreamWatch stream_watch;                          ///< of Machine::watch_streams()
   std::map<int, std::weak_ptr<Connection>> streams;  ///< the connections that it sees
   int last_stream = 0;
+  std::set<std::uint16_t> ephemeral_tcp_ports;  ///< that bind() or listen() has ever chosen
+  std::set<std::string> names_with_ipv4;        ///< whose A records DNS has returned
+  bool needs_ipv6 = false;                      ///< see Machine::needs_ipv6()
 };
 
 /// A packet back to the sender of this one.
@@ -63,6 +69,6 @@ Packet reply_to(const Packet&, Packet::Kind);
 /// Closes the descriptions that are on their way through local sockets, and so may keep each other open.
 void drop_rights(Network::Parts&);
 /// The answer to a query of DNS. Empty if it is no query.
-std::string answer_dns(const MachineSetup&, std::string_view query);
+std::string answer_dns(Network::Parts&, std::string_view query);
 
 }  // namespace faultline::nodes::os

@@ -90,6 +90,25 @@ SharedMemory::SharedMemory(const std::string& store) {
   if (memory == MAP_FAILED) throw std::runtime_error("cannot map " + path + ": " + std::strerror(error));
   madvise(memory, sizeof *layout_, MADV_RANDOM);  // else the first access reads megabytes of zeros ahead
   layout_ = static_cast<SharedLayout*>(memory);
+  try {
+    reserve(offsetof(SharedLayout, scratch));
+  } catch (const std::runtime_error&) {
+    munmap(memory, sizeof *layout_);
+    throw;
+  }
+}
+
+void SharedMemory::reserve(std::size_t end) {
+  constexpr std::size_t page = 4096;
+  if (end <= reserved_) return;
+  end = (end + page - 1) / page * page;
+  // Linux before 5.14 returns EINVAL.
+  if (madvise(reinterpret_cast<char*>(layout_) + reserved_, end - reserved_, MADV_POPULATE_WRITE) != 0 &&
+      errno == EFAULT)
+    throw std::runtime_error(
+        "Faultline cannot write a file of a machine: No space left on device. TMPDIR names the directory for the files "
+        "of machines.");
+  reserved_ = end;
 }
 
 SharedMemory::~SharedMemory() { munmap(layout_, sizeof *layout_); }
@@ -98,12 +117,14 @@ void SharedMemory::move_to(const std::string& store) {
   SharedMemory moved(store);
   std::memcpy(moved.layout_, layout_, offsetof(SharedLayout, scratch));
   std::swap(layout_, moved.layout_);
+  reserved_ = moved.reserved_;
 }
 
 Address SharedMemory::copy_to_scratch(std::string_view bytes) {
   if (bytes.size() >= sizeof layout_->scratch) throw Errno{E2BIG};
   if (used_scratch_ + bytes.size() >= sizeof layout_->scratch) used_scratch_ = 0;
   const Address address = SharedLayout::address + offsetof(SharedLayout, scratch) + used_scratch_;
+  reserve(offsetof(SharedLayout, scratch) + used_scratch_ + bytes.size() + 1);
   bytes.copy(layout_->scratch + used_scratch_, bytes.size());
   layout_->scratch[used_scratch_ + bytes.size()] = 0;
   used_scratch_ += (bytes.size() + 16) / 16 * 16;

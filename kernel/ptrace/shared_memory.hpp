@@ -29,7 +29,11 @@ class SharedMemory {
   void prepare_program(Tracee&, Draws& random, const Credentials&) const;
 
  private:
+  /// Allocates the file's blocks below this offset, because a store to a hole on a full disk raises SIGBUS.
+  void reserve(std::size_t end);
+
   SharedLayout* layout_;
+  std::size_t reserved_ = 0;
   std::size_t used_scratch_ = 0;
 };
 

@@ -17,21 +17,26 @@ std::string pair_of_published_port(const Tree& entry) {
   return split_ports(pair) && field("protocol") != "udp" ? pair : "";
 }
 
-bool is_dependency_of(const Service& other, const Service& service) {
-  const Tree* const dependencies = other.keys.find("depends_on");
-  return dependencies && std::ranges::contains(dependencies->children, service.name(),
-                                               dependencies->is_map() ? &Tree::key : &Tree::text);
-}
+/// The names that the publishers of common databases, brokers, proxies and mocks give their images.
+constexpr std::string_view stock_images =
+    " postgres postgresql postgis pgvector timescaledb pgbouncer mysql mysql-server mariadb percona cockroach mongo"
+    " mongodb cassandra scylla couchdb neo4j influxdb clickhouse clickhouse-server elasticsearch opensearch solr"
+    " meilisearch qdrant dynamodb-local redis redis-stack redis-stack-server valkey keydb dragonfly memcached etcd"
+    " consul zookeeper cp-zookeeper vault keycloak kafka cp-kafka redpanda pulsar rabbitmq nats eclipse-mosquitto"
+    " activemq-artemis nginx haproxy traefik envoy caddy minio azurite localstack mailhog mailpit wiremock"
+    " mockserver prometheus grafana adminer ";
 
-/// The user's own services are those with `build`. Without any, they are those on which no other service depends.
+/// Such as "postgres:16" or "docker.io/bitnami/redis@sha256:...", unless the file builds that image itself.
 bool is_stock_service(const Service& service, const Project& project) {
-  const auto is_built = [](const Service& each) { return each.keys.member("build") != nullptr; };
+  const Tree* const image = service.keys.find("image");
+  if (!image) return false;
   const auto builds_image = [&](const Service& each) {
-    const Tree *own = service.keys.find("image"), *built = each.keys.find("image");
-    return is_built(each) && (&each == &service || (own && built && own->text == built->text));
+    const Tree* const built = each.keys.find("image");
+    return each.keys.member("build") != nullptr && built != nullptr && built->text == image->text;
   };
-  if (std::ranges::any_of(project.services, is_built)) return std::ranges::none_of(project.services, builds_image);
-  return std::ranges::any_of(project.services, [&](const Service& other) { return is_dependency_of(other, service); });
+  const std::string name = image->text.substr(image->text.rfind('/') + 1);
+  return stock_images.contains(" " + name.substr(0, name.find_first_of(":@")) + " ") &&
+         std::ranges::none_of(project.services, builds_image);
 }
 
 }  // namespace

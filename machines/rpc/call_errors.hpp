@@ -10,9 +10,14 @@ namespace faultline::rpc {
 struct CallErrors {
   using Counts = std::map<std::string, std::uint64_t>;  ///< by the call's pattern and its outcome
   Counts of_server{};                                   ///< a status of 500 or more, or no response
+  Counts unavailable{};                                 ///< the same, but for 500 itself
   Counts others{};                                      ///< any other error, also in the body of a response
   bool has_opaque = false;                              ///< some responses could not be read
 
+  void add_unavailable(const std::string& error) {
+    ++of_server[error];
+    ++unavailable[error];
+  }
   /// The first error that is more frequent than usual. Empty if there is none.
   static std::string find_unusual(const Counts& errors, const Counts& usual) {
     const auto found = std::ranges::find_if(errors, [&](const auto& error) {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "machines/runtime/masked_output.hpp"
 #include "sim/core/stack_event.hpp"
 #include "sim/core/words.hpp"
 #include "sim/engine/links.hpp"
@@ -100,8 +101,9 @@ std::variant<int, std::string> Computer::start(const Context& ctx, std::uint32_t
   try {
     return at(ctx).start(command);
   } catch (const nodes::CannotStart& error) {
-    if (is_first) throw MachineCannotStart(error.what());
-    return error.what();
+    std::string why = run_.secrets().masked(error.what());
+    if (is_first) throw MachineCannotStart(why);
+    return why;
   } catch (const std::runtime_error& error) {  // the host is the cause
     throw MachineCannotStart(error.what());
   }
@@ -112,6 +114,7 @@ nodes::MachineOutput Computer::go_on(Context& ctx) {
   before_running();
   // A failure of the host, such as a full temporary directory, is no violation.
   nodes::MachineOutput output = starting_machine([&] { return machine_.go_on(); });
+  mask_events(output, run_.secrets());
   note_excuses();
   for (const std::string& name : output.missing_features)
     missing_features_.push_back({name_, name, run_.current_record()});
@@ -149,13 +152,13 @@ void Computer::wake_at(Context& ctx, Time wanted) {
 void Computer::report_file_changes(ProcessId self) {
   machine_.watch_file_changes([this, self](const nodes::MachineOutput::Event& change) {
     note_file_change(change.text);
-    return run_.on_file_change &&
-           run_.on_file_change({run_.now(), self, trigger_event_of(change.kind).value(), change.text});
+    return run_.on_file_change && run_.on_file_change({run_.now(), self, trigger_event_of(change.kind).value(),
+                                                       run_.secrets().masked(change.text)});
   });
 }
 
-void Computer::add_gap(std::string sentence) {
-  gaps_.push_back({RunExcuse::Cause::Gap, run_.now(), run_.current_record(), std::move(sentence)});
+void Computer::add_gap(const std::string& sentence) {
+  gaps_.push_back({RunExcuse::Cause::Gap, run_.now(), run_.current_record(), run_.secrets().masked(sentence)});
 }
 
 void Computer::note_excuses() {
@@ -164,7 +167,7 @@ void Computer::note_excuses() {
 
 std::string Computer::lose_power(Time monotonic) {
   machine_.set_time(monotonic, wall_ahead_);
-  const std::string lost = machine_.lose_power();
+  const std::string lost = run_.secrets().masked(machine_.lose_power());
   note_excuses();
   return lost.empty() ? lost : "[" + lost + "]";
 }
@@ -206,8 +209,13 @@ void Computer::add_facts(RunFacts& facts) const {
   for (const auto& [program, address] : machine_.killed_loops())
     facts.killed_loops.push_back({name_, program, address});
   facts.ends_at_preemption_point = facts.ends_at_preemption_point || machine_.is_at_preemption_point();
-  for (const RunExcuse& gap : gaps_) facts.gaps.push_back(gap.text);
-  if (!gaps_.empty() && can_affect_verdict()) facts.excuses.insert(facts.excuses.end(), gaps_.begin(), gaps_.end());
+  std::vector<RunExcuse> gaps = gaps_;
+  if (const auto first = std::ranges::find(missing_features_, "IPv6", &MissingFeature::name);
+      first != missing_features_.end() && machine_.needs_ipv6())
+    gaps.push_back({RunExcuse::Cause::Gap, run_.now(), first->record,
+                    "on " + name_ + ", a program needed IPv6, which Faultline lacks between machines"});
+  for (const RunExcuse& gap : gaps) facts.gaps.push_back(gap.text);
+  if (!gaps.empty() && can_affect_verdict()) facts.excuses.insert(facts.excuses.end(), gaps.begin(), gaps.end());
   facts.missing_features.insert(facts.missing_features.end(), missing_features_.begin(), missing_features_.end());
   facts.programs.merge(machine_.programs());
   for (std::string& file : machine_.host_files()) facts.host_files.push_back(std::move(file));

@@ -68,7 +68,7 @@ class Computer : public Equipment {
   void wake_at(Context&, Time);
   /// From now on, file changes reach the observer and the triggers of the run as events of this process.
   void report_file_changes(ProcessId);
-  void add_gap(std::string sentence);
+  void add_gap(const std::string& sentence);
   /// Tells the run about new excuses. It is called after all that can cause one.
   virtual void note_excuses();
 

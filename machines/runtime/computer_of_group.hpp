@@ -3,6 +3,7 @@
 #include "machines/mpi/endpoint.hpp"
 #include "machines/runtime/computer.hpp"
 #include "machines/runtime/finish_progress.hpp"
+#include "machines/runtime/served_ports.hpp"
 #include "sim/fault/fault.hpp"
 
 namespace faultline {
@@ -24,6 +25,10 @@ class ComputerOfGroup final : public Computer {
   void give_up(Context&, const std::string& why);
   /// A server may wait for clients forever, but a rank has no others.
   bool must_not_deadlock() const { return group_.must_finish || group_.mpi; }
+  /// Is it a server that must serve again after the last fault?
+  bool must_stay_up() const;
+  /// Updates `ports`. Call it after its programs have run.
+  void watch_ports();
   /// A command of a server has started, which is not of its set-up.
   void note_serving();
   /// All programs have ended by themselves, and none will start again.
@@ -64,6 +69,7 @@ class ComputerOfGroup final : public Computer {
   bool is_witness = false;
   std::set<ProcessId> destinations{};  ///< of its packets
   FinishProgress finish{};
+  ServedPorts ports{};
   bool has_planned_requests = false;  ///< its workload has started
   struct Restart {
     Time at{};
@@ -77,6 +83,8 @@ class ComputerOfGroup final : public Computer {
   bool has_finished = false;                  ///< its commands have once ended for good, by themselves and with success
   Duration first_start_took{};                ///< until a server was ready
   std::vector<std::string> due_actions{};     ///< of ActionFaults, which its next step starts
+  std::set<std::string> running_actions{};
+  std::set<std::string> effective_actions{};  ///< as in RunFacts
   bool was_called = false;                    ///< another machine has tried to connect to it
   std::set<std::string> xml_files{};          ///< that its test suite has written, for JUnit reports
   /// The faults that have broken a call of a server while a call of its test suite was open.
@@ -90,6 +98,8 @@ class ComputerOfGroup final : public Computer {
   void note_failed_disk(const std::string& fault);
   bool can_affect_verdict() const override;
   bool uses(const ComputerOfGroup&) const;
+  bool has_port_moved(const nodes::OpenPort&) const;
+  void add_closed_ports(RunFacts&) const;
   void end_span(bool was_stopped);
   bool see_syscall(SyscallEvent&);
   bool begin_call_fault(const CallFault&, std::size_t line);

@@ -30,27 +30,32 @@ void MachineStep::note_received(const nodes::Packet& packet) {
 void MachineStep::note_sent(const nodes::Packet& packet) {
   if (state_.suite.run && (packet.kind == nodes::Packet::Kind::Syn || packet.kind == nodes::Packet::Kind::Datagram))
     state_.suite.run->has_used_server = true;
+  if (state_.suite.run && !packet.bytes.empty() && !packet.bytes.starts_with("GET /") &&
+      !packet.bytes.starts_with("HEAD /"))
+    state_.suite.run->may_have_written = true;
   if (packet.kind != nodes::Packet::Kind::Syn || state_.startup.has_called_server) return;
   state_.startup.has_called_server = !group_of_process(scenario(), process_at_address(packet.to)).is_client;
 }
 
 bool MachineStep::is_crash(const MachinePrograms::Running& ended, int status) const {
-  if (has_stopped_for_disk(ended, status)) return false;
-  return WIFSIGNALED(status) || (ended.errors.explains(status, time_of_run()) && !awaits_dependency());
+  if (has_stopped_for_fault(ended, status)) return false;
+  if (WIFSIGNALED(status)) return true;
+  return ended.errors.explains(status, time_of_run()) &&
+         (!awaits_dependency() || ended.errors.shows_bug(status, time_of_run()));
 }
 
 /// Databases stop on purpose by a panic or abort() if they cannot trust their disk.
-bool MachineStep::has_stopped_for_disk(const MachinePrograms::Running& running, int status) const {
+bool MachineStep::has_stopped_for_fault(const MachinePrograms::Running& running, int status) const {
   if (has_stopped_for_injected_error(running, status)) return true;
-  return group_.restart != MachineGroup::Restart::No && (WIFEXITED(status) || WTERMSIG(status) == SIGABRT) &&
-         computer_.machine().count_failed_disk_calls() > running.failed_disk_calls;
+  return running.cause == nodes::StopCause::DiskError && group_.restart != MachineGroup::Restart::No &&
+         (WIFEXITED(status) || WTERMSIG(status) == SIGABRT) && !running.errors.shows_bug(status, time_of_run());
 }
 
 /// A job that exits with 0 has just finished.
 bool MachineStep::has_stopped_for_injected_error(const MachinePrograms::Running& running, int status) const {
   const bool may_be_deliberate = WIFEXITED(status) || WTERMSIG(status) == SIGABRT || WTERMSIG(status) == SIGKILL;
-  return !group_.is_client && (status != 0 || computer_.has_listened) && may_be_deliberate &&
-         !running.errors.has_runtime_fault && computer_.machine().count_injected_errors() > running.injected_errors;
+  return running.cause == nodes::StopCause::InjectedError && !group_.is_client && may_be_deliberate &&
+         (status != 0 || computer_.has_listened) && !running.errors.shows_bug(status, time_of_run());
 }
 
 /// Many programs wait for their database by failing to start. A database that is starting up may still respond.

@@ -1,4 +1,4 @@
-// Repeats the "health" command of a machine until it succeeds, or with Scenario::must_recover until the end. An attempt
+// Repeats the "health" command of a machine until it succeeds, and that of a server until the end. An attempt
 // is no part of the system under test, so no checker sees its output or its end.
 #include <algorithm>
 #include <csignal>
@@ -14,7 +14,7 @@ namespace faultline {
 
 bool MachineStep::awaits_health() const { return state_.health.timers > 0 && !state_.health.has_passed; }
 
-bool MachineStep::repeats_health_checks() const { return scenario().must_recover && !group_.is_client; }
+bool MachineStep::repeats_health_checks() const { return computer_.must_stay_up(); }
 
 /// Repeats are rare because each starts a program, but several must fit into default_checks::final_outage_limit().
 Duration MachineStep::time_to_next_health_check() const {
@@ -37,7 +37,9 @@ void MachineStep::check_health(const MachineTimer::Health& timer) {
   MachinePrograms::Health& health = state_.health;
   if (timer.number != health.timers || computer_.has_lost_programs) return;
   if (health.has_passed && !repeats_health_checks()) return;
-  const bool has_ended = state_.living.empty() && state_.restarting.empty() && !state_.stop && !state_.recovery;
+  const bool may_end = computer_.has_finished || ctx_.step().equipment->faults_so_far().count == 0;
+  const bool has_ended =
+      may_end && state_.living.empty() && state_.restarting.empty() && !state_.stop && !state_.recovery;
   if (computer_.was_ready && (has_ended || state_.has_come_to_finals)) {
     stop_health_check();
     health.has_passed = true;
@@ -92,7 +94,7 @@ void MachineStep::take_health_output(nodes::MachineOutput& output) {
   if (!health.attempt) return;
   const auto is_of_attempt = [&](const auto& one) { return one.command == *health.attempt; };
   for (const auto& line : output.texts)
-    if (is_of_attempt(line) && !line.text.empty()) health.last.see(line.text);
+    if (is_of_attempt(line) && !line.text.empty()) health.last.see(ctx_.step().equipment->secrets().masked(line.text));
   if (const auto end = std::ranges::find_if(output.ends, is_of_attempt);
       end != output.ends.end() && health.is_running) {
     if (end->status == 0) pass_health_check();

@@ -11,6 +11,7 @@
 #include "check/check.hpp"
 #include "check/clients/availability.hpp"
 #include "check/default_checks.hpp"
+#include "check/signature.hpp"
 #include "machines/runtime/history_checker.hpp"
 #include "machines/runtime/job_checker.hpp"
 #include "machines/runtime/ports.hpp"
@@ -28,10 +29,12 @@ std::string words_for_status(std::int32_t status) {
 namespace {
 
 /// A Violation::cause: the machine's group, what happened, and what the program wrote. Words with digits are omitted,
-/// because they are mostly times, ids and addresses. Source locations such as wal.c:12 remain.
-std::string cause_on_machine(const std::string& machine, const std::string& what, std::string output) {
+/// because they are mostly times, ids and addresses. Source locations such as wal.c:12 remain. The first line, which
+/// saved failures keep, has only the group and `lasting`.
+std::string cause_on_machine(const std::string& machine, const std::string& what, std::string output,
+                             const std::string& lasting = "") {
   constexpr const char* digits = "0123456789";
-  std::string cause = machine.substr(0, machine.find_last_not_of(digits) + 1) + " " + what;
+  std::string cause = machine.substr(0, machine.find_last_not_of(digits) + 1) + " " + lasting + "\n" + what;
   static const std::regex source_line(R"((\.(c|cc|cpp|h|hpp|go|rs|java|scala|kt|js|ts|py|rb|erl):|, line )\d{1,6})");
   for (std::sregex_iterator line(output.begin(), output.end(), source_line), end; line != end; ++line)
     cause += line->str();
@@ -40,6 +43,15 @@ std::string cause_on_machine(const std::string& machine, const std::string& what
   for (std::string word; words >> word;)
     if (word.find_first_of(digits) == std::string::npos) cause.append(" ").append(word);
   return cause;
+}
+
+/// What a program wrote before any signal but SIGABRT is a matter of timing.
+std::string cause_of_exit(const std::string& machine, const std::string& program, std::int32_t status,
+                          const std::string& last_words, const std::string& frames = "") {
+  std::string lasting = program + (WIFEXITED(status) ? " exit " + std::to_string(WEXITSTATUS(status))
+                                                     : " signal " + std::to_string(WTERMSIG(status)));
+  if (WIFEXITED(status) || WTERMSIG(status) == SIGABRT) lasting += " " + cause_of_end(last_words, frames);
+  return cause_on_machine(machine, program + " " + words_for_status(status), last_words + frames, lasting);
 }
 
 Violation as_unhandled_error(const Violation& end) {
@@ -102,17 +114,18 @@ template <class Port> class MachineChecker final : public Checker {
       tally_.judged(check);
       machine.passed_from = e->began;
       if (const auto violation = violation_of_suite(*e, o.at)) keep_first(o, *violation);
+      if (e->outcome == MachineReport::SuiteEnded::Outcome::Undecided) see_undecided_suite(*e);
     } else if (const auto* e = o.as<MachineReport::ChildCrashed>()) {
       const std::string what = "the child " + e->program + " on " + machine.name + " " + words_for_status(e->status);
       keep_first(o, {"child-crashed",
                      "{} at {}{}",
                      {what, o.at, e->last_words},
-                     cause_on_machine(machine.name, e->program + " " + words_for_status(e->status), e->last_words)});
+                     cause_of_exit(machine.name, e->program, e->status, e->last_words)});
     } else if (const auto* e = o.as<MachineReport::SanitizerReported>()) {
       keep_first(o, {"sanitizer-report",
                      "{} on {} reported at {}: {}",
                      {e->program, machine.name, o.at, e->summary},
-                     cause_on_machine(machine.name, e->program, e->summary)});
+                     cause_on_machine(machine.name, e->program, e->summary, lasting_words(e->summary))});
     } else if (o.as<MachineReport::WasGivenUp>()) {
       tally_.broken(check, o.record, [&] {
         return Violation{"given-up", "the programs on {} were terminated at {}", {machine.name, o.at}};
@@ -146,7 +159,7 @@ template <class Port> class MachineChecker final : public Checker {
 
   Tally finish(const RunFacts& run) override {
     if (!are_clients && down_.empty() && run.fair && !run.has_lasting_fault) judge_final_outages(run);
-    for (const auto& [_, machine] : machines_) judge_end_of_run(machine, run);
+    for (const auto& [p, machine] : machines_) judge_end_of_run(p, machine, run);
     if (are_clients) history_.finish(run, tally_);
     job_.finish(run, tally_);
     return std::move(tally_);
@@ -185,6 +198,7 @@ template <class Port> class MachineChecker final : public Checker {
     // Since its last start again.
     std::vector<FailedRun> failures{};
     bool must_serve_again = false;
+    bool has_failed = false;  // a command has, for good, which explains any outage
     std::optional<Time> must_listen_since{};
   };
 
@@ -207,12 +221,20 @@ template <class Port> class MachineChecker final : public Checker {
     if (!are_clients || machine.need_not_end) tally_.judged(check);
   }
 
+  void see_undecided_suite(const MachineReport::SuiteEnded& end) {
+    tally_.open_by_cause(check, Reason::Undecided, "left-over data", [&] {
+      return (end.tests.empty() ? "the test suite " : end.tests.front() + " ") + end.how +
+             ", but a fault had interrupted an earlier run, which may have left data behind; use unique names in the "
+             "tests, or reset the data first";
+    });
+  }
+
   void see_forbidden_text(const Observation& o, const MachineReport::WroteForbiddenText& wrote, const Seen& machine) {
     tally_.broken_by_cause("LOGS", o.record,
                            {"forbidden-text",
                             "{} logged \"{}\" at {}: {}",
                             {machine.name, wrote.text, o.at, wrote.line},
-                            cause_on_machine(machine.name, wrote.text, wrote.line)});
+                            cause_on_machine(machine.name, wrote.text, wrote.line, wrote.text)});
   }
 
   /// A command of a server that restarts may end with an error, but a crash is always a bug.
@@ -227,12 +249,12 @@ template <class Port> class MachineChecker final : public Checker {
     }
     const std::string what = (end.is_final ? "the final command " : "") + end.program + " on " + machine.name + " " +
                              words_for_status(end.status);
-    Violation failure{
-        WIFEXITED(end.status) ? "command-failed" : "command-crashed",
-        "{} at {}{}",
-        {what, o.at, end.last_words},
-        cause_on_machine(machine.name, end.program + " " + words_for_status(end.status), end.last_words + end.frames)};
+    Violation failure{WIFEXITED(end.status) ? "command-failed" : "command-crashed",
+                      "{} at {}{}",
+                      {what, o.at, end.last_words},
+                      cause_of_exit(machine.name, end.program, end.status, end.last_words, end.frames)};
     if (end.is_accepted && !end.restarts) return;
+    machine.has_failed = machine.has_failed || !end.restarts;
     if (end.status == 0 && !end.restarts) return keep_first(o, as_unhandled_error(failure));
     if (are_clients || !end.restarts) return keep_first(o, failure);
     if (end.is_crash) keep_first(o, WIFEXITED(end.status) ? as_unhandled_error(failure) : failure);
@@ -268,6 +290,11 @@ template <class Port> class MachineChecker final : public Checker {
                                                                                                            : nullptr;
   }
 
+  static const ClosedPort* find_closed_port(ProcessId p, const RunFacts& run) {
+    const auto found = std::ranges::find(run.closed_ports, p, &ClosedPort::process);
+    return found == run.closed_ports.end() ? nullptr : &*found;
+  }
+
   /// Requires that all faults are over. The oldest crash loop comes first, because it may cause the other outages.
   void judge_final_outages(const RunFacts& run) {
     std::multimap<std::uint64_t, Violation> outages;  // by record
@@ -275,7 +302,9 @@ template <class Port> class MachineChecker final : public Checker {
     const auto is_overdue = [&](std::optional<Time> since) {
       return since && (run.quiescent || run.end - std::max(*since, run.last_disturbance) >= longest);
     };
-    for (const auto& [_, machine] : machines_) {
+    for (const auto& [p, machine] : machines_) {
+      if (machine.has_failed) continue;
+      const ClosedPort* const port = find_closed_port(p, run);
       if (const FailedRun* first = find_crash_loop(machine, run))
         outages.emplace(first->record,
                         Violation{default_checks::keeps_failing,
@@ -293,14 +322,20 @@ template <class Port> class MachineChecker final : public Checker {
                                               {machine.name, *machine.healthy_at, run.end,
                                                machine.awaited.empty() ? "its health check to end" : machine.awaited},
                                               cause_on_machine(machine.name, "is unhealthy", machine.awaited)});
+      else if (port && is_overdue(port->since))
+        outages.emplace(UINT64_MAX, Violation{default_checks::never_serves,
+                                              "{} of {} closed at {}, and at {} it had still not opened again",
+                                              {port->name, machine.name, port->since, run.end},
+                                              cause_on_machine(machine.name, "does not open", "", port->name)});
     }
     for (const auto& [record, violation] : outages)
       tally_.broken_by_cause(check, record == UINT64_MAX ? last_record_ : record, violation);
   }
 
   /// Empty if the machine has come as far as it should.
-  static std::string what_is_undone(const Seen& machine, const RunFacts& run) {
-    if (!machine.awaited.empty()) return " was still waiting for " + machine.awaited;
+  std::string what_is_undone(ProcessId p, const Seen& machine, const RunFacts& run) const {
+    const bool is_up = !down_.contains(p);
+    if (!machine.awaited.empty() && (is_up || !machine.healthy_at)) return " was still waiting for " + machine.awaited;
     if (machine.is_suite && !machine.passed_from) return " had not finished its tests";
     if (machine.is_suite)
       return machine.passed_from < run.last_disturbance ? " had not run its tests after the last fault" : "";
@@ -309,7 +344,8 @@ template <class Port> class MachineChecker final : public Checker {
     if (are_clients ? machine.unfinished > 0 && !machine.has_ever_started : !machine.has_started)
       return " had not started";
     if (!machine.missing_text.empty()) return " had never logged \"" + machine.missing_text + "\"";
-    if (machine.must_serve_again) return R"( had neither listened nor logged "ready" since its last start)";
+    if (is_up && machine.must_serve_again) return R"( had neither listened nor logged "ready" since its last start)";
+    if (const ClosedPort* port = find_closed_port(p, run); is_up && port) return " had not reopened " + port->name;
     if (machine.is_upgrading) return " had not started the commands of its upgrade";
     return machine.unfinished_finals > 0 ? " had not finished its final commands" : "";
   }
@@ -320,12 +356,12 @@ template <class Port> class MachineChecker final : public Checker {
                                         : R"(; compare "ready" with the log)";
   }
 
-  void judge_end_of_run(const Seen& machine, const RunFacts& run) {
+  void judge_end_of_run(ProcessId p, const Seen& machine, const RunFacts& run) {
     if (machine.retried && !has_recovered(machine, run))
       tally_.open_by_cause(check, Reason::NoProgress, machine.retried->cause, [&] {
         return machine.retried->sentence() + ", and it was still failing when the run ended";
       });
-    else if (const std::string undone = what_is_undone(machine, run); !undone.empty())
+    else if (const std::string undone = what_is_undone(p, machine, run); !undone.empty())
       tally_.open_by_cause(check, Reason::NoProgress, cause_on_machine(machine.name, undone, ""),
                            [&] { return machine.name + undone + " when the run ended" + advice_for(machine); });
   }

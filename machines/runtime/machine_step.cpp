@@ -75,17 +75,20 @@ void MachineStep::boot() {
   const std::size_t finals = group_.final_commands.size();
   const auto deadline = history::rules_of_run(scenario()).recovers_within;
   computer_.machine().empty_tmpfs();
-  ctx_.report(
-      MachineReport::Booted{.machine = computer_.name(),
-                            .commands = main.end - main.begin,
-                            .final_commands = static_cast<std::uint32_t>(finals - computer_.ended_finals.size()),
-                            .need_not_end = group_.is_client && (finals > 0 || !group_.history.model.empty()),
-                            .forbids_texts = !group_.forbidden.empty(),
-                            .ready = computer_.was_ready ? "" : state_.log.ready,
-                            .must_finish = group_.must_finish,
-                            .must_not_deadlock = computer_.must_not_deadlock(),
-                            .recovers_within = deadline.value_or(Duration{}),
-                            .is_suite = is_suite(group_)});
+  ctx_.report(MachineReport::Booted{
+      .machine = computer_.name(),
+      .commands = main.end - main.begin,
+      .final_commands = static_cast<std::uint32_t>(finals - computer_.ended_finals.size()),
+      .need_not_end = group_.is_client && (finals > 0 || !group_.history.model.empty()),
+      .forbids_texts = !group_.forbidden.empty(),
+      .ready = computer_.was_ready ? "" : ctx_.step().equipment->secrets().masked(state_.log.ready),
+      .must_finish = group_.must_finish,
+      .must_not_deadlock = computer_.must_not_deadlock(),
+      .recovers_within = deadline.value_or(Duration{}),
+      .is_suite = is_suite(group_),
+      .group = group_.name,
+      .agreed = group_.agreed,
+      .exclusive = group_.exclusive ? group_.exclusive->begins : ""});
   if (group_.is_client) declare_history(ctx_);
   computer_.finish = {.heard_server = computer_.finish.heard_server};
   if (state_.log.has_history) computer_.finish.witness = std::make_shared<ProgramWitness>();
@@ -114,7 +117,9 @@ void MachineStep::start_from(std::size_t command) {
 void MachineStep::start_main_commands() {
   state_.has_come_to_commands = true;
   if (has_only_finals_left() || group_.suite) return;
+  const std::size_t version = computer_.upgrades;
   take_due_upgrade();
+  if (computer_.upgrades != version) computer_.ports = {};  // a new version may use other ports
   state_.started_at = time_of_run();
   state_.succeeded.clear();
   state_.log.has_said_ready = false;
@@ -133,11 +138,10 @@ void MachineStep::start(std::uint32_t command) {
   nodes::Command program = starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), written); });
   program.is_main = role == CommandRole::Main;
   program.has_input = is_first && group_.adapter_port != 0;
+  if (is_first) program.input = input_of_machine(scenario(), ctx_.self());
   const auto started = computer_.start(ctx_, command, program);
   ctx_.report(MachineReport::Started{command, role == CommandRole::Setup, role == CommandRole::Final});
-  const nodes::Machine& machine = computer_.machine();
-  const MachinePrograms::Running running{
-      command, {}, {}, machine.count_failed_disk_calls(), machine.count_injected_errors()};
+  const MachinePrograms::Running running{command, {}};
   if (const auto* why = std::get_if<std::string>(&started)) {
     constexpr int as_in_a_shell = 127 << 8;
     ctx_.note("[" + *why + "]");
@@ -179,7 +183,7 @@ MachinePrograms::Running* MachineStep::find_running(int started) {
 MachineLog::Writer MachineStep::writer_of(const nodes::MachineOutput::Text& line) {
   MachinePrograms::Running* const running = find_running(line.command);
   if (!running) return {};
-  return {&running->last, role_of_command(group_, running->command), &running->errors};
+  return {&running->last, role_of_command(group_, running->command), &running->errors, true, running->command};
 }
 
 void MachineStep::erase_output_of(int started, nodes::MachineOutput& output) {
@@ -215,9 +219,12 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
     computer_.is_witness = true;
     ctx_.report(MachineReport::SanitizerReported{program, summary});
   }
+  if (state_.has_come_to_commands) computer_.watch_ports();
   for (const auto& crash : output.crashes) note_crash(crash);
   for (const auto& end : output.ends) note_end(end);
-  for (const int started : output.emptied) note_end_of_last_process(started);
+  for (const int started : output.emptied)
+    note_end_of_last_process(
+        started, output.emptied_by_error.contains(started) ? nodes::StopCause::InjectedError : nodes::StopCause::Own);
   if (state_.has_come_to_commands && !computer_.has_lost_programs) {
     note_if_ready();
     start_due_actions();
@@ -231,7 +238,7 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
 
 /// A server that has shown a sign of service must show it again after each start. A job that has finished need not.
 void MachineStep::begin_recovery() {
-  if (!scenario().must_recover || group_.is_client || !computer_.was_ready || computer_.has_finished) return;
+  if (!computer_.must_stay_up() || !computer_.was_ready || computer_.has_finished) return;
   if (state_.recovery || !(group_.health || computer_.has_listened || !group_.ready.empty())) return;
   state_.recovery = {state_.log.ready_lines};
   if (!group_.health) ctx_.report(MachineReport::MustServeAgain{computer_.has_listened});
@@ -262,17 +269,22 @@ void MachineStep::note_if_ready() {
 // ---- ends
 
 void MachineStep::note_crash(const nodes::MachineOutput::Crash& crash) {
-  const MachinePrograms::Running* const running = find_running(crash.command);
+  std::optional<MachinePrograms::Running> running;
+  if (const MachinePrograms::Running* const found = find_running(crash.command)) {
+    running = *found;
+    running->cause = crash.cause;
+  }
   computer_.is_witness = true;
   ctx_.note("[the child " + crash.program + " " + words_for_status(crash.status) + "]");
   const std::string last_words = running ? running->last.clause() : "";
-  if (running && has_stopped_for_disk(*running, crash.status)) return;
+  if (running && has_stopped_for_fault(*running, crash.status)) return;
   if (accepts_crash(crash.program + " " + words_for_status(crash.status) + last_words)) return;
   ctx_.report(MachineReport::ChildCrashed{crash.program, crash.status, last_words});
 }
 
 void MachineStep::note_end(const nodes::MachineOutput::End& end) {
-  const MachinePrograms::Running ended = std::move(state_.running.extract(end.command).mapped());
+  MachinePrograms::Running ended = std::move(state_.running.extract(end.command).mapped());
+  ended.cause = end.cause;
   const bool leaves_daemon = end.leaves_others && end.status == 0 && !group_.is_client && !state_.stop &&
                              role_of_command(group_, ended.command) == CommandRole::Main &&
                              group_.restart != MachineGroup::Restart::Always;
@@ -283,16 +295,17 @@ void MachineStep::note_end(const nodes::MachineOutput::End& end) {
     has_new_input_ = true;
   }
   if (leaves_daemon) state_.daemons[end.command] = ended;
-  if (!end.leaves_others) note_end_of_last_process(end.command);
+  if (!end.leaves_others) note_end_of_last_process(end.command, end.cause);
   report_end(ended, end.status, ended.last.clause(), leaves_daemon);
 }
 
-void MachineStep::note_end_of_last_process(int started) {
+void MachineStep::note_end_of_last_process(int started, nodes::StopCause cause) {
   state_.living.erase(started);
   if (state_.log.has_history) ctx_.report(HistoryReport::CommandEnded{started});
   if (computer_.finish.witness) computer_.finish.witness->end_command(started, time_of_run());
   const auto daemon = state_.daemons.extract(started);
   if (!daemon) return;
+  daemon.mapped().cause = cause;
   ctx_.report(MachineReport::DaemonEnded{daemon.mapped().command});
   if (!state_.stop && has_stopped_for_injected_error(daemon.mapped(), 0)) {
     state_.restarting.insert(daemon.mapped().command);
@@ -345,7 +358,9 @@ void MachineStep::report_end(const MachinePrograms::Running& ended, int status, 
   if (role == CommandRole::Main && status == 0 && !is_stopped) state_.succeeded.insert(command);
   if (role == CommandRole::Main && status == 0 && !is_stopped && state_.living.empty()) {
     note_if_serving_again();
-    computer_.has_finished = computer_.has_finished || (!state_.recovery && !restarts);
+    const bool has_served = group_.health || computer_.has_listened || !computer_.ports.all().empty();
+    const bool must_return = state_.recovery || (has_served && ctx_.step().equipment->faults_so_far().count > 0);
+    computer_.has_finished = computer_.has_finished || (!must_return && !restarts);
   }
   if (restarts) state_.restarting.insert(command);
   note_if_nothing_runs();

@@ -33,8 +33,7 @@ struct MachinePrograms {
     std::uint32_t command;
     nodes::LastWords last;
     UnhandledErrorWatch errors{};
-    std::uint64_t failed_disk_calls = 0;  ///< of the machine, before it started
-    std::uint64_t injected_errors = 0;    ///< likewise
+    nodes::StopCause cause = nodes::StopCause::Own;  ///< of its end
   };
   /// The traffic since a main command last started.
   struct Startup {
@@ -82,6 +81,7 @@ struct MachinePrograms {
       bool is_after_recovery;
       std::uint32_t signals = 0;  ///< that it has got, because it is overdue
       bool has_used_server = false;
+      bool may_have_written = false;  ///< it has sent something other than a GET or HEAD request
     };
     struct Usual {
       Duration length;
@@ -95,6 +95,7 @@ struct MachinePrograms {
     Time last_end{};                  ///< of a run, or of the wait before the first
     bool has_met_fault = false;       ///< the last run has
     bool may_have_left_data = false;  ///< since a run has failed, none has passed
+    bool has_aborted_write = false;   ///< a fault has disturbed a run that may have written, and none has passed since
     bool has_tried_again = false, has_failed = false;
     std::string awaited;  ///< as in MachineReport::Waits
   };
@@ -154,7 +155,7 @@ class MachineStep {
   static void erase_output_of(int started, nodes::MachineOutput&);
   void note_crash(const nodes::MachineOutput::Crash&);
   void note_end(const nodes::MachineOutput::End&);
-  void note_end_of_last_process(int started);
+  void note_end_of_last_process(int started, nodes::StopCause);
   void note_if_nothing_runs();
   void report_end(const MachinePrograms::Running&, int status, const std::string& last_words, bool leaves_daemon);
   void note_if_ready();
@@ -165,7 +166,7 @@ class MachineStep {
   void note_received(const nodes::Packet&);
   void note_sent(const nodes::Packet&);
   bool is_crash(const MachinePrograms::Running&, int status) const;
-  bool has_stopped_for_disk(const MachinePrograms::Running&, int status) const;
+  bool has_stopped_for_fault(const MachinePrograms::Running&, int status) const;
   bool has_stopped_for_injected_error(const MachinePrograms::Running&, int status) const;
   bool awaits_dependency() const;
   bool accepts_crash(const std::string& report) const;
@@ -217,6 +218,7 @@ class MachineStep {
   bool is_suite_due() const;
   bool is_suite_done() const;
   void interrupt_overdue_suite();
+  bool may_data_explain_failure(const rpc::CallErrors&) const;
   MachineReport::SuiteEnded::Outcome judge_failed_suite(const rpc::CallErrors&, const std::string& error_of_server);
   /// Returns whether the run is a violation.
   bool end_suite_run(int status, const std::string& last_words);

@@ -56,6 +56,9 @@ struct MachineReport {
     bool must_finish = false, must_not_deadlock = false;
     Duration recovers_within{};  ///< 0: the scenario has no limit
     bool is_suite = false;
+    std::string group{};
+    std::vector<std::string> agreed{};  ///< the texts of "agree"
+    std::string exclusive{};            ///< the text with which its exclusive role begins
   };
   /// It cannot start yet. The text is such as `db1 to log "ready"`, and empty when the wait is over.
   struct Waits {
@@ -88,6 +91,8 @@ struct MachineReport {
     std::string role;  ///< the text with which it begins
     std::string key, line;
     bool begins, can_end;
+    std::optional<std::uint32_t> command;  ///< nothing if the writer has outlived its command
+    std::uint64_t write;                   ///< the same for the lines of one write
   };
   struct Started {
     std::uint32_t command;
@@ -127,20 +132,20 @@ struct MachineReport {
   /// One run of a test suite has ended.
   struct SuiteEnded {
     enum class Outcome : std::uint8_t {
-      Passed,         ///< with no fault during it or shortly before
-      Excused,        ///< it shows nothing, whether it has passed or not
-      Failed,         ///< before any fault
-      FailedAgain,    ///< the same, but an earlier run had passed
-      UsedNoServer,   ///< it has passed without sending a packet
-      FailedLater,    ///< although the system has had time to recover
-      FailedSilently  ///< during a fault, which none of its calls has shown
+      Passed,          ///< with no fault during it or shortly before
+      Excused,         ///< it shows nothing, whether it has passed or not
+      Failed,          ///< before any fault
+      FailedAgain,     ///< the same, but an earlier run had passed
+      UsedNoServer,    ///< it has passed without sending a packet
+      FailedLater,     ///< although the system has had time to recover
+      FailedSilently,  ///< during a fault, which none of its calls has shown
+      Undecided        ///< as FailedLater, but data that an earlier run has left behind may be the cause
     };
     Outcome outcome;
     Time began;
     std::string how;                   ///< such as: ended with exit code 1, after it wrote "..."
     std::vector<std::string> tests{};  ///< that have failed, by the JUnit report
     std::string error{};               ///< of a server, which the first run did not get
-    bool follows_failure = false;      ///< an excused run has failed before, and may have left data behind
     bool has_passed_test = false;      ///< by the JUnit report
   };
   struct WasGivenUp {};  ///< Computer::give_up() has ended its programs

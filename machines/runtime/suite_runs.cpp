@@ -122,6 +122,21 @@ void MachineStep::interrupt_overdue_suite() {
   signal_main_commands(suite.run->signals++ == 0 ? SIGINT : SIGKILL);
 }
 
+/// Data cannot make a service unavailable. It can cause a status of 500, unless the servers no longer reach each other.
+bool MachineStep::may_data_explain_failure(const rpc::CallErrors& errors) const {
+  const MachinePrograms::Suite& suite = state_.suite;
+  if (!suite.has_aborted_write || suite.run->signals > 0) return false;
+  const rpc::CallErrors usual = suite.usual ? suite.usual->errors : rpc::CallErrors{};
+  if (!rpc::CallErrors::find_unusual(errors.unavailable, usual.unavailable).empty()) return false;
+  if (rpc::CallErrors::find_unusual(errors.of_server, usual.of_server).empty()) return true;
+  const EquipmentOfRun& run = *ctx_.step().equipment;
+  std::optional<Time> last_exchange;
+  for (const auto& [p, _] : run.all())
+    if (!group_of_process(scenario(), p).is_client)
+      last_exchange = std::max(last_exchange, ComputerOfGroup::find(run, p)->finish.heard_server);
+  return !last_exchange || last_exchange >= suite.run->began;
+}
+
 /// After a failure, one more run may clean up what that has left behind.
 SuiteOutcome MachineStep::judge_failed_suite(const rpc::CallErrors& errors, const std::string& error_of_server) {
   MachinePrograms::Suite& suite = state_.suite;
@@ -130,8 +145,9 @@ SuiteOutcome MachineStep::judge_failed_suite(const rpc::CallErrors& errors, cons
   if (faults.count == 0) return suite.usual ? SuiteOutcome::FailedAgain : SuiteOutcome::Failed;
   if (!run.is_after_recovery) return SuiteOutcome::Excused;
   if (faults.quiet_since && faults.quiet_since < run.began) {
-    const bool tries_again = suite.may_have_left_data && error_of_server.empty() && !suite.has_tried_again;
-    suite.has_tried_again = true;
+    const bool is_first_try = !std::exchange(suite.has_tried_again, true);
+    if (may_data_explain_failure(errors)) return is_first_try ? SuiteOutcome::Excused : SuiteOutcome::Undecided;
+    const bool tries_again = is_first_try && suite.may_have_left_data && error_of_server.empty();
     return tries_again ? SuiteOutcome::Excused : SuiteOutcome::FailedLater;
   }
   const std::uint64_t hidden = computer_.faults_within_calls - run.faults_within_calls;
@@ -149,7 +165,7 @@ MachineStep::SuiteResult MachineStep::read_suite_result(int status, const std::s
   std::vector<std::string> reports;
   reports.reserve(computer_.xml_files.size());
   for (const std::string& file : computer_.xml_files)
-    reports.push_back(computer_.machine().read_file(file).value_or(""));
+    reports.push_back(ctx_.step().equipment->secrets().masked(computer_.machine().read_file(file).value_or("")));
   bool has_ignored_failure = false;
   for (const JunitTest& test : read_junit_files(reports)) {
     if (std::ranges::contains(group_.suite->ignored, test.name)) {
@@ -182,9 +198,10 @@ bool MachineStep::end_suite_run(int status, const std::string& last_words) {
   const bool has_passed = result.has_passed;
   suite.has_met_fault = faults.count > run.faults;
   if (suite.usual) end.error = rpc::CallErrors::find_unusual(errors.of_server, suite.usual->errors.of_server);
+  const bool is_undisturbed =
+      faults.count == 0 || (run.is_after_recovery && faults.quiet_since && faults.quiet_since < run.began);
   if (!has_passed) end.outcome = judge_failed_suite(errors, end.error);
-  else if (faults.count == 0 || (run.is_after_recovery && faults.quiet_since && faults.quiet_since < run.began))
-    end.outcome = run.has_used_server ? SuiteOutcome::Passed : SuiteOutcome::UsedNoServer;
+  else if (is_undisturbed) end.outcome = run.has_used_server ? SuiteOutcome::Passed : SuiteOutcome::UsedNoServer;
 
   const bool counts = end.outcome == SuiteOutcome::Passed;
   if (counts && !suite.usual) suite.usual = {time_of_run() - run.began, errors, result.passed, status};
@@ -192,10 +209,12 @@ bool MachineStep::end_suite_run(int status, const std::string& last_words) {
   suite.passes_in_a_row = counts ? suite.passes_in_a_row + 1 : 0;
   suite.last_end = time_of_run();
   suite.has_failed = !counts && end.outcome != SuiteOutcome::Excused;
-  end.follows_failure = std::exchange(suite.may_have_left_data, !has_passed);
+  suite.may_have_left_data = !has_passed;
+  if (has_passed && end.error.empty()) suite.has_aborted_write = false;
+  else if (!is_undisturbed && run.may_have_written) suite.has_aborted_write = true;  // its cleanup may have failed
   if (!has_passed && !suite.has_failed) ctx_.note("[a fault excuses this failure of the tests]");
   ctx_.report(end);
-  return suite.has_failed;
+  return suite.has_failed && end.outcome != SuiteOutcome::Undecided;
 }
 
 }  // namespace faultline

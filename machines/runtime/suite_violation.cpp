@@ -9,6 +9,7 @@ std::optional<Violation> violation_of_suite(const MachineReport::SuiteEnded& end
   switch (end.outcome) {
     case Passed:
     case Excused:
+    case Undecided:
       break;
     case Failed:
       return Violation{"tests-fail", "at {}, without any fault, {}", {at, what}, test};
@@ -20,11 +21,9 @@ std::optional<Violation> violation_of_suite(const MachineReport::SuiteEnded& end
       return Violation{
           "tests-fail-silently", "at {}, although none of its calls returned an error, {}", {at, what}, test};
     case FailedLater:
-      const char* const residue =
-          end.follows_failure ? "; or an earlier failure of the tests has left data behind" : "";
       return Violation{"tests-fail-after-recovery",
                        R"(at {}, after the time to recover ("recovers_within"), {}{})",
-                       {at, what, end.error.empty() ? residue : "; " + end.error},
+                       {at, what, end.error.empty() ? "" : "; " + end.error},
                        test};
   }
   return {};

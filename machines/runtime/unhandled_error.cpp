@@ -31,19 +31,47 @@ constexpr RuntimeMessage runtime_messages[] = {
     {"#<Thread:", " with exception", any_code},   // Ruby
 };
 
-/// What the runtime of Go or the allocator of glibc prints about a bug.
-constexpr std::string_view runtime_faults[] = {"panic: runtime error: ",
-                                               "panic: assignment to entry in nil map",
-                                               "panic: interface conversion: ",
-                                               "fatal error: ",
-                                               "[signal SIG",
-                                               "free(): ",
-                                               "malloc(): ",
-                                               "realloc(): ",
-                                               "double free or corruption",
-                                               "corrupted size",
-                                               "corrupted double-linked list",
-                                               "*** stack smashing"};
+/// What runtimes print about a programming error, anywhere in a line.
+constexpr std::string_view programming_errors[] = {
+    // Python, Ruby, JavaScript, PHP and Java
+    "NameError", "UnboundLocalError", "AttributeError", "TypeError", "KeyError", "IndexError", "ZeroDivisionError",
+    "AssertionError", "RecursionError", "NotImplementedError", "I/O operation on closed file", "NoMethodError",
+    "ArgumentError", "FrozenError", "ReferenceError", "RangeError", "Uncaught Error: Call to ", "DivisionByZeroError",
+    // Java and .NET
+    "NullPointerException", "NullReferenceException", "OutOfBoundsException", "OutOfRangeException", "CastException",
+    "ArithmeticException", "DivideByZeroException", "ConcurrentModificationException", "NoSuchElementException",
+    "KeyNotFoundException", "StackOverflow",
+    // Go
+    "panic: runtime error: ", "assignment to entry in nil map", "panic: interface conversion: ", "[signal SIG",
+    "of closed channel", "on closed channel", "negative WaitGroup counter",
+    // Rust
+    "index out of bounds", "out of range for slice", "on a `None` value", " with overflow", "attempt to divide by zero",
+    "already borrowed", "already mutably borrowed", "entered unreachable code", "not yet implemented",
+    // C and C++
+    "free(): ", "malloc(): ", "realloc(): ", "double free or corruption", "corrupted size",
+    "corrupted double-linked list", "*** stack smashing", "*** buffer overflow", "'std::out_of_range'",
+    "'std::logic_error'", "'std::length_error'", "'std::bad_optional_access'", "'std::bad_variant_access'",
+    "'std::bad_function_call'", "pure virtual method called", "terminate called without an active exception",
+    // Erlang, Lua and shells
+    "function_clause", "badarith", "{undef,", "attempt to index ", "attempt to call ", "unbound variable",
+    "parameter not set", ": command not found"};
+/// fetch() of JavaScript reports a network error as a TypeError.
+constexpr std::string_view errors_of_fetch[] = {"fetch failed", "TypeError: terminated", "error sending request"};
+/// Perl prints nothing else about an unhandled error, and its exit code is that of errno.
+constexpr std::string_view programming_errors_of_perl[] = {
+    "Undefined subroutine ", "Can't call method ",     "Can't locate object method ", "Can't use ",
+    "Not a HASH reference",  "Not an ARRAY reference", "Not a CODE reference",        "Illegal division by zero"};
+
+bool is_bug_of_perl(std::string_view line) {
+  return line.contains(" line ") &&
+         std::ranges::any_of(programming_errors_of_perl, [&](std::string_view text) { return line.starts_with(text); });
+}
+
+bool names_programming_error(std::string_view line) {
+  const auto is_in_line = [&](std::string_view text) { return line.contains(text); };
+  if (line.starts_with("fatal error: ") || is_bug_of_perl(line)) return true;  // the first is of Go
+  return std::ranges::any_of(programming_errors, is_in_line) && std::ranges::none_of(errors_of_fetch, is_in_line);
+}
 
 /// Exit handlers run in this time. A program that goes on for longer has survived the error, unless it stays quiet.
 constexpr Duration longest_shutdown = std::chrono::seconds(1);
@@ -59,15 +87,18 @@ std::optional<std::int32_t> exit_code_after_python_frame(std::string_view line) 
 std::optional<std::int32_t> exit_code_after(std::string_view line) {
   for (const RuntimeMessage& message : runtime_messages)
     if (line.starts_with(message.start) && line.find(message.later) != line.npos) return message.exit_code;
+  if (is_bug_of_perl(line)) return UnhandledErrorWatch::any_exit_code;
   return {};
 }
 
 }  // namespace
 
 void UnhandledErrorWatch::see(std::string_view line, bool begins_write, Time now) {
-  has_runtime_fault = has_runtime_fault || std::ranges::any_of(runtime_faults, [&](std::string_view start) {
-                        return line.starts_with(start);
-                      });
+  if (line.ends_with("Traceback (most recent call last):") || line.starts_with("Exception in thread ")) bug_at.reset();
+  if (!line.empty() && line.find_first_of(" \t") != 0) {
+    ends_with_bug = names_programming_error(line);
+    if (ends_with_bug) bug_at = now;
+  }
   // A handler in the outermost frame prints the same frames, but `logging` writes its message together with them.
   const bool follows_header =
       std::exchange(begins_traceback, begins_write && line.ends_with("Traceback (most recent call last):"));
@@ -83,6 +114,15 @@ bool UnhandledErrorWatch::explains(int status, Time now) const {
   // Codes other than 1 are rarely deliberate, and Go dumps a lot.
   const bool has_survived = latest->exit_code == 1 && !is_recent && latest->later_lines > most_later_lines;
   return latest->exit_code == WEXITSTATUS(status) && !has_survived;
+}
+
+/// Programs also log the errors that they survive, so a line alone does not count.
+bool UnhandledErrorWatch::shows_bug(int status, Time now) const {
+  if (!bug_at) return false;
+  const bool was_unhandled = latest && std::chrono::abs(latest->at - *bug_at) <= longest_shutdown;
+  if (explains(status, now)) return was_unhandled;
+  if (now - *bug_at > longest_shutdown) return false;
+  return WIFSIGNALED(status) || was_unhandled || (status != 0 && ends_with_bug);
 }
 
 }  // namespace faultline

@@ -19,13 +19,16 @@ struct UnhandledErrorWatch {
     std::uint32_t later_lines = 0;
   };
   std::optional<Message> latest{};
-  bool begins_traceback = false;   ///< the last line did
-  bool has_runtime_fault = false;  ///< Go has reported a nil pointer or the like, which is never deliberate
+  bool begins_traceback = false;  ///< the last line did
+  std::optional<Time> bug_at{};   ///< of the last line that named a programming error, such as a null pointer
+  bool ends_with_bug = false;     ///< only stack frames have followed that line
 
   /// `begins_write`: no other line precedes it in the same write.
   void see(std::string_view line, bool begins_write, Time now);
   /// `status` is as wait4 gives it.
   bool explains(int status, Time now) const;
+  /// Is this end the result of a programming error, which is never deliberate?
+  bool shows_bug(int status, Time now) const;
 };
 
 }  // namespace faultline

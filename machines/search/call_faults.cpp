@@ -54,7 +54,7 @@ bool is_searched_call(const MachineGroup& caller, const MachineGroup& callee, co
 }
 
 bool is_request_to_service(const MachineGroup& caller, const MachineGroup& callee, const Scenario& scenario) {
-  return scenario.must_recover && caller.is_client && is_under_test(callee) && callee.leader.empty() &&
+  return scenario.is_application && caller.is_client && is_under_test(callee) && callee.leader.empty() &&
          callee.roles.empty();
 }
 

@@ -139,7 +139,7 @@ std::vector<std::string> kinds_of_machine_faults(const Scenario& scenario, const
     add_if(has_links && model.restarts, TerminateFault::about.name);
     add_if(model.restarts || model.late, SyscallFault::about.name);
     add_if(has_managed && model.restarts, OutageFault::about.name);
-    add_if(scenario.must_recover && model.restarts, MoveFault::about.name);
+    add_if(scenario.is_application && model.restarts, MoveFault::about.name);
   }
   return kinds;
 }

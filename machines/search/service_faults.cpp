@@ -17,7 +17,7 @@ bool may_move(const MachinePlan& plan, const MachineGroup& group) {
   };
   const bool may_restart = group.is_managed ? plan.has_call_kind(OutageFault::about.name)
                                             : is_under_test(group) && plan.has_kind(about_kill.name);
-  return plan.scenario.must_recover && may_restart && group.count == 1 && plan.has_call_kind(MoveFault::about.name) &&
+  return plan.scenario.is_application && may_restart && group.count == 1 && plan.has_call_kind(MoveFault::about.name) &&
          std::ranges::any_of(plan.activity.calls, is_connection_to_it) &&
          to_json(plan.scenario).find("{address") == std::string::npos;
 }

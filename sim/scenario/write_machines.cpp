@@ -73,7 +73,7 @@ void put_machines(Object& o, const Scenario& s) {
 void put_machine_options(Object& o, const Scenario& s) {
   const auto one_variation = [](BootVariation v) { return quote(name_of(v)); };
   o.put("sync_when_ready", s.sync_when_ready, false, flag)
-      .put("must_recover", s.must_recover, false, flag)
+      .put("must_recover", s.must_recover, !s.is_application, flag)
       .put("date", s.date, [](std::int32_t days) { return quote(format_calendar_date(days)); })
       .put("randomize", s.randomize, {}, [&](const auto& set) { return array(set, one_variation); });
 }

@@ -1,0 +1,31 @@
+// served_ports.hpp: the ports that a server must open again after the last fault.
+//
+// A port is required once it has been open while a fault began. Without a fault, a server is free to close it.
+#pragma once
+#include <map>
+#include <set>
+
+#include "kernel/machine.hpp"
+
+namespace faultline {
+
+class ServedPorts {
+ public:
+  struct History {
+    Time since{};              ///< when it was last opened or closed
+    std::uint64_t faults = 0;  ///< that had begun when it was last opened
+    bool is_required = false;
+    bool is_late = false;  ///< a running server first opened it after a fault, as a new leader does
+  };
+
+  const std::set<nodes::OpenPort>& open() const { return open_; }
+  const std::map<nodes::OpenPort, History>& all() const { return all_; }
+  /// Replaces open(). `faults` have begun so far.
+  void change(std::set<nodes::OpenPort>, Time now, std::uint64_t faults);
+
+ private:
+  std::set<nodes::OpenPort> open_;
+  std::map<nodes::OpenPort, History> all_;
+};
+
+}  // namespace faultline
